@@ -1,6 +1,7 @@
 /* Whether an act would be lawful today, answered without writing anything. */
 #include "engine.h"
 #include "lifecycle/lifecycle.h"
+#include "members/members.h"
 
 #include "tl/check.h"
 #include "tl/genesis_schema.h"
@@ -66,11 +67,16 @@ enum tl_status tl_contract_permit(struct tl_contract *contract, struct tl_overla
                                   const struct tl_permit_plan *asked, struct tl_act *act,
                                   struct tl_judgment *judgment)
 {
-    struct run r = {.k = contract, .state = state, .rules = contract->epoch.genesis.rules};
+    struct run r = {.k = contract, .state = state};
     struct work *w = &contract->work;
     bool found = false;
 
     *judgment = (struct tl_judgment){0};
+    /* The block that ran last may be of another epoch, and after a start none has run. */
+    tl_run_epoch_load(&r);
+    tl_rules_start(&r);
+    if (r.status != TL_OK)
+        return r.status;
     if (asked->member >= contract->member_count)
         return TL_ERR_DENIED;
     r.author.member = asked->member;

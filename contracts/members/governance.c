@@ -41,19 +41,13 @@ static void plan_adopt(struct run *r, struct tl_bytes plan)
         tl_run_fail(r, TL_ERR_CORRUPT);
 }
 
-void tl_run_epoch_start(struct run *r)
+void tl_run_epoch_load(struct run *r)
 {
     struct tl_contract *k = r->k;
     struct tl_bytes plan;
     enum tl_status status = tl_epoch_mark_load(&r->mark, r->state);
 
     tl_run_fail(r, status);
-    /* Everything that consensus reads is in the state: also what it stands on. */
-    if (status == TL_OK && r->mark.number != 0 && r->block->height == r->mark.first_height) {
-        r->mark.genesis = r->block->parent_hash;
-        r->mark.genesis_time_ms = r->block->parent_time_ms;
-        r->mark_dirty = true;
-    }
     if (status != TL_OK || tl_hash_eq(&r->mark.members_hash, &k->epoch_hash))
         return;
     /* Until it is whole nothing is loaded: the next block tries again. */
@@ -70,6 +64,17 @@ void tl_run_epoch_start(struct run *r)
         return;
     tl_run_members_load(k);
     k->epoch_hash = r->mark.members_hash;
+}
+
+void tl_run_epoch_start(struct run *r)
+{
+    tl_run_epoch_load(r);
+    /* Everything that consensus reads is in the state: also what it stands on. */
+    if (r->status == TL_OK && r->mark.number != 0 && r->block->height == r->mark.first_height) {
+        r->mark.genesis = r->block->parent_hash;
+        r->mark.genesis_time_ms = r->block->parent_time_ms;
+        r->mark_dirty = true;
+    }
 }
 
 /* PROTOCOL A.10-3: A plan that a quorum of the epoch's members approved MUST end the epoch with the

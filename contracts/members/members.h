@@ -23,7 +23,8 @@ void tl_authors_load(struct author_slot table[AUTHOR_SLOTS], const struct tl_epo
 enum tl_status tl_member_day_count(struct run *r, uint64_t bytes);
 
 /* governance.c */
-/* Reads which epoch the block is of, and who its members are. */
+/* Reads which epoch the state is of, and who its members are; tl_run_epoch_start: for a block. */
+void tl_run_epoch_load(struct run *r);
 void tl_run_epoch_start(struct run *r);
 /* After the last envelope of a block: the epoch ends if that is agreed. */
 void tl_run_epoch_finish(struct run *r);

@@ -949,6 +949,37 @@ static void test_evidence_of_proposals(void **state)
     assert_int_equal(t->last_decision, TL_DECISION_MEMBER_NAMED);
 }
 
+/* There is no case, which a member is told and a stranger is not. */
+static enum tl_status ask_leave(struct town *t, uint32_t member)
+{
+    const struct tl_entry entry = {.type = TL_ENTRY_PERMIT_REQUEST, .case_id = the_case};
+    const struct tl_body_act plan = {.act = TL_ACT_SELL};
+    const struct tl_permit_plan asked = {&entry, &plan, member};
+    struct tl_judgment judgment;
+    struct tl_act act;
+
+    return tl_contract_permit(t->contract, t->state, &asked, &act, &judgment);
+}
+
+/* Before the epoch's first block, and before the first one after a start. */
+static void test_answers_know_the_epoch(void **state)
+{
+    struct town *t = *state;
+    const struct tl_contract_config config = {.genesis = &t->c.genesis};
+
+    assert_int_equal(ask_leave(t, MEMBERS), TL_ERR_DENIED);
+    consortium_draft(&t->next, &t->c, MEMBERS + 1);
+    t->next.genesis.quorum = 4;
+    draw_up(t, (struct tl_epoch_plan){.number = 1});
+    propose(t, 1);
+    approve(t, 2);
+    approve(t, 3);
+    assert_int_equal(epoch_of(t), 1);
+    assert_int_equal(ask_leave(t, MEMBERS), TL_ERR_NOT_FOUND);
+    t->contract = tl_contract_init(t->memory, &config);
+    assert_int_equal(ask_leave(t, MEMBERS), TL_ERR_NOT_FOUND);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -974,6 +1005,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_the_limit_waits_for_its_rules, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_evidence, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_evidence_of_proposals, open_town, close_town),
+        cmocka_unit_test_setup_teardown(test_answers_know_the_epoch, open_town, close_town),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
