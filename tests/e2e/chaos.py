@@ -1,5 +1,5 @@
-"""Chaos on real processes: crashes, stopped processes, a failing network, clocks and disks, under load, and disks
-that are lost for good.
+"""Chaos on real processes: crashes, power cuts, stopped processes, a failing network, clocks and disks, under load,
+and disks that are lost for good.
 
 The history is judged from outside, through the command line alone: what a client was told is final is on
 every node exactly once, what it was not told is there at most once, all nodes agree, every ledger audits,
@@ -8,11 +8,9 @@ after every heal a new entry becomes final, and people's data is with those who 
 import collections
 import itertools
 import json
-import mmap
 import os
 import random
 import signal
-import struct
 import subprocess
 import threading
 import time
@@ -22,6 +20,7 @@ import losses
 import privacy
 from consortium import MEMBERS, Consortium, Failure, expect, free_ports, tail, wait_until
 from faultnet import FaultNet
+from machine import Machine
 
 WRITERS = 4
 MORE = (("agency-c", "agency"), ("agency-d", "agency"), ("law-firm", "law_firm"))
@@ -29,26 +28,6 @@ MORE = (("agency-c", "agency"), ("agency-d", "agency"), ("law-firm", "law_firm")
 ENDED_BY_DISK = (11, 13, 14)
 POLICY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "docs", "examples", "policies",
                       "fines-conservative.yaml")
-
-
-class Machine:
-    """The clock and the disk of one node: see faults.c."""
-
-    def __init__(self, node, library):
-        self.node = node
-        path = os.path.join(node.dir, "faults")
-        with open(path, "wb") as f:
-            f.write(bytes(16))
-        with open(path, "r+b") as f:
-            self.page = mmap.mmap(f.fileno(), 16)
-        expect(os.path.exists(library), f"no {library}: build the target tally_faults")
-        node.environment = {"LD_PRELOAD": library, "TALLY_FAULTS": path}
-        self.full_lately = 0  # rounds in which it may still end over it
-
-    def set(self, clock_ms=0, disk_full=0):
-        self.page[:] = struct.pack("=qq", clock_ms, disk_full)
-        if disk_full:
-            self.full_lately = 2
 
 
 class Writer(threading.Thread):
@@ -107,6 +86,8 @@ class World:
         self.consortium, self.net, self.machines, self.rng = consortium, net, machines, rng
         self.seed = rng.getrandbits(32)
         self.rng_for_writers = random.Random(self.seed)
+        self.rng_for_files = random.Random(self.seed)
+        self.harmed = 0  # files, by power cuts
         self.began = time.monotonic()
         self.log = []
         self.writers = [Writer(self, i) for i in range(WRITERS)]
@@ -133,6 +114,16 @@ class World:
                 node.start()
             return f"killed and started at once: {names(victims)}"
         return f"killed: {names(victims)}"
+
+    def power_cut(self):
+        victims = self.some()
+        machines = [machine for machine in self.machines if machine.node in victims and machine.node.running()]
+        self.rng.shuffle(machines)
+        for machine in machines:
+            machine.halt_while_writing()
+        harmed = {machine.node.member: machine.cut_power(self.rng_for_files) for machine in machines}
+        self.harmed += sum(map(len, harmed.values()))
+        return f"power cut: {harmed}"
 
     def freeze(self):
         victims = self.some()
@@ -179,7 +170,8 @@ class World:
                 machine.set(disk_full=1)
         return f"disks full: {names(victims)}"
 
-    FAULTS = (kill, kill, freeze, partition, partition, one_way, slow, slow, reset, clocks, full_disks)
+    FAULTS = (kill, kill, power_cut, power_cut, power_cut, freeze, partition, partition, one_way, slow, slow, reset,
+              clocks, full_disks)
 
     def heal(self):
         self.net.heal()
@@ -313,4 +305,4 @@ def chaos(build, rng):
             net.stop()
     print("\n".join(world.log))
     print(json.dumps({"members": len(members), "rounds": number, "faults": counts, "final": final,
-                      "unknown": unknown, "recorded": recorded, "persons": persons}))
+                      "unknown": unknown, "recorded": recorded, "persons": persons, "files_harmed": world.harmed}))

@@ -1,11 +1,15 @@
-/* faults.c -- a machine whose clock jumps and whose disk fills up, for one process.
+/* faults.c -- a machine whose clock jumps, whose disk fills up and whose power fails, for one
+ * process.
  *
- * Preloaded into a node.  The test and the node share a page (TALLY_FAULTS names
- * the file): what the wall clock is wrong by, and whether the disk is full.  Only
- * writes to regular files fail, and never those to standard output or error. */
+ * Preloaded into a node.  The test and the node share memory (TALLY_FAULTS names the file).  The
+ * test says there what the wall clock is wrong by, and whether the disk is full.  Only writes to
+ * regular files fail, and never those to standard output or error.  The node says how much of each
+ * file it wrote to is on the disk: the rest is what a power cut may take (machine.py). */
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -15,37 +19,87 @@
 #include <time.h>
 #include <unistd.h>
 
+#define FILES 4096u
+
+/* Of two files with one place the later has it; the other one counts as all on the disk. */
+struct file {
+    volatile uint64_t inode;
+    volatile int64_t synced_bytes;
+};
+
 struct page {
     volatile int64_t clock_ms;
     volatile int64_t disk_full;
+    struct file file[FILES];
 };
 
-static const struct page *page;
+static struct page *page;
+static pthread_mutex_t files_lock = PTHREAD_MUTEX_INITIALIZER;
 
 __attribute__((constructor)) static void find_page(void)
 {
     const char *path = getenv("TALLY_FAULTS");
-    const int fd = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
+    const int fd = path == NULL ? -1 : open(path, O_RDWR | O_CLOEXEC);
     void *map;
 
     if (fd < 0)
         return;
-    map = mmap(NULL, sizeof *page, PROT_READ, MAP_SHARED, fd, 0);
+    map = mmap(NULL, sizeof *page, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     (void)close(fd);
-    if (map != MAP_FAILED)
-        page = map;
+    if (map == MAP_FAILED)
+        return;
+    page = map;
+    /* Since the last start others may have put new files under these numbers. */
+    for (size_t i = 0; i < FILES; i++)
+        page->file[i].inode = 0;
 }
 
-static int is_refused(int fd)
+static bool is_watched(int fd, struct stat *about)
+{
+    return page != NULL && fd > STDERR_FILENO && fstat(fd, about) == 0 && S_ISREG(about->st_mode);
+}
+
+/* What a file had before the first write is on the disk.  One that is shorter than that was cut, or
+ * is a new one under an old number.  The process may be killed between any two lines. */
+static void note_written(int fd)
 {
     struct stat about;
 
-    if (page == NULL || !page->disk_full || fd <= STDERR_FILENO)
-        return 0;
-    if (fstat(fd, &about) != 0 || !S_ISREG(about.st_mode))
-        return 0;
-    errno = ENOSPC;
-    return 1;
+    (void)pthread_mutex_lock(&files_lock);
+    if (fstat(fd, &about) == 0) {
+        struct file *file = &page->file[about.st_ino % FILES];
+
+        if (file->inode != about.st_ino || file->synced_bytes > about.st_size) {
+            file->inode = 0;
+            file->synced_bytes = about.st_size;
+            file->inode = about.st_ino;
+        }
+    }
+    (void)pthread_mutex_unlock(&files_lock);
+}
+
+static void note_synced(const struct stat *about)
+{
+    struct file *file = &page->file[about->st_ino % FILES];
+
+    (void)pthread_mutex_lock(&files_lock);
+    if (file->inode == about->st_ino && file->synced_bytes < about->st_size)
+        file->synced_bytes = about->st_size;
+    (void)pthread_mutex_unlock(&files_lock);
+}
+
+static bool may_write(int fd)
+{
+    struct stat about;
+
+    if (!is_watched(fd, &about))
+        return true;
+    if (page->disk_full) {
+        errno = ENOSPC;
+        return false;
+    }
+    note_written(fd);
+    return true;
 }
 
 #define EXPORTED __attribute__((visibility("default")))
@@ -60,13 +114,31 @@ static int is_refused(int fd)
     ssize_t name declared                                                                          \
     {                                                                                              \
         FIND_REAL(name);                                                                           \
-        return is_refused(fd) ? -1 : real passed;                                                  \
+        return may_write(fd) ? real passed : -1;                                                   \
     }
 
 REFUSED(write, (int fd, const void *bytes, size_t len), (fd, bytes, len))
 REFUSED(pwrite, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
 REFUSED(pwrite64, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
 REFUSED(writev, (int fd, const struct iovec *parts, int count), (fd, parts, count))
+
+/* What is written while a sync is under way may not be part of it. */
+#define SYNCED(name)                                                                               \
+    EXPORTED int name(int fd)                                                                      \
+    {                                                                                              \
+        struct stat before;                                                                        \
+        bool watched = is_watched(fd, &before);                                                    \
+        int result;                                                                                \
+        FIND_REAL(name);                                                                           \
+                                                                                                   \
+        result = real(fd);                                                                         \
+        if (result == 0 && watched)                                                                \
+            note_synced(&before);                                                                  \
+        return result;                                                                             \
+    }
+
+SYNCED(fsync)
+SYNCED(fdatasync)
 
 /* What RocksDB asks before it tries again by itself. */
 #define NO_ROOM(name)                                                                              \
