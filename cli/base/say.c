@@ -105,15 +105,16 @@ uint64_t tl_unix_ms(void)
 
 void tl_progress_start(struct tl_progress *progress, const char *label, uint64_t total)
 {
-    *progress = (struct tl_progress){label, total, tl_monotonic_ms(), 0};
+    *progress =
+        (struct tl_progress){label, total, tl_monotonic_ms(), 0, isatty(STDERR_FILENO) != 0};
 }
 
 void tl_progress_step(struct tl_progress *progress, uint64_t done)
 {
     uint64_t now = tl_monotonic_ms();
 
-    if (say.quiet || now - progress->start_ms < 1000u || now - progress->shown_ms < 200u ||
-        isatty(STDERR_FILENO) == 0)
+    if (say.quiet || !progress->seen || now - progress->start_ms < 1000u ||
+        now - progress->shown_ms < 200u)
         return;
     progress->shown_ms = now;
     if (progress->total > 0)

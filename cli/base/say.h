@@ -28,6 +28,7 @@ struct tl_progress {
     uint64_t total; /* 0: not known */
     uint64_t start_ms;
     uint64_t shown_ms;
+    bool seen; /* by somebody at a terminal */
 };
 void tl_progress_start(struct tl_progress *progress, const char *label, uint64_t total);
 void tl_progress_step(struct tl_progress *progress, uint64_t done);

@@ -60,12 +60,10 @@ static uint8_t lower(uint8_t letter)
 /* The word, at the beginning, with no letter or digit behind it. */
 static bool opens_with(struct tl_bytes text, const char *word)
 {
-    size_t len = strlen(word);
+    size_t len = 0;
 
-    if (text.len < len)
-        return false;
-    for (size_t i = 0; i < len; i++)
-        if (lower(text.ptr[i]) != (uint8_t)word[i])
+    for (; word[len] != '\0'; len++)
+        if (len == text.len || lower(text.ptr[len]) != (uint8_t)word[len])
             return false;
     return text.len == len || strchr(" \t:.(", text.ptr[len]) != NULL;
 }
@@ -100,10 +98,13 @@ static bool has_balance(const struct tl_csv_row *row)
                                         "solde initial",
                                         "solde final"};
 
-    for (size_t i = 0; i < row->count; i++)
-        for (size_t w = 0; w < sizeof words / sizeof words[0]; w++)
-            if (opens_with(trimmed(row->field[i]), words[w]))
+    for (size_t i = 0; i < row->count; i++) {
+        struct tl_bytes text = trimmed(row->field[i]);
+
+        for (size_t w = 0; text.len > 0 && w < sizeof words / sizeof words[0]; w++)
+            if (opens_with(text, words[w]))
                 return true;
+    }
     return false;
 }
 
