@@ -102,8 +102,7 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
     return TL_OK;
 }
 
-static void visit_all(rocksdb_iterator_t *it, struct tl_bytes to, tl_store_visit *visit,
-                      void *context)
+static void visit_all(rocksdb_iterator_t *it, tl_store_visit *visit, void *context)
 {
     for (; rocksdb_iter_valid(it); rocksdb_iter_next(it)) {
         struct tl_bytes key;
@@ -111,8 +110,6 @@ static void visit_all(rocksdb_iterator_t *it, struct tl_bytes to, tl_store_visit
         size_t len;
         key.ptr = (const uint8_t *)rocksdb_iter_key(it, &len);
         key.len = len;
-        if (to.len > 0 && tl_bytes_cmp(key, to) >= 0)
-            return;
         value.ptr = (const uint8_t *)rocksdb_iter_value(it, &len);
         value.len = len;
         if (!visit(context, key, value))
@@ -120,20 +117,38 @@ static void visit_all(rocksdb_iterator_t *it, struct tl_bytes to, tl_store_visit
     }
 }
 
+/* A view reads all of the store once, and must not push out what the loop needs. */
+static rocksdb_readoptions_t *read_options(const struct rocks *r)
+{
+    rocksdb_readoptions_t *options = rocksdb_readoptions_create();
+
+    if (r->at != NULL) {
+        rocksdb_readoptions_set_snapshot(options, r->at);
+        rocksdb_readoptions_set_fill_cache(options, 0);
+    }
+    return options;
+}
+
 static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, struct tl_bytes to,
                                  tl_store_visit *visit, void *context)
 {
     struct rocks *r = rocks_of(store);
-    rocksdb_iterator_t *it = rocksdb_create_iterator(r->db, r->read);
+    rocksdb_readoptions_t *options = read_options(r);
+    rocksdb_iterator_t *it;
     char *error = NULL;
 
+    /* Else it passes all that was deleted behind the range, to find a key nobody wants. */
+    if (to.len != 0)
+        rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)to.ptr, to.len);
+    it = rocksdb_create_iterator(r->db, options);
     if (from.len == 0)
         rocksdb_iter_seek_to_first(it);
     else
         rocksdb_iter_seek(it, (const char *)from.ptr, from.len);
-    visit_all(it, to, visit, context);
+    visit_all(it, visit, context);
     rocksdb_iter_get_error(it, &error);
     rocksdb_iter_destroy(it);
+    rocksdb_readoptions_destroy(options);
     return error == NULL ? TL_OK : store_fault(r, error);
 }
 
@@ -350,9 +365,7 @@ enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *sto
     view->read_only = true;
     view->db = r->db;
     view->at = rocksdb_create_snapshot(r->db);
-    view->read = rocksdb_readoptions_create();
-    rocksdb_readoptions_set_snapshot(view->read, view->at);
-    rocksdb_readoptions_set_fill_cache(view->read, 0);
+    view->read = read_options(view);
     *out = &view->store;
     return TL_OK;
 }
@@ -436,11 +449,12 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     rocksdb_options_set_max_background_jobs(r->options, 2);
     rocksdb_options_set_bytes_per_sync(r->options, MIB);
     rocksdb_options_set_level_compaction_dynamic_level_bytes(r->options, 1);
-    /* What is new has keys of every class, so all of the level it comes to is written anew
-     * each time; below that, files are, where keys fall.  Hence that level is small. */
-    rocksdb_options_set_max_bytes_for_level_base(r->options, 32 * MIB);
-    /* Eight new files at a time, not four: buckets that changed twice are written once. */
-    rocksdb_options_set_level0_file_num_compaction_trigger(r->options, 8);
+    /* What is new has keys of every class, so all of the level it comes to is written anew each
+     * time.  Hence twelve new files at a time, in which a bucket that changed often counts once,
+     * and a first level with room for them: what does not fit is written once more at once. */
+    rocksdb_options_set_max_bytes_for_level_base(r->options, 256 * MIB);
+    rocksdb_options_set_level0_file_num_compaction_trigger(r->options, 12);
+    rocksdb_options_set_level0_slowdown_writes_trigger(r->options, 28);
     rocksdb_options_set_target_file_size_base(r->options, 8 * MIB);
     rocksdb_options_set_target_file_size_multiplier(r->options, 4);
     /* Cases and leaves shrink to a third, and what is smaller is sooner written and read. */
@@ -452,7 +466,7 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     rocksdb_options_set_wal_recovery_mode(r->options,
                                           rocksdb_tolerate_corrupted_tail_records_recovery);
     tune_table(r);
-    r->read = rocksdb_readoptions_create();
+    r->read = read_options(r);
     r->write_fast = rocksdb_writeoptions_create();
     r->write_sync = rocksdb_writeoptions_create();
     rocksdb_writeoptions_set_sync(r->write_sync, 1);
