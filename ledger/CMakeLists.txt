@@ -14,7 +14,7 @@ tl_room(tl_ledger PURE
             log/checkpoint.c log/log.c log/note.c log/tiles.c log/tlog_policy.c log/witness.c
             # blocks executed, made final, read back, pruned, begun at a snapshot
             chain/chain.c chain/chain_exec.c chain/chain_final.c chain/chain_read.c chain/chain_slots.c
-            chain/notes.c chain/prune.c chain/replay.c chain/snapshot.c chain/twigs.c
+            chain/leaf_reader.c chain/notes.c chain/prune.c chain/replay.c chain/snapshot.c chain/twigs.c
             # receipts, exports, audits
             evidence/audit.c evidence/audit_store.c evidence/export.c evidence/position.c
             evidence/receipt.c evidence/receipt_final.c evidence/receipt_state.c
@@ -28,7 +28,7 @@ tl_room(tl_ledger PURE
             include/tl/store_mem.h include/tl/log.h include/tl/chain.h include/tl/receipt.h
             include/tl/export.h include/tl/audit.h include/tl/entry.h include/tl/entry_words.h
             include/tl/entry_privacy.h include/tl/law_entries.h
-            include/tl/notes.h include/tl/snapshot.h include/tl/prune.h include/tl/position.h include/tl/statediff.h
+            include/tl/leaf_reader.h include/tl/notes.h include/tl/snapshot.h include/tl/prune.h include/tl/position.h include/tl/statediff.h
     PRIVATE_LINK PkgConfig::SODIUM PkgConfig::CRYPTO tl_msgpack)
 # Its own files name each other's headers by folder: "chain/twigs.h".
 target_include_directories(tl_ledger PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})

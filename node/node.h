@@ -90,8 +90,6 @@ struct tl_task {
 /* Those who wait for new leaves, and how many of them one key may be. */
 #define TL_NODE_FOLLOWERS        64u
 #define TL_NODE_FOLLOWERS_OF_KEY 8u
-/* What one block may write on the chain. */
-#define TL_NODE_SLOT_BYTES ((size_t)24 << 20)
 /* Frames of one member whose signatures are being checked. */
 #define TL_NODE_CHECK_BYTES (16u << 20)
 /* Frames to one member that wait for the disk. */

@@ -121,7 +121,7 @@ static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
                                     .chain_id = node->chain_id,
                                     .store = node->store,
                                     .slots = TL_CHAIN_SLOTS_MAX,
-                                    .slot_bytes = TL_NODE_SLOT_BYTES,
+                                    .slot_bytes = TL_BLOCK_ROOM_BYTES,
                                     .give_back = give_back};
     enum tl_status st;
 

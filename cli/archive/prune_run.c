@@ -159,7 +159,7 @@ static enum tl_status shrink_class(struct pruning *p, uint8_t class_byte, struct
     return tl_store_rocksdb_shrink(p->ledger.store, &range, why);
 }
 
-/* Bodies and what is kept beside them, then leaves, each with how its case stood, then the notes on
+/* Bodies and what is kept beside them, then leaves, how cases stood behind them, then the notes on
  * them: those of a block lie under the size of the log after it. */
 static enum tl_status drop_all(struct pruning *p, struct tl_why *why)
 {
@@ -170,8 +170,9 @@ static enum tl_status drop_all(struct pruning *p, struct tl_why *why)
         .stay = p->held.height, .count = p->held.heights, .end = kept->height};
     const struct tl_prune_walk leaves = {
         .stay = p->held.leaf, .count = p->held.leaves, .end = kept->leaf};
+    const struct tl_prune_walk stood = {.end = kept->leaf};
     const struct tl_prune_walk notes = {.end = kept->leaf + 1};
-    const struct tl_prune_walk *walks[] = {&heights, &heights, &leaves, &leaves, &notes};
+    const struct tl_prune_walk *walks[] = {&heights, &heights, &leaves, &stood, &notes};
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < sizeof classes && status == TL_OK; i++)

@@ -3,6 +3,7 @@
 
 #include "tl/books.h"
 #include "tl/config.h"
+#include "tl/keys.h"
 #include "tl/store_mem.h"
 #include "tl/store_rocksdb.h"
 
@@ -20,8 +21,6 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#define BLOCK_MEMORY TL_REPLICA_SLOT_BYTES
 
 /* Everything an audit needs beside its source. */
 struct auditor {
@@ -66,7 +65,7 @@ static void auditor_init(struct auditor *a, const struct tl_genesis_file *genesi
         .books = on_books,
         .host = a,
         .resume = plan->from != NULL,
-        .block_bytes = BLOCK_MEMORY};
+        .block_bytes = TL_BLOCK_ROOM_BYTES};
     a->memory = tl_mem_new(1, tl_audit_bytes(&a->config));
     tl_progress_start(&a->progress, "auditing blocks", 0);
 }
@@ -181,13 +180,10 @@ static enum tl_status audit_export(struct tl_audit_outcome *outcome, const char 
 static enum tl_status compare_stores(const struct auditor *a, struct tl_store *store,
                                      struct tl_why *why)
 {
-    static const uint8_t contract_end = 0xc0;
-    static const uint8_t state_end = TL_STATE_KEY_PLAIN;
-    const uint8_t *end = a->config.resume ? &state_end : &contract_end;
+    const uint8_t end = a->config.resume ? TL_STATE_KEY_PLAIN : TL_KEY_BLOCK;
     struct tl_audit_difference first;
     char hex[2u * TL_STORE_KEY_MAX + 1u] = "";
-    enum tl_status status =
-        tl_audit_compare(a->config.scratch, store, TL_BYTES_NONE, tl_bytes(end, 1), &first);
+    enum tl_status status = tl_audit_compare(a->config.scratch, store, end, &first);
 
     if (status == TL_OK)
         return TL_OK;

@@ -18,8 +18,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BLOCK_MEMORY ((size_t)24 << 20) /* as a node's slot_bytes */
-
 /* Set by SIGINT and SIGTERM; a signal handler can be told in no other way. */
 static volatile sig_atomic_t stop_asked;
 
@@ -405,11 +403,11 @@ static enum tl_status run_audit(struct follow *f, struct tl_audit_report *report
         .host = f,
         .live = true,
         .paused = on_pause,
-        .block_bytes = BLOCK_MEMORY};
-    memory = tl_mem_new(1, tl_audit_bytes(&f->config));
+        .block_bytes = TL_BLOCK_ROOM_BYTES};
+    memory = tl_mem_reserve(tl_audit_bytes(&f->config));
     source = tl_feed_source(&f->feed);
     status = save_fork(f, tl_audit_run(&f->config, &source, memory, report));
-    tl_mem_free(memory);
+    tl_mem_release(memory, tl_audit_bytes(&f->config));
     tl_mem_free(contract);
     return status;
 }

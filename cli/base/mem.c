@@ -1,5 +1,5 @@
 /* mem.c -- allocates or ends the program; calls nothing that might allocate to say so. */
-#define _DEFAULT_SOURCE /* madvise */
+#define _DEFAULT_SOURCE /* madvise, MAP_ANONYMOUS, MAP_NORESERVE */
 #include "mem.h"
 
 #include "tl/status.h"
@@ -56,6 +56,22 @@ void *tl_mem_new(size_t count, size_t size)
     if (count * size >= 32u * LARGE_PAGE)
         ask_large_pages(memory, count * size);
     return memory;
+}
+
+void *tl_mem_reserve(size_t bytes)
+{
+    void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE,
+                        MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+
+    if (memory == MAP_FAILED)
+        tl_mem_out();
+    return memory;
+}
+
+void tl_mem_release(void *memory, size_t bytes)
+{
+    if (memory != NULL)
+        (void)munmap(memory, bytes);
 }
 
 void *tl_mem_grow(void *memory, size_t *cap, size_t need, size_t size)

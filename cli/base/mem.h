@@ -21,5 +21,9 @@ void tl_mem_free(void *memory);
 TL_NORETURN void tl_mem_out(void);
 /* tl_mem_json has it tell so as an object on stdout, as say.h does with other errors. */
 void tl_mem_json(bool on);
+/* tl_mem_reserve: zeroed address space of which little will be used; it may be more than the
+ * machine's memory.  It goes back by tl_mem_release, which takes NULL too. */
+void *tl_mem_reserve(size_t bytes);
+void tl_mem_release(void *memory, size_t bytes);
 
 #endif

@@ -238,7 +238,7 @@ static enum tl_status audited(struct walk *walk, const struct tl_audit_source *s
                                      .books = after_block,
                                      .host = walk,
                                      .books_each_block = true,
-                                     .block_bytes = TL_REPLICA_SLOT_BYTES};
+                                     .block_bytes = TL_BLOCK_ROOM_BYTES};
     void *memory;
     enum tl_status status;
 

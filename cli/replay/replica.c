@@ -13,14 +13,15 @@ enum tl_status tl_replica_open(struct tl_replica *replica, const struct tl_genes
                                      .chain_id = genesis->chain_id,
                                      .store = store,
                                      .slots = TL_REPLICA_SLOTS,
-                                     .slot_bytes = TL_REPLICA_SLOT_BYTES};
+                                     .slot_bytes = TL_BLOCK_ROOM_BYTES};
     enum tl_status status;
 
     *replica = (struct tl_replica){.store = store};
     replica->contract_memory = tl_mem_new(1, tl_contract_bytes());
     replica->contract = tl_contract_init(replica->contract_memory, &rules);
     config.executor = tl_contract_executor(replica->contract);
-    replica->chain_memory = tl_mem_new(1, tl_chain_bytes(&config));
+    replica->chain_bytes = tl_chain_bytes(&config);
+    replica->chain_memory = tl_mem_reserve(replica->chain_bytes);
     status = tl_chain_open(&replica->chain, replica->chain_memory, &config);
     if (status != TL_OK) {
         tl_replica_close(replica);
@@ -31,7 +32,7 @@ enum tl_status tl_replica_open(struct tl_replica *replica, const struct tl_genes
 
 void tl_replica_close(struct tl_replica *replica)
 {
-    tl_mem_free(replica->chain_memory);
+    tl_mem_release(replica->chain_memory, replica->chain_bytes);
     tl_mem_free(replica->contract_memory);
     *replica = (struct tl_replica){0};
 }

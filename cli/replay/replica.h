@@ -13,13 +13,13 @@
 
 #include "client/genesis_file.h"
 
-#define TL_REPLICA_SLOTS      64u
-#define TL_REPLICA_SLOT_BYTES (24u << 20)
+#define TL_REPLICA_SLOTS 64u
 
 struct tl_replica {
     struct tl_store *store; /* borrowed */
     void *contract_memory;
     void *chain_memory;
+    size_t chain_bytes;
     struct tl_contract *contract;
     struct tl_chain *chain;
 };

@@ -304,7 +304,11 @@ struct tl_contract *tl_contract_init(void *memory, const struct tl_contract_conf
 {
     struct tl_contract *k = memory;
 
-    memset(k, 0, sizeof *k);
+    memset(k, 0, offsetof(struct tl_contract, policy));
+    for (uint32_t i = 0; i < POLICY_SLOTS; i++)
+        k->policy[i].used = 0;
+    for (uint32_t i = 0; i < TABLE_SLOTS; i++)
+        k->table[i].used = 0;
     k->genesis = config->genesis;
     k->watch = config->watch;
     k->slice_steps = config->slice_steps == 0 ? TL_DAY_SLICE_STEPS : config->slice_steps;
@@ -323,7 +327,8 @@ void tl_contract_turn(struct tl_contract *contract, const struct tl_epoch *epoch
 
 struct tl_executor tl_contract_executor(struct tl_contract *contract)
 {
-    struct tl_executor executor = {.run = run_block, .notes = tl_notes_of, .host = contract};
+    struct tl_executor executor = {
+        .run = run_block, .notes = tl_notes_of, .stood = tl_notes_stood_of, .host = contract};
     struct tl_hasher hasher;
 
     tl_hasher_domain(&hasher, "tallystick/contract/v1");

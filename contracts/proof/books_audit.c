@@ -133,14 +133,21 @@ static bool visit(void *context, struct tl_bytes key, struct tl_bytes value)
     return true;
 }
 
+static enum tl_status see_class(struct tl_books *books, struct tl_overlay *state, uint8_t from)
+{
+    const uint8_t to = (uint8_t)(from + 1u);
+
+    return tl_overlay_scan(state, tl_bytes(&from, 1), tl_bytes(&to, 1), visit, books);
+}
+
 enum tl_status tl_books_check(void *host, struct tl_overlay *state, const char **why)
 {
-    static const uint8_t from = 0;
-    static const uint8_t to = TL_STATE_KEY_PLAIN;
     enum tl_status status;
 
     tl_books_init(host);
     *why = NULL;
-    status = tl_overlay_scan(state, tl_bytes(&from, 1), tl_bytes(&to, 1), visit, host);
+    status = see_class(host, state, TL_STATE_CASE);
+    if (status == TL_OK)
+        status = see_class(host, state, TL_STATE_LEDGER);
     return status == TL_OK ? tl_books_verdict(host, why) : status;
 }

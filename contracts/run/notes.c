@@ -8,7 +8,6 @@
 
 #include "tl/check.h"
 #include "tl/genesis.h"
-#include "tl/keys.h"
 
 void tl_notes_start(struct run *r)
 {
@@ -32,7 +31,7 @@ void tl_notes_leaf(struct run *r, uint64_t leaf, uint8_t author)
 
     if (leaf - r->first_leaf != r->k->notes || r->k->notes == TL_BLOCK_LEAVES_MAX)
         return;
-    r->k->notes++;
+    r->k->stood[r->k->notes++].len = 0;
     tl_note_write(place(r, leaf), &note);
 }
 
@@ -89,18 +88,19 @@ static bool same_stood(const struct tl_case_stood *a, const struct tl_case_stood
 /* Noted with the case's newest leaf.  Many a leaf changes none of it: a letter, a call. */
 static void note_stood(struct run *r, struct work *w)
 {
-    uint8_t bytes[TL_STOOD_BYTES_MAX];
-    struct tl_buf out = tl_buf(bytes, sizeof bytes);
     struct tl_case_stood now = stood_now(&w->c, w->stood.on);
-    struct tl_key key = tl_key_number(TL_KEY_STOOD, w->c.last_leaf);
+    struct stood_note *note;
+    struct tl_buf out;
 
     if (same_stood(&now, &w->stood) || w->c.last_leaf < r->first_leaf ||
         place(r, w->c.last_leaf) == NULL || r->status != TL_OK)
         return;
     w->stood = now;
+    note = &r->k->stood[w->c.last_leaf - r->first_leaf];
+    out = tl_buf(note->bytes, sizeof note->bytes);
     tl_record_write(&tl_case_stood_record, &now, &out);
     TL_CHECK(!out.full);
-    tl_run_fail(r, tl_overlay_put(r->state, tl_key_bytes(&key), tl_buf_bytes(&out)));
+    note->len = (uint8_t)out.len;
 }
 
 void tl_notes_day(struct run *r, struct work *w, int32_t on)
@@ -135,4 +135,12 @@ struct tl_bytes tl_notes_of(void *contract)
     const struct tl_contract *k = contract;
 
     return tl_bytes(k->note, (size_t)k->notes * TL_LEAF_NOTE_BYTES);
+}
+
+struct tl_bytes tl_notes_stood_of(void *contract, uint32_t nth)
+{
+    const struct tl_contract *k = contract;
+
+    TL_CHECK(nth < k->notes);
+    return tl_bytes(k->stood[nth].bytes, k->stood[nth].len);
 }

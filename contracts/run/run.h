@@ -81,6 +81,12 @@ struct work {
     uint8_t out[TL_CASE_BYTES_MAX];
 };
 
+/* A tl_case_stood, encoded. */
+struct stood_note {
+    uint8_t len;
+    uint8_t bytes[TL_STOOD_BYTES_MAX];
+};
+
 #define TRIAL_BYTES ((size_t)512 << 10)
 
 struct tl_contract {
@@ -97,8 +103,6 @@ struct tl_contract {
     uint32_t admitted_rules;                   /* version of the rules in that epoch */
     uint8_t epoch_plan[TL_EPOCH_PLAN_MAX];     /* what `epoch` borrows */
     uint64_t policy_clock;
-    struct policy_slot policy[POLICY_SLOTS];
-    struct table_slot table[TABLE_SLOTS];
     struct law_book book;          /* as the run that loaded it found it */
     struct tl_law_here here;       /* for the case at hand */
     const struct tl_law_here *law; /* it, or NULL where rules know no tables */
@@ -121,9 +125,13 @@ struct tl_contract {
     struct tl_schedule_row row[TL_SCHEDULE_ROWS_MAX];
     uint8_t schedule[TL_SCHEDULE_ROWS_MAX * 40u];
     struct tl_instalment instalment[TL_SCHEDULE_ROWS_MAX + 1u];
+    uint32_t notes; /* on leaves of the run that was last */
+    /* Megabytes of which most ledgers use little: written before they are read, never cleared. */
+    struct policy_slot policy[POLICY_SLOTS];
+    struct table_slot table[TABLE_SLOTS];
     uint8_t trial[TRIAL_BYTES]; /* what an answer to a question would write */
-    uint32_t notes;             /* on leaves of the run that was last */
     uint8_t note[TL_BLOCK_LEAVES_MAX * TL_LEAF_NOTE_BYTES];
+    struct stood_note stood[TL_BLOCK_LEAVES_MAX];
 };
 
 /* While a day's work is left each entry carries that many due cases along: facts
@@ -263,6 +271,7 @@ void tl_notes_stood(const struct run *r, struct work *w);
 void tl_notes_day(struct run *r, struct work *w, int32_t on);
 void tl_notes_timer(struct run *r, struct work *w, int32_t on);
 struct tl_bytes tl_notes_of(void *contract);
+struct tl_bytes tl_notes_stood_of(void *contract, uint32_t nth);
 
 /* double_entry.c */
 void tl_books_post(struct run *r, uint16_t currency, struct side debit, struct side credit,

@@ -69,6 +69,11 @@ uint32_t tl_law_fixes(uint32_t rules)
            (tl_rules_include(rules, FIX_LOCAL_TIME) ? TL_LAW_FIX_TIME : 0u);
 }
 
+bool tl_rules_have_room(uint32_t version)
+{
+    return version >= 14;
+}
+
 /* The first version that knows entries of a type. */
 static uint32_t type_since(uint16_t type)
 {

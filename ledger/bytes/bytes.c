@@ -50,39 +50,6 @@ bool tl_id_is_zero(const struct tl_id *id)
     return all_zero(id->b, sizeof id->b);
 }
 
-void tl_put_u16be(uint8_t out[2], uint16_t value)
-{
-    out[0] = (uint8_t)(value >> 8);
-    out[1] = (uint8_t)value;
-}
-
-void tl_put_u32be(uint8_t out[4], uint32_t value)
-{
-    tl_put_u16be(out, (uint16_t)(value >> 16));
-    tl_put_u16be(out + 2, (uint16_t)value);
-}
-
-void tl_put_u64be(uint8_t out[8], uint64_t value)
-{
-    tl_put_u32be(out, (uint32_t)(value >> 32));
-    tl_put_u32be(out + 4, (uint32_t)value);
-}
-
-uint16_t tl_get_u16be(const uint8_t in[2])
-{
-    return (uint16_t)((uint32_t)in[0] << 8 | in[1]);
-}
-
-uint32_t tl_get_u32be(const uint8_t in[4])
-{
-    return (uint32_t)tl_get_u16be(in) << 16 | tl_get_u16be(in + 2);
-}
-
-uint64_t tl_get_u64be(const uint8_t in[8])
-{
-    return (uint64_t)tl_get_u32be(in) << 32 | tl_get_u32be(in + 4);
-}
-
 void tl_hex(char *out, struct tl_bytes bytes)
 {
     static const char digits[] = "0123456789abcdef";

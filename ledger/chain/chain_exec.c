@@ -193,9 +193,12 @@ static enum tl_status apply_with_room(struct tl_chain *chain, struct tl_chain_sl
                                       const struct base *base, struct tl_exec_block *block,
                                       struct tl_applied *applied)
 {
-    enum tl_status status = apply(chain, slot, base, block, applied);
     size_t parts = slot->unsealed.justification.len + block->envelopes.raw.len + BLOCK_OVERHEAD;
+    bool fills = slot->room_bytes == 0 || (slot->one_may_fill && block->envelopes.count == 1);
+    enum tl_status status;
 
+    slot->arena.size = fills ? chain->config.slot_bytes : slot->room_bytes;
+    status = apply(chain, slot, base, block, applied);
     if (status == TL_OK && slot->arena.size - slot->arena.used < 2u * parts)
         return TL_ERR_NO_MEMORY;
     return status;
@@ -302,6 +305,9 @@ static enum tl_status build_normal(struct tl_chain *chain, struct tl_chain_slot 
 
     if (block.time_ms <= base->time_ms)
         block.time_ms = base->time_ms + 1;
+    TL_CHECK(proposal->room_bytes <= chain->config.slot_bytes);
+    slot->room_bytes = proposal->room_bytes;
+    slot->one_may_fill = proposal->one_may_fill;
     slot->unsealed.justification = proposal->justification;
     status = apply_most(chain, slot, base, &block, &applied, built);
     if (status == TL_OK)

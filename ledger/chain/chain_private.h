@@ -6,9 +6,9 @@
 
 /* Of a slot beyond what its block may write, for what comes after the verdict on it: its
  * seal, which may double the table of its keys, the links that scans by its children put
- * beside them, and the notes on its leaves.  24 MiB hold no 200,000 keys, so that is 4 MiB and 32
- * bytes a key; notes take less than half a MiB. */
-#define TL_SEAL_ROOM ((size_t)12 << 20)
+ * beside them, and the notes on its leaves.  32 MiB hold no 250,000 keys, so that is 8 MiB and 32
+ * bytes a key; notes take less than 3.5 MiB. */
+#define TL_SEAL_ROOM ((size_t)20 << 20)
 
 enum tl_slot_stage {
     TL_SLOT_FREE,
@@ -25,7 +25,9 @@ struct tl_chain_slot {
     struct tl_arena arena;
     struct tl_overlay *state;
     struct tl_frontier frontier;
-    struct tl_bytes block;    /* empty: built, not sealed yet */
+    struct tl_bytes block; /* empty: built, not sealed yet */
+    size_t room_bytes;     /* of a block that is being built: as its proposal says */
+    bool one_may_fill;
     struct tl_block unsealed; /* what a built block is encoded from */
 };
 

@@ -24,6 +24,39 @@ void tl_note_write(uint8_t out[TL_LEAF_NOTE_BYTES], const struct tl_leaf_note *n
     tl_put_u32be(out + 1, note->parties);
 }
 
+/* The page that begins with the nth of the block's `count` leaves. */
+static enum tl_status put_stood(const struct tl_executor *executor,
+                                const struct tl_chain_slot *slot, uint32_t nth, uint32_t count)
+{
+    struct tl_key key = tl_key_number(TL_KEY_STOOD, slot->header.log_size - count + nth);
+    uint32_t end = count - nth < TL_STOOD_LEAVES ? count : nth + TL_STOOD_LEAVES;
+    uint8_t bytes[TL_STOOD_PAGE_BYTES];
+    struct tl_buf page = tl_buf(bytes, sizeof bytes);
+
+    for (uint32_t i = nth; i < end; i++) {
+        struct tl_bytes stood = executor->stood(executor->host, i);
+
+        TL_CHECK(stood.len <= TL_STOOD_BYTES_MAX);
+        tl_buf_byte(&page, (uint8_t)stood.len);
+        tl_buf_put(&page, stood.ptr, stood.len);
+    }
+    if (page.len == end - nth)
+        return TL_OK;
+    return tl_overlay_put(slot->state, tl_key_bytes(&key), tl_buf_bytes(&page));
+}
+
+static enum tl_status put_all_stood(const struct tl_executor *executor,
+                                    const struct tl_chain_slot *slot, uint32_t count)
+{
+    enum tl_status status = TL_OK;
+
+    if (executor->stood == NULL)
+        return TL_OK;
+    for (uint32_t nth = 0; nth < count && status == TL_OK; nth += TL_STOOD_LEAVES)
+        status = put_stood(executor, slot, nth, count);
+    return status;
+}
+
 enum tl_status tl_chain_put_notes(const struct tl_chain *chain, const struct tl_chain_slot *slot)
 {
     const struct tl_executor *executor = &chain->config.executor;
@@ -41,7 +74,7 @@ enum tl_status tl_chain_put_notes(const struct tl_chain *chain, const struct tl_
     tl_put_u64be(room, slot->header.height);
     tl_put_u64be(room + 8, slot->header.time_ms);
     memcpy(room + TL_NOTES_HEAD, notes.ptr, notes.len);
-    return TL_OK;
+    return put_all_stood(executor, slot, (uint32_t)(notes.len / TL_LEAF_NOTE_BYTES));
 }
 
 static bool take_end(void *context, struct tl_bytes key, struct tl_bytes value)
@@ -68,15 +101,51 @@ static enum tl_status read_notes(struct tl_notes *out, uint64_t end, struct tl_b
     return TL_OK;
 }
 
-enum tl_status tl_chain_stood(struct tl_chain *chain, uint64_t leaf, struct tl_bytes *out)
+static enum tl_status read_stood(struct tl_stood_page *page, struct tl_bytes value, uint64_t count)
 {
-    struct tl_key key = tl_key_number(TL_KEY_STOOD, leaf);
-    enum tl_status status = tl_overlay_get(chain->view, tl_key_bytes(&key), out);
+    size_t at = 0;
 
-    if (status != TL_ERR_NOT_FOUND)
-        return status;
-    *out = TL_BYTES_NONE;
-    return TL_OK;
+    if (value.len > sizeof page->bytes)
+        return TL_ERR_CORRUPT;
+    memcpy(page->bytes, value.ptr, value.len);
+    for (uint64_t i = 0; i < count; i++) {
+        if (at >= value.len || value.ptr[at] > TL_STOOD_BYTES_MAX)
+            return TL_ERR_CORRUPT;
+        page->of[i] = tl_bytes(page->bytes + at + 1, value.ptr[at]);
+        at += 1u + value.ptr[at];
+    }
+    return at == value.len ? TL_OK : TL_ERR_CORRUPT;
+}
+
+static enum tl_status load_stood(struct tl_chain *chain, const struct tl_notes *notes,
+                                 uint64_t leaf, struct tl_stood_page *page)
+{
+    uint64_t first = leaf - (leaf - notes->first) % TL_STOOD_LEAVES;
+    uint64_t count = notes->end - first < TL_STOOD_LEAVES ? notes->end - first : TL_STOOD_LEAVES;
+    struct tl_key key = tl_key_number(TL_KEY_STOOD, first);
+    struct tl_bytes value;
+    enum tl_status status = tl_overlay_get(chain->view, tl_key_bytes(&key), &value);
+
+    memset(page->of, 0, count * sizeof page->of[0]);
+    if (status == TL_OK)
+        status = read_stood(page, value, count);
+    else if (status == TL_ERR_NOT_FOUND)
+        status = TL_OK;
+    page->first = first;
+    page->end = status == TL_OK ? first + count : first;
+    return status;
+}
+
+enum tl_status tl_chain_stood(struct tl_chain *chain, const struct tl_notes *notes, uint64_t leaf,
+                              struct tl_stood_page *page, struct tl_bytes *out)
+{
+    enum tl_status status = TL_OK;
+
+    TL_CHECK(leaf >= notes->first && leaf < notes->end);
+    if (leaf < page->first || leaf >= page->end)
+        status = load_stood(chain, notes, leaf, page);
+    *out = status == TL_OK ? page->of[leaf - page->first] : TL_BYTES_NONE;
+    return status;
 }
 
 enum tl_status tl_chain_notes(struct tl_chain *chain, uint64_t leaf, struct tl_notes *out)

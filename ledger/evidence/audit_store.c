@@ -4,10 +4,9 @@
 
 #include "tl/check.h"
 #include "tl/keys.h"
+#include "tl/store_mem.h"
 
 #include <string.h>
-
-#define LEAF_HEAD_BYTES 4u
 
 /* ---- a stopped node's store as a source ---- */
 
@@ -51,44 +50,14 @@ static enum tl_status next_block(struct tl_audit_store *store, struct tl_audit_i
     return TL_OK;
 }
 
-static bool keep_ahead(void *context, uint64_t index, struct tl_bytes leaf)
-{
-    struct tl_audit_store *store = context;
-    size_t room = sizeof store->ahead - store->ahead_used;
-
-    (void)index;
-    if (room < LEAF_HEAD_BYTES || leaf.len > room - LEAF_HEAD_BYTES)
-        return false;
-    tl_put_u32be(store->ahead + store->ahead_used, (uint32_t)leaf.len);
-    memcpy(store->ahead + store->ahead_used + LEAF_HEAD_BYTES, leaf.ptr, leaf.len);
-    store->ahead_used += LEAF_HEAD_BYTES + leaf.len;
-    return true;
-}
-
-/* Whatever can be read of the block's leaves; a fault is told where it is met. */
-static enum tl_status read_ahead(struct tl_audit_store *store)
-{
-    enum tl_status status;
-
-    store->ahead_used = store->ahead_given = 0;
-    status = tl_chain_leaves(store->chain, store->leaf, store->header.log_size, keep_ahead, store);
-    return store->ahead_used != 0 ? TL_OK : status == TL_OK ? TL_ERR_CORRUPT : status;
-}
-
 static enum tl_status next_leaf(struct tl_audit_store *store, struct tl_audit_item *item,
                                 const char **why)
 {
-    enum tl_status status = store->ahead_given < store->ahead_used ? TL_OK : read_ahead(store);
-    const uint8_t *at = store->ahead + store->ahead_given;
-
     *why = "a stored leaf cannot be read";
     item->kind = TL_AUDIT_LEAF;
     item->index = store->leaf++;
-    if (status != TL_OK)
-        return damage(status);
-    item->bytes = tl_bytes(at + LEAF_HEAD_BYTES, tl_get_u32be(at));
-    store->ahead_given += LEAF_HEAD_BYTES + item->bytes.len;
-    return TL_OK;
+    return damage(tl_leaf_reader_get(&store->reader, store->chain, item->index,
+                                     store->header.log_size, &item->bytes));
 }
 
 static void give_end(const struct tl_audit_store *store, struct tl_audit_item *item)
@@ -141,7 +110,6 @@ struct tl_audit_source tl_audit_store_source(struct tl_audit_store *store)
 /* ---- two stores, key by key ---- */
 
 struct comparison {
-    struct tl_bytes from;
     struct tl_bytes to;
     struct tl_store *other;
     struct tl_audit_difference *first;
@@ -188,30 +156,20 @@ static enum tl_status compare_side(struct comparison *comparison, struct tl_stor
     comparison->other = other;
     comparison->status = TL_OK;
     comparison->pairs = 0;
-    status = tl_store_scan(one, comparison->from, comparison->to, compare_pair, comparison);
+    status = tl_store_scan(one, TL_BYTES_NONE, comparison->to, compare_pair, comparison);
     return status == TL_OK ? comparison->status : status;
 }
 
-static bool count_pair(void *context, struct tl_bytes key, struct tl_bytes value)
-{
-    (void)key, (void)value;
-    ++*(uint64_t *)context;
-    return true;
-}
-
 /* Where `a` has all pairs of `b` and as many, it has no others. */
-enum tl_status tl_audit_compare(struct tl_store *a, struct tl_store *b, struct tl_bytes from,
-                                struct tl_bytes to, struct tl_audit_difference *first)
+enum tl_status tl_audit_compare(struct tl_store *a, struct tl_store *b, uint8_t end,
+                                struct tl_audit_difference *first)
 {
-    struct comparison comparison = {.from = from, .to = to, .first = first};
-    uint64_t pairs = 0;
+    struct comparison comparison = {.to = tl_bytes(&end, 1), .first = first};
     enum tl_status status;
 
     memset(first, 0, sizeof *first);
     status = compare_side(&comparison, b, a);
-    if (status == TL_OK)
-        status = tl_store_scan(a, from, to, count_pair, &pairs);
-    if (status == TL_OK && (comparison.found || pairs != comparison.pairs))
+    if (status == TL_OK && (comparison.found || tl_store_mem_count(a, end) != comparison.pairs))
         status = compare_side(&comparison, a, b);
     if (status != TL_OK)
         return status;

@@ -2,7 +2,11 @@
  *
  * Order is made only where somebody scans: keys of one first byte are put into
  * a skip list when a scan first needs them, so the thousands of keys nobody
- * scans (leaves, buckets, cases) never pay for it. */
+ * scans (leaves, buckets, cases) never pay for it.
+ *
+ * A block whose writes do not fit its arena is invalid, so what is taken from the arena here is a
+ * rule of the ledger: with less, a leader would propose what members with an older program refuse;
+ * with more, stored blocks might not replay. */
 #include "tl/overlay.h"
 
 #include "bytes/arena_room.h"
@@ -22,6 +26,7 @@
 /* What was written.  Empty: a deletion. */
 struct value {
     size_t len;
+    size_t spare[3]; /* to the size that 0.1.0 counts */
     uint8_t data[];
 };
 
@@ -76,7 +81,7 @@ struct tl_overlay *tl_overlay_new(struct tl_arena *arena, struct tl_overlay *par
         return NULL;
     overlay->arena = arena;
     overlay->parent = parent;
-    overlay->base = base;
+    overlay->base = base == NULL && parent != NULL ? parent->base : base;
     overlay->slots = slots;
     overlay->slot_count = FIRST_SLOTS;
     overlay->last = &overlay->first;
@@ -422,20 +427,11 @@ static enum tl_status open_cursors(struct merge *merge, struct tl_overlay *top,
     return TL_OK;
 }
 
-/* The class of the last key that can lie below `to`.  Not one more: the next may
- * hold thousands of keys nobody wants in order. */
-static uint32_t last_class_below(struct tl_bytes to)
-{
-    if (to.len == 0)
-        return CLASSES - 1;
-    return to.len == 1 && to.ptr[0] != 0 ? to.ptr[0] - 1u : to.ptr[0];
-}
-
 enum tl_status tl_overlay_scan(struct tl_overlay *overlay, struct tl_bytes from, struct tl_bytes to,
                                tl_overlay_visit *visit, void *context)
 {
     struct merge merge = {
-        .last_class = last_class_below(to), .to = to, .visit = visit, .context = context};
+        .last_class = tl_last_class_below(to), .to = to, .visit = visit, .context = context};
     enum tl_status status;
 
     if (to.len != 0 && tl_bytes_cmp(from, to) >= 0)

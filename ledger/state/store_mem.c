@@ -18,7 +18,7 @@
 #define SLOT_SHARE 512u
 #define SLOTS_MAX  ((size_t)1 << 31)
 #define CLASSES    256u
-#define AHEAD      8u /* writes of a batch whose places are fetched before their turn */
+#define AHEAD      8u /* writes of a batch whose nodes are fetched before their turn */
 
 /* A piece of memory that waits to be used again. */
 struct piece {
@@ -35,13 +35,20 @@ struct node {
     struct node *next[]; /* `height` links, then the key */
 };
 
+/* Most keys that are looked for in vain need no look at any node, which is far away in memory. */
+struct slot {
+    struct node *first;
+    uint64_t marks; /* mark_of each key that is or was here */
+};
+
 struct store_mem {
     struct tl_store base;
     struct tl_arena arena;
     struct piece *free_list[SIZES];
     struct node *head[LEVELS];
     struct node *fresh[CLASSES]; /* by first byte, joined by next[0]: without a place yet */
-    struct node **slot;
+    uint64_t count[CLASSES];
+    struct slot *slot;
     uint32_t slot_mask;
     struct node *batch;
     struct node **batch_end;
@@ -60,18 +67,11 @@ static struct tl_bytes node_key(const struct node *node)
 /* Rounds up to a size class and says which. */
 static size_t size_class(size_t *len)
 {
-    size_t size = PIECE_MIN;
-    size_t step = PIECE_MIN / 4;
-    size_t number = 0;
+    size_t last = *len <= PIECE_MIN ? PIECE_MIN - 1u : *len - 1u;
+    uint32_t shift = 61u - (uint32_t)__builtin_clzll(last); /* leaves three bits: 4 to 7 */
 
-    while (size < *len) {
-        size += step;
-        number++;
-        if (number % 4 == 0)
-            step *= 2;
-    }
-    *len = size;
-    return number;
+    *len = ((last >> shift) + 1u) << shift;
+    return (size_t)shift * 4u + (last >> shift) - 15u;
 }
 
 /* Memory as it is. */
@@ -85,6 +85,7 @@ static void *take(struct store_mem *mem, size_t len)
     if (piece == NULL)
         return tl_arena_room(&mem->arena, len);
     mem->free_list[number] = piece->next;
+    __builtin_prefetch(piece->next);
     return piece;
 }
 
@@ -152,23 +153,43 @@ static void order_class(struct store_mem *mem, uint32_t number)
     }
 }
 
-/* The link that points at a key's node, or at the end of its slot. */
+static uint64_t mark_of(uint32_t mixed)
+{
+    return UINT64_C(1) << (mixed >> 26);
+}
+
+/* Keys that differ in their last byte alone have slots side by side: numbered ones come in rows. */
+static uint32_t mix(struct tl_bytes key)
+{
+    uint64_t row;
+
+    if (key.len == 0)
+        return 0;
+    row = tl_key_mix(tl_bytes(key.ptr, key.len - 1u)) * 0x9e3779b97f4a7c15u;
+    return (uint32_t)(row >> 32) + key.ptr[key.len - 1u];
+}
+
+/* The link that points at a key's node, or NULL. */
 static struct node **find(struct store_mem *mem, uint32_t mixed, struct tl_bytes key)
 {
-    struct node **at = &mem->slot[mixed & mem->slot_mask];
+    struct slot *slot = &mem->slot[mixed & mem->slot_mask];
 
-    while (*at != NULL && ((*at)->mixed != mixed || !tl_bytes_eq(node_key(*at), key)))
-        at = &(*at)->beside;
-    return at;
+    if ((slot->marks & mark_of(mixed)) == 0)
+        return NULL;
+    for (struct node **at = &slot->first; *at != NULL; at = &(*at)->beside) {
+        if ((*at)->mixed == mixed && tl_bytes_eq(node_key(*at), key))
+            return at;
+    }
+    return NULL;
 }
 
 static enum tl_status mem_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)
 {
-    const struct node *node = *find(self(store), (uint32_t)tl_key_mix(key), key);
+    struct node **at = find(self(store), mix(key), key);
 
-    if (node == NULL)
+    if (at == NULL)
         return TL_ERR_NOT_FOUND;
-    *value = tl_bytes(node->value, node->value_len);
+    *value = tl_bytes((*at)->value, (*at)->value_len);
     return TL_OK;
 }
 
@@ -176,7 +197,7 @@ static enum tl_status mem_scan(struct tl_store *store, struct tl_bytes from, str
                                tl_store_visit *visit, void *context)
 {
     struct store_mem *mem = self(store);
-    uint32_t last = to.len == 0 ? CLASSES - 1 : class_of(to);
+    uint32_t last = tl_last_class_below(to);
 
     for (uint32_t number = class_of(from); number <= last; number++)
         order_class(mem, number);
@@ -191,14 +212,13 @@ static enum tl_status mem_scan(struct tl_store *store, struct tl_bytes from, str
 
 static struct node *gather(struct store_mem *mem, struct tl_bytes key)
 {
-    uint64_t mixed = tl_key_mix(key);
-    uint32_t height = tl_tower_height(mixed, LEVELS);
+    uint32_t height = tl_tower_height(tl_key_mix(key), LEVELS);
     struct node *node = take(mem, node_bytes(height, key.len));
 
     if (node == NULL)
         return NULL;
     memset(node, 0, node_bytes(height, 0));
-    node->mixed = (uint32_t)mixed;
+    node->mixed = mix(key);
     node->height = height;
     node->key_len = key.len;
     memcpy(&node->next[height], key.ptr, key.len);
@@ -242,11 +262,15 @@ static enum tl_status mem_del(struct tl_store *store, struct tl_bytes key)
     return TL_OK;
 }
 
-static void insert(struct store_mem *mem, struct node *node, struct node **slot)
+static void insert(struct store_mem *mem, struct node *node)
 {
+    struct slot *slot = &mem->slot[node->mixed & mem->slot_mask];
     struct node **fresh = &mem->fresh[class_of(node_key(node))];
 
-    *slot = node;
+    mem->count[class_of(node_key(node))]++;
+    node->beside = slot->first;
+    slot->first = node;
+    slot->marks |= mark_of(node->mixed);
     node->next[0] = *fresh;
     *fresh = node;
 }
@@ -262,6 +286,7 @@ static void remove_at(struct store_mem *mem, struct node **slot)
         TL_INVARIANT(links[level][level] == node);
         links[level][level] = node->next[level];
     }
+    mem->count[class_of(node_key(node))]--;
     *slot = node->beside;
     give_back(mem, node->value, node->value_len);
     free_node(mem, node);
@@ -271,10 +296,10 @@ static void remove_at(struct store_mem *mem, struct node **slot)
 static void apply(struct store_mem *mem, struct node *op)
 {
     struct node **slot = find(mem, op->mixed, node_key(op));
-    struct node *old = *slot;
+    struct node *old = slot == NULL ? NULL : *slot;
 
     if (old == NULL && op->value != NULL) {
-        insert(mem, op, slot);
+        insert(mem, op);
         return;
     }
     if (old != NULL && op->value != NULL) {
@@ -305,20 +330,36 @@ static struct node *foresee(const struct store_mem *mem, struct node *op)
     return op->beside;
 }
 
+/* Its slot has come by now. */
+static struct node *foresee_node(const struct store_mem *mem, struct node *op)
+{
+    const struct slot *slot;
+
+    if (op == NULL)
+        return NULL;
+    slot = &mem->slot[op->mixed & mem->slot_mask];
+    if ((slot->marks & mark_of(op->mixed)) != 0)
+        __builtin_prefetch(slot->first);
+    return op->beside;
+}
+
 static enum tl_status mem_commit(struct tl_store *store, bool sync)
 {
     struct store_mem *mem = self(store);
     struct node *op = take_batch(mem);
     struct node *ahead = op;
+    struct node *near = op;
 
     (void)sync;
-    for (uint32_t i = 0; i < AHEAD; i++)
-        ahead = foresee(mem, ahead);
+    for (uint32_t i = 0; i < AHEAD; i++) {
+        ahead = foresee(mem, foresee(mem, ahead));
+        near = foresee_node(mem, near);
+    }
     while (op != NULL) {
         struct node *next = op->beside;
 
         ahead = foresee(mem, ahead);
-        op->beside = NULL;
+        near = foresee_node(mem, near);
         apply(mem, op);
         op = next;
     }
@@ -354,7 +395,7 @@ struct tl_store *tl_store_mem_init(void *memory, size_t size)
         return NULL;
     while (slots < size / SLOT_SHARE && slots < SLOTS_MAX)
         slots *= 2;
-    mem->slot = tl_arena_take(&arena, slots * sizeof(struct node *));
+    mem->slot = tl_arena_take(&arena, slots * sizeof *mem->slot);
     if (mem->slot == NULL)
         return NULL;
     mem->slot_mask = (uint32_t)(slots - 1);
@@ -362,4 +403,14 @@ struct tl_store *tl_store_mem_init(void *memory, size_t size)
     mem->arena = arena;
     mem->batch_end = &mem->batch;
     return &mem->base;
+}
+
+uint64_t tl_store_mem_count(struct tl_store *store, uint8_t end)
+{
+    uint64_t count = 0;
+
+    TL_CHECK(store->ops == &mem_ops);
+    for (uint32_t number = 0; number < end; number++)
+        count += self(store)->count[number];
+    return count;
 }

@@ -148,7 +148,9 @@ static void build(struct tl_node *node, const struct tl_bft_effect *effect, stru
                                    .time_ms = tl_clock_wall_ms(),
                                    .leader = (uint8_t)node->self,
                                    .justification = justification,
-                                   .envelopes = c->envelopes};
+                                   .envelopes = c->envelopes,
+                                   .room_bytes = TL_BLOCK_FILL_BYTES,
+                                   .one_may_fill = tl_rules_have_room(node->epoch.genesis.rules)};
     struct tl_built result;
     enum tl_status st = tl_chain_build(node->chain, &proposal, &result);
 

@@ -13,6 +13,7 @@
 
 #include "tl/check.h"
 #include "tl/clock.h"
+#include "tl/leaf_reader.h"
 
 #include <string.h>
 
@@ -26,7 +27,10 @@ struct feed {
     uint64_t end; /* of the log */
     uint32_t limit;
     uint32_t work;
+    uint32_t in_a_row;     /* leaves given, halved by each that was passed over */
     struct tl_notes notes; /* of the block at hand, copied */
+    struct tl_stood_page stood;
+    struct tl_leaf_reader reader;
     struct tl_buf leaves;
     struct tl_buf cases;
     struct tl_id touched[TL_FEED_LEAVES_MAX];
@@ -88,18 +92,10 @@ static enum tl_status add_case(struct feed *f, const struct tl_id *id)
     return TL_OK;
 }
 
-/* How the leaf's case stood behind it, copied: the leaf is read after it. */
-static enum tl_status take_stood(struct feed *f, uint64_t index, uint8_t room[TL_STOOD_BYTES_MAX],
-                                 struct tl_bytes *out)
+/* How far to read ahead: a key that got many leaves in a row will get as many more. */
+static uint64_t wanted_end(const struct feed *f, uint64_t index)
 {
-    enum tl_status st = tl_chain_stood(f->node->chain, index, out);
-
-    if (st == TL_OK && out->len > TL_STOOD_BYTES_MAX)
-        return TL_ERR_CORRUPT;
-    if (st == TL_OK && out->len != 0)
-        memcpy(room, out->ptr, out->len);
-    out->ptr = room;
-    return st;
+    return f->end - index > f->in_a_row ? index + 1 + f->in_a_row : f->end;
 }
 
 /* TL_ERR_LIMIT: it is for the next page. */
@@ -110,19 +106,17 @@ static enum tl_status add_leaf(struct feed *f, uint64_t index, const struct tl_l
                                 .time_ms = f->notes.time_ms,
                                 .author = note->author};
     struct tl_id id = {{0}};
-    uint8_t stood[TL_STOOD_BYTES_MAX];
-    enum tl_status st = tl_chain_leaf(f->node->chain, index, &item.leaf);
+    enum tl_status st =
+        tl_leaf_reader_get(&f->reader, f->node->chain, index, wanted_end(f, index), &item.leaf);
 
-    if (st == TL_OK && f->leaves.len + item.leaf.len + sizeof stood + 64 > f->leaves.cap)
+    if (st == TL_OK && f->leaves.len + item.leaf.len + TL_STOOD_BYTES_MAX + 64 > f->leaves.cap)
         return TL_ERR_LIMIT;
     if (st == TL_OK && note->parties != 0)
         st = tl_leaf_case(item.leaf, &id);
     if (st == TL_OK && !tl_id_is_zero(&id)) {
-        st = add_case(f, &id); /* which reads, so the leaf is read again */
+        st = tl_chain_stood(f->node->chain, &f->notes, index, &f->stood, &item.stood);
         if (st == TL_OK)
-            st = take_stood(f, index, stood, &item.stood);
-        if (st == TL_OK)
-            st = tl_chain_leaf(f->node->chain, index, &item.leaf);
+            st = add_case(f, &id);
     }
     if (st == TL_OK)
         tl_list_add(&f->page.leaves, &f->leaves, &tl_feed_leaf_record, &item);
@@ -139,9 +133,14 @@ static enum tl_status look_at(struct feed *f, uint64_t index)
     note = tl_note_at(&f->notes, index);
     f->work += note.parties == 0 ? WORK_ONE : 1u;
     st = tl_leaf_feeds(f->node, &f->author, index, &note);
-    if (st == TL_ERR_DENIED)
+    if (st == TL_ERR_DENIED) {
+        f->in_a_row /= 2;
         return TL_OK;
-    return st == TL_OK ? add_leaf(f, index, &note) : st;
+    }
+    if (st == TL_OK)
+        st = add_leaf(f, index, &note);
+    f->in_a_row++;
+    return st;
 }
 
 /* ---- a page ---- */

@@ -114,7 +114,7 @@ static enum tl_status open_all(struct tl_noting *n)
     struct tl_chain_config chain = {.genesis = &n->node->genesis,
                                     .chain_id = n->node->chain_id,
                                     .slots = SLOTS,
-                                    .slot_bytes = TL_NODE_SLOT_BYTES};
+                                    .slot_bytes = TL_BLOCK_ROOM_BYTES};
     struct tl_why why;
     enum tl_status st = tl_store_rocksdb_open(&n->store, n->path, TL_STORE_CREATE, &why);
 

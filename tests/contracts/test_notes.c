@@ -173,18 +173,16 @@ static void check_stood(struct history *h, uint32_t no)
 {
     struct tl_case c = rig_case(&h->rig, no);
     struct tl_case_stood now = {0};
-    uint64_t base = 0;
+    struct tl_executor executor = tl_contract_executor(h->rig.contract);
     bool noted = false;
 
     for (uint32_t i = h->leaves; i-- > 0 && !noted;) {
         struct tl_bytes value;
-        struct tl_key key;
 
         if (h->leaf[i].case_no != no)
             continue;
-        base = base == 0 ? c.last_leaf - i : base;
-        key = tl_key_number(TL_KEY_STOOD, base + i);
-        noted = tl_overlay_get(h->rig.state, tl_key_bytes(&key), &value) == TL_OK;
+        value = executor.stood(executor.host, i);
+        noted = value.len != 0;
         if (noted)
             assert_int_equal(tl_record_decode(&tl_case_stood_record, &now, value), TL_OK);
     }

@@ -354,8 +354,7 @@ static void expect_difference(struct tl_store *a, struct tl_store *b, struct tl_
     struct tl_audit_difference first;
 
     for (uint32_t side = 0; side < 2; side++) {
-        assert_int_equal(tl_audit_compare(side == 0 ? a : b, side == 0 ? b : a, TL_BYTES_NONE,
-                                          tl_bytes(&end, 1), &first),
+        assert_int_equal(tl_audit_compare(side == 0 ? a : b, side == 0 ? b : a, end, &first),
                          TL_ERR_DIVERGED);
         assert_int_equal(first.key_len, key.len);
         assert_memory_equal(first.key, key.b, key.len);
@@ -392,9 +391,7 @@ static void a_store_is_audited_too(void **state)
     bench_init(&bench);
     if (audit_store(&bench, &report) != TL_OK)
         fail_msg("%s", report.text);
-    assert_int_equal(
-        tl_audit_compare(node.store, bench.scratch, TL_BYTES_NONE, tl_bytes(&end, 1), &first),
-        TL_OK);
+    assert_int_equal(tl_audit_compare(node.store, bench.scratch, end, &first), TL_OK);
     overwrite((struct tl_key){{0x02, 'q'}, 2}, tl_bytes_str("more"));
     expect_difference(node.store, bench.scratch, (struct tl_key){{0x02, 'q'}, 2});
     overwrite((struct tl_key){{0x01}, 1}, tl_bytes_str("more"));

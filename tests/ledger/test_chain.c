@@ -746,6 +746,50 @@ static void a_state_receipt_may_be_final_through_a_later_block(void **state)
     node_fini(&replica);
 }
 
+/* Each envelope writes 64 KiB more. */
+static enum tl_status run_heavy(void *host, const struct tl_exec_block *block,
+                                struct tl_overlay *state, const struct tl_leaf_sink *sink)
+{
+    static const uint8_t big[65536];
+    const struct tl_executor *inner = host;
+    enum tl_status status = inner->run(inner->host, block, state, sink);
+
+    for (uint32_t i = 0; i < block->envelopes.count && status == TL_OK; i++)
+        status = tl_overlay_put(state, tl_bytes_str("big"), tl_bytes(big, sizeof big));
+    return status;
+}
+
+/* Others may have less room for a block than we have. */
+static void a_leader_keeps_to_its_room(void **state)
+{
+    static const struct {
+        size_t room_kib;
+        bool one_may_fill;
+        uint32_t taken;
+    } want[] = {{0, false, 4}, {200, false, 2}, {200, true, 2}, {60, true, 1}, {60, false, 0}};
+    struct world heavy = world;
+    struct node node;
+    uint8_t bytes[8192];
+    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
+    struct tl_proposal proposal = {.parent_hash = world.chain_id, .view = 1};
+    struct tl_built built;
+
+    (void)state;
+    heavy.executor.run = run_heavy;
+    heavy.executor.host = &world.executor;
+    node_init(&node, &heavy);
+    for (uint64_t i = 1; i <= 4; i++)
+        envelope_add(&world, &proposal.envelopes, &buf, 0, i, "aa");
+    for (size_t i = 0; i < sizeof want / sizeof want[0]; i++) {
+        proposal.room_bytes = want[i].room_kib << 10;
+        proposal.one_may_fill = want[i].one_may_fill;
+        assert_int_equal(tl_chain_build(node.chain, &proposal, &built), TL_OK);
+        assert_int_equal(built.taken, want[i].taken);
+        tl_chain_drop(node.chain, &built.hash);
+    }
+    node_fini(&node);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -766,6 +810,7 @@ int main(void)
         cmocka_unit_test(receipts_are_the_same_without_twigs),
         cmocka_unit_test(state_receipts_verify),
         cmocka_unit_test(a_state_receipt_may_be_final_through_a_later_block),
+        cmocka_unit_test(a_leader_keeps_to_its_room),
     };
 
     return cmocka_run_group_tests(tests, make_world, NULL);

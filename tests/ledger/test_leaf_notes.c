@@ -9,6 +9,7 @@
 
 #include "chain_world.h"
 
+#include "tl/leaf_reader.h"
 #include "tl/notes.h"
 
 #include <stdio.h>
@@ -22,7 +23,7 @@ struct noting {
     const struct tl_executor *inner;
     const struct tl_leaf_sink *sink;
     uint32_t runs;
-    uint8_t bytes[64 * TL_LEAF_NOTE_BYTES];
+    uint8_t bytes[2048 * TL_LEAF_NOTE_BYTES];
     size_t len;
 };
 
@@ -56,6 +57,17 @@ static struct tl_bytes notes_of(void *host)
     return tl_bytes(n->bytes, n->len);
 }
 
+/* Of every length, and none on a block's second page. */
+static struct tl_bytes stood_of(void *host, uint32_t nth)
+{
+    static const char text[] =
+        "how the case stood at the end of the day, in as many bytes as it takes";
+
+    (void)host;
+    return tl_bytes(text + nth % 7u,
+                    nth / TL_STOOD_LEAVES == 1 ? 0 : nth % (TL_STOOD_BYTES_MAX + 1u));
+}
+
 static struct world world;
 static struct world noted;
 static struct noting noting;
@@ -68,6 +80,7 @@ static int set_up(void **state)
     noting = (struct noting){.inner = &world.executor};
     noted.executor.run = run;
     noted.executor.notes = notes_of;
+    noted.executor.stood = stood_of;
     noted.executor.host = &noting;
     return 0;
 }
@@ -148,11 +161,58 @@ static void a_gap_is_told(void **state)
     node_fini(&node);
 }
 
+/* Every step-th leaf is the one stored, and has what was noted of its case. */
+static void read_in_steps(struct node *node, uint64_t step)
+{
+    static struct tl_leaf_reader reader;
+    static struct tl_stood_page page;
+    uint64_t size = tl_chain_tip(node->chain)->log_size;
+
+    for (uint64_t leaf = 0; leaf < size; leaf += step) {
+        struct tl_notes notes;
+        struct tl_bytes got;
+        struct tl_bytes stored;
+
+        assert_int_equal(tl_chain_notes(node->chain, leaf, &notes), TL_OK);
+        assert_int_equal(tl_chain_stood(node->chain, &notes, leaf, &page, &got), TL_OK);
+        assert_true(tl_bytes_eq(got, stood_of(NULL, (uint32_t)(leaf - notes.first))));
+        assert_int_equal(
+            tl_leaf_reader_get(&reader, node->chain, leaf, step == 3 ? leaf + 1 : size, &got),
+            TL_OK);
+        assert_int_equal(tl_chain_leaf(node->chain, leaf, &stored), TL_OK);
+        assert_true(tl_bytes_eq(got, stored));
+    }
+}
+
+static void long_blocks_are_read_by_the_page(void **state)
+{
+    char words[2 * 300];
+    struct tl_hash hash;
+    struct node node;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof words; i++)
+        words[i] = i % 2 == 0 ? 'B' : ' ';
+    words[sizeof words - 1] = '\0';
+    node_init(&node, &noted);
+    for (uint64_t i = 1; i <= 3; i++) {
+        (void)next_block(&node, i, words, &hash);
+        block_final(&node, &hash);
+    }
+    tl_chain_durable(node.chain, 2);
+    assert_true(tl_chain_tip(node.chain)->log_size / 3 / TL_STOOD_LEAVES >= 2);
+    read_in_steps(&node, 1);
+    read_in_steps(&node, 3);
+    read_in_steps(&node, 257);
+    node_fini(&node);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(notes_are_there_at_once_and_after_a_restart),
         cmocka_unit_test(a_gap_is_told),
+        cmocka_unit_test(long_blocks_are_read_by_the_page),
     };
 
     return cmocka_run_group_tests(tests, set_up, NULL);

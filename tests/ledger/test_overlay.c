@@ -131,6 +131,8 @@ static void a_stack_reads_like_one_map(void **state)
             change_some(stack[slot], &model);
             compare(stack[slot], &model);
         }
+        /* A trial on top names no store, and sees it all the same. */
+        compare(tl_overlay_new(&arena[slot], stack[slot], NULL), &model);
     }
     for (uint32_t i = 0; i < DEPTH; i++)
         free(arena[i].base);
@@ -219,6 +221,29 @@ static void a_full_arena_is_said(void **state)
     }
 }
 
+/* Whether a block fits is a rule of the ledger.  The figure is that of 0.1.0's overlay. */
+static void writes_take_the_room_they_always_took(void **state)
+{
+    const size_t size = (size_t)4 << 20;
+    static const uint8_t value[700];
+    struct tl_overlay *overlay;
+    struct tl_arena arena;
+    uint32_t count = 0;
+    uint8_t key[8];
+
+    (void)state;
+    tl_arena_init(&arena, malloc(size), size);
+    overlay = tl_overlay_new(&arena, NULL, NULL);
+    for (uint32_t i = 0; i < 5000; i++)
+        assert_int_equal(
+            tl_overlay_put(overlay, key_of(i * 7u % 3001u, key), tl_bytes(value, i % sizeof value)),
+            TL_OK);
+    assert_int_equal(tl_overlay_scan(overlay, TL_BYTES_NONE, TL_BYTES_NONE, count_key, &count),
+                     TL_OK);
+    assert_int_equal(arena.used, 2254288);
+    free(arena.base);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -226,6 +251,7 @@ int main(void)
         cmocka_unit_test(ranges_end_where_they_say),
         cmocka_unit_test(an_abandoned_batch_leaves_nothing),
         cmocka_unit_test(a_full_arena_is_said),
+        cmocka_unit_test(writes_take_the_room_they_always_took),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -24,6 +24,7 @@
 #define TL_AUDIT_H
 
 #include "tl/chain.h"
+#include "tl/leaf_reader.h"
 
 enum tl_audit_kind {
     TL_AUDIT_GENESIS,
@@ -132,7 +133,6 @@ TL_MUST_USE enum tl_status tl_audit_run(const struct tl_audit_config *config,
 
 /* A stopped node's ledger as a source: blocks, all leaves and certificates as
  * stored, up to the last certificate. */
-#define TL_AUDIT_AHEAD_BYTES (2u * (TL_LEAF_BYTES_MAX + 1u))
 struct tl_audit_store {
     struct tl_chain *chain;
     struct tl_bytes genesis;
@@ -140,10 +140,7 @@ struct tl_audit_store {
     struct tl_hash hash;
     uint64_t last; /* height to end at */
     uint64_t leaf; /* next leaf to give */
-    /* Leaves read ahead, each behind its length. */
-    uint8_t ahead[TL_AUDIT_AHEAD_BYTES];
-    size_t ahead_used;
-    size_t ahead_given;
+    struct tl_leaf_reader reader;
     bool started;
     bool sealed;    /* its seal has been given, where there is one */
     bool certified; /* the current block's certificate has been given */
@@ -153,16 +150,16 @@ TL_MUST_USE enum tl_status tl_audit_store_init(struct tl_audit_store *store, str
                                                struct tl_bytes genesis);
 struct tl_audit_source tl_audit_store_source(struct tl_audit_store *store);
 
-/* tl_audit_compare holds what two stores keep between two keys against each
+/* tl_audit_compare holds what two stores keep in the classes of keys below `end` against each
  * other: the state an audit built up against the state a node had stored.
  * TL_OK, TL_ERR_DIVERGED (*first is the first key that differs) or
- * TL_ERR_STORE.  `b` is read in order; keys are looked up in `a`, better one in memory. */
+ * TL_ERR_STORE.  `b` is read in order; keys are looked up in `a`, a store in memory (store_mem.h).
+ */
 struct tl_audit_difference {
     uint8_t key[TL_STORE_KEY_MAX];
     size_t key_len;
 };
-TL_MUST_USE enum tl_status tl_audit_compare(struct tl_store *a, struct tl_store *b,
-                                            struct tl_bytes from, struct tl_bytes to,
+TL_MUST_USE enum tl_status tl_audit_compare(struct tl_store *a, struct tl_store *b, uint8_t end,
                                             struct tl_audit_difference *first);
 
 #endif

@@ -84,9 +84,8 @@ struct tl_chain_config {
     struct tl_hash chain_id;
     struct tl_store *store;
     struct tl_executor executor;
-    uint32_t slots; /* blocks held at once; at least 4, or nothing can be in flight */
-    size_t
-        slot_bytes; /* what one block may write: body, leaves, state; 24 MiB serves 1 MiB blocks */
+    uint32_t slots;    /* blocks held at once; at least 4, or nothing can be in flight */
+    size_t slot_bytes; /* what one block may write: TL_BLOCK_ROOM_BYTES on a real ledger */
     /* Or NULL.  Told of memory whose contents are not needed any more, until the next
      * block is written there: what a burst of large blocks took need not stay taken. */
     void (*give_back)(void *memory, size_t len);
@@ -121,6 +120,8 @@ struct tl_proposal {
     uint8_t leader;
     struct tl_bytes justification; /* encoded tl_justification */
     struct tl_list envelopes;      /* of tl_envelope_bytes; all fit block_bytes */
+    size_t room_bytes;             /* what it may write, if that is less than slot_bytes; else 0 */
+    bool one_may_fill; /* but an envelope that is alone in the block has all of slot_bytes */
 };
 
 /* tl_chain_build executes a proposal and holds the block.  *hash is what the

@@ -29,7 +29,7 @@
  *   ce                                  -> where what was pruned can be had: plain text
  *   cf        log size u64be            -> notes on the leaves of the block that made the
  *                                          log this long (notes.h); absent: nobody took any
- *   d0        leaf index u64be          -> how the leaf's case stood behind it, where it changed
+ *   d0        leaf index u64be          -> how cases stood behind this leaf and the next ones
  *                                          (notes.h)
  *   e0 .. fe  the host's own (bodies waiting for a vote, certificates)
  *   ff                                  -> u32be: the store's format

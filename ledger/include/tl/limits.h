@@ -36,7 +36,11 @@
 /* Entries of one block, and leaves (entries and the decisions they cause). */
 #define TL_BLOCK_ENTRIES_MAX 16384u
 #define TL_BLOCK_LEAVES_MAX  65536u
-#define TL_STOOD_BYTES_MAX   48u /* how a case stood behind a leaf (notes.h) */
+/* What a block may write, as an overlay counts it: body, leaves, state.  Leaders stop at
+ * TL_BLOCK_FILL_BYTES, which is all that 0.1.0 accepts. */
+#define TL_BLOCK_ROOM_BYTES (32u << 20)
+#define TL_BLOCK_FILL_BYTES (24u << 20)
+#define TL_STOOD_BYTES_MAX  48u /* how a case stood behind a leaf (notes.h) */
 
 /* Due timers run after one calendar entry, and after any other entry while
  * some are left: a day with a million due steps never stalls the chain. */

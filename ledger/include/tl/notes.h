@@ -8,8 +8,10 @@
  *   log size u64be -> height u64be ‖ time_ms u64be ‖ a note for each leaf of the block
  *   a note         =  author u8 ‖ parties u32be
  *
- *   leaf u64be     -> how its case stood at the end of the day, where the leaf is the last so far
- *                     that changed it: a record of the contract's
+ *   leaf u64be     -> for it and the leaves after it, TL_STOOD_LEAVES or to the end of the block:
+ *                     length u8 ‖ how the leaf's case stood at the end of the day, where the leaf
+ * is the last so far that changed it (a record of the contract's).  The first such page begins with
+ * its block; one of nothing but zeros is left out.
  *
  * `author`: the member whose key signed an entry; TL_NOTE_NOBODY: a decision.  `parties`: one bit
  * for each member that was a party to the leaf's case before or after it; 0: it stands in no
@@ -20,10 +22,12 @@
 #include "tl/chain.h"
 #include "tl/limits.h"
 
-#define TL_LEAF_NOTE_BYTES 5u
-#define TL_NOTE_NOBODY     0xffu
-#define TL_NOTES_HEAD      16u
-#define TL_NOTES_BYTES_MAX (TL_NOTES_HEAD + TL_BLOCK_LEAVES_MAX * TL_LEAF_NOTE_BYTES)
+#define TL_LEAF_NOTE_BYTES  5u
+#define TL_NOTE_NOBODY      0xffu
+#define TL_NOTES_HEAD       16u
+#define TL_NOTES_BYTES_MAX  (TL_NOTES_HEAD + TL_BLOCK_LEAVES_MAX * TL_LEAF_NOTE_BYTES)
+#define TL_STOOD_LEAVES     256u
+#define TL_STOOD_PAGE_BYTES (TL_STOOD_LEAVES * (1u + TL_STOOD_BYTES_MAX))
 _Static_assert(TL_MEMBERS_MAX <= 32, "a member has one bit in a note");
 
 struct tl_leaf_note {
@@ -49,9 +53,19 @@ void tl_note_write(uint8_t out[TL_LEAF_NOTE_BYTES], const struct tl_leaf_note *n
  * or the end of the log. */
 TL_MUST_USE enum tl_status tl_chain_notes(struct tl_chain *chain, uint64_t leaf,
                                           struct tl_notes *out);
-/* tl_chain_stood gives what was noted of a leaf's case; empty: nothing.  As above, until the next
- * read. */
-TL_MUST_USE enum tl_status tl_chain_stood(struct tl_chain *chain, uint64_t leaf,
+
+/* The page that was read last; zero to begin with. */
+struct tl_stood_page {
+    uint64_t first;
+    uint64_t end;
+    struct tl_bytes of[TL_STOOD_LEAVES];
+    uint8_t bytes[TL_STOOD_PAGE_BYTES];
+};
+
+/* tl_chain_stood gives what was noted of the case of a leaf of `notes`; empty: nothing.  *out lies
+ * in `page`, until the next call with it.  TL_ERR_STORE, TL_ERR_CORRUPT. */
+TL_MUST_USE enum tl_status tl_chain_stood(struct tl_chain *chain, const struct tl_notes *notes,
+                                          uint64_t leaf, struct tl_stood_page *page,
                                           struct tl_bytes *out);
 
 #endif

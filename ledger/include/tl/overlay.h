@@ -19,7 +19,7 @@ struct tl_store_sink;
 struct tl_overlay;
 
 /* tl_overlay_new makes an empty overlay in `arena`.  Reads that miss go to
- * `parent`, or to `base` when there is none. */
+ * `parent` and its parents, and then to `base`; NULL: to the parent's, if it has one. */
 TL_MUST_USE struct tl_overlay *tl_overlay_new(struct tl_arena *arena, struct tl_overlay *parent,
                                               struct tl_store *base);
 /* tl_overlay_reparent: the parent became final and is in the base store now. */

@@ -58,6 +58,9 @@ struct tl_executor {
     /* Or NULL.  What is known of each leaf of the block that ran last and stands in no root:
      * TL_LEAF_NOTE_BYTES a leaf, borrowed until the next run (notes.h). */
     struct tl_bytes (*notes)(void *host);
+    /* Or NULL.  Likewise how its case stood behind the block's nth leaf: empty, or at most
+     * TL_STOOD_BYTES_MAX bytes. */
+    struct tl_bytes (*stood)(void *host, uint32_t nth);
 };
 /* tl_rules_hash is what a header says of the rules its block was executed by: the
  * contract, and the version its epoch names (epoch.h). */

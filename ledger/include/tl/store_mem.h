@@ -16,5 +16,7 @@
 /* tl_store_mem_init makes an empty store out of `size` bytes at `memory`, which
  * must outlive it.  NULL when that is too little for even an empty one. */
 TL_MUST_USE struct tl_store *tl_store_mem_init(void *memory, size_t size);
+/* tl_store_mem_count: how many committed keys of such a store begin with a byte below `end`. */
+uint64_t tl_store_mem_count(struct tl_store *store, uint8_t end);
 
 #endif
