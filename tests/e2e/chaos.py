@@ -275,8 +275,7 @@ def chaos(build, rng):
     counts = collections.Counter()
     with Consortium(build, members=members, after_keys=with_keys) as consortium:
         hide_behind(consortium, free_ports(len(members)))
-        library = os.path.join(consortium.build, "tests", "e2e", "libtally_faults.so")
-        machines = [Machine(node, library) for node in consortium.nodes]
+        machines = [Machine(node) for node in consortium.nodes]
         net = FaultNet(consortium, rng.getrandbits(32))
         net.start()
         world = World(consortium, net, machines, rng)

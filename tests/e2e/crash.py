@@ -1,12 +1,15 @@
 """Crashes lose nothing that was acknowledged, double nothing, and stop nobody who can go on."""
 import json
+import random
 import subprocess
 import time
 
 import small
 from consortium import Consortium, Failure, expect, wait_until
+from machine import Machine
 
 CASES = 4000
+POWER_CUTS = 20
 
 
 def books(node):
@@ -32,9 +35,9 @@ def no_doubles(books_):
     expect(not doubled, f"{len(doubled)} cases hold an entry twice, first '{doubled[:1]}'")
 
 
-def start_import(consortium, path):
+def start_import(consortium, path, **options):
     argv = consortium["creditor"].command("import", path, map=small.MAP, quarantine=path + ".quarantine", timeout=120,
-                                          json=True)
+                                          json=True, **options)
     return subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
 
@@ -77,7 +80,6 @@ def kill_everyone(consortium, importing):
 
 def quiet_books(build, path_of, cases, rng_seed):
     """The books of the same log on a consortium where nothing went wrong."""
-    import random
     with Consortium(build) as calm:
         calm.start()
         small.prepare(calm)
@@ -113,6 +115,39 @@ def crash(build, rng):
         expect(consortium.agree()["state_root"] == agreed["state_root"], "a second import changed the state")
     same_books(after, quiet_books(build, the_log, CASES, seed), "after crashes and without")
     print(f"{kills + 4} kills, {len(after)} cases; import said {json.dumps(said)[:200]}")
+
+
+def powercuts(build, rng):
+    """The power fails for all members at once, again and again: what was acknowledged was on their disks."""
+    harmed = []
+    with Consortium(build) as consortium:
+        node = consortium["creditor"]
+        machines = [Machine(each) for each in consortium.nodes]
+        consortium.start()
+        small.prepare(consortium)
+        path = the_log(consortium, CASES, rng)
+        importing = start_import(consortium, path, envelope=100)
+        try:
+            for _ in range(POWER_CUTS):
+                size = wait_until(node.status, 60, "its status")["log_size"]
+                wait_until(lambda s=size: grown(node, s) or importing.poll() is not None, 60, "progress")
+                rng.choice(machines).halt_while_writing()
+                consortium.kill_all()
+                harmed += [file for machine in machines for file in machine.cut_power(rng)]
+                consortium.start()
+            finish_import(importing)
+        finally:
+            if importing.poll() is None:
+                importing.kill()
+        again = json.loads(small.import_log(consortium, path, json=True).stdout)
+        expect(again["sent"] == 0, f"{again['sent']} entries were final and are gone, after {harmed}")
+        no_doubles(books(node))
+        consortium.agree(120)
+        consortium.stop()
+        for each in consortium.nodes:
+            consortium.tool("audit", each.dir)
+    expect(any(".log " in file for file in harmed), "no cut met a store while it wrote")
+    print("\n".join(harmed))
 
 
 def stands_still(consortium, member, seconds):

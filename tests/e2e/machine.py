@@ -14,8 +14,9 @@ LOOKS = 200  # for a moment at which there is something to lose
 
 
 class Machine:
-    def __init__(self, node, library):
+    def __init__(self, node):
         self.node = node
+        library = os.path.join(node.consortium.build, "tests", "e2e", "libtally_faults.so")
         path = os.path.join(node.dir, "faults")
         with open(path, "w+b") as f:
             f.truncate(HEAD.size + FILES * FILE.size)

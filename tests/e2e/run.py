@@ -41,6 +41,7 @@ TESTS = {
     "acdv": "bureau",
     "reimport": "fines",
     "crash": "crash",
+    "powercuts": "crash",
     "minority": "crash",
     "strangers": "strangers",
     "flip": "evidence",

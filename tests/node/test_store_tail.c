@@ -170,10 +170,35 @@ static void zeros_at_the_end_are_cut_off(void **state)
     assert_int_equal(open_spoilt(state, size - 600, size / 2, &keys), TL_ERR_CORRUPT);
 }
 
+/* The power failed while RocksDB noted a new file: a record of 90 bytes, of which 3 are there. */
+static void zeros_at_the_end_of_the_manifest_too(void **state)
+{
+    static const uint8_t record[7 + 90] = {0x12, 0x34, 0x56, 0x78, 90, 0, 1, 2, 9, 3};
+    char path[TL_PATH_MAX];
+    struct tl_file_bytes current;
+    uint32_t keys = 0;
+    FILE *manifest;
+
+    fill(state);
+    assert_int_equal(tl_file_read(scratch_path(state, "db/CURRENT"), 64, &current, NULL), TL_OK);
+    (void)snprintf(path, sizeof path, "db/%.*s", (int)current.len - 1, current.text);
+    tl_file_bytes_free(&current);
+    manifest = fopen(scratch_path(state, path), "ab");
+    assert_non_null(manifest);
+    assert_int_equal(fwrite(record, sizeof record, 1, manifest), 1);
+    assert_int_equal(fclose(manifest), 0);
+    assert_int_equal(open_spoilt(state, SIZE_MAX, SIZE_MAX, &keys), TL_OK);
+    assert_int_equal(keys, KEYS);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(
-        zeros_at_the_end_are_cut_off, scratch_setup, scratch_teardown)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(zeros_at_the_end_are_cut_off, scratch_setup,
+                                        scratch_teardown),
+        cmocka_unit_test_setup_teardown(zeros_at_the_end_of_the_manifest_too, scratch_setup,
+                                        scratch_teardown),
+    };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

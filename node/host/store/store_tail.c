@@ -48,6 +48,32 @@ static uint64_t newest(const char *store)
     return found;
 }
 
+static bool path_of_log(char path[TL_PATH_MAX], const char *store)
+{
+    uint64_t number = newest(store);
+    int len = snprintf(path, TL_PATH_MAX, "%s/%06" PRIu64 ".log", store, number);
+
+    return number != 0 && len > 0 && (size_t)len < TL_PATH_MAX;
+}
+
+/* CURRENT is one line, the name of the manifest in use. */
+static bool path_of_manifest(char path[TL_PATH_MAX], const char *store)
+{
+    static const char word[] = "MANIFEST-";
+    struct tl_file_bytes current;
+    uint64_t number = 0;
+    int len;
+
+    if (!tl_path_join(path, TL_PATH_MAX, store, "CURRENT") ||
+        tl_file_read(path, 64, &current, NULL) != TL_OK)
+        return false;
+    if (strncmp(current.text, word, strlen(word)) == 0)
+        number = strtoull(current.text + strlen(word), NULL, 10);
+    tl_file_bytes_free(&current);
+    len = snprintf(path, TL_PATH_MAX, "%s/%s%06" PRIu64, store, word, number);
+    return number != 0 && len > 0 && (size_t)len < TL_PATH_MAX;
+}
+
 /* ---- what it ends in --------------------------------------------------- */
 
 static bool read_block(struct log *log, uint64_t at)
@@ -173,12 +199,15 @@ static enum tl_status mend(const char *path, bool *cut, struct tl_why *why)
 
 enum tl_status tl_store_tail_mend(const char *store, bool *cut, struct tl_why *why)
 {
-    uint64_t number = newest(store);
     char path[TL_PATH_MAX];
-    int len = snprintf(path, sizeof path, "%s/%06" PRIu64 ".log", store, number);
+    bool manifest_cut = false;
+    enum tl_status status = TL_OK;
 
     *cut = false;
-    if (number == 0 || len < 0 || (size_t)len >= sizeof path)
-        return TL_OK;
-    return mend(path, cut, why);
+    if (path_of_log(path, store))
+        status = mend(path, cut, why);
+    if (status == TL_OK && path_of_manifest(path, store))
+        status = mend(path, &manifest_cut, why);
+    *cut = *cut || manifest_cut;
+    return status;
 }

@@ -4,7 +4,7 @@
  * was never synced, may be there in length and not in content: zeros, from somewhere in a
  * record on.  RocksDB takes an end that is missing for what it is, and one of zeros for
  * damage (facebook/rocksdb pull request 7270).  Here the broken record goes, and what is
- * left ends as a log may.
+ * left ends as a log may.  The manifest, which lists the files, is a log of the same format.
  *
  * Only that is mended: one record whose checksum fails, then nothing but zeros to the end of
  * the file.  Damage anywhere else stays, and RocksDB refuses it. */
