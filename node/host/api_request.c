@@ -109,13 +109,15 @@ uint16_t tl_method_rights(enum tl_method method)
     return 0;
 }
 
-/* Of several rights that would do, the one that most keys have. */
+/* Of several rights that would do, the one that shows least, then the one that most keys have. */
 static const char *lacking(uint16_t rights)
 {
     static const struct {
         uint16_t right;
         const char *why;
     } lacks[] = {
+        {TL_RIGHT_HEALTH, "key lacks the right health or read; use another key of the member"},
+        {TL_RIGHT_READERS, "key lacks the right readers; use another key of the member"},
         {TL_RIGHT_READ, "key lacks the right read; use another key of the member"},
         {TL_RIGHT_SUBMIT, "key lacks the right submit; use another key of the member"},
         {TL_RIGHT_AUDIT, "key lacks the right audit, needed to read all of the ledger; make one "
