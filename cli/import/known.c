@@ -22,40 +22,32 @@ static int compare_cases(const struct tl_batch *batch, uint32_t a, uint32_t b)
     return memcmp(batch->item[a].case_id.b, batch->item[b].case_id.b, TL_ID_BYTES);
 }
 
-/* Heap sort: the order needs the batch, which qsort has no place for. */
-static void sift(const struct by_case *all, size_t root, size_t end)
-{
-    for (;;) {
-        size_t child = 2u * root + 1u;
-        uint32_t swap;
+/* What is sorted: small, so that the items themselves need not be looked at. */
+struct sorted {
+    struct tl_id case_id;
+    uint32_t item;
+};
 
-        if (child >= end)
-            return;
-        if (child + 1u < end &&
-            compare_cases(all->batch, all->index[child], all->index[child + 1u]) < 0)
-            child++;
-        if (compare_cases(all->batch, all->index[root], all->index[child]) >= 0)
-            return;
-        swap = all->index[root];
-        all->index[root] = all->index[child];
-        all->index[child] = swap;
-        root = child;
-    }
+static int by_case_and_item(const void *left, const void *right)
+{
+    const struct sorted *a = left;
+    const struct sorted *b = right;
+    int order = memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
+
+    return order != 0 ? order : (a->item > b->item) - (a->item < b->item);
 }
 
 static void sort_by_case(const struct by_case *all)
 {
-    size_t n = all->batch->count;
+    size_t count = all->batch->count;
+    struct sorted *sorted = tl_mem_new(count, sizeof *sorted);
 
-    for (size_t i = n / 2u; i-- > 0;)
-        sift(all, i, n);
-    for (size_t end = n; end > 1u; end--) {
-        uint32_t last = all->index[end - 1u];
-
-        all->index[end - 1u] = all->index[0];
-        all->index[0] = last;
-        sift(all, 0, end - 1u);
-    }
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = (struct sorted){all->batch->item[i].case_id, (uint32_t)i};
+    qsort(sorted, count, sizeof *sorted, by_case_and_item);
+    for (size_t i = 0; i < count; i++)
+        all->index[i] = sorted[i].item;
+    tl_mem_free(sorted);
 }
 
 static bool holds_ref(struct tl_bytes refs, const uint8_t ref[TL_CASE_REF_BYTES])
@@ -214,8 +206,6 @@ enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client, b
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < batch->count; i++)
-        all.index[i] = (uint32_t)i;
     sort_by_case(&all);
     tl_progress_start(&progress, "asking what is recorded", batch->count);
     for (size_t from = 0; from < batch->count && status == TL_OK;) {

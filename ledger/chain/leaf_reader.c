@@ -8,6 +8,12 @@
 /* Beginning a scan costs about as much as finding so many keys. */
 #define SCAN_FROM 8u
 
+void tl_leaf_reader_init(struct tl_leaf_reader *reader)
+{
+    reader->first = 0;
+    reader->count = reader->at[0] = 0;
+}
+
 static bool keep(void *context, uint64_t index, struct tl_bytes leaf)
 {
     struct tl_leaf_reader *reader = context;

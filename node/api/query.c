@@ -4,6 +4,7 @@
 
 #include "tl/books.h"
 #include "tl/case_receipt.h"
+#include "tl/leaf_reader.h"
 #include "tl/log.h"
 #include "tl/receipt.h"
 #include "tl/witness.h"
@@ -431,11 +432,14 @@ static enum tl_status checkpoint(struct tl_node *node, struct tl_bytes body, str
 static enum tl_status add_decisions(struct tl_node *node, uint64_t from, uint64_t to,
                                     struct tl_buf *out)
 {
+    struct tl_leaf_reader reader;
+
+    tl_leaf_reader_init(&reader);
     for (uint64_t index = from; index < to; index++) {
         struct tl_bytes bytes;
         struct tl_leaf leaf;
         uint8_t len[4];
-        enum tl_status st = tl_chain_leaf(node->chain, index, &bytes);
+        enum tl_status st = tl_leaf_reader_get(&reader, node->chain, index, to, &bytes);
 
         if (st == TL_OK)
             st = tl_record_decode(&tl_leaf_record, &leaf, bytes);

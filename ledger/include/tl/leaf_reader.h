@@ -10,7 +10,6 @@
 #define TL_LEAF_READER_LEAVES 1024u
 #define TL_LEAF_READER_BYTES  (TL_LEAF_BYTES_MAX + (64u << 10))
 
-/* Zero to begin with. */
 struct tl_leaf_reader {
     uint64_t first;
     uint32_t count;
@@ -18,6 +17,8 @@ struct tl_leaf_reader {
     uint8_t bytes[TL_LEAF_READER_BYTES];
 };
 
+/* tl_leaf_reader_init makes an empty one; so does setting all of it to zero. */
+void tl_leaf_reader_init(struct tl_leaf_reader *reader);
 /* tl_leaf_reader_get gives a leaf, which lives until the next call with this reader.  If it has to
  * be read, those after it are too, below `end` and as far as there is room.  Fails as
  * tl_chain_leaf does, and only for the leaf that was asked for. */
