@@ -1,13 +1,16 @@
 #!/usr/bin/env python3
 """Measures four nodes on this machine, everything on, against what this machine allows.
 
-Usage: run.py --build DIR [--seconds N] [--full CASES] [--json]
+Usage: run.py --build DIR [--seconds N] [--rounds N] [--full CASES] [--json]
 
 For one client, 64 clients and envelopes of 1,000: entries final per second, p50 and p99 of a submit,
 the rate as a ratio to RocksDB alone writing synced batches of the same bytes, and what an entry costs:
 processor time by part of the program, syncs, signatures.  Then an import, start to end, and an audit of
 its export.  With --full the rows again on a ledger that has so many cases, and each rate as a ratio to
 that on an empty one.  The bounds of the machine (a sync, a signature, a hash) are measured in the same run.
+
+A row is the median of --rounds, by its rate.  The empty ledger is a new one in each round, and takes turns with the
+full one, so that both meet the machine in the same mood.
 
 Absolute figures hold for this machine and this run only; the ratios travel.
 """
@@ -24,9 +27,10 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, "..", "e2e"))
 
-import fines  # noqa: E402  (the path is set just above)
+import events  # noqa: E402  (the path is set just above)
 import small  # noqa: E402
 from consortium import Consortium, Skip  # noqa: E402
+from gauges import audit_rate, disk_bytes, memory_mib, settle  # noqa: E402
 
 CLIENTS_MAX = 64
 POLICY = "fines"  # the name the example policies for fines bear
@@ -49,13 +53,6 @@ def raw_rate(build, entry_bytes, batch, seconds):
         return tool(build, "bench_raw_store", where, max(8, entry_bytes), batch, seconds)["rate"]
     finally:
         shutil.rmtree(where, ignore_errors=True)
-
-
-def memory_mib(pid):
-    """Resident memory now and at its highest, in MiB."""
-    with open(f"/proc/{pid}/status") as f:
-        found = dict(line.split(":", 1) for line in f)
-    return [int(found[name].split()[0]) // 1024 for name in ("VmRSS", "VmHWM")]
 
 
 def with_keys(consortium):
@@ -125,12 +122,8 @@ def drive(consortium, build, seconds):
     return rows
 
 
-def import_row(consortium):
-    """A real log when it is at hand, else a made-up one of the same kind."""
-    try:
-        path, name = fines.sample(), "import of the fines sample"
-    except Skip:
-        path, name = small.log(consortium, "bench.csv", 4000, random.Random(1)), "import of made-up fines"
+def import_row(consortium, copy=0):
+    path, name = events.log(consortium, [copy])
 
     def work():
         said = json.loads(small.import_log(consortium, path, json=True).stdout)
@@ -139,17 +132,7 @@ def import_row(consortium):
     row = watched(consortium, work)
     consortium.agree(120)
     memory = {n.member: memory_mib(n.process.pid) for n in consortium.nodes}
-    return {"name": name, **row, "rate": row["entries"] / max(1e-3, row["seconds"]), "memory_mib": memory}
-
-
-def audit_rate(consortium):
-    """Leaves for each second of processor time, of an audit of an export."""
-    path = os.path.join(consortium.base, "bench.export")
-    small.export(consortium, path)
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    said = json.loads(consortium.tool("audit", path, "--json").stdout)
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return said["leaves"] / (after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
+    return {"name": "import of " + name, **row, "rate": row["entries"] / max(1e-3, row["seconds"]), "memory_mib": memory}
 
 
 def measure(build, seconds):
@@ -166,31 +149,46 @@ def measure_import(build):
     with Consortium(build) as consortium:
         consortium.start()
         small.prepare(consortium)
-        return {**import_row(consortium), "audit_rate": audit_rate(consortium)}
+        row = import_row(consortium)
+        path = os.path.join(consortium.base, "bench.export")
+        small.export(consortium, path)
+        return {**row, "audit_rate": audit_rate(consortium, path)}
 
 
-def disk_bytes(folder):
-    return sum(os.stat(os.path.join(where, name)).st_blocks * 512
-               for where, _, names in os.walk(folder) for name in names)
-
-
-def measure_full(build, seconds, cases):
-    """The same rows on a ledger of so many cases, imported PIECE by piece, and what the pieces took."""
+def fill(consortium, cases):
+    """Imports so many cases, PIECE by piece; gives what the pieces took."""
     entries, pieces = 0, []
-    with Consortium(build, after_keys=with_keys) as consortium:
-        consortium.start()
-        small.prepare(consortium)
-        for first in range(0, cases, PIECE):
-            path = small.log(consortium, f"full{first}.csv", min(PIECE, cases - first), random.Random(first))
-            said = json.loads(small.import_log(consortium, path, json=True).stdout)
-            os.unlink(path)
-            entries += said["sent"]
-            pieces.append(said["sent"] / max(1e-3, said["time_ms"] / 1e3))
-        consortium.agree(120)
-        full = {"cases": cases, "entries": entries, "pieces": pieces,
-                "disk_bytes": disk_bytes(os.path.join(consortium["creditor"].dir, "data")) / max(1, entries),
-                "memory_mib": {n.member: memory_mib(n.process.pid) for n in consortium.nodes}}
-        return {**full, "rows": [*drive(consortium, build, seconds), import_row(consortium)]}
+    consortium.start()
+    small.prepare(consortium)
+    for first in range(0, cases, PIECE):
+        path = small.log(consortium, f"full{first}.csv", min(PIECE, cases - first), random.Random(first))
+        said = json.loads(small.import_log(consortium, path, json=True).stdout)
+        os.unlink(path)
+        entries += said["sent"]
+        pieces.append(said["sent"] / max(1e-3, said["time_ms"] / 1e3))
+    consortium.agree(120)
+    settle(consortium)
+    return {"cases": cases, "entries": entries, "pieces": pieces,
+            "disk_bytes": disk_bytes(consortium["creditor"]) / max(1, entries),
+            "memory_mib": {n.member: memory_mib(n.process.pid) for n in consortium.nodes}}
+
+
+def medians(rounds):
+    return [sorted(rows, key=lambda row: row["rate"])[len(rows) // 2] for rows in zip(*rounds)]
+
+
+def measure_all(args):
+    on_empty, on_full = [], []
+    with Consortium(args.build, after_keys=with_keys) as filled:
+        full = fill(filled, args.full) if args.full > 0 else None
+        for number in range(args.rounds):
+            rows, agreed, memory = measure(args.build, args.seconds)
+            on_empty.append([*rows, measure_import(args.build)])
+            if full:
+                on_full.append([*drive(filled, args.build, args.seconds), import_row(filled, number)])
+                settle(filled)
+    *rows, imported = medians(on_empty)
+    return rows, imported, agreed, memory, full and {**full, "rows": medians(on_full)}
 
 
 def bounds(build):
@@ -258,14 +256,13 @@ def main():
     parser = argparse.ArgumentParser(description="four nodes against what the machine allows")
     parser.add_argument("--build", required=True)
     parser.add_argument("--seconds", type=int, default=5, help="for each row")
+    parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--full", type=int, default=0, metavar="CASES", help="measure a ledger of so many cases, too")
     parser.add_argument("--json", action="store_true")
     args = parser.parse_args()
     try:
         found = bounds(args.build)
-        rows, agreed, memory = measure(args.build, args.seconds)
-        imported = measure_import(args.build)
-        full = measure_full(args.build, args.seconds, args.full) if args.full > 0 else None
+        rows, imported, agreed, memory, full = measure_all(args)
     except Skip as reason:
         print(f"bench: {reason}", file=sys.stderr)
         return 77
@@ -284,4 +281,5 @@ def main():
     return 0
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main())

@@ -15,6 +15,8 @@ root=$(cd "$(dirname -- "$0")/../.." && pwd)
 from=${SEED:-$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')}
 TALLY_COMMIT=$(git -C "$root" describe --always --dirty 2>/dev/null || echo unknown)
 export TALLY_COMMIT
+# Machines boot and crash all the time: memory that goes back to the system has to be cleared anew.
+export GLIBC_TUNABLES=glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold=2000000000
 
 if [ -z "${HISTORIES_ONLY:-}" ]; then
     for core in "$build"/tests/consensus/test_cluster_sim "$build"/tests/consensus/test_cluster_flaws; do
