@@ -39,6 +39,8 @@ static enum tl_status close_days(struct tl_call *call, struct tl_client *client,
         return status;
     }
     tl_date_text(date, closed_on + (int32_t)days);
+    if (days > 0 && closed_on + (int32_t)days >= tl_today())
+        tl_note("%s is closed before it is over: lists of work are for the day after", date);
     row = tl_json_object();
     tl_json_set_int(row, "days_closed", (int64_t)days);
     tl_json_set_str(row, "business_date", date);

@@ -159,15 +159,16 @@ static void say_next(struct tl_casebook *book)
                NULL, 0, &(struct tl_db_visitor){say_step, NULL});
 }
 
-/* Days that nobody closed have made nothing due. */
+/* Days that nobody closed have made nothing due; one closed early moves the list on. */
 static void say_open_days(const struct tl_casebook *book)
 {
     char day[11];
 
-    if (book->closed_on >= tl_today() - 1)
-        return;
     tl_date_text(day, book->closed_on);
-    tl_note("no day after %s is closed yet; see tally day close", day);
+    if (book->closed_on >= tl_today())
+        tl_note("%s is closed already: this list is for the day after", day);
+    else if (book->closed_on < tl_today() - 1)
+        tl_note("no day after %s is closed yet; see tally day close", day);
 }
 
 static void say_counts(struct listing *l, struct tl_casebook *book)
@@ -347,6 +348,6 @@ const struct tl_cmd tl_cmd_work = {
     .more = "The list of what your policies ask of you, by kind, as of the last day that is over.\n"
             "What was done leaves it once it is on the ledger.  Whom nobody answered is to be\n"
             "called again the next day.  Cases that an agency has are in that agency's list.",
-    .example = "tally work\ntally work --kind call --csv > calls.csv",
+    .example = "tally work\ntally work --for calls --csv > calls.csv",
     .options = options,
     .run = run};
