@@ -31,7 +31,7 @@ struct tl_due {
     uint8_t kind;    /* enum tl_action_kind */
     bool correction; /* a notice of another amount than the last letter named */
     bool suit;       /* a notice that a suit was released */
-    bool came_back;  /* the last letter or mail, and nobody has corrected the address */
+    bool came_back;  /* the last letter or mail, and the vault was not written since */
     bool agency;     /* the case is with an agency */
     char *number;    /* the member's own, or the case's id */
     char *customer;  /* NULL: not known */

@@ -1,15 +1,30 @@
 /* Notes what was given away, each step with the entry that will say it was done. */
 #include "given.h"
 
+#include "base/today.h"
+
 #include "tl/check.h"
+#include "tl/hash.h"
 
 #include <stdio.h>
 #include <string.h>
 
+/* Days count from 1970; `made_day` is by the machine's clock. */
+static const char schema[] =
+    "CREATE TABLE IF NOT EXISTS given_mark (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
+    " case_id BLOB NOT NULL, said INTEGER NOT NULL, address INTEGER NOT NULL,"
+    " made_day INTEGER NOT NULL, written INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
+    "CREATE INDEX IF NOT EXISTS given_mark_case ON given_mark (case_id);"
+    "CREATE TABLE IF NOT EXISTS given_sent (reference TEXT PRIMARY KEY, day INTEGER NOT NULL);";
+
 enum tl_status tl_given_open(struct tl_given *given, const struct tl_hash *ledger,
                              struct tl_why *why)
 {
-    return tl_own_file_open(&given->db, ledger, true, why);
+    enum tl_status status = tl_own_file_open(&given->db, ledger, true, why);
+
+    if (status == TL_OK)
+        tl_db_script(given->db, schema);
+    return status;
 }
 
 void tl_given_close(struct tl_given *given)
@@ -56,8 +71,10 @@ bool tl_given_before(struct tl_given *given, const struct tl_due *due, enum tl_w
 
     reason[0] = '\0';
     tl_db_each(given->db,
-               "SELECT way, given_on FROM given WHERE leaf = ? AND result IS NULL ORDER BY given_on"
-               " DESC",
+               "SELECT way, given_on FROM given g LEFT JOIN given_mark USING (reference, leaf)"
+               " WHERE leaf = ? AND result IS NULL AND written IS NOT 0 AND NOT EXISTS (SELECT 1"
+               " FROM given n WHERE n.leaf = g.leaf AND n.rowid > g.rowid AND n.result IS NOT NULL)"
+               " ORDER BY given_on DESC",
                &leaf, 1, &(struct tl_db_visitor){look, &asking});
     return reason[0] != '\0';
 }
@@ -67,10 +84,12 @@ uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum t
     const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today),
                                     tl_cell_text(tl_way_names[way])};
 
-    return (uint32_t)tl_db_number(given->db,
-                                  "SELECT count(*) FROM given WHERE leaf = ? AND given_on = ?"
-                                  " AND way = ? AND result IS NOT NULL",
-                                  cells, 3, 0);
+    /* Behind the first dash stand the eight digits of the day. */
+    return (uint32_t)tl_db_number(
+        given->db,
+        "SELECT max(1, CAST(ltrim(substr(reference, instr(reference, '-') + 9), '-m') AS INTEGER))"
+        " AS times FROM given WHERE leaf = ? AND given_on = ? AND way = ? ORDER BY times DESC",
+        cells, 3, 0);
 }
 
 const char *tl_given_more(const char *reference)
@@ -79,6 +98,82 @@ const char *tl_given_more(const char *reference)
     const char *more = day != NULL ? strchr(day + 1, '-') : NULL;
 
     return more != NULL ? more : "";
+}
+
+/* ---- knowing it again ---- */
+
+/* Of an address so little is kept that many have the same; one that is mistaken for the old one is
+ * only left out. */
+#define ADDRESS_BYTES 3u
+#define SAID_BYTES    7u
+
+/* Salted with the case, so that it does not tell who lives with whom. */
+static struct tl_cell mark_of(const struct tl_due *due, const struct tl_hash *hash, size_t bytes)
+{
+    struct tl_hasher hasher;
+    struct tl_hash salted;
+    int64_t mark = 0;
+
+    tl_hasher_domain(&hasher, "given");
+    tl_hasher_put(&hasher, tl_bytes(due->case_id.b, TL_ID_BYTES));
+    tl_hasher_put(&hasher, tl_bytes(hash->b, TL_HASH_BYTES));
+    tl_hasher_done(&hasher, &salted);
+    for (size_t i = 0; i < bytes; i++)
+        mark = mark * 256 + salted.b[i];
+    return tl_cell_int(mark);
+}
+
+void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
+                   const struct tl_hash *said, const struct tl_hash *address)
+{
+    const struct tl_cell cells[] = {tl_cell_text(reference),
+                                    tl_cell_int((int64_t)due->leaf),
+                                    tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
+                                    mark_of(due, said, SAID_BYTES),
+                                    mark_of(due, address, ADDRESS_BYTES),
+                                    tl_cell_int(tl_today())};
+
+    tl_db_put(given->db, "INSERT INTO given_mark VALUES (?, ?, ?, ?, ?, ?, 0)", cells, 6);
+}
+
+void tl_given_written(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cell = tl_cell_text(reference);
+
+    tl_db_put(given->db, "UPDATE given_mark SET written = 1 WHERE reference = ?", &cell, 1);
+}
+
+static bool take_reference(void *host, const struct tl_db_row *row)
+{
+    (void)snprintf(host, TL_GIVEN_REFERENCE, "%.*s", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    return false;
+}
+
+bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,
+                   char reference[TL_GIVEN_REFERENCE])
+{
+    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today),
+                                    mark_of(due, said, SAID_BYTES)};
+
+    reference[0] = '\0';
+    tl_db_each(given->db,
+               "SELECT reference FROM given JOIN given_mark USING (reference, leaf)"
+               " WHERE leaf = ? AND given_on = ? AND said = ? AND result IS NULL",
+               cells, 3, &(struct tl_db_visitor){take_reference, reference});
+    return reference[0] != '\0';
+}
+
+bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
+                        const struct tl_hash *address)
+{
+    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
+                                    mark_of(due, address, ADDRESS_BYTES)};
+
+    return tl_db_number(given->db,
+                        "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf)"
+                        " WHERE case_id = ? AND address = ? AND result = 'returned'",
+                        cells, 2, 0) > 0;
 }
 
 /* ---- what will be recorded ---- */
@@ -158,7 +253,6 @@ void tl_given_put(struct tl_given *given, const struct tl_due *due, enum tl_way 
     cells[5] = tl_cell_blob(tl_buf_bytes(&buf));
     (void)tl_db_run(given->db,
                     "INSERT INTO given (reference, leaf, way, given_on, place, entry)"
-                    " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (reference, leaf) DO UPDATE SET"
-                    " way = excluded.way, place = excluded.place, entry = excluded.entry",
+                    " VALUES (?, ?, ?, ?, ?, ?)",
                     cells, 6);
 }

@@ -39,13 +39,17 @@ static const struct tl_column plain[] = {
     {"shown_number", "case", TL_COLUMN_TEXT},     {"shown_name", "name", TL_COLUMN_TEXT},
     {"shown_owed", "together", TL_COLUMN_NUMBER}, TL_COLUMN_END};
 
+const struct tl_column *tl_outgoing_columns(enum tl_way way)
+{
+    return columns_of[way];
+}
+
 /* A step with its person. */
-#define REFERENCE_MAX 64u
 struct one {
     struct tl_work_person person;
     struct tl_leave_answer leave;
-    bool out;                      /* not to be reached now */
-    char reference[REFERENCE_MAX]; /* of the row, kept with its first step */
+    bool out;            /* not to be reached now */
+    struct tl_hash said; /* by the row, kept with its first step */
 };
 
 struct outgoing {
@@ -61,6 +65,7 @@ struct outgoing {
     struct tl_json *rows;
     struct tl_json *left_out;
     size_t beyond; /* steps that the limit leaves for another time */
+    size_t anew;   /* rows that had another reference on this day */
 };
 
 /* ---- who is left out ---- */
@@ -116,6 +121,19 @@ static const char *missing(enum tl_way way, const struct tl_work_person *person)
 
 static const char *const purposes[TL_WAYS] = {"letter", "call", "mail"};
 
+static const char came_back[] = "the last one came back: correct the address (tally vault put)";
+
+/* Whatever else was put into the vault since is no correction. */
+static bool is_old_address(struct outgoing *o, size_t i)
+{
+    struct tl_hash address;
+
+    if (o->wanted->again || o->wanted->way == TL_WAY_CALLS)
+        return false;
+    tl_work_person_address(&address, &o->one[i].person, o->wanted->way == TL_WAY_MAIL);
+    return tl_given_came_back(&o->given, &o->due.item[i], &address);
+}
+
 static enum tl_status read_one(struct outgoing *o, size_t i, struct tl_why *why)
 {
     struct one *one = &o->one[i];
@@ -128,7 +146,7 @@ static enum tl_status read_one(struct outgoing *o, size_t i, struct tl_why *why)
         return TL_OK;
     }
     if (!o->wanted->again && o->wanted->way != TL_WAY_CALLS && o->due.item[i].came_back) {
-        leave_out(o, i, "the last one came back: correct the address (tally vault put)");
+        leave_out(o, i, came_back);
         return TL_OK;
     }
     status = tl_leave_ask(&one->leave, o->own->connection.client, &o->due.item[i], o->wanted->way,
@@ -149,6 +167,8 @@ static enum tl_status read_one(struct outgoing *o, size_t i, struct tl_why *why)
     lacks = status == TL_OK ? missing(o->wanted->way, &one->person) : NULL;
     if (lacks != NULL)
         leave_out(o, i, lacks);
+    else if (status == TL_OK && is_old_address(o, i))
+        leave_out(o, i, came_back);
     return status;
 }
 
@@ -449,13 +469,13 @@ static bool has_deadline(const struct tl_due *due)
     return due->kind == TL_DUE_DEMAND || due->suit;
 }
 
-/* Unlike every one that has a result already, so that this one gets its own. */
-static void make_reference(struct outgoing *o, const struct place *place, size_t count)
+/* Unlike every one that any of its steps had: their entries are told apart by its number. */
+static void make_reference(struct outgoing *o, const struct place *place, size_t count,
+                           char out[TL_GIVEN_REFERENCE])
 {
     const struct tl_due *first = &o->due.item[place[0].step];
     const struct tl_civil date = tl_date_to_civil(o->day);
     const char *mail = o->wanted->way == TL_WAY_MAIL ? "-m" : "";
-    char *out = o->one[place[0].step].reference;
     uint32_t times = 0;
     int len;
 
@@ -464,11 +484,32 @@ static void make_reference(struct outgoing *o, const struct place *place, size_t
 
         times = of_step > times ? of_step : times;
     }
-    len = snprintf(out, REFERENCE_MAX, "%" PRIu64 "-%04d%02d%02d%s", first->leaf, (int)date.year,
-                   (int)date.month, (int)date.day, mail);
+    len = snprintf(out, TL_GIVEN_REFERENCE, "%" PRIu64 "-%04d%02d%02d%s", first->leaf,
+                   (int)date.year, (int)date.month, (int)date.day, mail);
+    o->anew += times > 0;
     if (times > 0)
-        (void)snprintf(out + len, REFERENCE_MAX - (size_t)len, "%s%u", mail[0] != '\0' ? "" : "-",
-                       (unsigned)times + 1u);
+        (void)snprintf(out + len, TL_GIVEN_REFERENCE - (size_t)len, "%s%u",
+                       mail[0] != '\0' ? "" : "-", (unsigned)times + 1u);
+}
+
+/* All that the row says, and what will be recorded of the steps beside the first. */
+static void hash_row(struct outgoing *o, const struct place *place, size_t count,
+                     const struct tl_json *row)
+{
+    struct tl_hasher hasher;
+
+    tl_hasher_domain(&hasher, "row");
+    for (const struct tl_column *c = columns_of[o->wanted->way]; c->key != NULL; c++) {
+        const char *text = tl_json_chars(tl_json_get(row, c->key));
+
+        if (text != NULL)
+            tl_hasher_put(&hasher, tl_bytes(text, strlen(text) + 1u));
+    }
+    for (size_t i = 0; i < count; i++) {
+        tl_hasher_u64(&hasher, o->due.item[place[i].step].leaf);
+        tl_hasher_u64(&hasher, (uint64_t)o->due.item[place[i].step].sums.owed_minor);
+    }
+    tl_hasher_done(&hasher, &o->one[place[0].step].said);
 }
 
 /* All steps of one person, the one that is served first. */
@@ -481,7 +522,6 @@ static enum tl_status add_row(struct outgoing *o, const struct place *place, siz
     struct tl_json *row;
     enum tl_status status = TL_OK;
 
-    make_reference(o, place, count);
     beside.together_minor = first->sums.owed_minor;
     for (size_t i = 1; i < count; i++) /* two steps of one debt are one debt */
         if (!in_letter(o, place, i, &o->due.item[place[i].step].case_id))
@@ -493,7 +533,7 @@ static enum tl_status add_row(struct outgoing *o, const struct place *place, siz
     if (beside.more > 0)
         (void)snprintf(beside.text + strlen(beside.text), 32, "; and %zu more", beside.more);
     row = tl_json_object();
-    tl_json_set_str(row, "reference", one->reference);
+    tl_json_set_str(row, "reference", ""); /* follows from all the rest */
     set_debt(row, first);
     set_person(row, &one->person, &one->leave, o->wanted->way);
     if (o->wanted->way == TL_WAY_LETTERS) {
@@ -502,6 +542,7 @@ static enum tl_status add_row(struct outgoing *o, const struct place *place, siz
     }
     tl_json_set_str(row, "others", beside.text);
     set_money(row, "together", beside.together_minor, first->currency);
+    hash_row(o, place, count, row);
     if (!o->keeps)
         set_shown(row, first, one, beside.together_minor);
     tl_json_add(o->rows, row);
@@ -519,25 +560,59 @@ static size_t person_end(const struct place *place, size_t from, size_t count)
     return to;
 }
 
-/* Noted at the end, in one go: whoever else wants the file does not wait for the node. */
-static enum tl_status give_out(struct outgoing *o, const struct place *place, size_t count,
-                               struct tl_why *why)
+static void keep_steps(struct outgoing *o, const struct place *place, size_t count,
+                       const char *reference)
+{
+    const struct one *first = &o->one[place[0].step];
+    struct tl_hash address;
+
+    tl_work_person_address(&address, &first->person, o->wanted->way == TL_WAY_MAIL);
+    for (size_t i = 0; i < count; i++) {
+        struct tl_due due = o->due.item[place[i].step];
+
+        if (first->leave.zone[0] != '\0') { /* the clock by which a result says its time */
+            due.places = 1;
+            due.place[0] = first->leave.place;
+        }
+        tl_given_put(&o->given, &due, o->wanted->way, reference, pay_by(o));
+        tl_given_mark(&o->given, &due, reference, &first->said, &address);
+    }
+}
+
+/* At the end, in one go: whoever else wants the file does not wait for the node.  But before
+ * anything is printed: a reference in half a list must keep its meaning, too. */
+static enum tl_status set_references(struct outgoing *o, const struct place *place, size_t count,
+                                     struct tl_why *why)
 {
     tl_given_begin(&o->given);
-    for (size_t i = 0; i < count;) {
+    for (size_t i = 0, n = 0; i < count; n++) {
         size_t to = person_end(place, i, count);
-        const struct one *first = &o->one[place[i].step];
+        size_t first = place[i].step;
+        struct tl_json *row = tl_json_keep(tl_json_at(o->rows, n));
+        char reference[TL_GIVEN_REFERENCE];
 
-        for (; i < to; i++) {
-            struct tl_due due = o->due.item[place[i].step];
-
-            if (first->leave.zone[0] != '\0') { /* the clock by which a result says its time */
-                due.places = 1;
-                due.place[0] = first->leave.place;
-            }
-            tl_given_put(&o->given, &due, o->wanted->way, first->reference, pay_by(o));
+        if (!tl_given_same(&o->given, &o->due.item[first], &o->one[first].said, reference)) {
+            make_reference(o, place + i, to - i, reference);
+            if (o->keeps)
+                keep_steps(o, place + i, to - i, reference);
         }
+        tl_json_set_str(row, "reference", reference);
+        tl_json_free(row);
+        i = to;
     }
+    return tl_given_end(&o->given, why);
+}
+
+static enum tl_status give_out(struct outgoing *o, struct tl_why *why)
+{
+    if (!tl_out_flush())
+        return tl_why_set(why, TL_ERR_IO, "standard output failed, so it is not given out");
+    if (o->anew > 0)
+        tl_note("%zu were on an earlier list of this day, and have a new reference", o->anew);
+    tl_given_begin(&o->given);
+    for (size_t n = 0; n < tl_json_count(o->rows); n++)
+        tl_given_written(&o->given,
+                         tl_json_chars(tl_json_get(tl_json_at(o->rows, n), "reference")));
     return tl_given_end(&o->given, why);
 }
 
@@ -580,8 +655,8 @@ static enum tl_status add_rows(struct outgoing *o, struct tl_why *why)
         done = to;
     }
     o->beyond += count - done;
-    if (status == TL_OK && o->keeps)
-        status = give_out(o, place, done, why);
+    if (status == TL_OK)
+        status = set_references(o, place, done, why);
     tl_mem_free(place);
     return status;
 }
@@ -640,13 +715,14 @@ enum tl_status tl_outgoing_list(const struct tl_outgoing *wanted, struct tl_own_
     tl_date_text(o.today, o.day);
     o.given.today = o.today;
     status = tl_given_open(&o.given, &own->connection.genesis.chain_id, &why);
-    if (status == TL_OK) {
+    if (status == TL_OK)
         status = gather(&o, &why);
-        tl_given_close(&o.given);
-    }
     if (status == TL_OK)
         print(&o, out);
-    else
+    if (status == TL_OK && o.keeps)
+        status = give_out(&o, &why);
+    tl_given_close(&o.given);
+    if (status != TL_OK)
         (void)tl_fail(status, NULL, "cannot make the list of %s: %s", tl_way_names[wanted->way],
                       why.text);
     if (o.one != NULL)

@@ -19,5 +19,7 @@ struct tl_outgoing {
  * given out, unless it is a table for people; who is left out is counted with the reason. */
 TL_MUST_USE enum tl_status tl_outgoing_list(const struct tl_outgoing *wanted,
                                             struct tl_own_book *own, const struct tl_out *out);
+/* tl_outgoing_columns gives the columns of that list; they are static. */
+const struct tl_column *tl_outgoing_columns(enum tl_way way);
 
 #endif

@@ -150,6 +150,22 @@ static void take_keys(struct tl_work_person *person, const struct tl_personal *d
     tl_wipe(place, sizeof place);
 }
 
+void tl_work_person_address(struct tl_hash *out, const struct tl_work_person *person, bool mail)
+{
+    const char *const parts[] = {person->street, person->postcode, person->city, person->state,
+                                 person->country};
+    struct tl_hasher hasher;
+    char plain[PLAIN_MAX];
+
+    tl_hasher_domain(&hasher, "address");
+    if (mail) /* where a dot counts */
+        tl_hasher_put(&hasher, tl_bytes_str(person->email));
+    for (size_t i = 0; !mail && i < sizeof parts / sizeof parts[0]; i++)
+        tl_hasher_put(&hasher, tl_bytes(plain, plain_of(plain, parts[i])));
+    tl_hasher_done(&hasher, out);
+    tl_wipe(plain, sizeof plain);
+}
+
 /* ---- reading ---- */
 
 void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)
