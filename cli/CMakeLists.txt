@@ -29,6 +29,7 @@ target_sources(tl_client PRIVATE book/casebook.c book/check.c book/count.c book/
 # The day's work, and what a member calls its cases.
 target_sources(tl_client PRIVATE names/folder.c names/own_case.c names/own_names.c book/table_name.c import/batch_names.c work/work_words.c)
 target_sources(tl_client PRIVATE work/due.c work/given.c work/leave.c work/outgoing.c work/person.c work/results.c work/same_person.c)
+target_sources(tl_client PRIVATE work/result_columns.c work/result_when.c)
 # Questions to the book.
 target_sources(tl_client PRIVATE book/again.c book/made.c cases/query_book.c report/ask.c report/balances.c report/report_book.c)
 target_sources(tl_client PRIVATE db/db.c db/db_open.c db/db_sqlite.c $<IF:$<BOOL:${PQ_FOUND}>,db/db_postgres.c,db/db_no_postgres.c>)

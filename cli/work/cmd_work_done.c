@@ -11,10 +11,16 @@
 #include "tl/genesis_schema.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 static const struct tl_opt options[] = {
     {"result", "WORD", "of rows that say none: sent, returned, no_answer, conversation ..."},
     {"date", "DATE", "of rows that say none (default: the day they were given out for)"},
+    {"reference-column", "NAME", "the column that has the reference"},
+    {"result-column", "NAME", "the column that has the result, or none"},
+    {"date-column", "NAME", "the column that has the day, or none"},
+    {"time-column", "NAME", "the column that has the time of day, or none"},
+    {"date-order", "ORDER", "how to read 03/04/2026: dmy or mdy"},
     {"sheet", "NAME", "the sheet of a workbook (default: the one that has the columns)"},
     {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
     TL_OPT_END};
@@ -110,10 +116,12 @@ static enum tl_status record(struct tl_results *results, struct tl_import_result
 {
     const struct tl_import_plan plan = {
         .client = connection->client, .batch = 1024, .last_close = tl_today() - 1};
+    struct tl_given given = {NULL, NULL};
     enum tl_status status = is_collector(connection->client, &results->collector, why);
 
     if (status == TL_OK)
-        status = tl_own_file_open(&results->given, &connection->genesis.chain_id, true, why);
+        status = tl_given_open(&given, &connection->genesis.chain_id, why);
+    results->given = given.db;
     if (status == TL_OK)
         status = tl_results_read(results, path, why);
     if (status == TL_OK)
@@ -121,21 +129,47 @@ static enum tl_status record(struct tl_results *results, struct tl_import_result
     return status == TL_OK ? tl_results_done(results, &done->faults, why) : status;
 }
 
+static enum tl_status read_days(const struct tl_args *args, struct tl_results *results)
+{
+    const char *order = tl_opt_value(args, "date-order");
+    bool given;
+    enum tl_status status = tl_opt_date(args, "date", &given, &results->date);
+
+    if (status != TL_OK)
+        return status;
+    if (!given)
+        results->date = TL_DATE_NONE;
+    if (given && results->date > tl_today_anywhere()) {
+        (void)tl_fail(TL_ERR_USAGE, "give the day on which it happened",
+                      "--date '%s' is yet to come", tl_opt_value(args, "date"));
+        return TL_ERR_USAGE;
+    }
+    if (order == NULL)
+        return TL_OK;
+    if (strcmp(order, "dmy") != 0 && strcmp(order, "mdy") != 0) {
+        (void)tl_fail(TL_ERR_USAGE, "--date-order dmy or mdy", "there is no order '%s'", order);
+        return TL_ERR_USAGE;
+    }
+    results->order = order[0] == 'd' ? TL_DAY_ORDER_DMY : TL_DAY_ORDER_MDY;
+    return TL_OK;
+}
+
 static int run(struct tl_call *call)
 {
     struct tl_results results = {.result = tl_opt_value(&call->args, "result"),
                                  .sheet = tl_opt_value(&call->args, "sheet"),
+                                 .column = {tl_opt_value(&call->args, "reference-column"),
+                                            tl_opt_value(&call->args, "result-column"),
+                                            tl_opt_value(&call->args, "date-column"),
+                                            tl_opt_value(&call->args, "time-column")},
                                  .date = TL_DATE_NONE};
     struct tl_import_result done = {0};
     struct tl_connection connection;
     struct tl_why why = {""};
-    bool given;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file with the results");
 
     if (status == TL_OK)
-        status = tl_opt_date(&call->args, "date", &given, &results.date);
-    if (status == TL_OK && !given)
-        results.date = TL_DATE_NONE;
+        status = read_days(&call->args, &results);
     if (status == TL_OK)
         status = tl_connect(&connection, &call->args);
     if (status != TL_OK)
@@ -162,12 +196,11 @@ const struct tl_cmd tl_cmd_work_done = {
     .usage = "FILE [--result WORD] [--date DATE]",
     .summary = "record what came of letters, mails and calls",
     .more =
-        "FILE is a table with a column `reference`, as `tally work --for` gave it, and, where "
-        "they\n"
-        "are known, `result`, `date` and `time`.  The list that was given out will do: its "
-        "letters\n"
-        "were sent.  The same file twice adds nothing.  Rows that are not taken are told by line;\n"
-        "then the exit code is 8.",
+        "FILE is a table with the columns `reference`, as `tally work --for` gave it, `result`\n"
+        "and, where they are known, `date` and `time`.  Where headings leave a doubt, an option\n"
+        "has to name the column.  The list that was given out will do: its letters were sent.\n"
+        "The same file twice adds nothing.  Rows that are not taken are told by line; then the\n"
+        "exit code is 8.",
     .example = "tally work done letters.csv\ntally work done calls-back.csv",
     .options = options,
     .run = run};

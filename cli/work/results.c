@@ -7,7 +7,6 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "base/words.h"
-#include "intake/column.h"
 #include "intake/table.h"
 
 #include "tl/check.h"
@@ -16,15 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- columns and words ---- */
-
-enum { AT_REFERENCE, AT_RESULT, AT_DATE, AT_TIME, COLUMNS };
-#define CALLED_MAX 7u
-static const char *const called[COLUMNS][CALLED_MAX] = {
-    [AT_REFERENCE] = {"reference", "ref", "letter number", "letter_number", "our reference"},
-    [AT_RESULT] = {"result", "outcome", "status", "disposition"},
-    [AT_DATE] = {"date", "sent_on", "sent on", "called_on", "called on", "day"},
-    [AT_TIME] = {"time", "called_at", "called at"}};
+/* ---- words ---- */
 
 #define SENT     100u
 #define RETURNED 101u
@@ -48,6 +39,8 @@ static const struct {
              {"disconnected", TL_CONTACT_NOT_IN_SERVICE},
              {"invalid_number", TL_CONTACT_NOT_IN_SERVICE},
              {"voicemail", TL_CONTACT_VOICEMAIL},
+             {"left_message", TL_CONTACT_VOICEMAIL},
+             {"left_voicemail", TL_CONTACT_VOICEMAIL},
              {"answering_machine", TL_CONTACT_VOICEMAIL},
              {"wrong_person", TL_CONTACT_WRONG_PERSON},
              {"wrong_number", TL_CONTACT_WRONG_PERSON},
@@ -72,71 +65,38 @@ static bool outcome_of(struct tl_bytes text, uint8_t *outcome)
     return false;
 }
 
-static bool is_between(uint8_t byte)
-{
-    return byte == ' ' || byte == '_' || byte == '-';
-}
-
-/* "Delivery status" is a status, and "sent date" a date; "due date" is none of these. */
-static struct tl_bytes last_word(struct tl_bytes heading)
-{
-    size_t from = heading.len;
-
-    while (from > 0 && !is_between(heading.ptr[from - 1u]))
-        from--;
-    if (heading.len > 3 && tl_word_same(tl_bytes(heading.ptr, 3), tl_bytes_str("due")))
-        return TL_BYTES_NONE;
-    return tl_bytes(heading.ptr + from, heading.len - from);
-}
-
-static int find_column(const struct tl_csv_row *row, uint32_t which)
-{
-    int at = -1;
-
-    for (size_t i = 0; i < CALLED_MAX && called[which][i] != NULL && at < 0; i++)
-        at = tl_column_find(row, tl_bytes_str(called[which][i]));
-    for (size_t i = 0; i < CALLED_MAX && called[which][i] != NULL && at < 0; i++)
-        for (size_t c = 0; c < row->count && at < 0; c++)
-            if (row->field[c].len > 0 &&
-                tl_word_same(last_word(row->field[c]), tl_bytes_str(called[which][i])))
-                at = (int)c;
-    return at;
-}
-
-static size_t names(void *context, const struct tl_csv_row *row)
-{
-    size_t count = 0;
-
-    (void)context;
-    for (uint32_t which = 0; which < COLUMNS; which++)
-        count += find_column(row, which) >= 0;
-    return count;
-}
-
 /* ---- a row ---- */
+
+/* What a row says. */
+struct said {
+    size_t line;
+    char reference[TL_GIVEN_REFERENCE];
+    uint8_t outcome;
+    struct tl_result_when when;
+    int32_t sent_on; /* of a letter or mail; TL_DATE_NONE: not known yet */
+};
 
 struct reading {
     struct tl_results *results;
-    int at[COLUMNS];
+    struct tl_result_columns columns;
     bool headed;
     struct tl_why *why;
+    struct tl_json *attempts; /* how many calls without a time had an entry's reference */
+    struct tl_json *sent_on;  /* the first day that the file has for a reference */
+    struct said *back;        /* returns wait for the end: any row may say when they were sent */
+    size_t backs;
+    size_t backs_cap;
     /* Of the row: */
-    const struct tl_csv_row *row;
-    char reference[64];
-    uint8_t outcome;
-    bool told; /* there is a result */
-    int32_t date;
-    bool timed;
-    struct tl_clock_time time;
+    struct said said;
     size_t found;
     struct tl_why reason; /* why it is refused */
 };
 
-static struct tl_bytes cell(const struct reading *r, uint32_t which)
+static struct tl_bytes cell(const struct reading *r, const struct tl_csv_row *row, uint32_t which)
 {
-    int at = r->at[which];
+    int at = r->columns.at[which];
 
-    return at >= 0 && (size_t)at < r->row->count ? r->row->field[at] : TL_BYTES_NONE;
+    return at >= 0 && (size_t)at < row->count ? row->field[at] : TL_BYTES_NONE;
 }
 
 static void reject(struct tl_results *results, size_t line, const char *reason)
@@ -149,34 +109,44 @@ static void reject(struct tl_results *results, size_t line, const char *reason)
     tl_json_add(results->rejects, row);
 }
 
-static enum tl_status read_when(struct reading *r)
+static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
 {
-    struct tl_bytes day = cell(r, AT_DATE);
-    struct tl_bytes time = cell(r, AT_TIME);
+    struct tl_result_when *when = &r->said.when;
+    enum tl_status status =
+        tl_result_when_add(when, cell(r, row, TL_AT_DATE), r->results->order, &r->reason);
 
-    r->date = r->results->date;
-    r->timed = time.len > 0;
-    if (day.len > 0 && !tl_date_parse(day, &r->date))
-        return tl_why_set(&r->reason, TL_ERR_ENCODING, "a day is written 2025-06-02, not \"%.*s\"",
-                          (int)(day.len < 40 ? day.len : 40), (const char *)day.ptr);
-    if (day.len > 0 && r->date > tl_today() + 1) /* somewhere it is tomorrow already */
-        return tl_why_set(&r->reason, TL_ERR_RANGE, "%.*s is yet to come", (int)day.len,
-                          (const char *)day.ptr);
-    if (r->timed && tl_time_read(time, "%H:%M", &r->time) != TL_OK)
-        return tl_why_set(&r->reason, TL_ERR_ENCODING, "a time is written 14:30, not \"%.*s\"",
-                          (int)(time.len < 40 ? time.len : 40), (const char *)time.ptr);
+    if (status == TL_OK)
+        status = tl_result_when_add(when, cell(r, row, TL_AT_TIME), r->results->order, &r->reason);
+    if (status != TL_OK)
+        return status;
+    if (r->columns.date_back && r->said.outcome != RETURNED && when->date != TL_DATE_NONE)
+        return tl_why_set(&r->reason, TL_ERR_ENCODING,
+                          "it has a day of return, but its result is not \"returned\"");
+    if (r->columns.date_sent && r->said.outcome == RETURNED) {
+        r->said.sent_on = when->date;
+        when->date = TL_DATE_NONE;
+    }
+    if (when->date == TL_DATE_NONE)
+        when->date = r->results->date;
     return TL_OK;
 }
 
-static enum tl_status read_outcome(struct reading *r)
+static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *row)
 {
-    struct tl_bytes said = cell(r, AT_RESULT);
+    struct tl_bytes said = cell(r, row, TL_AT_RESULT);
 
+    if (r->columns.asks_back && tl_word_same(said, tl_bytes_str("yes")))
+        said = tl_bytes_str("returned");
+    else if (r->columns.asks_back && tl_word_same(said, tl_bytes_str("no")))
+        said = TL_BYTES_NONE;
     if (said.len == 0 && r->results->result != NULL)
         said = tl_bytes_str(r->results->result);
-    r->told = said.len > 0;
-    r->outcome = SENT;
-    if (r->told && !outcome_of(said, &r->outcome))
+    else if (said.len == 0 && r->columns.own)
+        said = tl_bytes_str("sent");
+    if (said.len == 0)
+        return tl_why_set(&r->reason, TL_ERR_ENCODING,
+                          "nothing says what came of it: fill it in, or give --result");
+    if (!outcome_of(said, &r->said.outcome))
         return tl_why_set(
             &r->reason, TL_ERR_ENCODING,
             "no result is called \"%.*s\": sent, returned, no_answer, busy, voicemail,"
@@ -189,7 +159,7 @@ static enum tl_status read_outcome(struct reading *r)
 
 /* work-LEAF-DAY, and what the reference has more; what is said of it stands behind. */
 #define REF_MAX  48u
-#define MORE_MAX (REF_MAX + 8u)
+#define MORE_MAX (TL_EXT_REF_MAX + 1u)
 
 /* A step that the row answers. */
 struct step {
@@ -198,6 +168,7 @@ struct step {
     bool letter;
     bool call;
     int32_t given_on;
+    int32_t earliest; /* the day before, where the list was made ahead */
     bool placed;
     int16_t place;
     struct tl_entry entry;
@@ -217,14 +188,13 @@ static void add_entry(struct reading *r, struct tl_entry *entry, const union tl_
     entry->ext_ref = made.ref;
     TL_CHECK(tl_entry_encode(&buf, entry, body));
     made.bytes = tl_buf_bytes(&buf);
-    tl_batch_add(&r->results->batch, &made, r->row->line);
+    tl_batch_add(&r->results->batch, &made, r->said.line);
 }
 
 /* It came back on the row's day; that it was sent may not be recorded yet. */
 static void add_return(struct reading *r, const struct step *s, const char sent[REF_MAX])
 {
-    struct tl_entry entry = {.case_id = s->entry.case_id,
-                             .value_date = r->date == TL_DATE_NONE ? s->given_on : r->date};
+    struct tl_entry entry = {.case_id = s->entry.case_id, .value_date = r->said.when.date};
     union tl_body body;
     char ref[MORE_MAX];
 
@@ -245,40 +215,115 @@ static void add_return(struct reading *r, const struct step *s, const char sent[
     add_entry(r, &entry, &body, ref);
 }
 
-static void add_sent(struct reading *r, struct step *s, const char *ref)
+/* Can it have happened on that day? */
+static enum tl_status check_day(struct reading *r, int32_t day, int32_t earliest, const char *what)
 {
-    bool back = r->outcome == RETURNED;
+    char text[TL_DATE_TEXT];
+    char bound[TL_DATE_TEXT];
 
-    s->entry.value_date = back || r->date == TL_DATE_NONE ? s->given_on : r->date;
+    tl_date_text(text, day);
+    tl_date_text(bound, earliest);
+    if (day > tl_today_anywhere())
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is yet to come", text);
+    if (day < earliest)
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", text, bound,
+                          what);
+    return TL_OK;
+}
+
+/* Where nobody says a day it is the list's, once that has begun. */
+static enum tl_status settle_day(struct reading *r, const struct step *s, int32_t *day)
+{
+    char text[TL_DATE_TEXT];
+
+    if (*day != TL_DATE_NONE)
+        return check_day(r, *day, s->earliest, "given out");
+    *day = s->given_on;
+    tl_date_text(text, *day);
+    if (*day > tl_today())
+        return tl_why_set(&r->reason, TL_ERR_RANGE,
+                          "its list is for %s, which is yet to come: say the day with --date",
+                          text);
+    return TL_OK;
+}
+
+/* The day of sending that the ledger has or gets: an earlier file's, else the first of this one. */
+static int32_t sent_day(const struct reading *r, int32_t unless)
+{
+    const struct tl_cell reference = tl_cell_text(r->said.reference);
+    int64_t day = 0;
+
+    if (!tl_json_number(tl_json_get(r->sent_on, r->said.reference), &day) ||
+        (unless != TL_DATE_NONE && unless < day))
+        day = unless;
+    return (int32_t)tl_db_number(
+        r->results->given, "SELECT day FROM given_sent WHERE reference = ?", &reference, 1, day);
+}
+
+static enum tl_status add_sent(struct reading *r, struct step *s, const char *ref)
+{
+    bool back = r->said.outcome == RETURNED;
+    int32_t day = back ? r->said.sent_on : r->said.when.date;
+    enum tl_status status;
+
+    if (day == TL_DATE_NONE)
+        day = sent_day(r, TL_DATE_NONE);
+    if (day == TL_DATE_NONE && r->said.when.date == s->earliest)
+        day = s->earliest;
+    status = settle_day(r, s, &day);
+    r->said.sent_on = s->entry.value_date = sent_day(r, day);
+    if (r->said.when.date == TL_DATE_NONE)
+        r->said.when.date = r->said.sent_on;
+    if (status == TL_OK && back)
+        status = check_day(r, r->said.when.date, r->said.sent_on, "sent");
+    if (status != TL_OK)
+        return status;
+    tl_json_set_int(r->sent_on, r->said.reference, r->said.sent_on);
     add_entry(r, &s->entry, &s->body, ref);
     if (back)
         add_return(r, s, ref);
+    return TL_OK;
 }
 
-/* One call about several debts: who was reached heard of all, who was not was called for one.
- * Attempts of one day are told apart by their time, else by what came of them. */
+/* Attempts of one day are told apart by what came of them and by their time; without one they are
+ * counted through the file. */
+static void name_attempt(struct reading *r, char ref[MORE_MAX], const char day_ref[REF_MAX])
+{
+    const struct tl_clock_time *time = &r->said.when.time;
+    size_t len = (size_t)snprintf(ref, MORE_MAX, "%.47s-r%u", day_ref, (unsigned)r->said.outcome);
+    int64_t before = 0;
+
+    if (r->said.when.timed) {
+        (void)snprintf(ref + len, MORE_MAX - len, "-%02d%02d%02d", (int)time->hour,
+                       (int)time->minute, (int)time->second);
+        return;
+    }
+    (void)tl_json_number(tl_json_get(r->attempts, ref), &before);
+    tl_json_set_int(r->attempts, ref, before + 1);
+    if (before > 0)
+        (void)snprintf(ref + len, MORE_MAX - len, "-n%u", (unsigned)before + 1u);
+}
+
+/* One call about several debts: who was reached heard of all, who was not was called for one. */
 static enum tl_status add_call(struct reading *r, struct step *s, const char day_ref[REF_MAX])
 {
     struct tl_body_contact *contact = &s->body.contact;
     struct tl_moment moment;
     char ref[MORE_MAX];
 
-    contact->outcome = r->outcome;
-    contact->marks = r->outcome == TL_CONTACT_CONVERSATION ? TL_MARK_DISCLOSED
-                     : s->first                            ? 0u
-                                                           : TL_MARK_OTHER_DEBT;
-    s->entry.value_date = r->date == TL_DATE_NONE ? s->given_on : r->date;
-    (void)snprintf(ref, sizeof ref, "%s-r%u", day_ref, (unsigned)r->outcome);
-    if (r->timed && s->placed &&
-        tl_moment_local(&moment, s->entry.value_date, &r->time, s->place)) {
+    contact->outcome = r->said.outcome;
+    contact->marks = r->said.outcome == TL_CONTACT_CONVERSATION ? TL_MARK_DISCLOSED
+                     : s->first                                 ? 0u
+                                                                : TL_MARK_OTHER_DEBT;
+    s->entry.value_date = r->said.when.date;
+    if (r->said.when.timed && s->placed &&
+        tl_moment_local(&moment, s->entry.value_date, &r->said.when.time, s->place)) {
         enum tl_status status = tl_moment_set(&s->entry, &moment, &r->reason);
 
         if (status != TL_OK)
             return status;
     }
-    if (r->timed)
-        (void)snprintf(ref, sizeof ref, "%.47s-%02u%02u", day_ref, (uint32_t)r->time.hour % 24u,
-                       (uint32_t)r->time.minute % 60u);
+    name_attempt(r, ref, day_ref);
     add_entry(r, &s->entry, &s->body, ref);
     return TL_OK;
 }
@@ -286,26 +331,20 @@ static enum tl_status add_call(struct reading *r, struct step *s, const char day
 static enum tl_status answer(struct reading *r, struct step *s)
 {
     char ref[REF_MAX];
-    struct tl_civil day =
-        tl_date_to_civil(s->call && r->date != TL_DATE_NONE ? r->date : s->given_on);
+    struct tl_civil day = tl_date_to_civil(
+        s->call && r->said.when.date != TL_DATE_NONE ? r->said.when.date : s->given_on);
 
     (void)snprintf(ref, sizeof ref, "work-%" PRIu64 "-%04d%02d%02d%.12s", s->leaf, (int)day.year,
-                   (int)day.month, (int)day.day, tl_given_more(r->reference));
-    if (r->date != TL_DATE_NONE && r->date < s->given_on)
-        return tl_why_set(&r->reason, TL_ERR_RANGE,
-                          "that day is before the one it was given out for");
-    if (s->call && !r->told)
-        return tl_why_set(&r->reason, TL_ERR_ENCODING, "nothing says what came of the call");
-    if (s->call != (r->outcome < SENT))
+                   (int)day.month, (int)day.day, tl_given_more(r->said.reference));
+    if (s->call != (r->said.outcome < SENT))
         return tl_why_set(&r->reason, TL_ERR_ENCODING,
                           s->call ? "that is no result of a call" : "that is a result of a call");
-    if (s->call)
-        return add_call(r, s, ref);
-    add_sent(r, s, ref);
-    return TL_OK;
+    if (!s->call)
+        return add_sent(r, s, ref);
+    return settle_day(r, s, &r->said.when.date) == TL_OK ? add_call(r, s, ref) : TL_ERR_RANGE;
 }
 
-/* leaf, way, given_on, place, entry */
+/* leaf, way, given_on, place, entry, made_day */
 static bool take_step(void *host, const struct tl_db_row *row)
 {
     struct reading *r = host;
@@ -321,14 +360,16 @@ static bool take_step(void *host, const struct tl_db_row *row)
         (void)tl_why_set(&r->reason, TL_ERR_CORRUPT, "what was given out is damaged");
         return false;
     }
+    step.earliest =
+        step.given_on - (row->cell[5].kind == TL_CELL_INT && row->cell[5].number < step.given_on);
     return answer(r, &step) == TL_OK;
 }
 
-static void read_reference(struct reading *r)
+static void read_reference(struct reading *r, const struct tl_csv_row *row)
 {
-    struct tl_bytes text = cell(r, AT_REFERENCE);
+    struct tl_bytes text = cell(r, row, TL_AT_REFERENCE);
 
-    (void)snprintf(r->reference, sizeof r->reference, "%.*s", (int)text.len,
+    (void)snprintf(r->said.reference, sizeof r->said.reference, "%.*s", (int)text.len,
                    text.len > 0 ? (const char *)text.ptr : "");
 }
 
@@ -337,48 +378,76 @@ static void note_result(const struct reading *r)
 {
     struct tl_json *row = tl_json_object();
 
-    tl_json_set_int(row, "line", (int64_t)r->row->line);
-    tl_json_set_str(row, "reference", r->reference);
+    tl_json_set_int(row, "line", (int64_t)r->said.line);
+    tl_json_set_str(row, "reference", r->said.reference);
     tl_json_set_str(row, "result",
-                    r->outcome == RETURNED ? "returned"
-                    : r->outcome == SENT   ? "sent"
-                                           : "called");
+                    r->said.outcome == RETURNED ? "returned"
+                    : r->said.outcome == SENT   ? "sent"
+                                                : "called");
+    if (r->said.outcome >= SENT)
+        tl_json_set_int(row, "sent_on", r->said.sent_on);
     tl_json_add(r->results->taken, row);
+}
+
+static enum tl_status take_said(struct reading *r)
+{
+    const struct tl_cell reference = tl_cell_text(r->said.reference);
+
+    r->found = 0;
+    r->reason.text[0] = '\0';
+    tl_db_each(r->results->given,
+               "SELECT leaf, way, given_on, place, entry, made_day FROM given"
+               " LEFT JOIN given_mark USING (reference, leaf) WHERE reference = ?"
+               " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
+               &reference, 1, &(struct tl_db_visitor){take_step, r});
+    if (r->found == 0)
+        (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "nothing was given out here under \"%.40s\"",
+                         r->said.reference);
+    if (r->reason.text[0] != '\0')
+        reject(r->results, r->said.line, r->reason.text);
+    else
+        note_result(r);
+    return tl_db_status(r->results->given, r->why);
+}
+
+static size_t names(void *context, const struct tl_csv_row *row)
+{
+    const struct tl_results *results = context;
+
+    return tl_result_columns_count(row, results->column);
+}
+
+static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *row)
+{
+    enum tl_status status = tl_result_columns_find(&r->columns, row, r->results->column, r->why);
+
+    r->headed = true;
+    if (status == TL_OK && r->columns.at[TL_AT_RESULT] < 0 && !r->columns.own &&
+        r->results->result == NULL)
+        return tl_why_set(r->why, TL_ERR_ENCODING,
+                          "no column is called \"result\": name it with --result-column, or give "
+                          "one for all rows, as --result sent");
+    return status;
 }
 
 static enum tl_status take_row(void *context, const struct tl_csv_row *row)
 {
     struct reading *r = context;
-    struct tl_cell reference;
 
-    r->row = row;
-    if (!r->headed) {
-        r->headed = true;
-        for (uint32_t which = 0; which < COLUMNS; which++)
-            r->at[which] = find_column(row, which);
-        return r->at[AT_REFERENCE] >= 0
-                   ? TL_OK
-                   : tl_why_set(r->why, TL_ERR_ENCODING, "no column is called \"reference\"");
-    }
+    if (!r->headed)
+        return take_headings(r, row);
     r->results->rows++;
-    r->found = 0;
-    r->reason.text[0] = '\0';
-    read_reference(r);
-    if (read_when(r) == TL_OK && read_outcome(r) == TL_OK) {
-        reference = tl_cell_text(r->reference);
-        tl_db_each(r->results->given,
-                   "SELECT leaf, way, given_on, place, entry FROM given WHERE reference = ?"
-                   " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
-                   &reference, 1, &(struct tl_db_visitor){take_step, r});
-        if (r->found == 0)
-            (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND,
-                             "nothing was given out here under \"%.40s\"", r->reference);
-    }
-    if (r->reason.text[0] != '\0')
+    r->said = (struct said){.line = row->line, .when.date = TL_DATE_NONE, .sent_on = TL_DATE_NONE};
+    read_reference(r, row);
+    if (read_outcome(r, row) != TL_OK || read_when(r, row) != TL_OK) {
         reject(r->results, row->line, r->reason.text);
-    else
-        note_result(r);
-    return tl_db_status(r->results->given, r->why);
+        return TL_OK;
+    }
+    if (r->said.outcome != RETURNED)
+        return take_said(r);
+    r->back = tl_mem_grow(r->back, &r->backs_cap, r->backs + 1u, sizeof *r->back);
+    r->back[r->backs++] = r->said;
+    return TL_OK;
 }
 
 static enum tl_status take_bad(void *context, const struct tl_csv_row *row, const char *reason)
@@ -396,19 +465,28 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
 {
     struct reading *r = tl_mem_new(1, sizeof *r);
     const struct tl_table_wants wants = {
-        .sheet = results->sheet, .style = {"%Y-%m-%d", '.'}, .names = names};
+        .sheet = results->sheet, .style = {NULL, '.'}, .names = names, .context = results};
     const struct tl_csv_sink sink = {take_row, take_bad, r};
     enum tl_status status;
 
     r->results = results;
     r->why = why;
+    r->attempts = tl_json_object();
+    r->sent_on = tl_json_object();
     results->rejects = tl_json_array();
     results->taken = tl_json_array();
     status = tl_table_read(path, &wants, &sink, NULL, why);
     if (status == TL_OK && !r->headed)
         status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
+    for (size_t i = 0; i < r->backs && status == TL_OK; i++) {
+        r->said = r->back[i];
+        status = take_said(r);
+    }
     if (status == TL_OK)
         tl_batch_order(&results->batch);
+    tl_json_free(r->attempts);
+    tl_json_free(r->sent_on);
+    tl_mem_free(r->back);
     tl_mem_free(r);
     return status;
 }
@@ -432,22 +510,36 @@ static int64_t line_of(const struct tl_json *row)
     return line;
 }
 
+/* What came back stays so, also when the list that sent it is taken once more. */
+static void keep_result(struct tl_db *db, const struct tl_json *row)
+{
+    struct tl_cell cells[] = {tl_cell_text(tl_json_chars(tl_json_get(row, "result"))),
+                              tl_cell_text(tl_json_chars(tl_json_get(row, "reference")))};
+    int64_t day;
+
+    tl_db_put(db, "UPDATE given SET result = ? WHERE reference = ? AND result IS NOT 'returned'",
+              cells, 2);
+    if (!tl_json_number(tl_json_get(row, "sent_on"), &day))
+        return;
+    cells[0] = tl_cell_int(day);
+    tl_db_put(db, "INSERT OR REPLACE INTO given_sent (day, reference) VALUES (?, ?)", cells, 2);
+}
+
 enum tl_status tl_results_done(struct tl_results *results, const struct tl_faults *faults,
                                struct tl_why *why)
 {
     size_t count = tl_json_count(results->taken);
-    int64_t last = count > 0 ? line_of(tl_json_at(results->taken, count - 1u)) : 0;
-    bool *denied = denied_lines(faults, last);
+    int64_t last = 0;
+    bool *denied;
 
+    for (size_t i = 0; i < count; i++)
+        if (line_of(tl_json_at(results->taken, i)) > last)
+            last = line_of(tl_json_at(results->taken, i));
+    denied = denied_lines(faults, last);
     tl_db_begin(results->given);
-    for (size_t i = 0; i < count; i++) {
-        const struct tl_json *row = tl_json_at(results->taken, i);
-        const struct tl_cell cells[] = {tl_cell_text(tl_json_chars(tl_json_get(row, "result"))),
-                                        tl_cell_text(tl_json_chars(tl_json_get(row, "reference")))};
-
-        if (!denied[line_of(row)])
-            tl_db_put(results->given, "UPDATE given SET result = ? WHERE reference = ?", cells, 2);
-    }
+    for (size_t i = 0; i < count; i++)
+        if (!denied[line_of(tl_json_at(results->taken, i))])
+            keep_result(results->given, tl_json_at(results->taken, i));
     tl_db_script(results->given, "COMMIT");
     tl_mem_free(denied);
     return tl_db_status(results->given, why);

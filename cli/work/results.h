@@ -2,8 +2,8 @@
  *
  * A table with a column for the reference, and maybe one each for the result, the day and the time.
  * Each row is looked up in what was given out (given.h): all steps that the letter or call answered
- * get the entry that was kept for them.  References of entries follow from the row alone, so a file
- * that comes twice adds nothing. */
+ * get the entry that was kept for them.  References of entries follow from the file alone, so a
+ * file that comes twice adds nothing. */
 #ifndef TL_WORK_RESULTS_H
 #define TL_WORK_RESULTS_H
 
@@ -11,13 +11,17 @@
 #include "import/batch.h"
 
 #include "given.h"
+#include "result_columns.h"
+#include "result_when.h"
 
 struct tl_results {
-    const char *result; /* of rows that say none; NULL: a letter or mail was sent */
+    const char *result; /* of rows that say none; NULL: sent, if the file is the list itself */
     const char *sheet;  /* of a workbook */
-    int32_t date;       /* the same, TL_DATE_NONE: the day it was given out for */
+    int32_t date;       /* of rows that say none; TL_DATE_NONE: the day it was given out for */
     bool collector;     /* the member collects for others */
-    struct tl_db *given;
+    const char *column[TL_RESULT_COLUMNS]; /* headings that options name, or NULL */
+    enum tl_day_order order;
+    struct tl_db *given;   /* of tl_given_open */
     struct tl_batch batch; /* what is to be recorded */
     uint64_t rows;
     uint64_t rejected;

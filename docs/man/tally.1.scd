@@ -324,9 +324,10 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally work done* FILE [--result WORD] [--date DATE]
 	Record what came of letters, mails and calls.
 
-	FILE is a table with a column \`reference\`, as \`tally work --for\` gave it, and, where they are known, \`result\`,
-	\`date\` and \`time\`. The list that was given out will do: its letters were sent. The same file twice adds
-	nothing. Rows that are not taken are told by line; then the exit code is 8.
+	FILE is a table with the columns \`reference\`, as \`tally work --for\` gave it, \`result\` and, where they are
+	known, \`date\` and \`time\`. Where headings leave a doubt, an option has to name the column. The list that was
+	given out will do: its letters were sent. The same file twice adds nothing. Rows that are not taken are told
+	by line; then the exit code is 8.
 
 *tally work approvals*
 	What waits for your approval: proposals, suits, offers.

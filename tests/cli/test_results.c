@@ -75,7 +75,7 @@ static void noted_once_it_is_recorded(void **state)
     tl_results_free(&results);
 }
 
-/* Two attempts of one day without their times: who was reached in the end was reached. */
+/* Attempts of one day without their times: each row is one. */
 static void each_outcome_counts(void **state)
 {
     struct tl_results results;
@@ -85,7 +85,7 @@ static void each_outcome_counts(void **state)
     read_back(&results, "reference,result\n13-20250601,no answer\n13-20250601,conversation\n"
                         "13-20250601,conversation\n");
     assert_int_equal(results.batch.count, 3);
-    assert_int_equal(results.batch.repeated, 1);
+    assert_int_equal(results.batch.repeated, 0);
     tl_results_free(&results);
 }
 
@@ -111,7 +111,8 @@ static void days_that_cannot_be(void **state)
 
     (void)state;
     give(15, TL_WAY_LETTERS, "15-20250601");
-    read_back(&results, "reference,date\n15-20250601,2025-05-31\n15-20250601,9000-06-01\n");
+    read_back(&results,
+              "reference,result,date\n15-20250601,sent,2025-05-31\n15-20250601,sent,9000-06-01\n");
     assert_int_equal(results.rejected, 2);
     assert_int_equal(results.batch.count, 0);
     tl_results_free(&results);

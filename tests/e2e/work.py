@@ -7,10 +7,12 @@ letters  what goes to a letter house and a dialer: one letter for each person; w
 """
 import contextlib
 import csv
+import datetime
 import json
 import os
 import shutil
 import sqlite3
+import subprocess
 
 import privacy
 from begin import Ledger
@@ -258,12 +260,15 @@ def come_back(ledger):
     expect(("reminder", "RE-2001", "K-77") in due(ledger), "a reminder that came back is taken for sent")
     _, left = given(ledger, "letters")
     expect("the last one came back" in left, f"a letter goes to the wrong address again: {left}")
+    ledger.tally("work", "done", "letters.csv")
+    ledger.tally("vault", "put", "RE-2001", "--add", "--field", "phone=716-555-0199")
+    expect("RE-2001" in given(ledger, "letters")[1]["the last one came back"], "a telephone corrects an address")
     ledger.tally("vault", "put", "RE-2001", "--map", "invoices.yaml", "--add", "--field", "street=8 New Street")
     letters, _ = given(ledger, "letters")
     expect(letters["RE-2001"]["street"] == "8 New Street", f"after the address was corrected: {letters}")
     with open(os.path.join(ledger.base, "second.csv"), "w", encoding="utf-8") as file:
         file.write(f"reference\n{letters['RE-2001']['reference']}\n")
-    second = ledger.tally("work", "done", "second.csv", "--json")
+    second = ledger.tally("work", "done", "second.csv", "--result", "sent", "--json")
     expect((second["sent"], second["known"]) == (1, 0), f"a second letter on the day of the first: {second}")
     expect(("reminder", "RE-2001", "K-77") not in due(ledger), "the second letter is asked for again")
 
@@ -330,6 +335,90 @@ def two_steps(ledger):
     expect((letter["kind"], letter["others"], letter["together"]) == ("demand", "", "220.00"), f"two steps: {letter}")
 
 
+def take(ledger, text, *more, code=0):
+    """Counts of a file of results, or what is said against it."""
+    with open(os.path.join(ledger.base, "taken.csv"), "w", encoding="utf-8") as file:
+        file.write(text + "\n")
+    return ledger.tally("work", "done", "taken.csv", "--json", *more, code=code)
+
+
+def recorded(ledger, number, kind):
+    return [row for row in ledger.tally("case", "history", number, "--json") if row["type"] == kind]
+
+
+def not_written(ledger):
+    with open("/dev/full", "w", encoding="utf-8") as full:
+        done = subprocess.run([ledger.tally_path, "work", "--for", "letters", "--csv"], cwd=ledger.base, timeout=60,
+                              env=ledger.environment, stdout=full, stderr=subprocess.DEVNULL, check=False)
+    expect(done.returncode == 13 and "no result yet" not in ledger.tally("work", "--for", "mail"),
+           "letters that were never written count as given out")
+    expect("--for calls --csv" in ledger.tally("work", "--help"), "the example makes a file without references")
+
+
+def two_lists(ledger):
+    """A reference stands for what its letter said."""
+    def demand(*more):
+        return given(ledger, "letters", *more)[0]["RE-2003"]["reference"]
+    first, longer = demand(), demand("--deadline", "30")
+    expect(demand() == first, "the same letter has a new reference")
+    submit(ledger, "PAYMENT", "RE-2003", "2025-06-01", "amount_minor=500", "method=check")
+    expect(len({first, longer, demand()}) == 3, "letters that differ have one reference")
+    take(ledger, f"reference,result,date\n{first},sent,2025-06-02")
+    letter = json.dumps(recorded(ledger, "RE-2003", "DEMAND_LETTER"))
+    expect("4500" in letter and "2025-06-15" in letter, f"the first letter is recorded as {letter}")
+    expect("before 2025-06-02" in take(ledger, f"reference,result,date\n{first},returned,2025-06-01", code=8), "back early")
+    take(ledger, f"reference,Result Code\n{first},undeliverable")
+    expect([row["date"] for row in recorded(ledger, "RE-2003", "NOTICE")] == ["2025-06-02"], "back before it was sent")
+
+
+def headings(ledger):
+    """What is in doubt is refused, with the option that settles it."""
+    found, _ = given(ledger, "letters")
+    one, other = found["RE-2001"]["reference"], found["RE-1004"]["reference"]
+    for columns, cells, code, hint in (("Print status,Delivery status", "printed,returned", 4, "--result-column"),
+                                       ("Date Sent,Returned", "2025-06-03,yes", 4, "--result-column"),
+                                       ("Remark", "came back", 4, "--result sent"), ("result", "", 8, "give --result"),
+                                       ("result,Export date", "sent,2025-06-03", 4, "--date-column"),
+                                       ("result,date", "sent,06/07/2025", 8, "--date-order")):
+        expect(hint in take(ledger, f"reference,{columns}\n{one},{cells}", code=code), f"no {hint} for {columns}")
+    expect("yet to come" in take(ledger, f"reference,result\n{one},sent", "--date", "2162-12-21", code=2), "a far day")
+    take(ledger, f"reference,Date Sent,Returned\n{one},06/03/2025,yes", "--result-column", "Returned", "--date-order", "mdy")
+    take(ledger, f"reference,result,date\n{other},returned,\n{other},sent,2025-06-03")
+    for number in ("RE-2001", "RE-1004"):
+        notices = recorded(ledger, number, "NOTICE")
+        expect([row["date"] for row in notices] == ["2025-06-03"] * 2, f"sent and returned: {notices}")
+
+
+def attempts(ledger):
+    """Each attempt counts once for both debts, however its moment is written."""
+    call = given(ledger, "calls")[0]["RE-1001"]["reference"]
+    def rows(columns, *cells):
+        return take(ledger, "\n".join([f"reference,result,{columns}"] + [f"{call},{cell}" for cell in cells]))["sent"]
+    sent = [rows("time", *["no answer,"] * 3, "busy,14:30", "conversation,14:30", "busy,14:30:05") for _ in range(2)]
+    expect(sent == [12, 0], f"six attempts, twice: {sent}")
+    forms = ("2025-06-22 14:30,", ",2025-06-22T14:30", "6/22/2025,2:30 PM", "22.06.2025,14:30:00", "2025/06/22,14:30",
+             "22 Jun 2025,14:30")
+    expect(rows("date,time", *[f"Left message,{form}" for form in forms]) == 2, "one moment is read as several")
+    expect(rows("Promise date,Call date,Talk time,Start time", "voicemail,2025-06-30,2025-06-22,03:12,14:30") == 0,
+           "a promise or a duration is taken for the moment of the call")
+    expect("date = Call date, time = Start time" in ledger.tally("work", "done", "taken.csv"), "the columns are not named")
+
+
+def closed_early(ledger):
+    """Today is closed, so the list is tomorrow's: what is done today is today's all the same."""
+    now = datetime.datetime.now(datetime.timezone.utc)
+    ledger.environment["TZ"] = f"NOON{now.hour - 12:+}"  # far from midnight
+    today, yesterday, late = (str(now.date() - datetime.timedelta(days=days)) for days in (0, 1, 20))
+    begin(ledger, (("RE-1", *BO, "2025-04-01", late, "220.00"),))
+    expect("before it is over" not in ledger.tally("day", "close", "--until", yesterday), "yesterday is not over")
+    expect("before it is over" in ledger.tally("day", "close"), "today is closed without a word")
+    expect("closed already" in ledger.tally("work"), "nothing says that the list is tomorrow's")
+    text = f"reference,result\n{given(ledger, 'letters')[0]['RE-1']['reference']},sent"
+    expect("--date" in take(ledger, text, code=8), "a letter was sent tomorrow")
+    expect(f"{yesterday} is before {today}" in take(ledger, text, "--date", yesterday, code=8), "the days are not named")
+    expect(take(ledger, text, "--date", today)["sent"] == 1 and due(ledger) == [], "today's letter is refused")
+
+
 def letters(build, rng):
     with Ledger(build) as ledger:
         begin(ledger, DEBTS + MORE)
@@ -343,6 +432,15 @@ def letters(build, rng):
         one_number(ledger)
     with Ledger(build) as ledger:
         two_steps(ledger)
+    with Ledger(build) as ledger:
+        begin(ledger, DEBTS + MORE)
+        ledger.tally("day", "close", "--until", "2025-05-31")
+        not_written(ledger)
+        two_lists(ledger)
+        headings(ledger)
+        attempts(ledger)
+    with Ledger(build) as ledger:
+        closed_early(ledger)
 
 
 # ---- approvals ----
@@ -426,7 +524,7 @@ def collector(build, rng):
             privacy.gets(agency, case, JANE)
         letters = agency.ask("work", **{"for": "letters"})["letters"]
         expect([row["kind"] for row in letters] == ["notice", "notice"], f"two debts need two notices: {letters}")
-        expect(results(agency, [("reference", "date")] + [(row["reference"], "2025-05-05") for row in letters]) == 2,
+        expect(results(agency, [("reference", "result", "date")] + [(row["reference"], "sent", "2025-05-05") for row in letters]) == 2,
                "notices were not recorded")
         kinds = [row["type"] for row in agency.ask("case", "history", privacy.CASE)]
         expect("VALIDATION_NOTICE" in kinds and "VIOLATION" not in kinds, f"after the notice: {kinds}")

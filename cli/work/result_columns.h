@@ -1,0 +1,31 @@
+/* result_columns.h -- which columns of a file of results say what.
+ *
+ * Courts read what is made of them, so none is guessed: a column is taken when an option names it,
+ * or when its heading is a known one and no other may mean the same.  One thread. */
+#ifndef TL_WORK_RESULT_COLUMNS_H
+#define TL_WORK_RESULT_COLUMNS_H
+
+#include "base/csv_rows.h"
+
+#include "tl/why.h"
+
+enum { TL_AT_REFERENCE, TL_AT_RESULT, TL_AT_DATE, TL_AT_TIME, TL_RESULT_COLUMNS };
+
+struct tl_result_columns {
+    int at[TL_RESULT_COLUMNS]; /* -1: there is none */
+    bool own;                  /* a list as it was given out, with at most date and time added */
+    bool asks_back;            /* the result says yes or no to "returned" */
+    bool date_sent;            /* the date is that of sending, whatever the result */
+    bool date_back;            /* it is that of the return */
+};
+
+/* tl_result_columns_count says how many of the four a row may name.  `named` are the headings that
+ * options give: NULL where none does, "none" for no column. */
+size_t tl_result_columns_count(const struct tl_csv_row *row, const char *const *named);
+/* tl_result_columns_find settles them, and says on stderr which they are.  TL_ERR_ENCODING: one is
+ * missing or in doubt, and which option mends that. */
+TL_MUST_USE enum tl_status tl_result_columns_find(struct tl_result_columns *out,
+                                                  const struct tl_csv_row *row,
+                                                  const char *const *named, struct tl_why *why);
+
+#endif

@@ -1,0 +1,114 @@
+/* Tries the usual forms of days and times, and takes what has one meaning. */
+#include "result_when.h"
+
+#include <string.h>
+
+#define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
+
+static const struct {
+    const char *format;
+    enum tl_day_order order; /* unknown: it suits either */
+    bool asked;              /* only where the order is given */
+} days[] = {
+    {"%Y-%-m-%-d", TL_DAY_ORDER_UNKNOWN, false}, {"%Y/%-m/%-d", TL_DAY_ORDER_UNKNOWN, false},
+    {"%-d %b %Y", TL_DAY_ORDER_UNKNOWN, false},  {"%-d-%b-%Y", TL_DAY_ORDER_UNKNOWN, false},
+    {"%b %-d, %Y", TL_DAY_ORDER_UNKNOWN, false}, {"%b %-d %Y", TL_DAY_ORDER_UNKNOWN, false},
+    {"%-d.%-m.%Y", TL_DAY_ORDER_DMY, false},     {"%-m.%-d.%Y", TL_DAY_ORDER_MDY, true},
+    {"%-d/%-m/%Y", TL_DAY_ORDER_DMY, false},     {"%-m/%-d/%Y", TL_DAY_ORDER_MDY, false},
+    {"%-d-%-m-%Y", TL_DAY_ORDER_DMY, false},     {"%-m-%-d-%Y", TL_DAY_ORDER_MDY, false},
+    {"%-d/%-m/%y", TL_DAY_ORDER_DMY, true},      {"%-m/%-d/%y", TL_DAY_ORDER_MDY, true},
+    {"%-d.%-m.%y", TL_DAY_ORDER_DMY, true},      {"%-d-%b-%y", TL_DAY_ORDER_DMY, true}};
+
+static enum tl_status add_day(struct tl_result_when *when, struct tl_bytes text,
+                              enum tl_day_order order, struct tl_why *why)
+{
+    int32_t found = TL_DATE_NONE;
+
+    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++) {
+        bool suits = days[i].order == order || days[i].order == TL_DAY_ORDER_UNKNOWN ||
+                     (order == TL_DAY_ORDER_UNKNOWN && !days[i].asked);
+        int32_t day;
+
+        if (!suits || tl_date_read(text, days[i].format, &day) != TL_OK)
+            continue;
+        if (found != TL_DATE_NONE && found != day)
+            return tl_why_set(why, TL_ERR_ENCODING,
+                              "\"%.*s\" may be two days: say --date-order dmy or mdy", SHOWN(text));
+        found = day;
+    }
+    if (found == TL_DATE_NONE || found < TL_DATE_MIN || found > TL_DATE_MAX)
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "\"%.*s\" is no day or time: write 2025-06-02 and 14:30, or see --date-order",
+            SHOWN(text));
+    if (when->date != TL_DATE_NONE && when->date != found)
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%.*s\" is not the day that the row's date says",
+                          SHOWN(text));
+    when->date = found;
+    return TL_OK;
+}
+
+static bool read_time(struct tl_bytes text, struct tl_clock_time *time)
+{
+    static const char *const formats[] = {"%-H:%M",       "%-H:%M:%S", "%-H:%M %p",
+                                          "%-H:%M:%S %p", "%-H:%M%p",  "%-H:%M:%S%p"};
+
+    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++)
+        if (tl_time_read(text, formats[i], time) == TL_OK)
+            return true;
+    return false;
+}
+
+static enum tl_status add_time(struct tl_result_when *when, struct tl_bytes text, bool dated,
+                               struct tl_why *why)
+{
+    struct tl_clock_time time;
+
+    if (!read_time(text, &time))
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "\"%.*s\" is no time: write 14:30 or 2:30 PM, by the person's clock",
+                          SHOWN(text));
+    if (dated && time.hour + time.minute + time.second == 0)
+        return TL_OK; /* how databases write a day alone */
+    if (when->timed && (when->time.hour != time.hour || when->time.minute != time.minute))
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%.*s\" is not the time that the row's date says",
+                          SHOWN(text));
+    when->timed = true;
+    when->time = time;
+    return TL_OK;
+}
+
+/* Where the digits before the first colon begin; the end, where there is none. */
+static size_t time_at(struct tl_bytes text)
+{
+    const uint8_t *colon = memchr(text.ptr, ':', text.len);
+    size_t at = colon != NULL ? (size_t)(colon - text.ptr) : text.len;
+
+    while (colon != NULL && at > 0 && text.ptr[at - 1u] >= '0' && text.ptr[at - 1u] <= '9')
+        at--;
+    return at;
+}
+
+/* A workbook keeps a time alone on the day from which it counts. */
+static bool is_day_zero(struct tl_bytes day)
+{
+    return tl_bytes_eq(day, tl_bytes_str("1899-12-31")) ||
+           tl_bytes_eq(day, tl_bytes_str("1904-01-01"));
+}
+
+enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
+                                  enum tl_day_order order, struct tl_why *why)
+{
+    size_t at = text.len > 0 ? time_at(text) : 0;
+    struct tl_bytes day = tl_bytes(text.ptr, at);
+    bool timed = at < text.len;
+    enum tl_status status = TL_OK;
+
+    while (timed && day.len > 0 && strchr(" ,T", day.ptr[day.len - 1u]) != NULL)
+        day.len--;
+    if (day.len > 0 && !(timed && is_day_zero(day)))
+        status = add_day(when, day, order, why);
+    if (status == TL_OK && timed)
+        status = add_time(when, tl_bytes(text.ptr + at, text.len - at), day.len > 0, why);
+    return status;
+}

@@ -1,0 +1,24 @@
+/* result_when.h -- a day, a time or both, as dialers and spreadsheets write them in one cell.
+ *
+ * What could mean two days is refused unless the order is given.  Pure. */
+#ifndef TL_WORK_RESULT_WHEN_H
+#define TL_WORK_RESULT_WHEN_H
+
+#include "base/date_read.h"
+
+#include "tl/why.h"
+
+enum tl_day_order { TL_DAY_ORDER_UNKNOWN, TL_DAY_ORDER_DMY, TL_DAY_ORDER_MDY };
+
+struct tl_result_when {
+    int32_t date; /* TL_DATE_NONE: nobody said */
+    bool timed;
+    struct tl_clock_time time;
+};
+
+/* tl_result_when_add adds what a cell says to what the row said before.  TL_ERR_ENCODING: it cannot
+ * be read, has two meanings, or contradicts that. */
+TL_MUST_USE enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
+                                              enum tl_day_order order, struct tl_why *why);
+
+#endif
