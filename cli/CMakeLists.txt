@@ -49,7 +49,7 @@ target_sources(tl_client PRIVATE cases/case_statement.c show/case_law.c cases/ca
     report/report_remittances.c policy/scorecard_file.c replay/shadow.c base/sheet.c)
 target_sources(tl_client PRIVATE metro2/metro2_words.c audit/http_chunks.c base/url.c archive/archive_sync.c)
 # What rows of an import mean, and what it says of them.
-target_sources(tl_client PRIVATE base/currency.c base/moment.c base/number_words.c base/owner.c base/grid.c base/spool.c base/today.c base/tree.c base/words.c base/zone_names.c import/ahead.c import/known.c import/understood.c
+target_sources(tl_client PRIVATE base/currency.c base/moment.c base/number_words.c base/owner.c base/grid.c base/screen.c base/spool.c base/today.c base/tree.c base/words.c base/zone_names.c import/ahead.c import/known.c import/understood.c
     mapping/entry_needs.c mapping/map_column.c mapping/day_form.c)
 target_include_directories(tl_client PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tl_client PUBLIC tl_ledger tl_contracts tl_host tl_policy_yaml

@@ -3,33 +3,28 @@
 
 #include "mem.h"
 #include "say.h"
+#include "screen.h"
 
 #include "tl/check.h"
 
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <unistd.h>
 
 #define GAP        2u
 #define TEXT_LEAST 16u /* a text gets no narrower */
+#define TEXT_GOOD  28u /* nor one that matters, for the sake of a column that does not */
+#define NAME_MOST  40u /* a longer number of a case goes on below itself */
+#define ID_DIGITS  32u
+#define ID_BYTES   (TL_GRID_ID_DIGITS + sizeof TL_GRID_ID_MARK)
 #define TALK_LEAST 40u
 #define WORD_MOST  28u /* a longer word may be broken */
 
 /* SIZE_MAX: nobody reads it line by line. */
 static size_t screen(void)
 {
-    const char *columns = getenv("COLUMNS");
-    unsigned long told = columns != NULL ? strtoul(columns, NULL, 10) : 0;
-    struct winsize size;
-
-    if (told > 0 && told < 10000)
-        return told;
-    return isatty(STDOUT_FILENO) && ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0
-               ? size.ws_col
-               : SIZE_MAX;
+    return tl_screen_width(STDOUT_FILENO);
 }
 
 static bool is_begin(char byte)
@@ -77,11 +72,26 @@ void tl_grid_column(struct tl_grid *grid, const char *title, bool right)
     grid->column[grid->columns++].right = right;
 }
 
+/* An id by its first digits; that of no case, all zeros, by none.  Other text is as it is. */
+static const char *id_short(char out[ID_BYTES], const char *text)
+{
+    if (strspn(text, "0123456789abcdef") != ID_DIGITS || text[ID_DIGITS] != '\0')
+        return text;
+    if (strspn(text, "0") == ID_DIGITS)
+        return "";
+    (void)snprintf(out, ID_BYTES, "%.*s" TL_GRID_ID_MARK, (int)TL_GRID_ID_DIGITS, text);
+    return out;
+}
+
 void tl_grid_measure(struct tl_grid *grid, size_t column, const char *text)
 {
     char *same = grid->column[column].same;
     size_t len = strlen(text);
+    char id[ID_BYTES];
 
+    if (grid->column[column].cases)
+        grid->column[column].brief =
+            larger(grid->column[column].brief, tl_grid_width(id_short(id, text)));
     if (grid->column[column].cells++ == 0 && len < sizeof grid->column[column].same)
         (void)memcpy(same, text, len + 1u);
     else if (strcmp(same, text) != 0)
@@ -100,6 +110,10 @@ static size_t least(const struct tl_grid *grid, size_t c)
     size_t cell = grid->column[c].cell;
     size_t text = grid->narrow ? TEXT_LEAST : larger(grid->column[c].word, TEXT_LEAST);
 
+    if (grid->roomy && grid->column[c].rank > 0)
+        text = TEXT_GOOD;
+    if (grid->brief && grid->column[c].cases && cell > NAME_MOST)
+        cell = NAME_MOST;
     return larger(word_width(grid->column[c].title, SIZE_MAX),
                   grid->column[c].spaces && cell > text ? text : cell);
 }
@@ -198,18 +212,58 @@ static enum worth worth_of(const struct tl_grid *grid, size_t c)
     return same[strspn(same, "0.")] == '\0' ? WORTH_ZERO : WORTH_SAME;
 }
 
-/* From the right; one column stays whatever the room. */
+static void shorten_ids(struct tl_grid *grid)
+{
+    grid->brief = true;
+    for (size_t c = 0; c < grid->columns; c++)
+        if (grid->column[c].cases)
+            grid->column[c].cell = grid->column[c].brief;
+}
+
+/* The column that is missed least: one without a rank, or empty; then by worth, by rank, and from
+ * the right. */
+static size_t next_out(const struct tl_grid *grid)
+{
+    size_t found = 0;
+    size_t lowest = SIZE_MAX;
+
+    for (size_t c = 0; c < grid->columns; c++) {
+        size_t rank = grid->column[c].cell > 0 ? grid->column[c].rank : 0;
+        size_t tier = (size_t)worth_of(grid, c) + (rank > 0 ? WORTH_MOST : 0u) + 1u;
+        size_t weight = tier * (TL_GRID_COLUMNS_MAX + 1u) - rank;
+
+        if (!grid->column[c].out && weight <= lowest) {
+            lowest = weight;
+            found = c;
+        }
+    }
+    return found;
+}
+
+/* Texts give way before a column does that matters as much as they. */
+static bool fits_with(struct tl_grid *grid, size_t c, size_t room)
+{
+    grid->roomy = grid->column[c].rank == 0 || grid->column[c].cell == 0;
+    if (worth_of(grid, c) == WORTH_MOST && !fits(grid, room))
+        grid->narrow = true;
+    return fits(grid, room);
+}
+
+/* One column stays whatever the room. */
 static void make_room(struct tl_grid *grid, size_t room)
 {
-    size_t left = grid->columns;
+    for (size_t c = 0; c < grid->columns; c++)
+        if (grid->column[c].unit && worth_of(grid, c) == WORTH_MOST)
+            grid->column[c].rank = 1;
+    grid->roomy = true;
+    if (!fits(grid, room))
+        shorten_ids(grid);
+    for (size_t left = grid->columns; left > 0; left--) {
+        size_t c = next_out(grid);
 
-    for (int worth = WORTH_NONE; worth <= WORTH_MOST; worth++) {
-        grid->narrow = worth == WORTH_MOST && !fits(grid, room);
-        for (size_t c = grid->columns; c-- > 0 && !fits(grid, room) && left > 1;)
-            if (!grid->column[c].out && (int)worth_of(grid, c) == worth) {
-                grid->column[c].out = true;
-                left--;
-            }
+        if (fits_with(grid, c, room) || left == 1)
+            break;
+        grid->column[c].out = true;
     }
     say_out(grid, room, true);
     say_out(grid, room, false);
@@ -247,10 +301,11 @@ static size_t last_of(const struct tl_grid *grid, const char *const rest[], bool
 void tl_grid_row(const struct tl_grid *grid, const char *const text[])
 {
     const char *rest[TL_GRID_COLUMNS_MAX];
+    char id[TL_GRID_COLUMNS_MAX][ID_BYTES];
     bool more = grid->columns > 0;
 
     for (size_t c = 0; c < grid->columns; c++)
-        rest[c] = text[c];
+        rest[c] = grid->brief && grid->column[c].cases ? id_short(id[c], text[c]) : text[c];
     for (bool first = true; more; first = false) {
         size_t last = last_of(grid, rest, first);
 

@@ -1,9 +1,10 @@
 /* grid.h -- a table for people, which fits where they read it.
  *
  * Columns are as wide as what stands in them.  On a terminal that is narrower, headings and texts
- * go on below themselves; then columns that say the same in every row are named once instead; what
- * still has no room is left out from the right, and said.  The width is COLUMNS, or the terminal's;
- * into files and pipes nothing is broken or left out. */
+ * go on below themselves; then ids of cases are shortened; then columns that say the same in
+ * every row are named once instead; what still has no room is left out from the right, and said.
+ * Columns with a rank go after all others.  The width is COLUMNS, or the terminal's; into files and
+ * pipes nothing is broken or left out. */
 #ifndef TL_GRID_H
 #define TL_GRID_H
 
@@ -11,18 +12,27 @@
 #include <stddef.h>
 
 #define TL_GRID_COLUMNS_MAX 32u
+/* A shortened id; commands take it for its case. */
+#define TL_GRID_ID_DIGITS 12u
+#define TL_GRID_ID_MARK   "…"
 
 struct tl_grid {
     size_t columns;
     bool narrow; /* long words may be broken */
+    bool roomy;  /* texts with a rank keep a width that reads well */
+    bool brief;  /* ids are shortened */
     struct {
         const char *title;
+        size_t rank; /* 1 stays longest; 0: none */
+        bool cases;  /* it names cases; said before any cell is measured */
+        bool unit;   /* of amounts, which mislead without it where it differs */
         bool right;
         bool spaces; /* a cell has several words: it can go on below itself */
         bool out;    /* there is no room for it */
         size_t cells;
-        size_t cell; /* widest one */
-        size_t word; /* and its longest word that is no hash */
+        size_t cell;  /* widest one */
+        size_t word;  /* and its longest word that is no hash */
+        size_t brief; /* widest one with ids shortened */
         size_t width;
         char same[24]; /* what all cells say; empty: they differ, or it is long */
     } column[TL_GRID_COLUMNS_MAX];

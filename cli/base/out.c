@@ -57,11 +57,30 @@ static size_t column_count(const struct tl_column *columns)
     return n;
 }
 
+/* Which of the words it is, from 1; 0: none. */
+static size_t place_among(const char *key, const char *words)
+{
+    for (size_t place = 1; words != NULL && *words != '\0'; place++) {
+        size_t len = strcspn(words, " ");
+
+        if (len == strlen(key) && memcmp(words, key, len) == 0)
+            return place;
+        words += len + strspn(words + len, " ");
+    }
+    return 0;
+}
+
 static void table_begin(struct tl_grid *grid, const struct tl_column *columns)
 {
+    size_t n = column_count(columns);
+
     *grid = (struct tl_grid){.columns = 0};
-    for (; columns->key != NULL; columns++)
-        tl_grid_column(grid, columns->title, columns->kind != TL_COLUMN_TEXT);
+    for (size_t c = 0; c < n; c++) {
+        tl_grid_column(grid, columns[c].title, columns[c].kind != TL_COLUMN_TEXT);
+        grid->column[c].rank = place_among(columns[c].key, columns[n].title);
+        grid->column[c].unit = strcmp(columns[c].key, "currency") == 0;
+        grid->column[c].cases = place_among(columns[c].key, "case case_id number") > 0;
+    }
 }
 
 static void table_rows(const struct tl_out *out, const struct tl_column *columns,

@@ -29,6 +29,12 @@ struct tl_column {
     {                                                                                              \
         NULL, NULL, TL_COLUMN_TEXT                                                                 \
     }
+/* An end that names the columns which a narrow terminal keeps: their keys with blanks between, what
+ * matters most first. */
+#define TL_COLUMN_END_KEEP(keys)                                                                   \
+    {                                                                                              \
+        NULL, keys, TL_COLUMN_TEXT                                                                 \
+    }
 
 struct tl_out {
     enum tl_out_format format;

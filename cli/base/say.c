@@ -3,6 +3,7 @@
 
 #include "json.h"
 #include "mem.h"
+#include "screen.h"
 #include "shown.h"
 
 #include <inttypes.h>
@@ -14,6 +15,7 @@
 static struct {
     bool json;
     bool quiet;
+    bool trying;
 } say;
 
 void tl_say_json(bool on)
@@ -25,6 +27,11 @@ void tl_say_json(bool on)
 void tl_say_quiet(bool on)
 {
     say.quiet = on;
+}
+
+void tl_say_trying(bool on)
+{
+    say.trying = on;
 }
 
 static void fail_as_json(enum tl_status status, const char *text, const char *hint)
@@ -47,6 +54,8 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     va_list args;
     char *shown;
 
+    if (say.trying)
+        return tl_status_exit(status);
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
@@ -56,10 +65,10 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     }
     (void)fflush(stdout);
     shown = tl_shown(text, false);
-    (void)fprintf(stderr, "tally: %s\n", shown);
+    tl_screen_say("tally: ", shown);
     tl_mem_free(shown);
     if (hint != NULL)
-        (void)fprintf(stderr, "  %s\n", hint);
+        tl_screen_say("  ", hint);
     return tl_status_exit(status);
 }
 
@@ -80,7 +89,7 @@ void tl_note(const char *format, ...)
     (void)vsnprintf(text, (size_t)(len < 0 ? 0 : len) + 1u, format, args);
     va_end(args);
     shown = tl_shown(text, false);
-    (void)fprintf(stderr, "%s\n", shown);
+    tl_screen_say("", shown);
     tl_mem_free(shown);
     tl_mem_free(text);
 }

@@ -62,6 +62,21 @@ static bool add_row(void *host, const struct tl_db_row *row)
     return true;
 }
 
+/* What a narrow terminal keeps of the wide views. */
+static const char *kept_of(const char *view)
+{
+    static const char *const kept[][2] = {
+        {"cases", "number owed_minor stage days_past_due customer holder paid_minor due_on"},
+        {"work_today", "kind number owed_minor due_on case_id customer"},
+        {"vintage", "month agency collected_minor recovery_bp placed_minor cases"},
+        {"held", "case_id why what since"}};
+
+    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+        if (strcmp(kept[i][0], view) == 0)
+            return kept[i][1];
+    return NULL;
+}
+
 struct views {
     const char *asked;
     bool found;
@@ -97,6 +112,7 @@ static enum tl_status show_view(const struct tl_call *call, struct tl_casebook *
     (void)snprintf(sql, sizeof sql, "SELECT * FROM \"%s\"", view);
     shown.rows = tl_json_array();
     tl_db_each(book->db, sql, NULL, 0, &(struct tl_db_visitor){add_row, &shown});
+    shown.column[shown.columns] = (struct tl_column)TL_COLUMN_END_KEEP(kept_of(view));
     status = tl_db_status(book->db, &why);
     if (status == TL_OK && shown.columns == 0 && call->out.format == TL_OUT_TABLE)
         tl_note("%s has no row", view);

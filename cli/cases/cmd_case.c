@@ -262,7 +262,8 @@ static void print_why(const struct tl_call *call, struct tl_json *done, struct t
         char *shown =
             tl_shown(tl_json_chars(tl_json_get(tl_json_at(waiting, i), "explanation")), true);
 
-        (void)printf("\n%s", shown);
+        (void)putchar('\n');
+        tl_grid_lines(shown);
         tl_mem_free(shown);
     }
     (void)putchar('\n');

@@ -11,24 +11,25 @@ static const struct tl_opt options[] = {
     TL_PAST_OPTIONS,
     TL_OPT_END};
 
-static const struct tl_column postings[] = {{"date", "date", TL_COLUMN_TEXT},
-                                            {"leaf", "leaf", TL_COLUMN_NUMBER},
-                                            {"type", "posting", TL_COLUMN_TEXT},
-                                            {"by", "by", TL_COLUMN_TEXT},
-                                            {"principal_minor", "principal", TL_COLUMN_MONEY},
-                                            {"interest_minor", "interest", TL_COLUMN_MONEY},
-                                            {"fee_minor", "fees", TL_COLUMN_MONEY},
-                                            {"cost_minor", "costs", TL_COLUMN_MONEY},
-                                            {"tax_minor", "tax", TL_COLUMN_MONEY},
-                                            {"unapplied_minor", "unapplied", TL_COLUMN_MONEY},
-                                            {"balance_minor", "balance", TL_COLUMN_MONEY},
-                                            {"citation", "because of", TL_COLUMN_TEXT},
-                                            {"what", "what", TL_COLUMN_TEXT},
-                                            TL_COLUMN_END};
+static const struct tl_column postings[] = {
+    {"date", "date", TL_COLUMN_TEXT},
+    {"leaf", "leaf", TL_COLUMN_NUMBER},
+    {"type", "posting", TL_COLUMN_TEXT},
+    {"by", "by", TL_COLUMN_TEXT},
+    {"principal_minor", "principal", TL_COLUMN_MONEY},
+    {"interest_minor", "interest", TL_COLUMN_MONEY},
+    {"fee_minor", "fees", TL_COLUMN_MONEY},
+    {"cost_minor", "costs", TL_COLUMN_MONEY},
+    {"tax_minor", "tax", TL_COLUMN_MONEY},
+    {"unapplied_minor", "unapplied", TL_COLUMN_MONEY},
+    {"balance_minor", "balance", TL_COLUMN_MONEY},
+    {"citation", "because of", TL_COLUMN_TEXT},
+    {"what", "what", TL_COLUMN_TEXT},
+    TL_COLUMN_END_KEEP("date balance_minor what type principal_minor")};
 static const struct tl_column events[] = {
     {"date", "date", TL_COLUMN_TEXT},  {"leaf", "leaf", TL_COLUMN_NUMBER},
     {"type", "event", TL_COLUMN_TEXT}, {"by", "by", TL_COLUMN_TEXT},
-    {"what", "what", TL_COLUMN_TEXT},  TL_COLUMN_END};
+    {"what", "what", TL_COLUMN_TEXT},  TL_COLUMN_END_KEEP("date what type")};
 static const struct tl_column head[] = {{"ledger", "ledger", TL_COLUMN_TEXT},
                                         {"chain_id", "chain id", TL_COLUMN_TEXT},
                                         {"as_of", "as of the end of", TL_COLUMN_TEXT},

@@ -167,7 +167,7 @@ static void print(const struct tl_call *call, const struct following *f)
     static const struct tl_column columns[] = {
         {"leaf", "leaf", TL_COLUMN_NUMBER}, {"date", "date", TL_COLUMN_TEXT},
         {"case", "case", TL_COLUMN_TEXT},   {"type", "type", TL_COLUMN_TEXT},
-        {"what", "what", TL_COLUMN_TEXT},   TL_COLUMN_END};
+        {"what", "what", TL_COLUMN_TEXT},   TL_COLUMN_END_KEEP("type what case leaf date")};
     struct tl_json *leaves = leaf_rows(f);
 
     if (call->out.format == TL_OUT_JSON)

@@ -32,32 +32,34 @@ static const struct tl_opt options[] = {
     TL_BOOK_OPTIONS,
     TL_OPT_END};
 
-static const struct tl_column columns[] = {{"case", "case", TL_COLUMN_TEXT},
-                                           {"stage", "stage", TL_COLUMN_TEXT},
-                                           {"holder", "holder", TL_COLUMN_TEXT},
-                                           {"opened_on", "opened", TL_COLUMN_TEXT},
-                                           {"days_past_due", "days", TL_COLUMN_NUMBER},
-                                           {"principal_minor", "principal", TL_COLUMN_MONEY},
-                                           {"fee_minor", "fees", TL_COLUMN_MONEY},
-                                           {"cost_minor", "costs", TL_COLUMN_MONEY},
-                                           {"owed_minor", "owed", TL_COLUMN_MONEY},
-                                           {"paid_minor", "paid", TL_COLUMN_MONEY},
-                                           {"number", "number", TL_COLUMN_TEXT},
-                                           {"customer", "customer", TL_COLUMN_TEXT},
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    {"case", "case", TL_COLUMN_TEXT},
+    {"stage", "stage", TL_COLUMN_TEXT},
+    {"holder", "holder", TL_COLUMN_TEXT},
+    {"opened_on", "opened", TL_COLUMN_TEXT},
+    {"days_past_due", "days", TL_COLUMN_NUMBER},
+    {"principal_minor", "principal", TL_COLUMN_MONEY},
+    {"fee_minor", "fees", TL_COLUMN_MONEY},
+    {"cost_minor", "costs", TL_COLUMN_MONEY},
+    {"owed_minor", "owed", TL_COLUMN_MONEY},
+    {"paid_minor", "paid", TL_COLUMN_MONEY},
+    {"number", "number", TL_COLUMN_TEXT},
+    {"customer", "customer", TL_COLUMN_TEXT},
+    TL_COLUMN_END_KEEP("case owed_minor stage days_past_due")};
 /* What people look for, the first things first. */
-static const struct tl_column for_people[] = {{"customer", "customer", TL_COLUMN_TEXT},
-                                              {"case", "case", TL_COLUMN_TEXT},
-                                              {"stage", "stage", TL_COLUMN_TEXT},
-                                              {"days_past_due", "days", TL_COLUMN_NUMBER},
-                                              {"owed_minor", "owed", TL_COLUMN_MONEY},
-                                              {"paid_minor", "paid", TL_COLUMN_MONEY},
-                                              {"holder", "holder", TL_COLUMN_TEXT},
-                                              {"opened_on", "opened", TL_COLUMN_TEXT},
-                                              {"principal_minor", "principal", TL_COLUMN_MONEY},
-                                              {"fee_minor", "fees", TL_COLUMN_MONEY},
-                                              {"cost_minor", "costs", TL_COLUMN_MONEY},
-                                              TL_COLUMN_END};
+static const struct tl_column for_people[] = {
+    {"customer", "customer", TL_COLUMN_TEXT},
+    {"case", "case", TL_COLUMN_TEXT},
+    {"stage", "stage", TL_COLUMN_TEXT},
+    {"days_past_due", "days", TL_COLUMN_NUMBER},
+    {"owed_minor", "owed", TL_COLUMN_MONEY},
+    {"paid_minor", "paid", TL_COLUMN_MONEY},
+    {"holder", "holder", TL_COLUMN_TEXT},
+    {"opened_on", "opened", TL_COLUMN_TEXT},
+    {"principal_minor", "principal", TL_COLUMN_MONEY},
+    {"fee_minor", "fees", TL_COLUMN_MONEY},
+    {"cost_minor", "costs", TL_COLUMN_MONEY},
+    TL_COLUMN_END_KEEP("case owed_minor stage days_past_due")};
 
 /* Without names (NULL: no book) there are no customers either. */
 static const struct tl_column *columns_of(const struct tl_call *call, struct tl_casebook *book)

@@ -95,13 +95,13 @@ static bool has(const struct tl_db_row *row, const char *name)
 /* Only the columns that are answered: a report may count by several things.  Of no rows: all. */
 static void begin(struct answer *answer, const struct tl_db_row *row)
 {
+    const struct tl_column *column = answer->report->columns;
     size_t count = 0;
 
-    for (const struct tl_column *column = answer->report->columns;
-         column->key != NULL && count < TL_OUT_COLUMNS_MAX; column++)
-        if (row == NULL || has(row, column->key))
+    for (; column->key != NULL; column++)
+        if (count < TL_OUT_COLUMNS_MAX && (row == NULL || has(row, column->key)))
             answer->column[count++] = *column;
-    answer->column[count] = (struct tl_column)TL_COLUMN_END;
+    answer->column[count] = *column;
     answer->begun = true;
     answer->failed = !tl_out_begin(&answer->stream, answer->out, answer->column);
 }

@@ -56,13 +56,14 @@ static enum tl_status options_read(struct tl_report_call *call, const struct tl_
 static void print(const struct tl_call *call, const struct tl_report *report,
                   const struct tl_json *rows)
 {
+    const struct tl_column *column = report->columns;
     struct tl_column shown[32];
     size_t count = 0;
 
-    for (const struct tl_column *column = report->columns; column->key != NULL; column++)
+    for (; column->key != NULL; column++)
         if (tl_json_count(rows) == 0 || tl_json_get(tl_json_at(rows, 0), column->key) != NULL)
             shown[count++] = *column;
-    shown[count] = (struct tl_column)TL_COLUMN_END;
+    shown[count] = *column;
     tl_out_rows(&call->out, shown, rows);
 }
 

@@ -33,7 +33,7 @@ static const struct tl_column vintage_columns[] = {
     {"within_180_minor", "in 180", TL_COLUMN_MONEY},
     {"collected_minor", "collected", TL_COLUMN_MONEY},
     {"recovery_bp", "recovery, bp", TL_COLUMN_NUMBER},
-    TL_COLUMN_END};
+    TL_COLUMN_END_KEEP("month agency collected_minor recovery_bp placed_minor cases")};
 
 static const struct tl_question vintage_questions[] = {{NULL, "SELECT * FROM vintage", false},
                                                        {NULL, NULL, false}};
@@ -70,7 +70,7 @@ static const struct tl_column promises_columns[] = {
     {"open", "open", TL_COLUMN_NUMBER},
     {"kept_bp", "kept, bp", TL_COLUMN_NUMBER},
     {"amount_minor", "amount", TL_COLUMN_MONEY},
-    TL_COLUMN_END};
+    TL_COLUMN_END_KEEP("kind party made kept broken amount_minor kept_bp")};
 
 static const struct tl_question promises_questions[] = {{NULL, "SELECT * FROM promises", false},
                                                         {NULL, NULL, false}};
@@ -94,7 +94,7 @@ static const struct tl_column disputes_columns[] = {
     {"upheld_full", "upheld", TL_COLUMN_NUMBER},
     {"withdrawn", "withdrawn", TL_COLUMN_NUMBER},
     {"average_days", "days to answer", TL_COLUMN_NUMBER},
-    TL_COLUMN_END};
+    TL_COLUMN_END_KEEP("reason opened open oldest_days answered average_days")};
 
 static const struct tl_question disputes_questions[] = {{NULL, "SELECT * FROM disputes", false},
                                                         {NULL, NULL, false}};
@@ -113,7 +113,7 @@ static const struct tl_column violations_columns[] = {
     {"first_on", "first", TL_COLUMN_TEXT},
     {"last_on", "last", TL_COLUMN_TEXT},
     {"why", "why", TL_COLUMN_TEXT},
-    TL_COLUMN_END};
+    TL_COLUMN_END_KEEP("rule party violations why")};
 
 static const struct tl_question violations_questions[] = {{NULL, "SELECT * FROM violations", false},
                                                           {NULL, NULL, false}};
@@ -160,7 +160,7 @@ const struct tl_report tl_report_productivity = {
 static const struct tl_column timers_columns[] = {
     {"due_on", "due on", TL_COLUMN_TEXT},       {"in_days", "in days", TL_COLUMN_NUMBER},
     {"case", "case", TL_COLUMN_TEXT},           {"what", "what", TL_COLUMN_TEXT},
-    {"citation", "because of", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    {"citation", "because of", TL_COLUMN_TEXT}, TL_COLUMN_END_KEEP("due_on case what")};
 
 static const struct tl_question timers_questions[] = {
     {NULL,
@@ -172,15 +172,12 @@ const struct tl_report tl_report_timers = {"timers",
                                            "what falls due in the next days, case by case",
                                            timers_columns, timers_questions, NULL};
 
-static const struct tl_column held_columns[] = {{"since", "since", TL_COLUMN_TEXT},
-                                                {"case", "case", TL_COLUMN_TEXT},
-                                                {"place", "place", TL_COLUMN_TEXT},
-                                                {"what", "held back", TL_COLUMN_TEXT},
-                                                {"law", "law", TL_COLUMN_TEXT},
-                                                {"why", "why", TL_COLUMN_TEXT},
-                                                {"tried", "last tried", TL_COLUMN_TEXT},
-                                                {"state", "state", TL_COLUMN_TEXT},
-                                                TL_COLUMN_END};
+static const struct tl_column held_columns[] = {
+    {"since", "since", TL_COLUMN_TEXT},       {"case", "case", TL_COLUMN_TEXT},
+    {"place", "place", TL_COLUMN_TEXT},       {"what", "held back", TL_COLUMN_TEXT},
+    {"law", "law", TL_COLUMN_TEXT},           {"why", "why", TL_COLUMN_TEXT},
+    {"tried", "last tried", TL_COLUMN_TEXT},  {"state", "state", TL_COLUMN_TEXT},
+    TL_COLUMN_END_KEEP("case why what since")};
 
 static const struct tl_question held_questions[] = {
     {NULL, "SELECT since, case_id AS \"case\", place, what, law, why, tried, state FROM held",

@@ -262,20 +262,21 @@ static enum tl_status cure(struct tl_report_call *call)
     return status;
 }
 
-static const struct tl_column cure_columns[] = {{"since", "on", TL_COLUMN_TEXT},
-                                                {"until", "then on", TL_COLUMN_TEXT},
-                                                {"currency", "currency", TL_COLUMN_TEXT},
-                                                {"from", "late by", TL_COLUMN_TEXT},
-                                                {"cases", "cases", TL_COLUMN_NUMBER},
-                                                {"current", "current", TL_COLUMN_NUMBER},
-                                                {"paid", "paid", TL_COLUMN_NUMBER},
-                                                {"better", "better", TL_COLUMN_NUMBER},
-                                                {"same", "same", TL_COLUMN_NUMBER},
-                                                {"worse", "worse", TL_COLUMN_NUMBER},
-                                                {"cure_bp", "cured, bp", TL_COLUMN_NUMBER},
-                                                {"owed_minor", "owed then", TL_COLUMN_MONEY},
-                                                {"left_minor", "owed now", TL_COLUMN_MONEY},
-                                                TL_COLUMN_END};
+static const struct tl_column cure_columns[] = {
+    {"since", "on", TL_COLUMN_TEXT},
+    {"until", "then on", TL_COLUMN_TEXT},
+    {"currency", "currency", TL_COLUMN_TEXT},
+    {"from", "late by", TL_COLUMN_TEXT},
+    {"cases", "cases", TL_COLUMN_NUMBER},
+    {"current", "current", TL_COLUMN_NUMBER},
+    {"paid", "paid", TL_COLUMN_NUMBER},
+    {"better", "better", TL_COLUMN_NUMBER},
+    {"same", "same", TL_COLUMN_NUMBER},
+    {"worse", "worse", TL_COLUMN_NUMBER},
+    {"cure_bp", "cured, bp", TL_COLUMN_NUMBER},
+    {"owed_minor", "owed then", TL_COLUMN_MONEY},
+    {"left_minor", "owed now", TL_COLUMN_MONEY},
+    TL_COLUMN_END_KEEP("from cases cure_bp owed_minor left_minor")};
 
 const struct tl_report tl_report_cure = {
     "cure", "late cases of one day that are current or paid on another", cure_columns, NULL, cure};

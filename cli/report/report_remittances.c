@@ -66,21 +66,22 @@ static enum tl_status remittances(struct tl_report_call *call)
     return TL_OK;
 }
 
-static const struct tl_column columns[] = {{"currency", "currency", TL_COLUMN_TEXT},
-                                           {"month", "month", TL_COLUMN_NUMBER},
-                                           {"agency", "received by", TL_COLUMN_TEXT},
-                                           {"creditor", "owner", TL_COLUMN_TEXT},
-                                           {"mode", "mode", TL_COLUMN_TEXT},
-                                           {"payments", "payments", TL_COLUMN_NUMBER},
-                                           {"collected_minor", "collected", TL_COLUMN_MONEY},
-                                           {"direct_minor", "paid to owner", TL_COLUMN_MONEY},
-                                           {"commission_minor", "commission", TL_COLUMN_MONEY},
-                                           {"costs_minor", "costs", TL_COLUMN_MONEY},
-                                           {"remitted_minor", "to remit", TL_COLUMN_MONEY},
-                                           {"invoice_minor", "invoice", TL_COLUMN_MONEY},
-                                           {"open_minor", "open", TL_COLUMN_MONEY},
-                                           {"state", "state", TL_COLUMN_TEXT},
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    {"currency", "currency", TL_COLUMN_TEXT},
+    {"month", "month", TL_COLUMN_NUMBER},
+    {"agency", "received by", TL_COLUMN_TEXT},
+    {"creditor", "owner", TL_COLUMN_TEXT},
+    {"mode", "mode", TL_COLUMN_TEXT},
+    {"payments", "payments", TL_COLUMN_NUMBER},
+    {"collected_minor", "collected", TL_COLUMN_MONEY},
+    {"direct_minor", "paid to owner", TL_COLUMN_MONEY},
+    {"commission_minor", "commission", TL_COLUMN_MONEY},
+    {"costs_minor", "costs", TL_COLUMN_MONEY},
+    {"remitted_minor", "to remit", TL_COLUMN_MONEY},
+    {"invoice_minor", "invoice", TL_COLUMN_MONEY},
+    {"open_minor", "open", TL_COLUMN_MONEY},
+    {"state", "state", TL_COLUMN_TEXT},
+    TL_COLUMN_END_KEEP("month agency remitted_minor state collected_minor open_minor")};
 
 const struct tl_report tl_report_remittances = {
     "remittances", "months between agencies and owners: due, remitted, invoiced, open", columns,

@@ -311,13 +311,14 @@ static enum tl_status read_log(struct tl_connection *connection, const struct tl
 
 static int run_log(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"time", "time", TL_COLUMN_TEXT},
-                                               {"member", "member", TL_COLUMN_TEXT},
-                                               {"method", "asked", TL_COLUMN_TEXT},
-                                               {"case", "case", TL_COLUMN_TEXT},
-                                               {"purpose", "purpose", TL_COLUMN_TEXT},
-                                               {"outcome", "outcome", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        {"time", "time", TL_COLUMN_TEXT},
+        {"member", "member", TL_COLUMN_TEXT},
+        {"method", "asked", TL_COLUMN_TEXT},
+        {"case", "case", TL_COLUMN_TEXT},
+        {"purpose", "purpose", TL_COLUMN_TEXT},
+        {"outcome", "outcome", TL_COLUMN_TEXT},
+        TL_COLUMN_END_KEEP("time outcome member case method purpose")};
     struct tl_connection connection;
     struct tl_id id = {{0}};
     struct tl_json *rows;
