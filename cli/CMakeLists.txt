@@ -27,7 +27,7 @@ endforeach()
 # A member's own cases in tables.
 target_sources(tl_client PRIVATE book/casebook.c book/check.c book/count.c book/first.c book/open.c book/past.c book/policies.c book/rows.c book/schema.c)
 # The day's work, and what a member calls its cases.
-target_sources(tl_client PRIVATE names/folder.c names/own_case.c names/own_names.c book/table_name.c import/batch_names.c work/work_words.c)
+target_sources(tl_client PRIVATE names/folder.c names/on_ledger.c names/own_case.c names/own_names.c book/table_name.c import/batch_names.c work/work_words.c)
 target_sources(tl_client PRIVATE work/due.c work/given.c work/leave.c work/outgoing.c work/person.c work/results.c work/same_person.c)
 target_sources(tl_client PRIVATE work/result_columns.c work/result_when.c)
 # Questions to the book.

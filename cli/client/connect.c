@@ -93,6 +93,16 @@ enum tl_status tl_connect(struct tl_connection *connection, const struct tl_args
     return status;
 }
 
+bool tl_connect_try(struct tl_connection *connection, const struct tl_args *args)
+{
+    enum tl_status status;
+
+    tl_say_trying(true);
+    status = tl_connect(connection, args);
+    tl_say_trying(false);
+    return status == TL_OK;
+}
+
 void tl_disconnect(struct tl_connection *connection)
 {
     tl_client_close(connection->client);

@@ -16,6 +16,9 @@ struct tl_connection {
 
 /* tl_connect opens what is named (context.h); says why on failure. */
 TL_MUST_USE enum tl_status tl_connect(struct tl_connection *connection, const struct tl_args *args);
+/* tl_connect_try is for who can do without: false, and no word of it, where no node can be asked.
+ */
+TL_MUST_USE bool tl_connect_try(struct tl_connection *connection, const struct tl_args *args);
 void tl_disconnect(struct tl_connection *connection);
 
 /* tl_ask is tl_client_call that says why on failure: "cannot WHAT: ...". */

@@ -2,7 +2,7 @@
 #include "batch_names.h"
 
 #include "base/mem.h"
-#include "names/own_names.h"
+#include "names/on_ledger.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -64,12 +64,11 @@ static int by_case(const void *a, const void *b)
     return x->order < y->order ? 1 : -1;
 }
 
-enum tl_status tl_batch_names_keep(struct tl_batch_names *names, const struct tl_hash *ledger,
-                                   uint64_t *fresh, struct tl_why *why)
+/* Each case once; to be freed with tl_mem_free. */
+static struct tl_own_name *each_new(struct tl_batch_names *names, size_t *cases)
 {
     struct tl_own_name *each = tl_mem_new(names->count + 1u, sizeof *each);
     size_t count = 0;
-    enum tl_status status;
 
     if (names->count > 0)
         qsort(names->item, names->count, sizeof *names->item, by_case);
@@ -82,7 +81,28 @@ enum tl_status tl_batch_names_keep(struct tl_batch_names *names, const struct tl
         each[count++] = (struct tl_own_name){item->case_id, tl_bytes(at, item->number_len),
                                              tl_bytes(at + item->number_len, item->customer_len)};
     }
-    status = tl_own_names_keep(ledger, each, count, fresh, why);
+    *cases = count;
+    return each;
+}
+
+enum tl_status tl_batch_names_missing(struct tl_batch_names *names, struct tl_client *client,
+                                      uint64_t *missing, struct tl_why *why)
+{
+    size_t count;
+    struct tl_own_name *each = each_new(names, &count);
+    enum tl_status status = tl_on_ledger_missing(client, each, count, missing, why);
+
+    tl_mem_free(each);
+    return status;
+}
+
+enum tl_status tl_batch_names_keep(struct tl_batch_names *names, const struct tl_hash *ledger,
+                                   uint64_t *fresh, struct tl_why *why)
+{
+    size_t count;
+    struct tl_own_name *each = each_new(names, &count);
+    enum tl_status status = tl_own_names_keep(ledger, each, count, fresh, why);
+
     tl_mem_free(each);
     return status;
 }

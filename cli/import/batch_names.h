@@ -33,5 +33,10 @@ void tl_batch_names_free(struct tl_batch_names *names);
 TL_MUST_USE enum tl_status tl_batch_names_keep(struct tl_batch_names *names,
                                                const struct tl_hash *ledger, uint64_t *fresh,
                                                struct tl_why *why);
+/* tl_batch_names_missing asks for how many of them the key sees no case (on_ledger.h). */
+struct tl_client;
+TL_MUST_USE enum tl_status tl_batch_names_missing(struct tl_batch_names *names,
+                                                  struct tl_client *client, uint64_t *missing,
+                                                  struct tl_why *why);
 
 #endif

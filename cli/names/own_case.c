@@ -1,11 +1,13 @@
 /* Finds a case by what the member calls it. */
 #include "own_case.h"
 
+#include "base/grid.h"
 #include "base/mem.h"
 #include "base/say.h"
-#include "client/context.h"
+#include "client/connect.h"
 #include "mapping/case_name.h"
 
+#include "on_ledger.h"
 #include "own_names.h"
 
 #include <stdio.h>
@@ -15,15 +17,20 @@
 struct found {
     char id[2][2u * TL_ID_BYTES + 1u];
     size_t count;
+    struct tl_client *client; /* asked which of them are cases; NULL: all count */
 };
 
 static bool take(void *host, const struct tl_db_row *row)
 {
     struct found *found = host;
     struct tl_bytes id = row->cell[0].bytes;
+    struct tl_id asked;
 
     (void)snprintf(found->id[found->count], sizeof found->id[0], "%.*s", (int)id.len,
                    (const char *)id.ptr);
+    if (found->client != NULL && tl_unhex(asked.b, TL_ID_BYTES, found->id[found->count]) &&
+        tl_on_ledger_lacks(found->client, &asked))
+        return true;
     return ++found->count < 2;
 }
 
@@ -63,6 +70,54 @@ static enum tl_status search_told(struct found *found, const char *word, const s
     return status;
 }
 
+/* A mapping with another salt gives the same numbers to ids that are no cases. */
+static enum tl_status search_ledger(struct found *found, const char *word,
+                                    const struct tl_args *args, struct tl_why *why)
+{
+    struct tl_connection connection;
+    enum tl_status status;
+
+    if (!tl_connect_try(&connection, args))
+        return tl_why_set(
+            why, TL_ERR_USAGE,
+            "\"%s\" is the number of several, as %s and %s, and no node says which is a case", word,
+            found->id[0], found->id[1]);
+    *found = (struct found){.client = connection.client};
+    status = search(found, word, &connection.genesis.chain_id, why);
+    found->client = NULL;
+    tl_disconnect(&connection);
+    if (status == TL_OK && found->count == 0)
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "the ledger has no case \"%s\"", word);
+    return status;
+}
+
+/* An id as a narrow table shows it, with or without the mark. */
+static enum tl_status search_short(struct found *found, const char *word,
+                                   const struct tl_args *args, struct tl_why *why)
+{
+    char digits[TL_GRID_ID_DIGITS + 1u];
+    uint8_t begin[TL_GRID_ID_DIGITS / 2u];
+    struct tl_connection connection;
+    struct tl_id id[2];
+    enum tl_status status;
+
+    (void)snprintf(digits, sizeof digits, "%.*s", (int)TL_GRID_ID_DIGITS, word);
+    word += strlen(digits);
+    if ((*word != '\0' && strcmp(word, TL_GRID_ID_MARK) != 0) ||
+        !tl_unhex(begin, sizeof begin, digits))
+        return TL_OK;
+    if (!tl_connect_try(&connection, args))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "no node says which id begins with \"%s\"; give all 32 hex digits",
+                          digits);
+    status = tl_on_ledger_begun(connection.client, tl_bytes(begin, sizeof begin), id, &found->count,
+                                why);
+    tl_disconnect(&connection);
+    for (size_t i = 0; i < found->count; i++)
+        tl_hex(found->id[i], tl_bytes(id[i].b, TL_ID_BYTES));
+    return status;
+}
+
 enum tl_status tl_own_case(struct tl_id *id, const char *word, const struct tl_args *args,
                            struct tl_why *why)
 {
@@ -73,6 +128,10 @@ enum tl_status tl_own_case(struct tl_id *id, const char *word, const struct tl_a
     if (status == TL_OK || map != NULL)
         return status;
     status = search_told(&found, word, args, why);
+    if (status == TL_OK && found.count > 1)
+        status = search_ledger(&found, word, args, why);
+    else if (status == TL_OK && found.count == 0)
+        status = search_short(&found, word, args, why);
     if (status != TL_OK)
         return status;
     if (found.count > 1)

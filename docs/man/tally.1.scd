@@ -340,7 +340,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Learn your own numbers from a file that was imported.
 
 	Imports tell the book your own numbers by themselves. This is for those that were made elsewhere, or before:
-	nothing is recorded, and the node is not asked.
+	nothing is recorded. Numbers for which the ledger has no case of yours are counted, and name nothing until it
+	has one.
 
 ## FIGURES OF A PORTFOLIO
 
@@ -714,7 +715,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Stand for the options of those names.
 
 *COLUMNS*
-	How wide a table may be. Without it the terminal tells; into files and pipes tables are whole.
+	How wide tables, errors and notes may be. Without it the terminal tells; into files and pipes they are whole.
+	A table without room shortens ids of cases to 12 digits, which name the case on a command line while a node
+	answers. Then it leaves out the columns that matter least, and says which.
 
 # SEE ALSO
 

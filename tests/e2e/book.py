@@ -5,6 +5,7 @@ book  figures of an auditor's book and of every member's; an agency's cases with
 import datetime
 import json
 import os
+import re
 import sqlite3
 import subprocess
 import time
@@ -175,6 +176,37 @@ def refusals(node, key):
     expect(done.returncode == 4 and "another program" in done.stderr, f"a foreign file is taken: {done.stderr}")
 
 
+def narrow(creditor):
+    """In 80 columns tables keep what they are asked for, talk fits, and a shortened id names its case."""
+    case = creditor.ask("query", stage="placed", limit=1)[0]["case"]
+    creditor.consortium.environment["COLUMNS"] = "80"
+    for words, kept in (("book cases", "owed"), ("book work_today", "owed"), ("query --sort owed --limit 9", "owed"),
+                        ("report vintage", "recovery"), ("report held", "why"), ("vault log", "outcome"), ("feed", "what"),
+                        (f"case statement {case}", "balance  what"), (f"case why {case}", "fired"), ("book nosuch", ""),
+                        ("decisions --type PLACEMENT_ACCEPTED", "…"), (f"case show {case[:12]}…", case), (f"case show {case[:12]}", case)):
+        done = creditor.run(*words.split(), check=bool(kept))
+        widest = max((done.stdout + done.stderr).splitlines(), key=len)
+        expect(kept in done.stdout and len(widest) <= 80, f"{words}: no '{kept}' in {done.stdout[:300]}, or too wide: {widest}")
+    del creditor.consortium.environment["COLUMNS"]
+    expect(creditor.run("book", "nosuch", check=False).stderr.count("\n") == 1, "an error is broken into a pipe")
+
+
+def other_salt(creditor):
+    """Numbers of ids that the ledger lacks are said, and hide no case; two that it has are several."""
+    file, other = (os.path.join(creditor.consortium.base, name) for name in (f"until-{FIRST}.csv", "other.yaml"))
+    with open(bureau.MAP, encoding="utf-8") as given, open(other, "w", encoding="utf-8") as out:
+        out.write(re.sub(r"salt: *\S+", "salt: " + "ab" * 16, given.read()))
+    right, wrong = (creditor.ask("book", "names", file, map=one, quarantine=file + ".no") for one in (bureau.MAP, other))
+    expect(right["without_case"] == 0 < wrong["without_case"] == wrong["learnt"], f"learnt: {right}, then {wrong}")
+    number = next(row["case_id"] for row in bureau.portfolio() if row["date"] <= FIRST)
+    expect(creditor.ask("case", "show", number)["id"] == bureau.case_id(number), f"{number} is another case")
+    path = path_of(creditor, creditor.key)
+    creditor.run("book", book=path)
+    (twin,), = read(path, f"SELECT case_id FROM name WHERE number = '{number}' AND case_id <> '{bureau.case_id(number)}'")
+    privacy.agreement(creditor.consortium, twin, date="2024-11-06")
+    expect("number of several" in creditor.run("case", "show", number, check=False).stderr, f"{number} names one of two")
+
+
 def book(build, rng):
     with Consortium(build, members=(*MEMBERS, walk.BUYER), after_keys=privacy.with_clerks) as consortium:
         consortium.start()
@@ -192,8 +224,10 @@ def book(build, rng):
         questions.hold(creditor, path_of(creditor, creditor.key), LAST)
         days(creditor)
         accounts(creditor, agency)
+        narrow(creditor)
         work(creditor)
         over(creditor)
         accounts(creditor, agency)  # renewed
+        other_salt(creditor)
         refusals(creditor, privacy.clerk(creditor))
         print(json.dumps({name: one["cases"] for name, one in found.items()}))

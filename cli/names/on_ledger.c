@@ -1,0 +1,103 @@
+/* Asks a node whether ids are those of cases. */
+#include "on_ledger.h"
+
+#include <string.h>
+
+#define CASES_PER_QUESTION 512u
+
+bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id)
+{
+    const struct tl_case_query query = {.case_id = *id};
+    struct tl_case_reply reply;
+    const struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
+                                         &tl_case_reply_record, &reply};
+    struct tl_why why = {""};
+
+    return tl_client_call(client, &exchange, &why) == TL_ERR_NOT_FOUND;
+}
+
+static enum tl_status ask_refs(struct tl_client *client, const struct tl_own_name *names,
+                               size_t count, struct tl_refs_reply *reply, struct tl_why *why)
+{
+    uint8_t memory[CASES_PER_QUESTION * (TL_ID_BYTES + 4u)];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    struct tl_refs_query query = {0};
+    const struct tl_exchange exchange = {TL_METHOD_REFS, &tl_refs_query_record, &query,
+                                         &tl_refs_reply_record, reply};
+    enum tl_status status;
+
+    for (size_t i = 0; i < count && i < CASES_PER_QUESTION; i++)
+        tl_list_add(&query.cases, &buf, &tl_case_id_record, &(struct tl_case_id){names[i].case_id});
+    query.cases.raw = tl_buf_bytes(&buf);
+    status = tl_client_call(client, &exchange, why);
+    if (status == TL_OK && reply->cases.count == 0)
+        return tl_why_set(why, TL_ERR_ENCODING, "the node answered about no case");
+    return status;
+}
+
+/* What was imported has references, and those can be asked for many cases at once. */
+enum tl_status tl_on_ledger_missing(struct tl_client *client, const struct tl_own_name *names,
+                                    size_t count, uint64_t *missing, struct tl_why *why)
+{
+    uint64_t without = 0;
+
+    for (size_t at = 0; at < count;) {
+        struct tl_refs_reply reply;
+        struct tl_case_refs refs;
+        enum tl_status status = ask_refs(client, names + at, count - at, &reply, why);
+
+        if (status != TL_OK)
+            return status;
+        at += reply.cases.count;
+        while (tl_list_next(&reply.cases, &tl_case_refs_record, &refs))
+            without += refs.refs.len == 0 ? 1u : 0u;
+    }
+    *missing = without;
+    return TL_OK;
+}
+
+/* The last id before all that begin so; all zeros, where a scan starts, if there is none. */
+static struct tl_id id_before(struct tl_bytes begin)
+{
+    struct tl_id id = {{0}};
+
+    (void)memcpy(id.b, begin.ptr, begin.len);
+    if (tl_id_is_zero(&id))
+        return id;
+    for (size_t i = TL_ID_BYTES; i-- > 0;)
+        if (id.b[i]-- != 0)
+            break;
+    return id;
+}
+
+enum tl_status tl_on_ledger_begun(struct tl_client *client, struct tl_bytes begin,
+                                  struct tl_id id[2], size_t *count, struct tl_why *why)
+{
+    struct tl_scan_query query = {.after = id_before(begin),
+                                  .limit = 2,
+                                  .holder = UINT8_MAX,
+                                  .owed_min = INT64_MIN,
+                                  .owed_max = INT64_MAX,
+                                  .past_due_min = INT32_MIN,
+                                  .past_due_max = INT32_MAX,
+                                  .opened_from = INT32_MIN,
+                                  .opened_to = INT32_MAX};
+    struct tl_case_page page;
+    struct tl_case_item item;
+    const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
+                                         &tl_case_page_record, &page};
+    size_t found = 0;
+
+    do {
+        enum tl_status status = tl_client_call(client, &exchange, why);
+
+        if (status != TL_OK)
+            return status;
+        while (found < 2 && tl_list_next(&page.cases, &tl_case_item_record, &item))
+            if (memcmp(item.case_id.b, begin.ptr, begin.len) == 0)
+                id[found++] = item.case_id;
+        query.after = page.next;
+    } while (found < 2 && page.more && memcmp(page.next.b, begin.ptr, begin.len) == 0);
+    *count = found;
+    return TL_OK;
+}
