@@ -105,9 +105,12 @@ SELECT debt_class, product, currency, payments, collected_minor,
  ORDER BY debt_class, product, currency;
 
 -- What is open stands in the case; it may be open again, after a payment that came back.
+-- The past that a case brings along has neither heights nor authors.
 CREATE VIEW promise_now AS
-SELECT p.leaf, p.case_id, p.kind, p.party, p.made_on, p.amount_minor, p.pay_by_on, p.accepted_on,
-       p.ended_on, p.latest,
+SELECT p.leaf, p.case_id, p.kind,
+       coalesce(p.party, (SELECT '(before you)' FROM leaf l
+                           WHERE l.leaf = p.leaf AND l.height IS NULL)) AS party,
+       p.made_on, p.amount_minor, p.pay_by_on, p.accepted_on, p.ended_on, p.latest,
        CASE WHEN p.kind = 'promise' AND p.latest <> 0 AND c.promise_on IS NOT NULL THEN NULL
             ELSE p.outcome END AS outcome,
        CASE WHEN p.latest = 0 THEN 0

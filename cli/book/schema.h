@@ -7,7 +7,7 @@
 #include "table.h"
 
 /* Written into the file; a book of another format is made anew. */
-#define TL_BOOK_FORMAT 11
+#define TL_BOOK_FORMAT 12
 
 /* figures.sql */
 extern const char tl_book_figures[];

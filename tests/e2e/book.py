@@ -207,6 +207,13 @@ def other_salt(creditor):
     expect("number of several" in creditor.run("case", "show", number, check=False).stderr, f"{number} names one of two")
 
 
+def before_it_came(agency):
+    """Who offered a plan before the case came is not known, and the report says so."""
+    key = privacy.clerk(agency)
+    parties = {row.get("party") for row in agency.ask("report", "promises", book=path_of(agency, key), key=key)}
+    expect("(before you)" in parties and None not in parties, f"promises were taken by {parties}")
+
+
 def book(build, rng):
     with Consortium(build, members=(*MEMBERS, walk.BUYER), after_keys=privacy.with_clerks) as consortium:
         consortium.start()
@@ -224,6 +231,7 @@ def book(build, rng):
         questions.hold(creditor, path_of(creditor, creditor.key), LAST)
         days(creditor)
         accounts(creditor, agency)
+        before_it_came(agency)
         narrow(creditor)
         work(creditor)
         over(creditor)
