@@ -184,12 +184,25 @@ static enum tl_status may_read_all(const struct tl_args *args, bool *all)
     return status;
 }
 
+/* What comes nearest for a key that is refused the whole ledger. */
+static void say_instead(const struct tl_report *report)
+{
+    if (report == &tl_report_remittances)
+        tl_note("  of your own cases, 'tally book recoveries' has what came in by month, and "
+                "'tally report trial-balance' what you owe and are owed");
+    else if (report->questions == NULL)
+        tl_note("  of your own cases, 'tally report ageing' has the bands of today, and 'tally "
+                "report vintage' what was recovered since placement");
+}
+
 static enum tl_status from_ledger(struct tl_call *call, const struct tl_report *report,
                                   struct tl_report_call *asked)
 {
     struct tl_balances balances;
     enum tl_status status = tl_balances_read(&balances, &call->args);
 
+    if (status == TL_ERR_DENIED)
+        say_instead(report);
     if (status != TL_OK)
         return status;
     asked->balances = &balances;
