@@ -116,7 +116,7 @@ def paid(ledger):
 
 
 def named(ledger):
-    """Commands take the clerk's own number for a case, and say it; one that means none, or several, is an error."""
+    """Commands take the clerk's own number for a case, and say it; one that means none is an error."""
     shown = ledger.tally("case", "show", "RE-1001", "--json")
     expect((shown["number"], shown["customer"]) == ("RE-1001", "K-17"), f"the case of RE-1001: {shown}")
     expect(ledger.tally("case", "show", shown["id"], "--json") == shown, "the case by its id is another one")
@@ -133,7 +133,7 @@ def named(ledger):
     with open(os.path.join(ledger.base, "other.yaml"), "w", encoding="utf-8") as file:
         file.write(text.replace(salt, "00" * 16))
     ledger.tally("book", "names", "invoices.csv", "--map", "other.yaml")
-    expect('"RE-1001" is the number of several' in ledger.tally("case", "show", "RE-1001", code=2), "RE-1001 names one case")
+    expect(ledger.tally("case", "show", "RE-1001", "--json")["id"] == shown["id"], "another salt hides RE-1001")
 
 
 def damage(path):
