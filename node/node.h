@@ -545,11 +545,16 @@ void tl_late_cert(struct tl_node *node, const struct tl_cert *cert, struct tl_by
 uint64_t tl_late_due_ms(const struct tl_node *node);
 void tl_late_tick(struct tl_node *node, uint64_t now_ms);
 
+/* places.c */
+/* Notes the envelopes of a final block; tl_places_recall: of the last ones stored, at a start. */
+void tl_places_note(struct tl_node *node, const struct tl_block_parts *parts, uint64_t first_leaf);
+void tl_places_recall(struct tl_node *node);
+const struct tl_place *tl_place_find(const struct tl_node *node, const struct tl_hash *envelope);
+
 /* finality.c */
 /* `seal`: the tl_seal the certificate is for, or empty: it is for the block. */
 void tl_final_block(struct tl_node *node, const struct tl_hash *hash, const struct tl_cert *cert,
                     struct tl_bytes seal);
-const struct tl_place *tl_place_find(const struct tl_node *node, const struct tl_hash *envelope);
 /* Whether a member may open itself anew at this height: no two do at a time. */
 bool tl_final_is_turn(uint32_t self, uint32_t members, uint64_t height);
 /* Finds where the retained certificates begin, so that pruning need not. */

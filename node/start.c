@@ -202,8 +202,10 @@ enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
         st = open_memory(node, why);
     if (st == TL_OK)
         st = open_store(node, why);
-    if (st == TL_OK)
+    if (st == TL_OK) {
+        tl_places_recall(node);
         st = tl_era_open(node, why);
+    }
     if (st == TL_OK)
         st = tl_identity_open(node, &consensus, why);
     if (st == TL_OK)

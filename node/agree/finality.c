@@ -8,7 +8,6 @@
 
 #include "tl/check.h"
 #include "tl/clock.h"
-#include "tl/log.h"
 #include "tl/logline.h"
 
 #include <string.h>
@@ -19,85 +18,20 @@
 /* Of so many blocks each member has its turn to open itself anew, in their first half. */
 #define TURN_BLOCKS 1024u
 
-static uint32_t *bucket_of(const struct tl_node *node, const struct tl_hash *envelope)
-{
-    return &node->place_head[tl_get_u32be(envelope->b) % TL_NODE_PLACES];
-}
-
-/* Takes the oldest place out of its bucket; its slot in the ring is next. */
-static void forget_place(struct tl_node *node, uint32_t slot)
-{
-    uint32_t *at = bucket_of(node, &node->place[slot].envelope);
-
-    while (*at != 0 && *at != slot + 1)
-        at = &node->place[*at - 1].next;
-    if (*at != 0)
-        *at = node->place[slot].next;
-}
-
-static struct tl_place *add_place(struct tl_node *node, const struct tl_hash *id)
-{
-    uint32_t slot = (uint32_t)(node->places % TL_NODE_PLACES);
-    struct tl_place *place = &node->place[slot];
-
-    if (node->places >= TL_NODE_PLACES)
-        forget_place(node, slot);
-    node->places++;
-    *place = (struct tl_place){.envelope = *id, .next = *bucket_of(node, id)};
-    *bucket_of(node, id) = slot + 1;
-    return place;
-}
-
-const struct tl_place *tl_place_find(const struct tl_node *node, const struct tl_hash *envelope)
-{
-    for (uint32_t at = *bucket_of(node, envelope); at != 0; at = node->place[at - 1].next) {
-        if (tl_hash_eq(&node->place[at - 1].envelope, envelope))
-            return &node->place[at - 1];
-    }
-    return NULL;
-}
-
-/* Walks the block's leaves once and notes where each envelope's begin and end. */
-static void place_leaves(struct tl_node *node, uint64_t first_place, uint64_t from, uint64_t to)
-{
-    struct tl_overlay *state = tl_chain_state(node->chain);
-    struct tl_place *at = NULL;
-
-    for (uint64_t index = from; index < to; index++) {
-        struct tl_bytes bytes;
-        struct tl_leaf leaf;
-
-        if (tl_log_leaf(state, index, &bytes) != TL_OK ||
-            tl_record_decode(&tl_leaf_record, &leaf, bytes) != TL_OK)
-            return;
-        if (leaf.kind == TL_LEAF_ENTRY && leaf.position == 0 && first_place < node->places) {
-            at = &node->place[first_place++ % TL_NODE_PLACES];
-            at->first_leaf = index;
-        }
-        if (at != NULL)
-            at->leaves = index + 1 - at->first_leaf;
-    }
-}
-
 /* Everything the node itself remembers of a block that is final now. */
 static void settle_envelopes(struct tl_node *node, const struct tl_block_parts *parts)
 {
     struct tl_list envelopes = parts->block.envelopes;
-    uint64_t first_place = node->places;
     struct tl_envelope_bytes item;
     struct tl_envelope envelope;
-    struct tl_hash id;
 
     while (tl_list_next(&envelopes, &tl_envelope_bytes_record, &item)) {
         if (tl_record_decode(&tl_envelope_record, &envelope, item.bytes) != TL_OK)
             continue;
-        tl_envelope_id(&id, &envelope, &node->chain_id);
-        add_place(node, &id)->height = parts->header.height;
         tl_mempool_final(node->mempool, &envelope.author, envelope.sequence);
         node->count.envelopes_final++;
     }
-    if (node->places > first_place)
-        place_leaves(node, first_place, node->log_size, parts->header.log_size);
+    tl_places_note(node, parts, node->log_size);
     node->log_size = parts->header.log_size;
     node->count.blocks_final++;
 }

@@ -403,6 +403,28 @@ static void test_all_killed_come_back_with_what_was_final(void **state)
     submit_many(&node[1], 3);
 }
 
+/* The client cannot know whether its envelope was recorded before the node ended. */
+static void test_an_envelope_sent_again_after_a_start_has_its_place(void **state)
+{
+    uint8_t room[1024];
+    struct tl_buf list = tl_buf(room, sizeof room);
+    struct tl_envelope envelope = envelope_of(&node[1], ++node[1].sequence, &list);
+    struct tl_submitted first;
+    struct tl_submitted again;
+
+    (void)state;
+    assert_int_equal(hand_in(&node[1], &envelope, &first), TL_OK);
+    submit_many(&node[1], 3);
+    end(&node[1], SIGKILL, false);
+    start(&node[1]);
+    connect_to(&node[1]);
+    assert_int_equal(hand_in(&node[1], &envelope, &again), TL_OK);
+    assert_true(again.final);
+    assert_int_equal(again.height, first.height);
+    assert_int_equal(again.first_leaf, first.first_leaf);
+    assert_int_equal(again.leaves, first.leaves);
+}
+
 static void test_a_stop_is_clean(void **state)
 {
     (void)state;
@@ -423,6 +445,7 @@ int main(void)
         cmocka_unit_test(test_who_hangs_up_early_makes_no_node_deaf),
         cmocka_unit_test(test_a_killed_member_comes_back_to_the_same_ledger),
         cmocka_unit_test(test_all_killed_come_back_with_what_was_final),
+        cmocka_unit_test(test_an_envelope_sent_again_after_a_start_has_its_place),
         cmocka_unit_test(test_a_stop_is_clean),
     };
 

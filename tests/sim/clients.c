@@ -258,7 +258,7 @@ void client_hears(struct sim *sim, uint32_t index, struct tl_bytes bytes)
     client->waiting = false;
     if (reply.status == TL_OK)
         TL_CHECK(tl_record_decode(&tl_submitted_record, &submitted, reply.body) == TL_OK);
-    /* A node that has started anew knows that it is recorded, not where. */
+    /* A node that took a snapshot knows that it is recorded, not where. */
     if (submitted.final || reply.status == TL_ERR_SEQUENCE) {
         next_envelope(sim, index);
         sim->result.done_ms = sim->now_ms;
