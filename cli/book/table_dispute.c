@@ -25,7 +25,8 @@ static void put_dispute(struct tl_casebook *book, const struct tl_book_leaf *lea
                 cells);
 }
 
-/* The open one of that name; without a name, the oldest. */
+/* The open one of that name; without a name, the oldest.  SQLite keeps the order of a CROSS JOIN:
+ * the other way round it reads every dispute for each answer. */
 static void put_answer(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     struct tl_cell name = tl_book_word(leaf->body, "dispute");
@@ -36,7 +37,7 @@ static void put_answer(struct tl_casebook *book, const struct tl_book_leaf *leaf
     TL_BOOK_RUN(
         book,
         "UPDATE dispute SET answered_on = ?, days = ? - opened_day, outcome = ? WHERE leaf ="
-        " (SELECT d.leaf FROM dispute d CROSS JOIN (SELECT ? AS case_id, ? AS name) a WHERE"
+        " (SELECT d.leaf FROM (SELECT ? AS case_id, ? AS name) a CROSS JOIN dispute d WHERE"
         " d.case_id = a.case_id AND d.answered_on IS NULL AND d.bureau = 0 AND (d.name ="
         " a.name OR a.name = '') ORDER BY CASE WHEN d.name = a.name THEN 0 ELSE 1 END,"
         " d.leaf LIMIT 1)",
