@@ -52,6 +52,12 @@ struct walk {
 
 /* ---- leaves ------------------------------------------------------------ */
 
+/* For its author alone: that its root is that of its entries, the execution finds. */
+static enum tl_status envelope_read(struct tl_envelope *envelope, struct tl_bytes bytes)
+{
+    return tl_record_decode(&tl_envelope_record, envelope, bytes);
+}
+
 /* Entries stand in the log as in their envelopes: the next first entry begins
  * the next envelope. */
 static enum tl_status author_next(struct walk *walk)
@@ -62,7 +68,7 @@ static enum tl_status author_next(struct walk *walk)
 
     if (!tl_list_next(&walk->envelopes, &tl_envelope_bytes_record, &bytes))
         return TL_ERR_CORRUPT;
-    status = tl_envelope_decode(&envelope, bytes.bytes);
+    status = envelope_read(&envelope, bytes.bytes);
     if (status != TL_OK)
         return status;
     walk->author = envelope.author;
@@ -84,7 +90,7 @@ static enum tl_status authors_find(struct walk *walk, const struct tl_exec_block
     for (size_t i = 0; tl_list_next(&list, &tl_envelope_bytes_record, &bytes); i++) {
         struct tl_author author = {0};
 
-        status = tl_envelope_decode(&envelope, bytes.bytes);
+        status = envelope_read(&envelope, bytes.bytes);
         if (status != TL_OK)
             return status;
         if (!tl_genesis_author(&walk->names.genesis, &envelope.author, &author))
@@ -164,7 +170,7 @@ static enum tl_status execute(void *host, const struct tl_exec_block *block,
                               struct tl_overlay *state, const struct tl_leaf_sink *sink)
 {
     struct walk *walk = host;
-    const struct tl_leaf_sink ear = {hear, walk};
+    const struct tl_leaf_sink ear = {hear, walk, sink->last_hash};
     enum tl_status status = authors_find(walk, block, state);
 
     if (status != TL_OK)

@@ -302,7 +302,7 @@ static enum tl_status chunk_run(struct player *player, struct tl_list *list,
                                 const struct tl_shadow_item *item, bool partial)
 {
     const struct tl_genesis_file *genesis = &player->history->genesis;
-    const struct tl_leaf_sink sink = {keep_leaf, player};
+    const struct tl_leaf_sink sink = {.leaf = keep_leaf, .host = player};
     struct tl_exec_block block = {.genesis = &genesis->genesis,
                                   .chain_id = &genesis->chain_id,
                                   .height = item->height,

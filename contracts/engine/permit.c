@@ -19,7 +19,7 @@ static enum tl_status unheard(void *host, uint64_t index, struct tl_bytes leaf)
  * answer counts it too; here on an overlay of its own, which nobody keeps. */
 static void overdue_tried(struct run *r, struct work *w)
 {
-    static const struct tl_leaf_sink sink = {unheard, NULL};
+    static const struct tl_leaf_sink sink = {.leaf = unheard};
     const struct tl_contract_watch *watch = r->k->watch;
     struct tl_arena arena;
 

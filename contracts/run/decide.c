@@ -32,9 +32,12 @@ static uint64_t emit(struct run *r, const struct tl_leaf *leaf, struct tl_hash *
 
     tl_record_write(&tl_leaf_record, leaf, &out);
     TL_CHECK(!out.full);
-    tl_merkle_leaf(hash, tl_buf_bytes(&out));
     if (r->status == TL_OK)
         tl_run_fail(r, r->sink->leaf(r->sink->host, index, tl_buf_bytes(&out)));
+    if (r->status == TL_OK && r->sink->last_hash != NULL)
+        *hash = *r->sink->last_hash;
+    else
+        tl_merkle_leaf(hash, tl_buf_bytes(&out));
     tl_notes_leaf(r, index,
                   leaf->kind == TL_LEAF_ENTRY ? (uint8_t)r->author.member : TL_NOTE_NOBODY);
     return index;

@@ -161,7 +161,7 @@ static enum tl_status find_refused(struct tl_chain *chain, struct tl_chain_slot 
                                    uint32_t *good)
 {
     const struct tl_executor *executor = &chain->config.executor;
-    const struct tl_leaf_sink sink = {count_leaf, &block.first_leaf};
+    const struct tl_leaf_sink sink = {.leaf = count_leaf, .host = &block.first_leaf};
     struct tl_overlay *state = fresh_state(chain, slot, base);
     struct tl_list left = block.envelopes;
     enum tl_status status = state == NULL ? TL_ERR_NO_MEMORY : TL_OK;

@@ -65,7 +65,7 @@ static enum tl_status seal_writes(struct tl_chain *chain, struct tl_chain_slot *
     if (status == TL_OK && tip.log_size > size_below(chain, slot))
         status = put(slot->state, tl_key_number(TL_KEY_SPAN, tip.log_size),
                      tl_bytes(height, sizeof height));
-    if (status == TL_OK)
+    if (status == TL_OK && !chain->config.without_twigs)
         status = put_twigs(slot);
     if (status == TL_OK && tip.height == 1)
         status = put(slot->state, tl_key_single(TL_KEY_CHAIN),

@@ -16,25 +16,25 @@ struct run {
     struct tl_frontier *frontier;
     struct tl_log_writer log;
     uint32_t leaves;
+    struct tl_hash last_hash;
 };
 
-/* Each leaf the executor gives: hashed once, for the tree and for the tiles. */
+/* Each leaf the executor gives: hashed once, for the tree, the tiles and the executor. */
 static enum tl_status take_leaf(void *host, uint64_t index, struct tl_bytes leaf)
 {
     struct run *run = host;
     const struct tl_leaf_sink *watch = run->apply->watch;
     enum tl_status status = TL_OK;
-    struct tl_hash hash;
 
     TL_CHECK(index == run->frontier->size);
     if (run->leaves == TL_BLOCK_LEAVES_MAX || leaf.len > TL_LEAF_BYTES_MAX)
         return TL_ERR_LIMIT;
     run->leaves++;
-    tl_merkle_leaf(&hash, leaf);
+    tl_merkle_leaf(&run->last_hash, leaf);
     if (run->apply->keep_log)
-        status = tl_log_writer_add(&run->log, leaf, &hash);
+        status = tl_log_writer_add(&run->log, leaf, &run->last_hash);
     else
-        tl_frontier_add(run->frontier, &hash);
+        tl_frontier_add(run->frontier, &run->last_hash);
     if (status == TL_OK && watch != NULL)
         status = watch->leaf(watch->host, index, leaf);
     return status;
@@ -55,7 +55,7 @@ enum tl_status tl_block_apply(const struct tl_apply *apply, const struct tl_exec
                               struct tl_applied *out)
 {
     struct run run = {.apply = apply, .frontier = &out->frontier};
-    const struct tl_leaf_sink sink = {take_leaf, &run};
+    const struct tl_leaf_sink sink = {take_leaf, &run, &run.last_hash};
     const struct tl_executor *executor = apply->executor;
     enum tl_status status;
 

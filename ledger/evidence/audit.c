@@ -157,7 +157,7 @@ static enum tl_status execute(void *host, const struct tl_exec_block *block,
 {
     struct audit *audit = host;
     const struct tl_executor *executor = &audit->config->executor;
-    const struct tl_leaf_sink ear = {hear_leaf, audit};
+    const struct tl_leaf_sink ear = {hear_leaf, audit, sink->last_hash};
     enum tl_status status;
 
     audit->to = sink;
@@ -175,7 +175,8 @@ static enum tl_status open_chain(struct audit *audit)
                                      .store = audit->config->scratch,
                                      .executor = {.run = execute, .host = audit},
                                      .slots = slots_of(audit->config),
-                                     .slot_bytes = audit->config->block_bytes};
+                                     .slot_bytes = audit->config->block_bytes,
+                                     .without_twigs = !audit->config->live};
     size_t align = (size_t)(-(uintptr_t)(audit->all.base + audit->all.used) % 64u);
     struct tl_chain *chain;
     enum tl_status status;

@@ -135,7 +135,7 @@ static bool commit_one(void *context, struct tl_bytes key, struct tl_bytes value
 static uint64_t block_run(struct bench *b)
 {
     struct tl_executor executor = tl_contract_executor(b->contract);
-    struct tl_leaf_sink sink = {count_leaf, b};
+    struct tl_leaf_sink sink = {.leaf = count_leaf, .host = b};
     struct tl_exec_block block = {.genesis = &b->genesis,
                                   .chain_id = &b->chain_id,
                                   .height = ++b->height,

@@ -169,7 +169,7 @@ static enum tl_status keep_leaf(void *host, uint64_t index, struct tl_bytes byte
 void rig_flush(struct rig *rig)
 {
     struct tl_executor executor = tl_contract_executor(rig->contract);
-    struct tl_leaf_sink sink = {keep_leaf, rig};
+    struct tl_leaf_sink sink = {.leaf = keep_leaf, .host = rig};
     struct tl_exec_block block = {.genesis = &rig->genesis,
                                   .chain_id = &rig->chain_id,
                                   .height = ++rig->height,

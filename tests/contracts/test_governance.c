@@ -95,7 +95,7 @@ static enum tl_status send(struct town *t, uint32_t member, enum tl_type type, c
 {
     static uint8_t scratch[3][1u << 17];
     struct tl_executor executor = tl_contract_executor(t->contract);
-    const struct tl_leaf_sink sink = {hear, t};
+    const struct tl_leaf_sink sink = {.leaf = hear, .host = t};
     struct tl_entry entry = {.type = (uint16_t)type, .value_date = 10958};
     struct tl_envelope env = {.author = t->c.author_key[member],
                               .sequence = t->sequence[member] + 1};

@@ -42,7 +42,7 @@ static enum tl_status run(void *host, const struct tl_exec_block *block, struct 
                           const struct tl_leaf_sink *sink)
 {
     struct noting *n = host;
-    struct tl_leaf_sink own = {note_leaf, n};
+    struct tl_leaf_sink own = {.leaf = note_leaf, .host = n};
 
     n->sink = sink;
     n->len = 0;

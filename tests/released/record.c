@@ -106,7 +106,7 @@ static enum tl_status add_block(struct replayed *ledger, struct tl_bytes record,
                                 struct shown *shown)
 {
     static struct witness w;
-    const struct tl_leaf_sink sink = {take_leaf, &w};
+    const struct tl_leaf_sink sink = {.leaf = take_leaf, .host = &w};
     struct released_block block;
     struct tl_applied applied;
     enum tl_status status;

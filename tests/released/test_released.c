@@ -99,7 +99,7 @@ static enum tl_status same_leaf(void *host, uint64_t index, struct tl_bytes byte
 
 static void same_block(struct replayed *ledger, struct tl_bytes record)
 {
-    const struct tl_leaf_sink sink = {same_leaf, NULL};
+    const struct tl_leaf_sink sink = {.leaf = same_leaf};
     struct released_block block;
     struct tl_applied applied;
     enum tl_status status;

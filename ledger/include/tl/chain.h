@@ -89,6 +89,7 @@ struct tl_chain_config {
     /* Or NULL.  Told of memory whose contents are not needed any more, until the next
      * block is written there: what a burst of large blocks took need not stay taken. */
     void (*give_back)(void *memory, size_t len);
+    bool without_twigs; /* for who makes no receipts: they cost a hash of every entry (twigs.h) */
 };
 
 size_t tl_chain_bytes(const struct tl_chain_config *config);

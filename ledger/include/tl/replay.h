@@ -32,6 +32,9 @@ TL_DECLARE_RECORD(tl_leaf, TL_LEAF_FIELDS)
 struct tl_leaf_sink {
     enum tl_status (*leaf)(void *host, uint64_t index, struct tl_bytes leaf);
     void *host;
+    /* Or NULL.  Where a sink that hashes its leaves (tl_merkle_leaf) has the hash of the last one
+     * it took with TL_OK, so that whoever gave it need not hash it again. */
+    const struct tl_hash *last_hash;
 };
 
 /* What the contract is told about the block it runs in. */
