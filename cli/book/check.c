@@ -6,6 +6,8 @@
 
 #include "tl/case.h"
 
+#include "client/any_case.h"
+
 #include <string.h>
 
 static void put_seen(struct tl_casebook *book, const struct tl_case_item *item)
@@ -51,17 +53,12 @@ static bool compare_records(void *host, const struct tl_db_row *row)
 /* Every case the key may see; *height: of the last page. */
 static enum tl_status see_all(struct tl_casebook *book, uint64_t *height, struct tl_why *why)
 {
-    struct tl_scan_query query = {.holder = UINT8_MAX,
-                                  .owed_min = INT64_MIN,
-                                  .owed_max = INT64_MAX,
-                                  .past_due_min = INT32_MIN,
-                                  .past_due_max = INT32_MAX,
-                                  .opened_from = INT32_MIN,
-                                  .opened_to = INT32_MAX};
+    struct tl_scan_query query;
     struct tl_case_page page = {.more = true};
     struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
                                    &tl_case_page_record, &page};
 
+    tl_scan_any(&query);
     tl_db_script(book->db, "DROP TABLE IF EXISTS seen;"
                            "CREATE TEMP TABLE seen (case_id TEXT PRIMARY KEY, leaves INTEGER,"
                            " record BLOB)");

@@ -6,18 +6,6 @@
 #include "client/names.h"
 #include "show/show.h"
 
-void tl_scan_any(struct tl_scan_query *filter)
-{
-    *filter = (struct tl_scan_query){.limit = 1024,
-                                     .holder = UINT8_MAX,
-                                     .owed_min = INT64_MIN,
-                                     .owed_max = INT64_MAX,
-                                     .past_due_min = INT32_MIN,
-                                     .past_due_max = INT32_MAX,
-                                     .opened_from = INT32_MIN,
-                                     .opened_to = INT32_MAX};
-}
-
 static enum tl_status scan_page(struct tl_connection *connection, struct tl_scan_query *filter,
                                 struct tl_case_page *page)
 {

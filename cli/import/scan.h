@@ -3,10 +3,9 @@
 #define TL_SCAN_H
 
 #include "base/json.h"
+#include "client/any_case.h"
 #include "client/connect.h"
 
-/* tl_scan_any makes a filter that takes every case. */
-void tl_scan_any(struct tl_scan_query *filter);
 /* A case as the node gave it, and what tl_show_case needs beside it.  `value` lives until
  * the visitor returns, `names` as long as the connection. */
 struct tl_scanned {

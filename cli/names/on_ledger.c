@@ -1,6 +1,8 @@
 /* Asks a node whether ids are those of cases. */
 #include "on_ledger.h"
 
+#include "client/any_case.h"
+
 #include <string.h>
 
 #define CASES_PER_QUESTION 512u
@@ -73,21 +75,16 @@ static struct tl_id id_before(struct tl_bytes begin)
 enum tl_status tl_on_ledger_begun(struct tl_client *client, struct tl_bytes begin,
                                   struct tl_id id[2], size_t *count, struct tl_why *why)
 {
-    struct tl_scan_query query = {.after = id_before(begin),
-                                  .limit = 2,
-                                  .holder = UINT8_MAX,
-                                  .owed_min = INT64_MIN,
-                                  .owed_max = INT64_MAX,
-                                  .past_due_min = INT32_MIN,
-                                  .past_due_max = INT32_MAX,
-                                  .opened_from = INT32_MIN,
-                                  .opened_to = INT32_MAX};
+    struct tl_scan_query query;
     struct tl_case_page page;
     struct tl_case_item item;
     const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
                                          &tl_case_page_record, &page};
     size_t found = 0;
 
+    tl_scan_any(&query);
+    query.after = id_before(begin);
+    query.limit = 2;
     do {
         enum tl_status status = tl_client_call(client, &exchange, why);
 
