@@ -181,14 +181,34 @@ static enum tl_status end_pages(struct tl_casebook *book, struct tl_why *why)
 
 #define MUCH (8u * TL_FEED_LEAVES_MAX)
 
+static struct tl_exchange feed_exchange(const struct tl_feed_query *query,
+                                        struct tl_feed_page *page)
+{
+    return (struct tl_exchange){TL_METHOD_FEED, &tl_feed_query_record, query, &tl_feed_page_record,
+                                page};
+}
+
 static enum tl_status ask(struct tl_casebook *book, struct tl_feed_page *page, struct tl_why *why)
 {
-    struct tl_feed_query query = {.from = book->next};
-    struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
-                                   &tl_feed_page_record, page};
+    const struct tl_feed_query query = {.from = book->next};
+    const struct tl_exchange exchange = feed_exchange(&query, page);
     enum tl_status status = tl_db_status(book->db, why);
 
     return status == TL_OK ? tl_client_call(book->client, &exchange, why) : status;
+}
+
+/* The node makes the next page while this one is stored; it then stands in its place. */
+static enum tl_status turn_page(struct tl_casebook *book, struct tl_feed_page *page,
+                                struct tl_why *why)
+{
+    const struct tl_feed_query query = {.from = page->next};
+    const struct tl_exchange exchange = feed_exchange(&query, page);
+    enum tl_status status;
+
+    tl_client_ask_ahead(book->client, &exchange);
+    put_page(book, page);
+    status = tl_client_take(book->client, &exchange, why);
+    return status == TL_OK ? tl_db_status(book->db, why) : status;
 }
 
 static enum tl_status end_early(struct tl_casebook *book, enum tl_status status)
@@ -206,7 +226,6 @@ static enum tl_status take_pages(struct tl_casebook *book, struct tl_feed_page *
                                  struct tl_progress *progress, struct tl_why *why)
 {
     uint64_t first = book->next;
-    enum tl_status status = TL_OK;
 
     tl_book_begin(book);
     read_progress(book);
@@ -214,15 +233,17 @@ static enum tl_status take_pages(struct tl_casebook *book, struct tl_feed_page *
         tl_db_script(book->db, "ROLLBACK");
         return tl_db_status(book->db, why);
     }
-    while (status == TL_OK) {
-        put_page(book, page);
+    while (page->next < page->log_size && !tl_book_long(book)) {
+        enum tl_status status = turn_page(book, page, why);
+
+        if (status != TL_OK)
+            return end_early(book, status);
         tl_progress_step(progress, book->next);
-        *over = book->next >= page->log_size;
-        if (*over || tl_book_long(book))
-            break;
-        status = ask(book, page, why);
     }
-    return status == TL_OK ? end_pages(book, why) : end_early(book, status);
+    put_page(book, page);
+    tl_progress_step(progress, book->next);
+    *over = book->next >= page->log_size;
+    return end_pages(book, why);
 }
 
 static enum tl_status follow(struct tl_casebook *book, struct tl_progress *progress,

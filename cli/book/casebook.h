@@ -27,9 +27,10 @@ struct tl_casebook {
     struct tl_db *db;
     struct tl_client *client;
     const struct tl_genesis *names;
-    uint64_t next;     /* leaf to go on with */
-    uint64_t height;   /* that the last page was of */
-    uint64_t began_ms; /* the transaction */
+    char member[TL_MEMBERS_MAX][TL_MEMBER_ID_MAX + 1]; /* ids found there; "": not yet */
+    uint64_t next;                                     /* leaf to go on with */
+    uint64_t height;                                   /* that the last page was of */
+    uint64_t began_ms;                                 /* the transaction */
     struct tl_book_last last;
     int32_t closed_on; /* the last day that is over */
     struct tl_book_policy *policies;

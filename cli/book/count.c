@@ -9,6 +9,9 @@
 
 #define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
 #define LONG_MS      5000u
+/* Each transaction writes most pages of the indexes anew.  Well below the minute that others wait.
+ */
+#define LONG_MUCH_MS 20000u
 
 struct count {
     struct tl_casebook *book;
@@ -27,18 +30,21 @@ void tl_book_begin(struct tl_casebook *book)
 
 bool tl_book_long(const struct tl_casebook *book)
 {
-    return tl_clock_mono_ms() - book->began_ms > LONG_MS;
+    return tl_clock_mono_ms() - book->began_ms > (book->records != NULL ? LONG_MUCH_MS : LONG_MS);
 }
 
 /* Leaves of the case's history that are there.  An entry that came before there was a case, from a
  * key that was gone, or as one too many names the case and is not in it. */
 static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, uint64_t opened)
 {
-    const struct tl_cell cells[] = {*id, tl_cell_int((int64_t)opened)};
+    const struct tl_cell from = tl_cell_int((int64_t)opened);
+    const struct tl_cell cells[] = {*id, from, *id, from};
 
+    /* Two counts, each from an index: the rows of a case lie all over the table. */
     return tl_db_number(book->db,
-                        "SELECT count(*) FROM leaf l WHERE l.case_id = ? AND l.leaf >= ? AND NOT"
-                        " (l.void <> 0 AND EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = l.leaf + 1"
+                        "SELECT (SELECT count(*) FROM leaf WHERE case_id = ? AND leaf >= ?) -"
+                        " (SELECT count(*) FROM leaf l WHERE l.case_id = ? AND l.leaf >= ? AND"
+                        " l.void = 1 AND EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = l.leaf + 1"
                         " AND d.cause = l.leaf AND d.case_id IS NULL))",
                         cells, COUNT(cells), 0);
 }

@@ -119,7 +119,6 @@ static void find_authors(struct tl_casebook *book, struct leaves *leaves)
     for (size_t i = 0; i < leaves->count; i++) {
         struct tl_book_leaf *leaf = &leaves->leaf[i];
         uint8_t author = leaves->fed[i].author;
-        struct tl_member found;
 
         if (leaf->entry) {
             book->last = (struct tl_book_last){leaf->index, leaf->index, author};
@@ -132,8 +131,7 @@ static void find_authors(struct tl_casebook *book, struct leaves *leaves)
             leaf->from = entry;
         }
         book->last.leaf = leaf->index;
-        if (author != UINT8_MAX && tl_genesis_member(book->names, author, &found))
-            leaf->author = tl_cell_bytes(found.id);
+        leaf->author = tl_book_member(book, author);
     }
 }
 

@@ -24,6 +24,8 @@ bool tl_book_long(const struct tl_casebook *book);
 
 /* table_case.c: a case's record, of which nothing is read yet. */
 void tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item);
+/* Of a case that went on before the book had its record, money needs this much. */
+void tl_book_put_currency(struct tl_casebook *book, const struct tl_cell *id, uint16_t currency);
 /* tl_book_much: while it is true many pages bring the same records. */
 void tl_book_much(struct tl_casebook *book, bool much);
 void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c);

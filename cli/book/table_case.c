@@ -25,14 +25,6 @@ static struct tl_cell day(struct day *room, int32_t date)
     return tl_cell_text(date == TL_DATE_NONE ? NULL : room->text);
 }
 
-static struct tl_cell member(const struct tl_casebook *book, uint8_t index)
-{
-    struct tl_member found;
-
-    return tl_genesis_member(book->names, index, &found) ? tl_cell_bytes(found.id)
-                                                         : tl_cell_text(NULL);
-}
-
 static int64_t charged(const struct tl_case *c, int32_t closed_on)
 {
     int64_t amount;
@@ -75,6 +67,7 @@ struct tl_book_records {
         struct tl_id id;
         uint64_t hash;
     } place[PLACES];
+    struct tl_id with_currency[PLACES];
 };
 
 void tl_book_much(struct tl_casebook *book, bool much)
@@ -149,6 +142,35 @@ void tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item)
         put_gone(book, &id);
 }
 
+/* False the first time it is asked of a case, and whenever that is forgotten. */
+static bool has_currency(struct tl_casebook *book, const struct tl_cell *hex)
+{
+    struct tl_id *place;
+    struct tl_id id;
+
+    if (book->records == NULL || hex->kind != TL_CELL_TEXT ||
+        !tl_unhex(id.b, sizeof id.b, (const char *)hex->bytes.ptr))
+        return false;
+    place = &book->records->with_currency[tl_get_u32be(id.b) % PLACES];
+    if (memcmp(place->b, id.b, sizeof id.b) == 0)
+        return true;
+    *place = id;
+    return false;
+}
+
+void tl_book_put_currency(struct tl_casebook *book, const struct tl_cell *id, uint16_t currency)
+{
+    const struct tl_cell cells[] = {*id, tl_cell_int(currency)};
+
+    if (has_currency(book, id))
+        return;
+    TL_BOOK_RUN(book,
+                "INSERT INTO case_now (case_id, party, currency) VALUES (?, 0, ?) ON CONFLICT"
+                " (case_id) DO UPDATE SET currency = excluded.currency WHERE case_now.currency IS"
+                " NULL",
+                cells);
+}
+
 /* ---- level with the ledger ---- */
 
 struct strategy {
@@ -185,8 +207,8 @@ static void put_case(struct tl_casebook *book, const struct tl_cell *id, const s
                                     tl_cell_text(tl_name_of(&tl_debt_class_names, c->debt_class)),
                                     tl_cell_bytes(c->product),
                                     tl_cell_bytes(c->jurisdiction),
-                                    member(book, c->owner),
-                                    member(book, c->holder),
+                                    tl_book_member(book, c->owner),
+                                    tl_book_member(book, c->holder),
                                     tl_cell_text(tl_name_of(&tl_placement_names, c->placement)),
                                     day(&opened, c->opened_on),
                                     day(&due, c->due_on),

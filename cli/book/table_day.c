@@ -3,29 +3,8 @@
  * The node notes it with the leaf that was the day's last so far, so the newest leaf of a day
  * counts.  A day between two rows is as the one before it; of the time before a case came to its
  * member nothing is here. */
+#include "rows.h"
 #include "table.h"
-
-#include "client/names.h"
-
-static struct tl_cell member(const struct tl_casebook *book, uint8_t index)
-{
-    struct tl_member found;
-
-    return tl_genesis_member(book->names, index, &found) ? tl_cell_bytes(found.id)
-                                                         : tl_cell_text(NULL);
-}
-
-/* Of a case that went on before the book had its record, money needs this much. */
-static void put_currency(struct tl_casebook *book, const struct tl_cell *case_id, uint16_t currency)
-{
-    const struct tl_cell cells[] = {*case_id, tl_cell_int(currency)};
-
-    TL_BOOK_RUN(book,
-                "INSERT INTO case_now (case_id, party, currency) VALUES (?, 0, ?) ON CONFLICT"
-                " (case_id) DO UPDATE SET currency = excluded.currency WHERE case_now.currency IS"
-                " NULL",
-                cells);
-}
 
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
@@ -45,7 +24,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     cells[3] = leaf->leaf;
     cells[4] = tl_cell_text(tl_name_of(&tl_stage_names, stood.stage));
     cells[5] = tl_cell_text(tl_name_of(&tl_placement_names, stood.placement));
-    cells[6] = member(book, stood.holder);
+    cells[6] = tl_book_member(book, stood.holder);
     cells[7] = tl_cell_int(stood.charged_off);
     cells[8] = tl_cell_text(stood.due_on == TL_DATE_NONE ? NULL : due);
     cells[9] = stood.due_on == TL_DATE_NONE ? tl_cell_text(NULL) : tl_cell_int(stood.due_on);
@@ -60,7 +39,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                 " excluded.due_day, owed_minor = excluded.owed_minor, principal_minor ="
                 " excluded.principal_minor WHERE excluded.leaf > day.leaf",
                 cells);
-    put_currency(book, &leaf->case_id, stood.currency);
+    tl_book_put_currency(book, &leaf->case_id, stood.currency);
 }
 
 const struct tl_table tl_table_day = {

@@ -32,6 +32,18 @@ bool tl_book_truth(const struct tl_json *object, const char *key)
     return value;
 }
 
+/* Members keep their places for ever, and finding one decodes all before it with their keys. */
+struct tl_cell tl_book_member(struct tl_casebook *book, uint32_t place)
+{
+    struct tl_member found;
+
+    if (place >= TL_MEMBERS_MAX)
+        return tl_cell_text(NULL);
+    if (book->member[place][0] == '\0' && tl_genesis_member(book->names, place, &found))
+        memcpy(book->member[place], found.id.ptr, found.id.len);
+    return tl_cell_text(book->member[place][0] == '\0' ? NULL : book->member[place]);
+}
+
 struct tl_cell tl_book_day(const struct tl_cell *date)
 {
     int32_t day;

@@ -2,6 +2,7 @@
  * repeating. */
 #include "client.h"
 
+#include "tl/check.h"
 #include "tl/tls_pin.h"
 
 #include "base/mem.h"
@@ -519,23 +520,54 @@ static enum tl_status too_old(const struct tl_exchange *exchange, enum tl_status
     return tl_why_set(why, status, "the node's program is too old for this question; upgrade it");
 }
 
+static struct tl_bytes question_bytes(struct tl_client *client, const struct tl_exchange *exchange)
+{
+    struct tl_buf buf = tl_buf(client->body, TL_API_BYTES_MAX);
+
+    if (exchange->asks != NULL)
+        tl_record_write(exchange->asks, exchange->question, &buf);
+    return tl_buf_bytes(&buf);
+}
+
+static enum tl_status answer_decode(const struct tl_exchange *exchange, struct tl_bytes body,
+                                    struct tl_why *why)
+{
+    if (exchange->gives != NULL &&
+        tl_record_decode(exchange->gives, exchange->answer, body) != TL_OK)
+        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+    return TL_OK;
+}
+
 enum tl_status tl_client_call(struct tl_client *client, const struct tl_exchange *exchange,
                               struct tl_why *why)
 {
-    struct tl_bytes body = TL_BYTES_NONE;
     struct tl_answer answer;
-    enum tl_status status;
+    enum tl_status status =
+        ask(client, exchange->method, question_bytes(client, exchange), &answer, why);
 
-    if (exchange->asks != NULL) {
-        struct tl_buf buf = tl_buf(client->body, TL_API_BYTES_MAX);
+    return status == TL_OK ? answer_decode(exchange, answer.body, why)
+                           : too_old(exchange, status, why);
+}
 
-        tl_record_write(exchange->asks, exchange->question, &buf);
-        body = tl_buf_bytes(&buf);
-    }
-    status = ask(client, exchange->method, body, &answer, why);
-    if (status != TL_OK || exchange->gives == NULL)
-        return too_old(exchange, status, why);
-    if (tl_record_decode(exchange->gives, exchange->answer, answer.body) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
-    return TL_OK;
+#define AHEAD_SLOT (TL_CLIENT_SLOTS - 1u)
+
+void tl_client_ask_ahead(struct tl_client *client, const struct tl_exchange *exchange)
+{
+    struct tl_bytes body = question_bytes(client, exchange);
+
+    TL_CHECK(!client->slot[AHEAD_SLOT].waiting);
+    if (tl_client_start(client, AHEAD_SLOT, exchange->method, body) != TL_OK)
+        return; /* tl_client_take finds nothing under way, and asks itself */
+}
+
+/* A node that said nothing in time is not waited for twice. */
+enum tl_status tl_client_take(struct tl_client *client, const struct tl_exchange *exchange,
+                              struct tl_why *why)
+{
+    struct tl_answer answer = tl_client_finish(client, AHEAD_SLOT, why);
+
+    if (worth_repeating(answer.status))
+        return tl_client_call(client, exchange, why);
+    return answer.status == TL_OK ? answer_decode(exchange, answer.body, why)
+                                  : too_old(exchange, answer.status, why);
 }

@@ -30,7 +30,7 @@ struct flight {
     uint32_t asked; /* times a promise was asked for; of no use once it is PROMISE_ASKS */
 };
 
-_Static_assert(WINDOW < TL_CLIENT_SLOTS, "slot 0 stays free");
+_Static_assert(WINDOW + 2u <= TL_CLIENT_SLOTS, "the first slot and the last stay free");
 
 struct tl_submitter {
     struct tl_client *client;

@@ -199,7 +199,7 @@ static const struct tl_db_library library = {
     .make = "PRAGMA journal_mode = WAL", /* others read while it is written */
     /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
      * read and written again and again. */
-    .much = "PRAGMA cache_size = -131072; PRAGMA wal_autocheckpoint = 16384",
+    .much = "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 16384",
     .little = "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000; PRAGMA shrink_memory",
     .how_many = "SELECT count(*) FROM sqlite_master",
     .is_there = "SELECT count(*) FROM sqlite_master WHERE name = ?",
@@ -223,6 +223,8 @@ void tl_db_open_sqlite(struct tl_db **out, const char *path)
 
     *out = &lite->db;
     lite->db.library = &library;
+    /* Its count of memory takes a lock for each allocation.  Refused once a file was opened. */
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (path != NULL)
         lite->db.status = make_private(path, &lite->db.why);
     if (lite->db.status != TL_OK ||
