@@ -265,25 +265,53 @@ static bool number_text(char out[TL_MARKS_TEXT], const char *key, int64_t number
 }
 
 /* A line about a leaf's body, for people: "amount_minor 3500, bucket cost". */
+#define SUMMARY_BYTES 256u
+
+/* More of them than a signature has say nothing to a person: a policy, a table of law. */
+static bool is_many_bytes(const char *chars)
+{
+    size_t digits = strspn(chars, "0123456789abcdef");
+
+    return chars[digits] == '\0' && digits > 2u * TL_SIG_BYTES;
+}
+
+/* What does not fit ends between two letters: half a one would make all of the line no text. */
+static void summary_add(char text[SUMMARY_BYTES], const char *key, const char *words)
+{
+    static const char more[] = "...";
+    size_t at = strlen(text);
+    size_t cut = SUMMARY_BYTES - sizeof more;
+    int len = snprintf(text + at, SUMMARY_BYTES - at, "%s%s %s", at > 0 ? ", " : "", key, words);
+
+    if (at + (size_t)len < SUMMARY_BYTES)
+        return;
+    while (((unsigned char)text[cut] & 0xc0u) == 0x80u)
+        cut--;
+    memcpy(text + cut, more, sizeof more);
+}
+
 static void summary_part(void *context, const char *key, const struct tl_json *value)
 {
     char *text = context;
     char words[TL_MARKS_TEXT];
-    size_t at = strlen(text);
     int64_t number;
     const char *chars = tl_json_chars(value);
 
-    if (at > 180 || (chars != NULL && chars[0] == '\0'))
+    if (strlen(text) > 180 || (chars != NULL && chars[0] == '\0'))
         return;
-    if (chars != NULL)
-        (void)snprintf(text + at, 256 - at, "%s%s %s", at > 0 ? ", " : "", key, chars);
-    else if (tl_json_number(value, &number) && number_text(words, key, number))
-        (void)snprintf(text + at, 256 - at, "%s%s %s", at > 0 ? ", " : "", key, words);
+    if (chars != NULL && is_many_bytes(chars)) {
+        (void)snprintf(words, sizeof words, "of %zu bytes", strlen(chars) / 2u);
+        summary_add(text, key, words);
+    } else if (chars != NULL) {
+        summary_add(text, key, chars);
+    } else if (tl_json_number(value, &number) && number_text(words, key, number)) {
+        summary_add(text, key, words);
+    }
 }
 
 void tl_show_summary(struct tl_json *row)
 {
-    char text[256] = "";
+    char text[SUMMARY_BYTES] = "";
     const struct tl_json *body = tl_json_get(row, "body");
     const char *rule = tl_json_chars(tl_json_get(row, "rule"));
     const char *at = tl_json_chars(tl_json_get(row, "at"));
