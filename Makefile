@@ -101,11 +101,12 @@ mutation: ## break guards of compliance and money one at a time; SAMPLE=200 trie
 	$(call built,release)
 	tests/tools/mutate.py --build build/release --jobs $(JOBS) --sample $(or $(SAMPLE),0) $(FILES)
 
-bench: ## measure the contract, four nodes on an empty ledger and on one of CASES=200000, a large import, a book
+bench: ## measure the contract, four nodes on an empty ledger and on one of CASES=200000, a large import, distance, a book
 	$(call built,release)
 	build/release/tests/bench/bench_contracts
 	tests/bench/run.py --build build/release --rounds 3 --full $(or $(CASES),200000)
 	tests/bench/events.py --build build/release
+	tests/bench/far.py --build build/release
 	tests/bench/book.py --build build/release --cases $(or $(CASES),200000)
 
 coverage: ## line and branch coverage of the unit tests, room by room; fails below the floors of contracts/

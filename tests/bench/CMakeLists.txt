@@ -23,7 +23,8 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME bench_run_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run.py --build ${CMAKE_BINARY_DIR} --seconds 1 --full 1000)
 add_test(NAME bench_book_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/book.py --build ${CMAKE_BINARY_DIR} --cases 1000)
 add_test(NAME bench_join_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/join.py --build ${CMAKE_BINARY_DIR} --leaves 5000)
+add_test(NAME bench_far_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/far.py --build ${CMAKE_BINARY_DIR} --seconds 1 --rounds 1 10)
 set_tests_properties(bench_run_small PROPERTIES LABELS "bench;e2e;long")
-set_tests_properties(bench_join_small bench_book_small PROPERTIES LABELS long)
-set_tests_properties(bench_run_small bench_join_small bench_book_small PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200
+set_tests_properties(bench_join_small bench_book_small bench_far_small PROPERTIES LABELS long)
+set_tests_properties(bench_run_small bench_join_small bench_book_small bench_far_small PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};PYTHONDONTWRITEBYTECODE=1")

@@ -2,7 +2,17 @@
 import json
 import os
 import resource
+import subprocess
 import time
+
+
+def tool(build, name, *words):
+    """What a benchmark's program says, as JSON."""
+    done = subprocess.run([os.path.join(build, "tests", "bench", name), *map(str, words)], capture_output=True,
+                          text=True, check=False)
+    if done.returncode != 0:
+        raise SystemExit(f"bench: {name} ended with {done.returncode}: {done.stderr.strip()}")
+    return json.loads(done.stdout)
 
 
 def memory_mib(pid):

@@ -20,7 +20,6 @@ import os
 import random
 import resource
 import shutil
-import subprocess
 import sys
 import tempfile
 
@@ -30,21 +29,13 @@ sys.path.insert(0, os.path.join(HERE, "..", "e2e"))
 import events  # noqa: E402  (the path is set just above)
 import small  # noqa: E402
 from consortium import Consortium, Skip  # noqa: E402
-from gauges import audit_rate, disk_bytes, memory_mib, settle  # noqa: E402
+from gauges import audit_rate, disk_bytes, memory_mib, settle, tool  # noqa: E402
 
 CLIENTS_MAX = 64
 POLICY = "fines"  # the name the example policies for fines bear
 # name, clients, entries per envelope, entries per raw batch to compare with
 CASES = (("one client, one entry", 1, 1, 1), ("64 clients, one entry each", 64, 1, 64),
          ("envelopes of 1,000", 4, 1000, 1000))
-
-
-def tool(build, name, *words):
-    done = subprocess.run([os.path.join(build, "tests", "bench", name), *map(str, words)], capture_output=True,
-                          text=True, check=False)
-    if done.returncode != 0:
-        raise SystemExit(f"bench: {name} ended with {done.returncode}: {done.stderr.strip()}")
-    return json.loads(done.stdout)
 
 
 def raw_rate(build, entry_bytes, batch, seconds):
