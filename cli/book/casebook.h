@@ -27,10 +27,11 @@ struct tl_casebook {
     struct tl_db *db;
     struct tl_client *client;
     const struct tl_genesis *names;
-    char member[TL_MEMBERS_MAX][TL_MEMBER_ID_MAX + 1]; /* ids found there; "": not yet */
-    uint64_t next;                                     /* leaf to go on with */
-    uint64_t height;                                   /* that the last page was of */
-    uint64_t began_ms;                                 /* the transaction */
+    /* Ids that were found there, by place; "": not yet. */
+    char member[TL_MEMBERS_MAX][TL_MEMBER_ID_MAX + 1];
+    uint64_t next;     /* leaf to go on with */
+    uint64_t height;   /* that the last page was of */
+    uint64_t began_ms; /* the transaction */
     struct tl_book_last last;
     int32_t closed_on; /* the last day that is over */
     struct tl_book_policy *policies;

@@ -47,7 +47,8 @@ void tl_db_script(struct tl_db *db, const char *sql)
 
 void tl_db_begin(struct tl_db *db)
 {
-    tl_db_script(db, db->library->begin);
+    if (db->status == TL_OK)
+        db->library->begin(db);
 }
 
 void tl_db_much(struct tl_db *db, bool much)

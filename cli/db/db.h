@@ -50,9 +50,9 @@ TL_MUST_USE enum tl_status tl_db_status(const struct tl_db *db, struct tl_why *w
 /* tl_db_script runs several statements without values, such as a schema. */
 void tl_db_script(struct tl_db *db, const char *sql);
 /* tl_db_begin begins a transaction; who else would write waits for its end.  A script ends it:
- * COMMIT or ROLLBACK. */
+ * COMMIT or ROLLBACK.  TL_ERR_FULL: another writer has committed nothing for a minute. */
 void tl_db_begin(struct tl_db *db);
-/* tl_db_much: until it is called again with false, writing may take a hundred MiB of memory. */
+/* tl_db_much: until it is called again with false, writing may take 300 MiB of memory. */
 void tl_db_much(struct tl_db *db, bool much);
 /* tl_db_put runs one statement that gives nothing back.  For many rows: nobody waits for each. */
 void tl_db_put(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count);

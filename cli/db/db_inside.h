@@ -20,7 +20,7 @@ struct tl_db_library {
     void (*each)(struct tl_db *db, const struct tl_db_question *question,
                  const struct tl_db_visitor *visitor);
     void (*close)(struct tl_db *db); /* frees it too */
-    const char *begin;               /* a transaction that no other one writes beside */
+    void (*begin)(struct tl_db *db); /* a transaction that no other one writes beside */
     const char *make;                /* before the first table is there */
     const char *much;                /* much is going to be written; NULL: nothing to do */
     const char *little;              /* ... and was */

@@ -614,14 +614,19 @@ static void close_connection(struct tl_db *db)
     "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE;"                                             \
     "SELECT pg_advisory_xact_lock(hashtext('tallystick ' || current_setting('search_path')))"
 
+/* Tables that were empty when a statement was planned are not read whole later. */
+static void begin_writing(struct tl_db *db)
+{
+    script(db, BEGIN "; SET LOCAL enable_seqscan = off");
+}
+
 static const struct tl_db_library library = {
     .script = script,
     .put = put,
     .run = run,
     .each = each,
     .close = close_connection,
-    /* Tables that were empty when a statement was planned are not read whole later. */
-    .begin = BEGIN "; SET LOCAL enable_seqscan = off",
+    .begin = begin_writing,
     .make = BEGIN ";"
                   "DO $$ BEGIN IF current_schema() IS NULL THEN"
                   " EXECUTE 'CREATE SCHEMA ' || current_setting('search_path'); END IF; END $$;"

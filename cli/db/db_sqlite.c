@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Another program may be writing a page. */
+/* For another program that is writing, to end its transaction. */
 #define BUSY_MS 60000
 
 struct sqlite {
@@ -177,6 +177,37 @@ static void each(struct tl_db *db, const struct tl_db_question *question,
     end(lite, statement, code);
 }
 
+/* ---- transactions ---- */
+
+/* Another number whenever another connection has committed. */
+static int64_t commits_of_others(struct tl_db *db)
+{
+    return tl_db_number(db, "PRAGMA data_version", NULL, 0, 0);
+}
+
+/* SQLite keeps no queue: who makes a large book begins his next transaction before those who wait
+ * have looked again.  They wait as long as he gets on. */
+static void begin_writing(struct tl_db *db)
+{
+    struct sqlite *lite = (struct sqlite *)db;
+    int64_t seen = commits_of_others(db);
+    int code;
+
+    while ((code = sqlite3_exec(lite->handle, "BEGIN IMMEDIATE", NULL, NULL, NULL)) ==
+           SQLITE_BUSY) {
+        int64_t now = commits_of_others(db);
+
+        if (now == seen) {
+            db->status = tl_why_set(&db->why, TL_ERR_FULL,
+                                    "another program holds it locked and gets no further; end "
+                                    "that one, and ask again");
+            return;
+        }
+        seen = now;
+    }
+    (void)failed(lite, code);
+}
+
 /* ---- opening ---- */
 
 static void close_file(struct tl_db *db)
@@ -195,7 +226,7 @@ static const struct tl_db_library library = {
     .run = run,
     .each = each,
     .close = close_file,
-    .begin = "BEGIN IMMEDIATE",
+    .begin = begin_writing,
     .make = "PRAGMA journal_mode = WAL", /* others read while it is written */
     /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
      * read and written again and again. */

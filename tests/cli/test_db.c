@@ -6,7 +6,11 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -104,6 +108,98 @@ static void a_statement_is_known_by_its_text(void **state)
     tl_db_close(db);
 }
 
+/* ---- two writers ---- */
+
+static int make_file(void **state)
+{
+    static char path[32];
+    int fd;
+
+    (void)snprintf(path, sizeof path, "/tmp/tally-db-XXXXXX");
+    fd = mkstemp(path);
+    *state = path;
+    return fd < 0 ? -1 : close(fd);
+}
+
+static int remove_file(void **state)
+{
+    return unlink(*state);
+}
+
+/* One that waits for a second where the program waits for a minute. */
+static struct tl_db *impatient(const char *path)
+{
+    struct tl_why why = {""};
+    struct tl_db *db;
+
+    assert_int_equal(tl_db_open(&db, path, &why), TL_OK);
+    tl_db_script(db, "PRAGMA busy_timeout = 1000");
+    return db;
+}
+
+static struct tl_db *writing(const char *path)
+{
+    struct tl_db *db = impatient(path);
+
+    tl_db_make(db);
+    tl_db_script(db, "CREATE TABLE one (a INTEGER)");
+    tl_db_begin(db);
+    return db;
+}
+
+static void a_writer_that_is_stuck_is_told(void **state)
+{
+    struct tl_db *stuck = writing(*state);
+    struct tl_db *other = impatient(*state);
+    struct tl_why why = {""};
+
+    tl_db_begin(other);
+    assert_int_equal(tl_db_status(other, &why), TL_ERR_FULL);
+    assert_non_null(strstr(why.text, "another program"));
+    tl_db_close(other);
+    tl_db_close(stuck);
+}
+
+static void write_on_and_on(const char *path, int begun)
+{
+    static const struct timespec pause = {0, 50000000};
+    struct tl_db *db = writing(path);
+
+    (void)close(begun);
+    for (int i = 0; i < 50; i++) {
+        (void)nanosleep(&pause, NULL);
+        tl_db_script(db, "INSERT INTO one VALUES (1); COMMIT");
+        tl_db_begin(db);
+    }
+    tl_db_close(db);
+    _exit(0);
+}
+
+static void a_writer_that_gets_on_is_waited_for(void **state)
+{
+    struct tl_why why = {""};
+    struct tl_db *db;
+    int begun[2];
+    char nothing;
+    pid_t writer;
+
+    assert_int_equal(pipe(begun), 0);
+    writer = fork();
+    assert_true(writer >= 0);
+    if (writer == 0)
+        write_on_and_on(*state, begun[1]);
+    (void)close(begun[1]);
+    assert_int_equal(read(begun[0], &nothing, 1), 0);
+    (void)close(begun[0]);
+    db = impatient(*state);
+    tl_db_begin(db);
+    tl_db_script(db, "COMMIT");
+    assert_int_equal(waitpid(writer, NULL, 0), writer);
+    assert_int_equal(tl_db_status(db, &why), TL_OK);
+    assert_int_equal(tl_db_number(db, "SELECT count(*) FROM one", NULL, 0, 0), 50);
+    tl_db_close(db);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -112,6 +208,9 @@ int main(void)
         cmocka_unit_test(others_see_no_password),
         cmocka_unit_test(the_first_failure_stays),
         cmocka_unit_test(a_statement_is_known_by_its_text),
+        cmocka_unit_test_setup_teardown(a_writer_that_is_stuck_is_told, make_file, remove_file),
+        cmocka_unit_test_setup_teardown(a_writer_that_gets_on_is_waited_for, make_file,
+                                        remove_file),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
