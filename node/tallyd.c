@@ -24,7 +24,7 @@ static const char usage[] =
     "  -V, --version       print the version\n"
     "\n"
     "SIGTERM and SIGINT stop the node after its writes are on disk.\n"
-    "Exit codes: 0 stopped as asked, 2 wrong usage, others as in docs/OPERATING.md.\n";
+    "Exit codes: 0 stopped as asked, 2 wrong usage, others as in docs/operating/clients.md.\n";
 
 struct arguments {
     const char *dir;
