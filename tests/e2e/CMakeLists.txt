@@ -114,3 +114,10 @@ tl_faulty_node(twofaced tl_out_vote tl_rejoin_open)
 tl_e2e(twofaced 1200)
 tl_e2e(fork 1200)
 tl_e2e(released 1200)
+
+# A file test_NAME.py is the test NAME, and needs no line here.
+file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
+foreach(file IN LISTS found)
+    string(REGEX REPLACE "^test_(.*)\\.py$" "\\1" name ${file})
+    tl_e2e(${name} 600)
+endforeach()

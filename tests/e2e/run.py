@@ -10,6 +10,7 @@ TALLY_KEEP=1 keeps the directory of a failure; TALLY_E2E_SEED=N repeats what was
 import argparse
 import importlib
 import os
+import pathlib
 import random
 import sys
 import time
@@ -101,6 +102,8 @@ TESTS = {
     "fork": "fork",
     "released": "released",
 }
+# A file test_NAME.py holds the test NAME, a function of that name.
+TESTS.update({path.stem[5:]: path.stem for path in sorted(pathlib.Path(__file__).parent.glob("test_*.py"))})
 
 
 def missing_programs(build):
