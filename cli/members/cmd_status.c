@@ -137,17 +137,14 @@ static void withstands(struct tl_json *row, const struct tl_connection *connecti
     tl_json_set_str(row, "withstands", text);
 }
 
-/* Who is alone and has none is told so. */
+/* Every member needs one: personal data of accounts that are not placed has no other copy. */
 static void last_backup(struct tl_json *row)
 {
-    char when[TL_MOMENT_TEXT] = "";
+    char when[TL_MOMENT_TEXT] = "none: tally backup make";
     int64_t made_s;
-    int64_t voters = 0;
 
     if (tl_json_number(tl_json_get(tl_json_get(row, "counters"), TL_COUNTER_BACKUP), &made_s))
         tl_moment_text(when, made_s, 0);
-    else if (tl_json_number(tl_json_get(row, "voters"), &voters) && voters == 1)
-        (void)snprintf(when, sizeof when, "none: tally backup make");
     tl_json_set_str(row, "last_backup", when);
 }
 
