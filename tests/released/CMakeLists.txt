@@ -1,10 +1,31 @@
 # What released versions stored and decided holds in this one.
-tl_test(test_released SOURCES test_released.c released.c LINK tl_contracts PkgConfig::ZLIB LABELS contracts)
-target_compile_definitions(test_released PRIVATE TL_TEST_RELEASED="${CMAKE_CURRENT_SOURCE_DIR}/0.1.0.ledgers")
-
-# The same with one more field, since the newest rules, in every record of the state: adding one
-# changes nothing that was stored.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+
+# tl_replay_releases(PROGRAM): one test for each release's recorded ledgers, with that release's newest rules.
+function(tl_replay_releases program)
+    add_test(NAME ${program}_0.1.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.1.0.ledgers 13)
+    add_test(NAME ${program}_0.2.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.2.0.ledgers 14)
+    set_tests_properties(${program}_0.1.0 ${program}_0.2.0 PROPERTIES TIMEOUT 300 LABELS contracts)
+endfunction()
+
+add_executable(test_released test_released.c released.c)
+target_link_libraries(test_released PRIVATE tl_flags tl_test_support tl_contracts PkgConfig::ZLIB PkgConfig::CMOCKA)
+tl_replay_releases(test_released)
+
+# e2e_upgrade and e2e_clients start from the last release.  These start from the one before, and run in CI and in
+# `make long`: `make check` then compiles one old release, however many there are.
+foreach(name IN ITEMS upgrade clients)
+    add_test(NAME e2e_${name}_0.1.0 COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/e2e/run.py
+        --build ${CMAKE_BINARY_DIR} ${name})
+    set_tests_properties(e2e_${name}_0.1.0 PROPERTIES LABELS "e2e;long;older" TIMEOUT 1800 SKIP_RETURN_CODE 77
+        ENVIRONMENT "TALLY_RELEASE=0.1.0;TALLY_SOURCE=${CMAKE_SOURCE_DIR};PYTHONDONTWRITEBYTECODE=1")
+endforeach()
+
+# The replay again, with one more field in every record of the state, since the next rules: adding one changes nothing
+# that was stored.  It compiles ledger/ and contracts/ again without our flags, so a sanitizer would see nothing.
+if(TL_SANITIZE OR TL_COVERAGE)
+    return()
+endif()
 set(newer ${CMAKE_CURRENT_BINARY_DIR}/newer)
 foreach(room IN ITEMS ledger contracts)
     get_target_property(sources tl_${room} SOURCES)
@@ -15,15 +36,13 @@ endforeach()
 file(GLOB_RECURSE originals CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/ledger/*.[chd]* ${CMAKE_SOURCE_DIR}/contracts/*.[chd]*)
 string(REPLACE "${CMAKE_SOURCE_DIR}/" "${newer}/" newer_files "${originals}")
 add_custom_command(OUTPUT ${newer}.stamp BYPRODUCTS ${newer_files}
-    COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/newer_fields.py ${CMAKE_SOURCE_DIR} ${newer} 14
+    COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/newer_fields.py ${CMAKE_SOURCE_DIR} ${newer}
     COMMAND ${CMAKE_COMMAND} -E touch ${newer}.stamp
     DEPENDS ${originals} ${CMAKE_SOURCE_DIR}/tests/tools/newer_fields.py)
 add_executable(test_newer_fields test_released.c released.c ../support/room.c ../support/panic.c
     ${newer_sources} ${newer}.stamp)
 target_include_directories(test_newer_fields PRIVATE ${newer}/ledger/include ${newer}/contracts/include ${newer}/ledger ${newer}/contracts ../support)
-target_compile_options(test_newer_fields PRIVATE -w)
-target_compile_definitions(test_newer_fields PRIVATE _POSIX_C_SOURCE=200809L
-    TL_TEST_RELEASED="${CMAKE_CURRENT_SOURCE_DIR}/0.1.0.ledgers")
+target_compile_options(test_newer_fields PRIVATE -w -O0 -g0)
+target_compile_definitions(test_newer_fields PRIVATE _POSIX_C_SOURCE=200809L)
 target_link_libraries(test_newer_fields PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO tl_msgpack PkgConfig::ZLIB PkgConfig::CMOCKA)
-add_test(NAME test_newer_fields COMMAND test_newer_fields)
-set_tests_properties(test_newer_fields PROPERTIES TIMEOUT 300 LABELS contracts)
+tl_replay_releases(test_newer_fields)

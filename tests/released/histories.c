@@ -34,6 +34,18 @@ static void open_cases(struct rig *rig, const char *area)
     rig_terms(rig, 1, OPENED, 1899);
 }
 
+/* Since 0.2.0 the fuzzer remembers its last entry, so that an offer can get its answer. */
+static void write_next(struct rig *rig, struct feed *feed, int32_t today)
+{
+#ifdef RELEASE_0_1_0
+    write_one(rig, feed, today);
+#else
+    static struct said last;
+
+    write_one(rig, feed, today, &last);
+#endif
+}
+
 int main(int argc, char **argv)
 {
     static const int32_t passes[] = {1, 3, 30, 95};
@@ -58,7 +70,7 @@ int main(int argc, char **argv)
     rig_flush(&rig);
     for (long i = strtol(argv[4], NULL, 10); i > 0 && feed.left > 0; i--) {
         if (take(&feed, 12) != 0) {
-            write_one(&rig, &feed, today);
+            write_next(&rig, &feed, today);
             continue;
         }
         today += passes[take(&feed, sizeof passes / sizeof passes[0])];

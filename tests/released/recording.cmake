@@ -3,7 +3,11 @@
 set(released ${CMAKE_CURRENT_LIST_DIR})
 function(tl_record_histories)
     foreach(test IN ITEMS life bounds person deals plans vault accrual service schedule statements score sale between
-            transitions legal properties histories edges order law traps governance faults)
+            transitions legal properties histories edges order law traps governance faults
+            taken_over late law_tables steps)
+        if(NOT TARGET test_${test}) # it came with a later release
+            continue()
+        endif()
         target_sources(test_${test} PRIVATE ${released}/capture.c ${released}/released.c)
         target_link_options(test_${test} PRIVATE LINKER:--wrap=tl_contract_init LINKER:--wrap=tl_contract_executor)
         target_include_directories(test_${test} PRIVATE ${released})
@@ -14,6 +18,9 @@ function(tl_record_histories)
     target_link_options(released_histories PRIVATE LINKER:--wrap=tl_contract_init LINKER:--wrap=tl_contract_executor)
     target_link_libraries(released_histories PRIVATE tl_flags tl_test_support tl_test_rig tl_policy_yaml PkgConfig::CMOCKA)
     target_compile_definitions(released_histories PRIVATE TL_TEST_POLICY="")
+    if(PROJECT_VERSION VERSION_LESS 0.2.0)
+        target_compile_definitions(released_histories PRIVATE RELEASE_0_1_0)
+    endif()
     add_executable(released_record ${released}/record.c ${released}/released.c)
     target_include_directories(released_record PRIVATE ${released})
     target_link_libraries(released_record PRIVATE tl_flags tl_test_support tl_contracts PkgConfig::ZLIB)

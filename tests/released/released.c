@@ -8,8 +8,10 @@
 
 #include <string.h>
 
-#define STATE_BITS  8u
-#define STORE_BYTES ((size_t)512 << 20)
+#define STATE_BITS 8u
+/* The store clears a table in proportion to this for every ledger, which takes longer than
+ * replaying it. */
+#define STORE_BYTES ((size_t)64 << 20)
 #define ARENA_BYTES ((size_t)256 << 20)
 
 TL_DEFINE_RECORD(released_ledger, RELEASED_LEDGER_FIELDS)

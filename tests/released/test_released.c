@@ -1,13 +1,15 @@
 /* What released versions executed is executed again, to the last bit: the state root, the log
  * root and every leaf after every block.
  *
- *   test_released [FILE]
+ *   test_released FILE [RULES]
  *
- * Without a file: what is kept beside this one, which is to show every type of entry and every
- * shipped policy.  tests/tools/record_release.sh makes such files. */
+ * tests/tools/record_release.sh makes the file.  RULES are the newest of the release that it
+ * records: the file must then show every type of entry those rules have, and every shipped policy.
+ */
 #include "released.h"
 
 #include "tl/check.h"
+#include "tl/hash.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -17,10 +19,10 @@
 
 #include <cmocka.h>
 
-static const char *file_name = TL_TEST_RELEASED;
-static bool whole = true; /* the file is to show everything */
+static const char *file_name;
+static uint32_t release_rules; /* 0: the file need not show everything */
 
-/* The titles of the policies that 0.1.0 shipped. */
+/* The titles of the policies that 0.1.0 and 0.2.0 shipped. */
 static const char *const shipped[] = {
     "Road traffic fines, conservative hand-over",
     "Road traffic fines, strict hand-over",
@@ -217,6 +219,16 @@ static void count_cases(struct replayed *ledger, struct shapes *shapes)
             TL_OK);
 }
 
+/* No file records the roots of rules that are not released yet, so tests/tools/check_same_root.sh
+ * compares this line between compilers. */
+static void print_roots(struct tl_hasher *roots)
+{
+    struct tl_hash all;
+
+    tl_hasher_done(roots, &all);
+    print_message("roots by the newest rules: %016llx\n", (unsigned long long)tl_get_u64be(all.b));
+}
+
 /* Every ledger turns to the newest rules after some blocks: what older rules left in its state
  * is read, and what they took the newest take. */
 static void they_go_on_by_newer_rules(void **state)
@@ -226,10 +238,12 @@ static void they_go_on_by_newer_rules(void **state)
     struct released_block block;
     struct tl_applied applied;
     struct shapes shapes = {0};
+    struct tl_hasher roots;
     struct tl_bytes record;
     char kind;
 
     (void)state;
+    tl_hasher_init(&roots);
     while (next_frame(file, &kind, &record)) {
         if (kind == 'L') {
             count_cases(&ledger, &shapes);
@@ -242,7 +256,10 @@ static void they_go_on_by_newer_rules(void **state)
         if (replayed_block(&ledger, &block, NULL, &applied) != TL_OK)
             fail_msg("\"%s\", block %llu is not valid by rules %u", now.ledger,
                      (unsigned long long)ledger.height + 1, TL_RULES_NEWEST);
+        tl_hasher_put(&roots, tl_bytes(applied.state_root.b, TL_HASH_BYTES));
+        tl_hasher_put(&roots, tl_bytes(applied.log_root.b, TL_HASH_BYTES));
     }
+    print_roots(&roots);
     count_cases(&ledger, &shapes);
     replayed_free(&ledger);
     (void)gzclose(file);
@@ -253,17 +270,20 @@ static void they_go_on_by_newer_rules(void **state)
         assert_true(shapes.older > 0 && shapes.kept > 0);
 }
 
-/* Entries and decisions that came later, with rules 14. */
+/* Whether an entry or decision came after the release.  A type of rules 15 gets a row here. */
 static bool is_newer(uint16_t type)
 {
-    static const uint16_t newer[] = {TL_ENTRY_LAW_PUBLISH,     TL_ENTRY_LAW_PROPOSE,
-                                     TL_ENTRY_LAW_APPROVE,     TL_DECISION_LAW_ADOPTED,
-                                     TL_ENTRY_PREFERENCES_END, TL_ENTRY_ZONES_FOUND,
-                                     TL_ENTRY_TAKEN_OVER};
+    static const struct {
+        uint16_t type;
+        uint32_t since;
+    } added[] = {{TL_ENTRY_LAW_PUBLISH, 14},     {TL_ENTRY_LAW_PROPOSE, 14},
+                 {TL_ENTRY_LAW_APPROVE, 14},     {TL_DECISION_LAW_ADOPTED, 14},
+                 {TL_ENTRY_PREFERENCES_END, 14}, {TL_ENTRY_ZONES_FOUND, 14},
+                 {TL_ENTRY_TAKEN_OVER, 14}};
 
-    for (size_t i = 0; i < sizeof newer / sizeof newer[0]; i++) {
-        if (newer[i] == type)
-            return true;
+    for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
+        if (added[i].type == type)
+            return added[i].since > release_rules;
     }
     return false;
 }
@@ -274,7 +294,7 @@ static void they_show_everything(void **state)
     uint32_t missing = 0;
 
     (void)state;
-    if (!whole)
+    if (release_rules == 0)
         skip();
     for (uint32_t i = 0; (type = tl_type_at(i)) != NULL; i++) {
         if (seen.type[type->code] || is_newer(type->code))
@@ -298,9 +318,11 @@ int main(int argc, char **argv)
         cmocka_unit_test(they_go_on_by_newer_rules),
     };
 
-    if (argc > 1) {
-        file_name = argv[1];
-        whole = false;
+    if (argc < 2) {
+        print_error("usage: test_released FILE [RULES]\n");
+        return 2;
     }
+    file_name = argv[1];
+    release_rules = argc > 2 ? (uint32_t)strtoul(argv[2], NULL, 10) : 0;
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

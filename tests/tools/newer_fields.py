@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Copies ledger/ and contracts/ with one more field in each record of the state.
 
-usage: newer_fields.py SOURCE OUT RULES
+usage: newer_fields.py SOURCE OUT
 
-The field `newer` is there since RULES and 7 where it is not written: what docs/HACKING.md says of adding a
-field, done to all of them at once.  Files that stay the same are left alone, so that a build stays short.
+The copy knows one more version of the rules.  The field `newer` is there since that version and 7 where it is
+not written: what docs/HACKING.md says of adding a field, done to all of them at once.  Files that stay the same
+are left alone, so that a build stays short.
 """
 import pathlib
 import re
@@ -13,6 +14,7 @@ import sys
 RECORDS = ("CASE CLOCK PAID DEBT SPAN STANDING DEAL_PART DEAL_PARTS ACCOUNT INVENTORY COMING_POLICY COMING LICENCE "
            "LICENCES SEGMENT CREDIT STATEMENT OPEN_DISPUTE RULE_USE PHONED CONSENT_END DEBTOR LETTER LEAVE MISSED TIMED "
            "FACET MOTION VAULT VAULT_ATTESTED KEY_WORD EPOCH_MARK").split()
+NEWEST = re.compile(r"(#define TL_RULES_NEWEST +)(\d+)")
 
 
 def grown(text, name, rules):
@@ -26,11 +28,12 @@ def grown(text, name, rules):
 
 
 def main():
-    source, out, rules = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2]), sys.argv[3]
+    source, out = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2])
+    rules = int(NEWEST.search((source / "ledger/include/tl/entry.h").read_text())[2]) + 1
     left = set(RECORDS)
     for room in "ledger", "contracts":
         for path in sorted((source / room).rglob("*.[chd]*")):
-            text = path.read_text()
+            text = NEWEST.sub(rf"\g<1>{rules}", path.read_text())
             for name in sorted(left):
                 longer = grown(text, name, rules)
                 if longer:
