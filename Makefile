@@ -9,6 +9,10 @@ MINUTES ?= 30
 # One more at once than there are processors: tests of real nodes wait now and then.
 CTEST  = ctest --parallel $$(($(JOBS) + 1)) --output-on-failure --no-tests=error --test-output-size-passed 1000000 $(CTEST_ARGS)
 
+# The commits of the releases, oldest first.
+RELEASES = 7a17442 bba9788
+LAST_RELEASE = $(lastword $(RELEASES))
+
 # What people use, without the tests.
 PROGRAMS = tally tallyd tally-verify tally-verify-tiles
 
@@ -27,19 +31,24 @@ define built
 	cmake --build build/$(1) -j $(JOBS) $(if $(4),--target $(4))
 endef
 
+# released COMMIT: the programs that the upgrade tests start from.  Without history (77) those tests skip themselves.
+released = JOBS=$(JOBS) tests/tools/build_release.sh $(1) || [ $$? -eq 77 ]
+
 build: ## build the programs (release): build/release/cli/tally, build/release/node/tallyd
 	$(call built,release)
 
 check: ## build with every check on and run all tests
 	$(call built,dev)
+	$(call released,$(LAST_RELEASE))
 	cd build/dev && $(CTEST) --label-exclude long
 
 long: ## all that takes too long for check: long tests, random histories, simulators, MINUTES=30 of chaos
 	$(call built,release)
 	cd build/release && $(CTEST) --label-regex '^long$$'
 	cd build/release && TALLY_EVERY_BYTE=1 $(CTEST) --tests-regex '^test_(second|archive|tiles)$$'
-	tests/tools/replay_release.sh 7a17442 build/release
-	tests/tools/replay_exports.sh 7a17442 build/release
+	for release in $(RELEASES); do \
+	  tests/tools/replay_release.sh $$release build/release && tests/tools/replay_exports.sh $$release build/release || exit; \
+	done
 	$(MAKE) properties
 	$(MAKE) sim SEEDS=$(or $(SEEDS),2000)
 	$(MAKE) chaos

@@ -1,9 +1,12 @@
 """Five companies upgrade one by one, under load and with people's data in their vaults; one goes back.
 
-upgrade   members of 0.1.0 become members of this release, one after the other: everything stays final throughout, and
-          the rules are raised once all know them.
+upgrade   members of an earlier release become members of this one, one after the other: everything stays final
+          throughout, and the rules are raised once all know them.
 clients   the client of either release at a node of the other, and a member that takes the other's snapshot.
+
+Both start from the last release, or from the one that TALLY_RELEASE names, such as 0.1.0.
 """
+import collections
 import contextlib
 import json
 import os
@@ -16,12 +19,17 @@ import privacy
 import small
 from consortium import Consortium, Skip, expect, tail, wait_until
 
-RELEASED = "7a17442"  # 0.1.0
+# `rules`: the newest it knows; `wire`: whether it tells the others its level of the wire.
+Release = collections.namedtuple("Release", "version commit rules wire")
+RELEASES = {r.version: r for r in (Release("0.1.0", "7a17442", 13, False), Release("0.2.0", "bba9788", 14, True))}
+FIRST = RELEASES["0.1.0"]
+EARLIER = RELEASES[os.environ.get("TALLY_RELEASE") or "0.2.0"]
 ORDER = ("bureau", "agency-a", "creditor", "trustee", "agency-b")
 BUILD_SECONDS = 1800
+LOAD_PAUSE_SECONDS = 0.2  # the test needs entries during each restart, not a saturated machine
 
 
-def released(rev=RELEASED):
+def released(rev=FIRST.commit):
     """The folder of an earlier release's programs, built once."""
     tool = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "tools", "build_release.sh")
     done = subprocess.run([tool, rev], capture_output=True, text=True, timeout=BUILD_SECONDS, check=False)
@@ -40,6 +48,7 @@ class Load(governance.Load):
                 path = small.log(self.consortium, f"load{len(self.files)}.csv", governance.ROWS, self.rng)
                 wait_until(lambda p=path: self.sends(p), 180, "an import to go through")
                 self.files.append(path)
+                self.ending.wait(LOAD_PAUSE_SECONDS)
         except Exception as error:  # pylint: disable=broad-except
             self.error = error
 
@@ -105,18 +114,19 @@ def says(consortium, at, new):
     """What a node of this release says of the members' programs: those of `new` have said theirs."""
     version = json.loads(consortium.tool("version", "--json").stdout)
     newest = version["rules_preview"]
+    earlier = (EARLIER.version, EARLIER.rules, EARLIER.wire)
 
     def agrees():
         rows = {row["id"]: row for row in consortium[at].ask("members")}
         found = {m: (rows[m].get("program"), rows[m].get("rules_newest"), rows[m].get("wire", 0) > 0) for m in rows}
-        return found == {m: (version["tally"], newest, True) if m in new else ("0.1.0", 13, False) for m in rows}
+        return found == {m: (version["tally"], newest, True) if m in new else earlier for m in rows}
 
     wait_until(agrees, 30, f"{at} to know that {' and '.join(new)} run this release")
     return newest
 
 
 def upgrade(build, rng):
-    old = released()
+    old = released(EARLIER.commit)
     with Consortium(old, members=governance.FIVE, after_keys=governance.add_load_key) as consortium:
         consortium.start()
         small.prepare(consortium)
@@ -148,25 +158,31 @@ def upgrade(build, rng):
 
 def refused(node, *words, **options):
     done = node.run("members", *words, check=False, **options)
-    expect(done.returncode == 6 and "agency-a knows rules 12 to 13" in done.stderr,
+    expect(done.returncode == 6 and f"agency-a knows rules 12 to {EARLIER.rules}" in done.stderr,
            f"rules are raised that a member does not know: {done.returncode} {done.stderr}")
+
+
+def plan_that_waits(consortium, rules):
+    """Proposes rules that agency-a's program does not know; only --force gets the plan on the ledger."""
+    refused(consortium["creditor"], "propose", rules=rules)
+    plan = consortium["creditor"].ask("members", "propose", rules=rules, force=True)["plan"]
+    refused(consortium["bureau"], "approve", plan)
+    return plan
 
 
 def one_goes_back(consortium, old, build, load):
     """The old program opens the store as it is; rules it does not know wait for it."""
-    creditor = consortium["creditor"]
     exchange(consortium, "agency-a", old, load)
     with client(consortium, build):
         newest = says(consortium, "creditor", [m for m in ORDER if m != "agency-a"])
-        refused(creditor, "propose", rules=newest)
-        plan = creditor.ask("members", "propose", rules=newest, force=True)["plan"]
-        refused(consortium["bureau"], "approve", plan)
+        plan = plan_that_waits(consortium, newest) if newest > EARLIER.rules else None
     exchange(consortium, "agency-a", build, load)
     with client(consortium, build):
         says(consortium, "creditor", ORDER)
-        for member in ("agency-a", "agency-b", "bureau"):
-            consortium[member].run("members", "approve", plan)
-        wait_until(lambda: governance.epoch_of(creditor) == 1, 60, "the newer rules to be in force")
+        if plan:
+            for member in ("agency-a", "agency-b", "bureau"):
+                consortium[member].run("members", "approve", plan)
+            wait_until(lambda: governance.epoch_of(consortium["creditor"]) == 1, 60, "the newer rules to be in force")
         load.moves()
         one_more_person(consortium)
 
@@ -206,9 +222,9 @@ def takes_snapshot(consortium, build):
 
 
 def clients(build, rng):
-    old = released()
-    # Both releases know rules 13; by newer ones an older member cannot go on.
-    for nodes, asks, rules in ((old, build, None), (build, old, 13)):
+    old = released(EARLIER.commit)
+    # An older member cannot go on by rules that came after its release.
+    for nodes, asks, rules in ((old, build, None), (build, old, EARLIER.rules)):
         with Consortium(nodes, rules=rules) as consortium:
             join.configure(consortium["bureau"], snapshot_after=3)
             consortium.start()

@@ -30,8 +30,9 @@ if [ ! -d "$folder/source" ]; then
     rm "$folder/source.tar"
     mv "$folder/source.new" "$folder/source"
 fi
-# gcc 14 warns of what gcc 12 does not, and warnings were errors then.
+# Unoptimized and without debug information: the tests give these programs little to do, so
+# compiling is most of their cost.  No warnings: a newer compiler finds some, and 0.1.0 stops at one.
 [ -f "$folder/build.ninja" ] || cmake -S "$folder/source" -B "$folder" -G Ninja \
-    -DCMAKE_BUILD_TYPE=RelWithDebInfo -DCMAKE_C_FLAGS=-Wno-dangling-pointer >&2
+    -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS='-O0 -w -pipe' >&2
 cmake --build "$folder" -j "${JOBS:-$(nproc)}" --target "$@" >&2
 echo "$folder"
