@@ -4,7 +4,6 @@
 #include "date_read.h"
 #include "say.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -122,17 +121,30 @@ const char *tl_opt_nth(const struct tl_args *args, const char *name, size_t n)
     return NULL;
 }
 
+/* The only options that the environment can set.  A variable that is set for another purpose must
+ * not change what a command does, so each one here is in docs/operating/clients.md. */
+static const char *from_environment(const char *option)
+{
+    static const struct {
+        const char *option;
+        const char *variable;
+    } known[] = {{"node", "TALLY_NODE"},       {"genesis", "TALLY_GENESIS"},
+                 {"epochs", "TALLY_EPOCHS"},   {"key", "TALLY_KEY"},
+                 {"context", "TALLY_CONTEXT"}, {"timeout", "TALLY_TIMEOUT"},
+                 {"book", "TALLY_BOOK"},       {"examples", "TALLY_EXAMPLES"}};
+
+    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+        if (strcmp(known[i].option, option) == 0)
+            return getenv(known[i].variable);
+    return NULL;
+}
+
 const char *tl_opt_value(const struct tl_args *args, const char *name)
 {
-    char variable[64] = "TALLY_";
-    size_t at = strlen(variable);
-
     for (size_t i = args->count; i-- > 0;)
         if (strcmp(args->opt[i]->name, name) == 0)
             return args->value[i];
-    for (; *name != '\0' && at + 1 < sizeof variable; name++)
-        variable[at++] = *name == '-' ? '_' : (char)toupper((unsigned char)*name);
-    return getenv(variable);
+    return from_environment(name);
 }
 
 enum tl_status tl_opt_number(const struct tl_args *args, const char *name, int64_t unless,

@@ -40,7 +40,7 @@ extern const struct tl_opt tl_opt_common[];
 TL_MUST_USE enum tl_status tl_opt_parse(struct tl_args *args, const struct tl_opt *own, int argc,
                                         char *const *argv);
 bool tl_opt_given(const struct tl_args *args, const char *name);
-/* The last value given, else the environment variable TALLY_<NAME>, else NULL. */
+/* The last value given, else the option's environment variable (few have one), else NULL. */
 const char *tl_opt_value(const struct tl_args *args, const char *name);
 /* The n-th value given, or NULL. */
 const char *tl_opt_nth(const struct tl_args *args, const char *name, size_t n);

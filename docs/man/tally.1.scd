@@ -711,8 +711,20 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 # ENVIRONMENT
 
-*TALLY_NODE*, *TALLY_GENESIS*, *TALLY_EPOCHS*, *TALLY_KEY*, *TALLY_TIMEOUT*, *TALLY_EXAMPLES*
-	Stand for the options of those names.
+*TALLY_NODE*, *TALLY_GENESIS*, *TALLY_EPOCHS*, *TALLY_KEY*, *TALLY_CONTEXT*, *TALLY_TIMEOUT*, *TALLY_BOOK*, *TALLY_EXAMPLES*
+	Stand for the options of those names. No other option has a variable.
+
+*HOME*, *XDG_CONFIG_HOME*, *XDG_DATA_HOME*
+	Where your contexts, reporting databases and client account numbers are kept.
+
+*TMPDIR*
+	Where temporary files go.
+
+*CREDENTIALS_DIRECTORY*
+	Set by systemd. A key in this directory may be readable by its group.
+
+*PATH*, *SUDO_USER*
+	*tally init* reads them to word the commands that it suggests.
 
 *COLUMNS*
 	How wide tables, errors and notes may be. Without it the terminal tells; into files and pipes they are whole.
