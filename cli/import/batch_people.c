@@ -1,6 +1,7 @@
 /* Gathers what the rows say of each person, and sends to the vault what is new there. */
 #include "batch_people.h"
 
+#include "tl/clock.h"
 #include "tl/file.h"
 #include "tl/vault.h"
 
@@ -8,9 +9,14 @@
 #include "client/business_date.h"
 #include "client/faults.h"
 #include "client/vault_send.h"
+#include "holders.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+/* Pauses between looks for a delivery.  They double while nothing arrives: 8 seconds in all. */
+#define PAUSE_FIRST_MS 250u
+#define PAUSE_LAST_MS  4000u
 
 void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
                    const struct tl_vault_text *text)
@@ -77,6 +83,7 @@ struct person {
     struct tl_list fields;
     struct tl_buf buf;
     bool changed;
+    uint32_t missing; /* the data is not here: the members entitled to it; else 0 */
 };
 
 static void add_field(struct person *person, struct tl_bytes name, struct tl_bytes value)
@@ -94,6 +101,7 @@ static size_t gather(const struct tl_people *people, size_t from, struct person 
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
     person->changed = true;
+    person->missing = 0;
     while (to < people->count &&
            memcmp(people->item[to].case_id.b, people->item[from].case_id.b, TL_ID_BYTES) == 0) {
         struct tl_vault_text text = text_at(people, to++);
@@ -116,18 +124,21 @@ static bool same_value(struct tl_list kept, const struct tl_vault_text *text)
     return false;
 }
 
-static bool has_vault(struct tl_client *client, const struct tl_id *id, struct tl_vault *vault)
+static enum tl_status find_vault(struct tl_client *client, const struct tl_id *id,
+                                 struct tl_vault *vault, struct tl_why *why)
 {
     struct tl_erasure_query query = {.case_id = *id};
     struct tl_case_page page;
     struct tl_exchange exchange = {TL_METHOD_ERASURES, &tl_erasure_query_record, &query,
                                    &tl_case_page_record, &page};
     struct tl_case_item item;
-    struct tl_why why = {""};
+    const enum tl_status status = tl_client_call(client, &exchange, why);
 
-    return tl_client_call(client, &exchange, &why) == TL_OK &&
-           tl_list_next(&page.cases, &tl_case_item_record, &item) &&
-           tl_record_decode(&tl_vault_record, vault, item.value) == TL_OK;
+    if (status != TL_OK)
+        return status;
+    return tl_list_next(&page.cases, &tl_case_item_record, &item)
+               ? tl_record_decode(&tl_vault_record, vault, item.value)
+               : TL_ERR_NOT_FOUND;
 }
 
 /* Adds what is kept and not named now; nothing changed: nothing is put. */
@@ -144,12 +155,18 @@ static enum tl_status compare(struct person *person, struct tl_client *client,
     struct tl_vault vault;
     enum tl_status status;
 
-    if (!has_vault(client, id, &vault))
-        return TL_OK;
+    status = find_vault(client, id, &vault, why);
+    if (status != TL_OK) /* a key that only writes cannot look; the node refuses erased cases */
+        return status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED ? TL_OK : status;
     person->changed = false;
     if (vault.stage != TL_VAULT_OPEN)
         return TL_OK; /* erased, or about to be: it does not come back by a file */
     status = tl_client_call(client, &exchange, why);
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_CORRUPT) {
+        person->changed = true;
+        person->missing = vault.entitled;
+        return TL_OK;
+    }
     if (status != TL_OK)
         return status;
     while (tl_list_next(&fields, &tl_vault_text_record, &text))
@@ -171,6 +188,13 @@ struct sending {
     struct tl_submitter *submitter;
     struct tl_vault_batch batch;
     int32_t date;
+    const struct tl_people *people;
+    struct person person;
+    uint64_t put;
+    struct tl_holders holders;
+    size_t *waiting; /* cases that another member may deliver, by their first item */
+    size_t waiting_count;
+    size_t waiting_cap;
 };
 
 static enum tl_status flush(struct sending *s, struct tl_why *why)
@@ -193,29 +217,91 @@ static enum tl_status send_one(struct sending *s, const struct tl_id *id,
     return status;
 }
 
-static enum tl_status send_all(struct tl_people *people, struct sending *s, uint64_t *put,
-                               struct tl_why *why)
+/* Sends the case that begins at *at and moves *at past it.  If its data is missing and one of the
+ * members `awaited` may have it, the case joins those that wait. */
+static enum tl_status send_case(struct sending *s, size_t *at, uint32_t awaited, struct tl_why *why)
 {
-    uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
-    struct person person = {.buf = tl_buf(memory, TL_VAULT_RECORD_BYTES)};
+    const size_t from = *at;
+    const struct tl_id *id = &s->people->item[from].case_id;
+    enum tl_status status;
+
+    *at = gather(s->people, from, &s->person);
+    status = compare(&s->person, s->client, id, why);
+    if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
+        status = tl_holders_look(&s->holders, s->client, why);
+    if (status != TL_OK || !s->person.changed)
+        return status;
+    if ((s->person.missing & s->holders.others & awaited) == 0) {
+        s->put++;
+        return send_one(s, id, &s->person, why);
+    }
+    s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
+    s->waiting[s->waiting_count++] = from;
+    return TL_OK;
+}
+
+/* The list is rewritten in place: it only shrinks. */
+static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
+{
+    const size_t count = s->waiting_count;
     enum tl_status status = TL_OK;
 
-    for (size_t from = 0; from < people->count && status == TL_OK;) {
-        const struct tl_id *id = &people->item[from].case_id;
-        size_t to = gather(people, from, &person);
+    s->waiting_count = 0;
+    for (size_t i = 0; i < count && status == TL_OK; i++) {
+        size_t at = s->waiting[i];
 
-        status = compare(&person, s->client, id, why);
-        if (status == TL_OK && person.changed) {
-            status = send_one(s, id, &person, why);
-            ++*put;
-        }
-        from = to;
+        status = send_case(s, &at, awaited, why);
     }
+    return status;
+}
+
+/* Each failed read makes the node ask the others.  A reachable member that stays silent has no
+ * copy. */
+static enum tl_status await_deliveries(struct sending *s, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    uint32_t pause_ms = PAUSE_FIRST_MS;
+
+    while (status == TL_OK && s->waiting_count > 0 && pause_ms <= PAUSE_LAST_MS) {
+        const size_t before = s->waiting_count;
+
+        tl_clock_sleep_ms(pause_ms);
+        status = send_waiting(s, UINT32_MAX, why);
+        pause_ms = s->waiting_count < before ? PAUSE_FIRST_MS : 2u * pause_ms;
+    }
+    if (status != TL_OK || s->waiting_count == 0)
+        return status;
+    status = tl_holders_look(&s->holders, s->client, why);
+    return status == TL_OK ? send_waiting(s, ~s->holders.reachable, why) : status;
+}
+
+static enum tl_status send_all(struct sending *s, struct tl_why *why)
+{
+    uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
+    enum tl_status status = TL_OK;
+
+    s->person.buf = tl_buf(memory, TL_VAULT_RECORD_BYTES);
+    for (size_t at = 0; at < s->people->count && status == TL_OK;)
+        status = send_case(s, &at, UINT32_MAX, why);
+    if (status == TL_OK)
+        status = await_deliveries(s, why);
     if (status == TL_OK)
         status = flush(s, why);
     tl_wipe(memory, TL_VAULT_RECORD_BYTES);
     tl_mem_free(memory);
     return status;
+}
+
+static enum tl_status left_out(const struct sending *s, struct tl_why *why)
+{
+    char id[2 * TL_ID_BYTES + 1];
+
+    tl_hex(id, tl_bytes(s->people->item[s->waiting[0]].case_id.b, TL_ID_BYTES));
+    return tl_why_set(why, TL_ERR_NOT_FOUND,
+                      "personal data of %zu cases, such as %s, is missing here, and a member that "
+                      "may have it is down or behind; import again when it is back, or replace "
+                      "the data with tally vault put",
+                      s->waiting_count, id);
 }
 
 /* A person whose VAULT_PUT was denied is in no vault. */
@@ -243,7 +329,7 @@ static enum tl_status taken(const struct tl_submitter *submitter, uint64_t *put,
 enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client, uint64_t *put,
                               struct tl_why *why)
 {
-    struct sending s = {.client = client};
+    struct sending s = {.client = client, .people = people};
     enum tl_status status;
 
     *put = 0;
@@ -257,11 +343,15 @@ enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client
         return status;
     s.date++;
     tl_vault_batch_init(&s.batch);
-    status = send_all(people, &s, put, why);
+    status = send_all(&s, why);
+    *put = s.put;
     if (status == TL_OK)
         status = tl_submitter_flush(s.submitter, why);
     if (status == TL_OK)
         status = taken(s.submitter, put, why);
+    if (status == TL_OK && s.waiting_count > 0)
+        status = left_out(&s, why);
+    tl_mem_free(s.waiting);
     tl_vault_batch_free(&s.batch);
     tl_submitter_close(s.submitter);
     return status;

@@ -2,7 +2,11 @@
  * vault, and wiped.
  *
  * Later rows win, field by field.  What the vault has already is left alone, so
- * that a second import of a file puts nothing. */
+ * that a second import of a file puts nothing.
+ *
+ * Data that the ledger names and this member lacks is put again, unless the person is erased.  A
+ * new version replaces every member's copy, so the members entitled to the case first get some
+ * seconds to deliver theirs, and a case is left out while one of them is unreachable. */
 #ifndef TL_BATCH_PEOPLE_H
 #define TL_BATCH_PEOPLE_H
 
@@ -31,7 +35,8 @@ void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
                    const struct tl_vault_text *text);
 void tl_people_free(struct tl_people *people);
 
-/* tl_people_send puts what is new or changed; *put counts the cases. */
+/* tl_people_send puts what is new or changed; *put counts the cases.  TL_ERR_NOT_FOUND: some
+ * cases were left out for an unreachable member; all others were put. */
 TL_MUST_USE enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client,
                                           uint64_t *put, struct tl_why *why);
 

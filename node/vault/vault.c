@@ -340,7 +340,8 @@ static const char *why_of(const struct tl_vault_job *job, enum tl_status st)
     if (st == TL_ERR_NOT_FOUND && job->verdict != TL_OK)
         return "the case has no personal data";
     if (st == TL_ERR_NOT_FOUND)
-        return "the data has not been delivered to this member yet";
+        return "this member does not have the data: it was not delivered yet, or was lost; if it "
+               "was lost, import it again or run tally vault put without --add";
     if (st == TL_ERR_CONFLICT)
         return "a key of the case is still there; try again";
     return tl_status_text(st);
@@ -371,6 +372,8 @@ void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_stat
         (tl_vault_load(&vault, tl_chain_state(node->chain), &job->case_id) != TL_OK ||
          !is_entitled(&vault, node->self)))
         status = TL_ERR_DENIED;
+    if (job->task == TL_VAULT_TASK_READ && job->verdict == TL_OK && status == TL_ERR_NOT_FOUND)
+        tl_vaults_ask_now(node, &job->case_id);
     if (job->task == TL_VAULT_TASK_BACKUP)
         tl_vaults_staged(node, job->staging, status);
     else if (job->awaited)

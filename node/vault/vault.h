@@ -237,6 +237,8 @@ void tl_vaults_looked(struct tl_node *node, const struct tl_vault_job *job, enum
 /* This member has become entitled to a case's data, and it is not here. */
 void tl_vaults_expect(struct tl_vaults *vaults, const struct tl_id *id,
                       const struct tl_hash *commitment);
+/* A client wanted data that is not here: asks every member that may have it. */
+void tl_vaults_ask_now(struct tl_node *node, const struct tl_id *id);
 /* The data of a case has come. */
 void tl_vaults_came(struct tl_vaults *vaults, const struct tl_id *id);
 void tl_vaults_asked(struct tl_node *node, uint32_t from, struct tl_bytes body);

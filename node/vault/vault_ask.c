@@ -169,6 +169,28 @@ static void ask(struct tl_node *node, uint32_t member, const uint32_t *source)
     tl_net_send(node->net, member, TL_MSG_ASK_VAULT, tl_buf_bytes(&out));
 }
 
+void tl_vaults_ask_now(struct tl_node *node, const struct tl_id *id)
+{
+    uint8_t items[128];
+    uint8_t message[192];
+    struct tl_buf list = tl_buf(items, sizeof items);
+    struct tl_buf out = tl_buf(message, sizeof message);
+    struct tl_ask_vault body = {{TL_BYTES_NONE, 0}};
+    struct tl_vault vault;
+
+    if (tl_vault_load(&vault, tl_chain_state(node->chain), id) != TL_OK ||
+        vault.stage != TL_VAULT_OPEN)
+        return;
+    tl_list_add(&body.wanted, &list, &tl_vault_ack_record,
+                &(const struct tl_vault_ack){*id, vault.commitment});
+    tl_record_write(&tl_ask_vault_record, &body, &out);
+    for (uint32_t m = 0; m < node->epoch.genesis.members.count; m++) {
+        if (m != node->self && tl_vaults_may_have(node, &vault, m) &&
+            tl_net_knows(node->net, m, tl_message_level(TL_MSG_ASK_VAULT)))
+            tl_net_send(node->net, m, TL_MSG_ASK_VAULT, tl_buf_bytes(&out));
+    }
+}
+
 /* What did not come, or nobody can be asked for: a walk comes back to it. */
 static void miss(struct tl_vault_asking *a, uint32_t count, uint64_t now_ms)
 {

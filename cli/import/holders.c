@@ -1,0 +1,45 @@
+/* The node's peers, without removed members.  See holders.h. */
+#include "holders.h"
+
+#include "client/epoch_walk.h"
+#include "client/names.h"
+
+static enum tl_status first_look(struct tl_holders *h, struct tl_client *client, struct tl_why *why)
+{
+    struct tl_bytes chain;
+    struct tl_epoch epoch;
+    enum tl_status status = tl_epochs_ask(client, &chain, why);
+
+    if (status == TL_OK)
+        status = tl_epoch_walk(&epoch, chain, tl_client_config(client)->genesis, why);
+    if (status == TL_OK)
+        *h = (struct tl_holders){.others = ~epoch.removed, .connected = UINT32_MAX};
+    return status;
+}
+
+enum tl_status tl_holders_look(struct tl_holders *h, struct tl_client *client, struct tl_why *why)
+{
+    struct tl_member_list list;
+    const struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record,
+                                         &list};
+    struct tl_peer peer;
+    enum tl_status status = h->known ? TL_OK : first_look(h, client, why);
+
+    if (status == TL_OK)
+        status = tl_client_call(client, &exchange, why);
+    if (status != TL_OK)
+        return status;
+    h->reachable = 0;
+    for (uint32_t bit = 1; tl_list_next(&list.members, &tl_peer_record, &peer); bit <<= 1) {
+        if (peer.self && !h->known) {
+            h->others &= ~bit;
+            h->height = peer.height;
+        }
+        if (!peer.up)
+            h->connected &= ~bit;
+        if (h->known && peer.height >= h->height)
+            h->reachable |= bit & h->connected;
+    }
+    h->known = true;
+    return TL_OK;
+}
