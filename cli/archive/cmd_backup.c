@@ -368,14 +368,12 @@ static bool is_file(const char *path)
 static int restore_any(struct tl_call *call)
 {
     struct tl_why why = {""};
-    enum tl_status status = tl_cmd_words(call, 2, 2, "the backup and the directory to make");
+    enum tl_status status;
     const char *from = call->args.word[0];
     const char *to = call->args.word[1];
     const char *keys = tl_opt_value(&call->args, "keys");
     struct trip t = {.backup = from, .back = true};
 
-    if (status != TL_OK)
-        return tl_status_exit(status);
     if (is_file(from))
         return restore_whole(call);
     status = plan_restore(&t, to, &why);
@@ -400,9 +398,19 @@ static int restore_any(struct tl_call *call)
 static int restore(struct tl_call *call)
 {
     struct tl_why why = {""};
-    int code = restore_any(call);
-    enum tl_status status = code == 0 ? tl_owner_give(call->args.word[1], &why) : TL_OK;
+    struct tl_owner owner;
+    int code = 0;
+    enum tl_status status = tl_cmd_words(call, 2, 2, "the backup and the directory to make");
 
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    tl_owner_of_new(&owner, call->args.word[1]);
+    status = tl_owner_begin_making(&owner, &why);
+    if (status == TL_OK)
+        code = restore_any(call);
+    tl_owner_end(&owner);
+    if (status == TL_OK && code == 0)
+        status = tl_owner_give(call->args.word[1], &why);
     return status == TL_OK ? code : failed(status, "restore", call->args.word[0], &why);
 }
 

@@ -10,8 +10,7 @@
 
 static const struct tl_opt make_options[] = {
     {"for", "FILE", "public key of the backup: only its secret half opens it"},
-    {"keep", "NUMBER",
-     "in a directory: remove this member's oldest backups beyond so many; 0: none"},
+    {"keep", "NUMBER", "in a directory: keep this many backups of this ledger and member; 0: all"},
     TL_OPT_END};
 static const struct tl_opt verify_options[] = {
     {"secret", "FILE", "open the backup too, and read all of it"}, TL_OPT_END};
@@ -59,6 +58,23 @@ static enum tl_status read_public(const char *path, struct tl_pubkey *to)
     return status;
 }
 
+static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_whole_made *made)
+{
+    if (plan->keep != 0 && !made->in_dir)
+        tl_note("--keep has no effect: '%s' is not a directory", plan->target);
+    if (made->aside[0] != '\0')
+        tl_note("the earlier '%s' is now '%s': it was written by 0.2.0 or is not readable, so it "
+                "may be another ledger's; delete it when you no longer need it",
+                made->path, made->aside);
+    if (made->old.unknown != 0)
+        tl_note("--keep left %u files in '%s' that were written by 0.2.0 or are not readable, so "
+                "they may be another ledger's; delete them when you no longer need them",
+                made->old.unknown, plan->target);
+    if (made->old.damaged != 0)
+        tl_note("%u earlier backups are damaged and do not count for --keep, such as '%s'",
+                made->old.damaged, made->old.a_damaged);
+}
+
 static int run_make(struct tl_call *call)
 {
     static const struct tl_column columns[] = {{"file", "backup", TL_COLUMN_TEXT},
@@ -84,13 +100,18 @@ static int run_make(struct tl_call *call)
     plan.key = tl_opt_value(&call->args, "key");
     plan.keep = (uint32_t)keep;
     status = tl_whole_make(&plan, &made, &why);
+    if (status != TL_OK && made.written)
+        return tl_fail(status, NULL, "the backup '%s' is complete, but: %s", made.path, why.text);
     if (status != TL_OK)
         return tl_fail(status, NULL, "cannot back up '%s': %s", plan.dir, why.text);
+    tell_what_stays(&plan, &made);
     row = tl_json_object();
     tl_json_set_str(row, "file", made.path);
     tl_json_set_int(row, "bytes", (int64_t)made.bytes);
     tl_json_set_int(row, "files", (int64_t)made.files);
-    tl_json_set_int(row, "removed", made.removed);
+    tl_json_set_int(row, "removed", made.old.removed);
+    tl_json_set_int(row, "kept_unknown", made.old.unknown);
+    tl_json_set_int(row, "kept_damaged", made.old.damaged);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
     return 0;
@@ -156,11 +177,13 @@ const struct tl_cmd tl_cmd_backup_make = {
     .usage = "DIR TARGET --for FILE.pub [--keep NUMBER]",
     .summary = "back up all of a member while it runs, encrypted",
     .more =
-        "Ledger, people's data, keys and configuration, as they are at one moment, go into one\n"
-        "file that only the secret half of the key opens.  TARGET is that file, or a directory in\n"
-        "which each backup gets a name of its own.  It takes its name when all of it is on the\n"
-        "disk: what was there before stays until then.  Run it as the user of the node, whose\n"
-        "files it reads; the node is asked with DIR's author-main.key or --key (right operate).",
+        "Writes ledger, personal data, keys and configuration, as they are at one moment, into "
+        "one\n"
+        "file that only the secret half of the key opens.  TARGET is a directory, in which each\n"
+        "backup gets a new name, or a file, which must be new or this member's earlier backup.\n"
+        "The command verifies the new backup before it removes an older one.  Run it as the\n"
+        "node's user or as root.  It asks the node with DIR's author-main.key or --key (right\n"
+        "operate).",
     .example = "tally backup make bank /mnt/backups --for backup.key.pub --keep 14",
     .options = make_options,
     .run = run_make};

@@ -5,12 +5,13 @@
 #include "base/owner.h"
 #include "base/say.h"
 #include "client/client.h"
-#include "whole_old.h"
+#include "replay/stopped.h"
 
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"
 #include "tl/config.h"
 #include "tl/memberdir.h"
+#include "tl/vault_parts.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -20,12 +21,19 @@
 #include <sys/file.h>
 #include <sys/stat.h>
 
+/* For the node to note a finished backup; it would within a minute anyway. */
+#define NOTICE_MS 5000u
+
 struct making {
     const struct tl_whole_plan *plan;
     struct tl_whole_made *made;
     struct tl_config config;
     struct tl_backup_places places;
     struct tl_backup_writer *writer;
+    struct tl_whole_target target;
+    struct tl_genesis_file genesis;
+    struct tl_owner owner;
+    struct tl_backup_query request;
     char member[TL_MEMBER_ID_MAX + 1];
     char when[TL_MOMENT_TEXT];
 };
@@ -48,40 +56,55 @@ static enum tl_status load_key(const struct making *m, struct tl_keyfile *key, s
                : too_long(m->config.keys.text, why);
 }
 
-static enum tl_status call_node(const struct making *m, const struct tl_client_config *config,
-                                struct tl_why *why)
+static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, struct tl_why *why)
 {
-    struct tl_backup_query question;
-    const struct tl_exchange exchange = {TL_METHOD_BACKUP, &tl_backup_query_record, &question, NULL,
-                                         NULL};
-    struct tl_client *client;
-    enum tl_status status = tl_client_open(&client, config, why);
-
-    if (status != TL_OK)
-        return status;
-    memcpy(question.to.b, m->plan->to.b, sizeof question.to.b);
-    tl_random(&question.id, sizeof question.id);
-    status = tl_client_call(client, &exchange, why);
-    tl_client_close(client);
-    return status;
-}
-
-static enum tl_status ask_node(const struct making *m, struct tl_why *why)
-{
-    struct tl_genesis_file genesis = {0};
+    const struct tl_exchange exchange = {TL_METHOD_BACKUP, &tl_backup_query_record, &m->request,
+                                         NULL, NULL};
     struct tl_keyfile key = {0};
+    struct tl_client *client;
     char address[TL_PATH_MAX + 8];
     const struct tl_client_config config = {
-        .address = address, .genesis = &genesis, .key = &key, .timeout_ms = m->plan->timeout_ms};
+        .address = address, .genesis = &m->genesis, .key = &key, .timeout_ms = timeout_ms};
     enum tl_status status = load_key(m, &key, why);
 
     (void)snprintf(address, sizeof address, "ipc://%s", m->config.api_socket.text);
     if (status == TL_OK)
-        status = tl_genesis_file_read(&genesis, m->config.genesis.text, why);
-    if (status == TL_OK)
-        status = call_node(m, &config, why);
+        status = tl_client_open(&client, &config, why);
+    if (status == TL_OK) {
+        status = tl_client_call(client, &exchange, why);
+        tl_client_close(client);
+    }
     tl_keyfile_wipe(&key);
-    tl_genesis_file_free(&genesis);
+    return status;
+}
+
+/* A disk that is not mounted looks like an empty directory.  A backup of that would verify, and
+ * retention would remove good ones for it. */
+static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
+{
+    const struct tl_config *c = &m->config;
+    const struct tl_vault_places vault = {c->dir, c->vault.text, c->vault_keys_a.text,
+                                          c->vault_keys_b.text};
+    struct tl_stopped ledger;
+    const enum tl_status status = tl_stopped_open(&ledger, c->dir, TL_STORE_READ_ONLY, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_stopped_close(&ledger);
+    return vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : TL_OK;
+}
+
+static enum tl_status stage_stopped(const struct making *m, struct tl_why *why)
+{
+    enum tl_status status = tl_owner_begin(&m->owner, why);
+
+    if (status == TL_OK)
+        status = check_stopped(m, why);
+    if (status == TL_OK)
+        status = tl_backup_prepare(&m->places, why);
+    if (status == TL_OK)
+        status = tl_backup_stage(&m->places, NULL, &m->plan->to, why);
+    tl_owner_end(&m->owner);
     return status;
 }
 
@@ -212,9 +235,24 @@ static enum tl_status add_vault(struct making *m, struct tl_why *why)
     return status == TL_OK ? add_all(m, "vault", stage, why) : status;
 }
 
+/* Where the member's owner can write, root creates the file as that user, whose own backups must
+ * read its label later.  Elsewhere it stays root's. */
+static enum tl_status create(struct making *m, struct tl_why *why)
+{
+    const struct tl_whole_target *t = &m->target;
+    enum tl_status status = tl_owner_begin(&m->owner, why);
+
+    if (status == TL_OK)
+        status = tl_backup_create(&m->writer, t->path, &m->plan->to, &t->label, why);
+    tl_owner_end(&m->owner);
+    if (status != TL_OK && m->owner.other)
+        status = tl_backup_create(&m->writer, t->path, &m->plan->to, &t->label, why);
+    return status;
+}
+
 static enum tl_status write_all(struct making *m, struct tl_why *why)
 {
-    enum tl_status status = tl_backup_create(&m->writer, m->made->path, &m->plan->to, why);
+    enum tl_status status = create(m, why);
 
     if (status == TL_OK)
         status = add_small(m, why);
@@ -225,8 +263,14 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
     if (status == TL_OK)
         status = add(m, "genesis.tally", m->config.genesis.text, why);
     if (status == TL_OK)
-        return tl_backup_finish(m->writer, &m->made->bytes, why);
+        status = tl_backup_complete(m->writer, &m->made->bytes, why);
+    if (status == TL_OK)
+        status = tl_whole_publish(&m->target, m->writer, why);
     tl_backup_drop(m->writer);
+    m->made->written = status == TL_OK;
+    m->made->in_dir = m->target.is_dir;
+    memcpy(m->made->path, m->target.path, sizeof m->made->path);
+    memcpy(m->made->aside, m->target.aside, sizeof m->made->aside);
     return status;
 }
 
@@ -244,7 +288,6 @@ static enum tl_status know_member(struct making *m, struct tl_why *why)
     if (status == TL_OK)
         (void)snprintf(m->member, sizeof m->member, "%s", key.member);
     tl_keyfile_wipe(&key);
-    tl_moment_text(m->when, (int64_t)(tl_unix_ms() / 1000u), 0);
     return status;
 }
 
@@ -257,11 +300,11 @@ static enum tl_status quiet_copy(struct making *m, struct tl_dirlock *ledger, st
         return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no ledger in \"%s\"", m->places.data);
     status = tl_dir_lock(ledger, m->places.data, why);
     m->made->running = status == TL_ERR_CONFLICT;
-    if (m->made->running)
-        return ask_node(m, why);
-    if (status == TL_OK)
-        status = tl_backup_prepare(&m->places, why);
-    return status == TL_OK ? tl_backup_stage(&m->places, NULL, &m->plan->to, why) : status;
+    if (!m->made->running)
+        return status == TL_OK ? stage_stopped(m, why) : status;
+    memcpy(m->request.to.b, m->plan->to.b, sizeof m->request.to.b);
+    tl_random(&m->request.id, sizeof m->request.id);
+    return ask_node(m, m->plan->timeout_ms, why);
 }
 
 /* For the node to tell, and whoever watches it. */
@@ -269,17 +312,15 @@ static enum tl_status note_made(const struct making *m, struct tl_why *why)
 {
     char mark[TL_PATH_MAX];
     char line[TL_PATH_MAX + 1];
-    struct tl_owner owner;
     enum tl_status status;
 
     if (!tl_memberdir_path(mark, sizeof mark, m->config.dir, TL_MEMBERDIR_BACKED_UP))
         return too_long(m->config.dir, why);
     (void)snprintf(line, sizeof line, "%s\n", m->made->path);
-    tl_owner_of(&owner, m->config.dir);
-    status = tl_owner_begin(&owner, why);
+    status = tl_owner_begin(&m->owner, why);
     if (status == TL_OK)
         status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);
-    tl_owner_end(&owner);
+    tl_owner_end(&m->owner);
     return status;
 }
 
@@ -287,14 +328,20 @@ static enum tl_status make(struct making *m, struct tl_why *why)
 {
     struct tl_dirlock ledger = {-1};
     struct tl_why ignored = {""};
-    enum tl_status status = tl_whole_name(m->made->path, m->plan->target, m->member, m->when, why);
+    const uint64_t now_ms = tl_unix_ms();
+    enum tl_status status = tl_whole_target_init(&m->target, m->plan->target, &m->genesis.chain_id,
+                                                 m->member, now_ms, why);
 
+    tl_moment_text(m->when, (int64_t)(now_ms / 1000u), 0);
     if (status == TL_OK)
         status = quiet_copy(m, &ledger, why);
     if (status == TL_OK)
         status = write_all(m, why);
     if (status == TL_OK)
         status = note_made(m, why);
+    /* The same request again makes the node read that note, so that its status is current. */
+    if (status == TL_OK && m->made->running)
+        (void)ask_node(m, NOTICE_MS, &ignored);
     /* What is left of it takes room, and the next backup replaces it. */
     if (tl_backup_unstage(&m->places, &ignored) != TL_OK)
         tl_note("%s", ignored.text);
@@ -318,21 +365,24 @@ enum tl_status tl_whole_make(const struct tl_whole_plan *plan, struct tl_whole_m
                              struct tl_why *why)
 {
     struct making m = {.plan = plan, .made = made};
-    const struct tl_whole_keeping keeping = {plan->target, made->path, m.member, plan->keep};
     struct tl_dirlock alone = {-1};
     enum tl_status status = tl_config_load(&m.config, plan->dir, NULL, why);
 
     *made = (struct tl_whole_made){0};
     m.places = (struct tl_backup_places){m.config.data.text, m.config.vault.text,
                                          m.config.vault_keys_a.text};
+    tl_owner_of(&m.owner, plan->dir);
     if (status == TL_OK)
         status = know_member(&m, why);
+    if (status == TL_OK)
+        status = tl_genesis_file_read(&m.genesis, m.config.genesis.text, why);
     if (status == TL_OK)
         status = lock_out(plan->dir, &alone, why);
     if (status == TL_OK)
         status = make(&m, why);
     if (status == TL_OK)
-        status = tl_whole_forget(&keeping, &made->removed, why);
+        status = tl_whole_retain(&m.target, plan->keep, &made->old, why);
     tl_dir_unlock(&alone);
+    tl_genesis_file_free(&m.genesis);
     return status;
 }

@@ -10,9 +10,12 @@
  * Never the signer's journal: an old one has forgotten votes (PROTOCOL A.8).
  *
  * A running node puts ledger and vault aside at one moment and goes on; a stopped one's are
- * read where they are.  One thread; one backup of a member at a time. */
+ * read where they are.  One thread; one backup of a member at a time.  Root works in the
+ * member's directory as its owner (base/owner.h). */
 #ifndef TL_CLI_WHOLE_MAKE_H
 #define TL_CLI_WHOLE_MAKE_H
+
+#include "whole_old.h"
 
 #include "tl/file.h"
 #include "tl/sign.h"
@@ -30,7 +33,10 @@ struct tl_whole_made {
     char path[TL_PATH_MAX];
     uint64_t bytes;
     uint64_t files;
-    uint32_t removed;
+    struct tl_whole_retention old;
+    char aside[TL_PATH_MAX]; /* where a backup of unknown origin under that name went, or empty */
+    bool in_dir;             /* the target is a directory */
+    bool written;            /* set also when a later step fails */
     bool running;
 };
 TL_MUST_USE enum tl_status tl_whole_make(const struct tl_whole_plan *plan,

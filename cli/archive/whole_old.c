@@ -1,90 +1,298 @@
-/* Names that sort by time.  See whole_old.h. */
-#define _DEFAULT_SOURCE /* scandir, alphasort */
+/* Names, labels and retention of backups.  See whole_old.h. */
 #include "whole_old.h"
 
+#include "base/mem.h"
+#include "base/moment.h"
+
 #include <dirent.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#define ENDING ".backup"
-/* -2026-09-01T0230Z */
-#define STAMP_CHARS 17u
+#define ENDING    ".backup"
+#define NAMES_MAX 100000u /* tried before giving up */
+/* Only a damaged label is that high, and counting on from it could wrap around. */
+#define SEQUENCE_MAX (UINT64_MAX / 2u)
 
-static bool is_dir(const char *path)
+static enum tl_status fits(int len, const char *path, struct tl_why *why)
+{
+    return len > 0 && len < (int)TL_PATH_MAX
+               ? TL_OK
+               : tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
+}
+
+/* ---- whose file it is ---- */
+
+enum origin { OURS, FOREIGN, UNKNOWN, NO_BACKUP };
+
+static enum origin origin_of(const struct tl_whole_target *t, const char *path, uint64_t *sequence)
+{
+    struct tl_backup_label label;
+    bool labeled;
+
+    if (tl_backup_label_read(path, &label, &labeled, NULL) == TL_ERR_ENCODING)
+        return NO_BACKUP;
+    if (!labeled || label.sequence > SEQUENCE_MAX)
+        return UNKNOWN;
+    *sequence = label.sequence;
+    return tl_hash_eq(&label.ledger, &t->label.ledger) &&
+                   tl_hash_eq(&label.member, &t->label.member)
+               ? OURS
+               : FOREIGN;
+}
+
+static bool is_generated(const char *name, const char *member)
+{
+    const size_t len = strlen(member);
+
+    if (strncmp(name, member, len) != 0)
+        return false;
+    name += len;
+    for (const char *shape = "-dddd-dd-ddTddddZ"; *shape != '\0'; shape++, name++)
+        if (*shape == 'd' ? *name < '0' || *name > '9' : *name != *shape)
+            return false;
+    if (*name == '_')
+        name += 1 + strspn(name + 1, "0123456789");
+    return strcmp(name, ENDING) == 0;
+}
+
+/* ---- the member's backups in a directory ---- */
+
+struct found {
+    uint64_t sequence;
+    char name[NAME_MAX + 1];
+};
+
+struct listing {
+    struct found *item; /* newest first */
+    size_t count;
+    size_t cap;
+    uint32_t unknown;
+};
+
+static int newest_first(const void *a, const void *b)
+{
+    const struct found *x = a;
+    const struct found *y = b;
+
+    if (x->sequence != y->sequence)
+        return x->sequence > y->sequence ? -1 : 1;
+    return strcmp(x->name, y->name);
+}
+
+static void list_one(struct listing *l, const struct tl_whole_target *t, const char *name)
+{
+    char path[TL_PATH_MAX];
+    struct found found = {0};
+    struct stat info;
+    enum origin origin;
+
+    if (!is_generated(name, t->member) || !tl_path_join(path, sizeof path, t->dir, name) ||
+        lstat(path, &info) != 0 || !S_ISREG(info.st_mode))
+        return;
+    origin = origin_of(t, path, &found.sequence);
+    l->unknown += origin == UNKNOWN || origin == NO_BACKUP;
+    if (origin != OURS)
+        return;
+    (void)snprintf(found.name, sizeof found.name, "%s", name);
+    l->item = tl_mem_grow(l->item, &l->cap, l->count + 1u, sizeof *l->item);
+    l->item[l->count++] = found;
+}
+
+static enum tl_status list(struct listing *l, const struct tl_whole_target *t, struct tl_why *why)
+{
+    DIR *dir = opendir(t->dir);
+    const struct dirent *entry;
+
+    *l = (struct listing){0};
+    if (dir == NULL)
+        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", t->dir);
+    while ((entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
+        list_one(l, t, entry->d_name);
+    (void)closedir(dir);
+    if (l->count > 0)
+        qsort(l->item, l->count, sizeof *l->item, newest_first);
+    return TL_OK;
+}
+
+/* ---- a target that is a file ---- */
+
+enum occupant { NONE, REPLACEABLE, TO_KEEP };
+
+/* An empty file is what mktemp leaves. */
+static enum tl_status occupant_of(const struct tl_whole_target *t, enum occupant *out,
+                                  struct tl_why *why)
+{
+    enum origin origin = NO_BACKUP;
+    struct stat info;
+    uint64_t sequence;
+
+    *out = NONE;
+    if (lstat(t->path, &info) != 0)
+        return TL_OK;
+    if (stat(t->path, &info) == 0 && S_ISREG(info.st_mode))
+        origin = info.st_size == 0 ? OURS : origin_of(t, t->path, &sequence);
+    if (origin == FOREIGN || origin == NO_BACKUP)
+        return tl_why_set(
+            why, TL_ERR_CONFLICT, "\"%s\" exists and is %s; give another name", t->path,
+            origin == FOREIGN ? "a backup of another ledger or member" : "not a backup");
+    *out = origin == OURS ? REPLACEABLE : TO_KEEP;
+    return TL_OK;
+}
+
+static enum tl_status init_file(struct tl_whole_target *t, struct tl_why *why)
+{
+    const char *slash = strrchr(t->given, '/');
+    enum occupant occupant;
+    const enum tl_status status =
+        fits(snprintf(t->path, sizeof t->path, "%s", t->given), t->given, why);
+
+    if (slash != NULL)
+        (void)snprintf(t->dir, sizeof t->dir, "%.*s", (int)(slash - t->given + 1), t->given);
+    return status == TL_OK ? occupant_of(t, &occupant, why) : status;
+}
+
+static enum tl_status move_aside(struct tl_whole_target *t, struct tl_why *why)
 {
     struct stat info;
 
-    return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
-}
+    for (unsigned n = 1; n <= NAMES_MAX; n++) {
+        const enum tl_status status =
+            fits(snprintf(t->aside, sizeof t->aside, "%s.%u", t->path, n), t->path, why);
 
-enum tl_status tl_whole_name(char out[TL_PATH_MAX], const char *target, const char *member,
-                             const char *when, struct tl_why *why)
-{
-    int len = is_dir(target) ? snprintf(out, TL_PATH_MAX, "%s/%s-%.13s%.2sZ" ENDING, target, member,
-                                        when, when + 14)
-                             : snprintf(out, TL_PATH_MAX, "%s", target);
-
-    return len > 0 && len < (int)TL_PATH_MAX
-               ? TL_OK
-               : tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", target);
-}
-
-/* Another member's name may begin like this one's. */
-static bool is_of(const char *name, const char *member)
-{
-    static const char shape[] = "-dddd-dd-ddTddddZ" ENDING;
-    const size_t len = strlen(member);
-    const char *stamp = name + len;
-
-    if (strncmp(name, member, len) != 0 || strlen(stamp) != sizeof shape - 1)
-        return false;
-    for (size_t i = 0; i < STAMP_CHARS; i++) {
-        if (shape[i] == 'd' ? stamp[i] < '0' || stamp[i] > '9' : stamp[i] != shape[i])
-            return false;
+        if (status != TL_OK)
+            return status;
+        if (lstat(t->aside, &info) != 0)
+            return tl_file_rename(t->path, t->aside, why);
     }
-    return strcmp(stamp + STAMP_CHARS, ENDING) == 0;
+    return tl_why_set(why, TL_ERR_LIMIT, "there are too many files beside \"%s\"", t->path);
 }
 
-/* The last one made stays and counts, also when the clock was set back. */
-static enum tl_status forget(const struct tl_whole_keeping *k, struct dirent **entry, int count,
-                             uint32_t *removed, struct tl_why *why)
+/* Looks again: writing took time. */
+static enum tl_status publish_file(struct tl_whole_target *t, struct tl_backup_writer *writer,
+                                   struct tl_why *why)
 {
-    enum tl_status status = TL_OK;
-    uint32_t kept = 1;
+    enum occupant occupant;
+    enum tl_status status = occupant_of(t, &occupant, why);
 
-    for (int i = count - 1; i >= 0 && status == TL_OK; i--) {
-        char path[TL_PATH_MAX];
+    if (status == TL_OK && occupant == TO_KEEP)
+        status = move_aside(t, why);
+    return status == TL_OK ? tl_backup_publish(writer, t->path, occupant == REPLACEABLE, why)
+                           : status;
+}
 
-        if (!is_of(entry[i]->d_name, k->member))
-            continue;
-        if (!tl_path_join(path, sizeof path, k->dir, entry[i]->d_name))
-            return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", k->dir);
-        if (strcmp(path, k->newest) == 0 || kept++ < k->keep)
-            continue;
-        status = tl_file_remove(path, why);
-        *removed += status == TL_OK;
+/* ---- a target that is a directory ---- */
+
+static enum tl_status init_dir(struct tl_whole_target *t, uint64_t now_ms, struct tl_why *why)
+{
+    char when[TL_MOMENT_TEXT];
+    char name[TL_PATH_MAX];
+    struct listing l;
+    enum tl_status status;
+
+    tl_moment_text(when, (int64_t)(now_ms / 1000u), 0);
+    (void)snprintf(name, sizeof name, "%s-%.13s%.2sZ" ENDING, t->member, when, when + 14);
+    if (!tl_path_join(t->path, sizeof t->path, t->given, name))
+        return fits(0, t->given, why);
+    (void)snprintf(t->dir, sizeof t->dir, "%s", t->given);
+    status = list(&l, t, why);
+    if (l.count > 0 && l.item[0].sequence >= t->label.sequence)
+        t->label.sequence = l.item[0].sequence + 1u;
+    tl_mem_free(l.item);
+    return status;
+}
+
+static enum tl_status publish_in_dir(struct tl_whole_target *t, struct tl_backup_writer *writer,
+                                     struct tl_why *why)
+{
+    const size_t stem = strlen(t->path) - strlen(ENDING);
+    enum tl_status status = tl_backup_publish(writer, t->path, false, why);
+
+    for (unsigned n = 2; status == TL_ERR_CONFLICT && n <= NAMES_MAX; n++) {
+        const int len = snprintf(t->path + stem, sizeof t->path - stem, "_%u" ENDING, n);
+
+        status = fits((int)stem + len, t->given, why);
+        if (status == TL_OK)
+            status = tl_backup_publish(writer, t->path, false, why);
     }
     return status;
 }
 
-enum tl_status tl_whole_forget(const struct tl_whole_keeping *k, uint32_t *removed,
-                               struct tl_why *why)
-{
-    struct dirent **entry = NULL;
-    enum tl_status status;
-    int count;
+/* ---- both ---- */
 
-    *removed = 0;
-    if (k->keep == 0 || !is_dir(k->dir))
+enum tl_status tl_whole_target_init(struct tl_whole_target *t, const char *given,
+                                    const struct tl_hash *ledger, const char *member,
+                                    uint64_t now_ms, struct tl_why *why)
+{
+    struct tl_hasher hasher;
+    struct stat info;
+
+    *t = (struct tl_whole_target){.given = given,
+                                  .member = member,
+                                  .label = {.ledger = *ledger, .sequence = now_ms},
+                                  .is_dir = stat(given, &info) == 0 && S_ISDIR(info.st_mode),
+                                  .dir = "."};
+    tl_hasher_init(&hasher);
+    tl_hasher_put(&hasher, tl_bytes_str(member));
+    tl_hasher_done(&hasher, &t->label.member);
+    return t->is_dir ? init_dir(t, now_ms, why) : init_file(t, why);
+}
+
+enum tl_status tl_whole_publish(struct tl_whole_target *t, struct tl_backup_writer *writer,
+                                struct tl_why *why)
+{
+    return t->is_dir ? publish_in_dir(t, writer, why) : publish_file(t, writer, why);
+}
+
+/* ---- retention ---- */
+
+static enum tl_status retain(const struct tl_whole_target *t, const struct listing *l,
+                             uint32_t keep, struct tl_whole_retention *done, struct tl_why *why)
+{
+    uint64_t oldest_kept = t->label.sequence;
+    uint32_t kept = 1;
+
+    for (size_t i = 0; i < l->count; i++) {
+        char path[TL_PATH_MAX];
+        struct tl_pubkey to;
+
+        /* The new backup, or a copy of one that is counted already. */
+        if (l->item[i].sequence >= oldest_kept)
+            continue;
+        if (!tl_path_join(path, sizeof path, t->dir, l->item[i].name))
+            return fits(0, t->dir, why);
+        if (kept == keep) {
+            const enum tl_status status = tl_file_remove(path, why);
+
+            if (status != TL_OK)
+                return status;
+            done->removed++;
+        } else if (tl_backup_check(path, &to, NULL) == TL_OK) {
+            kept++;
+            oldest_kept = l->item[i].sequence;
+        } else {
+            done->damaged++;
+            memcpy(done->a_damaged, path, sizeof path);
+        }
+    }
+    return TL_OK;
+}
+
+enum tl_status tl_whole_retain(const struct tl_whole_target *t, uint32_t keep,
+                               struct tl_whole_retention *done, struct tl_why *why)
+{
+    struct listing l;
+    enum tl_status status;
+
+    *done = (struct tl_whole_retention){0};
+    if (keep == 0 || !t->is_dir)
         return TL_OK;
-    count = scandir(k->dir, &entry, NULL, alphasort);
-    if (count < 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", k->dir);
-    status = forget(k, entry, count, removed, why);
-    for (int i = 0; i < count; i++)
-        free(entry[i]);
-    free(entry);
+    status = list(&l, t, why);
+    done->unknown = l.unknown;
+    if (status == TL_OK && l.count > keep)
+        status = retain(t, &l, keep, done, why);
+    tl_mem_free(l.item);
     return status;
 }

@@ -1,24 +1,49 @@
-/* whole_old.h -- backups in one directory: the name of the next, and old ones removed.
+/* whole_old.h -- where a new backup goes, and which old ones it makes unnecessary.
  *
- *   DIR/MEMBER-2026-09-01T0230Z.backup */
+ *   DIR/MEMBER-2026-09-01T0230Z.backup, then ...0230Z_2.backup in the same minute
+ *
+ * Only its label (tl/backup_file.h) says whose backup a file is and which of two is older.  A new
+ * backup's sequence is the time, or one above the member's highest in the directory if that is
+ * more, so the order holds whatever the clock does.
+ *
+ * Retention considers a regular file with a generated name and this ledger and member in its
+ * label.  It leaves everything else alone, including backups that a person named.
+ *
+ * One thread; the caller keeps other backups of the member out.  Errors as in tl/file.h. */
 #ifndef TL_CLI_WHOLE_OLD_H
 #define TL_CLI_WHOLE_OLD_H
 
-#include "tl/file.h"
-#include "tl/why.h"
+#include "tl/backup_file.h"
 
-/* tl_whole_name is `target`, or in a directory a name made of member and time (moment.h, UTC). */
-TL_MUST_USE enum tl_status tl_whole_name(char out[TL_PATH_MAX], const char *target,
-                                         const char *member, const char *when, struct tl_why *why);
-/* tl_whole_forget removes the member's oldest backups beyond `keep` of them from a directory;
- * 0: none.  The one that was just made always stays. */
-struct tl_whole_keeping {
-    const char *dir; /* what is no directory has no old ones */
-    const char *newest;
-    const char *member;
-    uint32_t keep;
+struct tl_whole_target {
+    const char *given;  /* a directory, or the file's name; borrowed */
+    const char *member; /* borrowed */
+    struct tl_backup_label label;
+    bool is_dir;
+    char dir[TL_PATH_MAX];
+    char path[TL_PATH_MAX];  /* final after tl_whole_publish */
+    char aside[TL_PATH_MAX]; /* where the file that had this name went; empty: none did */
 };
-TL_MUST_USE enum tl_status tl_whole_forget(const struct tl_whole_keeping *keeping,
-                                           uint32_t *removed, struct tl_why *why);
+
+/* tl_whole_target_init chooses name and label.  TL_ERR_CONFLICT: `given` names a file that is not
+ * an earlier backup of this ledger and member. */
+TL_MUST_USE enum tl_status tl_whole_target_init(struct tl_whole_target *target, const char *given,
+                                                const struct tl_hash *ledger, const char *member,
+                                                uint64_t now_ms, struct tl_why *why);
+/* tl_whole_publish names a completed backup.  In a directory it takes a free name.  Under a given
+ * file name it succeeds the member's earlier backup, and moves one of unknown origin aside. */
+TL_MUST_USE enum tl_status tl_whole_publish(struct tl_whole_target *target,
+                                            struct tl_backup_writer *writer, struct tl_why *why);
+
+struct tl_whole_retention {
+    uint32_t removed;
+    uint32_t unknown; /* kept: no label, or not readable */
+    uint32_t damaged; /* kept, and not counted as a backup */
+    char a_damaged[TL_PATH_MAX];
+};
+/* tl_whole_retain runs after tl_whole_publish.  It keeps the newest `keep` backups that verify,
+ * the new one first, and removes the older ones.  0 keeps all. */
+TL_MUST_USE enum tl_status tl_whole_retain(const struct tl_whole_target *target, uint32_t keep,
+                                           struct tl_whole_retention *done, struct tl_why *why);
 
 #endif

@@ -1,5 +1,5 @@
 /* Root becomes the owner of a member's directory, and root again. */
-#define _DEFAULT_SOURCE /* setgroups */
+#define _DEFAULT_SOURCE /* setgroups, syscall */
 
 #include "owner.h"
 
@@ -8,9 +8,13 @@
 
 #include <dirent.h>
 #include <grp.h>
+#include <libgen.h>
+#include <linux/capability.h>
 #include <pwd.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 void tl_owner_system(struct tl_owner *owner)
@@ -31,6 +35,26 @@ void tl_owner_of(struct tl_owner *owner, const char *path)
         *owner = (struct tl_owner){true, info.st_uid, info.st_gid};
 }
 
+void tl_owner_of_new(struct tl_owner *owner, const char *dir)
+{
+    char path[TL_PATH_MAX];
+    char *above = path;
+
+    tl_owner_of(owner, dir);
+    if (owner->other)
+        return;
+    if (tl_file_exists(dir)) {
+        if (tl_path_join(path, sizeof path, dir, ".."))
+            tl_owner_of(owner, path);
+        return;
+    }
+    (void)snprintf(path, sizeof path, "%s", dir);
+    do
+        above = dirname(above);
+    while (!tl_file_exists(above) && strlen(above) > 1);
+    tl_owner_of(owner, above);
+}
+
 enum tl_status tl_owner_begin(const struct tl_owner *owner, struct tl_why *why)
 {
     if (!owner->other)
@@ -38,6 +62,23 @@ enum tl_status tl_owner_begin(const struct tl_owner *owner, struct tl_why *why)
     if (setgroups(1, &owner->group) != 0 || setegid(owner->group) != 0 || seteuid(owner->user) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot work as user %ld", (long)owner->user);
     return TL_OK;
+}
+
+/* Changing the effective user clears the effective capabilities; this takes one of them back. */
+enum tl_status tl_owner_begin_making(const struct tl_owner *owner, struct tl_why *why)
+{
+    struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
+    struct __user_cap_data_struct caps[_LINUX_CAPABILITY_U32S_3] = {{0}};
+    const enum tl_status status = tl_owner_begin(owner, why);
+
+    if (status != TL_OK || !owner->other)
+        return status;
+    if (syscall(SYS_capget, &header, caps) == 0) {
+        caps[0].effective |= caps[0].permitted & (1u << CAP_DAC_OVERRIDE);
+        if (syscall(SYS_capset, &header, caps) == 0)
+            return TL_OK;
+    }
+    return tl_why_errno(why, TL_ERR_IO, "cannot work as user %ld", (long)owner->user);
 }
 
 void tl_owner_end(const struct tl_owner *owner)
@@ -52,6 +93,10 @@ enum tl_status tl_owner_follow(const char *dir, struct tl_why *why)
 {
     struct tl_owner owner;
 
+    if (!tl_file_exists(dir)) {
+        tl_owner_of_new(&owner, dir);
+        return tl_owner_begin_making(&owner, why);
+    }
     tl_owner_of(&owner, dir);
     return tl_owner_begin(&owner, why);
 }
@@ -82,6 +127,9 @@ enum tl_status tl_owner_give(const char *dir, struct tl_why *why)
     struct tl_owner owner;
     char above[TL_PATH_MAX];
 
+    tl_owner_of(&owner, dir);
+    if (owner.other)
+        return TL_OK;
     if (!tl_path_join(above, sizeof above, dir, ".."))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
     tl_owner_of(&owner, above);

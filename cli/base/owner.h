@@ -29,10 +29,18 @@ void tl_owner_of(struct tl_owner *owner, const char *path);
 TL_MUST_USE enum tl_status tl_owner_begin(const struct tl_owner *owner, struct tl_why *why);
 void tl_owner_end(const struct tl_owner *owner);
 
+/* tl_owner_of_new finds who is to own a directory that a command fills: its owner, unless that is
+ * root or it is not there; else the owner of the nearest directory above. */
+void tl_owner_of_new(struct tl_owner *owner, const char *dir);
+/* tl_owner_begin_making is tl_owner_begin for a command that makes a member's directory.  Every
+ * file is the owner's from its creation, so an interrupted command leaves nothing of root's, but
+ * the calling thread can still read and write wherever root can. */
+TL_MUST_USE enum tl_status tl_owner_begin_making(const struct tl_owner *owner, struct tl_why *why);
+
 /* tl_owner_follow begins with the owner of `dir`, until the program ends: for commands that do
- * nothing but change a member's directory. */
+ * nothing but change a member's directory, or make it. */
 TL_MUST_USE enum tl_status tl_owner_follow(const char *dir, struct tl_why *why);
-/* tl_owner_give hands a directory that root has just made to whom the one above it belongs. */
+/* tl_owner_give hands a directory that is still root's to whom the one above it belongs. */
 TL_MUST_USE enum tl_status tl_owner_give(const char *dir, struct tl_why *why);
 
 #endif

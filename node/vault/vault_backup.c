@@ -3,19 +3,23 @@
  * What takes long is done beside the loop first; then comes the moment, on the vault's thread,
  * between two of its jobs: nothing there changes meanwhile, and what was destroyed before was so by
  * a ledger that is in the store by then.  A question that comes again, because its answer was lost,
- * is answered and not carried out. */
+ * is answered and not carried out.  The command also repeats it when the backup is written: the
+ * node then reads the time of the last backup, so that its status is current. */
 #include "vault.h"
 
 #include "node.h"
 
 #include "tl/logline.h"
+#include "tl/memberdir.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 struct stage_task {
     struct tl_task task;
     struct tl_staging staging;
+    uint64_t backup_s; /* of a repeated request: Unix time of the last backup; 0: none */
 };
 
 static const char *outcome(const struct tl_staging *s, enum tl_status status)
@@ -90,13 +94,35 @@ static void task_drop(struct tl_task *task)
     free(task);
 }
 
-static bool give_task(struct tl_node *node, const struct tl_staging *s)
+static enum tl_status repeat_run(struct tl_job *job)
+{
+    struct stage_task *t = (struct stage_task *)job;
+    char mark[TL_PATH_MAX];
+    struct stat made;
+
+    if (tl_memberdir_path(mark, sizeof mark, t->staging.config->dir, TL_MEMBERDIR_BACKED_UP) &&
+        stat(mark, &made) == 0)
+        t->backup_s = (uint64_t)made.st_mtime;
+    return TL_OK;
+}
+
+static void repeat_done(struct tl_node *node, struct tl_task *task, enum tl_status status)
+{
+    struct stage_task *t = (struct stage_task *)task;
+
+    node->room.backup_s = t->backup_s;
+    reply(node, &t->staging, status);
+    free(t);
+}
+
+static bool give_task(struct tl_node *node, const struct tl_staging *s, bool repeated)
 {
     struct stage_task *t = calloc(1, sizeof *t);
 
     if (t == NULL)
         return false;
-    t->task = (struct tl_task){{.run = task_run}, task_done, task_drop};
+    t->task = repeated ? (struct tl_task){{.run = repeat_run}, repeat_done, task_drop}
+                       : (struct tl_task){{.run = task_run}, task_done, task_drop};
     t->staging = *s;
     if (tl_workers_give(node->tasks, &t->task.job))
         return true;
@@ -111,13 +137,17 @@ static enum tl_status begin(struct tl_node *node, struct tl_staging *s, struct t
     struct tl_backup_query q;
     enum tl_status status = tl_record_decode(&tl_backup_query_record, &q, body);
 
-    if (status != TL_OK || q.id == node->staged.id)
+    if (status != TL_OK)
         return status;
+    if (q.id == node->staged.id) {
+        *given = give_task(node, s, true);
+        return TL_OK;
+    }
     if (node->staged.busy)
         return tl_why_set(&s->why, TL_ERR_FULL, "a backup is being begun; ask again shortly");
     memcpy(s->to.b, q.to.b, sizeof s->to.b);
     s->id = q.id;
-    *given = give_task(node, s);
+    *given = give_task(node, s, false);
     node->staged.busy = *given;
     return *given ? TL_OK : TL_ERR_FULL;
 }

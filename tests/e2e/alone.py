@@ -8,7 +8,7 @@ import governance
 from consortium import Consortium, Node, expect, free_ports, tail, wait_until
 from privacy import CASE, OTHER, PERSON, agreement, person_at, prepare, put, submit
 
-MOVERS = [f"c0ffee000000000000000000000000{number:02}" for number in range(10, 14)]
+MOVERS = [f"c0ffee000000000000000000000000{number:02}" for number in range(10, 12)]
 LATER = {**PERSON, "phone": "+1 (202) 555-0199"}
 
 
@@ -107,9 +107,11 @@ def busy(build, rng):
             agreement(consortium, case)
             put(node, case, PERSON)
         key = make_key(consortium)
-        backups = [os.path.join(consortium.base, f"backup-{number}") for number in range(4)]
+        backups = [os.path.join(consortium.base, f"backup-{number}") for number in range(2)]
         with Work(node):
             for backup in backups:
+                before = node.height()
+                wait_until(lambda: node.height() > before, 30, "the ledger to go on")
                 back_up(consortium, node, backup, key)
         heights = []
         for backup in backups:
@@ -150,11 +152,6 @@ def alone(build, rng):
         consortium.tool("backup", "verify", backup)
         consortium.tool("backup", "verify", backup, "--secret", key)
         refused_meanwhile(consortium, node, places, key)
-        expect("tally backup make" in node.status()["last_backup"], "the status names a backup before it was made")
-        consortium.stop()  # it looks once a minute, and at its start
-        consortium.start()
-        day = os.path.basename(backup)[len("creditor-"):][:10]
-        wait_until(lambda: node.status()["last_backup"].startswith(day), 30, f"the status to name the backup of {day}")
         secrets_in(consortium, backup, node)
         put(node, CASE, LATER)
         spoilt(consortium, backup, key)

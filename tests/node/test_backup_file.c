@@ -25,6 +25,7 @@ static const size_t sizes[] = {0, 1, PIECE - 40, PIECE - 1, PIECE, PIECE + 1, 3 
 
 static struct tl_keyfile key;
 static struct tl_keyfile other;
+static const struct tl_backup_label label = {{{1, 2}}, {{3, 4}}, UINT64_C(0x0102030405060708)};
 
 static struct tl_bytes content(uint8_t *room, size_t n)
 {
@@ -40,7 +41,7 @@ static void write_good(const char *path)
     uint64_t bytes;
 
     assert_non_null(room);
-    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL), TL_OK);
+    assert_int_equal(tl_backup_create(&writer, path, &key.pub, &label, NULL), TL_OK);
     for (size_t n = 0; n < ENTRIES; n++) {
         (void)snprintf(name, sizeof name, "e-%zu", n);
         assert_int_equal(tl_backup_put(writer, name, content(room, n), NULL), TL_OK);
@@ -159,7 +160,7 @@ static void a_good_one_stays_until_the_next_is_whole(void **state)
     struct tl_backup_writer *writer;
 
     write_good(path);
-    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL), TL_OK);
+    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL, NULL), TL_OK);
     assert_int_equal(tl_backup_put(writer, "half", tl_bytes_str("of it"), NULL), TL_OK);
     assert_int_equal(read_all(path, &key), TL_OK);
     assert_int_equal(tl_backup_add(writer, "none", scratch_path(state, "nothing"), NULL),
@@ -167,6 +168,62 @@ static void a_good_one_stays_until_the_next_is_whole(void **state)
     tl_backup_drop(writer);
     assert_false(tl_file_exists(part));
     assert_int_equal(read_all(path, &key), TL_OK);
+}
+
+static void the_label_is_read_without_the_key(void **state)
+{
+    const char *path = scratch_path(state, "labeled");
+    struct tl_backup_writer *writer;
+    struct tl_backup_label found;
+    uint64_t bytes;
+    bool labeled;
+
+    write_good(path);
+    assert_int_equal(tl_backup_label_read(path, &found, &labeled, NULL), TL_OK);
+    assert_true(labeled);
+    assert_memory_equal(&found, &label, sizeof label);
+    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL, NULL), TL_OK);
+    assert_int_equal(tl_backup_finish(writer, &bytes, NULL), TL_OK);
+    assert_int_equal(tl_backup_label_read(path, &found, &labeled, NULL), TL_OK);
+    assert_false(labeled);
+}
+
+static void two_writers_of_one_name_keep_apart(void **state)
+{
+    const char *path = scratch_path(state, "shared");
+    struct tl_backup_writer *writer;
+    uint64_t bytes;
+
+    assert_int_equal(tl_backup_create(&writer, path, &other.pub, &label, NULL), TL_OK);
+    write_good(path);
+    assert_int_equal(tl_backup_complete(writer, &bytes, NULL), TL_OK);
+    assert_int_equal(tl_backup_publish(writer, path, false, NULL), TL_ERR_CONFLICT);
+    assert_int_equal(tl_backup_publish(writer, scratch_path(state, "second"), false, NULL), TL_OK);
+    tl_backup_drop(writer);
+    assert_int_equal(read_all(path, &key), TL_OK);
+    assert_true(tl_file_exists(scratch_path(state, "second")));
+}
+
+static void what_the_disk_changed_gets_no_name(void **state)
+{
+    const char *path = scratch_path(state, "verified");
+    uint8_t *room = calloc(1, 4 * PIECE);
+    struct tl_backup_writer *writer;
+    uint64_t bytes;
+    FILE *part;
+
+    assert_non_null(room);
+    write_good(path);
+    assert_int_equal(tl_backup_create(&writer, path, &key.pub, &label, NULL), TL_OK);
+    assert_int_equal(tl_backup_put(writer, "large", tl_bytes(room, 4 * PIECE), NULL), TL_OK);
+    part = fopen(scratch_path(state, "verified.part"), "r+b");
+    assert_non_null(part);
+    assert_int_equal(fseek(part, 1000, SEEK_SET), 0);
+    assert_int_equal(fwrite(room, 1, 512, part), 512);
+    assert_int_equal(fclose(part), 0);
+    assert_int_equal(tl_backup_finish(writer, &bytes, NULL), TL_ERR_PROOF);
+    assert_int_equal(read_all(path, &key), TL_OK);
+    free(room);
 }
 
 /* As a disk that is full. */
@@ -185,12 +242,12 @@ static void what_finds_no_room_leaves_the_good_one(void **state)
     write_good(path);
     assert_true(signal(SIGXFSZ, SIG_IGN) != SIG_ERR);
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &little), 0);
-    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL), TL_OK);
+    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL, NULL), TL_OK);
     assert_int_equal(tl_backup_put(writer, "large", tl_bytes(room, 4 * PIECE), &why), TL_ERR_IO);
     assert_non_null(strstr(why.text, part));
     tl_backup_drop(writer);
     /* And one whose last bytes find none. */
-    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL), TL_OK);
+    assert_int_equal(tl_backup_create(&writer, path, &key.pub, NULL, NULL), TL_OK);
     assert_int_equal(tl_backup_put(writer, "large", tl_bytes(room, 199700), NULL), TL_OK);
     assert_int_equal(tl_backup_finish(writer, &bytes, &why), TL_ERR_IO);
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &all), 0);
@@ -277,6 +334,9 @@ int main(void)
         cmocka_unit_test(a_cut_one_is_told),
         cmocka_unit_test(a_changed_one_is_told),
         cmocka_unit_test(a_good_one_stays_until_the_next_is_whole),
+        cmocka_unit_test(the_label_is_read_without_the_key),
+        cmocka_unit_test(two_writers_of_one_name_keep_apart),
+        cmocka_unit_test(what_the_disk_changed_gets_no_name),
         cmocka_unit_test(what_finds_no_room_leaves_the_good_one),
         cmocka_unit_test(a_vault_is_put_aside_as_it_is),
     };

@@ -7,16 +7,20 @@
 #include <sodium/crypto_secretstream_xchacha20poly1305.h>
 #include <string.h>
 
-#define SEALED_AT 64u
-#define STREAM_AT (SEALED_AT + TL_VAULT_SEALED_BYTES)
+#define SEALED_AT   64u
+#define STREAM_AT   (SEALED_AT + TL_VAULT_SEALED_BYTES)
+#define MEMBER_AT   (BACKUP_LABEL_AT + TL_HASH_BYTES)
+#define SEQUENCE_AT (MEMBER_AT + TL_HASH_BYTES)
 
-static const char magic[BACKUP_TO_AT] = "tallystick/backup/v1";
+static const char magic_v1[BACKUP_TO_AT] = "tallystick/backup/v1";
+static const char magic_v2[BACKUP_TO_AT] = "tallystick/backup/v2";
 
 _Static_assert(sizeof(crypto_secretstream_xchacha20poly1305_state) <=
                    sizeof((struct tl_backup_box *)0)->state,
                "a stream's state");
-_Static_assert(STREAM_AT + crypto_secretstream_xchacha20poly1305_HEADERBYTES == BACKUP_HEAD_BYTES,
+_Static_assert(STREAM_AT + crypto_secretstream_xchacha20poly1305_HEADERBYTES == BACKUP_LABEL_AT,
                "a head");
+_Static_assert(SEQUENCE_AT + 8u == BACKUP_HEAD_BYTES, "a label");
 _Static_assert(crypto_secretstream_xchacha20poly1305_ABYTES ==
                    BACKUP_SEALED_BYTES - BACKUP_PIECE_BYTES,
                "what a piece has more");
@@ -27,17 +31,35 @@ static crypto_secretstream_xchacha20poly1305_state *state_of(struct tl_backup_bo
     return (crypto_secretstream_xchacha20poly1305_state *)(void *)box->state;
 }
 
-bool tl_backup_box_is_ours(const uint8_t head[BACKUP_HEAD_BYTES])
+size_t tl_backup_box_head_len(const uint8_t head[BACKUP_LABEL_AT])
 {
-    return memcmp(head, magic, sizeof magic) == 0;
+    if (memcmp(head, magic_v2, sizeof magic_v2) == 0)
+        return BACKUP_HEAD_BYTES;
+    return memcmp(head, magic_v1, sizeof magic_v1) == 0 ? BACKUP_LABEL_AT : 0;
 }
 
-enum tl_status tl_backup_box_make(struct tl_backup_box *box, const struct tl_pubkey *to)
+bool tl_backup_box_label(const uint8_t head[BACKUP_HEAD_BYTES], struct tl_backup_label *label)
+{
+    if (tl_backup_box_head_len(head) != BACKUP_HEAD_BYTES)
+        return false;
+    memcpy(label->ledger.b, head + BACKUP_LABEL_AT, TL_HASH_BYTES);
+    memcpy(label->member.b, head + MEMBER_AT, TL_HASH_BYTES);
+    label->sequence = tl_get_u64be(head + SEQUENCE_AT);
+    return true;
+}
+
+enum tl_status tl_backup_box_make(struct tl_backup_box *box, const struct tl_pubkey *to,
+                                  const struct tl_backup_label *label)
 {
     struct tl_vault_data_key key;
     enum tl_status status;
 
-    memcpy(box->head, magic, sizeof magic);
+    memcpy(box->head, label != NULL ? magic_v2 : magic_v1, BACKUP_TO_AT);
+    if (label != NULL) {
+        memcpy(box->head + BACKUP_LABEL_AT, label->ledger.b, TL_HASH_BYTES);
+        memcpy(box->head + MEMBER_AT, label->member.b, TL_HASH_BYTES);
+        tl_put_u64be(box->head + SEQUENCE_AT, label->sequence);
+    }
     memcpy(box->head + BACKUP_TO_AT, to->b, sizeof to->b);
     tl_random(key.b, sizeof key.b);
     status = tl_vault_seal(box->head + SEALED_AT, &key, to);
@@ -66,9 +88,9 @@ void tl_backup_box_seal(struct tl_backup_box *box, uint8_t *out, struct tl_bytes
     const unsigned char tag = last ? crypto_secretstream_xchacha20poly1305_TAG_FINAL
                                    : crypto_secretstream_xchacha20poly1305_TAG_MESSAGE;
 
-    TL_CHECK(crypto_secretstream_xchacha20poly1305_push(state_of(box), out, NULL, plain.ptr,
-                                                        plain.len, box->head, sizeof box->head,
-                                                        tag) == 0);
+    TL_CHECK(crypto_secretstream_xchacha20poly1305_push(
+                 state_of(box), out, NULL, plain.ptr, plain.len, box->head,
+                 tl_backup_box_head_len(box->head), tag) == 0);
 }
 
 bool tl_backup_box_open(struct tl_backup_box *box, uint8_t *out, struct tl_bytes sealed, bool last)
@@ -78,6 +100,6 @@ bool tl_backup_box_open(struct tl_backup_box *box, uint8_t *out, struct tl_bytes
     return sealed.len >= crypto_secretstream_xchacha20poly1305_ABYTES &&
            crypto_secretstream_xchacha20poly1305_pull(state_of(box), out, NULL, &tag, sealed.ptr,
                                                       sealed.len, box->head,
-                                                      sizeof box->head) == 0 &&
+                                                      tl_backup_box_head_len(box->head)) == 0 &&
            (tag == crypto_secretstream_xchacha20poly1305_TAG_FINAL) == last;
 }

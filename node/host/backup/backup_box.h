@@ -2,9 +2,10 @@
 #ifndef TL_HOST_BACKUP_BOX_H
 #define TL_HOST_BACKUP_BOX_H
 
-#include "tl/keyfile.h"
+#include "tl/backup_file.h"
 
-#define BACKUP_HEAD_BYTES   168u
+#define BACKUP_LABEL_AT     168u /* and the length of a head without a label */
+#define BACKUP_HEAD_BYTES   240u
 #define BACKUP_PIECE_BYTES  65536u
 #define BACKUP_SEALED_BYTES (BACKUP_PIECE_BYTES + 17u)
 #define BACKUP_END_BYTES    40u
@@ -16,9 +17,13 @@ struct tl_backup_box {
     uint64_t state[8];
 };
 
-bool tl_backup_box_is_ours(const uint8_t head[BACKUP_HEAD_BYTES]);
+/* The length of the head that begins with these bytes; 0: it is no backup's. */
+size_t tl_backup_box_head_len(const uint8_t head[BACKUP_LABEL_AT]);
+/* False: the head has no label. */
+bool tl_backup_box_label(const uint8_t head[BACKUP_HEAD_BYTES], struct tl_backup_label *label);
 /* tl_backup_box_make begins a stream and fills the head.  TL_ERR_RANGE: nobody has that key. */
-enum tl_status tl_backup_box_make(struct tl_backup_box *box, const struct tl_pubkey *to);
+enum tl_status tl_backup_box_make(struct tl_backup_box *box, const struct tl_pubkey *to,
+                                  const struct tl_backup_label *label);
 /* tl_backup_box_take begins to read the stream of `box->head`.  TL_ERR_SIGNATURE. */
 enum tl_status tl_backup_box_take(struct tl_backup_box *box, const struct tl_keyfile *key);
 /* `out` has room for 17 bytes more than `plain`. */

@@ -22,19 +22,31 @@ struct tl_backup_reader {
 
 /* ---- whole or not ---- */
 
+static enum tl_status read_head(FILE *file, const char *path, uint8_t head[BACKUP_HEAD_BYTES],
+                                struct tl_why *why)
+{
+    const size_t got = fread(head, 1, BACKUP_HEAD_BYTES, file);
+    const size_t len = got >= BACKUP_LABEL_AT ? tl_backup_box_head_len(head) : 0;
+
+    if (ferror(file) && errno != EISDIR)
+        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", path);
+    return len != 0 && got >= len ? TL_OK
+                                  : tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is no backup", path);
+}
+
 /* A file that is longer or shorter than its own last words say is none, or was cut. */
 static enum tl_status look(FILE *file, const char *path, uint8_t head[BACKUP_HEAD_BYTES],
                            uint64_t *len, struct tl_why *why)
 {
     uint8_t said[8] = {0};
     off_t end;
+    const enum tl_status status = read_head(file, path, head, why);
 
-    if (fread(head, 1, BACKUP_HEAD_BYTES, file) != BACKUP_HEAD_BYTES ||
-        !tl_backup_box_is_ours(head))
-        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is no backup", path);
+    if (status != TL_OK)
+        return status;
     if (fseeko(file, 0, SEEK_END) != 0 || (end = ftello(file)) < 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", path);
-    if (end > (off_t)(BACKUP_HEAD_BYTES + BACKUP_END_BYTES) &&
+    if (end > (off_t)(tl_backup_box_head_len(head) + BACKUP_END_BYTES) &&
         fseeko(file, end - (off_t)BACKUP_END_BYTES, SEEK_SET) == 0)
         (void)!fread(said, 1, sizeof said, file);
     if (tl_get_u64be(said) != (uint64_t)end)
@@ -96,6 +108,22 @@ enum tl_status tl_backup_check(const char *path, struct tl_pubkey *to, struct tl
     return status;
 }
 
+enum tl_status tl_backup_label_read(const char *path, struct tl_backup_label *label, bool *labeled,
+                                    struct tl_why *why)
+{
+    uint8_t head[BACKUP_HEAD_BYTES];
+    FILE *file;
+    enum tl_status status = file_open(&file, path, why);
+
+    *labeled = false;
+    if (status != TL_OK)
+        return status;
+    status = read_head(file, path, head, why);
+    *labeled = status == TL_OK && tl_backup_box_label(head, label);
+    (void)fclose(file);
+    return status;
+}
+
 /* ---- opening ---- */
 
 void tl_backup_close(struct tl_backup_reader *r)
@@ -138,7 +166,8 @@ enum tl_status tl_backup_open(struct tl_backup_reader **out, const char *path,
     status = file_open(&r->file, path, why);
     if (status == TL_OK)
         status = look(r->file, path, r->box.head, &len, why);
-    if (status == TL_OK && fseeko(r->file, (off_t)BACKUP_HEAD_BYTES, SEEK_SET) != 0)
+    if (status == TL_OK &&
+        fseeko(r->file, (off_t)tl_backup_box_head_len(r->box.head), SEEK_SET) != 0)
         status = tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", path);
     if (status == TL_OK)
         status = unlock(r, key, why);
@@ -146,7 +175,7 @@ enum tl_status tl_backup_open(struct tl_backup_reader **out, const char *path,
         tl_backup_close(r);
         return status;
     }
-    r->left = len - BACKUP_HEAD_BYTES - BACKUP_END_BYTES;
+    r->left = len - tl_backup_box_head_len(r->box.head) - BACKUP_END_BYTES;
     *out = r;
     return TL_OK;
 }

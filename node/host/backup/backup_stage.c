@@ -32,6 +32,18 @@ static int drop(const char *path, const struct stat *info, int kind, struct FTW 
     return remove(path);
 }
 
+/* An interrupted backup by root under 0.2.0 left a stage that only root can empty.  The owner of
+ * the directory above can still rename it. */
+static bool move_aside(const char *path)
+{
+    char aside[TL_PATH_MAX];
+    uint32_t salt;
+
+    tl_random(&salt, sizeof salt);
+    return snprintf(aside, sizeof aside, "%s.stale-%08x", path, salt) < (int)sizeof aside &&
+           rename(path, aside) == 0;
+}
+
 static enum tl_status drop_stage(const char *dir, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
@@ -39,9 +51,10 @@ static enum tl_status drop_stage(const char *dir, struct tl_why *why)
 
     if (status != TL_OK || !tl_file_exists(path))
         return status;
-    return nftw(path, drop, OPEN_DIRS, FTW_DEPTH | FTW_PHYS) == 0
-               ? TL_OK
-               : tl_why_errno(why, TL_ERR_IO, "cannot remove \"%s\"", path);
+    if (nftw(path, drop, OPEN_DIRS, FTW_DEPTH | FTW_PHYS) == 0)
+        return TL_OK;
+    status = tl_why_errno(why, TL_ERR_IO, "cannot remove \"%s\"", path);
+    return move_aside(path) ? TL_OK : status;
 }
 
 enum tl_status tl_backup_unstage(const struct tl_backup_places *places, struct tl_why *why)
@@ -119,7 +132,7 @@ static enum tl_status seal_keys(const char *keys, const char *stage, const struc
     if (status == TL_OK)
         status = join(path, stage, TL_BACKUP_KEYS, why);
     if (status == TL_OK)
-        status = tl_backup_create(&writer, path, to, why);
+        status = tl_backup_create(&writer, path, to, NULL, why);
     if (status == TL_OK)
         status = tl_backup_add(writer, TL_BACKUP_KEYS, from, why);
     if (status == TL_OK)

@@ -1,17 +1,22 @@
 /* Entries into pieces, pieces onto the disk.  See tl/backup_file.h. */
+#define _GNU_SOURCE /* renameat2 */
 #include "backup_box.h"
 #include "tl/backup_file.h"
 #include "tl/hash.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
+
+#define PARTS_MAX 10000u
 
 struct tl_backup_writer {
     FILE *file;
     char path[TL_PATH_MAX];
-    char part[TL_PATH_MAX];
+    char part[TL_PATH_MAX]; /* empty once it is published */
     struct tl_hasher sum;
     uint64_t len;
     uint64_t entries;
@@ -33,7 +38,8 @@ void tl_backup_drop(struct tl_backup_writer *w)
 {
     if (w == NULL)
         return;
-    (void)unlink(w->part);
+    if (w->part[0] != '\0')
+        (void)unlink(w->part);
     writer_free(w);
 }
 
@@ -76,8 +82,27 @@ static enum tl_status take(struct tl_backup_writer *w, struct tl_bytes bytes, st
     return status;
 }
 
+/* A file that is there already may be another writer's, or another user's. */
+static enum tl_status open_part(struct tl_backup_writer *w, struct tl_why *why)
+{
+    for (unsigned n = 1; n <= PARTS_MAX; n++) {
+        const int len = n == 1 ? snprintf(w->part, sizeof w->part, "%s.part", w->path)
+                               : snprintf(w->part, sizeof w->part, "%s.%u.part", w->path, n);
+
+        if (len < 0 || len >= (int)sizeof w->part)
+            return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", w->path);
+        w->file = tl_file_open(w->part, TL_FILE_SECRET, false);
+        if (w->file != NULL)
+            return TL_OK;
+        if (errno != EEXIST)
+            break;
+    }
+    return tl_why_errno(why, TL_ERR_IO, "cannot create \"%s\"", w->part);
+}
+
 enum tl_status tl_backup_create(struct tl_backup_writer **out, const char *path,
-                                const struct tl_pubkey *to, struct tl_why *why)
+                                const struct tl_pubkey *to, const struct tl_backup_label *label,
+                                struct tl_why *why)
 {
     struct tl_backup_writer *w = calloc(1, sizeof *w);
     enum tl_status status;
@@ -85,19 +110,15 @@ enum tl_status tl_backup_create(struct tl_backup_writer **out, const char *path,
     *out = NULL;
     if (w == NULL)
         return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to write \"%s\"", path);
-    if (snprintf(w->part, sizeof w->part, "%s.part", path) >= (int)sizeof w->part) {
-        free(w);
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
-    }
     (void)snprintf(w->path, sizeof w->path, "%s", path);
     tl_hasher_init(&w->sum);
-    status = tl_backup_box_make(&w->box, to);
+    status = tl_backup_box_make(&w->box, to, label);
     if (status != TL_OK)
         status = tl_why_set(why, status, "nobody can have the key that the backup is for");
-    else if ((w->file = tl_file_open(w->part, TL_FILE_SECRET, true)) == NULL)
-        status = tl_why_errno(why, TL_ERR_IO, "cannot create \"%s\"", w->part);
+    else
+        status = open_part(w, why);
     if (status == TL_OK)
-        status = emit(w, tl_bytes(w->box.head, sizeof w->box.head), why);
+        status = emit(w, tl_bytes(w->box.head, tl_backup_box_head_len(w->box.head)), why);
     if (status != TL_OK) {
         writer_free(w);
         return status;
@@ -190,19 +211,63 @@ static enum tl_status put_end(struct tl_backup_writer *w, struct tl_why *why)
     return status == TL_OK ? emit(w, tl_bytes(sum.b, sizeof sum.b), why) : status;
 }
 
-enum tl_status tl_backup_finish(struct tl_backup_writer *w, uint64_t *bytes, struct tl_why *why)
+enum tl_status tl_backup_complete(struct tl_backup_writer *w, uint64_t *bytes, struct tl_why *why)
 {
-    enum tl_status status = put_end(w, why);
+    const enum tl_status status = put_end(w, why);
+    struct tl_pubkey to;
 
     *bytes = w->len;
-    if (status == TL_OK && (fflush(w->file) != 0 || fsync(fileno(w->file)) != 0))
-        status = tl_why_errno(why, TL_ERR_IO, "cannot write \"%s\"", w->part);
-    if (status == TL_OK)
-        status = tl_file_rename(w->part, w->path, why);
-    if (status != TL_OK) {
-        tl_backup_drop(w);
+    if (status != TL_OK)
         return status;
-    }
-    writer_free(w);
-    return TL_OK;
+    if (fflush(w->file) != 0 || fsync(fileno(w->file)) != 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot write \"%s\"", w->part);
+    /* So that the check reads the disk and not the cache. */
+    (void)posix_fadvise(fileno(w->file), 0, 0, POSIX_FADV_DONTNEED);
+    return tl_backup_check(w->part, &to, why);
+}
+
+/* Like rename, but fails with EEXIST.  NFS has only links; some FUSE mounts have neither way. */
+static int rename_new(const char *from, const char *to)
+{
+    struct stat info;
+    int failed = renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE);
+
+    if (failed == 0 || errno == EEXIST)
+        return failed;
+    if (link(from, to) == 0)
+        return unlink(from);
+    if (lstat(to, &info) != 0)
+        return rename(from, to);
+    errno = EEXIST;
+    return -1;
+}
+
+static enum tl_status sync_above(const char *path, struct tl_why *why)
+{
+    const char *slash = strrchr(path, '/');
+    char dir[TL_PATH_MAX] = ".";
+
+    if (slash != NULL)
+        (void)snprintf(dir, sizeof dir, "%.*s", (int)(slash - path + 1), path);
+    return tl_dir_sync(dir, why);
+}
+
+enum tl_status tl_backup_publish(struct tl_backup_writer *w, const char *path, bool replace,
+                                 struct tl_why *why)
+{
+    if ((replace ? rename(w->part, path) : rename_new(w->part, path)) != 0)
+        return tl_why_errno(why, errno == EEXIST ? TL_ERR_CONFLICT : TL_ERR_IO,
+                            "cannot rename \"%s\" to \"%s\"", w->part, path);
+    w->part[0] = '\0';
+    return sync_above(path, why);
+}
+
+enum tl_status tl_backup_finish(struct tl_backup_writer *w, uint64_t *bytes, struct tl_why *why)
+{
+    enum tl_status status = tl_backup_complete(w, bytes, why);
+
+    if (status == TL_OK)
+        status = tl_backup_publish(w, w->path, true, why);
+    tl_backup_drop(w);
+    return status;
 }

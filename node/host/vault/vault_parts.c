@@ -175,6 +175,14 @@ static enum tl_status missing(const struct tl_vault_places *p, const struct part
         count > 2 ? dirs[2] : "", p->home);
 }
 
+enum tl_status tl_vault_parts_present(const struct tl_vault_places *p, struct tl_why *why)
+{
+    struct parts s;
+    const enum tl_status st = look(&s, p, why);
+
+    return st == TL_OK && (lacks_vault(&s) || lacks_copy(&s, 0)) ? missing(p, &s, why) : st;
+}
+
 static enum tl_status make_file(const char *dir, const char *file, struct tl_why *why)
 {
     char path[TL_PATH_MAX];

@@ -31,6 +31,10 @@ struct tl_vault_places {
  * ways to mend it. */
 TL_MUST_USE enum tl_status tl_vault_parts_check(const struct tl_vault_places *places, bool first,
                                                 struct tl_why *why);
+/* tl_vault_parts_present changes nothing.  TL_ERR_IO: the vault or the first copy of its keys,
+ * which are what a backup reads, is missing. */
+TL_MUST_USE enum tl_status tl_vault_parts_present(const struct tl_vault_places *places,
+                                                  struct tl_why *why);
 /* tl_vault_parts_heal makes anew what is missing, because somebody has said that it is lost
  * for good; *made counts the parts.  A copy of the keys is filled from the other at the next
  * start.  TL_ERR_CONFLICT: there is a part of another vault in the place. */
