@@ -212,7 +212,7 @@ enum tl_status tl_dossier_check(struct tl_dossier *dossier, struct tl_bytes page
     enum tl_status status = TL_ERR_ENCODING;
 
     *dossier = (struct tl_dossier){0};
-    *why = "the page is damaged: its last line does not match it";
+    *why = "the page was changed since it was written: its last line does not match it";
     if (is_sealed(page)) {
         *why = "the page carries no evidence";
         if (evidence_of(page, &evidence, &len))

@@ -5,10 +5,14 @@
  * off more than was owed) is shown as one line of its own, never folded into another. */
 #include "dossier.h"
 
+#include "dossier_index.h"
+
 #include <string.h>
 
 struct statement {
-    const struct tl_json *leaves;
+    struct tl_dossier_index leaves;   /* by their own number */
+    struct tl_dossier_index voided;   /* findings, by the entry that they void */
+    struct tl_dossier_index interest; /* accruals, by the entry that caused them */
     struct tl_json *postings;
     int64_t balance_minor;
     int64_t over_minor;     /* received and not applied, as far as the leaves say */
@@ -54,10 +58,7 @@ static int64_t first_input(const struct tl_json *row)
 
 static const struct tl_json *leaf_numbered(const struct statement *s, int64_t number)
 {
-    for (size_t i = 0; i < tl_json_count(s->leaves); i++)
-        if (number_of(tl_json_at(s->leaves, i), "leaf") == number)
-            return tl_json_at(s->leaves, i);
-    return NULL;
+    return tl_dossier_index_at(&s->leaves, number, 0);
 }
 
 /* ---- entries without effect ---- */
@@ -93,15 +94,25 @@ static bool voids(const struct tl_json *row, size_t known)
 }
 
 /* The engine said so of this very entry. */
-static bool is_void(const struct statement *s, int64_t entry, size_t known)
+static bool is_void(const struct statement *s, int64_t entry)
 {
-    for (size_t i = 0; i < tl_json_count(s->leaves); i++) {
-        const struct tl_json *row = tl_json_at(s->leaves, i);
+    return tl_dossier_index_at(&s->voided, entry, 0) != NULL;
+}
 
-        if (first_input(row) == entry && voids(row, known))
-            return true;
+static void index_leaves(struct statement *s, const struct tl_json *leaves, size_t known)
+{
+    for (size_t i = 0; i < tl_json_count(leaves); i++) {
+        const struct tl_json *row = tl_json_at(leaves, i);
+
+        tl_dossier_index_add(&s->leaves, number_of(row, "leaf"), row);
+        if (voids(row, known))
+            tl_dossier_index_add(&s->voided, first_input(row), row);
+        if (is(row, "INTEREST_ACCRUED"))
+            tl_dossier_index_add(&s->interest, first_input(row), row);
     }
-    return false;
+    tl_dossier_index_sort(&s->leaves);
+    tl_dossier_index_sort(&s->voided);
+    tl_dossier_index_sort(&s->interest);
 }
 
 /* ---- postings ---- */
@@ -164,8 +175,13 @@ static bool is_interest_of(const struct statement *s, const struct tl_json *row,
 {
     return entry != NULL && is(row, "INTEREST_ACCRUED") &&
            first_input(row) == number_of(entry, "leaf") &&
-           (of_body(row, "amount_minor") < 0) == back &&
-           !is_void(s, number_of(entry, "leaf"), FINDINGS);
+           (of_body(row, "amount_minor") < 0) == back && !is_void(s, number_of(entry, "leaf"));
+}
+
+static const struct tl_json *interest_after(const struct statement *s, const struct tl_json *entry,
+                                            size_t nth)
+{
+    return tl_dossier_index_at(&s->interest, number_of(entry, "leaf"), nth);
 }
 
 static bool is_judgment(const struct tl_json *row)
@@ -176,10 +192,11 @@ static bool is_judgment(const struct tl_json *row)
 /* The court's figures take the place of all before them. */
 static void post_judgment(struct statement *s, const struct tl_json *row)
 {
-    for (size_t i = 0; i < tl_json_count(s->leaves); i++)
-        if (is_interest_of(s, tl_json_at(s->leaves, i), row, false))
-            post(s, tl_json_at(s->leaves, i), "Interest",
-                 of_body(tl_json_at(s->leaves, i), "amount_minor"));
+    const struct tl_json *interest;
+
+    for (size_t i = 0; (interest = interest_after(s, row, i)) != NULL; i++)
+        if (is_interest_of(s, interest, row, false))
+            post(s, interest, "Interest", of_body(interest, "amount_minor"));
     post(s, row, is(row, "JUDGMENT") ? "Judgment: as the court found" : "Judgment vacated",
          buckets_sum(row) - s->balance_minor);
 }
@@ -196,10 +213,11 @@ static void post_interest(struct statement *s, const struct tl_json *row)
 static void post_service(struct statement *s, const struct tl_json *row)
 {
     int64_t less = of_body(row, "excess_minor");
+    const struct tl_json *interest;
 
-    for (size_t i = 0; i < tl_json_count(s->leaves); i++)
-        if (is_interest_of(s, tl_json_at(s->leaves, i), row, true))
-            less += of_body(tl_json_at(s->leaves, i), "amount_minor");
+    for (size_t i = 0; (interest = interest_after(s, row, i)) != NULL; i++)
+        if (is_interest_of(s, interest, row, true))
+            less += of_body(interest, "amount_minor");
     if (less > 0)
         post(s, row, "Interest above what may be asked in service", -less);
 }
@@ -215,7 +233,7 @@ static void post_entry(struct statement *s, const struct tl_json *row)
 {
     const struct tl_json *body = tl_json_get(row, "body");
 
-    if (is_void(s, number_of(row, "leaf"), FINDINGS))
+    if (is_void(s, number_of(row, "leaf")))
         return;
     if (is(row, "AGREEMENT"))
         post(s, row, "Principal", of_body(row, "principal_minor"));
@@ -299,7 +317,7 @@ static void post_allocation_first(struct statement *s, const struct tl_json *row
 
 static void post_entry_first(struct statement *s, const struct tl_json *row)
 {
-    if (is_void(s, number_of(row, "leaf"), FINDINGS_FIRST))
+    if (is_void(s, number_of(row, "leaf")))
         return;
     if (is(row, "AGREEMENT"))
         post(s, row, "Principal", of_body(row, "principal_minor"));
@@ -369,13 +387,17 @@ static struct tl_json *buckets_of(const struct tl_case *c)
 void tl_dossier_postings(struct tl_json *model, const struct tl_case *c,
                          const struct tl_json *leaves, enum tl_edition edition)
 {
-    struct statement s = {.leaves = leaves, .postings = tl_json_array()};
+    struct statement s = {.postings = tl_json_array()};
     struct tl_json *statement = tl_json_object();
     int64_t owed = tl_case_balance(c);
     uint32_t decimals;
 
+    index_leaves(&s, leaves, edition == TL_EDITION_NOW ? FINDINGS : FINDINGS_FIRST);
     for (size_t i = 0; i < tl_json_count(leaves); i++)
         (edition == TL_EDITION_NOW ? post_leaf : post_leaf_first)(&s, tl_json_at(leaves, i));
+    tl_dossier_index_free(&s.leaves);
+    tl_dossier_index_free(&s.voided);
+    tl_dossier_index_free(&s.interest);
     tl_json_set_int(statement, "currency", c->currency);
     tl_json_set_str(statement, "currency_code", tl_dossier_currency(c->currency, &decimals));
     tl_json_set_int(statement, "decimals", decimals);

@@ -911,6 +911,7 @@ struct event { /* a leaf of the case */
     int64_t date;
     struct view source, citation, body; /* source: an entry's reference, a decision's rule */
     const struct author *author;
+    const struct event *effects, *next_effect; /* the decisions it caused, oldest first */
     struct b32 hash;
 };
 
@@ -954,6 +955,8 @@ static void read_case(struct claim *c, struct view value)
 static void keep_event(const struct author *author, const struct shown *s, const struct b32 *leaf)
 {
     hold(page.events < EVENTS_MAX, "there are more leaves than this program can hold");
+    hold(page.events == 0 || page.event[page.events - 1].index < s->index,
+         "the leaves are out of order");
     page.event[page.events++] =
         (struct event){.index = s->index, .leaf = s->bytes, .author = author, .hash = *leaf};
 }
@@ -1038,7 +1041,7 @@ static struct header check_case(struct view file, struct genesis *g, struct clai
              (c->absent != 0) == (c->kind == ABSENCE),
          "the receipt is of an unknown format");
     hold(equal(hash_of("tallystick/casereceipt/v1", (struct view){file.at, file.len - 32}), &check),
-         "the receipt is damaged: its check does not match its bytes");
+         "the receipt was changed since it was written: its check does not match its bytes");
     struct header h = check_state(&s, receipt, g);
     hold(s.key.len == 17 && s.key.at[0] == 'c' && same(after(s.key, 1), c->id),
          "the record proven is not this case's");
@@ -1795,10 +1798,15 @@ static int64_t signed_of(struct view value)
 
 static struct event *event_at(uint64_t index)
 {
-    for (size_t i = 0; i < page.events; i++)
-        if (page.event[i].index == index)
-            return &page.event[i];
-    return NULL;
+    size_t low = 0, high = page.events;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (page.event[middle].index < index)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < page.events && page.event[low].index == index ? &page.event[low] : NULL;
 }
 
 static void read_event(struct event *e)
@@ -2084,8 +2092,8 @@ static int64_t interest_by(const struct event *e, const struct event *cause, boo
 /* A court's figures stand for all before them, interest up to that day too. */
 static void post_judgment(const struct event *e)
 {
-    for (size_t i = 0; i < page.events; i++)
-        post(&page.event[i], "Interest", interest_by(&page.event[i], e, false));
+    for (const struct event *effect = e->effects; effect != NULL; effect = effect->next_effect)
+        post(effect, "Interest", interest_by(effect, e, false));
     post(e, e->type->code == TYPE_JUDGMENT ? "Judgment: as the court found" : "Judgment vacated",
          in_all(e) - account.balance);
 }
@@ -2100,8 +2108,8 @@ static void post_interest(const struct event *e)
 static void post_service(const struct event *e)
 {
     int64_t less = number_of(e, "excess_minor");
-    for (size_t i = 0; i < page.events; i++)
-        less += interest_by(&page.event[i], e, true);
+    for (const struct event *effect = e->effects; effect != NULL; effect = effect->next_effect)
+        less += interest_by(effect, e, true);
     if (less > 0)
         post(e, "Interest above what may be asked in service", -less);
 }
@@ -2465,10 +2473,13 @@ static void read_events(void)
 {
     for (size_t i = 0; i < page.events; i++)
         read_event(&page.event[i]);
-    for (size_t i = 0; i < page.events; i++) {
+    for (size_t i = page.events; i-- > 0;) {
         struct event *cause = page.event[i].has_cause ? event_at(page.event[i].cause) : NULL;
-        if (cause != NULL && voids(&page.event[i]))
-            cause->is_void = true;
+        if (cause == NULL)
+            continue;
+        cause->is_void = voids(&page.event[i]) || cause->is_void;
+        page.event[i].next_effect = cause->effects;
+        cause->effects = &page.event[i];
     }
 }
 
@@ -2513,7 +2524,8 @@ static void verify_dossier(struct view file, struct genesis *g)
     page.left = rest;
     (void)sodium_bin2hex(hex, sizeof hex, sum.b, sizeof sum.b);
     (void)snprintf(line, sizeof line, "<!-- sha256 %s -->\n", hex);
-    hold(take_prefix(&last, line) && last.len == 0, "the page is damaged: see its last line");
+    hold(take_prefix(&last, line) && last.len == 0,
+         "the page was changed since it was written: see its last line");
     while (rest.len != 0 && !take_prefix(&rest, "href=\"data:application/octet-stream;base64,"))
         rest = after(rest, 1);
     hold(take_until(&rest, '"', &text), "the page carries no evidence");

@@ -680,7 +680,8 @@ static void no_byte_of_a_dossier_is_free(void **state)
     assert_no_byte_is_free(A_DOSSIER, (uint8_t *)dossier.page.text, dossier.page.len);
     tl_dossier_free(&dossier);
     made = claim_made(TL_CLAIM_STATE, 0, 7);
-    assert_refused(A_DOSSIER, made.ptr, made.len, "the page is damaged: see its last line");
+    assert_refused(A_DOSSIER, made.ptr, made.len,
+                   "the page was changed since it was written: see its last line");
 }
 
 /* ---- checkpoints ---- */
