@@ -62,40 +62,6 @@ bool tl_interchange_other(struct tl_bytes line)
             all_within(tl_bytes(line.ptr, 2), '0', '9'));
 }
 
-/* ---- one after the other ---- */
-
-/* Another record of a known kind stands right behind the first: no line ends parted them. */
-void tl_interchange_begin(struct tl_interchange_rest *rest, struct tl_bytes text)
-{
-    const struct tl_interchange_field *first = tl_interchange_record(text);
-    size_t length = first != NULL ? tl_interchange_length(first) : 0;
-
-    *rest = (struct tl_interchange_rest){.text = text};
-    rest->lineless = first != NULL && text.len > length &&
-                     memchr(text.ptr, '\n', text.len - 1u) == NULL &&
-                     tl_interchange_record(tl_bytes(text.ptr + length, text.len - length)) != NULL;
-}
-
-bool tl_interchange_next(struct tl_interchange_rest *rest, struct tl_bytes *record)
-{
-    const uint8_t *end = rest->text.len > 0 ? memchr(rest->text.ptr, '\n', rest->text.len) : NULL;
-    size_t len = end != NULL ? (size_t)(end - rest->text.ptr) : rest->text.len;
-    const struct tl_interchange_field *found =
-        rest->lineless ? tl_interchange_record(rest->text) : NULL;
-    size_t over = end != NULL;
-
-    if (rest->text.len == 0)
-        return false;
-    if (found != NULL && len > tl_interchange_length(found)) {
-        len = tl_interchange_length(found);
-        over = 0;
-    }
-    *record = tl_bytes(rest->text.ptr, len);
-    rest->text = tl_bytes(rest->text.ptr + len + over, rest->text.len - len - over);
-    rest->number++;
-    return true;
-}
-
 /* ---- fields ---- */
 
 /* The field's bytes without blanks around them; what is missing is empty. */

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include <cmocka.h>
 
@@ -203,6 +204,34 @@ static void other_kinds_are_told_from_what_is_no_record(void **state)
     assert_false(tl_interchange_other(tl_bytes_str("CTRL")));
 }
 
+static clock_t split_cost(size_t records)
+{
+    size_t length = tl_interchange_length(tl_interchange_record(tl_bytes_str("APDT")));
+    char *text = malloc(records * length);
+    struct tl_interchange_rest rest;
+    struct tl_bytes record;
+    clock_t start;
+
+    assert_non_null(text);
+    (void)memset(text, ' ', records * length);
+    for (size_t i = 0; i < records; i++)
+        (void)memcpy(text + i * length, "APDT ", 5);
+    start = clock();
+    tl_interchange_begin(&rest, tl_bytes(text, records * length));
+    while (tl_interchange_next(&rest, &record))
+        assert_int_equal(record.len, length);
+    assert_int_equal(rest.number, records);
+    free(text);
+    return clock() - start;
+}
+
+/* Sixteen times the records; a search through the rest for each costs 256 times as much. */
+static void a_file_without_line_ends_is_split_in_linear_time(void **state)
+{
+    (void)state;
+    assert_true(split_cost(64000) <= 48 * split_cost(4000) + CLOCKS_PER_SEC / 10);
+}
+
 static void who_sends_comes_first(void **state)
 {
     (void)state;
@@ -218,6 +247,7 @@ int main(void)
         cmocka_unit_test(requests_stand_where_the_note_says),
         cmocka_unit_test(records_without_line_ends_are_told_apart),
         cmocka_unit_test(other_kinds_are_told_from_what_is_no_record),
+        cmocka_unit_test(a_file_without_line_ends_is_split_in_linear_time),
         cmocka_unit_test(who_sends_comes_first),
         cmocka_unit_test(values_are_what_their_places_hold),
     };
