@@ -9,6 +9,11 @@
 
 #define READ_BYTES 131072u
 
+_Static_assert(TL_CSV_ROW_MAX == 65536u && TL_CSV_FIELDS_MAX == 512u, "messages state these");
+const char tl_csv_too_long[] = "row is too long: the limit is 65536 bytes, so shorten its cells";
+const char tl_csv_too_wide[] =
+    "row has too many fields: the limit is 512 columns, so remove unused ones";
+
 /* Lines go to libcsv one at a time: only so do we know where a row began, and
  * can start over at the right line when one is malformed. */
 struct reader {
@@ -82,7 +87,7 @@ static void row_done(struct reader *r)
         field[i] = tl_bytes(r->cell + from, r->end[i] - from);
         from = r->end[i];
     }
-    r->status = r->wide ? r->sink->bad(r->sink->context, &row, "row has too many fields")
+    r->status = r->wide ? r->sink->bad(r->sink->context, &row, tl_csv_too_wide)
                         : r->sink->row(r->sink->context, &row);
     row_start(r);
 }
@@ -164,10 +169,10 @@ static void take_line(struct reader *r, const uint8_t *text, size_t len)
         if (r->raw_len == 0) {
             (void)memcpy(r->raw, text, sizeof r->raw);
             r->raw_len = sizeof r->raw;
-            row_bad(r, "row is too long");
+            row_bad(r, tl_csv_too_long);
             return;
         }
-        row_bad(r, "quote is never closed");
+        row_bad(r, "quote is never closed, or the row is longer than the limit of 65536 bytes");
         take_line(r, text, len);
         return;
     }
@@ -246,7 +251,8 @@ enum tl_status tl_csv_stream(const struct tl_csv_source *source, char delimiter,
 static bool is_plain(struct tl_bytes field)
 {
     for (size_t i = 0; i < field.len; i++)
-        if (field.ptr[i] == '\0' || strchr(",\"\r\n", field.ptr[i]) != NULL)
+        if (field.ptr[i] <= ',' &&
+            (field.ptr[i] == '\0' || strchr(",\"\r\n", field.ptr[i]) != NULL))
             return false;
     return field.len == 0 || (field.ptr[0] != ' ' && field.ptr[field.len - 1] != ' ');
 }

@@ -9,11 +9,12 @@
 #define TL_CSV_ROWS_H
 
 #include "tl/bytes.h"
+#include "tl/input_limits.h"
 #include "tl/status.h"
 
-/* A row longer than this is malformed: most likely a quote never closed. */
-#define TL_CSV_ROW_MAX    65536u
-#define TL_CSV_FIELDS_MAX 512u
+/* What `bad` gets, by these addresses, for a row past TL_CSV_ROW_MAX or TL_CSV_FIELDS_MAX. */
+extern const char tl_csv_too_long[];
+extern const char tl_csv_too_wide[];
 
 struct tl_csv_row {
     size_t line; /* where it begins, from 1 */

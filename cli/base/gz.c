@@ -1,17 +1,24 @@
 /* Reads files by zlib, which tells gzip from plain text. */
 #include "gz.h"
 
+#include "expansion.h"
 #include "mem.h"
 
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
 #include <zlib.h>
 
 struct tl_gz {
     gzFile file;
+    uint64_t file_bytes; /* 0: a pipe or device */
+    uint64_t read_bytes;
 };
 
 enum tl_status tl_gz_open(struct tl_gz **out, const char *path)
 {
     gzFile file = gzopen(path, "rb");
+    struct stat about;
 
     *out = NULL;
     if (file == NULL)
@@ -19,21 +26,46 @@ enum tl_status tl_gz_open(struct tl_gz **out, const char *path)
     (void)gzbuffer(file, 1u << 17);
     *out = tl_mem_new(1, sizeof **out);
     (*out)->file = file;
+    if (stat(path, &about) == 0 && S_ISREG(about.st_mode))
+        (*out)->file_bytes = (uint64_t)about.st_size;
     return TL_OK;
 }
 
-enum tl_status tl_gz_read(struct tl_gz *gz, void *into, size_t *len)
+/* The ratio is taken of what was consumed so far, so a large file is refused as early as a small
+ * one. */
+static enum tl_status size_check(const struct tl_gz *gz, struct tl_why *why)
 {
-    int got = gzread(gz->file, into, (unsigned)*len);
-    int error = Z_OK;
+    z_off_t consumed = gzoffset(gz->file);
 
-    *len = got > 0 ? (size_t)got : 0;
-    if (got > 0)
-        return TL_OK;
+    return tl_expansion_check(consumed > 0 ? (uint64_t)consumed : 0, gz->read_bytes,
+                              "check that it is the right file, and unpack it with gunzip first",
+                              why);
+}
+
+enum tl_status tl_gz_read(struct tl_gz *gz, void *into, size_t *len, struct tl_why *why)
+{
+    size_t room = *len;
+    int error = Z_OK;
+    int got;
+    enum tl_status status = tl_expansion_check(0, gz->file_bytes, "", why);
+
+    *len = 0;
+    if (status != TL_OK)
+        return status;
+    errno = 0;
+    got = gzread(gz->file, into, (unsigned)room);
+    if (got > 0) {
+        *len = (size_t)got;
+        gz->read_bytes += *len;
+        return size_check(gz, why);
+    }
     (void)gzerror(gz->file, &error);
     if (error == Z_ERRNO)
-        return TL_ERR_IO;
-    return got < 0 || (error != Z_OK && error != Z_STREAM_END) ? TL_ERR_CORRUPT : TL_OK;
+        return tl_why_set(why, TL_ERR_IO, "it cannot be read: %s",
+                          errno != 0 ? strerror(errno) : "is it a directory?");
+    if (got < 0 || (error != Z_OK && error != Z_STREAM_END))
+        return tl_why_set(why, TL_ERR_CORRUPT, "the compressed file is damaged or cut short");
+    return TL_OK;
 }
 
 void tl_gz_close(struct tl_gz *gz)

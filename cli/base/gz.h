@@ -8,14 +8,17 @@
 
 #include "tl/bytes.h"
 #include "tl/status.h"
+#include "tl/why.h"
 
 struct tl_gz;
 
 /* TL_ERR_IO: cannot be opened (errno says why). */
 TL_MUST_USE enum tl_status tl_gz_open(struct tl_gz **out, const char *path);
 /* tl_gz_read fills *len (its value on entry is the room); 0 is the end.
- * TL_ERR_CORRUPT: the compressed data is damaged or cut short. */
-TL_MUST_USE enum tl_status tl_gz_read(struct tl_gz *gz, void *into, size_t *len);
+ * TL_ERR_CORRUPT: the compressed data is damaged or cut short.  TL_ERR_LIMIT: the content is too
+ * large (expansion.h).  *why does not name the file. */
+TL_MUST_USE enum tl_status tl_gz_read(struct tl_gz *gz, void *into, size_t *len,
+                                      struct tl_why *why);
 void tl_gz_close(struct tl_gz *gz);
 
 #endif

@@ -3,6 +3,8 @@
 
 #include "mem.h"
 
+#include "tl/input_limits.h"
+
 #include <jansson.h>
 #include <string.h>
 
@@ -159,6 +161,12 @@ struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len)
     json_error_t error;
     json_t *value = json_loadb((const char *)text.ptr, text.len, JSON_REJECT_DUPLICATES, &error);
 
+    if (value == NULL && json_error_code(&error) == json_error_stack_overflow) {
+        (void)snprintf(why, why_len,
+                       "line %d, column %d: nested too deeply: the limit is %u; check the brackets",
+                       error.line, error.column, TL_JSON_DEPTH_MAX);
+        return NULL;
+    }
     if (value == NULL) {
         (void)snprintf(why, why_len, "line %d, column %d: %s", error.line, error.column,
                        error.text);

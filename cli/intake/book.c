@@ -1,6 +1,7 @@
 /* A workbook and the rows of its sheets. */
 #include "book.h"
 
+#include "base/expansion.h"
 #include "base/mem.h"
 #include "book_parts.h"
 #include "xml_part.h"
@@ -15,9 +16,8 @@ enum tl_status tl_book_open(struct tl_book **out, uint8_t *data, size_t len, str
 
     *out = NULL;
     book->data = data;
-    status = tl_zip_open(&book->zip, tl_bytes(data, len));
-    if (status != TL_OK)
-        status = tl_why_set(why, status, "the workbook is damaged or cut short");
+    book->data_len = len;
+    status = tl_zip_open(&book->zip, tl_bytes(data, len), why);
     if (status == TL_OK)
         status = tl_book_parts(book, why);
     if (status == TL_OK)
@@ -74,6 +74,9 @@ struct reading {
     const struct tl_book_style *style;
     const struct tl_csv_sink *sink;
     struct tl_xml_sink *xml;
+    struct tl_why *why;
+    uint64_t expanded; /* bytes that the cells so far would take as CSV */
+    size_t widest;     /* row so far: readers get the later ones filled up to the header */
     size_t line;
     size_t column; /* of the cell in hand, from 0 */
     size_t cell_style;
@@ -92,12 +95,21 @@ struct reading {
 static void put(struct reading *r, struct tl_bytes text)
 {
     if (text.len > TL_CSV_ROW_MAX - r->len) {
-        r->fault = "row is too long";
+        r->fault = tl_csv_too_long;
         return;
     }
     if (text.len > 0)
         (void)memcpy(r->text + r->len, text.ptr, text.len);
     r->len += text.len;
+    r->expanded += text.len;
+}
+
+static enum tl_status expansion_check(const struct reading *r)
+{
+    return tl_expansion_check(r->book->data_len, r->expanded,
+                              "its cells repeat long texts or are far apart: remove those columns, "
+                              "or save the sheet as CSV",
+                              r->why);
 }
 
 static void row_begin(struct reading *r, const char *const *attributes)
@@ -178,13 +190,13 @@ static void value_settle(struct reading *r)
 static void cell_end(struct reading *r)
 {
     value_settle(r);
+    r->xml->status = expansion_check(r);
     if (r->formula && r->len == r->value_at && !is_kind(r, "str"))
         r->fault = "a formula has no value: open the workbook, save it and try again";
     if (r->len == r->value_at)
         return;
     if (r->column >= TL_CSV_FIELDS_MAX || r->column < r->count) {
-        r->fault =
-            r->column < r->count ? "two cells stand in one place" : "row has too many fields";
+        r->fault = r->column < r->count ? "two cells stand in one place" : tl_csv_too_wide;
         r->len = r->value_at;
         return;
     }
@@ -200,6 +212,11 @@ static void row_end(struct reading *r)
     struct tl_csv_row row = {r->line, r->count, field, TL_BYTES_NONE};
     size_t from = 0;
 
+    r->widest = r->count > r->widest ? r->count : r->widest;
+    r->expanded += r->count > 0 ? r->widest : 0;
+    r->xml->status = expansion_check(r);
+    if (r->xml->status != TL_OK)
+        return;
     for (size_t i = 0; i < r->count; i++) {
         field[i] = tl_bytes(r->text + from, r->end[i] - from);
         from = r->end[i];
@@ -259,6 +276,7 @@ enum tl_status tl_book_rows(struct tl_book *book, size_t sheet, const struct tl_
     r->style = style;
     r->sink = sink;
     r->xml = &xml;
+    r->why = why;
     r->column = SIZE_MAX;
     status = book->sheet[sheet].part != NULL
                  ? tl_xml_read(book->zip, book->sheet[sheet].part, &xml, why)

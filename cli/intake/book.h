@@ -8,6 +8,7 @@
  * refuse.
  *
  * The archive lies in memory, its sheets are streamed; texts that cells share are held.
+ * TL_ERR_LIMIT: the workbook is past one of tl/input_limits.h.
  * One thread per book.  Ownership: tl_book_close. */
 #ifndef TL_BOOK_H
 #define TL_BOOK_H
@@ -15,9 +16,6 @@
 #include "base/csv_rows.h"
 
 #include "tl/why.h"
-
-#define TL_BOOK_BYTES_MAX (256u << 20)
-#define TL_BOOK_TEXTS_MAX (256u << 20) /* that cells share */
 
 /* How a reader wants what is no text. */
 struct tl_book_style {

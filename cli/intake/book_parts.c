@@ -6,8 +6,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STYLES_MAX 65536u /* Excel's own limit */
-#define SHEETS_MAX 1024u
+struct parts {
+    struct tl_book *book;
+    struct tl_xml_sink xml;
+    struct tl_why *why;
+    bool cells;     /* inside of cellXfs */
+    bool sorted;    /* the date formats before the first cellXfs */
+    size_t formats; /* how many those are */
+};
+
+/* False ends the reading: a sheet or style that was left out would give wrong values. */
+static bool has_space(struct parts *p, size_t count, unsigned limit, const char *what)
+{
+    if (count < limit)
+        return true;
+    p->xml.status = tl_why_set(p->why, TL_ERR_LIMIT,
+                               "the workbook has more than %u %s, the limit; save the sheet as CSV",
+                               limit, what);
+    return false;
+}
 
 static char *copy(const char *text)
 {
@@ -29,13 +46,14 @@ static void ignore_close(void *context, const char *name)
 
 static void on_workbook(void *context, const char *name, const char *const *attributes)
 {
-    struct tl_book *book = context;
+    struct parts *p = context;
+    struct tl_book *book = p->book;
     const char *state = tl_xml_get(attributes, "state");
 
     if (strcmp(name, "workbookPr") == 0)
         book->since_1904 = says_yes(tl_xml_get(attributes, "date1904"));
-    if (strcmp(name, "sheet") != 0 || book->sheets == SHEETS_MAX ||
-        tl_xml_get(attributes, "name") == NULL)
+    if (strcmp(name, "sheet") != 0 || tl_xml_get(attributes, "name") == NULL ||
+        !has_space(p, book->sheets, TL_BOOK_SHEETS_MAX, "sheets"))
         return;
     book->sheet =
         tl_mem_grow(book->sheet, &book->sheets_cap, book->sheets + 1u, sizeof *book->sheet);
@@ -71,7 +89,7 @@ static bool ends_with(const char *text, const char *end)
 
 static void on_relation(void *context, const char *name, const char *const *attributes)
 {
-    struct tl_book *book = context;
+    struct tl_book *book = ((struct parts *)context)->book;
     const char *type = tl_xml_get(attributes, "Type");
     const char *target = tl_xml_get(attributes, "Target");
     const char *id = tl_xml_get(attributes, "Id");
@@ -82,18 +100,15 @@ static void on_relation(void *context, const char *name, const char *const *attr
         book->strings_part = part_path(target);
     if (ends_with(type, "/styles") && book->styles_part == NULL)
         book->styles_part = part_path(target);
-    for (size_t i = 0; ends_with(type, "/worksheet") && i < book->sheets; i++)
+    if (!ends_with(type, "/worksheet"))
+        return;
+    for (size_t i = 0; i < book->sheets; i++)
         if (book->sheet[i].id != NULL && book->sheet[i].part == NULL &&
             strcmp(book->sheet[i].id, id) == 0)
             book->sheet[i].part = part_path(target);
 }
 
 /* ---- styles.xml ---- */
-
-struct styles {
-    struct tl_book *book;
-    bool cells; /* inside of cellXfs */
-};
 
 bool tl_book_format_is_date(const char *code)
 {
@@ -130,39 +145,59 @@ static uint32_t number_of(const char *text)
     return text != NULL ? (uint32_t)strtoul(text, NULL, 10) : 0;
 }
 
-static bool shows_date(const struct tl_book *book, uint32_t format)
+static int by_number(const void *left, const void *right)
 {
-    for (size_t i = 0; i < book->date_formats; i++)
-        if (book->date_format[i] == format)
-            return true;
-    return built_in_date(format);
+    uint32_t a = *(const uint32_t *)left;
+    uint32_t b = *(const uint32_t *)right;
+
+    return (a > b) - (a < b);
+}
+
+/* Formats that come later belong to conditional formatting, not to cells. */
+static void cells_begin(struct parts *p)
+{
+    p->cells = true;
+    if (p->sorted)
+        return;
+    p->sorted = true;
+    p->formats = p->book->date_formats;
+    if (p->formats > 1)
+        qsort(p->book->date_format, p->formats, sizeof *p->book->date_format, by_number);
+}
+
+static bool shows_date(const struct parts *p, uint32_t format)
+{
+    return built_in_date(format) ||
+           (p->formats > 0 &&
+            bsearch(&format, p->book->date_format, p->formats, sizeof format, by_number) != NULL);
 }
 
 static void on_style(void *context, const char *name, const char *const *attributes)
 {
-    struct styles *s = context;
+    struct parts *s = context;
     struct tl_book *book = s->book;
     uint32_t format = number_of(tl_xml_get(attributes, "numFmtId"));
     const char *code = tl_xml_get(attributes, "formatCode");
 
     if (strcmp(name, "numFmt") == 0 && code != NULL && tl_book_format_is_date(code) &&
-        book->date_formats < STYLES_MAX) {
+        has_space(s, book->date_formats, TL_BOOK_STYLES_MAX, "date formats")) {
         book->date_format = tl_mem_grow(book->date_format, &book->date_formats_cap,
                                         book->date_formats + 1u, sizeof *book->date_format);
         book->date_format[book->date_formats++] = format;
     }
     if (strcmp(name, "cellXfs") == 0)
-        s->cells = true;
-    if (strcmp(name, "xf") == 0 && s->cells && book->styles < STYLES_MAX) {
+        cells_begin(s);
+    if (strcmp(name, "xf") == 0 && s->cells &&
+        has_space(s, book->styles, TL_BOOK_STYLES_MAX, "cell styles")) {
         book->is_date =
             tl_mem_grow(book->is_date, &book->styles_cap, book->styles + 1u, sizeof *book->is_date);
-        book->is_date[book->styles++] = shows_date(book, format);
+        book->is_date[book->styles++] = shows_date(s, format);
     }
 }
 
 static void on_style_end(void *context, const char *name)
 {
-    struct styles *s = context;
+    struct parts *s = context;
 
     if (strcmp(name, "cellXfs") == 0)
         s->cells = false;
@@ -191,18 +226,18 @@ static enum tl_status name_other(const struct tl_book *book, struct tl_why *why)
 
 enum tl_status tl_book_parts(struct tl_book *book, struct tl_why *why)
 {
-    struct styles styles = {book, false};
-    struct tl_xml_sink workbook = {on_workbook, ignore_close, NULL, book, TL_OK};
-    struct tl_xml_sink relations = {on_relation, ignore_close, NULL, book, TL_OK};
-    struct tl_xml_sink looks = {on_style, on_style_end, NULL, &styles, TL_OK};
+    struct parts p = {.book = book, .why = why};
     enum tl_status status;
 
     if (!tl_zip_has(book->zip, "xl/workbook.xml"))
         return name_other(book, why);
-    status = tl_xml_read(book->zip, "xl/workbook.xml", &workbook, why);
+    p.xml = (struct tl_xml_sink){on_workbook, ignore_close, NULL, &p, TL_OK};
+    status = tl_xml_read(book->zip, "xl/workbook.xml", &p.xml, why);
+    p.xml = (struct tl_xml_sink){on_relation, ignore_close, NULL, &p, TL_OK};
     if (status == TL_OK)
-        status = tl_xml_read(book->zip, "xl/_rels/workbook.xml.rels", &relations, why);
+        status = tl_xml_read(book->zip, "xl/_rels/workbook.xml.rels", &p.xml, why);
+    p.xml = (struct tl_xml_sink){on_style, on_style_end, NULL, &p, TL_OK};
     if (status == TL_OK && book->styles_part != NULL)
-        status = tl_xml_read(book->zip, book->styles_part, &looks, why);
+        status = tl_xml_read(book->zip, book->styles_part, &p.xml, why);
     return status;
 }

@@ -14,6 +14,7 @@ struct tl_book_sheet {
 
 struct tl_book {
     uint8_t *data;
+    size_t data_len;
     struct tl_zip *zip;
     struct tl_book_sheet *sheet;
     size_t sheets;

@@ -33,6 +33,13 @@ static void on_close(void *context, const char *name)
         t->phonetic = false;
     if (strcmp(name, "si") != 0)
         return;
+    if (book->texts == TL_BOOK_STRINGS_MAX) {
+        t->xml->status = tl_why_set(
+            t->why, TL_ERR_LIMIT,
+            "the workbook has more than %u shared strings, the limit; save the sheet as CSV",
+            TL_BOOK_STRINGS_MAX);
+        return;
+    }
     book->text_end =
         tl_mem_grow(book->text_end, &book->texts_cap, book->texts + 1u, sizeof *book->text_end);
     book->text_end[book->texts++] = book->text_len;
@@ -46,10 +53,11 @@ static void on_text(void *context, struct tl_bytes text)
     if (!t->in_text || text.len == 0)
         return;
     if (text.len > TL_BOOK_TEXTS_MAX - book->text_len) {
-        t->xml->status = tl_why_set(t->why, TL_ERR_LIMIT,
-                                    "the workbook has more than %u MiB of text; save the sheet as "
-                                    "CSV",
-                                    TL_BOOK_TEXTS_MAX >> 20);
+        t->xml->status = tl_why_set(
+            t->why, TL_ERR_LIMIT,
+            "the workbook has more than %u MiB of shared strings, the limit; save the sheet as "
+            "CSV",
+            TL_BOOK_TEXTS_MAX >> 20);
         return;
     }
     book->text = tl_mem_grow(book->text, &book->text_cap, book->text_len + text.len, 1);

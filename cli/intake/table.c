@@ -47,11 +47,13 @@ enum tl_status tl_table_read(const char *path, const struct tl_table_wants *want
 {
     struct tl_table_found own;
     struct tl_table_rows rows = {
-        .wants = wants, .sink = sink, .found = found != NULL ? found : &own};
+        .wants = wants, .sink = sink, .why = why, .found = found != NULL ? found : &own};
     struct tl_text *text;
     enum tl_status status = tl_text_open(&text, path, why);
 
     *rows.found = (struct tl_table_found){0};
+    if (status == TL_OK && !tl_text_is_archive(text))
+        status = tl_table_measure(path, wants, why);
     if (status == TL_OK)
         status = tl_text_is_archive(text) ? archive_read(text, &rows, why)
                                           : tl_table_text(text, &rows, why);

@@ -12,6 +12,9 @@
  *   between: "Total", "Summe", "Saldo" with cells left empty, a single cell in a wide table.
  * What was not plain is said on stderr in one line; `found` has it for programs.
  *
+ * A file past a limit (tl/input_limits.h) ends with TL_ERR_LIMIT.  A text file is measured first,
+ * so the sink gets no row of it; a pipe or a workbook is measured as it is read.
+ *
  * Memory does not grow with the file.  One thread per call. */
 #ifndef TL_TABLE_H
 #define TL_TABLE_H
@@ -24,6 +27,7 @@ struct tl_table_wants {
     const char *sheet;          /* of a workbook; NULL: the one that has the table */
     struct tl_book_style style; /* how its dates and numbers are to come */
     char delimiter;             /* the likely one, tried first; 0: a comma */
+    size_t lines_max;           /* 0: TL_TABLE_LINES_MAX */
     bool headless;              /* no row names the columns: all are handed over */
     bool quiet;                 /* says nothing: the file is read once more */
     /* How many of the wanted columns a row names; of a headless file: 1 when a row has as many

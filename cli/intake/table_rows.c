@@ -9,6 +9,12 @@
 
 #define SEARCH_LINES 200u
 
+/* A sheet numbers its own rows, and may give them all one number. */
+static enum tl_status search_on(struct tl_table_search *s, const struct tl_csv_row *row)
+{
+    return ++s->rows < SEARCH_LINES && row->line < SEARCH_LINES ? TL_OK : TL_ERR_EARLY;
+}
+
 enum tl_status tl_table_search_row(void *search, const struct tl_csv_row *row)
 {
     struct tl_table_search *s = search;
@@ -18,15 +24,13 @@ enum tl_status tl_table_search_row(void *search, const struct tl_csv_row *row)
         s->most = names;
         s->line = row->line;
     }
-    return row->line < SEARCH_LINES ? TL_OK : TL_ERR_EARLY;
+    return search_on(s, row);
 }
 
 enum tl_status tl_table_search_bad(void *search, const struct tl_csv_row *row, const char *why)
 {
-    (void)search;
-    (void)row;
     (void)why;
-    return TL_OK;
+    return search_on(search, row);
 }
 
 /* ---- the rows from there on ---- */
@@ -85,12 +89,31 @@ static bool is_none(const struct tl_table_rows *r, const struct tl_csv_row *row)
     return !r->wants->headless && (sum_of(row->raw) == r->header || tl_total_row(row, &r->table));
 }
 
+enum tl_status tl_table_lines_check(const struct tl_table_wants *wants, size_t lines,
+                                    struct tl_why *why)
+{
+    size_t max = wants->lines_max != 0 ? wants->lines_max : TL_TABLE_LINES_MAX;
+
+    return lines <= max
+               ? TL_OK
+               : tl_why_set(why, TL_ERR_LIMIT,
+                            "it has more than %zu rows, the limit for this kind of file; split it",
+                            max);
+}
+
+static enum tl_status count_row(struct tl_table_rows *r, const struct tl_csv_row *row)
+{
+    r->rows++;
+    return tl_table_lines_check(r->wants, r->rows > row->line ? r->rows : row->line, r->why);
+}
+
 enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
 {
     struct tl_table_rows *r = rows;
+    enum tl_status status = count_row(r, row);
 
-    if (row->line < r->found->header_line || tl_total_blank(row))
-        return TL_OK;
+    if (status != TL_OK || row->line < r->found->header_line || tl_total_blank(row))
+        return status;
     if (r->text != NULL && tl_text_broken(r->text) && !tl_utf8_ok(row->raw))
         return r->sink->bad(r->sink->context, row,
                             "bytes that are no letters, in a file that is UTF-8 elsewhere");
@@ -107,8 +130,15 @@ enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
 enum tl_status tl_table_rows_bad(void *rows, const struct tl_csv_row *row, const char *why)
 {
     struct tl_table_rows *r = rows;
+    enum tl_status status = count_row(r, row);
 
-    return row->line < r->found->header_line ? TL_OK : r->sink->bad(r->sink->context, row, why);
+    if (status != TL_OK || row->line < r->found->header_line)
+        return status;
+    /* No header was found, and this may be why: later rows would only be refused one by one. */
+    if (r->found->header_line == 0 && r->table.columns == 0 &&
+        (why == tl_csv_too_long || why == tl_csv_too_wide))
+        return tl_why_set(r->why, TL_ERR_LIMIT, "line %zu: %s", row->line, why);
+    return r->sink->bad(r->sink->context, row, why);
 }
 
 size_t tl_table_names_any(void *context, const struct tl_csv_row *row)

@@ -3,6 +3,7 @@
 #include "table_parts.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 struct beginning {
     struct tl_bytes text;
@@ -53,6 +54,45 @@ static void find_beginning(struct tl_bytes text, const struct tl_table_wants *wa
     if (wants->headless)
         found->header_line = sep != '\0' ? 2 : 1;
 }
+
+/* ---- limits ---- */
+
+static size_t line_ends(const uint8_t *text, size_t len)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < len; i++)
+        count += text[i] == '\n';
+    return count;
+}
+
+/* Counting lines is many times faster than taking rows, so a refusal comes in seconds. */
+enum tl_status tl_table_measure(const char *path, const struct tl_table_wants *wants,
+                                struct tl_why *why)
+{
+    uint8_t piece[16384];
+    struct tl_why own = {""};
+    struct tl_text *text;
+    struct stat about;
+    size_t lines = 0;
+    size_t got = 1;
+    enum tl_status status;
+
+    if (stat(path, &about) != 0 || !S_ISREG(about.st_mode))
+        return TL_OK;
+    status = tl_text_open(&text, path, &own);
+    while (status == TL_OK && got > 0) {
+        got = sizeof piece;
+        status = tl_text_read(text, piece, &got);
+        lines += line_ends(piece, got);
+        if (status == TL_OK && got > 0)
+            status = tl_table_lines_check(wants, lines + (piece[got - 1u] != '\n'), &own);
+    }
+    tl_text_close(text);
+    return status == TL_ERR_LIMIT ? tl_why_set(why, status, "%s", own.text) : TL_OK;
+}
+
+/* ---- the rows ---- */
 
 static enum tl_status text_read(void *context, void *into, size_t *len)
 {

@@ -41,15 +41,10 @@ static enum tl_status raw_fill(struct tl_text *t)
 {
     while (t->raw_len < RAW_BYTES && !t->ended) {
         size_t got = RAW_BYTES - t->raw_len;
-        enum tl_status status;
+        enum tl_status status = tl_gz_read(t->gz, t->raw + t->raw_len, &got, t->why);
 
-        errno = 0;
-        status = tl_gz_read(t->gz, t->raw + t->raw_len, &got);
-        if (status == TL_ERR_CORRUPT)
-            return tl_why_set(t->why, status, "the compressed file is damaged or cut short");
         if (status != TL_OK)
-            return tl_why_set(t->why, status, "it cannot be read: %s",
-                              errno != 0 ? strerror(errno) : "is it a directory?");
+            return status;
         t->raw_len += got;
         t->ended = got == 0;
     }
@@ -310,11 +305,12 @@ enum tl_status tl_text_archive(struct tl_text *text, size_t max, uint8_t **data,
         (void)memcpy(*data + *len, text->raw, text->raw_len);
         *len += text->raw_len;
         text->raw_len = 0;
-        status = *len > max ? tl_why_set(text->why, TL_ERR_LIMIT,
-                                         "a workbook of more than %zu MiB is not read; save the "
-                                         "sheet as CSV",
-                                         max >> 20)
-                            : raw_fill(text);
+        status = *len > max
+                     ? tl_why_set(text->why, TL_ERR_LIMIT,
+                                  "the workbook is larger than the limit of %zu MiB; save the "
+                                  "sheet as CSV",
+                                  max >> 20)
+                     : raw_fill(text);
     }
     if (status != TL_OK)
         tl_mem_free(*data);
@@ -370,7 +366,10 @@ static enum tl_status take_all(struct tl_text *text, size_t max, char **data, si
         status = tl_text_read(text, *data + *len, &got);
         *len += got;
         if (*len > max)
-            status = tl_why_set(why, TL_ERR_LIMIT, "it is longer than the %zu bytes allowed", max);
+            status = tl_why_set(why, TL_ERR_LIMIT,
+                                "it is longer than the %zu bytes allowed, the limit for this kind "
+                                "of file; check that it is the right file, or split it",
+                                max);
     }
     if (status == TL_OK)
         *len = without_returns(*data, *len);

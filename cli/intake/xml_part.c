@@ -10,6 +10,8 @@ struct parsing {
     XML_Parser parser;
     struct tl_xml_sink *sink;
     struct tl_why *why;
+    size_t depth;
+    size_t pending; /* bytes fed since the last event */
 };
 
 static const char *plain(const char *name)
@@ -19,27 +21,43 @@ static const char *plain(const char *name)
     return colon != NULL ? colon + 1 : name;
 }
 
+/* The sink, or NULL once it has ended the reading. */
+static struct tl_xml_sink *on_event(struct parsing *p)
+{
+    p->pending = 0;
+    return p->sink->status == TL_OK ? p->sink : NULL;
+}
+
 static void XMLCALL on_open(void *context, const XML_Char *name, const XML_Char **attributes)
 {
-    struct tl_xml_sink *sink = ((struct parsing *)context)->sink;
+    struct parsing *p = context;
+    struct tl_xml_sink *sink = on_event(p);
 
-    if (sink->status == TL_OK)
+    p->depth++;
+    if (sink != NULL && p->depth > TL_XML_DEPTH_MAX)
+        sink->status = tl_why_set(p->why, TL_ERR_LIMIT,
+                                  "the workbook's XML is nested deeper than the limit of %u "
+                                  "levels; save the sheet as CSV",
+                                  TL_XML_DEPTH_MAX);
+    else if (sink != NULL)
         sink->open(sink->context, plain(name), (const char *const *)attributes);
 }
 
 static void XMLCALL on_close(void *context, const XML_Char *name)
 {
-    struct tl_xml_sink *sink = ((struct parsing *)context)->sink;
+    struct parsing *p = context;
+    struct tl_xml_sink *sink = on_event(p);
 
-    if (sink->status == TL_OK)
+    p->depth--;
+    if (sink != NULL)
         sink->close(sink->context, plain(name));
 }
 
 static void XMLCALL on_text(void *context, const XML_Char *text, int len)
 {
-    struct tl_xml_sink *sink = ((struct parsing *)context)->sink;
+    struct tl_xml_sink *sink = on_event(context);
 
-    if (sink->status == TL_OK && sink->text != NULL)
+    if (sink != NULL && sink->text != NULL)
         sink->text(sink->context, tl_bytes(text, (size_t)len));
 }
 
@@ -68,15 +86,24 @@ static enum tl_status feed(struct parsing *p, struct tl_bytes piece, bool last)
                                    : tl_why_set(p->why, TL_ERR_CORRUPT, "the workbook is damaged");
 }
 
+/* expat holds an unfinished tag in memory, and scans it again with every piece. */
 static enum tl_status take(void *context, struct tl_bytes piece)
 {
-    return feed(context, piece, false);
+    struct parsing *p = context;
+
+    if (p->pending > TL_XML_TAG_MAX)
+        return tl_why_set(
+            p->why, TL_ERR_LIMIT,
+            "the workbook has an XML tag longer than the limit of %u MiB; save the sheet as CSV",
+            TL_XML_TAG_MAX >> 20);
+    p->pending += piece.len;
+    return feed(p, piece, false);
 }
 
 enum tl_status tl_xml_read(struct tl_zip *zip, const char *part, struct tl_xml_sink *sink,
                            struct tl_why *why)
 {
-    struct parsing p = {XML_ParserCreate(NULL), sink, why};
+    struct parsing p = {.parser = XML_ParserCreate(NULL), .sink = sink, .why = why};
     enum tl_status status;
 
     if (p.parser == NULL)

@@ -9,9 +9,11 @@
 
 struct tl_zip {
     zip_t *archive;
+    uint64_t packed;   /* bytes of the archive */
+    uint64_t unpacked; /* of all parts so far, each time one is read */
 };
 
-enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data)
+enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
 {
     zip_source_t *source = zip_source_buffer_create(data.ptr, data.len, 0, NULL);
     zip_t *archive = source != NULL ? zip_open_from_source(source, ZIP_RDONLY, NULL) : NULL;
@@ -20,10 +22,17 @@ enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data)
     if (archive == NULL) {
         if (source != NULL)
             zip_source_free(source);
-        return TL_ERR_CORRUPT;
+        return tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged or cut short");
+    }
+    if (zip_get_num_entries(archive, 0) > (zip_int64_t)TL_ZIP_PARTS_MAX) {
+        zip_discard(archive);
+        return tl_why_set(why, TL_ERR_LIMIT,
+                          "the workbook has more than %u parts, the limit; save the sheet as CSV",
+                          TL_ZIP_PARTS_MAX);
     }
     *out = tl_mem_new(1, sizeof **out);
     (*out)->archive = archive;
+    (*out)->packed = data.len;
     return TL_OK;
 }
 
@@ -37,19 +46,42 @@ bool tl_zip_has(struct tl_zip *zip, const char *part)
     return place_of(zip, part) >= 0;
 }
 
-static enum tl_status size_check(struct tl_zip *zip, zip_uint64_t place, struct tl_why *why)
+static enum tl_status size_check(struct tl_zip *zip, zip_uint64_t place, uint64_t *size,
+                                 struct tl_why *why)
 {
     zip_stat_t info;
 
     if (zip_stat_index(zip->archive, place, 0, &info) != 0 || (info.valid & ZIP_STAT_SIZE) == 0 ||
         (info.valid & ZIP_STAT_COMP_SIZE) == 0)
         return tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged");
-    if (info.size > TL_ZIP_PART_MAX ||
-        (info.size > TL_ZIP_RATIO_FROM && info.size / TL_ZIP_RATIO_MAX > info.comp_size))
+    if (info.size > TL_ZIP_PART_MAX)
         return tl_why_set(why, TL_ERR_LIMIT,
-                          "unpacked, a part of the workbook would have %llu MiB; save the sheet as "
-                          "CSV",
-                          (unsigned long long)(info.size >> 20));
+                          "unpacked, a part of the workbook would have %llu MiB: the limit is %u "
+                          "MiB; save the sheet as CSV",
+                          (unsigned long long)(info.size >> 20), (unsigned)(TL_ZIP_PART_MAX >> 20));
+    if (info.size > TL_ZIP_RATIO_FROM && info.size / TL_ZIP_RATIO_MAX > info.comp_size)
+        return tl_why_set(why, TL_ERR_LIMIT,
+                          "unpacked, a part of the workbook would have %llu MiB: the limit is %u "
+                          "times its compressed size; save the sheet as CSV",
+                          (unsigned long long)(info.size >> 20), TL_ZIP_RATIO_MAX);
+    *size = info.size;
+    return TL_OK;
+}
+
+/* Many sheets, or one part under many names, add up.  The sheet with the table is read twice. */
+static enum tl_status total_add(struct tl_zip *zip, uint64_t bytes, struct tl_why *why)
+{
+    zip->unpacked += bytes;
+    if (zip->unpacked > TL_ZIP_TOTAL_MAX)
+        return tl_why_set(why, TL_ERR_LIMIT,
+                          "the sheets of the workbook unpack to more than the limit of %u GiB; "
+                          "name one with --sheet, or save it as CSV",
+                          (unsigned)(TL_ZIP_TOTAL_MAX >> 30));
+    if (zip->unpacked > TL_EXPANSION_FROM && zip->unpacked / 2u / TL_ZIP_RATIO_MAX > zip->packed)
+        return tl_why_set(why, TL_ERR_LIMIT,
+                          "the sheets of the workbook unpack to more than the limit of %u times "
+                          "its size; name one with --sheet, or save it as CSV",
+                          TL_ZIP_RATIO_MAX);
     return TL_OK;
 }
 
@@ -58,9 +90,10 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
                            struct tl_why *why)
 {
     zip_int64_t place = place_of(zip, part);
+    uint64_t size = 0;
     enum tl_status status =
         place < 0 ? tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged: it has no %s", part)
-                  : size_check(zip, (zip_uint64_t)place, why);
+                  : size_check(zip, (zip_uint64_t)place, &size, why);
     zip_file_t *file;
     uint8_t *piece;
     uint64_t seen = 0;
@@ -75,9 +108,11 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
     while (status == TL_OK && got > 0) {
         got = zip_fread(file, piece, PIECE_BYTES);
         seen += got > 0 ? (uint64_t)got : 0;
-        if (got < 0 || seen > TL_ZIP_PART_MAX)
+        if (got < 0 || seen > size)
             status = tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged");
-        else if (got > 0)
+        else
+            status = total_add(zip, (uint64_t)got, why);
+        if (status == TL_OK && got > 0)
             status = take(context, tl_bytes(piece, (size_t)got));
     }
     tl_mem_free(piece);

@@ -6,20 +6,18 @@
 #define TL_ZIP_FILE_H
 
 #include "tl/bytes.h"
+#include "tl/input_limits.h"
 #include "tl/status.h"
 #include "tl/why.h"
 
 #include <stdbool.h>
 
-#define TL_ZIP_PART_MAX (UINT64_C(1) << 30)
-/* Sheets shrink to a twentieth, with blank rows to a hundredth; bombs to a thousandth. */
-#define TL_ZIP_RATIO_MAX  300u
-#define TL_ZIP_RATIO_FROM (UINT64_C(1) << 24)
-
 struct tl_zip;
 
-/* tl_zip_open borrows `data` until tl_zip_close.  TL_ERR_CORRUPT: no whole archive. */
-TL_MUST_USE enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data);
+/* tl_zip_open borrows `data` until tl_zip_close.  TL_ERR_CORRUPT: no whole archive;
+ * TL_ERR_LIMIT: too many parts. */
+TL_MUST_USE enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data,
+                                       struct tl_why *why);
 bool tl_zip_has(struct tl_zip *zip, const char *part);
 /* tl_zip_read hands a part over piece by piece until `take` answers other than TL_OK. */
 TL_MUST_USE enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,

@@ -31,7 +31,10 @@ static enum tl_status parts_read(struct tl_map *map, const struct tl_yaml_node *
         size_t before = open != NULL ? (size_t)(open - rest.ptr) : rest.len;
 
         if (value->parts + 2u > TL_MAP_PARTS_MAX)
-            return tl_yaml_fail(&map->doc, node, TL_ERR_LIMIT, why, "text has too many {columns}");
+            return tl_yaml_fail(&map->doc, node, TL_ERR_LIMIT, why,
+                                "text has too many {columns}: the limit is %u columns and pieces "
+                                "of text together; join some in the file",
+                                TL_MAP_PARTS_MAX);
         if (before > 0) {
             *part = (struct tl_map_part){.literal = tl_bytes(rest.ptr, before), .column = -1};
             value->parts++;

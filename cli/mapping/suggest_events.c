@@ -31,7 +31,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     if (row->field[g->column].len == 0 || has_word(s, row->field[g->column]))
         return TL_OK;
     if (s->events == TL_SUGGEST_EVENTS_MAX)
-        return TL_ERR_LIMIT;
+        return TL_ERR_EARLY;
     s->event[s->events++] =
         tl_mem_copy((const char *)row->field[g->column].ptr, row->field[g->column].len);
     return TL_OK;
@@ -75,5 +75,5 @@ enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
     status = tl_table_read(path, wants, &sink, NULL, why);
     if (status == TL_OK)
         suggest->event_column = (int)g.column;
-    return status == TL_ERR_LIMIT ? TL_OK : status; /* so many are no events */
+    return status == TL_ERR_EARLY ? TL_OK : status; /* so many are no events */
 }

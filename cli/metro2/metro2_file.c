@@ -51,6 +51,7 @@ static void window_settle(struct tl_metro2_file *file, size_t from)
 static enum tl_status refill(struct tl_metro2_file *file)
 {
     size_t from = file->len - file->at;
+    struct tl_why why = {""};
     size_t len;
     enum tl_status status;
 
@@ -59,9 +60,9 @@ static enum tl_status refill(struct tl_metro2_file *file)
     file->at = 0;
     while (file->len < TL_METRO2_WINDOW && !file->ended) {
         len = TL_METRO2_WINDOW - file->len;
-        status = tl_gz_read(file->gz, file->window + file->len, &len);
+        status = tl_gz_read(file->gz, file->window + file->len, &len, &why);
         if (status != TL_OK) {
-            (void)tl_fail(status, NULL, "cannot read '%s' to its end", file->path);
+            (void)tl_fail(status, NULL, "cannot read '%s' to its end: %s", file->path, why.text);
             return status;
         }
         file->ended = len == 0;

@@ -76,6 +76,13 @@ struct said {
     int32_t sent_on; /* of a letter or mail; TL_DATE_NONE: not known yet */
 };
 
+struct tl_result_taken {
+    size_t line;
+    char reference[TL_GIVEN_REFERENCE];
+    uint8_t outcome;
+    int32_t sent_on;
+};
+
 struct reading {
     struct tl_results *results;
     struct tl_result_columns columns;
@@ -376,17 +383,15 @@ static void read_reference(struct reading *r, const struct tl_csv_row *row)
 /* Believed once the entries are on the ledger: until then tl_results_done has it. */
 static void note_result(const struct reading *r)
 {
-    struct tl_json *row = tl_json_object();
+    struct tl_results *results = r->results;
+    struct tl_result_taken *row;
 
-    tl_json_set_int(row, "line", (int64_t)r->said.line);
-    tl_json_set_str(row, "reference", r->said.reference);
-    tl_json_set_str(row, "result",
-                    r->said.outcome == RETURNED ? "returned"
-                    : r->said.outcome == SENT   ? "sent"
-                                                : "called");
-    if (r->said.outcome >= SENT)
-        tl_json_set_int(row, "sent_on", r->said.sent_on);
-    tl_json_add(r->results->taken, row);
+    results->taken = tl_mem_grow(results->taken, &results->taken_cap, results->taken_count + 1u,
+                                 sizeof *results->taken);
+    row = &results->taken[results->taken_count++];
+    *row = (struct tl_result_taken){
+        .line = r->said.line, .outcome = r->said.outcome, .sent_on = r->said.sent_on};
+    (void)memcpy(row->reference, r->said.reference, sizeof row->reference);
 }
 
 static enum tl_status take_said(struct reading *r)
@@ -464,8 +469,11 @@ static enum tl_status take_bad(void *context, const struct tl_csv_row *row, cons
 enum tl_status tl_results_read(struct tl_results *results, const char *path, struct tl_why *why)
 {
     struct reading *r = tl_mem_new(1, sizeof *r);
-    const struct tl_table_wants wants = {
-        .sheet = results->sheet, .style = {NULL, '.'}, .names = names, .context = results};
+    const struct tl_table_wants wants = {.sheet = results->sheet,
+                                         .style = {NULL, '.'},
+                                         .lines_max = TL_RESULTS_LINES_MAX,
+                                         .names = names,
+                                         .context = results};
     const struct tl_csv_sink sink = {take_row, take_bad, r};
     enum tl_status status;
 
@@ -474,7 +482,8 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
     r->attempts = tl_json_object();
     r->sent_on = tl_json_object();
     results->rejects = tl_json_array();
-    results->taken = tl_json_array();
+    /* One snapshot for all rows: else each query locks and unlocks the file. */
+    tl_db_script(results->given, "BEGIN");
     status = tl_table_read(path, &wants, &sink, NULL, why);
     if (status == TL_OK && !r->headed)
         status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
@@ -482,6 +491,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
         r->said = r->back[i];
         status = take_said(r);
     }
+    tl_db_script(results->given, "COMMIT");
     if (status == TL_OK)
         tl_batch_order(&results->batch);
     tl_json_free(r->attempts);
@@ -492,9 +502,9 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
 }
 
 /* By line: what the contract denied of it is not on the ledger. */
-static bool *denied_lines(const struct tl_faults *faults, int64_t last)
+static bool *denied_lines(const struct tl_faults *faults, size_t last)
 {
-    bool *denied = tl_mem_new((size_t)last + 1u, sizeof *denied);
+    bool *denied = tl_mem_new(last + 1u, sizeof *denied);
 
     for (size_t i = 0; i < faults->count; i++)
         if (faults->item[i].type == TL_DECISION_DENIED && faults->item[i].line <= last)
@@ -502,44 +512,36 @@ static bool *denied_lines(const struct tl_faults *faults, int64_t last)
     return denied;
 }
 
-static int64_t line_of(const struct tl_json *row)
-{
-    int64_t line = 0;
-
-    (void)tl_json_number(tl_json_get(row, "line"), &line);
-    return line;
-}
-
 /* What came back stays so, also when the list that sent it is taken once more. */
-static void keep_result(struct tl_db *db, const struct tl_json *row)
+static void keep_result(struct tl_db *db, const struct tl_result_taken *row)
 {
-    struct tl_cell cells[] = {tl_cell_text(tl_json_chars(tl_json_get(row, "result"))),
-                              tl_cell_text(tl_json_chars(tl_json_get(row, "reference")))};
-    int64_t day;
+    const char *result = row->outcome == RETURNED ? "returned"
+                         : row->outcome == SENT   ? "sent"
+                                                  : "called";
+    struct tl_cell cells[] = {tl_cell_text(result), tl_cell_text(row->reference)};
 
     tl_db_put(db, "UPDATE given SET result = ? WHERE reference = ? AND result IS NOT 'returned'",
               cells, 2);
-    if (!tl_json_number(tl_json_get(row, "sent_on"), &day))
+    if (row->outcome < SENT)
         return;
-    cells[0] = tl_cell_int(day);
+    cells[0] = tl_cell_int(row->sent_on);
     tl_db_put(db, "INSERT OR REPLACE INTO given_sent (day, reference) VALUES (?, ?)", cells, 2);
 }
 
 enum tl_status tl_results_done(struct tl_results *results, const struct tl_faults *faults,
                                struct tl_why *why)
 {
-    size_t count = tl_json_count(results->taken);
-    int64_t last = 0;
+    size_t last = 0;
     bool *denied;
 
-    for (size_t i = 0; i < count; i++)
-        if (line_of(tl_json_at(results->taken, i)) > last)
-            last = line_of(tl_json_at(results->taken, i));
+    for (size_t i = 0; i < results->taken_count; i++)
+        if (results->taken[i].line > last)
+            last = results->taken[i].line;
     denied = denied_lines(faults, last);
     tl_db_begin(results->given);
-    for (size_t i = 0; i < count; i++)
-        if (!denied[line_of(tl_json_at(results->taken, i))])
-            keep_result(results->given, tl_json_at(results->taken, i));
+    for (size_t i = 0; i < results->taken_count; i++)
+        if (!denied[results->taken[i].line])
+            keep_result(results->given, &results->taken[i]);
     tl_db_script(results->given, "COMMIT");
     tl_mem_free(denied);
     return tl_db_status(results->given, why);
@@ -549,7 +551,7 @@ void tl_results_free(struct tl_results *results)
 {
     tl_batch_free(&results->batch);
     tl_json_free(results->rejects);
-    tl_json_free(results->taken);
+    tl_mem_free(results->taken);
     tl_db_close(results->given);
     results->given = NULL;
 }

@@ -25,11 +25,14 @@ struct tl_results {
     struct tl_batch batch; /* what is to be recorded */
     uint64_t rows;
     uint64_t rejected;
-    struct tl_json *rejects; /* line and reason of each */
-    struct tl_json *taken;   /* references with their result, and the line that says it */
+    struct tl_json *rejects;       /* line and reason of each */
+    struct tl_result_taken *taken; /* the rows that were accepted */
+    size_t taken_count;
+    size_t taken_cap;
 };
 
-/* tl_results_read makes the batch; owned until tl_results_free. */
+/* tl_results_read makes the batch; owned until tl_results_free.  TL_ERR_LIMIT: the file has more
+ * than TL_RESULTS_LINES_MAX rows. */
 TL_MUST_USE enum tl_status tl_results_read(struct tl_results *results, const char *path,
                                            struct tl_why *why);
 /* tl_results_done notes that the rows' steps have their result, once the batch is on the ledger;

@@ -11,7 +11,7 @@ tl_room(tl_host
             include/tl/tlscert.h include/tl/tls_pin.h include/tl/yaml.h include/tl/packing.h include/tl/store_rocksdb.h include/tl/logline.h
             include/tl/clock.h include/tl/api.h include/tl/authors.h include/tl/vault_box.h include/tl/vault_record.h include/tl/vault_keys.h
             include/tl/vault_parts.h include/tl/watchers.h include/tl/vault_store.h include/tl/access_log.h
-            include/tl/backup_file.h include/tl/backup_stage.h
+            include/tl/backup_file.h include/tl/backup_stage.h include/tl/input_limits.h
     LINK tl_ledger
     PRIVATE_LINK RocksDB::rocksdb-shared PkgConfig::YAML PkgConfig::CRYPTO PkgConfig::LZ4 nng::nng Threads::Threads)
 

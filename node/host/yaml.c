@@ -9,8 +9,7 @@
 #include <string.h>
 #include <yaml.h>
 
-#define KEYS_PER_MAP_MAX 4096u
-#define CHUNK_BYTES      65536u
+#define CHUNK_BYTES 65536u
 
 /* The tree's memory: chunks that are freed together. */
 struct chunk {
@@ -79,6 +78,13 @@ static enum tl_status fail_at(const struct builder *b, yaml_mark_t mark, enum tl
                       mark.column + 1, what);
 }
 
+static enum tl_status limit_at(const struct builder *b, yaml_mark_t mark, const char *what,
+                               unsigned limit, const char *remedy)
+{
+    return tl_why_set(b->why, TL_ERR_LIMIT, "%s:%zu:%zu: %s: the limit is %u; %s", b->doc->name,
+                      mark.line + 1, mark.column + 1, what, limit, remedy);
+}
+
 static bool copy_text(struct builder *b, const yaml_event_t *event, struct tl_bytes *out)
 {
     const size_t len = event->data.scalar.length;
@@ -108,8 +114,9 @@ static enum tl_status add_key(struct builder *b, struct frame *frame, const yaml
                               event->start_mark.column + 1, (const char *)frame->key.ptr,
                               child->key_line);
     }
-    if (frame->node->count >= KEYS_PER_MAP_MAX)
-        return fail_at(b, event->start_mark, TL_ERR_LIMIT, "too many keys in one map");
+    if (frame->node->count >= TL_YAML_KEYS_MAX)
+        return limit_at(b, event->start_mark, "too many keys in one map", TL_YAML_KEYS_MAX,
+                        "remove some, or split the file");
     frame->key_line = (uint32_t)event->start_mark.line + 1;
     frame->key_column = (uint32_t)event->start_mark.column + 1;
     frame->has_key = true;
@@ -135,7 +142,8 @@ static void link_child(struct frame *frame, struct tl_yaml_node *node)
 static enum tl_status open_frame(struct builder *b, struct tl_yaml_node *node, yaml_mark_t mark)
 {
     if (b->depth == TL_YAML_DEPTH_MAX)
-        return fail_at(b, mark, TL_ERR_LIMIT, "nested too deeply");
+        return limit_at(b, mark, "nested too deeply", TL_YAML_DEPTH_MAX,
+                        "check the indentation and brackets");
     b->stack[b->depth++] = (struct frame){.node = node};
     return TL_OK;
 }
@@ -145,7 +153,8 @@ static enum tl_status add_node(struct builder *b, const yaml_event_t *event, enu
     struct tl_yaml_node *node;
 
     if (++b->nodes > TL_YAML_NODES_MAX)
-        return fail_at(b, event->start_mark, TL_ERR_LIMIT, "too many values");
+        return limit_at(b, event->start_mark, "too many values", TL_YAML_NODES_MAX,
+                        "remove some, or split the file");
     node = take(&b->chunks, sizeof *node);
     if (node == NULL)
         return fail_at(b, event->start_mark, TL_ERR_NO_MEMORY, "out of memory");
@@ -256,8 +265,10 @@ enum tl_status tl_yaml_parse(struct tl_yaml *doc, const char *name, struct tl_by
 
     *doc = (struct tl_yaml){NULL, NULL, NULL};
     if (text.len > TL_YAML_BYTES_MAX)
-        return tl_why_set(why, TL_ERR_LIMIT, "%s: longer than the %u bytes allowed", name,
-                          TL_YAML_BYTES_MAX);
+        return tl_why_set(
+            why, TL_ERR_LIMIT,
+            "%s: longer than the %u bytes allowed, the limit for YAML; shorten or split it", name,
+            TL_YAML_BYTES_MAX);
     copy = take(&b.chunks, strlen(name) + 1);
     if (copy == NULL)
         return tl_why_set(why, TL_ERR_NO_MEMORY, "%s: out of memory", name);

@@ -110,7 +110,9 @@ static void too_many_fields(void **state)
     (void)state;
     (void)memset(text, ',', 600);
     (void)memcpy(text + 600, "\nx,y\n", 6);
-    assert_string_equal(rows_of(text), "1!row has too many fields;2:x|y;");
+    assert_string_equal(
+        rows_of(text),
+        "1!row has too many fields: the limit is 512 columns, so remove unused ones;2:x|y;");
 }
 
 static void a_row_that_is_too_long_is_one(void **state)
@@ -122,7 +124,9 @@ static void a_row_that_is_too_long_is_one(void **state)
     (void)memset(text, '9', len);
     (void)memcpy(text, "h\n", 2);
     (void)memcpy(text + len, "\nx,y\n", 6);
-    assert_string_equal(rows_of(text), "1:h;2!row is too long;3:x|y;");
+    assert_string_equal(
+        rows_of(text),
+        "1:h;2!row is too long: the limit is 65536 bytes, so shorten its cells;3:x|y;");
     free(text);
 }
 
@@ -131,7 +135,7 @@ static void a_quote_that_never_closes_in_a_long_file(void **state)
     size_t len = 200000;
     char *text = malloc(len + 1u);
     size_t at = (size_t)snprintf(text, len, "h\n\"open\n");
-    char want[32];
+    char want[128];
 
     (void)state;
     while (at + 3 < len) {
@@ -142,7 +146,9 @@ static void a_quote_that_never_closes_in_a_long_file(void **state)
     said[0] = '\0';
     /* Only the beginning fits into `said`; that the right lines go on is enough. */
     (void)rows_of(text);
-    (void)snprintf(want, sizeof want, "1:h;2!quote is never closed;3:7");
+    (void)snprintf(
+        want, sizeof want,
+        "1:h;2!quote is never closed, or the row is longer than the limit of 65536 bytes;3:7");
     assert_memory_equal(said, want, strlen(want));
     free(text);
 }
@@ -157,7 +163,7 @@ static enum tl_status gz_text(const char *path, char *text, size_t cap)
 
     while (status == TL_OK && got > 0) {
         got = cap - at - 1u;
-        status = tl_gz_read(gz, text + at, &got);
+        status = tl_gz_read(gz, text + at, &got, NULL);
         at += got;
     }
     text[at] = '\0';

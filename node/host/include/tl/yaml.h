@@ -6,7 +6,7 @@
  * that was written, never guessed to be a number, a date or a boolean ("no" and
  * "1e3" stay words; tl_yaml_int and its sisters read on demand).  Refused:
  * anchors and aliases, tags, a key twice in one map, a key that is not a scalar,
- * a second document, invalid UTF-8, and anything beyond the bounds below.
+ * a second document, invalid UTF-8, and anything beyond tl/input_limits.h.
  *
  * Ownership: tl_yaml_free frees the whole tree; every node and text borrows from
  * it.  The source text may go away after parsing.  One thread per tree.
@@ -16,11 +16,8 @@
 #define TL_YAML_H
 
 #include "tl/bytes.h"
+#include "tl/input_limits.h"
 #include "tl/why.h"
-
-#define TL_YAML_BYTES_MAX (1u << 20)
-#define TL_YAML_NODES_MAX 65536u
-#define TL_YAML_DEPTH_MAX 16u
 
 enum tl_yaml_kind { TL_YAML_SCALAR, TL_YAML_LIST, TL_YAML_MAP };
 
