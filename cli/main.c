@@ -5,6 +5,7 @@
 
 #include "tl/sign.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -49,13 +50,12 @@ static int no_command(int argc, char *const *argv)
 static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
 {
     struct tl_call call = {.out = {.format = TL_OUT_TABLE, .money_exponent = 2}};
-    int code;
 
     if (tl_opt_parse(&call.args, cmd->options, argc, argv) != TL_OK)
         return tl_status_exit(TL_ERR_USAGE);
     if (tl_opt_given(&call.args, "help")) {
         tl_help_command(cmd);
-        return tl_out_flush() ? 0 : tl_status_exit(TL_ERR_IO);
+        return 0;
     }
     /* What a signature library lets pass is what an audit lets pass. */
     if (!tl_sign_selftest())
@@ -66,10 +66,7 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
         call.out.format = TL_OUT_CSV;
     if (tl_opt_given(&call.args, "json"))
         call.out.format = TL_OUT_JSON;
-    code = cmd->run(&call);
-    if (!tl_out_flush() && code == 0)
-        code = tl_fail(TL_ERR_IO, NULL, "cannot write the answer: standard output failed");
-    return code;
+    return cmd->run(&call);
 }
 
 /* What follows `tally help`: nothing, --json, a topic, a command, or a group of them. */
@@ -91,17 +88,14 @@ static int help(int argc, char *const *argv)
         else
             return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s'", argv[0]);
     }
-    return tl_out_flush() ? 0 : tl_status_exit(TL_ERR_IO);
+    return 0;
 }
 
-int main(int argc, char **argv)
+static int dispatch(int argc, char **argv)
 {
     const struct tl_cmd *cmd;
     int used = 0;
 
-    tl_process_title_clean(argc, argv);
-    (void)umask(
-        077); /* what libraries create is its owner's, too; tl/file.h opens what is public */
     if (argc < 2) {
         tl_help_list(NULL);
         return tl_status_exit(TL_ERR_USAGE);
@@ -117,4 +111,23 @@ int main(int argc, char **argv)
     if (cmd == NULL)
         return no_command(argc - 1, argv + 1);
     return run(cmd, argc - 1 - used, argv + 1 + used);
+}
+
+int main(int argc, char **argv)
+{
+    struct tl_why why = {""};
+    int code;
+
+    tl_process_title_clean(argc, argv);
+    /* What libraries create is its owner's, too; tl/file.h opens what is public. */
+    (void)umask(077);
+    /* A write past the file size limit then fails with a cause instead of killing the program. */
+    (void)signal(SIGXFSZ, SIG_IGN);
+    code = dispatch(argc, argv);
+    if (tl_out_finish(&why) != TL_OK) {
+        int failed = tl_fail(TL_ERR_IO, NULL, "%s", why.text);
+
+        code = code == 0 ? failed : code;
+    }
+    return code;
 }

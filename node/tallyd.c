@@ -94,6 +94,7 @@ static void block_signals(struct signals *signals)
     /* Before any thread exists, so that all inherit it. */
     (void)pthread_sigmask(SIG_BLOCK, &signals->set, NULL);
     (void)signal(SIGPIPE, SIG_IGN);
+    (void)signal(SIGXFSZ, SIG_IGN); /* the write then fails, and the log names the cause */
 }
 
 static void start_signals(struct signals *signals, struct tl_mailbox *mailbox)

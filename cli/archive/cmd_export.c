@@ -7,9 +7,9 @@
 #include "replay/stopped.h"
 
 #include "tl/export.h"
+#include "tl/file_stream.h"
 #include "tl/store_mem.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -23,33 +23,22 @@ static const struct tl_opt options[] = {
     {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
     TL_OPT_END};
 
-static enum tl_status write_piece(void *host, struct tl_bytes bytes)
-{
-    return fwrite(bytes.ptr, 1, bytes.len, host) == bytes.len ? TL_OK : TL_ERR_IO;
-}
-
 static enum tl_status write_file(struct tl_replica *replica, struct tl_bytes genesis,
                                  const char *path, struct tl_why *why)
 {
-    FILE *file = tl_file_open(path, TL_FILE_SECRET, false);
-    struct tl_export_sink sink = {write_piece, file};
-    void *memory;
+    struct tl_file_writer writer;
+    struct tl_export_sink sink = {tl_file_writer_put, &writer};
     struct tl_buf scratch;
-    enum tl_status status;
+    enum tl_status status = tl_file_writer_begin(&writer, path, TL_FILE_SECRET, false, why);
 
-    if (file == NULL)
-        return tl_why_set(why, TL_ERR_IO, "cannot create it: %s", strerror(errno));
-    memory = tl_mem_new(TL_EXPORT_FRAME_MAX, 1);
-    scratch = tl_buf(memory, TL_EXPORT_FRAME_MAX);
+    if (status != TL_OK)
+        return status;
+    scratch = tl_buf(tl_mem_new(TL_EXPORT_FRAME_MAX, 1), TL_EXPORT_FRAME_MAX);
     status = tl_export_write(replica->chain, genesis, &sink, &scratch);
-    if (fclose(file) != 0 && status == TL_OK)
-        status = TL_ERR_IO;
-    tl_mem_free(memory);
-    if (status != TL_OK) {
-        (void)remove(path);
-        return tl_why_set(why, status, "%s", tl_status_text(status));
-    }
-    return TL_OK;
+    tl_mem_free(scratch.ptr);
+    if (status != TL_OK)
+        (void)tl_why_set(why, status, "the ledger cannot be read: %s", tl_status_text(status));
+    return tl_file_writer_end(&writer, status, why);
 }
 
 static enum tl_status from_node(struct tl_call *call, const char *path, size_t memory_bytes,

@@ -7,6 +7,7 @@
 #include "publish.h"
 
 #include "tl/export.h"
+#include "tl/file_stream.h"
 #include "tl/log.h"
 
 #include <errno.h>
@@ -80,16 +81,10 @@ static enum tl_status take_block(struct blocks *b, struct tl_bytes bytes, struct
     return TL_OK;
 }
 
-static enum tl_status read_piece(void *host, void *out, size_t cap, size_t *len)
-{
-    *len = fread(out, 1, cap, host);
-    return ferror((FILE *)host) == 0 ? TL_OK : TL_ERR_IO;
-}
-
 /* To its end: the checks of its frames chain, so all of it is whole. */
-static enum tl_status walk_blocks(struct blocks *b, FILE *file, struct tl_why *why)
+static enum tl_status walk_blocks(struct blocks *b, struct tl_file_reader *file, struct tl_why *why)
 {
-    struct tl_export_source bytes = {read_piece, file};
+    struct tl_export_source bytes = {tl_file_reader_get, file};
     void *frame = tl_mem_new(TL_EXPORT_FRAME_MAX, 1);
     struct tl_export_reader reader;
     struct tl_audit_source source;
@@ -118,17 +113,17 @@ static enum tl_status check_blocks(const char *archive, struct blocks *b, struct
     char path[TL_PATH_MAX];
     struct tl_seal own;
     struct tl_hash hash;
-    FILE *file;
+    struct tl_file_reader file;
     enum tl_status status;
 
     if (!tl_path_join(path, sizeof path, archive, TL_PUBLISHED_EXPORT))
         return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
-    file = fopen(path, "rb");
-    if (file == NULL)
+    status = tl_file_reader_begin(&file, path, why);
+    if (status != TL_OK && file.error == ENOENT)
         return tl_why_set(why, TL_ERR_NOT_FOUND,
                           "it has no blocks, only tiles; make one with tally export --archive");
-    status = walk_blocks(b, file, why);
-    (void)fclose(file);
+    if (status == TL_OK)
+        status = tl_file_reader_end(&file, walk_blocks(b, &file, why), why);
     if (status != TL_OK)
         return status;
     status = tl_chain_header(b->chain, b->wanted, &own);

@@ -12,6 +12,7 @@
 #include "tl/check.h"
 #include "tl/config.h"
 #include "tl/export.h"
+#include "tl/file_stream.h"
 #include "tl/hash.h"
 #include "tl/store_mem.h"
 #include "tl/store_rocksdb.h"
@@ -102,6 +103,7 @@ struct publication {
     uint8_t *sums_memory;
     size_t sums_cap;
     struct tl_buf sums; /* SHA256SUMS so far */
+    bool exported;      /* this run wrote the export */
 };
 
 /* ---- what is published ---- */
@@ -362,7 +364,7 @@ static enum tl_status write_sums(struct publication *t, struct tl_why *why)
 /* ---- what makes it an archive ---- */
 
 struct export_file {
-    FILE *file;
+    struct tl_file_writer writer;
     struct tl_hasher sum;
 };
 
@@ -371,33 +373,35 @@ static enum tl_status write_piece(void *host, struct tl_bytes bytes)
     struct export_file *out = host;
 
     tl_hasher_put(&out->sum, bytes);
-    return fwrite(bytes.ptr, 1, bytes.len, out->file) == bytes.len ? TL_OK : TL_ERR_IO;
+    return tl_file_writer_put(&out->writer, bytes);
 }
 
 static enum tl_status write_export(struct publication *t, struct tl_chain *chain,
                                    struct tl_why *why)
 {
     const struct tl_file_bytes *genesis = &t->genesis->bytes;
-    struct tl_buf scratch = tl_buf(tl_mem_new(TL_EXPORT_FRAME_MAX, 1), TL_EXPORT_FRAME_MAX);
+    struct tl_buf scratch;
     struct export_file out;
     struct tl_export_sink sink = {write_piece, &out};
     char path[TL_PATH_MAX];
     struct tl_hash sum;
-    enum tl_status status = TL_ERR_IO;
+    enum tl_status status;
 
+    if (!tl_path_join(path, sizeof path, t->out, TL_PUBLISHED_EXPORT))
+        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    status = tl_file_writer_begin(&out.writer, path, TL_FILE_SECRET, true, why);
+    if (status != TL_OK)
+        return status;
     tl_hasher_init(&out.sum);
-    out.file = tl_path_join(path, sizeof path, t->out, TL_PUBLISHED_EXPORT)
-                   ? tl_file_open(path, TL_FILE_SECRET, true)
-                   : NULL;
-    if (out.file != NULL) {
-        status = tl_export_write(chain, tl_bytes(genesis->text, genesis->len), &sink, &scratch);
-        if (fclose(out.file) != 0 && status == TL_OK)
-            status = TL_ERR_IO;
-    }
+    scratch = tl_buf(tl_mem_new(TL_EXPORT_FRAME_MAX, 1), TL_EXPORT_FRAME_MAX);
+    status = tl_export_write(chain, tl_bytes(genesis->text, genesis->len), &sink, &scratch);
     tl_mem_free(scratch.ptr);
     if (status != TL_OK)
-        return tl_why_set(why, status, "cannot write '%s': %s", TL_PUBLISHED_EXPORT,
-                          tl_status_text(status));
+        (void)tl_why_set(why, status, "the ledger cannot be read: %s", tl_status_text(status));
+    status = tl_file_writer_end(&out.writer, status, why);
+    if (status != TL_OK)
+        return status;
+    t->exported = true;
     tl_hasher_done(&out.sum, &sum);
     put_sum(t, TL_PUBLISHED_EXPORT, &sum);
     return TL_OK;
@@ -548,6 +552,15 @@ static bool has_ledger(const char *dir)
            (tl_path_join(path, sizeof path, dir, TL_PUBLISHED_EXPORT) && tl_file_exists(path));
 }
 
+/* The export marks a directory as an archive, and would keep the next attempt out. */
+static void remove_export(const char *dir)
+{
+    char path[TL_PATH_MAX];
+
+    if (tl_path_join(path, sizeof path, dir, TL_PUBLISHED_EXPORT))
+        (void)remove(path);
+}
+
 enum tl_status tl_publish(const struct tl_call *call, const struct tl_publish_plan *plan,
                           struct tl_published *done, struct tl_why *why)
 {
@@ -562,6 +575,8 @@ enum tl_status tl_publish(const struct tl_call *call, const struct tl_publish_pl
         status = tl_why_set(why, TL_ERR_CONFLICT, "there is an archive already");
     if (status == TL_OK)
         status = plan->dir != NULL ? from_dir(t, why) : from_node(t, why);
+    if (status != TL_OK && t->exported)
+        remove_export(plan->out);
     *done = (struct tl_published){t->policy.checkpoint.size, t->tiles, t->files};
     tl_mem_free(t->sums_memory);
     tl_mem_free(t->epochs.ptr);

@@ -6,10 +6,12 @@
 #include "client/epochs.h"
 
 #include "tl/check.h"
+#include "tl/file_stream.h"
 #include "tl/hash.h"
 #include "tl/log.h"
 #include "tl/tiles.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -44,23 +46,20 @@ bool tl_published_is(const char *dir)
 
 static enum tl_status hash_file(const char *path, struct tl_hash *sum, struct tl_why *why)
 {
-    FILE *file = fopen(path, "rb");
+    struct tl_file_reader reader;
     struct tl_hasher hasher;
     uint8_t piece[65536];
     size_t len;
+    enum tl_status status = tl_file_reader_begin(&reader, path, why);
 
-    if (file == NULL)
-        return tl_why_set(why, TL_ERR_PROOF, "'%s' is missing", path);
+    if (status != TL_OK)
+        return reader.error == ENOENT ? tl_why_set(why, TL_ERR_PROOF, "'%s' is missing", path)
+                                      : status;
     tl_hasher_init(&hasher);
-    while ((len = fread(piece, 1, sizeof piece, file)) > 0)
+    while (tl_file_reader_get(&reader, piece, sizeof piece, &len) == TL_OK && len > 0)
         tl_hasher_put(&hasher, tl_bytes(piece, len));
     tl_hasher_done(&hasher, sum);
-    if (ferror(file) != 0) {
-        (void)fclose(file);
-        return tl_why_set(why, TL_ERR_IO, "cannot read '%s'", path);
-    }
-    (void)fclose(file);
-    return TL_OK;
+    return tl_file_reader_end(&reader, TL_OK, why);
 }
 
 /* A name is of plain letters and leads nowhere but below the directory. */

@@ -169,8 +169,7 @@ static enum tl_status audit_export(struct tl_audit_outcome *outcome, const char 
         status = tl_why_set(why, TL_ERR_PROOF, "the checkpoint is of another log");
     outcome_name(outcome, &export.genesis.genesis);
     auditor_fini(&a);
-    tl_export_file_close(&export);
-    return status;
+    return tl_export_file_close(&export, status, why);
 }
 
 /* ---- a stopped node's directory ---- */

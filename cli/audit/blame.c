@@ -5,6 +5,7 @@
 #include "tl/check.h"
 #include "tl/entry.h"
 #include "tl/export.h"
+#include "tl/file_stream.h"
 #include "tl/receipt.h"
 
 #include "base/mem.h"
@@ -160,15 +161,9 @@ static enum tl_status take_item(const struct held *h, struct story *s,
     return TL_OK;
 }
 
-static enum tl_status read_piece(void *host, void *out, size_t cap, size_t *len)
+static enum tl_status read_export(struct held *h, struct story *s, struct tl_file_reader *file)
 {
-    *len = fread(out, 1, cap, host);
-    return ferror((FILE *)host) == 0 ? TL_OK : TL_ERR_IO;
-}
-
-static enum tl_status read_export(struct held *h, struct story *s, FILE *file)
-{
-    struct tl_export_source source = {read_piece, file};
+    struct tl_export_source source = {tl_file_reader_get, file};
     void *frame = tl_mem_new(TL_EXPORT_FRAME_MAX, 1);
     struct tl_export_reader reader;
     struct tl_audit_source pieces;
@@ -224,17 +219,18 @@ static enum tl_status read_receipt(struct held *h, struct story *s)
 static enum tl_status read_story(struct held *h, struct story *s)
 {
     char magic[TL_EXPORT_MAGIC_BYTES] = {0};
-    FILE *file = fopen(s->path, "rb");
-    enum tl_status status;
+    struct tl_file_reader file;
+    size_t len;
+    enum tl_status status = tl_file_reader_begin(&file, s->path, h->why);
 
-    if (file == NULL)
-        return tl_why_set(h->why, TL_ERR_IO, "cannot read \"%s\"", s->path);
-    s->is_export = fread(magic, 1, sizeof magic, file) == sizeof magic &&
-                   memcmp(magic, TL_EXPORT_MAGIC, sizeof magic) == 0;
-    rewind(file);
-    status = s->is_export ? read_export(h, s, file) : read_receipt(h, s);
-    (void)fclose(file);
-    return status;
+    if (status == TL_OK)
+        status = tl_file_reader_get(&file, magic, sizeof magic, &len);
+    if (status == TL_OK) {
+        s->is_export = len == sizeof magic && memcmp(magic, TL_EXPORT_MAGIC, sizeof magic) == 0;
+        rewind(file.file);
+        status = s->is_export ? read_export(h, s, &file) : read_receipt(h, s);
+    }
+    return tl_file_reader_end(&file, status, h->why);
 }
 
 /* ---- epochs ---- */

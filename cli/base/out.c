@@ -6,9 +6,12 @@
 #include "grid.h"
 #include "mem.h"
 #include "shown.h"
+#include "spool.h"
 
 #include "tl/check.h"
+#include "tl/file_stream.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -219,7 +222,7 @@ bool tl_out_begin(struct tl_out_stream *stream, const struct tl_out *out,
         csv_heading(columns);
     table_begin(&stream->grid, columns);
     if (out->format == TL_OUT_TABLE)
-        stream->cells = tmpfile();
+        stream->cells = tl_spool_file();
     return out->format != TL_OUT_TABLE || stream->cells != NULL;
 }
 
@@ -273,9 +276,11 @@ static bool print_kept(struct tl_out_stream *stream)
 {
     size_t n = column_count(stream->columns);
     const char *cell[TL_OUT_COLUMNS_MAX];
-    bool good = fflush(stream->cells) == 0 && fseek(stream->cells, 0, SEEK_SET) == 0;
     char *text = tl_mem_new(n, CELL_MAX);
+    bool good;
 
+    errno = tl_stream_flush(stream->cells);
+    good = errno == 0 && fseek(stream->cells, 0, SEEK_SET) == 0;
     if (good)
         tl_grid_heading(&stream->grid);
     for (size_t i = 0; good && i < stream->rows; i++) {
@@ -289,19 +294,28 @@ static bool print_kept(struct tl_out_stream *stream)
 
 bool tl_out_end(struct tl_out_stream *stream)
 {
-    bool good = true;
+    bool good;
+    int error;
 
     if (stream->out->format == TL_OUT_JSON)
         (void)fputs(stream->rows == 0 ? "[]\n" : "\n]\n", stdout);
     if (stream->cells == NULL)
         return true;
     good = print_kept(stream);
+    error = errno;
     (void)fclose(stream->cells);
+    errno = error;
     stream->cells = NULL;
     return good;
 }
 
 bool tl_out_flush(void)
 {
-    return fflush(stdout) == 0 && ferror(stdout) == 0;
+    return tl_out_finish(NULL) == TL_OK;
+}
+
+enum tl_status tl_out_finish(struct tl_why *why)
+{
+    errno = tl_stream_flush(stdout);
+    return errno == 0 ? TL_OK : tl_fd_failed(fileno(stdout), "write standard output to", why);
 }

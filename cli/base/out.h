@@ -12,7 +12,7 @@
 #include "grid.h"
 #include "json.h"
 
-#include "tl/status.h"
+#include "tl/why.h"
 
 #include <stdio.h>
 
@@ -66,5 +66,7 @@ void tl_out_row(struct tl_out_stream *stream, const struct tl_json *row);
 TL_MUST_USE bool tl_out_end(struct tl_out_stream *stream);
 /* tl_out_flush says whether all of stdout was taken. */
 bool tl_out_flush(void);
+/* tl_out_finish does the same, and on failure names where stdout leads and the cause. */
+TL_MUST_USE enum tl_status tl_out_finish(struct tl_why *why);
 
 #endif

@@ -59,11 +59,11 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    if (say.json) {
+    if (say.json)
         fail_as_json(status, text, hint);
+    /* An error that stdout does not take goes to stderr, also under --json. */
+    if (fflush(stdout) == 0 && ferror(stdout) == 0 && say.json)
         return tl_status_exit(status);
-    }
-    (void)fflush(stdout);
     shown = tl_shown(text, false);
     tl_screen_say("tally: ", shown);
     tl_mem_free(shown);

@@ -21,34 +21,53 @@ static bool write_all(int fd, const char *data, size_t len)
     return true;
 }
 
-static bool copy(int from, int to)
+const char *tl_spool_folder(void)
 {
-    char data[65536];
-    ssize_t got;
+    const char *folder = getenv("TMPDIR");
 
-    while ((got = read(from, data, sizeof data)) > 0)
-        if (!write_all(to, data, (size_t)got))
-            return false;
-    return got == 0;
+    return folder != NULL && folder[0] != '\0' ? folder : "/tmp";
 }
 
 static int nameless_file(void)
 {
-    const char *folder = getenv("TMPDIR");
-    char name[512];
+    char name[4096];
     int fd;
 
-    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", folder != NULL ? folder : "/tmp");
+    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", tl_spool_folder());
     fd = mkstemp(name);
     if (fd >= 0)
         (void)unlink(name);
     return fd;
 }
 
+FILE *tl_spool_file(void)
+{
+    int fd = nameless_file();
+    FILE *file = fd >= 0 ? fdopen(fd, "w+b") : NULL;
+
+    if (file == NULL && fd >= 0)
+        (void)close(fd);
+    return file;
+}
+
+static enum tl_status copy(int from, struct tl_spool *spool, struct tl_why *why)
+{
+    char data[65536];
+    ssize_t got = 0;
+    bool kept = spool->fd >= 0;
+
+    while (kept && (got = read(from, data, sizeof data)) > 0)
+        kept = write_all(spool->fd, data, (size_t)got);
+    if (!kept)
+        return tl_why_errno(why, TL_ERR_IO, "cannot keep a copy of it in \"%s\" (TMPDIR)",
+                            tl_spool_folder());
+    return got == 0 ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", spool->path);
+}
+
 enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, struct tl_why *why)
 {
     struct stat about;
-    enum tl_status status = TL_OK;
+    enum tl_status status;
     int from;
 
     *spool = (struct tl_spool){.fd = -1, .path = path};
@@ -59,8 +78,7 @@ enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, struct tl
     if (from < 0)
         return TL_OK;
     spool->fd = nameless_file();
-    if (spool->fd < 0 || !copy(from, spool->fd))
-        status = tl_why_errno(why, TL_ERR_IO, "it can be read once only and not be kept meanwhile");
+    status = copy(from, spool, why);
     (void)close(from);
     (void)snprintf(spool->kept, sizeof spool->kept, "/dev/fd/%d", spool->fd);
     spool->path = spool->kept;

@@ -7,6 +7,8 @@
 
 #include "tl/why.h"
 
+#include <stdio.h>
+
 struct tl_spool {
     int fd; /* of what was kept, or -1 */
     char kept[40];
@@ -17,5 +19,11 @@ struct tl_spool {
 TL_MUST_USE enum tl_status tl_spool_open(struct tl_spool *spool, const char *path,
                                          struct tl_why *why);
 void tl_spool_close(struct tl_spool *spool);
+
+/* tl_spool_folder is where nameless files go: $TMPDIR, or /tmp. */
+const char *tl_spool_folder(void);
+/* tl_spool_file opens an empty nameless file there, for the caller to close; NULL with errno set.
+ */
+FILE *tl_spool_file(void);
 
 #endif

@@ -4,7 +4,8 @@
 #include "commands.h"
 #include "dossier.h"
 
-#include <errno.h>
+#include "tl/file_stream.h"
+
 #include <string.h>
 #include <sys/stat.h>
 
@@ -87,7 +88,7 @@ static enum tl_status write_part(const char *path, struct tl_bytes bytes)
     enum tl_status status = tl_file_write(path, bytes, TL_FILE_SECRET, &why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot write '%s': %s", path, why.text);
+        (void)tl_fail(status, NULL, "the dossier is not written: %s", why.text);
     return status;
 }
 
@@ -95,18 +96,21 @@ static enum tl_status write_dir(const struct tl_dossier *d, struct tl_bytes evid
                                 const struct tl_genesis_file *genesis, const char *dir)
 {
     struct part parts[PARTS];
-    char path[TL_PATH_MAX];
+    struct tl_file_part files[PARTS];
+    char path[PARTS][TL_PATH_MAX];
     struct tl_why why = {""};
     enum tl_status status = tl_dir_make(dir, TL_FILE_SECRET, &why);
 
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot make directory '%s': %s", dir, why.text);
     parts_of(parts, d, evidence, genesis);
     for (size_t i = 0; i < PARTS && status == TL_OK; i++) {
-        status = TL_ERR_LIMIT;
-        if (tl_path_join(path, sizeof path, dir, parts[i].name))
-            status = write_part(path, parts[i].bytes);
+        files[i] = (struct tl_file_part){path[i], parts[i].bytes};
+        if (!tl_path_join(path[i], sizeof path[i], dir, parts[i].name))
+            status = tl_why_set(&why, TL_ERR_LIMIT, "the path is too long");
     }
+    if (status == TL_OK)
+        status = tl_files_write(files, PARTS, TL_FILE_SECRET, &why);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "the dossier is not written: %s", why.text);
     return status;
 }
 
@@ -249,7 +253,8 @@ static bool verify_as(const struct tl_call *call, const char *dir, struct tl_byt
         say(call, &d, dir);
     tl_dossier_free(&d);
     if (odd != NULL && edition + 1 == TL_EDITIONS && tl_path_join(path, sizeof path, dir, odd))
-        *status = invalid(TL_ERR_PROOF, path, "it is not what the evidence makes");
+        *status = invalid(TL_ERR_PROOF, path,
+                          "it was changed since it was written: it is not what the evidence makes");
     return *status != TL_OK || odd == NULL;
 }
 

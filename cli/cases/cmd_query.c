@@ -2,6 +2,7 @@
 #include "query_book.h"
 
 #include "base/mem.h"
+#include "base/spool.h"
 #include "book/open.h"
 #include "client/names.h"
 #include "commands.h"
@@ -281,7 +282,7 @@ static bool show_sorted(struct listing *l)
 static enum tl_status no_room(void)
 {
     (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room",
-                  "cannot keep the cases meanwhile: %s", strerror(errno));
+                  "cannot keep the cases in \"%s\": %s", tl_spool_folder(), strerror(errno));
     return TL_ERR_IO;
 }
 
@@ -303,7 +304,7 @@ static enum tl_status from_node(const struct tl_call *call, struct tl_connection
     enum tl_status status = TL_OK;
 
     if (strcmp(l.key, "case") != 0 || l.reverse)
-        l.kept = tmpfile();
+        l.kept = tl_spool_file();
     if ((l.kept == NULL && (strcmp(l.key, "case") != 0 || l.reverse)) ||
         !tl_out_begin(&l.stream, &call->out, columns_of(call, NULL)))
         status = no_room();

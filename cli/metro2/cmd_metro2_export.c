@@ -9,8 +9,8 @@
 #include "names/own_case.h"
 
 #include "tl/file.h"
+#include "tl/file_stream.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <string.h>
@@ -69,26 +69,17 @@ static enum tl_status previous_read(struct tl_metro2_index *index, const char *p
 
 /* ---- files ------------------------------------------------------------- */
 
-static enum tl_status put_file(void *host, struct tl_bytes bytes)
-{
-    return fwrite(bytes.ptr, 1, bytes.len, host) == bytes.len ? TL_OK : TL_ERR_IO;
-}
-
 static enum tl_status file_write(struct tl_metro2_export *export, const char *path,
                                  struct tl_why *why)
 {
-    FILE *file = tl_file_open(path, TL_FILE_SECRET, false); /* people are in it */
-    const struct tl_metro2_sink sink = {put_file, file};
-    enum tl_status status;
+    struct tl_file_writer writer;
+    const struct tl_metro2_sink sink = {tl_file_writer_put, &writer};
+    /* Secret: it holds personal data. */
+    enum tl_status status = tl_file_writer_begin(&writer, path, TL_FILE_SECRET, false, why);
 
-    if (file == NULL)
-        return tl_why_set(why, TL_ERR_IO, "cannot create '%s': %s", path, strerror(errno));
-    status = tl_metro2_export_write(export, &sink, why);
-    if (fclose(file) != 0 && status == TL_OK)
-        status = tl_why_set(why, TL_ERR_IO, "cannot write '%s'", path);
     if (status != TL_OK)
-        (void)remove(path);
-    return status;
+        return status;
+    return tl_file_writer_end(&writer, tl_metro2_export_write(export, &sink, why), why);
 }
 
 static void hex_of(char *out, const uint8_t *bytes, size_t len)
@@ -118,12 +109,14 @@ static void source_line(FILE *file, const struct tl_metro2_line *line,
 static enum tl_status sources_write(const struct tl_metro2_export *export, const char *path,
                                     struct tl_why *why)
 {
-    FILE *file = tl_file_open(path, TL_FILE_SECRET, false);
+    struct tl_file_writer writer;
+    enum tl_status status = tl_file_writer_begin(&writer, path, TL_FILE_SECRET, false, why);
+    FILE *file = writer.file;
     char root[2u * TL_HASH_BYTES + 1u];
     char salt[2u * TL_HASH_BYTES + 1u];
 
-    if (file == NULL)
-        return tl_why_set(why, TL_ERR_IO, "cannot create '%s': %s", path, strerror(errno));
+    if (status != TL_OK)
+        return status;
     hex_of(root, export->point.log_root.b, TL_HASH_BYTES);
     hex_of(salt, export->salt, TL_HASH_BYTES);
     (void)fprintf(file, "# height %" PRIu64 ", log size %" PRIu64 ", log root %s, salt %s\n",
@@ -137,11 +130,8 @@ static enum tl_status sources_write(const struct tl_metro2_export *export, const
         for (size_t j = 0; j < count && line->left_out == NULL; j++)
             source_line(file, line, &leaf[j]);
     }
-    if (fclose(file) != 0) {
-        (void)remove(path);
-        return tl_why_set(why, TL_ERR_IO, "cannot write '%s'", path);
-    }
-    return TL_OK;
+    status = tl_file_writer_end(&writer, TL_OK, why);
+    return status == TL_ERR_CONFLICT ? TL_ERR_IO : status; /* as for the file itself */
 }
 
 /* ---- onto the ledger --------------------------------------------------- */

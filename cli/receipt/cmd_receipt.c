@@ -10,6 +10,7 @@
 #include "replay/rewind.h"
 
 #include "tl/case_receipt.h"
+#include "tl/file_stream.h"
 #include "tl/note.h"
 
 #include <inttypes.h>
@@ -93,11 +94,11 @@ static enum tl_status write_proof(const char *path, struct tl_bytes proof, struc
                                   struct tl_why *why)
 {
     char leaf_path[TL_PATH_MAX];
-    enum tl_status status = tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    const struct tl_file_part parts[] = {{leaf_path, leaf}, {path, proof}};
 
-    if (snprintf(leaf_path, sizeof leaf_path, "%s.leaf", path) < (int)sizeof leaf_path)
-        status = tl_file_write(leaf_path, leaf, TL_FILE_SECRET, why);
-    return status == TL_OK ? tl_file_write(path, proof, TL_FILE_SECRET, why) : status;
+    if (snprintf(leaf_path, sizeof leaf_path, "%s.leaf", path) >= (int)sizeof leaf_path)
+        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    return tl_files_write(parts, 2, TL_FILE_SECRET, why);
 }
 
 /* What a node says is held to the leaf, and to the members of some epoch. */

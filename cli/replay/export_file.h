@@ -10,11 +10,10 @@
 
 #include "tl/audit.h"
 #include "tl/export.h"
-
-#include <stdio.h>
+#include "tl/file_stream.h"
 
 struct tl_export_file {
-    FILE *file;
+    struct tl_file_reader file;
     void *frame;
     struct tl_export_reader reader;
     struct tl_genesis_file genesis;
@@ -26,6 +25,8 @@ TL_MUST_USE enum tl_status tl_export_file_open(struct tl_export_file *e, const c
                                                struct tl_why *why);
 /* Its pieces, from the first byte on; good until closed. */
 struct tl_audit_source tl_export_file_pieces(struct tl_export_file *e);
-void tl_export_file_close(struct tl_export_file *e);
+/* Returns the failure to read the file if there was one, else `status`. */
+TL_MUST_USE enum tl_status tl_export_file_close(struct tl_export_file *e, enum tl_status status,
+                                                struct tl_why *why);
 
 #endif

@@ -348,8 +348,7 @@ static enum tl_status walk_file(struct walk *walk, const char *path, struct tl_w
     if (status == TL_OK)
         status = audited(walk, &source, why);
     walk->genesis = NULL;
-    tl_export_file_close(&export);
-    return status;
+    return tl_export_file_close(&export, status, why);
 }
 
 static enum tl_status walk_path(struct walk *walk, const char *path, struct tl_why *why)

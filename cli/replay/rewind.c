@@ -2,12 +2,12 @@
 #include "rewind.h"
 
 #include "tl/export.h"
+#include "tl/file_stream.h"
 #include "tl/store_mem.h"
 
 #include "base/mem.h"
 #include "base/say.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -133,12 +133,6 @@ enum tl_status tl_rewind_node(struct tl_rewind *rewind, struct tl_client *client
 
 /* ---- from an export ---- */
 
-static enum tl_status read_piece(void *host, void *out, size_t cap, size_t *len)
-{
-    *len = fread(out, 1, cap, host);
-    return ferror((FILE *)host) == 0 ? TL_OK : TL_ERR_IO;
-}
-
 /* A block waits for what follows it: its certificate, or not. */
 static enum tl_status take_waiting(struct tl_rewind *rewind, struct tl_bytes cert,
                                    struct tl_why *why)
@@ -203,15 +197,15 @@ enum tl_status tl_rewind_export(struct tl_rewind *rewind, const char *path,
                                 const struct tl_genesis_file *genesis, uint64_t height,
                                 size_t memory, struct tl_why *why)
 {
-    FILE *file = fopen(path, "rb");
-    struct tl_export_source bytes = {read_piece, file};
+    struct tl_file_reader file;
+    struct tl_export_source bytes = {tl_file_reader_get, &file};
     struct tl_export_reader reader;
     struct tl_audit_source source;
     void *frame;
-    enum tl_status status;
+    enum tl_status status = tl_file_reader_begin(&file, path, why);
 
-    if (file == NULL)
-        return tl_why_set(why, TL_ERR_IO, "it cannot be opened: %s", strerror(errno));
+    if (status != TL_OK)
+        return status;
     frame = tl_mem_new(TL_EXPORT_FRAME_MAX, 1);
     tl_export_reader_init(&reader, &bytes, frame, TL_EXPORT_FRAME_MAX);
     source = tl_export_audit_source(&reader);
@@ -219,6 +213,5 @@ enum tl_status tl_rewind_export(struct tl_rewind *rewind, const char *path,
     if (status == TL_OK)
         status = take_export(rewind, &source, why);
     tl_mem_free(frame);
-    (void)fclose(file);
-    return finish(rewind, status, why);
+    return finish(rewind, tl_file_reader_end(&file, status, why), why);
 }

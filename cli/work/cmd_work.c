@@ -3,6 +3,7 @@
 #include "work_words.h"
 
 #include "base/json.h"
+#include "base/spool.h"
 #include "base/today.h"
 #include "book/open.h"
 #include "commands.h"
@@ -264,8 +265,8 @@ static enum tl_status list(struct listing *l, struct tl_casebook *book)
                       out->format != TL_OUT_TABLE ? all
                       : l->named                  ? customers
                                                   : plain)) {
-        (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room", "cannot keep the list: %s",
-                      strerror(errno));
+        (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room",
+                      "cannot keep the list in \"%s\": %s", tl_spool_folder(), strerror(errno));
         return TL_ERR_IO;
     }
     tl_db_each(book->db,
@@ -275,7 +276,7 @@ static enum tl_status list(struct listing *l, struct tl_casebook *book)
                NULL, 0, &(struct tl_db_visitor){show_row, l});
     status = tl_db_status(book->db, &why);
     if (!tl_out_end(&l->stream) && status == TL_OK)
-        status = tl_why_set(&why, TL_ERR_IO, "%s", strerror(errno));
+        status = tl_why_errno(&why, TL_ERR_IO, "cannot keep the list in \"%s\"", tl_spool_folder());
     if (status != TL_OK)
         (void)tl_fail(status, NULL, "cannot read the book: %s", why.text);
     return status;

@@ -1,4 +1,4 @@
-/* Reading and writing whole files; directories. */
+/* Reads whole files, opens new ones, and keeps directories.  file_stream.c writes files. */
 #include "tl/file.h"
 
 #include "tl/check.h"
@@ -180,20 +180,6 @@ static mode_t mode_of(enum tl_file_privacy privacy)
     return privacy == TL_FILE_SECRET ? 0600 : 0644;
 }
 
-static bool write_all(int fd, struct tl_bytes bytes)
-{
-    while (bytes.len > 0) {
-        const ssize_t wrote = write(fd, bytes.ptr, bytes.len);
-        if (wrote < 0 && errno == EINTR)
-            continue;
-        if (wrote <= 0)
-            return false;
-        bytes.ptr += wrote;
-        bytes.len -= (size_t)wrote;
-    }
-    return true;
-}
-
 enum tl_status tl_dir_sync(const char *path, struct tl_why *why)
 {
     const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -205,74 +191,6 @@ enum tl_status tl_dir_sync(const char *path, struct tl_why *why)
         status = tl_why_errno(why, TL_ERR_IO, "cannot make directory \"%s\" durable", path);
     (void)close(fd);
     return status;
-}
-
-/* Puts the finished temporary file in its place: over the name, or, when the
- * name must be new, as a link, which fails if it is taken. */
-static enum tl_status put_in_place(const char *temp, const char *path, bool replace,
-                                   struct tl_why *why)
-{
-    char dir[TL_PATH_MAX];
-
-    if (replace && rename(temp, path) != 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot rename \"%s\" to \"%s\"", temp, path);
-    if (!replace && link(temp, path) != 0) {
-        if (errno == EEXIST)
-            return tl_why_set(why, TL_ERR_CONFLICT,
-                              "\"%s\" is there already and is not overwritten", path);
-        return tl_why_errno(why, TL_ERR_IO, "cannot create \"%s\"", path);
-    }
-    if (!replace)
-        (void)unlink(temp);
-    if (!parent_of(path, dir))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
-    return tl_dir_sync(dir, why);
-}
-
-static enum tl_status fill_temp(const char *temp, struct tl_bytes bytes, mode_t mode,
-                                struct tl_why *why)
-{
-    const int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-    bool good;
-
-    if (fd < 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot create \"%s\"", temp);
-    /* fchmod: the mode asked for, whatever the umask is. */
-    good = fchmod(fd, mode) == 0 && write_all(fd, bytes) && fsync(fd) == 0;
-    good = close(fd) == 0 && good;
-    return good ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot write \"%s\"", temp);
-}
-
-static enum tl_status write_file(const char *path, struct tl_bytes bytes,
-                                 enum tl_file_privacy privacy, bool replace, struct tl_why *why)
-{
-    char temp[TL_PATH_MAX];
-    uint32_t salt;
-    enum tl_status status;
-    int len;
-
-    tl_random(&salt, sizeof salt);
-    len = snprintf(temp, sizeof temp, "%s.%08x.tmp", path, salt);
-    if (len < 0 || (size_t)len >= sizeof temp)
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
-    status = fill_temp(temp, bytes, mode_of(privacy), why);
-    if (status == TL_OK)
-        status = put_in_place(temp, path, replace, why);
-    if (status != TL_OK)
-        (void)unlink(temp);
-    return status;
-}
-
-enum tl_status tl_file_write(const char *path, struct tl_bytes bytes, enum tl_file_privacy privacy,
-                             struct tl_why *why)
-{
-    return write_file(path, bytes, privacy, true, why);
-}
-
-enum tl_status tl_file_create(const char *path, struct tl_bytes bytes, enum tl_file_privacy privacy,
-                              struct tl_why *why)
-{
-    return write_file(path, bytes, privacy, false, why);
 }
 
 /* A device or pipe that stands under the name keeps its mode. */
@@ -287,9 +205,14 @@ FILE *tl_file_open(const char *path, enum tl_file_privacy privacy, bool replace)
 {
     int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | (replace ? O_TRUNC : O_EXCL), 0600);
     FILE *file = fd >= 0 && set_mode(fd, mode_of(privacy)) ? fdopen(fd, "wb") : NULL;
+    const int error = errno;
 
-    if (file == NULL && fd >= 0)
+    if (file == NULL && fd >= 0) {
         (void)close(fd);
+        if (!replace)
+            (void)unlink(path);
+    }
+    errno = error;
     return file;
 }
 

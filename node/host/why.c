@@ -1,10 +1,19 @@
 /* Sentences for people. */
 #include "tl/why.h"
 
+#include "tl/why_catch.h"
+
 #include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+
+static _Thread_local struct tl_why *catcher;
+
+void tl_why_catch(struct tl_why *why)
+{
+    catcher = why;
+}
 
 enum tl_status tl_why_set(struct tl_why *why, enum tl_status status, const char *format, ...)
 {
@@ -24,6 +33,8 @@ enum tl_status tl_why_errno(struct tl_why *why, enum tl_status status, const cha
     va_list args;
     size_t len;
 
+    if (why == NULL)
+        why = catcher;
     if (why == NULL)
         return status;
     va_start(args, format);

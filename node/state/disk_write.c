@@ -28,6 +28,7 @@ struct write_job {
 struct copy_call {
     const struct write_job *job;
     size_t copy;
+    struct tl_why why;
 };
 
 void tl_durable_vote(struct tl_node *node, const struct tl_vote *vote)
@@ -51,9 +52,15 @@ void tl_durable_vote(struct tl_node *node, const struct tl_vote *vote)
 
 static enum tl_status sync_copy(void *arg)
 {
-    const struct copy_call *c = arg;
+    struct copy_call *c = arg;
+    struct tl_node *node = c->job->node;
+    enum tl_status status = tl_signer_write_copy(node->signer, &c->job->group, c->copy);
 
-    return tl_signer_write_copy(c->job->node->signer, &c->job->group, c->copy);
+    return status == TL_OK
+               ? TL_OK
+               : tl_why_errno(&c->why, status, "cannot write the signer's journal in \"%s\"",
+                              c->copy == 0 ? node->config.journal_a.text
+                                           : node->config.journal_b.text);
 }
 
 static enum tl_status sync_store(void *arg)
@@ -70,7 +77,7 @@ static enum tl_status sync_store(void *arg)
 static enum tl_status run(struct tl_job *job)
 {
     struct write_job *w = (struct write_job *)job;
-    struct copy_call copy[2] = {{w, 0}, {w, 1}};
+    struct copy_call copy[2] = {{w, 0, {""}}, {w, 1, {""}}};
     struct tl_call call[3];
     size_t count = 0;
 
@@ -79,6 +86,7 @@ static enum tl_status run(struct tl_job *job)
     for (size_t i = 0; i < 2 && w->has_group; i++)
         call[count++] = (struct tl_call){sync_copy, &copy[i], TL_OK};
     tl_together_run(w->node->together, call, count);
+    job->why = copy[copy[0].why.text[0] == '\0'].why;
     if (w->has_group)
         w->journal =
             call[count - 1].status != TL_OK ? call[count - 1].status : call[count - 2].status;
@@ -156,7 +164,9 @@ bool tl_durable_done(struct tl_node *node, struct tl_job *job, enum tl_status st
     if (w->has_group)
         tl_signer_written(node->signer, &w->group, w->journal);
     if (status != TL_OK) {
-        tl_node_fail(node, status, "syncing the journal and the store");
+        tl_node_fail(node, status,
+                     job->why.text[0] != '\0' ? job->why.text
+                                              : "syncing the journal and the store");
         free(w);
         return false;
     }

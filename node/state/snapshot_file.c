@@ -5,6 +5,7 @@
 #include "node.h"
 
 #include "tl/check.h"
+#include "tl/file_stream.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -49,20 +50,6 @@ static struct tl_bytes encode_pair(struct making *m, struct tl_bytes key, struct
     return tl_buf_bytes(&buf);
 }
 
-static enum tl_status write_at(int fd, const uint8_t *bytes, size_t len, uint64_t at)
-{
-    while (len > 0) {
-        ssize_t done = pwrite(fd, bytes, len, (off_t)at);
-
-        if (done <= 0)
-            return TL_ERR_IO;
-        bytes += done;
-        at += (uint64_t)done;
-        len -= (size_t)done;
-    }
-    return TL_OK;
-}
-
 static enum tl_status grow_pieces(struct tl_snapshot_file *file)
 {
     uint32_t more = file->piece_cap < 4096u ? 4096u : file->piece_cap * 2u;
@@ -83,7 +70,8 @@ static enum tl_status grow_pieces(struct tl_snapshot_file *file)
 static void write_run(struct making *m)
 {
     if (m->status == TL_OK)
-        m->status = write_at(m->file->fd, m->run, m->run_used, m->file->bytes - m->run_used);
+        m->status = tl_fd_write_at(m->file->fd, m->file->bytes - m->run_used,
+                                   tl_bytes(m->run, m->run_used), NULL);
     m->run_used = 0;
 }
 
@@ -191,7 +179,7 @@ enum tl_status tl_snapshot_file_make(struct tl_snapshot_file **out, struct tl_st
     m.pair = malloc(PAIR_BYTES);
     m.run = malloc(RUN_BYTES);
     if (m.file->fd < 0)
-        st = TL_ERR_IO;
+        st = tl_why_errno(NULL, TL_ERR_IO, "cannot create \"%s.snapshot\"", beside);
     else if (m.part != NULL && m.pair != NULL && m.run != NULL)
         st = make(&m, view);
     free(m.run);
@@ -210,7 +198,7 @@ static enum tl_status read_piece(int fd, const struct tl_snapshot_piece *piece, 
         ssize_t got = pread(fd, to + done, piece->len - done, (off_t)(piece->at + done));
 
         if (got <= 0)
-            return TL_ERR_IO;
+            return got < 0 ? tl_fd_failed(fd, "read", NULL) : TL_ERR_IO;
         done += (size_t)got;
     }
     return TL_OK;

@@ -65,7 +65,7 @@ enum tl_status tl_vaults_former(const struct tl_node *node, struct tl_keyfile *f
 
     *count = f.count;
     return st == TL_ERR_IO
-               ? tl_why_set(why, st, "cannot read the keys in \"%s\"", node->config.keys.text)
+               ? tl_why_errno(why, st, "cannot read the keys in \"%s\"", node->config.keys.text)
                : st;
 }
 

@@ -2,6 +2,8 @@
 #include "tl/workers.h"
 
 #include "tl/check.h"
+#include "tl/logline.h"
+#include "tl/why_catch.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -60,6 +62,36 @@ static void report(struct tl_workers *w, struct tl_job *jobs, enum tl_status set
     }
 }
 
+static enum tl_status logged(enum tl_status status, struct tl_why *why)
+{
+    tl_why_catch(NULL);
+    if (status != TL_ERR_IO)
+        why->text[0] = '\0';
+    else if (why->text[0] != '\0')
+        tl_log(TL_LOG_BROKEN, "disk-failed", tl_log_str("reason", why->text));
+    return status;
+}
+
+static enum tl_status run(struct tl_job *job)
+{
+    job->why.text[0] = '\0';
+    tl_why_catch(&job->why);
+    return logged(job->run(job), &job->why);
+}
+
+static enum tl_status settle(const struct tl_workers *w, struct tl_job *jobs)
+{
+    struct tl_why why = {""};
+    enum tl_status status;
+
+    tl_why_catch(&why);
+    status = logged(w->plan.settle(w->plan.host), &why);
+    for (struct tl_job *job = jobs; status != TL_OK && job != NULL; job = job->next)
+        if (job->status == TL_OK)
+            job->why = why;
+    return status;
+}
+
 static void *work(void *arg)
 {
     struct tl_workers *w = arg;
@@ -69,9 +101,9 @@ static void *work(void *arg)
         enum tl_status settled = TL_OK;
 
         for (struct tl_job *job = jobs; job != NULL; job = job->next)
-            job->status = job->run(job);
+            job->status = run(job);
         if (w->plan.settle != NULL)
-            settled = w->plan.settle(w->plan.host);
+            settled = settle(w, jobs);
         report(w, jobs, settled);
     }
     return NULL;

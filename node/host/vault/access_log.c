@@ -1,6 +1,7 @@
 /* A chained log, appended and never changed.  See tl/access_log.h. */
 #include "tl/access_log.h"
 
+#include "tl/file_stream.h"
 #include "tl/hash.h"
 #include "tl/logline.h"
 
@@ -55,7 +56,7 @@ static enum tl_status read_at(int fd, uint64_t at, uint8_t *out, size_t len)
         if (got < 0 && errno == EINTR)
             continue;
         if (got < 0)
-            return TL_ERR_IO;
+            return tl_fd_failed(fd, "read", NULL);
         if (got == 0)
             break;
         have += (size_t)got;
@@ -86,7 +87,7 @@ static enum tl_status expect_end(int fd, uint64_t at)
     uint8_t bytes[512];
 
     if (size < 0)
-        return TL_ERR_IO;
+        return tl_fd_failed(fd, "read", NULL);
     for (; at < (uint64_t)size; at += sizeof bytes) {
         enum tl_status st = read_at(fd, at, bytes, sizeof bytes);
 
@@ -181,7 +182,7 @@ static enum tl_status append(struct tl_access_log *log, struct tl_access *access
     if (out.full)
         return TL_ERR_LIMIT;
     tl_put_u32be(bytes, (uint32_t)out.len);
-    if (pwrite(now->fd, bytes, 4 + out.len, (off_t)now->end) != (ssize_t)(4 + out.len)) {
+    if (tl_fd_write_at(now->fd, now->end, tl_bytes(bytes, 4 + out.len), NULL) != TL_OK) {
         /* Or a shorter record would leave the rest of this one behind it. */
         (void)!ftruncate(now->fd, (off_t)now->end);
         return TL_ERR_IO;
@@ -323,7 +324,7 @@ enum tl_status tl_access_log_sync(struct tl_access_log *log)
     if (!log->unsynced)
         return TL_OK;
     if (fdatasync(log->now.fd) != 0)
-        return TL_ERR_IO;
+        return tl_fd_failed(log->now.fd, "write", NULL);
     log->unsynced = false;
     return TL_OK;
 }

@@ -2,6 +2,7 @@
 #include "tl/vault_keys.h"
 
 #include "tl/check.h"
+#include "tl/file_stream.h"
 #include "tl/hash.h"
 
 #include <errno.h>
@@ -91,7 +92,8 @@ static bool read_slot(int fd, uint32_t at, uint8_t out[SLOT_BYTES])
 
 static bool write_slot(int fd, uint32_t at, const uint8_t bytes[SLOT_BYTES])
 {
-    return pwrite(fd, bytes, SLOT_BYTES, (off_t)at * SLOT_BYTES) == (ssize_t)SLOT_BYTES;
+    return tl_fd_write_at(fd, (uint64_t)at * SLOT_BYTES, tl_bytes(bytes, SLOT_BYTES), NULL) ==
+           TL_OK;
 }
 
 static enum tl_status write_both(struct tl_vault_keys *k, uint32_t at,
@@ -418,7 +420,7 @@ enum tl_status tl_vault_keys_sync(struct tl_vault_keys *k)
 {
     for (uint32_t i = 0; i < COPIES; i++) {
         if (fdatasync(k->fd[i]) != 0)
-            return TL_ERR_IO;
+            return tl_fd_failed(k->fd[i], "write", NULL);
     }
     return TL_OK;
 }

@@ -2,6 +2,7 @@
 #include "tl/vault_store.h"
 
 #include "tl/check.h"
+#include "tl/file_stream.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -136,7 +137,7 @@ static enum tl_status sync_blobs(struct tl_vault_store *s)
 
     for (uint32_t i = 0; i < s->unsynced_count; i++) {
         if (fdatasync(s->unsynced[i]) != 0)
-            st = TL_ERR_IO;
+            st = tl_fd_failed(s->unsynced[i], "write", NULL);
         (void)close(s->unsynced[i]);
     }
     s->unsynced_count = 0;
@@ -161,12 +162,16 @@ static int blob_create(struct tl_vault_store *s, const struct tl_vault_blob *blo
 {
     char dir[TL_PATH_MAX];
     char path[TL_PATH_MAX];
+    int fd;
 
     if (!dir_of(s, blob->case_id.b[0], dir, sizeof dir) ||
         !path_of(s, &blob->case_id, blob->commitment.b, path, sizeof path) ||
         tl_dir_make(dir, TL_FILE_SECRET, NULL) != TL_OK)
         return -1;
-    return open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+    fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+    if (fd < 0)
+        (void)tl_why_errno(NULL, TL_ERR_IO, "cannot create \"%s\"", path);
+    return fd;
 }
 
 static enum tl_status blob_write(struct tl_vault_store *s, const struct tl_vault_blob *blob)
@@ -183,7 +188,7 @@ static enum tl_status blob_write(struct tl_vault_store *s, const struct tl_vault
         return TL_ERR_IO;
     s->unsynced[s->unsynced_count++] = fd;
     s->dir_dirty[blob->case_id.b[0]] = true;
-    return write(fd, out.ptr, out.len) == (ssize_t)out.len ? TL_OK : TL_ERR_IO;
+    return tl_fd_write_at(fd, 0, tl_buf_bytes(&out), NULL);
 }
 
 /* The blob as it lies on the disk; it borrows *file. */
@@ -407,7 +412,7 @@ static enum tl_status destroy_one(struct tl_vault_store *s, const struct tl_vaul
     if (st != TL_OK || !path_of(s, &slot->case_id, slot->mark, path, sizeof path))
         return st;
     if (unlink(path) != 0 && errno != ENOENT)
-        return TL_ERR_IO;
+        return tl_why_errno(NULL, TL_ERR_IO, "cannot remove \"%s\"", path);
     s->dir_dirty[slot->case_id.b[0]] = true;
     return TL_OK;
 }

@@ -16,11 +16,13 @@
 #define TL_WORKERS_H
 
 #include "tl/mailbox.h"
+#include "tl/why.h"
 
 struct tl_job {
     struct tl_job *next;
     enum tl_status (*run)(struct tl_job *job);
     enum tl_status status;
+    struct tl_why why;    /* after TL_ERR_IO: the path and the system's cause, or empty */
     struct tl_mail *mail; /* made with the job, so that reporting cannot fail */
 };
 
