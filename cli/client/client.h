@@ -35,7 +35,8 @@ struct tl_client_config {
     const char *member;  /* the member asked; NULL: the one the key belongs to */
     const struct tl_genesis_file *genesis;
     const struct tl_keyfile *key;
-    const char *epochs; /* an epoch file that says who the members are now; NULL: none */
+    const char *key_path; /* locked while the key writes (key_turn.h); NULL: no lock */
+    const char *epochs;   /* an epoch file that says who the members are now; NULL: none */
     uint32_t timeout_ms;
 };
 

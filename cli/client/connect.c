@@ -50,6 +50,8 @@ static enum tl_status client_open(struct tl_connection *connection, const struct
     enum tl_status status = tl_told(connection->told, TL_CONTEXT_NODE, &config.address);
 
     if (status == TL_OK)
+        status = tl_told(connection->told, TL_CONTEXT_KEY, &config.key_path);
+    if (status == TL_OK)
         status = tl_told(connection->told, TL_CONTEXT_TO, &config.member);
     if (status == TL_OK)
         status = tl_told(connection->told, TL_CONTEXT_EPOCHS, &config.epochs);

@@ -6,6 +6,7 @@
 #include "base/say.h"
 #include "decisions.h"
 #include "outcome.h"
+#include "repeats.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -58,11 +59,12 @@ static void see(struct search *search, const struct tl_decision *decision)
 {
     struct tl_faults *faults = search->faults;
     struct tl_list inputs = decision->inputs;
-    struct tl_entry_fault fault = {.type = decision->type};
+    struct tl_entry_fault fault = {.type = decision->type, .case_id = decision->case_id};
     struct tl_body_finding finding;
     struct tl_input cause;
 
-    if ((decision->type != TL_DECISION_DENIED && decision->type != TL_DECISION_VIOLATION) ||
+    if ((decision->type != TL_DECISION_DENIED && decision->type != TL_DECISION_VIOLATION &&
+         decision->type != TL_DECISION_DUPLICATE) ||
         !tl_list_next(&inputs, &tl_input_record, &cause) || !is_ours(search, cause.leaf) ||
         tl_record_decode(&tl_body_finding_record, &finding, decision->body) != TL_OK ||
         finding.about == 0) /* what a day's end found, about no entry */
@@ -142,6 +144,48 @@ static enum tl_status by_feed(struct search *search, struct tl_client *client, s
     return TL_OK;
 }
 
+static enum tl_status judge_repeat(struct tl_client *client, struct tl_entry_fault *fault,
+                                   bool *same, struct tl_why *why)
+{
+    struct tl_repeat repeat = {.verdict = TL_REPEAT_NOT_FOUND};
+    struct tl_leaf leaf;
+    uint8_t *entry;
+    enum tl_status status = tl_outcome_leaf(client, fault->leaf, &leaf, why);
+
+    if (status != TL_OK)
+        return status;
+    entry = tl_mem_new(leaf.bytes.len + 1u, 1); /* the next question overwrites the leaf */
+    memcpy(entry, leaf.bytes.ptr, leaf.bytes.len);
+    repeat.entry = tl_bytes(entry, leaf.bytes.len);
+    status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_OF_FILE, why);
+    tl_mem_free(entry);
+    *same = repeat.verdict == TL_REPEAT_SAME;
+    copy(fault->why, sizeof fault->why, tl_bytes_str(repeat.what));
+    return status;
+}
+
+static enum tl_status drop_true_repeats(struct tl_faults *faults, struct tl_client *client,
+                                        struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < faults->count; i++) {
+        bool same = false;
+
+        if (status == TL_OK && faults->item[i].type == TL_DECISION_DUPLICATE)
+            status = judge_repeat(client, &faults->item[i], &same, why);
+        if (status == TL_ERR_DENIED) /* the case is not the member's any more */
+            status = TL_OK;
+        if (same)
+            faults->repeats++;
+        else
+            faults->item[kept++] = faults->item[i];
+    }
+    faults->count = kept;
+    return status;
+}
+
 /* Of an entry's findings the first; a denial is always the first. */
 static void keep_one_each(struct tl_faults *faults)
 {
@@ -181,6 +225,8 @@ enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitte
         why->text[0] = '\0';
         status = TL_OK;
     }
+    if (status == TL_OK)
+        status = drop_true_repeats(faults, client, why);
     keep_one_each(faults);
     return status;
 }
@@ -211,6 +257,15 @@ void tl_faults_free(struct tl_faults *faults)
     *faults = (struct tl_faults){0};
 }
 
+static void say_duplicate(const struct tl_entry_fault *fault, const char *about)
+{
+    char id[2u * TL_ID_BYTES + 1u];
+
+    tl_hex(id, tl_bytes(fault->case_id.b, TL_ID_BYTES));
+    tl_note("case %s: %s is not recorded, its reference or payment id is known: %s", id, about,
+            fault->why);
+}
+
 static void say_each_reason(const struct tl_faults *faults)
 {
     for (size_t i = 0; i < faults->count; i++) {
@@ -219,6 +274,10 @@ static void say_each_reason(const struct tl_faults *faults)
         uint64_t alike = 1;
         size_t before = 0;
 
+        if (fault->type == TL_DECISION_DUPLICATE) {
+            say_duplicate(fault, info != NULL ? info->name : "?");
+            continue;
+        }
         while (before < i && !tl_faults_alike(&faults->item[before], fault))
             before++;
         if (before < i)

@@ -3,6 +3,7 @@
  * Final is not accepted (outcome.h).  A submitter keeps where its envelopes stand in
  * the log; their decisions are read a block at a time or, by a key without the right to
  * audit, leaf by leaf.  Every entry with a finding is told once, by its first one.
+ * An entry that was dropped as a DUPLICATE is a fault unless it is a true repeat (repeats.h).
  * What was DEFERRED is counted by the submitter: it is to be sent again. */
 #ifndef TL_FAULTS_H
 #define TL_FAULTS_H
@@ -12,9 +13,10 @@
 #include "tl/entry.h"
 
 struct tl_entry_fault {
-    uint64_t leaf;  /* of the entry */
+    uint64_t leaf; /* of the entry */
+    struct tl_id case_id;
     uint32_t line;  /* of the file it came from; 0: none */
-    uint16_t type;  /* TL_DECISION_DENIED: it has no effect; TL_DECISION_VIOLATION */
+    uint16_t type;  /* TL_DECISION_DENIED, TL_DECISION_VIOLATION or TL_DECISION_DUPLICATE */
     uint16_t about; /* type of the entry */
     char rule[TL_RULE_ID_MAX + 1u];
     char why[161];
@@ -24,6 +26,7 @@ struct tl_faults {
     struct tl_entry_fault *item; /* by leaf */
     size_t count;
     size_t cap;
+    uint64_t repeats; /* entries that were dropped as harmless repeats */
 };
 
 /* tl_faults_find asks about all envelopes that are final so far. */

@@ -10,6 +10,7 @@
 #include "submit.h"
 
 #include "tl/entry.h"
+#include "tl/replay.h"
 
 /* tl_outcome_at reads the decision that a leaf is: its type, or 0 for none, and its body,
  * which lives until the client's next question. */
@@ -19,6 +20,14 @@ uint16_t tl_outcome_at(struct tl_client *client, uint64_t index, union tl_body *
 TL_MUST_USE enum tl_status tl_outcome_denied(struct tl_client *client,
                                              const struct tl_submitted_counts *done,
                                              struct tl_why *why);
+/* tl_outcome_repeated looks at an envelope of one entry.  TL_OK unless the contract dropped the
+ * entry as a repeat and it is none (TL_ERR_CONFLICT), or the node cannot tell (TL_ERR_PRUNED). */
+TL_MUST_USE enum tl_status tl_outcome_repeated(struct tl_client *client,
+                                               const struct tl_submitted_counts *done,
+                                               struct tl_bytes entry, struct tl_why *why);
+/* tl_outcome_leaf asks for a leaf, which lives until the client's next question. */
+TL_MUST_USE enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index,
+                                           struct tl_leaf *leaf, struct tl_why *why);
 /* tl_outcome_deferred counts the entries at the end of an envelope of `entries`
  * that were deferred. */
 uint64_t tl_outcome_deferred(struct tl_client *client, const struct tl_submitted *done,

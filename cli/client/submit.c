@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/say.h"
+#include "key_turn.h"
 #include "outcome.h"
 #include "promises.h"
 
@@ -17,6 +18,10 @@
 #define BODY_BYTES     (TL_ENVELOPE_BYTES_MAX + 1024u)
 /* The first answer may come before that of the envelope ahead of it, without a promise. */
 #define PROMISE_ASKS 2u
+/* A node does not tell those who wait that another envelope took their number.  Small envelopes are
+ * cheap to send again, so they ask this often. */
+#define SMALL_BYTES   (16u * 1024u)
+#define SMALL_WAIT_MS 3000u
 
 /* One envelope under way, kept until it is final. */
 struct flight {
@@ -27,7 +32,8 @@ struct flight {
     struct tl_hash id;
     uint64_t epoch; /* the newest known when it was made */
     bool sent;
-    uint32_t asked; /* times a promise was asked for; of no use once it is PROMISE_ASKS */
+    bool maybe_taken; /* some node may have admitted it */
+    uint32_t asked;   /* times a promise was asked for; of no use once it is PROMISE_ASKS */
 };
 
 _Static_assert(WINDOW + 2u <= TL_CLIENT_SLOTS, "the first slot and the last stay free");
@@ -36,6 +42,8 @@ struct tl_submitter {
     struct tl_client *client;
     uint32_t batch;
     uint64_t sequence; /* of the next envelope */
+    struct tl_key_turn turn;
+    bool has_turn;
     struct flight flight[WINDOW];
     uint32_t first; /* oldest under way */
     uint32_t count;
@@ -63,33 +71,22 @@ static uint64_t patience_ms(const struct tl_submitter *s)
     return tl_client_config(s->client)->timeout_ms;
 }
 
-/* Envelopes of an earlier run may still wait for a block; when nothing moves
- * for the timeout, the ledger has no quorum and going on would be blind. */
-static enum tl_status sequence_ask(struct tl_submitter *s, struct tl_why *why)
+static enum tl_status turn_take(struct tl_submitter *s, struct tl_why *why)
 {
-    struct tl_sequence_query query = {.key = tl_client_config(s->client)->key->pub};
-    struct tl_sequence_reply reply;
-    struct tl_exchange exchange = {TL_METHOD_SEQUENCE, &tl_sequence_query_record, &query,
-                                   &tl_sequence_reply_record, &reply};
-    uint64_t moved_ms = tl_monotonic_ms();
-    uint64_t seen = 0;
+    uint64_t recorded;
+    enum tl_status status = tl_key_turn_take(&s->turn, s->client, &recorded, why);
 
-    for (;;) {
-        enum tl_status status = tl_client_call(s->client, &exchange, why);
+    s->has_turn = status == TL_OK;
+    if (s->has_turn)
+        s->sequence = recorded + 1u;
+    return status;
+}
 
-        if (status != TL_OK)
-            return status;
-        s->sequence = reply.recorded + 1u;
-        if (reply.pending <= reply.recorded)
-            return TL_OK;
-        if (reply.recorded != seen)
-            moved_ms = tl_monotonic_ms();
-        seen = reply.recorded;
-        if (tl_monotonic_ms() - moved_ms > patience_ms(s))
-            return tl_why_set(why, TL_ERR_NO_QUORUM,
-                              "envelopes sent earlier are not final yet; is a quorum up?");
-        pause_ms(50);
-    }
+static void turn_end(struct tl_submitter *s)
+{
+    if (s->has_turn)
+        tl_key_turn_end(&s->turn);
+    s->has_turn = false;
 }
 
 enum tl_status tl_submitter_open(struct tl_submitter **out, struct tl_client *client,
@@ -106,7 +103,9 @@ enum tl_status tl_submitter_open(struct tl_submitter **out, struct tl_client *cl
     s->envelope = tl_mem_new(TL_ENVELOPE_BYTES_MAX, 1);
     for (uint32_t i = 0; i < WINDOW; i++)
         s->flight[i].body = tl_mem_new(BODY_BYTES, 1);
-    status = sequence_ask(s, why);
+    /* The caller may read for a long time before it writes, so the turn is not kept. */
+    status = turn_take(s, why);
+    turn_end(s);
     if (status != TL_OK) {
         tl_submitter_close(s);
         return status;
@@ -119,6 +118,7 @@ void tl_submitter_close(struct tl_submitter *s)
 {
     if (s == NULL)
         return;
+    turn_end(s);
     for (uint32_t i = 0; i < WINDOW; i++)
         tl_mem_free(s->flight[i].body);
     tl_mem_free(s->list_memory);
@@ -244,6 +244,86 @@ static enum tl_status flight_note(struct tl_submitter *s, struct flight *flight,
     return TL_OK;
 }
 
+static enum tl_status envelope_make(struct tl_submitter *s, struct flight *flight,
+                                    struct tl_list entries, struct tl_why *why)
+{
+    const struct tl_client_config *config = tl_client_config(s->client);
+    struct tl_envelope envelope = {
+        .author = config->key->pub, .sequence = s->sequence, .entries = entries};
+    struct tl_buf bytes = tl_buf(s->envelope, TL_ENVELOPE_BYTES_MAX);
+    struct tl_buf body = tl_buf(flight->body, BODY_BYTES);
+    uint32_t wait_ms =
+        config->timeout_ms < TL_API_WAIT_MS_MAX ? config->timeout_ms : TL_API_WAIT_MS_MAX;
+    struct tl_submit submit = {.wait = s->promises == NULL ? TL_WAIT_FINAL : TL_WAIT_ADMITTED,
+                               .timeout_ms = wait_ms};
+
+    if (entries.raw.len < SMALL_BYTES && wait_ms > SMALL_WAIT_MS)
+        submit.timeout_ms = SMALL_WAIT_MS;
+    tl_envelope_seal(&envelope, &config->genesis->chain_id, &config->key->sec);
+    tl_record_write(&tl_envelope_record, &envelope, &bytes);
+    /* Before the body is written: the entries may lie in it. */
+    tl_envelope_id(&flight->id, &envelope, &config->genesis->chain_id);
+    submit.envelope = tl_buf_bytes(&bytes);
+    tl_record_write(&tl_submit_record, &submit, &body);
+    if (bytes.full || body.full)
+        return tl_why_set(why, TL_ERR_LIMIT, "an entry is too long for an envelope");
+    flight->len = body.len;
+    flight->entries = entries.count;
+    flight->maybe_taken = false;
+    flight->sequence = envelope.sequence;
+    flight->epoch = s->epochs.links.count;
+    flight->asked = 0;
+    return TL_OK;
+}
+
+/* TL_ERR_SEQUENCE also answers an envelope that is too far ahead, which time mends. */
+static bool number_is_lost(struct tl_submitter *s, const struct flight *flight,
+                           enum tl_status status)
+{
+    struct tl_sequence_reply reply;
+    struct tl_why ignored;
+
+    if (status != TL_ERR_SEQUENCE)
+        return status == TL_ERR_CONFLICT;
+    return tl_key_sequence(s->client, &reply, &ignored) == TL_OK &&
+           reply.recorded >= flight->sequence;
+}
+
+/* Signing the entries again is safe only if the first signature can never be recorded and no later
+ * envelope can overtake them.  Another member's node could lie about the first. */
+static bool may_renumber(const struct tl_submitter *s, const struct flight *flight)
+{
+    return !flight->maybe_taken && s->count == 1 &&
+           strcmp(tl_client_member(s->client), tl_client_config(s->client)->key->member) == 0;
+}
+
+static enum tl_status flight_renumber(struct tl_submitter *s, struct flight *flight,
+                                      uint64_t end_ms, struct tl_why *why)
+{
+    struct tl_submit submit;
+    struct tl_envelope envelope;
+    enum tl_status status;
+
+    if (!may_renumber(s, flight) || tl_monotonic_ms() > end_ms)
+        return tl_why_set(why, TL_ERR_SEQUENCE,
+                          TL_KEY_IN_USE ": sequence %llu is taken; check what is recorded before "
+                                        "you try again, and give each program its own key",
+                          (unsigned long long)flight->sequence);
+    turn_end(s);
+    status = turn_take(s, why);
+    if (status != TL_OK)
+        return status;
+    TL_CHECK(tl_record_decode(&tl_submit_record, &submit, tl_bytes(flight->body, flight->len)) ==
+             TL_OK);
+    TL_CHECK(tl_record_decode(&tl_envelope_record, &envelope, submit.envelope) == TL_OK);
+    status = envelope_make(s, flight, envelope.entries, why);
+    if (status != TL_OK)
+        return status;
+    s->sequence++;
+    flight_send(s, flight);
+    return TL_OK;
+}
+
 /* Waits until the oldest envelope is final, sending it again while that can
  * help. */
 static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
@@ -258,6 +338,14 @@ static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
             answer = tl_client_finish(s->client, slot_of(s, flight), why);
         else
             (void)tl_why_set(why, TL_ERR_UNREACHABLE, "cannot reach the node");
+        if (answer.status != TL_ERR_CONFLICT && answer.status != TL_ERR_SEQUENCE)
+            flight->maybe_taken = true;
+        if (number_is_lost(s, flight, answer.status)) {
+            answer.status = flight_renumber(s, flight, end_ms, why);
+            if (answer.status != TL_OK)
+                return answer.status;
+            continue;
+        }
         if (answer.status == TL_OK && !wants_promise(s, flight))
             return flight_note(s, flight, answer.body, why);
         if (answer.status == TL_OK) {
@@ -274,44 +362,18 @@ static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
     }
 }
 
-static enum tl_status envelope_make(struct tl_submitter *s, struct flight *flight,
-                                    struct tl_why *why)
-{
-    const struct tl_client_config *config = tl_client_config(s->client);
-    struct tl_envelope envelope = {
-        .author = config->key->pub, .sequence = s->sequence, .entries = s->list};
-    struct tl_buf bytes = tl_buf(s->envelope, TL_ENVELOPE_BYTES_MAX);
-    struct tl_buf body = tl_buf(flight->body, BODY_BYTES);
-    uint32_t wait_ms =
-        config->timeout_ms < TL_API_WAIT_MS_MAX ? config->timeout_ms : TL_API_WAIT_MS_MAX;
-    struct tl_submit submit = {.wait = s->promises == NULL ? TL_WAIT_FINAL : TL_WAIT_ADMITTED,
-                               .timeout_ms = wait_ms};
-
-    envelope.entries.raw = tl_buf_bytes(&s->list_buf);
-    tl_envelope_seal(&envelope, &config->genesis->chain_id, &config->key->sec);
-    tl_record_write(&tl_envelope_record, &envelope, &bytes);
-    submit.envelope = tl_buf_bytes(&bytes);
-    tl_record_write(&tl_submit_record, &submit, &body);
-    if (bytes.full || body.full)
-        return tl_why_set(why, TL_ERR_LIMIT, "an entry is too long for an envelope");
-    flight->len = body.len;
-    flight->entries = s->list.count;
-    flight->sequence = envelope.sequence;
-    flight->epoch = s->epochs.links.count;
-    flight->asked = 0;
-    tl_envelope_id(&flight->id, &envelope, &config->genesis->chain_id);
-    return TL_OK;
-}
-
 static enum tl_status envelope_send(struct tl_submitter *s, struct tl_why *why)
 {
     struct flight *flight;
     enum tl_status status = s->count == WINDOW ? oldest_finish(s, why) : TL_OK;
 
+    if (status == TL_OK && !s->has_turn)
+        status = turn_take(s, why);
     if (status != TL_OK)
         return status;
     flight = &s->flight[(s->first + s->count) % WINDOW];
-    status = envelope_make(s, flight, why);
+    s->list.raw = tl_buf_bytes(&s->list_buf);
+    status = envelope_make(s, flight, s->list, why);
     if (status != TL_OK)
         return status;
     s->count++;
@@ -341,6 +403,8 @@ enum tl_status tl_submitter_flush(struct tl_submitter *s, struct tl_why *why)
 
     while (status == TL_OK && s->count > 0)
         status = oldest_finish(s, why);
+    if (status == TL_OK)
+        turn_end(s);
     return status;
 }
 
@@ -356,6 +420,8 @@ enum tl_status tl_submit_one(struct tl_client *client, struct tl_bytes entry, co
         status = tl_submitter_add(s, entry, why);
     if (status == TL_OK)
         status = tl_submitter_flush(s, why);
+    if (status == TL_OK)
+        status = tl_outcome_repeated(client, &s->done, entry, why);
     if (status == TL_OK)
         *counts = s->done;
     tl_submitter_close(s);

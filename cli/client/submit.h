@@ -7,8 +7,10 @@
  * impossible.  After an interruption the sequence goes on where ledger and
  * queue stand.
  *
- * One submitter per key at a time: two would use the same numbers, and the
- * second is refused with TL_ERR_SEQUENCE.  One thread. */
+ * Submitters with one key take turns (key_turn.h); a turn lasts from the first envelope to the end
+ * of the next flush.  When a program with a copy of the key takes an envelope's number, the
+ * envelope gets a new one if that can neither record it twice nor out of order.  Otherwise the
+ * submitter fails with TL_ERR_SEQUENCE.  One thread. */
 #ifndef TL_SUBMIT_H
 #define TL_SUBMIT_H
 
@@ -58,7 +60,9 @@ struct tl_client *tl_submitter_client(const struct tl_submitter *submitter);
 void tl_submitter_close(struct tl_submitter *submitter);
 
 /* tl_submit_one writes one entry and waits until it is final; with a promise kept
- * in `promises` when that is not NULL. */
+ * in `promises` when that is not NULL.  When the contract drops the entry as a repeat
+ * (repeats.h): TL_OK if it is one, TL_ERR_CONFLICT if its content differs, TL_ERR_PRUNED if the
+ * node cannot tell. */
 TL_MUST_USE enum tl_status tl_submit_one(struct tl_client *client, struct tl_bytes entry,
                                          const char *promises, struct tl_submitted_counts *counts,
                                          struct tl_why *why);

@@ -3,6 +3,7 @@
 #include "batch.h"
 
 #include "tl/file.h"
+#include "tl/file_stream.h"
 #include "tl/hash.h"
 
 #include "base/mem.h"
@@ -10,7 +11,6 @@
 #include "base/spool.h"
 #include "intake/table.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -25,17 +25,18 @@ struct reading {
     struct tl_map_columns columns; /* of the first look */
     struct tl_why *why;
     struct tl_progress progress;
+    struct tl_file_writer quarantine;
 };
 
-static void quarantine_field(FILE *to, struct tl_bytes field, bool last)
+static void quarantine_field(struct tl_file_writer *to, struct tl_bytes field, bool last)
 {
     size_t cap = 2u * field.len + 2u;
     uint8_t *memory = tl_mem_new(cap, 1);
     struct tl_buf buf = tl_buf(memory, cap);
 
     tl_csv_quote(&buf, field);
-    (void)fwrite(buf.ptr, 1, buf.len, to);
-    (void)fputs(last ? "\r\n" : ",", to);
+    (void)tl_file_writer_put(to, tl_buf_bytes(&buf));
+    (void)tl_file_writer_put(to, tl_bytes_str(last ? "\r\n" : ","));
     tl_mem_free(memory);
 }
 
@@ -68,22 +69,20 @@ static enum tl_status quarantine(struct reading *r, const struct tl_csv_row *row
     char line[32];
 
     batch->rejected++;
-    if (batch->quarantine == NULL) {
-        batch->quarantine = tl_file_open(batch->quarantine_path, TL_FILE_SECRET, true);
-        if (batch->quarantine == NULL)
-            return tl_why_set(r->why, TL_ERR_IO, "cannot write quarantine file \"%s\": %s",
-                              batch->quarantine_path, strerror(errno));
-        (void)fputs(QUARANTINE_HEAD, batch->quarantine);
+    if (r->quarantine.file == NULL) {
+        enum tl_status status = tl_file_writer_begin(&r->quarantine, batch->quarantine_path,
+                                                     TL_FILE_SECRET, true, r->why);
+
+        if (status != TL_OK)
+            return status;
+        (void)tl_file_writer_put(&r->quarantine, tl_bytes_str(QUARANTINE_HEAD));
     }
     (void)snprintf(line, sizeof line, "%zu", row->line);
-    quarantine_field(batch->quarantine, tl_bytes_str(line), false);
-    quarantine_field(batch->quarantine, tl_bytes_str(column), false);
-    quarantine_field(batch->quarantine, tl_bytes_str(reason), false);
-    quarantine_field(batch->quarantine, row->raw, true);
-    return ferror(batch->quarantine) == 0
-               ? TL_OK
-               : tl_why_set(r->why, TL_ERR_IO, "cannot write quarantine file \"%s\"",
-                            batch->quarantine_path);
+    quarantine_field(&r->quarantine, tl_bytes_str(line), false);
+    quarantine_field(&r->quarantine, tl_bytes_str(column), false);
+    quarantine_field(&r->quarantine, tl_bytes_str(reason), false);
+    quarantine_field(&r->quarantine, row->raw, true);
+    return r->quarantine.error == 0 ? TL_OK : TL_ERR_IO; /* the writer's end names the cause */
 }
 
 void tl_batch_ref(struct tl_hash *out, uint16_t type, const struct tl_id *case_id,
@@ -242,20 +241,16 @@ static enum tl_status read_rows(struct reading *r, const char *path, const struc
                                         : status;
 }
 
-static bool is_posting(uint16_t type)
+void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
+                      enum tl_batch_known known, const char *what)
 {
-    return type == TL_ENTRY_CHARGE || type == TL_ENTRY_PAYMENT || type == TL_ENTRY_PAYMENT_SHARE ||
-           type == TL_ENTRY_ADJUSTMENT || type == TL_ENTRY_REFUND_PAID;
-}
+    struct tl_batch_change *change;
 
-bool tl_batch_same(struct tl_bytes a, struct tl_bytes b)
-{
-    struct tl_entry x;
-    struct tl_entry y;
-
-    return tl_record_decode(&tl_entry_record, &x, a) == TL_OK &&
-           tl_record_decode(&tl_entry_record, &y, b) == TL_OK && tl_bytes_eq(x.body, y.body) &&
-           (x.value_date == y.value_date || !is_posting(x.type));
+    batch->change =
+        tl_mem_grow(batch->change, &batch->change_cap, batch->changes + 1u, sizeof *batch->change);
+    change = &batch->change[batch->changes++];
+    *change = (struct tl_batch_change){.line = line, .type = type, .known = (uint8_t)known};
+    (void)snprintf(change->what, sizeof change->what, "%s", what);
 }
 
 static int by_ref(const void *a, const void *b)
@@ -284,6 +279,7 @@ static int by_date(const void *a, const void *b)
 /* Of entries with one reference only the first (by date) is wanted. */
 void tl_batch_order(struct tl_batch *batch)
 {
+    char what[TL_REPEAT_TEXT];
     size_t first = 0;
 
     if (batch->count < 2)
@@ -292,8 +288,10 @@ void tl_batch_order(struct tl_batch *batch)
     for (size_t i = 1; i < batch->count; i++)
         if (tl_hash_eq(&batch->item[i].ref, &batch->item[i - 1u].ref)) {
             batch->item[i].known = TL_BATCH_IN_FILE;
-            batch->item[i].differs =
-                !tl_batch_same(tl_batch_entry(batch, i), tl_batch_entry(batch, first));
+            if (tl_repeat_differs(tl_batch_entry(batch, first), tl_batch_entry(batch, i),
+                                  TL_REPEAT_OF_FILE, what))
+                tl_batch_changed(batch, batch->item[i].line, batch->item[i].type, TL_BATCH_IN_FILE,
+                                 what);
             batch->repeated++;
         } else {
             first = i;
@@ -336,9 +334,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map, const c
     tl_progress_start(&r->progress, "reading rows", 0);
     status = read_all(r, path);
     tl_progress_end(&r->progress);
-    if (batch->quarantine != NULL && fclose(batch->quarantine) != 0 && status == TL_OK)
-        status = tl_why_set(why, TL_ERR_IO, "cannot write quarantine file \"%s\"", quarantine_path);
-    batch->quarantine = NULL;
+    status = tl_file_writer_end(&r->quarantine, status, why);
     tl_wipe(r->text, TL_MAP_TEXT_BYTES);
     tl_mem_free(r->text);
     tl_mem_free(r);
@@ -353,6 +349,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map, const c
 
 void tl_batch_free(struct tl_batch *batch)
 {
+    tl_mem_free(batch->change);
     tl_mem_free(batch->item);
     tl_mem_free(batch->bytes);
     tl_people_free(&batch->people);

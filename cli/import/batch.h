@@ -9,6 +9,7 @@
 
 #include "batch_names.h"
 #include "batch_people.h"
+#include "client/repeats.h"
 #include "intake/table.h"
 #include "mapping/map.h"
 
@@ -21,8 +22,6 @@ struct tl_batch_item {
     int32_t date;
     uint16_t type;
     uint8_t known; /* enum tl_batch_known: earlier in the file, or on the ledger already */
-    bool differs;  /* what is there has this reference, and other content */
-    bool found;    /* what is there has the same content */
     uint32_t order;
     uint32_t line; /* of the file */
     uint32_t len;
@@ -30,7 +29,18 @@ struct tl_batch_item {
     struct tl_hash ref; /* of (type, case, reference) */
 };
 
+/* An entry that is not recorded: its reference is known, and it is no true repeat. */
+struct tl_batch_change {
+    uint32_t line;
+    uint16_t type;
+    uint8_t known; /* enum tl_batch_known */
+    char what[TL_REPEAT_TEXT];
+};
+
 struct tl_batch {
+    struct tl_batch_change *change;
+    size_t changes;
+    size_t change_cap;
     struct tl_batch_item *item;
     size_t count;
     size_t cap;
@@ -47,7 +57,6 @@ struct tl_batch {
     struct tl_people people;     /* for the vault */
     struct tl_batch_names names; /* for the member's books */
     struct tl_table_found found; /* how the file was read */
-    FILE *quarantine;
     const char *quarantine_path;
 };
 
@@ -63,9 +72,9 @@ void tl_batch_free(struct tl_batch *batch);
 void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t line);
 void tl_batch_order(struct tl_batch *batch);
 
-/* tl_batch_same: two entries with one reference say the same.  The day of a posting is part
- * of it; other facts may be told again later. */
-bool tl_batch_same(struct tl_bytes a, struct tl_bytes b);
+/* tl_batch_changed notes an entry that is not recorded, and what differs. */
+void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
+                      enum tl_batch_known known, const char *what);
 
 /* An entry that is looked for in the file it came from. */
 struct tl_batch_wanted {

@@ -2,6 +2,7 @@
 #include "ahead.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "changes.h"
 #include "client/connect.h"
 #include "commands.h"
 #include "import.h"
@@ -158,15 +159,14 @@ static void add_faults(struct tl_json *answer, const struct tl_faults *faults)
 
 static struct tl_json *changed_lines(const struct tl_batch *batch, size_t first)
 {
-    const struct tl_batch_item *one = &batch->item[first];
-    uint32_t *line = tl_mem_new(batch->count, sizeof *line);
+    const struct tl_batch_change *one = &batch->change[first];
+    uint32_t *line = tl_mem_new(batch->changes, sizeof *line);
     size_t count = 0;
     struct tl_json *lines;
 
-    for (size_t i = first; i < batch->count; i++)
-        if (batch->item[i].differs && batch->item[i].known == one->known &&
-            batch->item[i].type == one->type)
-            line[count++] = batch->item[i].line;
+    for (size_t i = first; i < batch->changes; i++)
+        if (batch->change[i].known == one->known && batch->change[i].type == one->type)
+            line[count++] = batch->change[i].line;
     lines = in_order(line, count);
     tl_mem_free(line);
     return lines;
@@ -174,7 +174,7 @@ static struct tl_json *changed_lines(const struct tl_batch *batch, size_t first)
 
 static struct tl_json *changed_row(const struct tl_batch *batch, size_t first)
 {
-    const struct tl_batch_item *one = &batch->item[first];
+    const struct tl_batch_change *one = &batch->change[first];
     const struct tl_type_info *info = tl_type_find(one->type);
     struct tl_json *row = tl_json_object();
     struct tl_json *lines = changed_lines(batch, first);
@@ -202,8 +202,8 @@ struct kinds {
 static void kind_add(struct kinds *kinds, const struct tl_batch *batch, size_t i)
 {
     for (size_t k = 0; k < kinds->count; k++)
-        if (batch->item[kinds->first[k]].known == batch->item[i].known &&
-            batch->item[kinds->first[k]].type == batch->item[i].type)
+        if (batch->change[kinds->first[k]].known == batch->change[i].known &&
+            batch->change[kinds->first[k]].type == batch->change[i].type)
             return;
     if (kinds->count < KINDS_MAX)
         kinds->first[kinds->count++] = i;
@@ -214,16 +214,11 @@ static uint64_t add_changed(struct tl_json *answer, const struct tl_batch *batch
 {
     struct kinds kinds = {.count = 0};
     struct tl_json *rows;
-    uint64_t count = 0;
 
-    for (size_t i = 0; i < batch->count; i++) {
-        if (!batch->item[i].differs)
-            continue;
-        count++;
-        kind_add(&kinds, batch, i);
-    }
-    if (count == 0)
+    if (batch->changes == 0)
         return 0;
+    for (size_t i = 0; i < batch->changes; i++)
+        kind_add(&kinds, batch, i);
     rows = tl_json_array();
     for (size_t k = 0; k < kinds.count; k++) {
         struct tl_json *row = changed_row(batch, kinds.first[k]);
@@ -231,9 +226,9 @@ static uint64_t add_changed(struct tl_json *answer, const struct tl_batch *batch
         say_fault(row);
         tl_json_add(rows, row);
     }
-    tl_json_set_int(answer, "changed", (int64_t)count);
     tl_json_set(answer, "changes", rows);
-    return count;
+    tl_changes_report(answer, batch);
+    return batch->changes;
 }
 
 /* What a person is told on stderr, for programs. */

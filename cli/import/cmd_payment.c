@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "client/connect.h"
 #include "client/faults.h"
+#include "client/repeats.h"
 #include "commands.h"
 #include "mapping/map_lint.h"
 #include "names/own_case.h"
@@ -146,6 +147,60 @@ static enum tl_status name_ask(struct split *s, struct tl_client *client)
     return status;
 }
 
+static bool directed_to(const struct split *s, uint32_t debt)
+{
+    for (uint32_t i = 0; i < s->directions; i++)
+        if (s->direction[i].debt == debt)
+            return true;
+    return false;
+}
+
+#define SHARE_BYTES 1024u
+
+static enum tl_status share_encode(const struct split *s, uint32_t at, int64_t share_minor,
+                                   struct tl_buf *out, struct tl_why *why)
+{
+    const struct tl_entry entry = {.type = TL_ENTRY_PAYMENT_SHARE,
+                                   .case_id = s->id[at],
+                                   .value_date = s->date,
+                                   .ext_ref = tl_bytes_str(tl_opt_value(s->args, "ref"))};
+    const struct tl_body_share body = {.amount_minor = share_minor,
+                                       .method = s->method,
+                                       .total_minor = s->amount_minor,
+                                       .directed = directed_to(s, at)};
+
+    if (!tl_entry_encode(out, &entry, &body) ||
+        tl_entry_decode(&(struct tl_entry){0}, NULL, NULL, tl_buf_bytes(out)) != TL_OK)
+        return tl_why_set(why, TL_ERR_USAGE, "the reference or the date is out of range");
+    return TL_OK;
+}
+
+/* Asked before the split, because the contract would drop only the shares of debts that know the
+ * name.  What a payment paid is no longer owed, so a second split would go to other debts. */
+static enum tl_status name_is_new(const struct split *s, struct tl_client *client, uint32_t at,
+                                  bool has_ref)
+{
+    uint8_t bytes[SHARE_BYTES];
+    struct tl_buf out = tl_buf(bytes, sizeof bytes);
+    struct tl_repeat repeat = {.verdict = TL_REPEAT_NOT_FOUND};
+    struct tl_why why = {""};
+    enum tl_status status = share_encode(s, at, s->amount_minor, &out, &why);
+
+    repeat.entry = tl_buf_bytes(&out);
+    if (status == TL_OK)
+        status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_OF_SPLIT, &why);
+    if (status == TL_OK && repeat.verdict == TL_REPEAT_SAME)
+        status = tl_why_set(&why, TL_ERR_DUPLICATE, "a payment of this name is on record already");
+    else if (status == TL_OK && (repeat.verdict == TL_REPEAT_DIFFERS || has_ref))
+        status = tl_why_set(
+            &why, repeat.verdict == TL_REPEAT_PRUNED ? TL_ERR_PRUNED : TL_ERR_CONFLICT,
+            "a payment of this name is on record already%s: %s",
+            repeat.verdict == TL_REPEAT_DIFFERS ? " with other content" : "", repeat.what);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "%s", why.text);
+    return status;
+}
+
 static enum tl_status debt_ask(struct split *s, struct tl_client *client, uint32_t at)
 {
     char what[160];
@@ -162,12 +217,6 @@ static enum tl_status debt_ask(struct split *s, struct tl_client *client, uint32
         status = tl_case_decode(&c, reply.value);
     if (status != TL_OK)
         return status;
-    /* What it paid is no longer owed: split again, it would go to debts that have not seen
-     * its name. */
-    if (tl_opt_value(s->args, "ref") != NULL && tl_case_has_ref(&c, s->ref)) {
-        (void)tl_fail(TL_ERR_DUPLICATE, NULL, "a payment of this name is on record already");
-        return TL_ERR_DUPLICATE;
-    }
     if (at > 0 && c.currency != s->currency) {
         (void)tl_fail(TL_ERR_USAGE, NULL, "cannot split the payment: the debts are in %u and %u",
                       s->currency, c.currency);
@@ -178,7 +227,9 @@ static enum tl_status debt_ask(struct split *s, struct tl_client *client, uint32
         .balance_minor = tl_case_ended(&c) ? 0 : tl_case_balance(&c) + tl_case_pending(&c, s->date),
         .since_on = c.due_on == TL_DATE_NONE ? c.opened_on : c.due_on,
         .disputed = c.disputes.count != 0};
-    return TL_OK;
+    if (tl_opt_value(s->args, "ref") == NULL)
+        return TL_OK;
+    return name_is_new(s, client, at, tl_case_has_ref(&c, s->ref));
 }
 
 /* What is over all that is owed is the debtor's: it is on record with the first debt that is
@@ -211,14 +262,6 @@ static enum tl_status allocate(struct split *s)
 
 /* ---- what comes of it -------------------------------------------------- */
 
-static bool directed_to(const struct split *s, uint32_t debt)
-{
-    for (uint32_t i = 0; i < s->directions; i++)
-        if (s->direction[i].debt == debt)
-            return true;
-    return false;
-}
-
 static void print(struct tl_call *call, const struct split *s)
 {
     static const struct tl_column columns[] = {
@@ -247,21 +290,11 @@ static void print(struct tl_call *call, const struct split *s)
 static enum tl_status share_add(const struct split *s, struct tl_submitter *submitter, uint32_t at,
                                 struct tl_why *why)
 {
-    uint8_t bytes[1024];
+    uint8_t bytes[SHARE_BYTES];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
-    const struct tl_entry entry = {.type = TL_ENTRY_PAYMENT_SHARE,
-                                   .case_id = s->id[at],
-                                   .value_date = s->date,
-                                   .ext_ref = tl_bytes_str(tl_opt_value(s->args, "ref"))};
-    const struct tl_body_share body = {.amount_minor = s->share[at].applied_minor,
-                                       .method = s->method,
-                                       .total_minor = s->amount_minor,
-                                       .directed = directed_to(s, at)};
+    enum tl_status status = share_encode(s, at, s->share[at].applied_minor, &out, why);
 
-    if (!tl_entry_encode(&out, &entry, &body) ||
-        tl_entry_decode(&(struct tl_entry){0}, NULL, NULL, tl_buf_bytes(&out)) != TL_OK)
-        return tl_why_set(why, TL_ERR_USAGE, "the reference or the date is out of range");
-    return tl_submitter_add(submitter, tl_buf_bytes(&out), why);
+    return status == TL_OK ? tl_submitter_add(submitter, tl_buf_bytes(&out), why) : status;
 }
 
 static enum tl_status record(const struct split *s, struct tl_client *client)

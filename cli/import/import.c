@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/say.h"
 #include "client/business_date.h"
+#include "client/outcome.h"
 #include "known.h"
 
 #include <stdlib.h>
@@ -120,16 +121,11 @@ static enum tl_status days_finish(struct tl_submitter *s, struct tl_why *why)
 static enum tl_status ref_of(struct tl_client *client, uint64_t index, struct tl_hash *ref,
                              struct tl_why *why)
 {
-    struct tl_leaf_query query = {index};
-    struct tl_leaf_item item;
-    struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
-                                   &tl_leaf_item_record, &item};
     struct tl_leaf leaf = {0};
     struct tl_entry entry = {0};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_outcome_leaf(client, index, &leaf, why);
 
-    if (status == TL_OK && (tl_record_decode(&tl_leaf_record, &leaf, item.leaf) != TL_OK ||
-                            tl_record_decode(&tl_entry_record, &entry, leaf.bytes) != TL_OK))
+    if (status == TL_OK && tl_record_decode(&tl_entry_record, &entry, leaf.bytes) != TL_OK)
         status = tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
     if (status == TL_OK)
         tl_batch_ref(ref, entry.type, &entry.case_id, entry.ext_ref);
@@ -169,18 +165,42 @@ static void drop_days(struct tl_import_result *result)
     faults->count = kept;
 }
 
+/* The references of a case do not show a payment id that is known under another reference, nor what
+ * another program wrote meanwhile: only the contract's answer does. */
+static void move_duplicates(struct tl_faults *faults, struct tl_batch *batch)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < faults->count; i++) {
+        const struct tl_entry_fault *fault = &faults->item[i];
+
+        if (fault->type != TL_DECISION_DUPLICATE) {
+            faults->item[kept++] = *fault;
+            continue;
+        }
+        tl_batch_changed(batch, fault->line, fault->about, TL_BATCH_ON_LEDGER, fault->why);
+        batch->known++;
+    }
+    faults->count = kept;
+}
+
 static enum tl_status judge(struct tl_import_result *result, const struct tl_submitter *s,
-                            const struct tl_batch *batch, struct tl_why *why)
+                            struct tl_batch *batch, struct tl_why *why)
 {
     struct tl_client *client = tl_submitter_client(s);
     enum tl_status status = tl_faults_find(&result->faults, s, why);
 
+    batch->known += result->faults.repeats;
+    result->sent -= result->faults.repeats < result->sent ? result->faults.repeats : result->sent;
     if (status != TL_OK || result->faults.count == 0)
         return status;
     drop_days(result);
     result->sent -= result->faults.count < result->sent ? result->faults.count : result->sent;
     status = tl_business_date(client, &result->closed_on, why);
-    return status == TL_OK ? find_lines(&result->faults, batch, client, why) : status;
+    if (status == TL_OK)
+        status = find_lines(&result->faults, batch, client, why);
+    move_duplicates(&result->faults, batch);
+    return status;
 }
 
 /* Where there is no case there is no vault.  What the contract said of its entries failed

@@ -2,7 +2,6 @@
 #include "known.h"
 
 #include "tl/case.h"
-#include "tl/replay.h"
 
 #include "base/mem.h"
 #include "base/say.h"
@@ -127,49 +126,30 @@ static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
 
 /* ---- with what content ---- */
 
-/* The leaf of an entry is held to the items [from, to) of its case.  A reference is its
- * author's own, and a leaf does not name him: one with the same content is enough. */
-static void compare_leaf(struct tl_batch *batch, const struct by_case *all, size_t from, size_t to,
-                         struct tl_bytes bytes)
-{
-    struct tl_leaf leaf;
-    struct tl_entry entry;
-    struct tl_hash ref;
-
-    if (tl_record_decode(&tl_leaf_record, &leaf, bytes) != TL_OK || leaf.kind != TL_LEAF_ENTRY ||
-        tl_record_decode(&tl_entry_record, &entry, leaf.bytes) != TL_OK)
-        return;
-    tl_batch_ref(&ref, entry.type, &entry.case_id, entry.ext_ref);
-    for (size_t i = from; i < to; i++) {
-        struct tl_batch_item *item = &batch->item[all->index[i]];
-
-        if (item->known != TL_BATCH_ON_LEDGER || item->found || !tl_hash_eq(&item->ref, &ref))
-            continue;
-        item->found = tl_batch_same(tl_batch_entry(batch, all->index[i]), leaf.bytes);
-        item->differs = !item->found;
-    }
-}
-
 static enum tl_status compare_case(struct tl_client *client, struct tl_batch *batch,
                                    const struct by_case *all, size_t from, size_t to,
                                    struct tl_why *why)
 {
-    struct tl_history_query query = {.case_id = batch->item[all->index[from]].case_id,
-                                     .from = UINT64_MAX,
-                                     .limit = TL_API_PAGE_MAX};
-    struct tl_leaf_page page = {.more = true};
-    struct tl_exchange exchange = {TL_METHOD_HISTORY, &tl_history_query_record, &query,
-                                   &tl_leaf_page_record, &page};
-    enum tl_status status = TL_OK;
+    struct tl_repeat *repeats = tl_mem_new(to - from, sizeof *repeats);
+    size_t count = 0;
+    enum tl_status status;
 
-    while (page.more && status == TL_OK) {
-        struct tl_leaf_item item;
+    for (size_t i = from; i < to; i++)
+        if (batch->item[all->index[i]].known == TL_BATCH_ON_LEDGER)
+            repeats[count++].entry = tl_batch_entry(batch, all->index[i]);
+    status = tl_repeats_judge(client, repeats, count, TL_REPEAT_OF_FILE, why);
+    count = 0;
+    for (size_t i = from; i < to && status == TL_OK; i++) {
+        const struct tl_batch_item *item = &batch->item[all->index[i]];
 
-        status = tl_client_call(client, &exchange, why);
-        while (status == TL_OK && tl_list_next(&page.leaves, &tl_leaf_item_record, &item))
-            compare_leaf(batch, all, from, to, item.leaf);
-        query.from = page.next;
+        if (item->known != TL_BATCH_ON_LEDGER)
+            continue;
+        if (repeats[count].verdict != TL_REPEAT_SAME)
+            tl_batch_changed(batch, item->line, item->type, TL_BATCH_ON_LEDGER,
+                             repeats[count].what);
+        count++;
     }
+    tl_mem_free(repeats);
     return status;
 }
 

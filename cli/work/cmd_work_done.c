@@ -6,6 +6,7 @@
 #include "client/connect.h"
 #include "client/names.h"
 #include "commands.h"
+#include "import/changes.h"
 #include "import/import.h"
 
 #include "tl/genesis_schema.h"
@@ -25,15 +26,17 @@ static const struct tl_opt options[] = {
     {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {{"rows", "rows read", TL_COLUMN_NUMBER},
-                                           {"rejected", "  rejected", TL_COLUMN_NUMBER},
-                                           {"entries", "entries made", TL_COLUMN_NUMBER},
-                                           {"known", "  on the ledger before", TL_COLUMN_NUMBER},
-                                           {"repeated", "  repeated in the file", TL_COLUMN_NUMBER},
-                                           {"sent", "  recorded now", TL_COLUMN_NUMBER},
-                                           {"denied", "  denied by the contract", TL_COLUMN_NUMBER},
-                                           {"violations", "  found at fault", TL_COLUMN_NUMBER},
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    {"rows", "rows read", TL_COLUMN_NUMBER},
+    {"rejected", "  rejected", TL_COLUMN_NUMBER},
+    {"entries", "entries made", TL_COLUMN_NUMBER},
+    {"known", "  on the ledger before", TL_COLUMN_NUMBER},
+    {"repeated", "  repeated in the file", TL_COLUMN_NUMBER},
+    {"changed", "  known with other content", TL_COLUMN_NUMBER},
+    {"sent", "  recorded now", TL_COLUMN_NUMBER},
+    {"denied", "  denied by the contract", TL_COLUMN_NUMBER},
+    {"violations", "  found at fault", TL_COLUMN_NUMBER},
+    TL_COLUMN_END};
 
 #define SAID_MAX 12u
 
@@ -92,6 +95,7 @@ static void show(const struct tl_call *call, const struct tl_results *results,
                         (int64_t)tl_faults_of(&done->faults, TL_DECISION_VIOLATION));
         tl_json_set(row, "faults", faults_of(&done->faults));
     }
+    tl_changes_report(row, &results->batch);
     if (results->rejected > 0)
         tl_json_set(row, "rejects", tl_json_keep(results->rejects));
     tl_out_one(&call->out, columns, row);
@@ -178,7 +182,8 @@ static int run(struct tl_call *call)
     tl_disconnect(&connection);
     if (status == TL_OK) {
         show(call, &results, &done);
-        status = results.rejected + done.faults.count > 0 ? TL_ERR_PARTIAL : TL_OK;
+        status = results.rejected + done.faults.count + results.batch.changes > 0 ? TL_ERR_PARTIAL
+                                                                                  : TL_OK;
     } else {
         (void)tl_fail(status,
                       done.submitted.entries > 0
