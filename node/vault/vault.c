@@ -344,7 +344,7 @@ static const char *why_of(const struct tl_vault_job *job, enum tl_status st)
                "was lost, import it again or run tally vault put without --add";
     if (st == TL_ERR_CONFLICT)
         return "a key of the case is still there; try again";
-    return tl_status_text(st);
+    return job->job.why.text[0] != '\0' ? job->job.why.text : tl_status_text(st);
 }
 
 static void answer(struct tl_node *node, const struct tl_vault_job *job, enum tl_status st)

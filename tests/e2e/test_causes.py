@@ -109,7 +109,8 @@ def changed_dossier(node, base):
     node.run("case", "dossier", CASE, out=base / "whole")
     page = base / "whole" / "dossier.html"
     page.write_bytes(page.read_bytes().replace(b"1,000.00", b"9,000.00").replace(b"1000.00", b"9000.00"))
-    ends(node.run("case", "dossier", verify=page.parent, check=False), 4, "was changed since it was written")
+    for path in (page, page.parent):
+        ends(node.run("case", "dossier", verify=path, check=False), 4, "was changed since it was written")
 
 
 def node_without_room(node):
@@ -119,7 +120,7 @@ def node_without_room(node):
         try:
             wait_until(node.status, 60, "the node starts")
             resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, (1, 1))
-            node.run("vault", "get", CASE, purpose="test", timeout=2, check=False)
+            ends(node.run("vault", "get", CASE, purpose="test", check=False), 13, node.dir, "File too large")
             node.run("day", "close", until="2000-01-09", timeout=1, check=False)
             log = node.process.communicate(timeout=60)[1]
         finally:
