@@ -2,7 +2,16 @@
 import json
 
 from consortium import expect
-from one_member import CASES, DAY, PAYMENTS, ends, fields, one_member, open_case, written
+from one_member import (
+    CASES,
+    DAY,
+    PAYMENTS,
+    ends,
+    fields,
+    one_member,
+    open_case,
+    written,
+)
 
 A, B = CASES
 AMOUNT = "amount_minor was 100 and is now 9900"
