@@ -317,11 +317,23 @@ static enum tl_status flight_renumber(struct tl_submitter *s, struct flight *fli
              TL_OK);
     TL_CHECK(tl_record_decode(&tl_envelope_record, &envelope, submit.envelope) == TL_OK);
     status = envelope_make(s, flight, envelope.entries, why);
-    if (status != TL_OK)
-        return status;
-    s->sequence++;
-    flight_send(s, flight);
-    return TL_OK;
+    if (status == TL_OK)
+        s->sequence++;
+    return status;
+}
+
+static struct tl_answer flight_answer(struct tl_submitter *s, struct flight *flight,
+                                      struct tl_why *why)
+{
+    struct tl_answer answer = {.status = TL_ERR_UNREACHABLE};
+
+    if (flight->sent)
+        answer = tl_client_finish(s->client, slot_of(s, flight), why);
+    else
+        (void)tl_why_set(why, TL_ERR_UNREACHABLE, "cannot reach the node");
+    if (answer.status != TL_ERR_CONFLICT && answer.status != TL_ERR_SEQUENCE)
+        flight->maybe_taken = true;
+    return answer;
 }
 
 /* Waits until the oldest envelope is final, sending it again while that can
@@ -332,32 +344,21 @@ static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
     uint64_t end_ms = tl_monotonic_ms() + 2u * patience_ms(s);
 
     for (;;) {
-        struct tl_answer answer = {.status = TL_ERR_UNREACHABLE};
+        struct tl_answer answer = flight_answer(s, flight, why);
+        enum tl_status status = TL_OK;
 
-        if (flight->sent)
-            answer = tl_client_finish(s->client, slot_of(s, flight), why);
-        else
-            (void)tl_why_set(why, TL_ERR_UNREACHABLE, "cannot reach the node");
-        if (answer.status != TL_ERR_CONFLICT && answer.status != TL_ERR_SEQUENCE)
-            flight->maybe_taken = true;
-        if (number_is_lost(s, flight, answer.status)) {
-            answer.status = flight_renumber(s, flight, end_ms, why);
-            if (answer.status != TL_OK)
-                return answer.status;
-            continue;
-        }
         if (answer.status == TL_OK && !wants_promise(s, flight))
             return flight_note(s, flight, answer.body, why);
-        if (answer.status == TL_OK) {
-            answer.status = flight_promised(s, flight, answer.body, why);
-            if (answer.status != TL_OK)
-                return answer.status;
-            flight_send(s, flight);
-            continue;
-        }
-        if (!try_again(answer.status) || tl_monotonic_ms() > end_ms)
-            return answer.status;
-        pause_ms(answer.retry_ms > 0 && answer.retry_ms < 1000u ? answer.retry_ms : 20u);
+        if (answer.status == TL_OK)
+            status = flight_promised(s, flight, answer.body, why);
+        else if (number_is_lost(s, flight, answer.status))
+            status = flight_renumber(s, flight, end_ms, why);
+        else if (!try_again(answer.status) || tl_monotonic_ms() > end_ms)
+            status = answer.status;
+        else
+            pause_ms(answer.retry_ms > 0 && answer.retry_ms < 1000u ? answer.retry_ms : 20u);
+        if (status != TL_OK)
+            return status;
         flight_send(s, flight);
     }
 }
