@@ -1,35 +1,38 @@
 #!/usr/bin/env python3
-"""The portfolio shipped with the project walks every step a debt can go.
+"""`tally demo --data` runs a log of fines under both policies and ends with four equal checkpoints.
 
 Usage: test_demo.py TALLY TALLYD
+The demo of the shipped portfolio is the end-to-end test `demo`.
 """
 import json
+import os
+import random
 import subprocess
 import sys
+import tempfile
 
-STAGES = {"current", "predue", "overdue", "reminding", "contact", "demand", "resolution", "internal", "placed", "legal",
-          "charged_off", "reactivated", "paid", "settled", "discharged", "cancelled", "uncollectible"}
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "e2e"))
+import synthetic  # noqa: E402
+
+CASES = 30
 
 
 def main():
     tally, tallyd = sys.argv[1:3]
-    done = subprocess.run([tally, "demo", "--json", "--tallyd", tallyd], capture_output=True, text=True, timeout=280)
+    with tempfile.TemporaryDirectory(prefix="tally-") as folder:
+        log = os.path.join(folder, "fines.csv")
+        rows = synthetic.write_log(log, CASES, random.Random(1))
+        done = subprocess.run([tally, "demo", "--json", "--tallyd", tallyd, "--data", log], capture_output=True, text=True,
+                              timeout=280, check=False)
     if done.returncode != 0:
         sys.exit(f"tally demo ended with {done.returncode}: {done.stdout} {done.stderr}")
     said = json.loads(done.stdout)
-    walked = {line["name"] for line in said["stages"] if line["walked"] > 0}
-    faults = []
-    if walked != STAGES:
-        faults.append(f"stages walked: {sorted(walked)}")
-    for name, least in (("steps_walked", 10), ("cases", 2000), ("furnished", 1), ("charged_off", 1),
-                        ("reactivated", 1), ("placements_standing", 1)):
-        if said[name] < least:
-            faults.append(f"{name} is {said[name]}")
-    for name in ("quarantined", "skipped", "violations", "denials"):
-        if said[name] != 0:
-            faults.append(f"{name} is {said[name]}")
-    if len({node["log_root"] for node in said["nodes"]}) != 1:
-        faults.append("the nodes differ")
+    faults = [f"{name} is {said[name]}, not {wanted}"
+              for name, wanted in (("rows", rows), ("cases", CASES), ("quarantined", 0)) if said[name] != wanted]
+    faults += [f"{policy}: {said[policy]}" for policy in ("conservative", "strict")
+               if sum(said[policy].values()) != CASES or said[policy]["tp"] == 0]
+    if len(said["nodes"]) != 4 or len({node["log_root"] for node in said["nodes"]}) != 1:
+        faults.append(f"the nodes differ: {said['nodes']}")
     sys.exit("; ".join(faults) if faults else 0)
 
 

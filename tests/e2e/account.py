@@ -64,11 +64,12 @@ def check_reason(consortium, name, export, step, leaves):
 
 
 def accounts(build, rng):
-    rows = [r for r in bureau.portfolio() if r["date"] <= LAST]
-    with Consortium(build) as consortium:
+    """Statements add up, and `case why` names the right facts."""
+    rows = [r for r in bureau.sample(0) if r["date"] <= LAST]
+    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
-        bureau.import_until(consortium, LAST)
+        bureau.import_until(consortium, LAST, rows)
         node = consortium["creditor"]
         cases = {c["case"]: c for c in node.ask("query")}
         export = os.path.join(consortium.base, "ledger.export")

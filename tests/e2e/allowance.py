@@ -6,6 +6,7 @@ from consortium import Consortium, expect
 
 
 def allowance(build, rng):
+    """A member's daily allowance stops its import and no one else."""
     with Consortium(build) as consortium:
         for node in consortium.nodes:
             with open(os.path.join(node.dir, "tallyd.conf"), "a") as f:

@@ -84,6 +84,7 @@ def no_signature_may_fail(consortium, stick):
 
 
 def auditor(build, _rng):
+    """AUDITOR runs as written and prints what it shows."""
     for program in ("cc", "bash"):
         if shutil.which(program) is None:
             raise Skip(f"no {program} here")

@@ -10,9 +10,9 @@ import shlex
 import shutil
 import subprocess
 
-from consortium import COMMAND_SECONDS, Consortium, expect, tail, wait_until
+from consortium import COMMAND_SECONDS, Consortium, expect, sized, tail, wait_until
 
-INVOICES = 2000
+INVOICES = sized(200, 2000)
 COMMANDS_MOST = 8
 COLUMNS = ("Invoice", "Invoice date", "Due date", "Amount", "Open amount", "Last reminder", "Dunning level")
 LATE = (-28, -20, -6, -3, 2, 8, 17, 30, 45, 60, 120)
@@ -148,6 +148,7 @@ def choose(ledger):
 
 
 def begin(build, rng):
+    """One creditor starts from nothing; then others join."""
     with Ledger(build) as ledger:
         take_over(ledger, rng)
         status = ledger.tally("status", "--json")

@@ -2,20 +2,20 @@
 
 book  figures of an auditor's book and of every member's; an agency's cases with their past; `kill -9` in between.
 """
+import contextlib
 import datetime
 import json
 import os
 import re
 import sqlite3
 import subprocess
-import time
 
 import bureau
 import feed
 import privacy
 import questions
 import walk
-from consortium import MEMBERS, Consortium, expect
+from consortium import MEMBERS, Consortium, expect, sized
 
 FIRST, LAST = "2024-02-05", "2024-11-05"
 
@@ -34,16 +34,17 @@ def read(path, question, values=()):
 
 def killed(node, key, times, rng):
     """A follower that dies at any moment leaves each leaf in the book once, and the next goes on."""
-    path, steps = path_of(node, key), []
+    path, steps, kills = path_of(node, key), [], 0
     for number in range(times):
         run = subprocess.Popen(node.command("book", book=path, key=key), stdout=subprocess.DEVNULL,
                                stderr=subprocess.DEVNULL)
-        time.sleep(rng.uniform(0.05, 0.1) * 2 ** number)  # early and late, on any machine
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            run.wait(rng.uniform(0.005, 0.01) * 2 ** number)  # early and late, on any machine
         run.kill()
-        run.wait()
+        kills += run.wait() < 0
         if os.path.exists(path) and read(path, "SELECT 1 FROM sqlite_master"):
             steps += read(path, "SELECT next FROM progress")
-    expect(steps == sorted(steps), f"a book that was cut off does not go on: {steps}")
+    expect(kills and steps == sorted(steps), f"a book that was cut off {kills} times does not go on: {steps}")
 
 
 def together(node):
@@ -64,7 +65,7 @@ def is_right(node, key):
     leaves, _ = feed.follow(node, key)
     have = {row[0] for row in read(path, "SELECT leaf FROM leaf")}
     expect({leaf["leaf"] for leaf in leaves} <= have, f"{node.member}: leaves of the feed are not in the book")
-    for case in read(path, "SELECT case_id FROM case_now WHERE party ORDER BY case_id LIMIT 5"):
+    for case in read(path, "SELECT case_id FROM case_now WHERE party ORDER BY case_id LIMIT ?", (sized(2, 5),)):
         history = {row["leaf"] for row in node.ask("case", "history", case[0], key=key)}
         mine = {row[0] for row in read(path, f"SELECT leaf FROM leaf WHERE case_id = '{case[0]}'")}
         expect(history == mine, f"{node.member}: the book has not the whole past of {case[0]}")
@@ -214,21 +215,30 @@ def before_it_came(agency):
     expect("(before you)" in parties and None not in parties, f"promises were taken by {parties}")
 
 
+def sample():
+    """Also has the debts that QUESTIONS shows, and some that break a plan and then go to an agency."""
+    broken = [row["case_id"] for row in bureau.portfolio() if row["event"] == "autopay_over" and row["date"] < "2024-08"]
+    return bureau.sample(20, [*re.findall(r"\bD\d{5}\b", questions.page()), *broken[:6]])
+
+
 def book(build, rng):
-    with Consortium(build, members=(*MEMBERS, walk.BUYER), after_keys=privacy.with_clerks) as consortium:
+    """The reporting database agrees with the ledger to the cent."""
+    with Consortium(build, members=(*MEMBERS, walk.BUYER), after_keys=privacy.with_clerks,
+                    genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
-        bureau.import_until(consortium, FIRST)
+        rows = sample()
+        bureau.import_until(consortium, FIRST, rows)
         creditor, agency = consortium["creditor"], consortium["agency-a"]
         together(creditor)
-        killed(creditor, creditor.key, 6, rng)
+        killed(creditor, creditor.key, 9, rng)
         agency.run("book", book=path_of(agency, privacy.clerk(agency)), key=privacy.clerk(agency))
-        bureau.import_until(consortium, LAST)
+        bureau.import_until(consortium, LAST, rows)
         found = {"auditor": is_right(creditor, creditor.key)}
         for node in consortium.nodes:
             found[node.member] = is_right(node, privacy.clerk(node))
         same_figures(creditor)
-        questions.hold(creditor, path_of(creditor, creditor.key), LAST)
+        questions.hold(creditor, path_of(creditor, creditor.key), LAST, rows)
         days(creditor)
         accounts(creditor, agency)
         before_it_came(agency)

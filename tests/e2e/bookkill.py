@@ -1,7 +1,7 @@
 """The book under `kill -9`: followers and the nodes they follow die at any moment while entries come in.
 
 At the end each leaf that a member may have is in its book once, as an auditor's key sees it, and the sums are those of
-the certified state.  TALLY_BOOK_SECONDS says for how long (default 20).
+the certified state.
 """
 import json
 import os
@@ -14,8 +14,9 @@ import book
 import feed
 import histories
 import privacy
-from consortium import MEMBERS, Consortium, expect, wait_until
+from consortium import MEMBERS, Consortium, expect, sized, wait_until
 
+FILES, KILLS = sized((10, 6), (150, 60))  # at least so many are imported, and so many followers killed at work
 PARTS = ("principal_minor", "interest_minor", "fee_minor", "cost_minor", "tax_minor", "unapplied_minor")
 
 
@@ -27,11 +28,12 @@ class Writer(threading.Thread):
         self.consortium, self.rng = consortium, random.Random(rng.getrandbits(32))
         self.histories = histories.Histories(consortium, rng)
         self.ending, self.error, self.written = threading.Event(), None, 0
+        self.allowed = threading.Semaphore(0)  # one file for each round, so that a fast machine does no more work
         self.start()
 
     def run(self):
         try:
-            while not self.ending.is_set():
+            while self.allowed.acquire() and not self.ending.is_set():
                 member, path = self.histories.write()
                 wait_until(lambda m=member, p=path: histories.send(self.consortium, m, p, self.rng.choice(self.consortium.nodes)),
                            120, f"{path} to be on the ledger")
@@ -41,6 +43,7 @@ class Writer(threading.Thread):
 
     def end(self):
         self.ending.set()
+        self.allowed.release()
         self.join()
         if self.error:
             raise self.error
@@ -71,26 +74,27 @@ class Follower:
 
 
 def at_any_moment(rng):
-    time.sleep(0.01 * 2 ** rng.uniform(0, 6))
+    time.sleep(0.005 * 2 ** rng.uniform(0, sized(5, 7)))
 
 
-def kill_on(consortium, followers, rng, seconds, writer):
-    """Kills followers, and now and then the node of one, for so long; gives how often each."""
-    nodes, until = 0, time.monotonic() + seconds
-    while time.monotonic() < until and writer.error is None:
+def kill_on(consortium, followers, rng, writer):
+    """Kills followers, and every fifth time the node of one, until enough died while entries came; how many of each."""
+    rounds = 0
+    while writer.error is None and (writer.written < FILES or sum(f.killed for f in followers) < KILLS or rounds < 10):
+        rounds += 1
         for follower in followers:
             follower.follow()
+        writer.allowed.release()
         at_any_moment(rng)
         victim = rng.choice(followers)
-        if rng.random() < 0.15:
+        if rounds % 5 == 0:
             victim.node.kill()
-            nodes += 1
             at_any_moment(rng)
             consortium.start(victim.node.member)
         victim.kill()
     for follower in followers:
         follower.kill()
-    return sum(follower.killed for follower in followers), nodes
+    return sum(follower.killed for follower in followers), rounds // 5
 
 
 # ---- what is in a book, against the feed of an auditor's key ----
@@ -159,7 +163,7 @@ def is_right(followers, auditor):
 
 
 def bookkill(build, rng):
-    seconds = float(os.environ.get("TALLY_BOOK_SECONDS") or 20)
+    """The reporting database survives kill -9 of follower and node."""
     with Consortium(build, members=(*MEMBERS, histories.BUYER), after_keys=privacy.with_clerks) as consortium:
         consortium.start()
         histories.prepare(consortium)
@@ -168,7 +172,7 @@ def bookkill(build, rng):
         followers += [Follower(consortium[m], privacy.clerk(consortium[m])) for m in ("creditor", *histories.AGENCIES)]
         writer = Writer(consortium, rng)
         try:
-            killed, nodes = kill_on(consortium, followers, rng, seconds, writer)
+            killed, nodes = kill_on(consortium, followers, rng, writer)
         finally:
             writer.end()
         consortium.agree()

@@ -131,15 +131,17 @@ def come_again(creditor, case):
 
 
 def booktables(build, rng):
-    with Consortium(build, members=MEMBERS, after_keys=privacy.with_clerks) as consortium:
+    """Each table of the reporting database matches the leaves."""
+    with Consortium(build, members=MEMBERS, after_keys=privacy.with_clerks, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
+        rows = bureau.sample()
         auditor, agency = consortium["bureau"], consortium["agency-a"]
         book, key = os.path.join(consortium.base, "auditor.db"), privacy.clerk(agency)
         own = os.path.join(consortium.base, "agency.db")
-        bureau.import_until(consortium, MIDDLE)
+        bureau.import_until(consortium, MIDDLE, rows)
         agency.run("book", book=own, key=key)
-        bureau.import_until(consortium, LAST)
+        bureau.import_until(consortium, LAST, rows)
         debtor = rng.choice([c["case"] for c in auditor.ask("query") if c["stage"] == "overdue"])
         for _ in range(2):  # the same promise again is none
             privacy.submit(consortium["creditor"], "PROMISE_TO_PAY", debtor, LAST, "amount_minor=100", "pay_by_on=2024-04-10",

@@ -1,6 +1,7 @@
 """Credit reporting: files out of certified state, cycle after cycle, and what a bureau answers."""
 import csv
 import datetime
+import functools
 import gzip
 import hashlib
 import json
@@ -9,7 +10,7 @@ import tempfile
 
 import scan
 import small
-from consortium import Consortium, expect, wait_until
+from consortium import Consortium, expect, sized, wait_until
 
 PORTFOLIO = os.path.join(small.EXAMPLES, "portfolio.csv.gz")
 MAP = os.path.join(small.EXAMPLES, "maps", "portfolio.yaml")
@@ -17,6 +18,11 @@ PROFILES = os.path.join(small.EXAMPLES, "metro2")
 SALT = b"portfolio-demo"
 CYCLES = ("2024-12-31", "2025-01-31", "2025-02-28", "2025-03-31")
 LINE = 426
+RECENT = ("--first-date", "2022-12-31")  # for the genesis file: spares a ledger of the portfolio 23 years of empty days
+# Debts of the shipped portfolio that together have all its events, kinds of debts and stages.
+EVERY_KIND = {"D00003", "D00009", "D00012", "D00019", "D00022", "D00028", "D00032", "D00033", "D00038", "D00069", "D00079",
+              "D00085", "D00091", "D00098", "D00131", "D00139", "D00188", "D00213", "D00228", "D00352", "D00392", "D00432",
+              "D01216", "D01291"}
 
 
 def case_id(name):
@@ -24,9 +30,22 @@ def case_id(name):
                           + name.encode()).hexdigest()[:32]
 
 
+@functools.cache
 def portfolio():
     with gzip.open(PORTFOLIO, "rt", newline="") as stream:
         return list(csv.DictReader(stream))
+
+
+def sample(first=60, also=()):
+    """Rows of the first debts, of one of every kind, and of those named; at the large size, the whole portfolio."""
+    chosen = EVERY_KIND | set(also) | {f"D{number + 1:05}" for number in range(first)}
+    return sized([row for row in portfolio() if row["case_id"] in chosen], portfolio())
+
+
+def write_rows(out, rows):
+    writer = csv.DictWriter(out, portfolio()[0].keys(), lineterminator="\n")
+    writer.writeheader()
+    writer.writerows(rows)
 
 
 def prepare(consortium):
@@ -37,24 +56,21 @@ def prepare(consortium):
         consortium[agency].run("submit", "PLACEMENT_STANDING", *standing, date="2000-01-01")
 
 
-def import_until(consortium, day):
-    """The portfolio's rows up to `day`, and the calendar; the height after it."""
+def import_until(consortium, day, rows=None):
+    """Imports `rows` (default: the whole portfolio) up to `day`, and closes the days; the height after it."""
     path = os.path.join(consortium.base, f"until-{day}.csv")
-    rows = portfolio()
     with open(path, "w", newline="") as out:
-        writer = csv.DictWriter(out, rows[0].keys(), lineterminator="\n")
-        writer.writeheader()
-        writer.writerows(r for r in rows if r["date"] <= day)
+        write_rows(out, (r for r in rows or portfolio() if r["date"] <= day))
     done = consortium["creditor"].run("import", path, map=MAP, until=day, quarantine=path + ".quarantine", check=False)
     expect(done.returncode == 0, f"import until {day}: {done.stderr}")
     return consortium.agree()["height"]
 
 
-def write_side(path, rng):
+def write_side(path, rows, rng):
     """A person for each consumer debt; a few have a second one, an employer, another number."""
     columns = ("case,segment,ConsumerAccountNumber,Surname,FirstName,SocialSecurityNumber,DateBirth,ECOACode,"
                "CountryCode,FirstLineAddress,City,State,ZipCode,EmployerName").split(",")
-    names = sorted({r["case_id"] for r in portfolio()})
+    names = sorted({r["case_id"] for r in rows})
     with open(path, "w", newline="") as out:
         writer = csv.DictWriter(out, columns, lineterminator="\n")
         writer.writeheader()
@@ -141,12 +157,14 @@ def leaves_are_named(consortium, path, rng):
 
 
 def metro2(build, rng):
-    with Consortium(build) as consortium:
+    """Four cycles of Metro 2 files pass the checker."""
+    with Consortium(build, genesis_options=RECENT) as consortium:
         consortium.start()
         prepare(consortium)
         side = os.path.join(consortium.base, "people.csv")
-        write_side(side, rng)
-        heights = {day: import_until(consortium, day) for day in CYCLES}
+        rows = sample()
+        write_side(side, rows, rng)
+        heights = {day: import_until(consortium, day, rows) for day in CYCLES}
         export = os.path.join(consortium.base, "ledger.export")
         small.export(consortium, export)
 
@@ -185,30 +203,21 @@ def metro2(build, rng):
     print(f"{lines} tradelines in {2 * len(CYCLES)} files, {compared} histories moved on; {named} leaves named")
 
 
-def few(consortium, day, count):
-    """The first debts of the portfolio, and the calendar up to `day`."""
-    path = os.path.join(consortium.base, "few.csv")
-    rows = portfolio()
-    with open(path, "w", newline="") as out:
-        writer = csv.DictWriter(out, rows[0].keys(), lineterminator="\n")
-        writer.writeheader()
-        writer.writerows(r for r in rows if int(r["case_id"][1:]) <= count and r["date"] <= day)
-    consortium["creditor"].run("import", path, map=MAP, until=day, quarantine=path + ".quarantine")
-    consortium.agree()
-
-
 def types_of(node, case):
     return [step["type"] for step in node.ask("case", "history", case)]
 
 
 def acdv(build, rng):
-    """A bureau's dispute, its term, its answer, the correction; acknowledgements and a rejection."""
-    with Consortium(build) as consortium:
+    """Bureau disputes are flagged, answered, corrected or late.
+
+    A bureau's dispute, its term, its answer, the correction; acknowledgements and a rejection."""
+    with Consortium(build, genesis_options=RECENT) as consortium:
         consortium.start()
         prepare(consortium)
         side = os.path.join(consortium.base, "people.csv")
-        write_side(side, rng)
-        few(consortium, CYCLES[-1], 200)
+        debts = sample()
+        write_side(side, debts, rng)
+        import_until(consortium, CYCLES[-1], debts)
         node, bureau = consortium["creditor"], consortium["bureau"]
         first, said = exported(node, "march.txt", "creditor.yaml", side, record=True)
         sent = [r["case"] for r in said if "record" in r]
@@ -368,11 +377,13 @@ def custody_is_kept(consortium, folder, people):
 
 
 def metro2_vault(build, rng):
-    """People reach a bureau's file from the furnisher's own vault, read by read, and stand nowhere else."""
-    with tempfile.TemporaryDirectory(prefix="tally-people-") as folder, Consortium(build) as consortium:
+    """Metro 2 takes personal data from the vault and leaks none.
+
+    People reach a bureau's file from the furnisher's own vault, read by read, and stand nowhere else."""
+    with tempfile.TemporaryDirectory(prefix="tally-people-") as folder, Consortium(build, genesis_options=RECENT) as consortium:
         consortium.start()
         prepare(consortium)
-        cases = sorted({r["case_id"] for r in portfolio()})[:200]
+        cases = sorted({r["case_id"] for r in portfolio()})[:sized(40, 200)]
         node = consortium["creditor"]
         lacks = rng.choice(cases)
         people = import_people(consortium, folder, CYCLES[-1], len(cases), lacks)

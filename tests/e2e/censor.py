@@ -1,9 +1,8 @@
 """A member that drops another's envelopes convicts itself: its promise and the ledger are the proof."""
 import os
 import subprocess
-import time
 
-from consortium import Consortium, expect, wait_until
+from consortium import Consortium, expect, sized, wait_until
 from governance import rotate
 
 LIAR = "agency-a"
@@ -70,7 +69,7 @@ def tampered(consortium, path, rng):
     """No changed byte of the proof is taken for proof."""
     with open(path, "rb") as f:
         clean = f.read()
-    for at in [0, len(clean) - 1] + [rng.randrange(len(clean)) for _ in range(100)]:
+    for at in [0, len(clean) - 1] + [rng.randrange(len(clean)) for _ in range(sized(12, 100))]:
         bytes_ = bytearray(clean)
         bytes_[at] ^= 1 << rng.randrange(8)
         with open(path + ".flip", "wb") as f:
@@ -101,8 +100,7 @@ def make_liar(consortium):
 
 
 def prove(consortium, promise, proof):
-    """Lets the deadline pass, and blocks go on, until the breach can be proven."""
-    time.sleep(PROMISE_MS / 1000)
+    """Makes blocks until the breach can be proven. The deadline passed while the submission waited."""
 
     def proven():
         go_on(consortium, BLOCKS // 4)
@@ -121,6 +119,7 @@ def verify_offline(consortium, proof):
 
 
 def censor(build, rng):
+    """A broken inclusion commitment can be proven offline."""
     with Consortium(build, after_keys=make_liar) as consortium:
         consortium.start()
         submit(consortium["agency-b"], 999)
@@ -150,7 +149,9 @@ def needs_epochs(consortium, promise, epochs):
 
 
 def censorepochs(build, rng):
-    """The same by keys of epoch 1, proven in epoch 2, in which the liar has others again."""
+    """Censorship can be proven across key changes.
+
+    The same by keys of epoch 1, proven in epoch 2, in which the liar has others again."""
     with Consortium(build, after_keys=make_liar) as consortium:
         consortium.start()
         rotate(consortium, LIAR, "log,cosign", VOTERS)

@@ -3,7 +3,10 @@ and disks that are lost for good.
 
 The history is judged from outside, through the command line alone: what a client was told is final is on
 every node exactly once, what it was not told is there at most once, all nodes agree, every ledger audits,
-after every heal a new entry becomes final, and people's data is with those who may have it and nobody else. TALLY_CHAOS_SECONDS says for how long (default 60).
+after every heal a new entry becomes final, and people's data is with those who may have it and nobody else.
+
+At the small size every kind of fault comes once. At the large size faults are drawn for 60 seconds, or for
+TALLY_CHAOS_SECONDS, which implies the large size.
 """
 import collections
 import itertools
@@ -18,11 +21,12 @@ import time
 import crash
 import losses
 import privacy
-from consortium import MEMBERS, Consortium, Failure, expect, free_ports, tail, wait_until
+from consortium import MEMBERS, Consortium, Failure, expect, free_ports, sized, tail, wait_until
 from faultnet import FaultNet
 from machine import Machine
 
-WRITERS = 4
+SECONDS = float(os.environ.get("TALLY_CHAOS_SECONDS") or sized(0, 60))
+WRITERS = 4 if SECONDS else 2
 MORE = (("agency-c", "agency"), ("agency-d", "agency"), ("law-firm", "law_firm"))
 # What a node whose disk is full may end with by itself: cli/exit_codes.h.
 ENDED_BY_DISK = (11, 13, 14)
@@ -77,7 +81,7 @@ class Writer(threading.Thread):
             done = self.write(node, case, 5)
             if done is not None and done.returncode in (2, 5):
                 raise Failure(f"a correct entry was refused: {done.stderr.strip()}")
-            if done is None or done.returncode != 0:
+            if done is None or done.returncode != 0 or not SECONDS:
                 time.sleep(0.1)
 
 
@@ -208,14 +212,22 @@ class World:
 
         wait_until(final, 180, f"an entry to become final at {node.member} after everything healed")
 
-    def round(self, number):
-        faults = self.rng.sample(self.FAULTS, self.rng.choice((1, 1, 2, 3)))
+    def rounds(self):
+        """The faults of each round."""
+        if not SECONDS:
+            kinds = list(dict.fromkeys(self.FAULTS))
+            self.rng.shuffle(kinds)
+            yield from (kinds[at:at + 3] for at in range(0, len(kinds), 3))
+        while time.monotonic() - self.began < SECONDS:
+            yield self.rng.sample(self.FAULTS, self.rng.choice((1, 1, 2, 3)))
+
+    def round(self, number, faults):
         for fault in faults:
             self.note(fault(self))
         lost = number % 2 == 1
         if lost:
             self.note(self.losses.take())
-        time.sleep(self.rng.uniform(1, 6))
+        time.sleep(self.rng.uniform(1, 6) if SECONDS else 1)
         self.heal()
         self.note("healed")
         self.expect_progress(number)
@@ -270,8 +282,8 @@ def audit(consortium):
 
 
 def chaos(build, rng):
-    seconds = float(os.environ.get("TALLY_CHAOS_SECONDS") or 60)
-    members = (*MEMBERS, *MORE)[:rng.choice((4, 4, 5, 7))]
+    """Entries survive crashes and failing links, clocks and disks."""
+    members = (*MEMBERS, *MORE)[:rng.choice((4, 4, 5, 7)) if SECONDS else 4]
     counts = collections.Counter()
     with Consortium(build, members=members, after_keys=with_keys) as consortium:
         hide_behind(consortium, free_ports(len(members)))
@@ -286,15 +298,14 @@ def chaos(build, rng):
             losses.put_away(consortium)
             for writer in world.writers:
                 writer.start()
-            for number in itertools.count():
-                if time.monotonic() - world.began > seconds:
-                    break
-                counts.update(world.round(number))
+            for number, faults in enumerate(world.rounds()):
+                counts.update(world.round(number, faults))
             for writer in world.writers:
                 writer.stop_asked.set()
             for writer in world.writers:
                 writer.end()
             final, unknown, recorded = judge(world)
+            expect(any(any(writer.told.values()) for writer in world.writers), "no writer had an entry made final")
             persons = world.people.judge()
             audit(consortium)
         except Failure:
@@ -303,5 +314,5 @@ def chaos(build, rng):
         finally:
             net.stop()
     print("\n".join(world.log))
-    print(json.dumps({"members": len(members), "rounds": number, "faults": counts, "final": final,
+    print(json.dumps({"members": len(members), "rounds": number + 1, "faults": counts, "final": final,
                       "unknown": unknown, "recorded": recorded, "persons": persons, "files_harmed": world.harmed}))

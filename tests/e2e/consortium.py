@@ -15,8 +15,10 @@ import tempfile
 import time
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("agency-b", "agency"), ("bureau", "bureau"))
+ALONE = MEMBERS[:1]  # for tests in which neither agreement nor an agency is the subject
 READY_SECONDS = 30
 COMMAND_SECONDS = 300
+large = False  # set by `run.py --large`, before it imports a test
 
 
 class Failure(AssertionError):
@@ -30,6 +32,11 @@ class Skip(Exception):
 def expect(condition, text):
     if not condition:
         raise Failure(text)
+
+
+def sized(small, full):
+    """`small` in `make check`, `full` under `run.py --large`. CMakeLists.txt lists the tests that have both sizes."""
+    return full if large else small
 
 
 def shared(name):
@@ -59,15 +66,16 @@ def free_ports(count):
 
 
 def wait_until(condition, seconds, what):
-    """Polls `condition` until it gives something true, which is returned."""
-    deadline = time.monotonic() + seconds
+    """Polls `condition` until it gives something true, which is returned. Polls get rarer: most start a program."""
+    deadline, pause = time.monotonic() + seconds, 0.01
     while True:
         found = condition()
         if found:
             return found
         if time.monotonic() > deadline:
             raise Failure(f"waited {seconds} s in vain for {what}")
-        time.sleep(0.05)
+        time.sleep(pause)
+        pause = min(pause * 1.5, 0.25)
 
 
 class Node:

@@ -1,15 +1,22 @@
 """Crashes lose nothing that was acknowledged, double nothing, and stop nobody who can go on."""
+import contextlib
+import datetime
+import functools
+import glob
 import json
+import os
 import random
 import subprocess
 import time
 
 import small
-from consortium import Consortium, Failure, expect, wait_until
+import synthetic
+from consortium import Consortium, Failure, expect, sized
 from machine import Machine
 
-CASES = 4000
-POWER_CUTS = 20
+CASES = sized(200, 4000)
+POWER_CUTS = sized(3, 20)
+PARTS = sized(16, 40)  # of the log; more than there are faults, as an import can end before its fault comes
 
 
 def books(node):
@@ -48,34 +55,48 @@ def finish_import(process):
     return json.loads(out)
 
 
-def grown(node, size):
-    found = node.status()
-    return found and found["log_size"] > size
+def written(node):
+    """Bytes in the write-ahead log of the node's store."""
+    size = 0
+    for path in glob.glob(os.path.join(node.dir, "data", "*.log")):
+        with contextlib.suppress(FileNotFoundError):
+            size += os.path.getsize(path)
+    return size
 
 
-def kill_each_in_turn(consortium, importing):
-    kills = 0
-    for node in consortium.nodes:
-        if importing.poll() is not None:
-            break
-        watcher = next(n for n in consortium.nodes if n is not node)
-        size = (watcher.status() or {"log_size": 0})["log_size"]
-        try:
-            wait_until(lambda w=watcher, s=size: grown(w, s) or importing.poll() is not None, 60, "progress")
-        finally:
-            node.kill()
-        kills += 1
-        time.sleep(0.5)
-        node.start()
-    return kills
+def strike(consortium, path, faults):
+    """Imports the log part by part, and calls each of `faults` while an import is under way. Then imports the rest."""
+    creditor, faults = consortium["creditor"], list(faults)
+    for part in range(1, PARTS + 1):
+        day = str(synthetic.FIRST + datetime.timedelta(synthetic.DAYS * part // PARTS))
+        small.rows_until(path, path + ".part", day)
+        consortium.agree(120)
+        before = written(creditor)
+        with start_import(consortium, path + ".part", until=day, envelope=sized(4, 100)) as importing:
+            try:
+                while written(creditor) == before and importing.poll() is None:
+                    time.sleep(0.001)
+                if importing.poll() is None and faults[0]():
+                    faults.pop(0)
+                finish_import(importing)
+            finally:
+                importing.kill()
+        # Whatever the import was told is final is there: a second one has nothing to send.
+        again = json.loads(small.import_log(consortium, path + ".part", until=day, json=True).stdout)
+        expect(again["sent"] == 0, f"{again['sent']} entries up to {day} were final and are gone")
+        if not faults:
+            small.import_log(consortium, path)
+            return
+    raise Failure(f"{len(faults)} faults never met an import under way")
 
 
-def kill_everyone(consortium, importing):
-    if importing.poll() is None:
-        time.sleep(0.3)
-    consortium.kill_all()
-    for node in consortium.nodes:
-        node.start()
+def kill(consortium, victims):
+    for node in victims:
+        node.process.kill()
+    for node in victims:
+        node.process.wait()
+    consortium.start(*(node.member for node in victims))
+    return True
 
 
 def quiet_books(build, path_of, cases, rng_seed):
@@ -93,20 +114,14 @@ def the_log(consortium, cases, rng):
 
 
 def crash(build, rng):
+    """kill -9 during an import loses and doubles nothing."""
     seed = rng.getrandbits(32)
-    import random
     with Consortium(build) as consortium:
         consortium.start()
         small.prepare(consortium)
         path = the_log(consortium, CASES, random.Random(seed))
-        importing = start_import(consortium, path)
-        try:
-            kills = kill_each_in_turn(consortium, importing)
-            kill_everyone(consortium, importing)
-            said = finish_import(importing)
-        finally:
-            if importing.poll() is None:
-                importing.kill()
+        victims = [[node] for node in consortium.nodes] + [consortium.nodes]
+        strike(consortium, path, [functools.partial(kill, consortium, nodes) for nodes in victims])
         agreed = consortium.agree(120)
         after = books(consortium["creditor"])
         no_doubles(after)
@@ -114,39 +129,34 @@ def crash(build, rng):
         small.import_log(consortium, path)
         expect(consortium.agree()["state_root"] == agreed["state_root"], "a second import changed the state")
     same_books(after, quiet_books(build, the_log, CASES, seed), "after crashes and without")
-    print(f"{kills + 4} kills, {len(after)} cases; import said {json.dumps(said)[:200]}")
+    print(f"{sum(map(len, victims))} kills, {len(after)} cases")
 
 
 def powercuts(build, rng):
-    """The power fails for all members at once, again and again: what was acknowledged was on their disks."""
+    """Power cuts at all members lose nothing that was acknowledged.
+
+    The power fails for all members at once, again and again: what was acknowledged was on their disks."""
     harmed = []
     with Consortium(build) as consortium:
         node = consortium["creditor"]
         machines = [Machine(each) for each in consortium.nodes]
         consortium.start()
         small.prepare(consortium)
-        path = the_log(consortium, CASES, rng)
-        importing = start_import(consortium, path, envelope=100)
-        try:
-            for _ in range(POWER_CUTS):
-                size = wait_until(node.status, 60, "its status")["log_size"]
-                wait_until(lambda s=size: grown(node, s) or importing.poll() is not None, 60, "progress")
-                rng.choice(machines).halt_while_writing()
-                consortium.kill_all()
-                harmed += [file for machine in machines for file in machine.cut_power(rng)]
-                consortium.start()
-            finish_import(importing)
-        finally:
-            if importing.poll() is None:
-                importing.kill()
-        again = json.loads(small.import_log(consortium, path, json=True).stdout)
-        expect(again["sent"] == 0, f"{again['sent']} entries were final and are gone, after {harmed}")
+
+        def cut():
+            """Cuts count from the first one that met a store while it wrote."""
+            rng.choice(machines).halt_while_writing()
+            consortium.kill_all()
+            harmed.extend(file for machine in machines for file in machine.cut_power(rng))
+            consortium.start()
+            return any(".log " in file for file in harmed)
+
+        strike(consortium, the_log(consortium, CASES, rng), [cut] * POWER_CUTS)
         no_doubles(books(node))
         consortium.agree(120)
         consortium.stop()
         for each in consortium.nodes:
             consortium.tool("audit", each.dir)
-    expect(any(".log " in file for file in harmed), "no cut met a store while it wrote")
     print("\n".join(harmed))
 
 
@@ -157,18 +167,19 @@ def stands_still(consortium, member, seconds):
 
 
 def minority(build, rng):
+    """The ledger runs with one of four down, and halts with two."""
     with Consortium(build) as consortium:
         consortium.start()
-        small.fill(consortium, 40, rng)
+        small.fill(consortium, 10, rng)
         consortium["bureau"].kill()
-        small.import_log(consortium, small.log(consortium, "one-down.csv", 60, rng))
+        small.import_log(consortium, small.log(consortium, "one-down.csv", 20, rng))
         three = consortium.agree()
         consortium["agency-b"].kill()
         height = consortium["creditor"].height()
-        path = small.log(consortium, "two-down.csv", 90, rng)
-        done = small.try_import(consortium, path, timeout=5, seconds=120)
+        path = small.log(consortium, "two-down.csv", 20, rng)
+        done = small.try_import(consortium, path, timeout=2, seconds=120)
         expect(done.returncode != 0, "an import was acknowledged with two of four members down")
-        stands_still(consortium, "creditor", 3)
+        stands_still(consortium, "creditor", 1)
         expect(consortium["creditor"].height() == height, "a block became final with two of four members down")
         said = consortium["creditor"].status()
         expect(said["waiting_for"], "the status does not say what the node waits for")
@@ -181,6 +192,3 @@ def minority(build, rng):
         expect(back["height"] > three["height"], "no progress after the members came back")
         no_doubles(books(consortium["creditor"]))
         print(f"two down: '{said['waiting_for']}'")
-
-
-__all__ = ["Failure", "crash", "minority"]

@@ -4,7 +4,7 @@ import csv
 import os
 
 import synthetic
-from consortium import Consortium, expect
+from consortium import ALONE, Consortium, expect
 
 MAP = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "docs", "examples", "maps",
                    "road-traffic-fines.yaml")
@@ -39,8 +39,13 @@ def busy_log(path, paid=True):
                              "payment_cents": 1000, "total_payment_cents": 1000})
 
 
+def alerts(node):
+    return sum(row["count"] for row in node.ask("decisions", type="ALERT", count=True))
+
+
 def deferred(build, _rng):
-    with Consortium(build) as consortium:
+    """Deferred entries are sent again and take effect once."""
+    with Consortium(build, members=ALONE) as consortium:
         consortium.start()
         policy, log = os.path.join(consortium.base, "busy.yaml"), os.path.join(consortium.base, "busy.csv")
         busy_policy(policy)
@@ -53,7 +58,7 @@ def deferred(build, _rng):
         expect(len(rows) == CASES and all(r["payments"] == 1 and r["paid_minor"] == 1000 for r in rows),
                "a payment had no effect, or had it twice")
         expect(all(r["duplicates"] == 0 for r in rows), "what was deferred came back as a repeat")
-        fired = len(node.ask("decisions", type="ALERT"))
+        fired = alerts(node)
         expect(fired == CASES * RULES * TIMES, f"{fired} timers fired, not {CASES * RULES * TIMES}")
         again = node.ask("import", log, map=MAP, until="2006-12-31", quarantine=log + ".quarantine")
         expect(again.get("deferred", 0) == 0, f"a second import is deferred: {again}")
@@ -61,9 +66,11 @@ def deferred(build, _rng):
 
 
 def closed(build, _rng):
-    """Days that are closed in one go have more to do than their envelopes pay for: `day close` ends when all of it is
+    """`day close` ends only when all of the days' work is done.
+
+    Days that are closed in one go have more to do than their envelopes pay for: `day close` ends when all of it is
     done, not with the last day."""
-    with Consortium(build) as consortium:
+    with Consortium(build, members=ALONE) as consortium:
         consortium.start()
         policy, log = os.path.join(consortium.base, "busy.yaml"), os.path.join(consortium.base, "busy.csv")
         busy_policy(policy)
@@ -73,7 +80,7 @@ def closed(build, _rng):
         node.ask("import", log, map=MAP, until="2006-01-01", quarantine=log + ".quarantine")
         said = node.ask("day", "close", until="2006-09-01")
         expect(said["business_date"] == "2006-09-01", f"closed until {said}")
-        fired = len(node.ask("decisions", type="ALERT"))
+        fired = alerts(node)
         expect(fired == CASES * RULES * TIMES, f"{fired} timers fired, not {CASES * RULES * TIMES}")
         left = node.ask("status")["counters"]["day_work_left"]
         expect(left == 0, f"day_work_left is {left}")

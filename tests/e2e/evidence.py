@@ -8,9 +8,9 @@ import struct
 import subprocess
 
 import small
-from consortium import Consortium, expect
+from consortium import Consortium, expect, sized
 
-FLIPS = 1000
+FLIPS = sized(30, 1000)
 
 
 def audit(consortium, path):
@@ -38,6 +38,7 @@ def one_flip(consortium, source, number, at, bit):
 
 
 def flip(build, rng):
+    """An audit fails on any changed bit of an export."""
     with Consortium(build) as consortium:
         consortium.start()
         small.fill(consortium, 25, rng)
@@ -96,7 +97,9 @@ def with_forged_decision(bytes_, number):
 
 
 def replay(build, rng):
-    """Every decision follows again from the rules; one that does not is named, leaf and both versions."""
+    """A replay derives every decision and names a forged one.
+
+    Every decision follows again from the rules; one that does not is named, leaf and both versions."""
     with Consortium(build) as consortium:
         consortium.start()
         small.fill(consortium, 25, rng)
@@ -116,7 +119,7 @@ def replay(build, rng):
         with open(export, "rb") as f:
             clean = f.read()
         expect(framed(frames(clean)) == clean, "the frames are not understood")
-        for number in rng.sample(range(whole["decisions"]), 8) + [whole["decisions"] - 1]:
+        for number in rng.sample(range(whole["decisions"]), sized(2, 8)) + [whole["decisions"] - 1]:
             one_forgery(consortium, export, clean, number)
         consortium.stop()
         consortium.tool("audit", "replay", consortium["creditor"].dir, "--from", middle)
@@ -138,14 +141,15 @@ def published_files(directory):
                   for where, _, names in os.walk(directory) for name in names)
 
 
-def damage(consortium, directory, rng, each):
+def damage(consortium, directory, rng):
     """Changed bytes in every file of a published directory: the audit finds all, and so does the second reader."""
     second = os.path.join(consortium.build, "cli", "tally-verify-tiles")
     for name in published_files(directory):
         path = os.path.join(directory, name)
         with open(path, "rb") as f:
             clean = f.read()
-        for at in {0, len(clean) - 1} | {rng.randrange(len(clean)) for _ in range(each)}:
+        places = [0, len(clean) - 1, *(rng.randrange(len(clean)) for _ in range(6))]
+        for at in rng.sample(places, sized(1, len(places))):
             flipped(path, path, at, rng.randrange(8))
             done = audit(consortium, directory)
             again = subprocess.run([second, directory], capture_output=True, text=True, timeout=60, check=False)
@@ -162,8 +166,8 @@ def stranger(archive):
         print("skipped: no cc or sha256sum to do as the README says")
         return
     for command in (["sha256sum", "-c", "--quiet", "SHA256SUMS"],
-                    ["cc", "-O1", "-o", "../tally-verify", "tally-verify.c", "-lsodium"],
-                    ["cc", "-O1", "-o", "../tally-verify-tiles", "tally-verify-tiles.c", "-lsodium"],
+                    ["cc", sized("-O0", "-O1"), "-o", "../tally-verify", "tally-verify.c", "-lsodium"],
+                    ["cc", sized("-O0", "-O1"), "-o", "../tally-verify-tiles", "tally-verify-tiles.c", "-lsodium"],
                     ["../tally-verify", "export", "ledger.export", "--genesis", "genesis.tally"],
                     ["../tally-verify", "checkpoint", "checkpoint", "--genesis", "genesis.tally", "--strict"],
                     ["../tally-verify-tiles", ".", "--policy", "policy"]):
@@ -172,10 +176,12 @@ def stranger(archive):
 
 
 def archive(build, rng):
-    """An archive and tiles hold without any node, by two readers, and stop to hold when a byte is changed."""
+    """Archives and tiles verify offline, and fail when changed.
+
+    An archive and tiles hold without any node, by two readers, and stop to hold when a byte is changed."""
     with Consortium(build) as consortium:
         consortium.start()
-        small.fill(consortium, 60, rng)
+        small.fill(consortium, sized(10, 60), rng)
         whole, tiles = (os.path.join(consortium.base, name) for name in ("archive", "tiles"))
         node = consortium["creditor"]
         node.run("export", archive=whole)
@@ -188,8 +194,8 @@ def archive(build, rng):
         expect(found["leaves"] == size and found["files"] == len(published_files(whole)) - 1, f"an archive: {found}")
         expect(json.loads(consortium.tool("audit", tiles, "--json").stdout)["leaves"] == size, "tiles of another size")
         stranger(whole)
-        damage(consortium, whole, rng, 6)
-        damage(consortium, tiles, rng, 6)
+        damage(consortium, whole, rng)
+        damage(consortium, tiles, rng)
         os.unlink(os.path.join(tiles, "tile", "0", "000" if size >= 256 else f"000.p/{size}"))
         expect(audit(consortium, tiles).returncode == 4, "tiles with one missing passed")
 

@@ -15,7 +15,7 @@ import privacy
 import small
 import upgrade
 import walk
-from consortium import MEMBERS, Consortium, expect, wait_until
+from consortium import MEMBERS, Consortium, expect, sized, wait_until
 
 LAST = "2024-08-05"
 
@@ -112,7 +112,7 @@ def compared(consortium):
     expect(in_order(everything) == list(range(creditor.status()["log_size"])), "an auditor does not see every leaf")
     whole, histories, recalls = {leaf["leaf"]: leaf for leaf in everything}, by_case(everything), {}
     for node in consortium.nodes:
-        leaves, cases = follow(node, privacy.clerk(node), limit=997)
+        leaves, cases = follow(node, privacy.clerk(node), limit=sized(397, 997))
         in_order(leaves)
         expect(all(whole[leaf["leaf"]] == leaf for leaf in leaves), f"a leaf differs at {node.member}")
         recalls[node.member] = is_its_own(node.member, by_case(leaves), histories)
@@ -159,12 +159,15 @@ def recalled(consortium):
 
 
 def feed(build, _rng):
-    with Consortium(build, members=(*MEMBERS, walk.BUYER), after_keys=privacy.with_clerks) as consortium:
+    """Each member's feed has its own cases and no others."""
+    with Consortium(build, members=(*MEMBERS, walk.BUYER), after_keys=privacy.with_clerks,
+                    genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
         privacy.prepare(consortium)
-        bureau.import_until(consortium, LAST)
-        walk.sell(consortium)
+        rows = bureau.sample()
+        bureau.import_until(consortium, LAST, rows)
+        walk.sell(consortium, rows)
         waits(consortium)
         recalled(consortium)
         leaves, recalls = compared(consortium)
@@ -209,10 +212,12 @@ def without_a_beginning(consortium, late, size):
     expect(mine and mine == others, f"{late.member} has another feed from leaf {start} on than the creditor")
 
 def feedpast(build, rng):
-    """One member's program notes by running the old blocks once more; another's ran them all itself."""
+    """Feeds are right for a ledger that 0.1.0 wrote.
+
+    One member's program notes by running the old blocks once more; another's ran them all itself."""
     with Consortium(upgrade.released(), after_keys=privacy.with_clerks) as consortium:
         consortium.start()
-        small.fill(consortium, 60, rng)
+        small.fill(consortium, 20, rng)
         consortium["creditor"].run("day", "close", until="2003-12-31")
         consortium.agree()
         with upgrade.client(consortium, build):

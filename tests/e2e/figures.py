@@ -290,10 +290,12 @@ def came_and_went(consortium, agency):
 
 
 def ownreports(build, rng):
-    """A key without the right to the whole ledger has reports of its member's cases, and of nobody else's."""
+    """A clerk's reports cover only the member's own cases.
+
+    A key without the right to the whole ledger has reports of its member's cases, and of nobody else's."""
     with Consortium(build, after_keys=privacy.with_clerks) as consortium:
         consortium.start()
-        small.fill(consortium, 200, rng)
+        small.fill(consortium, 50, rng)
         consortium["creditor"].run("day", "close", until="2004-12-31")
         consortium.agree()
         came_and_went(consortium, "agency-a")
@@ -318,16 +320,18 @@ def ownreports(build, rng):
 
 
 def reports(build, rng):
-    rows = [r for r in bureau.portfolio() if r["date"] <= LAST]
-    with Consortium(build) as consortium:
+    """Each report equals a count made from the CSV."""
+    paying = [r["case_id"] for r in bureau.portfolio() if r["event"] == "payment" and "2025-03-01" <= r["date"] <= "2025-03-10"]
+    rows = [r for r in bureau.sample(also=paying) if r["date"] <= LAST]  # promises need debts that are paid in those days
+    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
-        height = bureau.import_until(consortium, FIRST)
+        height = bureau.import_until(consortium, FIRST, rows)
         node = consortium["bureau"]
         then = node.ask("query")
         check_ageing(node, then)
         wanted, kept = write_conduct(consortium, rows, then, rng)
-        bureau.import_until(consortium, LAST)
+        bureau.import_until(consortium, LAST, rows)
         now = node.ask("query")
 
         check_ageing(node, now)

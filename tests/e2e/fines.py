@@ -1,6 +1,6 @@
 """The real sample of road-traffic fines: the ledger decides what an independent count says."""
 import collections
-import csv
+import contextlib
 import datetime
 import gzip
 import hashlib
@@ -9,10 +9,11 @@ import os
 import random
 import subprocess
 import sys
+import tempfile
 
 import crash
 import small
-from consortium import Consortium, expect, shared
+from consortium import Consortium, expect, shared, sized
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 COUNT = os.path.join(HERE, "..", "tools", "fines_matrix.py")
@@ -21,12 +22,28 @@ SALT = b"road-traffic-fines-demo"  # of the mapping under docs/examples
 LAST_PENALTY = "2012-05-30"
 # The one hand-off of strict that the town's own totals do not give: see docs/CONTRACTS.md.
 BY_TABLE_ONLY = {"S117982": "the town asked 285.00 and was paid it, its table says 286.50"}
+# Fines of the same amounts as two odd ones in the small sample, with the usual penalty, which must be the majority there, too.
+USUAL = ("C17436", "C17727", "C10607", "C14575")
 RESTART_AFTER = ("2004-06-30", "2009-02-28")
 
 
 def sample():
     """The log, or Skip: data of others is not part of the project."""
     return shared(SAMPLE)
+
+
+@contextlib.contextmanager
+def sized_log():
+    """The path of a copy of the log, which has every 25th case at the small size."""
+    with gzip.open(sample(), "rt", newline="") as source:
+        head, *lines = source
+    names = list(dict.fromkeys(line.split(",")[0] for line in lines))
+    chosen = {*names[::sized(25, 1)], *BY_TABLE_ONLY, *USUAL}
+    with tempfile.TemporaryDirectory(prefix="tally-") as folder:
+        path = os.path.join(folder, "fines.csv.gz")
+        with gzip.open(path, "wt", newline="", compresslevel=1) as out:
+            out.writelines([head, *(line for line in lines if line.split(",")[0] in chosen)])
+        yield path
 
 
 def count(path, *words):
@@ -106,7 +123,12 @@ def imported(build, path, policy, wanted):
 
 
 def fines(build, _rng):
-    path = sample()
+    """Decisions on real fines equal an independent count."""
+    with sized_log() as path:
+        as_counted(build, path)
+
+
+def as_counted(build, path):
     wanted = json.loads(count(path, "--json"))
     ids = {kind: {case_id(name) for name in count(path, "--list", kind).split()}
            for kind in ("conservative", "strict", "recorded")}
@@ -137,9 +159,10 @@ def shadow(node, *words, **options):
 
 
 def policydiff(build, _rng):
-    """The cases that another policy would hand over, or would not, are those of two independent counts."""
-    path = sample()
-    with Consortium(build) as consortium:
+    """`policy diff` lists the cases on which two counts differ.
+
+    The cases that another policy would hand over, or would not, are those of two independent counts."""
+    with sized_log() as path, Consortium(build) as consortium:
         consortium.start()
         small.prepare(consortium)
         small.import_log(consortium, path)
@@ -177,16 +200,6 @@ def policydiff(build, _rng):
     print(f"{len(listed)} of {len(rows)} decisions' cases: as two independent counts differ")
 
 
-def rows_until(path, target, day):
-    """Writes the rows of the log dated up to `day`."""
-    opened = gzip.open(path, "rt", newline="") if path.endswith(".gz") else open(path, newline="")
-    with opened as source, open(target, "w", newline="") as out:
-        reader = csv.reader(source)
-        writer = csv.writer(out, lineterminator="\n")
-        writer.writerow(next(reader))
-        writer.writerows(row for row in reader if row[3] <= day)
-
-
 def history(node, name):
     """A case's story without the places it happens to stand at."""
     steps = node.ask("case", "history", name, map=small.MAP)
@@ -200,7 +213,7 @@ def told(build, path, names, envelope, restarts):
         small.prepare(consortium)
         for day in restarts:
             head = os.path.join(consortium.base, f"until-{day}.csv")
-            rows_until(path, head, day)
+            small.rows_until(path, head, day)
             small.import_log(consortium, head, envelope=envelope, until=day)
             consortium.stop()
             consortium.start()
@@ -211,11 +224,13 @@ def told(build, path, names, envelope, restarts):
 
 
 def reimport(build, rng):
-    path = sample()
-    names = rng.sample(sorted({row.split(",")[0] for row in gzip.open(path, "rt").read().split()[1:]} - {""}), 200)
-    names = [n for n in names if n[0].isalpha() and n[1:].isdigit()]
-    once = told(build, path, names, 1024, ())
-    again = told(build, path, names, random.Random(rng.random()).randrange(50, 400), RESTART_AFTER)
+    """Block boundaries and restarts do not change the result."""
+    with sized_log() as path:
+        with gzip.open(path, "rt") as log:
+            names = sorted({row.split(",")[0] for row in log.read().split()[1:]})
+        names = rng.sample([n for n in names if n[:1].isalpha() and n[1:].isdigit()], sized(10, 200))
+        once = told(build, path, names, 1024, ())
+        again = told(build, path, names, random.Random(rng.random()).randrange(50, 400), RESTART_AFTER)
     crash.same_books(once[0], again[0], "one run and another with other blocks and restarts")
     for name in names:
         expect(once[1][name] == again[1][name], f"the story of case {name} differs between the runs")

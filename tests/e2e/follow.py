@@ -138,6 +138,7 @@ def expect_none(done):
 
 
 def follow(build, rng):
+    """An auditor's replica detects rollback, fork and divergence."""
     with Consortium(build) as consortium:
         consortium.start()
         live(consortium, rng)
@@ -199,7 +200,9 @@ def told_by_checkpoints(consortium, first):
 
 
 def followepochs(build, rng):
-    """Every alarm again, by keys that are not in the genesis file."""
+    """The replica raises the same alarms after key changes.
+
+    Every alarm again, by keys that are not in the genesis file."""
     with Consortium(build, after_keys=make_forger) as consortium:
         consortium.start()
         invite(consortium)
@@ -239,7 +242,9 @@ def withheld(consortium):
 
 
 def repeated(build, rng):
-    """Epochs that end with a repetition: whoever reads the ledger from a running node goes past them."""
+    """Readers get past an epoch that ends with a repeated block.
+
+    Epochs that end with a repetition: whoever reads the ledger from a running node goes past them."""
     del rng
     with Consortium(build, after_keys=make_repeaters) as consortium:
         consortium.start()

@@ -173,5 +173,6 @@ def split(build, rng, members, quorum, traitors):
 
 
 def fork(build, rng):
+    """After a fork, two exports name only the dishonest members."""
     split(build, rng, FOUR, 3, {"agency-b", "bureau"})
     split(build, rng, THREE, 2, {"bureau"})

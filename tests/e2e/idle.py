@@ -11,6 +11,7 @@ def same_heights(consortium):
 
 
 def heartbeat(build, rng):
+    """On an idle ledger every member knows the others' heights."""
     consortium = Consortium(build)
     plan = os.path.join(consortium.base, "plan.yaml")
     with open(plan, "w") as file:

@@ -74,6 +74,7 @@ def found(consortium, agency):
 
 
 def inventory(build, _rng):
+    """Inventory reconciliation finds every difference."""
     with Consortium(build) as consortium:
         consortium.start()
         small.prepare(consortium)

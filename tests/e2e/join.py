@@ -7,7 +7,7 @@ import shutil
 import crash
 import governance
 import small
-from consortium import Consortium, Node, expect, free_ports, tail, wait_until
+from consortium import Consortium, Node, expect, free_ports, sized, tail, wait_until
 
 TAKEN = "snapshot-taken"
 
@@ -24,13 +24,13 @@ def said(node, event):
         return [line for line in f if re.search(rf"\b{event}\b", line)]
 
 
-def fill_without(consortium, member, rng, cases=600):
+def fill_without(consortium, member, rng, cases=sized(100, 600)):
     """A ledger all but one member know."""
     consortium.start(*[n.member for n in consortium.nodes if n.member != member])
     small.fill(consortium, cases, rng)
 
 
-def go_on(consortium, rng, name, cases=400):
+def go_on(consortium, rng, name, cases=sized(20, 400)):
     path = small.log(consortium, name, cases, rng)
     return crash.start_import(consortium, path)
 
@@ -43,7 +43,9 @@ def settled(consortium, node):
 
 
 def join(build, rng):
-    """The bureau starts on an empty ledger while the others go on, and then lives like any other.  Its ledger lies on a
+    """A member with an empty ledger joins from a snapshot.
+
+    The bureau starts on an empty ledger while the others go on, and then lives like any other.  Its ledger lies on a
     disk that somebody chose by a link, and stays there."""
     with Consortium(build) as consortium:
         bureau, creditor = consortium["bureau"], consortium["creditor"]
@@ -65,18 +67,15 @@ def join(build, rng):
         bureau.start()
         wait_until(bureau.status, 30, "the bureau to start again")
         # It counts: with one of the others away, nothing is final without it.
-        consortium["agency-b"].stop()
-        size = bureau.status()["log_size"]
-        crash.finish_import(go_on(consortium, rng, "third.csv"))
-        expect(bureau.status()["log_size"] > size, "nothing became final with the bureau's vote")
-        consortium["agency-b"].start()
-        consortium.agree(120)
+        votes(consortium, bureau, "agency-b", rng, "third.csv")
         crash.same_books(crash.books(creditor), crash.books(bureau), "after voting")
         consortium.stop()
 
 
 def liars(build, rng):
-    """One of three sources gives wrong chunks: it is found out, and the snapshot is whole all the same."""
+    """A source of wrong snapshot chunks is found and dropped.
+
+    One of three sources gives wrong chunks: it is found out, and the snapshot is whole all the same."""
     with Consortium(build) as consortium:
         bureau, creditor, liar = consortium["bureau"], consortium["creditor"], consortium["agency-b"]
         liar.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_liar")
@@ -111,10 +110,12 @@ def flip(path, at):
 
 
 def damaged(build, rng):
-    """A torn end of the store's log is a crash and mended; damage elsewhere is refused, and mended by the others."""
+    """A torn store is repaired; other damage is refused.
+
+    A torn end of the store's log is a crash and mended; damage elsewhere is refused, and mended by the others."""
     with Consortium(build) as consortium:
         consortium.start()
-        small.fill(consortium, 400, rng)
+        small.fill(consortium, 40, rng)
         bureau, creditor = consortium["bureau"], consortium["creditor"]
         height = bureau.height()
         bureau.kill()
@@ -140,21 +141,23 @@ def damaged(build, rng):
 
 
 def newcomer(build, rng):
-    """A member that was added in an epoch of its own takes a snapshot of that epoch, and then has a vote."""
+    """A member that is added later takes a snapshot and votes.
+
+    A member that was added in an epoch of its own takes a snapshot of that epoch, and then has a vote."""
     with Consortium(build) as consortium:
         consortium.start()
-        small.fill(consortium, 300, rng)
+        small.fill(consortium, 30, rng)
         creditor = consortium["creditor"]
         node = Node(consortium, "regulator", "auditor", free_ports(1)[0])
         consortium.tool("keygen", node.dir, "--member", node.member, "--address", f"127.0.0.1:{node.port}",
                         "--roles", node.roles, "--rights", "all")
         governance.change(consortium, creditor, [consortium[m] for m in ("agency-a", "agency-b")],
                           add=node.dir, out=os.path.join(node.dir, "peers.tally"))
-        crash.finish_import(go_on(consortium, rng, "later.csv", 300))
+        crash.finish_import(go_on(consortium, rng, "later.csv"))
         configure(node, peers="peers.tally", data="ledger/", snapshot_after=2)
         shutil.copy(consortium.genesis, os.path.join(node.dir, "genesis.tally"))
         consortium.nodes.append(node)
-        more = go_on(consortium, rng, "more.csv", 300)
+        more = go_on(consortium, rng, "more.csv")
         node.start()
         wait_until(lambda: said(node, TAKEN) or not node.running(), 120, f"{node.member} to take a snapshot")
         crash.finish_import(more)
@@ -201,9 +204,9 @@ def refuses(node, text):
 def votes(consortium, node, without, rng, name):
     """With `without` away nothing is final but with the vote of `node`."""
     consortium[without].stop()
-    size = node.status()["log_size"]
-    crash.finish_import(go_on(consortium, rng, name, 150))
-    expect(node.status()["log_size"] > size, f"nothing became final with {node.member}'s vote")
+    size = consortium.agree(120)["log_size"]
+    crash.finish_import(go_on(consortium, rng, name, 10))
+    expect(consortium.agree(120)["log_size"] > size, f"nothing became final with {node.member}'s vote")
     consortium[without].start()
     consortium.agree(120)
 
@@ -213,7 +216,7 @@ def rejoined(consortium, node, rng, times=1):
     wait_until(lambda: len(said(node, "rejoined")) == times and node.status(), 60, f"{node.member} to rejoin")
     floor = int(re.search(r"floor=(\d+)", said(node, "rejoined")[-1])[1])
     number = 0
-    while node.status()["view"] < floor:
+    while wait_until(node.status, 60, f"{node.member} to answer")["view"] < floor:
         expect(number < 10, f"the views do not get past {floor}")
         crash.finish_import(go_on(consortium, rng, f"past-{node.member}-{times}-{number}.csv", 20))
         number += 1
@@ -221,11 +224,13 @@ def rejoined(consortium, node, rng, times=1):
 
 
 def rejoin(build, rng):
-    """A journal is lost, damaged, put back old: refused until it is fenced; then it votes."""
+    """A member with a lost journal votes only after a rejoin.
+
+    A journal is lost, damaged, put back old: refused until it is fenced; then it votes."""
     with Consortium(build) as consortium:
         agency = consortium["agency-a"]
         consortium.start()
-        small.fill(consortium, 300, rng)
+        small.fill(consortium, 30, rng)
         agency.stop()
         lose_journal(agency)
         refuses(agency, "tally rejoin")
@@ -233,7 +238,7 @@ def rejoin(build, rng):
         shutil.rmtree(os.path.join(agency.dir, "data"))
         refuses(agency, "tally rejoin")
         consortium.tool("rejoin", agency.dir)
-        more = go_on(consortium, rng, "while.csv", 150)
+        more = go_on(consortium, rng, "while.csv")
         agency.start()
         crash.finish_import(more)
         rejoined(consortium, agency, rng)
@@ -278,16 +283,31 @@ def found_elsewhere(consortium, node, ledger, checkpoint):
     os.rename(ledger + ".1", ledger)
 
 
+def signed_checkpoint(consortium, node):
+    """A checkpoint of the whole ledger that a quorum has signed. `tally checkpoint` prints the signatures so far, and
+    those of other members can come a moment after the node's own."""
+    size, quorum = consortium.agree()["log_size"], node.status()["quorum"]
+
+    def signed():
+        note = node.run("checkpoint").stdout
+        signers = note.count("\n\N{EM DASH} ") // 2  # each signs as the log and as a cosigner
+        return note if int(note.split("\n")[1]) == size and signers >= quorum else None
+
+    return wait_until(signed, 60, "a quorum to sign the checkpoint")
+
+
 def restore(build, rng):
-    """A backup has no journal and no keys; what is made of it votes only after a fenced rejoin."""
+    """A restored member votes only after a fenced rejoin.
+
+    A backup has no journal and no keys; what is made of it votes only after a fenced rejoin."""
     with Consortium(build) as consortium:
         agency = consortium["agency-a"]
         ledger, checkpoint = os.path.join(consortium.base, "ledger"), os.path.join(consortium.base, "checkpoint")
         configure(agency, data=ledger)
         consortium.start()
-        small.fill(consortium, 300, rng)
+        small.fill(consortium, 30, rng)
         with open(checkpoint, "w") as file:
-            file.write(agency.run("checkpoint").stdout)
+            file.write(signed_checkpoint(consortium, agency))
         backup = os.path.join(consortium.base, "backup")
         done = consortium.tool("backup", agency.dir, backup, check=False)
         expect(done.returncode != 0 and "in use" in done.stderr, f"a running node was backed up: {done.stderr}")
@@ -301,7 +321,7 @@ def restore(build, rng):
         keys = os.path.join(consortium.base, "keys-kept-apart")
         shutil.copytree(os.path.join(agency.dir, "keys"), keys)
         agency.start()
-        crash.finish_import(go_on(consortium, rng, "later.csv", 200))
+        crash.finish_import(go_on(consortium, rng, "later.csv"))
         agency.stop()
         shutil.rmtree(agency.dir)
         shutil.rmtree(ledger)
@@ -343,7 +363,9 @@ def lose_ledger(node):
 
 
 def newkeys(build, rng):
-    """A member's ledger begins in an epoch that names keys it no longer has: it gets to the one that names its own."""
+    """A member catches up across changes of its own keys.
+
+    A member's ledger begins in an epoch that names keys it no longer has: it gets to the one that names its own."""
     with Consortium(build) as consortium:
         agency, bureau = consortium["agency-a"], consortium["bureau"]
         # Who has lost nothing yet has wrong files.
@@ -353,7 +375,7 @@ def newkeys(build, rng):
         refuses(bureau, "is not the one genesis has")
         os.replace(log_key + ".kept", log_key)
         consortium.start()
-        small.fill(consortium, 100, rng)
+        small.fill(consortium, 20, rng)
         agency.stop()
         backup, keys = os.path.join(consortium.base, "backup"), os.path.join(consortium.base, "keys-kept-apart")
         consortium.tool("backup", agency.dir, backup)

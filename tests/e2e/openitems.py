@@ -5,7 +5,7 @@ import json
 import os
 from collections import Counter
 
-from consortium import Consortium, expect
+from consortium import Consortium, expect, sized
 from small import EXAMPLES
 
 DAY = datetime.date(2001, 3, 1)
@@ -52,11 +52,12 @@ def happened(creditor):
 
 
 def openitems(build, rng):
+    """Converted open items take the steps that were announced."""
     with Consortium(build) as consortium:
         creditor = consortium.start()["creditor"]
         path = os.path.join(consortium.base, "open-items")
         with open(path + ".csv", "w", encoding="utf-8", newline="") as file:
-            rows = [row(rng, number) for number in range(2000)]
+            rows = [row(rng, number) for number in range(sized(200, 2000))]
             csv.writer(file).writerows((COLUMNS, *rows, *WRONG))
         creditor.run("policy", "publish", os.path.join(EXAMPLES, "policies", "us-commercial.yaml"))
         creditor.run("day", "close", until=DAY - datetime.timedelta(days=1))

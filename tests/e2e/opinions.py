@@ -10,7 +10,8 @@ import os
 import re
 import subprocess
 
-from consortium import Consortium, expect
+import bureau
+from consortium import Consortium, expect, sized
 from small import EXAMPLES
 
 # What moves money in its own way; the first case that has it is taken for each policy.
@@ -92,12 +93,13 @@ def same_about(consortium, case):
     return page
 
 
-def no_figure_is_free(consortium, page):
+def no_figure_is_free(consortium, page, rng):
     """Each figure that a reader sees is changed once, and the page sealed again as a forger would."""
     with open(page, encoding="utf-8") as f:
         text = f.read()
     body = text[:text.rindex("<!-- sha256")]
     figures = [m.start(1) for m in re.finditer(r">[^<>]*?(\d[\d,.]*)[^<>]*(?=<)", body) if m.start() > body.index("<main>")]
+    figures = sized(rng.sample(figures, 3), figures)
     forged = page + ".forged.html"
     for at in figures:
         other = body[:at] + ("8" if body[at] != "8" else "3") + body[at + 1:]
@@ -125,8 +127,9 @@ def whole_ledger(consortium):
     second(consortium, archive, "--policy", os.path.join(archive, "policy"), program="tally-verify-tiles")
 
 
-def opinions(build, _rng):
-    with Consortium(build) as consortium:
+def opinions(build, rng):
+    """`tally` and `tally-verify` agree under every shipped policy."""
+    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         creditor, policies = consortium["creditor"], publish_all(consortium)
         rows, mapping = write_cases(consortium, policies)
@@ -136,7 +139,7 @@ def opinions(build, _rng):
         for policy in policies:
             own = [c for c in cases if c["policy_name"] == policy]
             expect(len(own) >= 5, f"{len(own)} cases under {policy}")
-            pages = [same_about(consortium, c["case"]) for c in own]
-            figures += no_figure_is_free(consortium, min(pages, key=os.path.getsize))
+            pages = [same_about(consortium, c["case"]) for c in sized(rng.sample(own, 1), own)]
+            figures += no_figure_is_free(consortium, min(pages, key=os.path.getsize), rng)
         whole_ledger(consortium)
         print(f"{len(cases)} cases under {len(policies)} policies, {figures} figures changed")

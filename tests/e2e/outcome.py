@@ -112,6 +112,7 @@ def with_clerk(consortium):
 
 
 def outcome(build, _rng):
+    """Denied entries and violations are reported by line."""
     with Consortium(build, after_keys=with_clerk) as consortium:
         creditor = consortium["creditor"]
         consortium.start()

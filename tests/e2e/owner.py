@@ -58,6 +58,7 @@ def written(consortium, umask):
 
 
 def owner(build, rng):
+    """Files about cases are private to their owner under any umask."""
     with Consortium(build) as consortium:
         consortium.start()
         small.fill(consortium, 5, rng)

@@ -186,6 +186,7 @@ def attempts_are_logged(a, creditor):
 
 
 def vault(build, rng):
+    """Personal data follows custody, also across restarts."""
     del rng
     with Consortium(build, after_keys=with_clerks) as consortium:
         consortium.start()
@@ -203,7 +204,9 @@ def vault(build, rng):
 # ---- removed ----
 
 def removed(build, rng):
-    """Its custody lasts on the ledger; a node that comes back with a snapshot knows that it left, too."""
+    """A removed member gets no blocks and no personal data.
+
+    Its custody lasts on the ledger; a node that comes back with a snapshot knows that it left, too."""
     del rng
     with Consortium(build, members=FIVE) as consortium:
         creditor, a, gone = consortium["creditor"], consortium["agency-a"], consortium["agency-b"]
@@ -380,6 +383,7 @@ def typed_by_hand(creditor):
 
 
 def privacy(build, rng):
+    """Planted personal data is in no file, before or after erasure."""
     del rng
     with tempfile.TemporaryDirectory(prefix="tally-sources-") as sources, \
             Consortium(build, after_keys=with_clerks) as consortium:
@@ -443,7 +447,9 @@ def resealed(node, times):
 
 
 def vaultkeys(build, rng):
-    """Members change their vault keys: what was sealed before is read after, and is gone after erasure."""
+    """Personal data stays readable across vault key changes.
+
+    Members change their vault keys: what was sealed before is read after, and is gone after erasure."""
     del rng
     with Consortium(build, after_keys=with_clerks) as consortium:
         creditor, a = consortium["creditor"], consortium["agency-a"]
@@ -616,6 +622,7 @@ def watching(consortium, creditor):
 
 
 def access(build, rng):
+    """Each request is refused to keys without its right, and logged."""
     del rng
     with Consortium(build, after_keys=with_keys) as consortium:
         consortium.start()

@@ -58,7 +58,9 @@ def erase(consortium):
 
 
 def unmounted(build, rng):
-    """A copy of the keys is on a disk that is away: the node says so, and makes none in its place."""
+    """A node with a missing vault disk refuses to start, and heals.
+
+    A copy of the keys is on a disk that is away: the node says so, and makes none in its place."""
     del rng
     with Consortium(build) as consortium:
         creditor, agency = consortium["creditor"], consortium["agency-a"]
@@ -176,6 +178,7 @@ def rebuild(consortium, node):
 
 
 def lostledger(build, rng):
+    """Personal data survives a lost or rebuilt ledger."""
     del rng
     with Consortium(build) as consortium:
         custody = people(consortium)
@@ -265,6 +268,7 @@ def lose_vault(consortium, node, parts):
 
 
 def procedures(build, rng):
+    """Each documented recovery procedure keeps personal data."""
     with Consortium(build) as consortium:
         custody = people(consortium)
         creditor, a, b = (consortium[member] for member in ("creditor", "agency-a", "agency-b"))

@@ -15,13 +15,13 @@ import crash
 import governance
 import join
 import small
-from consortium import Consortium, expect
+from consortium import Consortium, expect, sized
 
 PRUNED = 9
 KEEP = "4"
 
 
-def grow(consortium, rng, name, blocks, cases=80):
+def grow(consortium, rng, name, blocks, cases=sized(15, 80)):
     """At least so many blocks."""
     for i in range(blocks):
         crash.finish_import(join.go_on(consortium, rng, f"{name}-{i}.csv", cases))
@@ -105,10 +105,11 @@ def check_answers(bureau, case, held, leaves):
 
 
 def pruned(build, rng):
+    """A pruned member votes, proves and keeps held cases."""
     with Consortium(build) as consortium:
         creditor, bureau, late = consortium["creditor"], consortium["bureau"], consortium["agency-b"]
         consortium.start()
-        small.fill(consortium, 200, rng)
+        small.fill(consortium, sized(30, 200), rng)
         held, free = held_case(consortium)
         grow(consortium, rng, "first", 8)
         receipt = os.path.join(consortium.base, "early.receipt")
@@ -222,10 +223,11 @@ def kill_in(consortium, node, seconds):
 
 
 def prunekill(build, rng):
+    """Pruning that is killed ends at the same ledger."""
     with Consortium(build) as consortium:
         consortium.start()
-        small.fill(consortium, 500, rng)
-        grow(consortium, rng, "more", 10, 150)
+        small.fill(consortium, sized(100, 500), rng)
+        grow(consortium, rng, "more", sized(6, 10), sized(15, 150))
         consortium.agree(60)
         bureau, creditor = consortium["bureau"], consortium["creditor"]
         expect(bureau.stop() == 0, "the bureau did not stop well")
@@ -234,8 +236,10 @@ def prunekill(build, rng):
         began = time.monotonic()
         wanted = prune(consortium, bureau, "--without-archive", "--where", "others", "--keep", KEEP)
         takes = time.monotonic() - began
-        cut = 0
-        for _ in range(25):
+        cut = rounds = 0
+        while cut < sized(6, 40):
+            rounds += 1
+            expect(rounds <= 100, f"only {cut} runs were cut off in 100 rounds")
             shutil.rmtree(os.path.join(bureau.dir, "data"))
             shutil.copytree(whole, os.path.join(bureau.dir, "data"))
             for _ in range(2):
@@ -245,7 +249,6 @@ def prunekill(build, rng):
                    f"after a kill {found}, without {wanted}")
             expect(found["bytes_after"] < found["bytes_before"] or found["bytes_after"] <= wanted["bytes_after"] * 1.2,
                    f"after a kill {found}, without {wanted}")
-        expect(cut > 10, f"only {cut} of 50 were cut off")
         bureau.start()
         consortium.agree(60)
         crash.same_books(crash.books(creditor), crash.books(bureau), "after pruning that was cut off")

@@ -1,7 +1,7 @@
 """The page "Questions people ask": every statement runs as it stands there, and gives the answer that stands below it.
 
 hold    the page against a creditor's SQLite book of the shipped portfolio, and against what the CSV and the node say.
-TALLY_BLESS=1 writes today's answers into the page.
+With `run.py --large book`, TALLY_BLESS=1 writes today's answers into the page.
 """
 import datetime
 import os
@@ -70,14 +70,15 @@ def bless(path):
         file.write(text)
 
 
-def answers(ask):
-    """Holds what `ask` makes of each statement to the page; {title: rows}."""
+def answers(ask, whole=True):
+    """Runs each statement with `ask`; {title: rows}. The page's figures are those of the `whole` portfolio."""
     found = {}
     for question in ASKED.finditer(page()):
         columns, rows = printed(question["answer"])
         said, given = ask(question["statement"])
         expect(said is None or said == columns, f"{question['title']} has the columns {said}, not {columns}")
-        expect(alike(rows, given), f"{question['title']}: the page says {rows}, the book {given}")
+        expect(given or not rows, f"{question['title']} has no answer")
+        expect(not whole or alike(rows, given), f"{question['title']}: the page says {rows}, the book {given}")
         found[question["title"]] = given
     statements = page().count("```sql")
     expect(len(found) == statements >= LEAST, f"{len(found)} questions of {statements} statements were asked")
@@ -129,8 +130,8 @@ def came_back(rows):
     return [[date, row["case_id"], row["detail"], money(int(row["amount_cents"]))] for date, row in back[:5]]
 
 
-def counted(node, today):
-    rows = [row for row in bureau.portfolio() if row["date"] <= today]
+def counted(node, today, imported):
+    rows = [row for row in imported if row["date"] <= today]
     debts = owing(node)
     return {"Who owes most?": owes_most(debts),
             "Who has not heard from us for 60 days?": silent(debts, rows, today),
@@ -138,9 +139,10 @@ def counted(node, today):
             "Which payments came back?": came_back(rows)}
 
 
-def hold(node, path, today):
-    if os.environ.get("TALLY_BLESS"):
+def hold(node, path, today, imported):
+    whole = imported == bureau.portfolio()
+    if os.environ.get("TALLY_BLESS") and whole:
         bless(path)
-    found = answers(lambda statement: asked(path, statement))
-    for title, rows in counted(node, today).items():
+    found = answers(lambda statement: asked(path, statement), whole)
+    for title, rows in counted(node, today, imported).items():
         expect(alike(rows, found[title]), f"{title}: counted are {rows}, the book has {found[title]}")

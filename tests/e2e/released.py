@@ -6,6 +6,7 @@ from consortium import Failure, shared
 
 
 def released(build, _rng):
+    """Files and commands of earlier releases still work."""
     done = subprocess.run([sys.executable, shared("released/check.py"), build], capture_output=True, text=True,
                           check=False)
     print(done.stdout, end="")

@@ -1,20 +1,23 @@
 #!/usr/bin/env python3
 """Runs end-to-end tests: real processes, sockets, disks and signals.
 
-Usage: run.py --build DIR NAME...       one or more tests, by name
-       run.py --build DIR --list
+Usage: run.py --build DIR [--large] NAME...   one or more tests; --large: at the size of `make long`
+       run.py --list                          each test, with the first line of its docstring
        run.py --build DIR --make-export FILE
 Ends with 0 when every promise was kept, 1 when not, 77 when a test cannot run here.
 TALLY_KEEP=1 keeps the directory of a failure; TALLY_E2E_SEED=N repeats what was random.
 """
 import argparse
+import ast
 import importlib
 import os
 import pathlib
 import random
 import sys
+import textwrap
 import time
 
+import consortium
 from consortium import Failure, Skip
 
 TESTS = {
@@ -106,6 +109,19 @@ TESTS = {
 TESTS.update({path.stem[5:]: path.stem for path in sorted(pathlib.Path(__file__).parent.glob("test_*.py"))})
 
 
+def summary(name):
+    """The first line of the test's docstring, or of its file's if it has none."""
+    module = ast.parse(pathlib.Path(__file__).with_name(TESTS[name] + ".py").read_text(encoding="utf-8"))
+    test = next(node for node in module.body if isinstance(node, ast.FunctionDef) and node.name == name)
+    return (ast.get_docstring(test) or ast.get_docstring(module) or "").split("\n")[0]
+
+
+def print_list():
+    width = max(map(len, TESTS)) + 2
+    for name in sorted(TESTS):
+        print(textwrap.fill(name.ljust(width) + summary(name), 80, subsequent_indent=" " * width))
+
+
 def missing_programs(build):
     return [p for p in ("cli/tally", "node/tallyd") if not os.path.exists(os.path.join(build, p))]
 
@@ -127,14 +143,21 @@ def run(name, build, seed):
 
 def main():
     parser = argparse.ArgumentParser(description="end-to-end tests")
-    parser.add_argument("--build", required=True)
+    parser.add_argument("--build")
+    parser.add_argument("--large", action="store_true")
     parser.add_argument("--list", action="store_true")
     parser.add_argument("--make-export", metavar="FILE")
     parser.add_argument("name", nargs="*")
     args = parser.parse_args()
     if args.list:
-        print("\n".join(TESTS))
+        print_list()
         return 0
+    if not args.build:
+        parser.error("--build DIR is required")
+    unknown = [name for name in args.name if name not in TESTS]
+    if unknown:
+        parser.error(f"no test '{unknown[0]}': see --list")
+    consortium.large = args.large
     missing = missing_programs(args.build)
     if missing:
         print(f"skipped: {' and '.join(missing)} not built in {args.build}")

@@ -6,6 +6,7 @@ file with every encoding, planted beside the data, must be found each time, and 
 store must be found in its dump: a scanner that finds nothing there would find nothing anywhere.
 """
 import base64
+import collections
 import gzip
 import os
 import re
@@ -16,6 +17,7 @@ import urllib.parse
 from consortium import Failure, expect
 
 LEAST = 6  # shorter pieces are found by chance
+PADDING = re.compile(bytes(16) + b"+")
 
 
 def digits(text):
@@ -78,8 +80,22 @@ def needles(person):
 
 
 def matcher(found):
-    """One expression for all of them: the longest first."""
-    return re.compile(b"|".join(re.escape(n) for n in sorted(found, key=len, reverse=True)))
+    """One expression for all of them. Needles that begin alike share a branch, which makes it many times faster."""
+    def branches(needles_):
+        if b"" in needles_:
+            return b""
+        rests = collections.defaultdict(set)
+        for needle in needles_:
+            rests[needle[:1]].add(needle[1:])
+        each = [re.escape(first) + branches(rest) for first, rest in sorted(rests.items())]
+        return each[0] if len(each) == 1 else b"(?:" + b"|".join(each) + b")"
+
+    return re.compile(branches(set(found)))
+
+
+def first_in(raw, expression):
+    """Files are padded with zeros, and no needle has more than a few in a row."""
+    return expression.search(PADDING.sub(bytes(16), raw))
 
 
 def views(path):
@@ -105,7 +121,7 @@ def search(base, expression, skip):
             files += 1
             for how, raw in views(path):
                 total += len(raw)
-                match = expression.search(raw)
+                match = first_in(raw, expression)
                 if match:
                     hits.append((path, how, match.group(0)))
     return hits, files, total
@@ -124,7 +140,7 @@ def control(base, person):
     """Each encoding alone must be found by the same expression."""
     expression = matcher(needles(person))
     for needle, name in needles(person).items():
-        expect(expression.search(b"\x00noise" + needle + b"noise\x00"), f"the scanner does not find {name}")
+        expect(first_in(bytes(40) + needle + bytes(40), expression), f"the scanner does not find {name}")
     path = plant(base, person)
     hits, _, _ = search(base, expression, ())
     os.unlink(path)
@@ -150,7 +166,7 @@ def nothing_below(base, person, build=None, skip=()):
     for store in stores(base) if build else ():
         raw = dump(build, store)
         dumped += len(raw)
-        match = expression.search(raw)
+        match = first_in(raw, expression)
         expect(not match, f"{match and found.get(match.group(0), match.group(0))} lies in the store {store}")
     hits, files, total = search(base, expression, skip)
     for path, how, needle in hits:

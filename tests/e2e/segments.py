@@ -9,8 +9,9 @@ import json
 import os
 
 import bureau
+import feed
 import small
-from consortium import Consortium, expect
+from consortium import Consortium, expect, sized
 
 POLICY = "us-consumer-segments"
 CARD = os.path.join(small.EXAMPLES, "scorecards", "us-consumer-segments.yaml")
@@ -89,10 +90,9 @@ def shown(consortium):
 def stories(consortium):
     """Histories of the cases under the policy, oldest first."""
     creditor = consortium["creditor"]
-    for case in creditor.ask("query"):
-        steps = creditor.ask("case", "history", case["case"])
+    for case, steps in feed.by_case(feed.follow(creditor, creditor.key)[0]).items():
         if any(s.get("rule", "").startswith("segments.") for s in steps):
-            yield case["case"], steps
+            yield case, steps
 
 
 def follows_its_segment(case, steps, seen):
@@ -118,12 +118,13 @@ def follows_its_segment(case, steps, seen):
 
 
 def segments(build, rng):
+    """Score bands, test arms and agencies match a recomputation."""
     del rng
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         publish(consortium)
         shown(consortium)
-        walk_portfolio(consortium, 500)
+        walk_portfolio(consortium, sized(200, 500))
         seen = collections.Counter()
         cases = 0
         for case, steps in stories(consortium):
@@ -177,11 +178,13 @@ def types_of(node, case):
 
 
 def skeleton(build, rng):
-    """The skeleton for the UK and the EU: its rules are there, and all that needs leave is denied, place by place."""
+    """Unreviewed UK and EU rules deny every act.
+
+    The skeleton for the UK and the EU: its rules are there, and all that needs leave is denied, place by place."""
     del rng
     denied = 0
     for reviewed in (False, True):
-        with Consortium(build) as consortium:
+        with Consortium(build, genesis_options=("--first-date", "2020-12-01")) as consortium:
             consortium.start()
             open_cases(consortium, reviewed)
             creditor = consortium["creditor"]

@@ -5,7 +5,7 @@ import os
 import bureau
 import privacy
 import small
-from consortium import Consortium, expect
+from consortium import Consortium, expect, sized
 
 LAST, PAID, DAY = "2025-03-31", "2025-04-01", "2025-04-30"
 BETWEEN = ("trust", "due_from", "payable", "agency_due")
@@ -24,6 +24,13 @@ def publish(consortium, mode):
     for agency in ("agency-a", "agency-b"):
         standing = ["--set", "accepts=true", "--set", "from_on=2000-01-01", "--set", "terms=test"]
         consortium[agency].run("submit", "PLACEMENT_STANDING", *standing, date="2000-01-01")
+
+
+def import_debts(consortium):
+    """At the small size, debts that were placed only lately: each month with a collection has to be settled."""
+    late = [row["case_id"] for row in bureau.portfolio() if row["event"] == "open" and "2024-09" <= row["date"] < "2024-11"]
+    chosen = set(sized(late[:24], [f"D{number + 1:05}" for number in range(80)]))
+    bureau.import_until(consortium, LAST, [row for row in bureau.portfolio() if row["case_id"] in chosen])
 
 
 def months(consortium):
@@ -96,11 +103,12 @@ def who_sees_a_month(consortium, row):
 
 
 def rivals(build, rng):
+    """Only the two parties and auditors can read a remittance."""
     del rng
-    with Consortium(build, after_keys=privacy.with_clerks) as consortium:
+    with Consortium(build, after_keys=privacy.with_clerks, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         publish(consortium, "net")
-        bureau.few(consortium, LAST, 80)
+        import_debts(consortium)
         collect(consortium)
         who_sees_a_month(consortium, [r for r in months(consortium)
                                       if r["state"] == "due" and r["agency"] == "agency-a"][0])
@@ -108,10 +116,10 @@ def rivals(build, rng):
 
 
 def one_way(build, mode):
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         publish(consortium, mode)
-        bureau.few(consortium, LAST, 80)
+        import_debts(consortium)
         collect(consortium)
         rows = [r for r in months(consortium) if r["state"] == "due"]
         expect(mode in {r["mode"] for r in rows}, f"{mode}: {rows}")
@@ -151,5 +159,6 @@ def one_way(build, mode):
 
 
 def remittances(build, rng):
+    """Net, gross and combined remittances settle to the cent."""
     del rng
     print("; ".join(one_way(build, mode) for mode in ("net", "gross", "combined")))

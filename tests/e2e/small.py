@@ -1,4 +1,6 @@
 """A small ledger for tests that are about something else: made-up fines under the conservative policy."""
+import csv
+import gzip
 import os
 import re
 
@@ -13,6 +15,24 @@ def log(consortium, name, cases, rng):
     path = os.path.join(consortium.base, name)
     synthetic.write_log(path, cases, rng, name.split(".", maxsplit=1)[0] + "-")
     return path
+
+
+def rows_until(path, target, day):
+    """Writes the rows of the log dated up to `day`."""
+    opened = gzip.open(path, "rt", newline="") if path.endswith(".gz") else open(path, newline="")
+    with opened as source, open(target, "w", newline="") as out:
+        reader = csv.reader(source)
+        writer = csv.writer(out, lineterminator="\n")
+        writer.writerow(next(reader))
+        writer.writerows(row for row in reader if row[3] <= day)
+
+
+def prepare_plain(consortium):
+    """Publishes a policy for fines that has no rules, and so needs no agency."""
+    path = os.path.join(consortium.base, "plain.yaml")
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("policy: fines\nversion: 1\ntitle: plain\nrules: []\n")
+    consortium["creditor"].run("policy", "publish", path)
 
 
 def prepare(consortium, policy="conservative"):

@@ -12,15 +12,13 @@ import re
 import bureau
 import small
 import walk
-from consortium import MEMBERS, Consortium, expect
+from consortium import MEMBERS, Consortium, expect, sized
 
 MADE_UP = "US-XX"
 STATES = ("AL AK AZ AR CA CO CT DE DC FL GA HI ID IL IN IA KS KY LA ME MD MA MI MN MS MO MT NE NV NH NJ NM NY NC ND OH OK OR "
           "PA RI SC SD TN TX UT VT VA WA WV WI WY").split()
 PLACES = (*(f"US-{state}" for state in STATES), MADE_UP)
-# Of the shipped portfolio: together they have all its events, kinds of debts and stages.
-DEBTS = {"D00003", "D00009", "D00012", "D00019", "D00022", "D00028", "D00032", "D00033", "D00038", "D00069", "D00079", "D00085",
-         "D00091", "D00098", "D00131", "D00139", "D00188", "D00213", "D00228", "D00352", "D00392", "D00432", "D01216", "D01291"}
+DEBTS = bureau.EVERY_KIND
 # One that is due to go to an agency, and not charged off yet, on that day.
 WAITING, WAITING_ON = "D00079", "2024-08-31"
 # The rule of law whose row the state itself must have, by the rule that decides.  Debts of firms need no licence.
@@ -33,10 +31,19 @@ UNREVIEWED = re.compile(r"by rows nobody reviewed: ([^;]+)")
 class Tables:
     """The rows that the members adopted."""
 
-    def __init__(self, node):
+    def __init__(self, node, rng):
         shown = node.ask("law", "show")
         expect(all(table["state"] == "in force, unreviewed rows count" for table in shown), f"not in force: {shown}")
         self.rows = {table["place"]: table["row_list"] for table in shown}
+        self.places = sized(self.some(rng), PLACES)
+
+    def some(self, rng):
+        """States of each kind: with and without a row for licenses and for suits, with a row that nobody reviewed."""
+        states, chosen = PLACES[:-1], set()
+        for rule in ("US-11", "RF-19"):
+            chosen.add(rng.choice([place for place in states if not self.of(place, rule, "")]))
+            chosen.add(next(place for place in states if any(not row["reviewed"] for row in self.of(place, rule, ""))))
+        return (*sorted(chosen), MADE_UP)
 
     def of(self, place, rule, product):
         """A row for the product stands instead of rows for all."""
@@ -44,15 +51,15 @@ class Tables:
         return [row for row in rows if row["product"] == product] or [row for row in rows if not row["product"]]
 
     def licensed(self):
-        return [place for place in self.rows if any(row.get("needed") for row in self.of(place, "US-11", ""))]
+        return [place for place in self.places if any(row.get("needed") for row in self.of(place, "US-11", ""))]
 
 
-def adopt(consortium):
+def adopt(consortium, rng):
     files = sorted(glob.glob(os.path.join(small.EXAMPLES, "law", "*.yaml")))
     change = consortium["creditor"].ask("law", "propose", *files, accept_unreviewed=True)["change"]
     for member in ("agency-a", "agency-b", "bureau"):
         consortium[member].run("law", "approve", change)
-    tables = Tables(consortium["creditor"])
+    tables = Tables(consortium["creditor"], rng)
     expect(len(tables.rows) == len(files), f"{len(files)} tables shipped, adopted {sorted(tables.rows)}")
     for agency in ("agency-a", "agency-b"):
         for place in tables.licensed():
@@ -61,32 +68,32 @@ def adopt(consortium):
     return tables
 
 
-def spread(consortium, rows, name):
+def spread(consortium, places, rows, name):
     """Each debt once in every place; its number there ends with the place."""
     path = os.path.join(consortium.base, name)
     with open(path, "w", newline="") as out:
         writer = csv.DictWriter(out, (*rows[0], "place"), lineterminator="\n")
         writer.writeheader()
-        writer.writerows({**row, "case_id": row["case_id"] + place, "place": place} for row in rows for place in PLACES)
+        writer.writerows({**row, "case_id": row["case_id"] + place, "place": place} for row in rows for place in places)
     return path
 
 
-def live(consortium, rows, day):
+def live(consortium, places, rows, day):
     """All that happens to the debts up to a day."""
     mapping = os.path.join(consortium.base, "states.yaml")
     with open(bureau.MAP) as source, open(mapping, "w") as out:
         out.write(source.read().replace(f"jurisdiction: {MADE_UP}", "jurisdiction: {column: place}"))
-    path = spread(consortium, [row for row in rows if row["date"] <= day], f"until-{day}.csv")
+    path = spread(consortium, places, [row for row in rows if row["date"] <= day], f"until-{day}.csv")
     # Suits are on record where no row of the state permits them: that is a finding, and no refusal to read.
     done = consortium["creditor"].run("import", path, map=mapping, until=day, quarantine=path + ".quarantine", check=False)
     expect(small.all_read(done), f"import until {day}: {done.stderr}")
 
 
-def sell(consortium):
+def sell(consortium, places):
     with open(walk.SALES, newline="") as source:
         sales = [row for row in csv.DictReader(source) if row["case_id"] in DEBTS]
     for member, event in (("creditor", "offered"), ("buyer", "bought")):
-        path = spread(consortium, [row for row in sales if row["event"] == event], event + ".csv")
+        path = spread(consortium, places, [row for row in sales if row["event"] == event], event + ".csv")
         consortium[member].run("import", path, map=walk.SALES_MAP, quarantine=path + ".quarantine")
     consortium.agree()
 
@@ -94,14 +101,14 @@ def sell(consortium):
 def held_is_listed(node, tables, state):
     """The debt that an agency should have has a line in each state without a row for licences; the cases."""
     wanted = {(bureau.case_id(WAITING + place), f"there is no row of US-11 for {place}", state)
-              for place in PLACES if place != MADE_UP and not tables.of(place, "US-11", "")}
+              for place in tables.places if place != MADE_UP and not tables.of(place, "US-11", "")}
     listed = {(row["case"], row["why"], row["state"]) for row in node.ask("report", "held")}
     expect(wanted and wanted <= listed, f"not in the list of what is held: {sorted(wanted - listed)[:3]}")
     return sorted(wanted)
 
 
 def waits(node, tables, rng):
-    for case, why, _ in rng.sample(held_is_listed(node, tables, "waits"), 3):
+    for case, why, _ in rng.sample(held_is_listed(node, tables, "waits"), sized(1, 3)):
         expect(why in node.run("case", "why", case).stdout, f"case {case} does not explain that {why}")
 
 
@@ -124,12 +131,12 @@ class Case:
         return NEEDS.get((self.debt["debt_class"], rule))
 
 
-def cases_of(node, debts):
+def cases_of(node, places, debts):
     decisions = collections.defaultdict(list)
     for decision in node.ask("decisions"):
         decisions[decision.get("case")].append(decision)
     return {(name, place): Case(debt, place, decisions[bureau.case_id(name + place)])
-            for name, debt in debts.items() for place in PLACES}
+            for name, debt in debts.items() for place in places}
 
 
 def goes_as_far(case, twin, tables):
@@ -159,29 +166,30 @@ def says_what_it_rests_on(case, tables):
 
 def leave_says_it_too(node, tables):
     """Whoever asks for leave first hears of such rows, too."""
-    place = next(place for place in PLACES if any(not row["reviewed"] for row in tables.of(place, "US-11", "")))
+    place = next(place for place in tables.places if any(not row["reviewed"] for row in tables.of(place, "US-11", "")))
     answer = node.ask("permit", bureau.case_id(WAITING + place), "--act", "placement")
     expect(answer["answer"] == "ALLOW" and answer["rules"] == "" and "US-11" in answer["unreviewed"].split(),
            f"leave to place a debt in {place} does not name the row: {answer}")
 
 
 def states(build, rng):
-    with Consortium(build, members=(*MEMBERS, walk.BUYER)) as consortium:
+    """Under each state's table a debt proceeds or names the gap."""
+    with Consortium(build, members=(*MEMBERS, walk.BUYER), genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
-        tables = adopt(consortium)
+        tables = adopt(consortium, rng)
         rows = bureau.portfolio()
         ours = [row for row in rows if row["case_id"] in DEBTS]
         expect({row["event"] for row in ours} == {row["event"] for row in rows}, "the debts have not all events")
         node = consortium["creditor"]
-        live(consortium, ours, WAITING_ON)
+        live(consortium, tables.places, ours, WAITING_ON)
         waits(node, tables, rng)
         leave_says_it_too(node, tables)
-        live(consortium, ours, bureau.CYCLES[-1])
-        sell(consortium)
+        live(consortium, tables.places, ours, bureau.CYCLES[-1])
+        sell(consortium, tables.places)
         held_is_listed(node, tables, "not due while charged_off")
         debts = {row["case_id"]: row for row in ours if row["event"] == "open"}
-        cases = cases_of(node, debts)
+        cases = cases_of(node, tables.places, debts)
         twins = {name: cases[name, MADE_UP] for name in debts}
         found = {d["body"][end] for twin in twins.values() for d in twin.decisions if d["type"] == "STAGE_CHANGED"
                  for end in ("from", "to")}
@@ -189,7 +197,7 @@ def states(build, rng):
         short = [case for (name, _), case in cases.items() if goes_as_far(case, twins[name], tables)]
         rest = sum(says_what_it_rests_on(case, tables) for case in cases.values())
         expect(short and rest, "no state lacks a row, or no decision rests on one")
-        print(f"{len(cases)} cases in {len(PLACES)} places; {len(short)} name the row they lack, in "
+        print(f"{len(cases)} cases in {len(tables.places)} places; {len(short)} name the row they lack, in "
               f"{len({case.place for case in short})} places; {rest} decisions rest on rows nobody reviewed")
 
 

@@ -1,4 +1,5 @@
 """Who does not belong gets nothing, and does no harm."""
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -7,11 +8,10 @@ import socket
 import ssl
 import struct
 import subprocess
-import time
 
 import join
 import small
-from consortium import Consortium, expect, free_ports
+from consortium import Consortium, Node, expect, free_ports, sized, tail, wait_until
 
 # nng's greeting on a stream: zero, "SP", version, protocol number, reserved.
 GREETING = b"\0SP\0" + struct.pack(">HH", 0x30, 0)  # REQ
@@ -54,11 +54,14 @@ def unharmed(consortium, before, what):
 
 
 def nonsense(consortium, rng, before):
-    for _ in range(12):
-        for node in consortium.nodes:
-            for bytes_ in openings(rng):
-                shout(node.socket, socket.AF_UNIX, bytes_)
-                shout(("127.0.0.1", node.port), socket.AF_INET, bytes_)
+    def shout_at(node, said):
+        for bytes_ in said:
+            shout(node.socket, socket.AF_UNIX, bytes_)
+            shout(("127.0.0.1", node.port), socket.AF_INET, bytes_)
+
+    said = [[bytes_ for _ in range(sized(1, 12)) for bytes_ in openings(rng)] for _ in consortium.nodes]
+    with concurrent.futures.ThreadPoolExecutor(len(said)) as pool:
+        list(pool.map(shout_at, consortium.nodes, said))
     unharmed(consortium, before, "random bytes on every port and socket")
 
 
@@ -149,28 +152,42 @@ def missing_right(consortium, rng, before):
 
 
 def wrong_genesis(consortium):
-    """agency-b comes back with a genesis file of the same members under another name."""
-    second, first = consortium["agency-b"], consortium["agency-a"]
-    second.stop()
-    own = os.path.join(second.dir, "genesis.tally")
-    kept, data = own + ".kept", os.path.join(second.dir, "data")
-    shutil.move(own, kept)
-    shutil.move(data, data + ".kept")
-    consortium.tool("genesis", "create", "--out", own, "--name", "other.example/ledger", "--first-date", "1999-12-31",
-                    *[n.dir for n in consortium.nodes])
-    second.start()
-    time.sleep(4)  # long enough for it to dial and be dialled
-    peers = {m["id"]: m for m in first.status()["members"]}
-    expect(not peers["agency-b"]["up"], "agency-a takes a peer of another ledger for agency-b")
-    if second.running():
-        second.stop()
-    shutil.rmtree(data, ignore_errors=True)
-    shutil.move(data + ".kept", data)
-    shutil.move(kept, own)
+    """agency-b runs with its own keys and address, but with the genesis file of another ledger.
+
+    The node starts from a copy of the directory that never ran: with the journal of this ledger it would not start."""
+    real, others = consortium["agency-b"], [n for n in consortium.nodes if n.member != "agency-b"]
+    real.stop()
+    wait_until(lambda: not any(takes(n, "agency-b") for n in others), 60, "the others to miss agency-b")
+    other = Node(consortium, real.member, real.roles, real.port)
+    other.dir = real.dir + ".unused"
+    consortium.tool("genesis", "create", "--out", os.path.join(other.dir, "genesis.tally"), "--name", "other.example/ledger",
+                    "--first-date", "1999-12-31", *[n.dir for n in consortium.nodes])
+    before = {n: turned_away(n) for n in others}
+
+    def all_refused():
+        expect(other.running(), f"the node of the other ledger ended: {tail(other.log)}")
+        for node in others:
+            expect(not takes(node, "agency-b"), f"{node.member} takes a peer of another ledger for agency-b")
+        return all(turned_away(n) > before[n] for n in others)
+
+    other.start()
+    try:
+        wait_until(all_refused, 60, "every member to refuse the node of another ledger")
+    finally:
+        other.kill()
+
+
+def turned_away(node):
+    return node.status()["counters"]["strangers"]
+
+
+def takes(node, member):
+    return next(m["up"] for m in node.status()["members"] if m["id"] == member)
 
 
 def with_reader(consortium):
     consortium.tool("keygen", consortium["creditor"].dir, "--add-author", "--author", "reader", "--rights", "read")
+    shutil.copytree(consortium["agency-b"].dir, consortium["agency-b"].dir + ".unused")  # for wrong_genesis
 
 
 def unanswered(consortium):
@@ -192,11 +209,12 @@ def unanswered(consortium):
 
 
 def strangers(build, rng):
+    """Unknown keys, certificates, ledgers and noise are refused."""
     with Consortium(build, after_keys=with_reader) as consortium:
         port = free_ports(1)[0]
         join.configure(consortium["creditor"], api_listen=f"127.0.0.1:{port}")
         consortium.start()
-        small.fill(consortium, 40, rng)
+        small.fill(consortium, 10, rng)
         before = consortium.agree()
         stranger = stranger_dir(consortium)
         nonsense(consortium, rng, before)

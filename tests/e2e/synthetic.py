@@ -6,6 +6,7 @@ COLUMNS = ("case_id,seq,activity,date,amount_cents,expense_cents,total_payment_c
            "vehicle_class,notification_type,last_sent,dismissal,resource").split(",")
 FINES = (2200, 3200, 3600, 3800, 6800, 7400)
 POSTAGE = (1100, 1300, 1500)
+FIRST, DAYS = datetime.date(2006, 1, 1), 700  # when cases are opened
 
 
 def days(n):
@@ -14,7 +15,7 @@ def days(n):
 
 def case_events(rng):
     """(date, activity, columns) of one case, in its own order."""
-    opened = datetime.date(2006, 1, 1) + days(rng.randrange(700))
+    opened = FIRST + days(rng.randrange(DAYS))
     fine, postage = rng.choice(FINES), rng.choice(POSTAGE)
     yield opened, "Create Fine", {"amount_cents": fine, "total_payment_cents": 0, "article": 157, "points": 0,
                                   "vehicle_class": "A", "dismissal": "#" if rng.random() < .03 else "NIL",

@@ -3,20 +3,28 @@
 A page's console blocks are run in one shell by the programs that `cmake --install` puts in place.  What they print
 must be what the page says: `...` on a line of its own stands for any lines but errors, at the end of a line for the
 rest of it.  TALLY_BLESS=1 writes today's output where the page says something else, and leaves out what it left out.
+At the small size the demo has a sample of the portfolio, and counts and leaf numbers are not compared.
 """
 import contextlib
 import difflib
+import fcntl
+import gzip
 import json
 import os
+import pathlib
 import random
 import re
+import shutil
 import signal
 import subprocess
 import tempfile
 
+import bureau
+import small
 import synthetic
+import walk
 from auditor import blocks_of, commands_of, run_all
-from consortium import COMMAND_SECONDS, expect, wait_until
+from consortium import COMMAND_SECONDS, expect, sized, wait_until
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
 README = os.path.join(ROOT, "README.md")
@@ -26,17 +34,47 @@ VARIES = (r"\b[0-9a-f]{64}\b", r"(?m)(?<=^version) +\S+", r"(?<=process )\d+", r
           r"(?<=view)\s+\d+", r"[\d.]+ [GT]iB", r"(?<=milliseconds)\s+\d+", r"(?<=signed by).*", r"(?<=kill ).*",
           r"\d+(?= byte receipt)", r"(?m)(?<=blocks) +\d+$", r"(?m)(?<=envelopes) +\d+$", r"(?m)(?<=certificates) +\d+$",
           r"(?m)(?<=signatures) +\d+$", r"(?m)^[a-z-]+ +\d+(?= +\d+ +~$)", r"(?m)(?<=^policy )\S*(?=policies/)")
+# What depends on the size of the portfolio: counts, leaf numbers, and the sums and order of the demo's tables.
+COUNTS = (r"(?m)^(creditor|agency-[ab]) +\d+ +\d+\.\d\d$", r"(?m)(?<=[a-z])(?: +\d+){2} +\d+\.\d\d$",
+          r"(?<![\w.-])\d{1,5}(?![\w-]|\.\d)")
+
+
+def sample():
+    """Also has the debts that the pages show, and those of the first days, so that early leaves keep their numbers."""
+    pages = "".join(pathlib.Path(ROOT, "docs", name).read_text(encoding="utf-8") for name in ("TOUR.md", "A-CASE.md"))
+    ids = set(re.findall(r"\b[0-9a-f]{32}\b", pages))
+    opened = [row for row in bureau.portfolio() if row["event"] == "open"]
+    return bureau.sample(0, [r["case_id"] for r in opened if r["date"] <= "2023-01-04" or bureau.case_id(r["case_id"]) in ids])
+
+
+def narrower(command):
+    """Leaf numbers of the sample have four digits, not five, so a history is cut one column earlier."""
+    if "case history" not in command:
+        return command
+    return re.sub(r"cut -c (\d+)-(\d+)", lambda m: f"cut -c {max(int(m[1]) - 1, 1)}-{int(m[2]) - 1}", command)
+
+
+def shrink(examples):
+    """Puts a sample in the place of the portfolio in a copy of the examples."""
+    with gzip.open(os.path.join(examples, "portfolio.csv.gz"), "wt", newline="") as out:
+        bureau.write_rows(out, sample())
 
 
 def demo(build, _rng):
+    """`tally demo` walks the portfolio through every stage."""
     with tempfile.TemporaryDirectory(prefix="tally-") as where:
-        done = subprocess.run([os.path.abspath(os.path.join(build, "cli", "tally")), "demo", "--json"], cwd=where,
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=COMMAND_SECONDS,
-                              check=False)
-        expect(done.returncode == 0, f"tally demo ended with {done.returncode}: {done.stderr.strip()[-600:]}")
-        said = json.loads(done.stdout)
-        expect(said["cases"] >= 2000, f"the portfolio has {said['cases']} cases, not 2,000")
-        print(json.dumps(said)[:400])
+        examples = shutil.copytree(small.EXAMPLES, os.path.join(where, "examples"))
+        shrink(examples)
+        said = json.loads(ran([os.path.abspath(os.path.join(build, "cli", "tally")), "demo", "--json", "--examples", examples], where))
+    walked = {line["name"] for line in said["stages"] if line["walked"] > 0}
+    expect(walked == walk.STAGES - {"sold"}, f"stages walked: {sorted(walked)}")
+    debts = len({row["case_id"] for row in sample()})
+    expect(said["cases"] == debts, f"{said['cases']} cases of {debts} debts")
+    for name, least in (("steps_walked", 10), ("furnished", 1), ("charged_off", 1), ("reactivated", 1), ("placements_standing", 1)):
+        expect(said[name] >= least, f"{name} is {said[name]}")
+    for name in ("quarantined", "skipped", "violations", "denials"):
+        expect(said[name] == 0, f"{name} is {said[name]}")
+    expect(len(said["nodes"]) == 4 and len({node["log_root"] for node in said["nodes"]}) == 1, f"the nodes differ: {said['nodes']}")
 
 
 def shell_lines(path):
@@ -59,7 +97,10 @@ def type_line(line, build, where):
     would install packages and build a second time, and what it says of the demo is run here."""
     words = line.removeprefix("sudo ").split()
     if words[:2] == ["cmake", "--install"]:
-        ran(["cmake", "--install", build, "--prefix", where], ROOT)
+        with open(os.path.join(build, "install.lock"), "w", encoding="ascii") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)  # an install writes into the build directory, so two at once can fail
+            ran(["cmake", "--install", build, "--prefix", where], ROOT)
+        shrink(os.path.join(where, "share", "tallystick", "examples"))
         return
     expect(words[0] == "make", f"no test knows how to run this: {line}")
     env = {k: v for k, v in os.environ.items() if not k.startswith("MAKE")}
@@ -67,13 +108,13 @@ def type_line(line, build, where):
     if words[1:] != ["demo"] and words[1] == "demo":
         last = recipe.strip().splitlines()[-1]
         expect(last.startswith("build/release/cli/tally "), f"'{line}' would not run the demo but: {last}")
-        synthetic.write_log(os.path.join(where, "fines.csv"), 40, random.Random(3), "T-")
+        synthetic.write_log(os.path.join(where, "fines.csv"), 10, random.Random(3), "T-")
         ran(["gzip", "fines.csv"], where)
         ran(["bash", "-c", last.replace("build/release", build, 1)], where)
 
 
 def blurred(text):
-    for pattern in VARIES:
+    for pattern in VARIES + sized(COUNTS, ()):
         text = re.sub(pattern, "~", text)
     return re.sub(r"[ \t~]+", " ", text)
 
@@ -160,7 +201,7 @@ def run_page(name, build, shell):
     path = os.path.join(ROOT, "docs", name)
     with open(path, encoding="utf-8") as f:
         document = f.read()
-    commands = [command for block in blocks_of(document) for command in commands_of(block)]
+    commands = [sized(narrower(command), command) for block in blocks_of(document) for command in commands_of(block)]
     with tempfile.TemporaryDirectory(prefix="tally-") as where:
         for line in shell:
             type_line(line, build, where)
@@ -171,19 +212,22 @@ def run_page(name, build, shell):
             stop(re.search(r"^to stop them: (kill [\d ]+)$", printed[0] if printed else "", re.M), where)
         document, wrong = compare(document, printed, where)
     if os.environ.get("TALLY_BLESS"):
+        expect(sized(False, True), "TALLY_BLESS=1 needs --large: the pages show the whole portfolio")
         with open(path, "w", encoding="utf-8") as f:
             f.write(document)
     else:
-        expect(not wrong, f"docs/{name} says something else (TALLY_BLESS=1 writes it):\n" + "\n".join(wrong))
+        expect(not wrong, f"docs/{name} says something else (TALLY_BLESS=1 with --large writes it):\n" + "\n".join(wrong))
     return len(commands)
 
 
 def tour(build, _rng):
+    """README and TOUR run as written and print what they show."""
     lines = [*shell_lines(README), *shell_lines(os.path.join(ROOT, "docs", "TOUR.md"))]
     count = run_page("TOUR.md", os.path.abspath(build), lines)
     print(f"{len(lines)} commands of README and tour for the shell, {count} of the tour, as the pages say")
 
 
 def life(build, _rng):
+    """A-CASE runs as written and prints what it shows."""
     count = run_page("A-CASE.md", os.path.abspath(build), ["sudo cmake --install build/release"])
     print(f"{count} commands of one debt's life, as the page says")

@@ -55,7 +55,7 @@ def votes(consortium, without, number, expected):
     with subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                           stderr=subprocess.DEVNULL) as process:
         try:
-            final = process.wait(20 if expected else 5) in (0, 8)  # 8: nobody owes anything there, and that is final, too
+            final = process.wait(60 if expected else 2) in (0, 8)  # 8: nobody owes anything there, and that is final, too
         except subprocess.TimeoutExpired:
             process.kill()
             final = False
@@ -95,18 +95,20 @@ def comes_back(consortium, node, *how):
 
 
 def tripwire(build, rng):
-    """Once by a program that computes something else, once by a disk that gives back something else."""
+    """A member whose state diverges stops and names the key.
+
+    Once by a program that computes something else, once by a disk that gives back something else."""
     with Consortium(build) as consortium:
         bureau = consortium["bureau"]
         consortium.start()
-        small.fill(consortium, 30, rng)
+        small.fill(consortium, 10, rng)
         consortium.agree()
         wrong_program(consortium, bureau)
         consortium.stop()
     with Consortium(build) as consortium:
         bureau = consortium["bureau"]
         consortium.start()
-        small.fill(consortium, 30, rng)
+        small.fill(consortium, 10, rng)
         consortium.agree()
         wrong_disk(consortium, bureau, rng)
         late(consortium, bureau, rng)

@@ -8,10 +8,10 @@ import subprocess
 import feed
 import governance
 import small
-from consortium import Consortium, expect
+from consortium import ALONE, MEMBERS, Consortium, expect, sized
 
 BLOCKS = 3
-CASES = 4000
+CASES = sized(2500, 4000)
 LARGEST = 4096  # entries of one envelope
 
 
@@ -22,9 +22,10 @@ def made_ms(consortium, folder):
 
 
 def turns(build, rng):
-    with Consortium(build, after_keys=governance.add_load_key) as consortium:
+    """A clerk's entry waits at most three blocks for an import."""
+    with Consortium(build, members=sized(ALONE, MEMBERS), after_keys=governance.add_load_key) as consortium:
         consortium.start()
-        small.prepare(consortium)
+        small.prepare_plain(consortium)
         creditor = consortium["creditor"]
         path = small.log(consortium, "large.csv", CASES, rng)
         start = creditor.status()["log_size"]
@@ -32,10 +33,12 @@ def turns(build, rng):
             creditor.command("import", path, map=small.MAP, key=governance.load_key(consortium), envelope=LARGEST,
                              quarantine=path + ".quarantine"), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         taken = []
-        while importing.poll() is None:
+        while importing.poll() is None and len(taken) < sized(8, 1000):
             folder = os.path.join(consortium.base, f"promises{len(taken)}")
             done = creditor.ask("submit", "AUDIT_ACCESS", "--set", "who=clerk", date="2000-01-01", promises=folder)
-            taken.append((made_ms(consortium, folder), done["height"]))
+            taken.append((folder, done["height"]))
+        importing.wait()
+        taken = [(made_ms(consortium, folder), height) for folder, height in taken]
         leaves, _ = feed.follow(creditor, creditor.key, start=start)
         sizes = collections.Counter(leaf["height"] for leaf in leaves)
         blocks = {leaf["height"]: leaf["recorded_ms"] for leaf in leaves}

@@ -24,6 +24,7 @@ def sound(rows):
 
 
 def twofaced(build, rng):
+    """A member that votes twice is put on record, and no one else."""
     with Consortium(build) as consortium:
         creditor, liar = consortium["creditor"], consortium[LIAR]
         liar.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_twofaced")

@@ -2,7 +2,7 @@
 import json
 import os
 
-from consortium import Consortium, expect
+from consortium import ALONE, Consortium, expect, sized
 
 MAP = """format: 1
 name: understood
@@ -24,7 +24,7 @@ events:
       body: {{amount_minor: {{column: amount}}, method: transfer}}
 """
 POLICY = "policy: plain\nversion: 1\ntitle: plain\nrules: []\n"
-FILES = 10
+FILES = sized(4, 30)
 
 
 def english(cents):
@@ -150,7 +150,8 @@ def typed_year(creditor, folder):
 
 
 def understood(build, rng):
-    with Consortium(build) as consortium:
+    """An import records what its dry run announced, once."""
+    with Consortium(build, members=ALONE) as consortium:
         creditor = consortium["creditor"]
         consortium.start()
         policy = os.path.join(consortium.base, "plain.yaml")

@@ -8,6 +8,7 @@ from consortium import MEMBERS, Consortium, expect
 SALES = os.path.join(small.EXAMPLES, "portfolio-sales.csv")
 SALES_MAP = os.path.join(small.EXAMPLES, "maps", "portfolio-sales.yaml")
 BUYER = ("buyer", "debt_buyer")
+PLAN_KEPT = "D00050"  # pays all installments of a plan
 # Some states last a few days only, so cases are looked at often.
 DAYS = (*(f"{year}-{month:02}-{day}" for year, month in ((2023, 5), (2023, 8), (2023, 11), (2024, 2), (2024, 5), (2024, 8))
           for day in ("05", "19")), "2025-03-31")
@@ -35,17 +36,17 @@ HOLDS = ("cease", "dispute_validation", "dispute_fcra", "dispute_fcba", "bankrup
 SET = {"cease", "bankruptcy_stay", "discharged", "deceased", "hardship", "fraud_investigation", "dispute"}
 
 
-def rows_of(consortium, event):
+def rows_of(consortium, event, debts):
     path = os.path.join(consortium.base, event + ".csv")
     with open(SALES) as source, open(path, "w") as out:
-        lines = source.read().splitlines()
-        out.write("\n".join([lines[0], *[line for line in lines if f",{event}," in line]]) + "\n")
+        head, *lines = source
+        out.writelines([head, *[line for line in lines if f",{event}," in line and line.split(",")[0] in debts]])
     return path
 
 
-def sell(consortium):
+def sell(consortium, rows):
     for member, event in (("creditor", "offered"), ("buyer", "bought")):
-        path = rows_of(consortium, event)
+        path = rows_of(consortium, event, {row["case_id"] for row in rows})
         done = consortium[member].run("import", path, map=SALES_MAP, quarantine=path + ".quarantine", check=False)
         expect(done.returncode == 0, f"{event}: {done.stderr}")
 
@@ -88,16 +89,26 @@ def facets(seen):
     expect(SET <= held(seen), f"holds: {sorted(SET - held(seen))} on no case")
 
 
+def short_lived():
+    """For each state that lasts only days, a debt that is in it on one of DAYS."""
+    dates = {(row["case_id"], row["event"]): row["date"] for row in bureau.portfolio()}
+    for begins, ends in (("release", "suit"), ("suit", "judgment"), ("settle_offer", "settle_accept"), ("plan_offer", "plan_accept"),
+                         ("settle_accept", "payment"), ("hardship", "hardship_over"), ("cease", "payment")):
+        yield next(debt for (debt, event), date in dates.items()
+                   if event == begins and any(date <= day < dates.get((debt, ends), "") for day in DAYS))
+
+
 def portfolio(build, _rng):
-    with Consortium(build, members=(*MEMBERS, BUYER)) as consortium:
+    """The portfolio reaches every stage, end and hold."""
+    with Consortium(build, members=(*MEMBERS, BUYER), genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
-        node, seen = consortium["creditor"], []
+        node, seen, rows = consortium["creditor"], [], bureau.sample(0, [*short_lived(), PLAN_KEPT])
         for day in DAYS:
-            bureau.import_until(consortium, day)
+            bureau.import_until(consortium, day, rows)
             seen += node.ask("query")
         facets(seen)
-        sell(consortium)
+        sell(consortium, rows)
         inventory(consortium)
         cases = node.ask("query")
         found = walked(node)

@@ -266,6 +266,7 @@ def published(consortium):
 
 
 def witness(build, rng):
+    """A witness cosigns growth and refuses rollbacks and forks."""
     del rng
     with Consortium(build) as consortium:
         transcript(consortium.build, consortium.base)

@@ -189,6 +189,7 @@ def restored(ledger, folder):
 
 
 def work(build, rng):
+    """The work list shows what is due until it is done."""
     with Ledger(build) as ledger:
         begin(ledger)
         morning(ledger)
@@ -420,6 +421,7 @@ def closed_early(ledger):
 
 
 def letters(build, rng):
+    """Vendor exports have one letter or call for each person."""
     with Ledger(build) as ledger:
         begin(ledger, DEBTS + MORE)
         ledger.tally("day", "close", "--until", "2025-05-31")
@@ -451,6 +453,7 @@ def waits(node, *wanted):
 
 
 def approvals(build, rng):
+    """Proposals and offers wait for the member that must answer."""
     members = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("agency-b", "agency"))
     with Consortium(build, members=members) as consortium:
         creditor, agency = consortium.start()["creditor"], consortium["agency-a"]
@@ -510,6 +513,7 @@ def place(consortium):
 
 
 def collector(build, rng):
+    """An agency that follows its work list breaks no rule."""
     members = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("agency-b", "agency"))
     with Consortium(build, members=members, genesis_options=("--first-date", "2025-03-31")) as consortium:
         creditor, agency = consortium.start()["creditor"], consortium["agency-a"]
