@@ -5,10 +5,12 @@ Usage: check_docs.py [ROOT]
 
 - Every link leads to a file that is there, and to a heading it has.
 - README.md lists every page, docs/adr/README.md every decision, each with a number of its own.
-- docs/ARCHITECTURE.md says what every folder with C files is for, docs/TESTING.md what every end-to-end test promises.
+- docs/ARCHITECTURE.md says what every folder with C files is for.
+- `tests/e2e/run.py --list` says what every end-to-end test proves.
 """
 import pathlib
 import re
+import subprocess
 import sys
 
 ROOT = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else pathlib.Path(__file__).parents[2]).resolve()
@@ -64,11 +66,9 @@ def unnamed_folders():
 
 
 def unnamed_tests():
-    table = text("docs/TESTING.md").split("| test | promise |\n")[1].split("\n\n")[0]
-    listed = {name for row in table.split("\n") for name in row.split("|")[1].replace(",", " ").split()}
-    for name in re.findall(r'^    "(\w+)": "\w+",$', text("tests/e2e/run.py"), re.M):
-        if name not in listed:
-            yield f"docs/TESTING.md does not say what the end-to-end test {name} promises"
+    listed = subprocess.run([sys.executable, "-B", ROOT / "tests/e2e/run.py", "--list"], stdout=subprocess.PIPE, text=True, check=True)
+    for name in re.findall(r"^(\w+) *$", listed.stdout, re.M):
+        yield f"the end-to-end test {name} has no docstring that says what it proves"
 
 
 found = [fault for check in (broken_links, unlisted_pages, shared_numbers, unnamed_folders, unnamed_tests)
