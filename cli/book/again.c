@@ -2,13 +2,19 @@
  *
  * A rule whose day has come and that finds nothing to do writes nothing: it only notes in the
  * case's record when it looks again.  So a record whose next day is over is an old one. */
+#include "lineage.h"
 #include "rows.h"
+#include "table.h"
 
 #include "tl/entry.h"
 
 #include "base/mem.h"
 
+/* Records that are read before they are stored in one transaction. */
+#define AT_ONCE 1024u
+
 struct old {
+    struct tl_casebook *book;
     struct tl_id *id;
     size_t count;
     size_t cap;
@@ -19,12 +25,15 @@ static bool take(void *host, const struct tl_db_row *row)
     struct old *old = host;
 
     old->id = tl_mem_grow(old->id, &old->cap, old->count + 1u, sizeof *old->id);
-    old->count +=
-        tl_unhex(old->id[old->count].b, TL_ID_BYTES, (const char *)row->cell[0].bytes.ptr);
+    if (tl_unhex(old->id[old->count].b, TL_ID_BYTES, (const char *)row->cell[0].bytes.ptr))
+        old->count++;
+    else
+        tl_book_damaged(old->book, "case", row->cell[0].bytes);
     return true;
 }
 
-static enum tl_status read_one(struct tl_casebook *book, const struct tl_id *id, struct tl_why *why)
+static enum tl_status read_one(struct tl_casebook *book, const struct tl_id *id,
+                               struct tl_bytes *record, struct tl_why *why)
 {
     struct tl_case_query query = {.case_id = *id};
     struct tl_case_reply reply;
@@ -32,42 +41,46 @@ static enum tl_status read_one(struct tl_casebook *book, const struct tl_id *id,
                                    &tl_case_reply_record, &reply};
     enum tl_status status = tl_client_call(book->client, &exchange, why);
 
-    if (status == TL_ERR_DENIED) /* it went on meanwhile, as the feed is going to say */
-        return TL_OK;
-    if (status == TL_OK && reply.value.len > 0)
-        tl_book_put_case(book, &(struct tl_case_item){*id, reply.value});
-    return status;
+    if (status == TL_OK)
+        *record = tl_book_keep(reply.value);
+    /* Denied: it went on meanwhile, as the feed is going to say. */
+    return status == TL_ERR_DENIED ? TL_OK : status;
 }
 
-static enum tl_status read_all(struct tl_casebook *book, const struct old *old, struct tl_why *why)
+static enum tl_status read_some(struct tl_casebook *book, const struct tl_id *id, size_t count,
+                                struct tl_why *why)
 {
+    struct tl_bytes *record = tl_mem_new(count, sizeof *record);
     enum tl_status status = TL_OK;
 
-    tl_book_begin(book);
-    for (size_t i = 0; i < old->count && status == TL_OK; i++) {
-        if (tl_book_long(book)) {
-            tl_db_script(book->db, "COMMIT");
-            tl_book_begin(book);
-        }
-        status = read_one(book, &old->id[i], why);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = read_one(book, &id[i], &record[i], why);
+    if (status == TL_OK)
+        status = tl_book_begin(book, why);
+    for (size_t i = 0; i < count; i++) {
+        if (status == TL_OK && record[i].len > 0)
+            tl_book_put_case(book, &(struct tl_case_item){id[i], record[i]});
+        tl_book_drop(record[i]);
     }
-    tl_db_script(book->db, "COMMIT");
-    return status == TL_OK ? tl_db_status(book->db, why) : status;
+    tl_mem_free(record);
+    return status == TL_OK ? tl_book_commit(book, why) : status;
 }
 
 enum tl_status tl_book_look_again(struct tl_casebook *book, struct tl_why *why)
 {
-    struct old old = {.count = 0};
+    struct old old = {.book = book};
     char closed[11];
     struct tl_cell day;
-    enum tl_status status = TL_OK;
+    enum tl_status status;
 
     tl_date_text(closed, book->closed_on);
     day = tl_cell_text(closed);
     tl_db_each(book->db, "SELECT case_id FROM case_now WHERE party <> 0 AND next_on <= ?", &day, 1,
                &(struct tl_db_visitor){take, &old});
-    if (old.count > 0)
-        status = read_all(book, &old, why);
+    status = tl_db_status(book->db, why);
+    for (size_t at = 0; at < old.count && status == TL_OK; at += AT_ONCE)
+        status =
+            read_some(book, old.id + at, old.count - at < AT_ONCE ? old.count - at : AT_ONCE, why);
     tl_mem_free(old.id);
     return status;
 }

@@ -5,11 +5,15 @@
  * one transaction, so each leaf is in the book once, whatever is switched off in between, and two
  * programs may follow at the same time.  A case that comes to its member later brings its past.
  *
- * All of it follows from the ledger: a book that is lost is made anew. */
+ * All of it follows from the ledger: a book that is lost is made again, and so is one that follows
+ * another history than the ledger's (lineage.h).  On a server no transaction is open while the node
+ * is asked.  A record that does not decode fails the operation; a failure does not affect the next
+ * operation on the same handle.  One thread. */
 #ifndef TL_CASEBOOK_H
 #define TL_CASEBOOK_H
 
 #include "client/client.h"
+#include "client/history.h"
 
 #include "db/db.h"
 
@@ -33,11 +37,15 @@ struct tl_casebook {
     uint64_t height;   /* that the last page was of */
     uint64_t began_ms; /* the transaction */
     struct tl_book_last last;
-    int32_t closed_on; /* the last day that is over */
+    struct tl_block_mark stored;  /* in the book, when last read */
+    struct tl_block_mark checked; /* a stored one that the node is known to have */
+    struct tl_block_mark seen;    /* the node's newest block, when last asked */
+    int32_t closed_on;            /* the last day that is over */
     struct tl_book_policy *policies;
     struct tl_book_records *records; /* while much is read */
     bool past_missing;               /* the node has not all of a case that came later */
     bool ahead;                      /* it has leaves that the node has not */
+    bool rebuilt;                    /* by the last update: it followed another history */
 };
 
 /* tl_casebook_open makes the book or opens it; no path: one that is gone when it is closed.
@@ -46,7 +54,9 @@ struct tl_casebook {
 TL_MUST_USE enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
                                             struct tl_client *client, struct tl_why *why);
 void tl_casebook_close(struct tl_casebook *book);
-/* tl_casebook_update follows to the end of the ledger, leaf by leaf. */
+/* tl_casebook_update follows to the end of the ledger.  A node that is behind changes nothing.
+ * TL_ERR_PRUNED: the node lacks leaves that are needed.  TL_ERR_STALE: it is behind a book that is
+ * not complete.  TL_ERR_FORK: programs write the book from nodes with different histories. */
 TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why);
 
 /* tl_casebook_name tells it the member's own numbers that it does not know yet (own_names.h). */
@@ -72,8 +82,5 @@ struct tl_casebook_checked {
 };
 TL_MUST_USE enum tl_status tl_casebook_check(struct tl_casebook *book,
                                              struct tl_casebook_checked *out, struct tl_why *why);
-
-/* tl_casebook_catch_up does the same, and fills an empty book on a server at once (first.c). */
-TL_MUST_USE enum tl_status tl_casebook_catch_up(struct tl_casebook *book, struct tl_why *why);
 
 #endif

@@ -1,8 +1,10 @@
 /* Holds the book to what the node has of each case now.
  *
  * The node's cases are read first and the book follows after, so that it knows at least as much: a
- * case that has grown meanwhile has more leaves there, and is not compared. */
+ * case that has grown meanwhile has more leaves there, and is not compared.  Both sides
+ * meet in a temporary database, so that the check makes no table in the book's. */
 #include "rows.h"
+#include "table.h"
 
 #include "tl/case.h"
 
@@ -10,19 +12,21 @@
 
 #include <string.h>
 
-static void put_seen(struct tl_casebook *book, const struct tl_case_item *item)
+static void put_seen(struct tl_casebook *book, struct tl_db *both, const struct tl_case_item *item)
 {
     char hex[2 * TL_ID_BYTES + 1];
     struct tl_cell cells[3];
     struct tl_case c;
 
-    if (tl_case_decode(&c, item->value) != TL_OK)
-        return;
     tl_hex(hex, tl_bytes(item->case_id.b, sizeof item->case_id.b));
+    if (tl_case_decode(&c, item->value) != TL_OK) {
+        tl_book_unreadable(book, "case", hex);
+        return;
+    }
     cells[0] = tl_cell_text(hex);
     cells[1] = tl_cell_int(c.leaves);
     cells[2] = tl_cell_blob(item->value);
-    tl_db_put(book->db, "INSERT INTO seen VALUES (?, ?, ?)", cells, 3);
+    tl_db_put(both, "INSERT INTO seen VALUES (?, ?, ?)", cells, 3);
 }
 
 /* What a policy has only looked at leaves no leaf: when its rules come next is not compared. */
@@ -51,7 +55,8 @@ static bool compare_records(void *host, const struct tl_db_row *row)
 }
 
 /* Every case the key may see; *height: of the last page. */
-static enum tl_status see_all(struct tl_casebook *book, uint64_t *height, struct tl_why *why)
+static enum tl_status see_all(struct tl_casebook *book, struct tl_db *both, uint64_t *height,
+                              struct tl_why *why)
 {
     struct tl_scan_query query;
     struct tl_case_page page = {.more = true};
@@ -59,9 +64,6 @@ static enum tl_status see_all(struct tl_casebook *book, uint64_t *height, struct
                                    &tl_case_page_record, &page};
 
     tl_scan_any(&query);
-    tl_db_script(book->db, "DROP TABLE IF EXISTS seen;"
-                           "CREATE TEMP TABLE seen (case_id TEXT PRIMARY KEY, leaves INTEGER,"
-                           " record BLOB)");
     while (page.more) {
         struct tl_case_item item;
         enum tl_status status = tl_client_call(book->client, &exchange, why);
@@ -69,39 +71,66 @@ static enum tl_status see_all(struct tl_casebook *book, uint64_t *height, struct
         if (status != TL_OK)
             return status;
         while (tl_list_next(&page.cases, &tl_case_item_record, &item))
-            put_seen(book, &item);
+            put_seen(book, both, &item);
         *height = page.height;
         query.after = page.next;
     }
     return tl_db_status(book->db, why);
 }
 
-enum tl_status tl_casebook_check(struct tl_casebook *book, struct tl_casebook_checked *out,
-                                 struct tl_why *why)
+static bool copy_case(void *host, const struct tl_db_row *row)
+{
+    tl_db_put(host, "INSERT INTO case_now VALUES (?, ?, ?, ?, ?)", row->cell, row->count);
+    return true;
+}
+
+static enum tl_status compare_cases(struct tl_casebook *book, struct tl_db *both,
+                                    struct tl_casebook_checked *out, struct tl_why *why)
 {
     uint64_t height = 0;
     struct tl_cell at;
-    enum tl_status status = see_all(book, &height, why);
+    enum tl_status status;
 
-    *out = (struct tl_casebook_checked){0};
+    tl_db_script(both, "BEGIN; CREATE TABLE seen (case_id TEXT PRIMARY KEY, leaves, record);"
+                       "CREATE TABLE case_now (case_id TEXT PRIMARY KEY, party, height, leaves,"
+                       " record)");
+    status = see_all(book, both, &height, why);
     if (status == TL_OK)
-        status = tl_casebook_catch_up(book, why);
+        status = tl_casebook_update(book, why);
     if (status != TL_OK)
         return status;
     at = tl_cell_int((int64_t)height);
-    out->cases =
-        tl_db_number(book->db, "SELECT count(*) FROM case_now WHERE party <> 0", NULL, 0, 0);
+    tl_db_each(book->db, "SELECT case_id, party, height, leaves, record FROM case_now", NULL, 0,
+               &(struct tl_db_visitor){copy_case, both});
     out->differ = tl_db_number(
-        book->db,
+        both,
         "SELECT (SELECT count(*) FROM seen s LEFT JOIN case_now c ON c.case_id = s.case_id"
         " WHERE c.leaves IS NULL OR c.leaves < s.leaves)"
         " + (SELECT count(*) FROM case_now c WHERE c.party <> 0 AND c.height <= ?"
         " AND c.case_id NOT IN (SELECT case_id FROM seen))",
         &at, 1, 0);
-    tl_db_each(book->db,
+    tl_db_each(both,
                "SELECT c.record, s.record FROM seen s JOIN case_now c ON c.case_id = s.case_id"
                " WHERE c.leaves = s.leaves AND c.record <> s.record",
                NULL, 0, &(struct tl_db_visitor){compare_records, &out->differ});
+    return tl_db_status(both, why);
+}
+
+enum tl_status tl_casebook_check(struct tl_casebook *book, struct tl_casebook_checked *out,
+                                 struct tl_why *why)
+{
+    struct tl_db *both;
+    enum tl_status status = tl_db_open(&both, NULL, why);
+
+    *out = (struct tl_casebook_checked){0};
+    tl_db_reset(book->db);
+    if (status == TL_OK)
+        status = compare_cases(book, both, out, why);
+    tl_db_close(both);
+    if (status != TL_OK)
+        return status;
+    out->cases =
+        tl_db_number(book->db, "SELECT count(*) FROM case_now WHERE party <> 0", NULL, 0, 0);
     out->payments_minor =
         tl_db_number(book->db, "SELECT coalesce(sum(amount_minor), 0) FROM payment", NULL, 0, 0);
     out->payments_differ = tl_db_number(

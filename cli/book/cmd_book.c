@@ -98,7 +98,7 @@ static bool add_view(void *host, const struct tl_db_row *row)
 static enum tl_status show_view(const struct tl_call *call, struct tl_casebook *book,
                                 const char *view)
 {
-    static char sql[128]; /* a statement is known by its address */
+    char sql[128];
     struct views views = {.asked = view};
     struct shown shown = {.rows = NULL};
     struct tl_why why = {""};
@@ -191,6 +191,7 @@ static int run_check(struct tl_call *call)
     if (status != TL_OK)
         return tl_status_exit(status);
     status = tl_casebook_check(&own.book, &checked, &why);
+    tl_own_book_warn(&own);
     tl_own_book_close(&own);
     if (status != TL_OK)
         return tl_fail(status, NULL, "cannot check the book: %s", why.text);

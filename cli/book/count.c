@@ -1,37 +1,37 @@
 /* What follows from the records of cases, once the book is level with the ledger: a case that many
- * pages touched is as it is only once. */
+ * pages touched is as it is only once.
+ *
+ * A case whose past or policy the book lacks is put off until the transaction is over and the node
+ * has been asked. */
+#include "lineage.h"
+#include "policies.h"
 #include "rows.h"
 #include "schema.h"
 
-#include "tl/clock.h"
+#include "base/mem.h"
 
 #include <stdio.h>
 
 #define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
-#define LONG_MS      5000u
-/* Each transaction writes most pages of the indexes anew.  Well below the minute that others wait.
- */
-#define LONG_MUCH_MS 20000u
+#define PUT_OFF_MAX  1024u
+/* Of the cases' pasts in memory at a time. */
+#define PAST_BYTES (16u << 20)
+
+struct put_off {
+    struct tl_id id;
+    bool gap;
+    struct tl_book_past past;
+};
 
 struct count {
     struct tl_casebook *book;
-    struct tl_why *why;
-    enum tl_status status;
     struct tl_cell cells[2]; /* the last case seen, and the last day that is over */
     char last[2 * TL_ID_BYTES + 1];
     bool seen; /* any */
+    struct put_off off[PUT_OFF_MAX];
+    size_t offs;
+    bool lacks_policy;
 };
-
-void tl_book_begin(struct tl_casebook *book)
-{
-    book->began_ms = tl_clock_mono_ms();
-    tl_db_begin(book->db);
-}
-
-bool tl_book_long(const struct tl_casebook *book)
-{
-    return tl_clock_mono_ms() - book->began_ms > (book->records != NULL ? LONG_MUCH_MS : LONG_MS);
-}
 
 /* Leaves of the case's history that are there.  An entry that came before there was a case, from a
  * key that was gone, or as one too many names the case and is not in it. */
@@ -49,36 +49,56 @@ static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, 
                         cells, COUNT(cells), 0);
 }
 
-/* What was written before a case came to the member, or while it was away, the feed has not. */
-static enum tl_status fill_gap(struct tl_casebook *book, const struct tl_cell *id,
-                               const struct tl_case *c, struct tl_why *why)
+static bool decode(struct tl_casebook *book, struct tl_case *c, const struct tl_db_row *row)
 {
-    if (count_leaves(book, id, c->opened_leaf) >= c->leaves)
-        return TL_OK;
-    return tl_book_past(book, &c->id, book->next, why);
+    if (tl_case_decode(c, row->cell[1].bytes) == TL_OK)
+        return true;
+    tl_book_damaged(book, "case", row->cell[0].bytes);
+    return false;
+}
+
+static void stand(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
+{
+    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
+        if ((*table)->stand != NULL)
+            (*table)->stand(book, id, c);
+}
+
+/* What was written before a case came to the member, or while it was away, the feed has not. */
+static void count_changed(struct count *count, const struct tl_cell *id, const struct tl_case *c)
+{
+    struct tl_casebook *book = count->book;
+    bool gap = book->client != NULL && count_leaves(book, id, c->opened_leaf) < c->leaves;
+    bool lacks_policy = book->client != NULL && !tl_book_policy_known(book, &c->policy);
+
+    count->lacks_policy = count->lacks_policy || lacks_policy;
+    if (gap || lacks_policy)
+        count->off[count->offs++] = (struct put_off){.id = c->id, .gap = gap};
+    else
+        stand(book, id, c);
+}
+
+static bool must_end(const struct count *count)
+{
+    return count->offs == PUT_OFF_MAX || count->lacks_policy || tl_book_long(count->book);
 }
 
 static bool count_case(void *host, const struct tl_db_row *row)
 {
     struct count *count = host;
-    struct tl_casebook *book = count->book;
     const struct tl_cell *id = &row->cell[0];
     struct tl_case c;
 
     count->seen = true;
     (void)snprintf(count->last, sizeof count->last, "%.*s", (int)id->bytes.len,
                    (const char *)id->bytes.ptr);
-    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK)
-        return true;
-    if (row->cell[2].kind != TL_CELL_NONE) {
-        tl_book_put_count(book, id, &c);
-        return !tl_book_long(book);
-    }
-    count->status = fill_gap(book, id, &c, count->why);
-    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
-        if ((*table)->stand != NULL && count->status == TL_OK)
-            (*table)->stand(book, id, &c);
-    return count->status == TL_OK && !tl_book_long(book);
+    if (!decode(count->book, &c, row))
+        return false;
+    if (row->cell[2].kind != TL_CELL_NONE)
+        tl_book_put_count(count->book, id, &c);
+    else
+        count_changed(count, id, &c);
+    return !must_end(count);
 }
 
 #define CASES "SELECT case_id, record, counted_on FROM case_now WHERE party <> 0 AND case_id > ?"
@@ -99,19 +119,81 @@ static void count_some(struct count *count, bool all)
                    &visitor);
 }
 
-static enum tl_status count_all(struct count *count, bool all)
+/* ---- cases that were put off ---- */
+
+static bool stand_row(void *host, const struct tl_db_row *row)
+{
+    struct tl_case c;
+
+    if (decode(host, &c, row))
+        stand(host, &row->cell[0], &c);
+    return false;
+}
+
+static void count_late(struct tl_casebook *book, const struct put_off *off)
+{
+    char hex[2 * TL_ID_BYTES + 1];
+    struct tl_cell id;
+
+    tl_hex(hex, tl_bytes(off->id.b, TL_ID_BYTES));
+    id = tl_cell_text(hex);
+    if (off->gap)
+        tl_book_past_put(book, &off->id, &off->past);
+    tl_db_few(book->db, "SELECT case_id, record FROM case_now WHERE party <> 0 AND case_id = ?",
+              &id, 1, &(struct tl_db_visitor){stand_row, book});
+}
+
+/* Takes cases off the end of the list. */
+static enum tl_status count_put_off(struct count *count, struct tl_why *why)
 {
     struct tl_casebook *book = count->book;
+    size_t end = count->offs;
+    size_t bytes = 0;
+    enum tl_status status = count->lacks_policy ? tl_book_policies_read(book, why) : TL_OK;
 
-    tl_book_begin(book);
-    do {
-        if (tl_book_long(book)) {
-            tl_db_script(book->db, "COMMIT");
-            tl_book_begin(book);
-        }
-        count_some(count, all);
-    } while (count->seen && count->status == TL_OK);
-    return count->status;
+    count->lacks_policy = false;
+    while (status == TL_OK && count->offs > 0 && bytes < PAST_BYTES) {
+        struct put_off *off = &count->off[--count->offs];
+
+        if (off->gap)
+            status = tl_book_past_read(book, &off->id, &off->past, why);
+        bytes += off->past.bytes;
+    }
+    if (status == TL_OK)
+        status = tl_book_begin(book, why);
+    for (size_t i = count->offs; i < end; i++) {
+        if (status == TL_OK)
+            count_late(book, &count->off[i]);
+        tl_book_past_free(&count->off[i].past);
+    }
+    return status == TL_OK ? tl_book_commit(book, why) : status;
+}
+
+/* ---- all of them ---- */
+
+/* The day is stored with the last transaction. */
+static enum tl_status count_all(struct count *count, bool all, const struct tl_cell today[2],
+                                struct tl_why *why)
+{
+    struct tl_casebook *book = count->book;
+    enum tl_status status = TL_OK;
+    bool done = false;
+
+    while (status == TL_OK && !done) {
+        status = tl_book_begin(book, why);
+        if (status != TL_OK)
+            return status;
+        do
+            count_some(count, all);
+        while (count->seen && !must_end(count));
+        done = !count->seen && count->offs == 0;
+        if (done)
+            tl_db_put(book->db, "UPDATE progress SET closed_on = ?, closed_day = ?", today, 2);
+        status = tl_book_commit(book, why);
+        while (status == TL_OK && count->offs > 0)
+            status = count_put_off(count, why);
+    }
+    return status;
 }
 
 /* Most calls find nothing to do: they are to find it at once, and wait for nobody who writes. */
@@ -125,7 +207,8 @@ static bool is_counted(struct tl_casebook *book, bool all)
 
 enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
 {
-    struct count count = {.book = book, .why = why, .status = TL_OK};
+    struct count *count;
+    enum tl_status status;
     struct tl_cell today[2];
     char day[11];
     bool all;
@@ -133,15 +216,13 @@ enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
     tl_date_text(day, book->closed_on);
     today[0] = tl_cell_text(day);
     today[1] = tl_cell_int(book->closed_on);
-    count.cells[1] = today[0];
     all = tl_db_number(book->db, "SELECT 1 FROM progress WHERE closed_on = ?", today, 1, 0) == 0;
     if (is_counted(book, all))
         return tl_db_status(book->db, why);
-    if (count_all(&count, all) != TL_OK) {
-        tl_db_script(book->db, "ROLLBACK");
-        return count.status;
-    }
-    TL_BOOK_RUN(book, "UPDATE progress SET closed_on = ?, closed_day = ?", today);
-    tl_db_script(book->db, "COMMIT");
-    return tl_db_status(book->db, why);
+    count = tl_mem_new(1, sizeof *count);
+    count->book = book;
+    count->cells[1] = today[0];
+    status = count_all(count, all, today, why);
+    tl_mem_free(count);
+    return status;
 }

@@ -28,12 +28,7 @@ static void tables_make(struct tl_db *db)
     const struct tl_cell cells[] = {tl_cell_blob(tl_bytes_str("nobody's")),
                                     tl_cell_int(TL_BOOK_FORMAT)};
 
-    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
-        if ((*table)->tables != NULL)
-            tl_db_script(db, (*table)->tables);
-    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
-        if ((*table)->views != NULL)
-            tl_db_script(db, (*table)->views);
+    tl_book_tables_make(db);
     tl_db_put(db,
               "INSERT INTO progress (ledger, key, member, format, next, height, entry, author)"
               " SELECT b, b, '', f, 0, 0, -1, 0 FROM (SELECT ? AS b, ? AS f) t",
@@ -86,7 +81,7 @@ static enum tl_status failed(const struct made *made)
     enum tl_status status = tl_db_status(made->book->db, &why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, "give TMPDIR a folder with room",
+        (void)tl_fail(status, status == TL_ERR_ENCODING ? NULL : "give TMPDIR a folder with room",
                       "cannot put the ledger into tables: %s", why.text);
     return status;
 }
@@ -143,8 +138,10 @@ static bool take_account(void *host, struct tl_bytes key, struct tl_bytes value)
     struct tl_account account;
 
     (void)key;
-    made->whole = made->whole && tl_record_decode(&tl_account_record, &account, value) == TL_OK &&
-                  tl_book_put_account(made->book, &account);
+    if (tl_record_decode(&tl_account_record, &account, value) != TL_OK)
+        tl_book_unreadable(made->book, "an", "account");
+    else
+        made->whole = made->whole && tl_book_put_account(made->book, &account);
     return true;
 }
 

@@ -129,23 +129,26 @@ static void close_book(struct tl_own_book *own)
     }
     tl_db_title(title, sizeof title, own->path);
     tl_note("%s \"%s\", and the book is made anew",
-            tl_db_is_server(own->path) ? "drop the schema of" : "remove", title);
+            tl_db_is_server(own->path) ? "name another schema than that of" : "remove", title);
+}
+
+void tl_own_book_warn(const struct tl_own_book *own)
+{
+    if (own->book.rebuilt)
+        tl_note("the book was rebuilt: it did not match the ledger's history, as after a restore "
+                "of an older backup");
+    if (own->book.ahead)
+        tl_note("this node is behind: it has less of the ledger than your book, which answers as "
+                "of its last update");
+    if (own->book.past_missing)
+        tl_note("of cases that came later the node has not the whole past: ask another with --to");
 }
 
 static void say_missing(struct tl_own_book *own)
 {
     struct tl_why why = {""};
 
-    if (own->book.ahead) {
-        char title[TL_PATH_MAX];
-
-        tl_db_title(title, sizeof title, own->path);
-        tl_note("this node has less of the ledger than your book; if the ledger was begun anew, "
-                "remove \"%s\"",
-                title);
-    }
-    if (own->book.past_missing)
-        tl_note("of cases that came later the node has not the whole past: ask another with --to");
+    tl_own_book_warn(own);
     if (tl_casebook_name(&own->book, &why) != TL_OK)
         tl_note("your own numbers are missing: %s", why.text);
 }
@@ -157,7 +160,7 @@ enum tl_status tl_own_book_read(struct tl_own_book *own, const struct tl_args *a
 
     if (status != TL_OK)
         return status;
-    status = tl_casebook_catch_up(&own->book, &why);
+    status = tl_casebook_update(&own->book, &why);
     if (status != TL_OK) {
         (void)tl_fail(status, NULL, "cannot bring the book up to date: %s", why.text);
         tl_own_book_close(own);
@@ -180,7 +183,7 @@ enum tl_status tl_own_book_try(struct tl_own_book *own, const struct tl_args *ar
         return fail_open(own, opened, why);
     }
     if (opened == TL_OK) {
-        opened = tl_casebook_catch_up(&own->book, why);
+        opened = tl_casebook_update(&own->book, why);
         if (opened == TL_OK)
             say_missing(own);
         else

@@ -34,6 +34,8 @@ TL_MUST_USE enum tl_status tl_own_book_read(struct tl_own_book *own, const struc
  * connection is there all the same. */
 TL_MUST_USE enum tl_status tl_own_book_try(struct tl_own_book *own, const struct tl_args *args,
                                            struct tl_why *why);
+/* tl_own_book_warn says what the last update found; the two above call it. */
+void tl_own_book_warn(const struct tl_own_book *own);
 void tl_own_book_close(struct tl_own_book *own);
 
 #endif

@@ -1,9 +1,18 @@
 /* What happened to a case before it came to the member: its history, read once. */
 #include "rows.h"
 
+#include "base/mem.h"
+
+static void keep(struct tl_book_past *past, const struct tl_leaf_item *item)
+{
+    past->leaf = tl_mem_grow(past->leaf, &past->cap, past->count + 1u, sizeof *past->leaf);
+    past->leaf[past->count++] = (struct tl_leaf_item){item->index, tl_book_keep(item->leaf)};
+    past->bytes += item->leaf.len;
+}
+
 /* The node gives newest first. */
-static enum tl_status read_past(struct tl_casebook *book, const struct tl_id *id, uint64_t below,
-                                struct tl_why *why)
+enum tl_status tl_book_past_read(struct tl_casebook *book, const struct tl_id *id,
+                                 struct tl_book_past *past, struct tl_why *why)
 {
     struct tl_history_query query = {.case_id = *id, .from = UINT64_MAX, .limit = 512};
     struct tl_leaf_page page = {.more = true};
@@ -22,24 +31,28 @@ static enum tl_status read_past(struct tl_casebook *book, const struct tl_id *id
             return TL_OK;
         if (status != TL_OK)
             return status;
-        while (tl_list_next(&page.leaves, &tl_leaf_item_record, &item)) {
-            const struct tl_feed_leaf leaf = {
-                .index = item.index, .author = UINT8_MAX, .leaf = item.leaf};
-
-            if (item.index < below) /* the others come by themselves, and say more */
-                tl_book_put_past(book, &leaf);
-        }
+        while (tl_list_next(&page.leaves, &tl_leaf_item_record, &item))
+            if (item.index < book->next) /* the others come by themselves, and say more */
+                keep(past, &item);
         query.from = page.next;
     }
     return TL_OK;
 }
 
-enum tl_status tl_book_past(struct tl_casebook *book, const struct tl_id *id, uint64_t below,
-                            struct tl_why *why)
+void tl_book_past_put(struct tl_casebook *book, const struct tl_id *id,
+                      const struct tl_book_past *past)
 {
-    enum tl_status status = read_past(book, id, below, why);
+    for (size_t i = 0; i < past->count; i++)
+        tl_book_put_past(book, &(struct tl_feed_leaf){.index = past->leaf[i].index,
+                                                      .author = UINT8_MAX,
+                                                      .leaf = past->leaf[i].leaf});
+    tl_book_make_anew(book, id);
+}
 
-    if (status == TL_OK)
-        tl_book_make_anew(book, id);
-    return status;
+void tl_book_past_free(struct tl_book_past *past)
+{
+    for (size_t i = 0; i < past->count; i++)
+        tl_book_drop(past->leaf[i].leaf);
+    tl_mem_free(past->leaf);
+    *past = (struct tl_book_past){.leaf = NULL};
 }

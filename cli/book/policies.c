@@ -1,12 +1,14 @@
 /* Keeps the ledger's policies while a book is open. */
 #include "policies.h"
 
+#include "table.h"
+
 #include "base/mem.h"
 
 struct tl_book_policy {
     struct tl_book_policy *next;
     struct tl_hash hash;
-    bool missing; /* nobody has it: it is asked for once */
+    bool unreadable;
     struct tl_policy policy;
 };
 
@@ -38,33 +40,40 @@ void tl_book_policies_add(struct tl_casebook *book, struct tl_bytes policy)
     if (find(book, &hash) != NULL)
         return;
     added = add(book, &hash);
-    added->missing = tl_policy_decode(&added->policy, policy) != TL_OK;
+    added->unreadable = tl_policy_decode(&added->policy, policy) != TL_OK;
 }
 
-static void ask(struct tl_casebook *book)
+bool tl_book_policy_known(const struct tl_casebook *book, const struct tl_hash *hash)
+{
+    return tl_hash_eq(hash, &(struct tl_hash){{0}}) || find(book, hash) != NULL;
+}
+
+enum tl_status tl_book_policies_read(struct tl_casebook *book, struct tl_why *why)
 {
     struct tl_pair_list list;
     struct tl_pair pair;
-    struct tl_why why = {""};
     struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
+    enum tl_status status = tl_client_call(book->client, &exchange, why);
 
-    if (tl_client_call(book->client, &exchange, &why) != TL_OK)
-        return;
-    while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
-        tl_book_policies_add(book, pair.value);
+    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
+        if (pair.key.len != 0 && pair.key.ptr[0] == TL_STATE_POLICY) /* rule tables come too */
+            tl_book_policies_add(book, pair.value);
+    return status;
 }
 
 const struct tl_policy *tl_book_policy(struct tl_casebook *book, const struct tl_hash *hash)
 {
     const struct tl_book_policy *found = find(book, hash);
+    char hex[2 * TL_HASH_BYTES + 1];
 
-    if (found == NULL && book->client != NULL) {
-        ask(book);
-        found = find(book, hash);
-    }
-    if (found == NULL)
-        add(book, hash)->missing = true;
-    return found == NULL || found->missing ? NULL : &found->policy;
+    if (found != NULL && !found->unreadable)
+        return &found->policy;
+    tl_hex(hex, tl_bytes(hash->b, TL_HASH_BYTES));
+    if (found != NULL)
+        tl_book_unreadable(book, "policy", hex);
+    else if (!tl_book_policy_known(book, hash))
+        tl_db_fail(book->db, TL_ERR_NOT_FOUND, "the node does not list policy %s of a case", hex);
+    return NULL;
 }
 
 void tl_book_policies_free(struct tl_casebook *book)

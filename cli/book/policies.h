@@ -8,8 +8,12 @@
 
 /* tl_book_policies_add keeps one. */
 void tl_book_policies_add(struct tl_casebook *book, struct tl_bytes policy);
-/* tl_book_policy finds one of that hash, which the book's client may have to ask for; NULL: there
- * is none.  It lives as long as the book is open. */
+/* tl_book_policy_known: it is kept, or the hash is zero. */
+bool tl_book_policy_known(const struct tl_casebook *book, const struct tl_hash *hash);
+/* tl_book_policies_read keeps all that the node has. */
+TL_MUST_USE enum tl_status tl_book_policies_read(struct tl_casebook *book, struct tl_why *why);
+/* tl_book_policy finds a kept one, which lives as long as the book is open.  NULL: the hash is
+ * zero, or it is missing or does not decode, which fails the operation. */
 const struct tl_policy *tl_book_policy(struct tl_casebook *book, const struct tl_hash *hash);
 void tl_book_policies_free(struct tl_casebook *book);
 

@@ -53,9 +53,9 @@ static void show_decision(const struct tl_casebook *book, struct tl_book_leaf *o
     out->body = tl_show_body(book->names, info, decision.body);
 }
 
-/* It points into the leaf, and into itself: it stays where it is.  False: it is no leaf. */
-static bool show(const struct tl_casebook *book, const struct tl_feed_leaf *fed,
-                 struct tl_book_leaf *out)
+/* It points into the leaf, and into itself: it stays where it is.  False: it does not decode,
+ * which fails the operation. */
+static bool show(struct tl_casebook *book, const struct tl_feed_leaf *fed, struct tl_book_leaf *out)
 {
     struct tl_id case_id = {{0}};
     int32_t date = TL_DATE_NONE;
@@ -63,10 +63,14 @@ static bool show(const struct tl_casebook *book, const struct tl_feed_leaf *fed,
 
     *out = (struct tl_book_leaf){
         .index = fed->index, .stood = fed->stood, .leaf = tl_cell_int((int64_t)fed->index)};
-    if (tl_record_decode(&tl_leaf_record, &leaf, fed->leaf) != TL_OK)
+    if (tl_record_decode(&tl_leaf_record, &leaf, fed->leaf) == TL_OK) {
+        out->entry = leaf.kind == TL_LEAF_ENTRY;
+        (out->entry ? show_entry : show_decision)(book, out, leaf.bytes, &case_id, &date);
+    }
+    if (out->body == NULL) {
+        tl_book_unreadable_leaf(book, fed->index);
         return false;
-    out->entry = leaf.kind == TL_LEAF_ENTRY;
-    (out->entry ? show_entry : show_decision)(book, out, leaf.bytes, &case_id, &date);
+    }
     if (!tl_id_is_zero(&case_id)) {
         tl_hex(out->case_text, tl_bytes(case_id.b, sizeof case_id.b));
         out->case_id = tl_cell_text(out->case_text);
@@ -75,7 +79,7 @@ static bool show(const struct tl_casebook *book, const struct tl_feed_leaf *fed,
         tl_date_text(out->date_text, date);
         out->date = tl_cell_text(out->date_text);
     }
-    return out->type != NULL;
+    return true;
 }
 
 static bool voids(const struct tl_book_leaf *leaf)
@@ -100,6 +104,15 @@ void tl_book_put_past(struct tl_casebook *book, const struct tl_feed_leaf *leaf)
     if (show(book, leaf, &one) && tl_table_leaf_put(book, leaf, &one))
         put_in_tables(book, &one, true);
     tl_json_free((struct tl_json *)one.body);
+}
+
+bool tl_book_has_leaf(struct tl_casebook *book, const struct tl_feed_leaf *fed)
+{
+    struct tl_book_leaf one;
+    bool has = show(book, fed, &one) && tl_table_leaf_has(book, fed, &one);
+
+    tl_json_free((struct tl_json *)one.body);
+    return has;
 }
 
 /* ---- a page ---- */
@@ -185,7 +198,7 @@ void tl_book_put_page(struct tl_casebook *book, struct tl_list fed, struct tl_bo
 static bool put_again(void *host, const struct tl_db_row *row)
 {
     const struct tl_cell *cell = row->cell;
-    struct tl_json *body = tl_json_parse(cell[10].bytes, NULL, 0);
+    struct tl_json *body = tl_book_body(host, &cell[10], cell[0].number);
     char type[64];
     const struct tl_book_leaf leaf = {.index = (uint64_t)cell[0].number,
                                       .type = type,
@@ -201,6 +214,8 @@ static bool put_again(void *host, const struct tl_db_row *row)
                                       .also = cell[8],
                                       .author = cell[9]};
 
+    if (body == NULL)
+        return false;
     (void)snprintf(type, sizeof type, "%.*s", (int)cell[1].bytes.len,
                    (const char *)cell[1].bytes.ptr);
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)

@@ -18,9 +18,15 @@ void tl_book_put_page(struct tl_casebook *book, struct tl_list fed, struct tl_bo
 void tl_book_put_past(struct tl_casebook *book, const struct tl_feed_leaf *leaf);
 void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id);
 
-/* count.c: a transaction, which is to end when tl_book_long says so: others wait for it. */
-void tl_book_begin(struct tl_casebook *book);
-bool tl_book_long(const struct tl_casebook *book);
+/* tl_book_has_leaf: the book has this leaf, from the same block. */
+bool tl_book_has_leaf(struct tl_casebook *book, const struct tl_feed_leaf *fed);
+
+/* follow.c: tl_book_follow goes to the end of the ledger, after tl_book_compare. */
+TL_MUST_USE enum tl_status tl_book_follow(struct tl_casebook *book, struct tl_why *why);
+
+/* values.c: tl_book_keep copies a part of the node's answer; tl_book_drop frees the copy. */
+struct tl_bytes tl_book_keep(struct tl_bytes bytes);
+void tl_book_drop(struct tl_bytes kept);
 
 /* table_case.c: a case's record, of which nothing is read yet. */
 void tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item);
@@ -45,8 +51,18 @@ void tl_book_end_accounts(struct tl_casebook *book, bool whole);
 /* again.c: tl_book_look_again asks for the records of cases that changed without a leaf. */
 TL_MUST_USE enum tl_status tl_book_look_again(struct tl_casebook *book, struct tl_why *why);
 
-/* past.c: what happened to a case before it came to the member. */
-TL_MUST_USE enum tl_status tl_book_past(struct tl_casebook *book, const struct tl_id *id,
-                                        uint64_t below, struct tl_why *why);
+/* past.c: what happened to a case before it came to the member.  It is read into one that is
+ * zeroed, outside a transaction, and put in one. */
+struct tl_book_past {
+    struct tl_leaf_item *leaf;
+    size_t count;
+    size_t cap;
+    size_t bytes;
+};
+TL_MUST_USE enum tl_status tl_book_past_read(struct tl_casebook *book, const struct tl_id *id,
+                                             struct tl_book_past *past, struct tl_why *why);
+void tl_book_past_put(struct tl_casebook *book, const struct tl_id *id,
+                      const struct tl_book_past *past);
+void tl_book_past_free(struct tl_book_past *past);
 
 #endif

@@ -2,6 +2,7 @@
 #include "schema.h"
 
 /* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
+ * `block_height`, `block_hash`: its mark (lineage.h).
  */
 static const struct tl_table progress = {
     .tables =
@@ -9,7 +10,7 @@ static const struct tl_table progress = {
         " format INTEGER NOT NULL, next INTEGER NOT NULL, height INTEGER NOT NULL, entry INTEGER "
         "NOT NULL, author INTEGER"
         " NOT NULL, closed_on TEXT, closed_day INTEGER, accounts_next INTEGER,"
-        " accounts_height INTEGER);"};
+        " accounts_height INTEGER, block_height INTEGER, block_hash BLOB);"};
 
 static const struct tl_table figures = {.views = tl_book_figures};
 
@@ -33,3 +34,40 @@ const struct tl_table *const tl_book_tables[] = {
     &figures,
     NULL};
 /* clang-format on */
+
+static void declare_keyless(struct tl_db *db)
+{
+    static const char *const keyless[] = {"progress", "answer", "timer", "held_back"};
+
+    for (size_t i = 0; i < sizeof keyless / sizeof keyless[0]; i++)
+        tl_db_keyless(db, keyless[i]);
+}
+
+/* Views read several tables. */
+void tl_book_tables_make(struct tl_db *db)
+{
+    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
+        if ((*table)->tables != NULL)
+            tl_db_script(db, (*table)->tables);
+    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
+        if ((*table)->views != NULL)
+            tl_db_script(db, (*table)->views);
+    declare_keyless(db);
+}
+
+void tl_book_upgrade(struct tl_db *db)
+{
+    const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
+
+    declare_keyless(db);
+    tl_db_script(db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
+                     "ALTER TABLE progress ADD COLUMN block_hash BLOB");
+    tl_db_put(db, "UPDATE progress SET format = ?", &format, 1);
+}
+
+void tl_book_restart(struct tl_db *db)
+{
+    tl_db_script(db, "UPDATE progress SET next = 0, height = 0, entry = -1, author = 0, closed_on ="
+                     " NULL, closed_day = NULL, accounts_next = NULL, accounts_height = NULL,"
+                     " block_height = NULL, block_hash = NULL");
+}

@@ -6,13 +6,21 @@
 
 #include "table.h"
 
-/* Written into the file; a book of another format is made anew. */
-#define TL_BOOK_FORMAT 12
+/* Written into the file; a book of another format is made anew, unless it can be upgraded. */
+#define TL_BOOK_FORMAT       13
+#define TL_BOOK_FORMAT_0_2_0 12
 
 /* figures.sql */
 extern const char tl_book_figures[];
 
 /* Ends with NULL.  A case is settled in this order. */
 extern const struct tl_table *const tl_book_tables[];
+
+/* In a transaction.  tl_book_tables_make makes all tables and views, and no row. */
+void tl_book_tables_make(struct tl_db *db);
+/* tl_book_upgrade takes a book of 0.2.0 to this format.  It drops nothing. */
+void tl_book_upgrade(struct tl_db *db);
+/* tl_book_restart sets the progress back to the first leaf. */
+void tl_book_restart(struct tl_db *db);
 
 #endif

@@ -68,6 +68,18 @@ extern const struct tl_table tl_table_name;
 bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
                        const struct tl_book_leaf *shown);
 
+/* The book has just the row that tl_table_leaf_put makes of it. */
+bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
+                       const struct tl_book_leaf *shown);
+
+/* These fail the operation (tl_db_fail): a record from the node does not decode, or one that the
+ * book has stored.  `what` and `which` name it: "case" and its id. */
+void tl_book_unreadable(struct tl_casebook *book, const char *what, const char *which);
+void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index);
+void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which);
+/* tl_book_body parses the stored body of a leaf, to be freed; NULL: it is damaged, and said so. */
+struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf);
+
 /* Decisions behind an entry that had no effect. */
 #define TL_BOOK_VOIDS "DENIED", "DUPLICATE", "DEFERRED"
 

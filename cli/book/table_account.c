@@ -2,6 +2,7 @@
  *
  * No leaf says what it posts, so the node is asked for the sums, each time the ledger has grown.
  * `progress` says as of which leaf and height they are: accounts_next, accounts_height. */
+#include "lineage.h"
 #include "rows.h"
 #include "schema.h"
 
@@ -71,25 +72,28 @@ static enum tl_status ask_accounts(struct tl_casebook *book, struct accounts *ou
     while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
         if (tl_record_decode(&tl_account_record, &out->at[out->count], pair.value) == TL_OK)
             out->count++;
-    return TL_OK;
+        else
+            tl_book_unreadable(book, "an", "account");
+    return tl_db_status(book->db, why);
 }
 
 /* Another program may have gone on meanwhile: it renews them too. */
 static enum tl_status put_accounts(struct tl_casebook *book, const struct accounts *accounts,
                                    struct tl_why *why)
 {
-    const struct tl_cell next = tl_cell_int((int64_t)book->next);
+    uint64_t next = book->next;
     bool whole = accounts->whole;
+    enum tl_status status = tl_book_begin(book, why);
 
-    tl_db_begin(book->db);
-    if (tl_db_number(book->db, "SELECT 1 FROM progress WHERE next = ?", &next, 1, 0) == 1) {
+    if (status != TL_OK)
+        return status;
+    if (book->next == next) {
         tl_db_script(book->db, "DELETE FROM account");
         for (size_t i = 0; i < accounts->count && whole; i++)
             whole = tl_book_put_account(book, &accounts->at[i]);
         tl_book_end_accounts(book, whole);
     }
-    tl_db_script(book->db, "COMMIT");
-    return tl_db_status(book->db, why);
+    return tl_book_commit(book, why);
 }
 
 /* The answer does not say when it was true: it was as of the book's last leaf, if the ledger has
@@ -101,9 +105,8 @@ enum tl_status tl_book_accounts(struct tl_casebook *book, bool *level, struct tl
     struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &now};
     enum tl_status status;
 
-    *level =
-        book->ahead || tl_db_number(book->db, "SELECT 1 FROM progress WHERE accounts_next = next",
-                                    NULL, 0, 0) == 1;
+    *level = tl_db_number(book->db, "SELECT 1 FROM progress WHERE accounts_next = next", NULL, 0,
+                          0) == 1;
     if (*level)
         return tl_db_status(book->db, why);
     status = ask_accounts(book, &accounts, why);

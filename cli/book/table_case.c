@@ -136,10 +136,12 @@ void tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item)
         return;
     tl_hex(hex, tl_bytes(item->case_id.b, sizeof item->case_id.b));
     id = tl_cell_text(hex);
-    if (item->value.len != 0 && tl_case_decode(&c, item->value) == TL_OK)
+    if (item->value.len == 0)
+        put_gone(book, &id);
+    else if (tl_case_decode(&c, item->value) == TL_OK)
         put_record(book, &id, &c, item->value);
     else
-        put_gone(book, &id);
+        tl_book_unreadable(book, "case", hex);
 }
 
 /* False the first time it is asked of a case, and whenever that is forgotten. */

@@ -13,9 +13,12 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     char due[11];
     struct tl_cell cells[12];
 
-    if (leaf->stood.len == 0 ||
-        tl_record_decode(&tl_case_stood_record, &stood, leaf->stood) != TL_OK)
+    if (leaf->stood.len == 0)
         return;
+    if (tl_record_decode(&tl_case_stood_record, &stood, leaf->stood) != TL_OK) {
+        tl_book_unreadable_leaf(book, leaf->index);
+        return;
+    }
     tl_date_text(date, stood.on);
     tl_date_text(due, stood.due_on);
     cells[0] = leaf->case_id;

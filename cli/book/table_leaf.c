@@ -14,7 +14,7 @@ static const char insert[] =
 bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
                        const struct tl_book_leaf *shown)
 {
-    char *text = shown->body == NULL ? NULL : tl_json_dump(shown->body);
+    char *text = tl_json_dump(shown->body);
     char time[TL_MOMENT_TEXT];
     bool is_new = true;
     struct tl_cell cells[14] = {shown->leaf,
@@ -42,6 +42,31 @@ bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf
         is_new = tl_db_run(book->db, insert, cells, COUNT(cells)) == 1;
     tl_mem_free(text);
     return is_new;
+}
+
+bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
+                       const struct tl_book_leaf *shown)
+{
+    char *text = tl_json_dump(shown->body);
+    char time[TL_MOMENT_TEXT];
+    struct tl_cell cells[8] = {shown->leaf,
+                               tl_cell_int((int64_t)leaf->height),
+                               tl_cell_text(shown->type),
+                               tl_cell_text(text),
+                               shown->case_id,
+                               shown->date,
+                               shown->ref};
+    bool has;
+
+    tl_moment_text(time, (int64_t)(leaf->time_ms / 1000u), 0);
+    cells[7] = tl_cell_text(time);
+    has = tl_db_number(book->db,
+                       "SELECT 1 FROM leaf WHERE leaf = ? AND height = ? AND type = ? AND body = ?"
+                       " AND case_id IS NOT DISTINCT FROM ? AND date IS NOT DISTINCT FROM ?"
+                       " AND ref IS NOT DISTINCT FROM ? AND recorded = ?",
+                       cells, COUNT(cells), 0) == 1;
+    tl_mem_free(text);
+    return has;
 }
 
 const struct tl_table tl_table_leaf = {

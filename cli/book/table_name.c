@@ -54,7 +54,9 @@ enum tl_status tl_casebook_name(struct tl_casebook *book, struct tl_why *why)
 
     if (status != TL_OK || names == NULL)
         return status;
+    tl_db_reset(book->db);
     copy(book->db, names);
+    tl_db_rollback(book->db);
     status = tl_db_status(names, why);
     tl_db_close(names);
     return status == TL_OK ? tl_db_status(book->db, why) : status;
@@ -76,8 +78,8 @@ void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_peo
 
     if (id == NULL)
         return;
-    tl_db_each(book->db, "SELECT number, customer FROM name WHERE case_id = ?", &cell, 1,
-               &(struct tl_db_visitor){take_own, row});
+    tl_db_few(book->db, "SELECT number, customer FROM name WHERE case_id = ?", &cell, 1,
+              &(struct tl_db_visitor){take_own, row});
     number = tl_json_get(row, "number");
     if (for_people && number != NULL)
         tl_json_set(row, "case", tl_json_keep(number));

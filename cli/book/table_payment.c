@@ -32,10 +32,11 @@ struct naming {
 static bool name_from_row(void *host, const struct tl_db_row *row)
 {
     const struct naming *naming = host;
-    struct tl_json *body = tl_json_parse(row->cell[2].bytes, NULL, 0);
+    struct tl_json *body = tl_book_body(naming->book, &row->cell[2], row->cell[3].number);
     const struct tl_book_leaf entry = {.body = body, .date = row->cell[0], .ref = row->cell[1]};
 
-    name_it(naming->book, naming->leaf, &entry);
+    if (body != NULL)
+        name_it(naming->book, naming->leaf, &entry);
     tl_json_free(body);
     return false;
 }
@@ -47,8 +48,8 @@ static void name_payment(struct tl_casebook *book, const struct tl_book_leaf *le
     if (leaf->from != NULL)
         name_it(book, &leaf->leaf, leaf->from);
     else
-        tl_db_each(book->db, "SELECT date, ref, body FROM leaf WHERE leaf = ?", &leaf->cause, 1,
-                   &(struct tl_db_visitor){name_from_row, &naming});
+        tl_db_few(book->db, "SELECT date, ref, body, leaf FROM leaf WHERE leaf = ?", &leaf->cause,
+                  1, &(struct tl_db_visitor){name_from_row, &naming});
 }
 
 /* ---- rows ---- */

@@ -1,6 +1,11 @@
 /* Values of a leaf's body as the tables take them. */
+#include "rows.h"
 #include "table.h"
 
+#include "base/mem.h"
+
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 struct tl_cell tl_book_word(const struct tl_json *object, const char *key)
@@ -57,4 +62,51 @@ bool tl_book_is(const char *word, const char *const *list)
     while (*list != NULL && strcmp(*list, word) != 0)
         list++;
     return *list != NULL;
+}
+
+struct tl_bytes tl_book_keep(struct tl_bytes bytes)
+{
+    return bytes.len == 0 ? TL_BYTES_NONE
+                          : tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
+}
+
+void tl_book_drop(struct tl_bytes kept)
+{
+    tl_mem_free((void *)kept.ptr);
+}
+
+/* ---- what does not decode ---- */
+
+void tl_book_unreadable(struct tl_casebook *book, const char *what, const char *which)
+{
+    tl_db_fail(book->db, TL_ERR_ENCODING,
+               "cannot decode %s %s from the ledger: check that tally is as new as the node", what,
+               which);
+}
+
+void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index)
+{
+    char number[24];
+
+    (void)snprintf(number, sizeof number, "%" PRIu64, index);
+    tl_book_unreadable(book, "leaf", number);
+}
+
+void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which)
+{
+    tl_db_fail(book->db, TL_ERR_CORRUPT, "the stored record of %s %.*s does not decode", what,
+               (int)which.len, (const char *)which.ptr);
+}
+
+struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf)
+{
+    struct tl_json *parsed =
+        body->kind == TL_CELL_TEXT ? tl_json_parse(body->bytes, NULL, 0) : NULL;
+    char number[24];
+
+    if (parsed != NULL)
+        return parsed;
+    (void)snprintf(number, sizeof number, "%" PRId64, leaf);
+    tl_book_damaged(book, "leaf", tl_bytes_str(number));
+    return NULL;
 }

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/say.h"
+#include "book/table.h"
 #include "show/show.h"
 
 #include <stdio.h>
@@ -135,8 +136,10 @@ static bool show(void *host, const struct tl_db_row *row)
                                 ? tl_show_case(answer->book->names, record, answer->book->closed_on)
                                 : show_columns(answer->book, record);
 
-    if (shown == NULL)
-        return true;
+    if (shown == NULL) {
+        tl_book_damaged(answer->book, "case", row->cell[1].bytes);
+        return false;
+    }
     tl_casebook_own(answer->book, shown, answer->stream->out->format == TL_OUT_TABLE);
     tl_out_row(answer->stream, shown);
     tl_json_free(shown);
@@ -146,18 +149,20 @@ static bool show(void *host, const struct tl_db_row *row)
 /* Records are long: only those that are shown are read, once the others have their places. */
 static void list(const struct tl_query *query, struct question *q, struct answer *answer)
 {
-    static char sql[2048]; /* a statement is known by its address */
+    char sql[2048];
     const char *way = query->reverse ? " DESC" : "";
     bool whole = query->offset == 0 && query->limit == INT64_MAX;
 
     if (whole && strcmp(query->sort, "case") == 0) {
-        (void)snprintf(sql, sizeof sql, "SELECT record %s ORDER BY case_id%s", q->where, way);
+        (void)snprintf(sql, sizeof sql, "SELECT record, case_id %s ORDER BY case_id%s", q->where,
+                       way);
     } else {
-        (void)snprintf(sql, sizeof sql,
-                       "SELECT c.record FROM (SELECT case_id, %s AS place %s ORDER BY place%s,"
-                       " case_id%s LIMIT ? OFFSET ?) s JOIN case_now c ON c.case_id = s.case_id"
-                       " ORDER BY s.place%s, s.case_id%s",
-                       column_of(query->sort), q->where, way, way, way, way);
+        (void)snprintf(
+            sql, sizeof sql,
+            "SELECT c.record, c.case_id FROM (SELECT case_id, %s AS place %s ORDER BY place%s,"
+            " case_id%s LIMIT ? OFFSET ?) s JOIN case_now c ON c.case_id = s.case_id"
+            " ORDER BY s.place%s, s.case_id%s",
+            column_of(query->sort), q->where, way, way, way, way);
         q->cell[q->cells++] = tl_cell_int(query->limit);
         q->cell[q->cells++] = tl_cell_int(query->offset);
     }
@@ -167,12 +172,13 @@ static void list(const struct tl_query *query, struct question *q, struct answer
 enum tl_status tl_query_book(const struct tl_query *query, struct tl_casebook *book,
                              struct tl_out_stream *stream, uint64_t *found)
 {
-    static char count[1100];
+    char count[1100];
     struct question *q = tl_mem_new(1, sizeof *q);
     struct answer answer = {book, stream};
     struct tl_why why = {""};
     enum tl_status status;
 
+    tl_db_reset(book->db);
     ask_all(q, query->filter, book->names);
     (void)snprintf(count, sizeof count, "SELECT count(*) %s", q->where);
     *found = (uint64_t)tl_db_number(book->db, count, q->cell, q->cells, 0);

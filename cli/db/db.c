@@ -3,6 +3,8 @@
 
 #include "tl/check.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 struct tl_cell tl_cell_int(int64_t number)
@@ -37,6 +39,31 @@ enum tl_status tl_db_status(const struct tl_db *db, struct tl_why *why)
     return db->status == TL_OK ? TL_OK : tl_why_set(why, db->status, "%s", db->why.text);
 }
 
+void tl_db_fail(struct tl_db *db, enum tl_status status, const char *format, ...)
+{
+    va_list values;
+
+    if (db->status != TL_OK)
+        return;
+    db->status = status;
+    va_start(values, format);
+    (void)vsnprintf(db->why.text, sizeof db->why.text, format, values);
+    va_end(values);
+}
+
+void tl_db_rollback(struct tl_db *db)
+{
+    db->library->rollback(db);
+}
+
+void tl_db_reset(struct tl_db *db)
+{
+    tl_db_rollback(db);
+    db->status = TL_OK;
+    if (db->library->reconnect != NULL)
+        db->library->reconnect(db);
+}
+
 /* ---- statements ---- */
 
 void tl_db_script(struct tl_db *db, const char *sql)
@@ -62,20 +89,28 @@ void tl_db_much(struct tl_db *db, bool much)
 void tl_db_put(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count)
 {
     if (db->status == TL_OK)
-        db->library->put(db, &(struct tl_db_question){sql, cells, count});
+        db->library->put(db, &(struct tl_db_question){sql, cells, count, false});
 }
 
 int64_t tl_db_run(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count)
 {
-    return db->status == TL_OK ? db->library->run(db, &(struct tl_db_question){sql, cells, count})
-                               : 0;
+    return db->status == TL_OK
+               ? db->library->run(db, &(struct tl_db_question){sql, cells, count, false})
+               : 0;
 }
 
 void tl_db_each(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                 const struct tl_db_visitor *visitor)
 {
     if (db->status == TL_OK)
-        db->library->each(db, &(struct tl_db_question){sql, cells, count}, visitor);
+        db->library->each(db, &(struct tl_db_question){sql, cells, count, false}, visitor);
+}
+
+void tl_db_few(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
+               const struct tl_db_visitor *visitor)
+{
+    if (db->status == TL_OK)
+        db->library->each(db, &(struct tl_db_question){sql, cells, count, true}, visitor);
 }
 
 static bool take_number(void *host, const struct tl_db_row *row)
@@ -90,7 +125,7 @@ int64_t tl_db_number(struct tl_db *db, const char *sql, const struct tl_cell *ce
 {
     int64_t number = unless;
 
-    tl_db_each(db, sql, cells, count, &(struct tl_db_visitor){take_number, &number});
+    tl_db_few(db, sql, cells, count, &(struct tl_db_visitor){take_number, &number});
     return number;
 }
 
@@ -123,6 +158,25 @@ bool tl_db_is_far(const struct tl_db *db)
     return db->library->fill != NULL;
 }
 
+static bool refuse_cascade(void *host, const struct tl_db_row *row)
+{
+    tl_db_fail(host, TL_ERR_CONFLICT,
+               "a foreign key would carry the deletion of its rows into table %.*s; drop that key",
+               (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
+    return false;
+}
+
+void tl_db_clear(struct tl_db *db, const char *table)
+{
+    const struct tl_cell name = tl_cell_text(table);
+    char sql[128];
+
+    if (db->library->cascades != NULL)
+        tl_db_few(db, db->library->cascades, &name, 1, &(struct tl_db_visitor){refuse_cascade, db});
+    (void)snprintf(sql, sizeof sql, "DELETE FROM \"%s\"", table);
+    tl_db_script(db, sql);
+}
+
 void tl_db_fill(struct tl_db *to, struct tl_db *from, const char *table)
 {
     TL_CHECK(tl_db_is_far(to));
@@ -132,5 +186,16 @@ void tl_db_fill(struct tl_db *to, struct tl_db *from, const char *table)
 
 void tl_db_make(struct tl_db *db)
 {
-    tl_db_script(db, db->library->make);
+    if (db->status == TL_OK)
+        db->library->make(db);
+}
+
+void tl_db_keyless(struct tl_db *db, const char *table)
+{
+    char sql[128];
+
+    if (db->library->keyless == NULL)
+        return;
+    (void)snprintf(sql, sizeof sql, "ALTER TABLE \"%s\" %s", table, db->library->keyless);
+    tl_db_script(db, sql);
 }

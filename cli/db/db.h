@@ -1,13 +1,14 @@
 /* db.h -- a database for one member's book: statements with values in, rows out.
  *
- * The only door to SQLite and PostgreSQL, which take the same SQL.  A statement is compiled once
- * and known by its address and text; its values are written `?`.  The first failure stays: what
- * follows it does nothing, so that callers go on in a straight line and ask tl_db_status at the
- * end, before a transaction is believed.  Other programs may read meanwhile.  A transaction is
- * there whole or not at all, also after a power cut, which may undo the last ones.  One thread.
+ * The only adapter for SQLite and PostgreSQL, which take the same SQL; values are written `?`.
+ * The first failure stays until tl_db_reset: later calls do nothing, so callers go on in a straight
+ * line and ask tl_db_status at the end of an operation.  Other programs may read meanwhile.  A
+ * transaction is there whole or not at all, also after a power cut, which may undo the last ones.
+ * One thread.
  *
  * An SQLite file is its owner's alone (mode 0600).  In a PostgreSQL database the book has a schema
- * of its own, `tallystick` or the one that the connection string's options name in search_path. */
+ * of its own, `tallystick` or the one that the connection string's options name in search_path.
+ * Nothing outlives a transaction there, so a pooler may lend the connection to other programs. */
 #ifndef TL_BOOK_DB_H
 #define TL_BOOK_DB_H
 
@@ -47,6 +48,14 @@ void tl_db_title(char *out, size_t cap, const char *path);
 void tl_db_close(struct tl_db *db);
 /* tl_db_status says how everything so far went. */
 TL_MUST_USE enum tl_status tl_db_status(const struct tl_db *db, struct tl_why *why);
+/* tl_db_fail records a failure of the caller's, such as a record that does not decode, unless there
+ * is one already.  The open transaction will not commit. */
+void tl_db_fail(struct tl_db *db, enum tl_status status, const char *format, ...) TL_PRINTF(3, 4);
+/* tl_db_rollback undoes the open transaction, if any.  It works after a failure, which stays. */
+void tl_db_rollback(struct tl_db *db);
+/* tl_db_reset starts an operation: it rolls back, forgets the last failure, and reconnects if the
+ * server was lost.  Not from a visitor. */
+void tl_db_reset(struct tl_db *db);
 /* tl_db_script runs several statements without values, such as a schema. */
 void tl_db_script(struct tl_db *db, const char *sql);
 /* tl_db_begin begins a transaction; who else would write waits for its end.  A script ends it:
@@ -59,13 +68,16 @@ void tl_db_put(struct tl_db *db, const char *sql, const struct tl_cell *cells, s
 /* tl_db_run runs one statement; gives how many rows it changed. */
 int64_t tl_db_run(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count);
 /* tl_db_each shows every row, however many.  The visitor may run other statements, but begin or end
- * no transaction. */
+ * no transaction.  Outside tl_db_begin a server has no transaction open while the visitor runs. */
 struct tl_db_visitor {
     tl_db_visit *visit;
     void *host;
 };
 void tl_db_each(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                 const struct tl_db_visitor *visitor);
+/* tl_db_few is tl_db_each for an answer that is known to be short: one round trip. */
+void tl_db_few(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
+               const struct tl_db_visitor *visitor);
 /* tl_db_number gives the first value of the first row, or `unless` where there is none. */
 int64_t tl_db_number(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                      int64_t unless);
@@ -78,9 +90,16 @@ void tl_db_views(struct tl_db *db, const struct tl_db_visitor *visitor);
 void tl_db_tables(struct tl_db *db, const struct tl_db_visitor *visitor);
 /* Every question goes to a server and back. */
 bool tl_db_is_far(const struct tl_db *db);
-/* tl_db_fill puts all rows of a table into the same one of another database, which has none. */
+/* tl_db_clear deletes all rows of a table.  TL_ERR_CONFLICT: a foreign key would carry that into
+ * another table. */
+void tl_db_clear(struct tl_db *db, const char *table);
+/* tl_db_fill puts all rows of an SQLite table into the same, empty one on a server.  In a
+ * transaction. */
 void tl_db_fill(struct tl_db *to, struct tl_db *from, const char *table);
 /* tl_db_make prepares an empty database for its first table. */
 void tl_db_make(struct tl_db *db);
+/* tl_db_keyless declares a table without a primary key, so that a server that publishes its changes
+ * lets rows be updated and deleted. */
+void tl_db_keyless(struct tl_db *db, const char *table);
 
 #endif

@@ -4,15 +4,14 @@
 
 #include "db.h"
 
-#define TL_DB_STATEMENTS_MAX 128u
-
 struct tl_db_question {
     const char *sql;
     const struct tl_cell *cells;
     size_t count;
+    bool few; /* rows in the answer */
 };
 
-/* None is called once the first failure is noted. */
+/* After a failure only close and rollback are called. */
 struct tl_db_library {
     void (*script)(struct tl_db *db, const char *sql);
     void (*put)(struct tl_db *db, const struct tl_db_question *question);
@@ -21,14 +20,18 @@ struct tl_db_library {
                  const struct tl_db_visitor *visitor);
     void (*close)(struct tl_db *db); /* frees it too */
     void (*begin)(struct tl_db *db); /* a transaction that no other one writes beside */
-    const char *make;                /* before the first table is there */
-    const char *much;                /* much is going to be written; NULL: nothing to do */
-    const char *little;              /* ... and was */
+    void (*rollback)(struct tl_db *db);
+    void (*reconnect)(struct tl_db *db); /* if the connection is lost; NULL: there is none */
+    void (*make)(struct tl_db *db);      /* before the first table is there */
+    const char *much;                    /* much is going to be written; NULL: nothing to do */
+    const char *little;                  /* ... and was */
     /* Questions about what is there, tables and views: how many, a certain one, which views. */
     const char *how_many;
     const char *is_there;
     const char *views;
     const char *tables;
+    const char *cascades; /* tables that change when rows of table ? go; NULL: none do */
+    const char *keyless;  /* follows ALTER TABLE name; NULL: nothing to do */
     /* All rows of a table of another database at once; NULL: nothing is far away. */
     void (*fill)(struct tl_db *db, struct tl_db *from, const char *table);
 };

@@ -1,8 +1,15 @@
 /* PostgreSQL behind db.h.
  *
  * The connection is always in pipeline mode: what asks for no answer is sent on at once, and the
- * server works on it while the next is made; who wants an answer reads all that are outstanding. */
+ * server works on it while the next is made; who wants an answer reads all that are outstanding.
+ *
+ * A pooler may give each transaction another server connection, which other programs share.  So
+ * each transaction makes its own settings, and there are no session settings, session locks,
+ * temporary tables or named statements. */
 #include "db_inside.h"
+#include "db_postgres_text.h"
+#include "db_schema_name.h"
+#include "db_spool.h"
 
 #include "base/mem.h"
 
@@ -27,12 +34,9 @@ enum { BOOL = 16, BYTEA = 17, INT8 = 20, INT2 = 21, INT4 = 23, NUMERIC = 1700 };
 struct postgres {
     struct tl_db db; /* first: the two are one */
     PGconn *server;
-    struct {
-        const char *sql;
-        char *text; /* that stood there */
-        bool few;   /* its answer was short the last time */
-    } statement[TL_DB_STATEMENTS_MAX];
-    size_t statements;
+    char *schema;   /* its name, as an SQL literal */
+    char *settings; /* the statement that each transaction starts with */
+    char *unnamed;  /* our text of the server's unnamed statement; NULL: not known */
     unsigned unread;
     unsigned cursors;    /* that are open: one visitor may ask within another */
     bool in_transaction; /* one that the caller began */
@@ -98,7 +102,13 @@ static bool is_good(const PGresult *result)
 
 /* ---- sending and reading ---- */
 
-/* Reads what was answered to everything sent; gives the last answer, or NULL after a failure. */
+static bool is_commit(PGresult *result)
+{
+    return strcmp(PQcmdStatus(result), "COMMIT") == 0;
+}
+
+/* Reads what was answered to everything sent; gives the last answer that is not a COMMIT's, or NULL
+ * after a failure. */
 static PGresult *answers(struct postgres *pg)
 {
     PGresult *last = NULL;
@@ -116,7 +126,7 @@ static PGresult *answers(struct postgres *pg)
             fail(pg, result);
         more = result == NULL ? PQstatus(pg->server) != CONNECTION_BAD
                               : PQresultStatus(result) != PGRES_PIPELINE_SYNC;
-        if (result != NULL && more) {
+        if (result != NULL && more && !is_commit(result)) {
             PQclear(last);
             last = result;
         } else {
@@ -134,8 +144,21 @@ static void sent(struct postgres *pg, int done)
 {
     if (done != 1)
         fail(pg, NULL);
-    else if (++pg->unread >= UNREAD_MAX)
-        PQclear(answers(pg));
+    pg->unread++;
+}
+
+static void forget_unnamed(struct postgres *pg)
+{
+    tl_mem_free(pg->unnamed);
+    pg->unnamed = NULL;
+}
+
+/* One statement without values, in the server's words. */
+static void send_text(struct postgres *pg, const char *text)
+{
+    forget_unnamed(pg);
+    if (pg->db.status == TL_OK)
+        sent(pg, PQsendQueryParams(pg->server, text, 0, NULL, NULL, NULL, NULL, 0));
 }
 
 /* Values as libpq takes them: numbers as text, the rest as it is. */
@@ -164,104 +187,81 @@ static void set_values(struct values *values, const struct tl_db_question *quest
     }
 }
 
-/* ---- the same SQL ---- */
-
-/* What SQLite's words are called here.  Texts compare as bytes, as they do there. */
-static const char *translated(const char *word, size_t len, bool after_as)
-{
-    if (len == 7 && strncmp(word, "INTEGER", len) == 0)
-        return "BIGINT";
-    if (len == 4 && strncmp(word, "BLOB", len) == 0)
-        return "BYTEA";
-    if (len == 4 && strncmp(word, "TEXT", len) == 0 && !after_as)
-        return "TEXT COLLATE \"C\"";
-    return NULL;
-}
-
-/* Length of what stands together at *sql: a word, a text in quotes, or one character. */
-static size_t token(const char *sql)
-{
-    size_t len = strspn(sql, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_0123456789");
-
-    if (*sql == '\'' || *sql == '"') {
-        const char *end = strchr(sql + 1, *sql);
-
-        return end == NULL ? strlen(sql) : (size_t)(end - sql) + 1;
-    }
-    return len == 0 ? 1 : len;
-}
-
-/* The statement with `?` as $1, $2 and so on, behind `before`; to be freed. */
-static char *in_their_words(const char *before, const char *sql)
-{
-    size_t cap = strlen(before) + 4 * strlen(sql) + 16;
-    char *out = tl_mem_new(cap, 1);
-    size_t at = (size_t)snprintf(out, cap, "%s", before);
-    unsigned values = 0;
-    bool after_as = false;
-
-    while (*sql != '\0') {
-        size_t len = token(sql);
-        const char *word = translated(sql, len, after_as);
-
-        if (*sql == '?')
-            at += (size_t)snprintf(out + at, cap - at, "$%u", ++values);
-        else
-            at += (size_t)snprintf(out + at, cap - at, "%.*s",
-                                   (int)(word != NULL ? strlen(word) : len),
-                                   word != NULL ? word : sql);
-        if (*sql != ' ')
-            after_as = len == 2 && strncmp(sql, "AS", 2) == 0;
-        sql += len;
-    }
-    return out;
-}
-
 /* ---- statements ---- */
 
-/* Its number; the server knows it by that. */
-static size_t known(struct postgres *pg, const char *sql, char name[24])
+/* A statement that is repeated is parsed once.  `before` is in the server's words. */
+static void send_question(struct postgres *pg, const char *before,
+                          const struct tl_db_question *question)
 {
-    size_t at = 0;
+    struct values values;
 
-    while (at < pg->statements &&
-           (pg->statement[at].sql != sql || strcmp(pg->statement[at].text, sql) != 0))
-        at++;
-    (void)snprintf(name, 24, "tally%zu", at);
-    if (at == TL_DB_STATEMENTS_MAX) {
-        pg->db.status = tl_why_set(&pg->db.why, TL_ERR_LIMIT, "too many statements");
-    } else if (at == pg->statements) {
-        char *theirs = in_their_words("", sql);
+    if (before[0] != '\0' || pg->unnamed == NULL || strcmp(pg->unnamed, question->sql) != 0) {
+        char *theirs = tl_pg_sql(pg->schema, before, question->sql);
 
-        sent(pg, PQsendPrepare(pg->server, name, theirs, 0, NULL));
-        pg->statement[at].sql = sql;
-        pg->statement[at].text = tl_mem_copy(sql, strlen(sql));
-        pg->statements++;
+        forget_unnamed(pg);
+        if (pg->db.status == TL_OK)
+            sent(pg, PQsendPrepare(pg->server, "", theirs, 0, NULL));
+        if (before[0] == '\0')
+            pg->unnamed = tl_mem_copy(question->sql, strlen(question->sql));
         tl_mem_free(theirs);
     }
-    return at;
+    set_values(&values, question);
+    if (pg->db.status == TL_OK)
+        sent(pg, PQsendQueryPrepared(pg->server, "", (int)question->count, values.value, values.len,
+                                     values.binary, 0));
+}
+
+static void rollback(struct tl_db *db)
+{
+    struct postgres *pg = (struct postgres *)db;
+
+    if (pg->unread != 0)
+        PQclear(answers(pg));
+    forget_unnamed(pg);
+    pg->in_transaction = false;
+    if (PQstatus(pg->server) != CONNECTION_OK || PQtransactionStatus(pg->server) == PQTRANS_IDLE)
+        return;
+    sent(pg, PQsendQueryParams(pg->server, "ROLLBACK", 0, NULL, NULL, NULL, NULL, 0));
+    PQclear(answers(pg));
+}
+
+/* What is asked outside the caller's transaction gets one of its own. */
+static void enter(struct postgres *pg)
+{
+    if (pg->in_transaction)
+        return;
+    send_text(pg, "BEGIN");
+    send_text(pg, pg->settings);
+}
+
+/* Gives the last answer, as answers does. */
+static PGresult *leave(struct postgres *pg)
+{
+    PGresult *result;
+
+    if (!pg->in_transaction)
+        send_text(pg, "COMMIT");
+    result = answers(pg);
+    if (!pg->in_transaction && result == NULL)
+        rollback(&pg->db);
+    return result;
+}
+
+static PGresult *ask(struct postgres *pg, const struct tl_db_question *question)
+{
+    enter(pg);
+    send_question(pg, "", question);
+    return leave(pg);
 }
 
 static void put(struct tl_db *db, const struct tl_db_question *question)
 {
     struct postgres *pg = (struct postgres *)db;
-    struct values values;
-    char name[24];
 
-    (void)known(pg, question->sql, name);
-    set_values(&values, question);
-    if (db->status == TL_OK)
-        sent(pg, PQsendQueryPrepared(pg->server, name, (int)question->count, values.value,
-                                     values.len, values.binary, 0));
-}
-
-static PGresult *ask(struct postgres *pg, const struct tl_db_question *question)
-{
-    if (pg->unread + 2 >= UNREAD_MAX) /* so that the last answer is this one's */
-        PQclear(answers(pg));
-    if (pg->db.status == TL_OK)
-        put(&pg->db, question);
-    return pg->db.status == TL_OK ? answers(pg) : NULL;
+    if (pg->in_transaction && pg->unread < UNREAD_MAX)
+        send_question(pg, "", question);
+    else
+        PQclear(ask(pg, question));
 }
 
 static int64_t run(struct tl_db *db, const struct tl_db_question *question)
@@ -273,24 +273,36 @@ static int64_t run(struct tl_db *db, const struct tl_db_question *question)
     return changed;
 }
 
-/* Several statements in one text: only outside the pipeline. */
-static void script(struct tl_db *db, const char *sql)
+/* Several statements in one text, in the server's words: only outside the pipeline. */
+static void execute(struct postgres *pg, const char *text)
 {
-    struct postgres *pg = (struct postgres *)db;
-    char *theirs = in_their_words("", sql);
     PGresult *result;
 
     if (pg->unread != 0)
         PQclear(answers(pg));
-    if (db->status == TL_OK && PQexitPipelineMode(pg->server) == 1) {
-        result = PQexec(pg->server, theirs);
-        if (!is_good(result))
-            fail(pg, result);
-        PQclear(result);
-        pg->in_transaction = PQtransactionStatus(pg->server) != PQTRANS_IDLE;
-        if (PQenterPipelineMode(pg->server) != 1)
-            fail(pg, NULL);
+    forget_unnamed(pg);
+    if (pg->db.status != TL_OK)
+        return;
+    if (PQexitPipelineMode(pg->server) != 1) {
+        fail(pg, NULL);
+        return;
     }
+    result = PQexec(pg->server, text);
+    if (!is_good(result))
+        fail(pg, result);
+    PQclear(result);
+    pg->in_transaction = PQtransactionStatus(pg->server) != PQTRANS_IDLE;
+    if (PQenterPipelineMode(pg->server) != 1)
+        fail(pg, NULL);
+}
+
+/* The statements of one text are one transaction, so the settings before them hold for all. */
+static void script(struct tl_db *db, const char *sql)
+{
+    struct postgres *pg = (struct postgres *)db;
+    char *theirs = tl_pg_sql(pg->schema, pg->in_transaction ? "" : pg->settings, sql);
+
+    execute(pg, theirs);
     tl_mem_free(theirs);
 }
 
@@ -301,7 +313,7 @@ static uint8_t digit(char hex)
     return (uint8_t)(hex <= '9' ? hex - '0' : hex - 'a' + 10);
 }
 
-/* `\x0a1b` as bytes, behind those that other cells have in `room`. */
+/* `\x0a1b` (the settings ask for hex) as bytes, behind those that other cells have in `room`. */
 static struct tl_cell blob(uint8_t *room, const char *hex, size_t len)
 {
     len = len < 2 ? 0 : len / 2 - 1;
@@ -378,160 +390,100 @@ static bool show(struct postgres *pg, PGresult *rows, const struct tl_db_visitor
     return more;
 }
 
-/* An answer of any length comes a part at a time, out of a cursor, which needs a transaction. */
-static bool declare(struct postgres *pg, const struct tl_db_question *question, const char *cursor)
+static PGresult *fetch(struct postgres *pg, unsigned cursor)
+{
+    char text[64];
+
+    (void)snprintf(text, sizeof text, "FETCH " FETCH " FROM tally%u", cursor);
+    send_text(pg, text);
+    return answers(pg);
+}
+
+/* An answer of any length comes a part at a time, out of a cursor; gives the first part. */
+static PGresult *declare(struct postgres *pg, const struct tl_db_question *question,
+                         unsigned cursor)
 {
     char before[64];
-    char *theirs;
-    struct values values;
 
-    (void)snprintf(before, sizeof before, "DECLARE %s NO SCROLL CURSOR FOR ", cursor);
-    theirs = in_their_words(before, question->sql);
-    set_values(&values, question);
-    if (!pg->in_transaction && pg->cursors == 0)
-        sent(pg, PQsendQueryParams(pg->server, "BEGIN", 0, NULL, NULL, NULL, NULL, 0));
-    if (pg->db.status == TL_OK)
-        sent(pg, PQsendQueryParams(pg->server, theirs, (int)question->count, NULL, values.value,
-                                   values.len, values.binary, 0));
-    tl_mem_free(theirs);
-    return pg->db.status == TL_OK;
+    (void)snprintf(before, sizeof before, "DECLARE tally%u NO SCROLL CURSOR FOR ", cursor);
+    send_question(pg, before, question);
+    return fetch(pg, cursor);
 }
 
-static PGresult *fetch(struct postgres *pg, const char *cursor)
+/* Shows `rows`, which it frees, and the parts after them. */
+static void show_parts(struct postgres *pg, PGresult *rows, unsigned cursor,
+                       const struct tl_db_visitor *visitor)
 {
-    char text[64];
+    while (rows != NULL) {
+        bool full = PQntuples(rows) == FETCH_ROWS;
 
-    (void)snprintf(text, sizeof text, "FETCH " FETCH " FROM %s", cursor);
-    if (PQsendQueryParams(pg->server, text, 0, NULL, NULL, NULL, NULL, 0) != 1)
-        fail(pg, NULL);
-    return pg->db.status == TL_OK ? answers(pg) : NULL;
+        rows = show(pg, rows, visitor) && full ? fetch(pg, cursor) : NULL;
+    }
 }
 
-/* True: there were few. */
-static bool walk(struct postgres *pg, const struct tl_db_question *question,
+static void walk(struct postgres *pg, const struct tl_db_question *question,
                  const struct tl_db_visitor *visitor)
 {
-    char cursor[24];
+    unsigned cursor = pg->cursors++;
     char text[64];
-    int parts = 0;
-    int count = FETCH_ROWS;
-    bool more;
 
-    (void)snprintf(cursor, sizeof cursor, "tally%u", pg->cursors);
-    more = declare(pg, question, cursor);
-    pg->cursors++;
-    for (; more && count == FETCH_ROWS; parts++) {
-        PGresult *rows = fetch(pg, cursor);
-
-        count = rows == NULL ? 0 : PQntuples(rows);
-        more = show(pg, rows, visitor);
-    }
+    show_parts(pg, declare(pg, question, cursor), cursor, visitor);
     pg->cursors--;
-    (void)snprintf(text, sizeof text, "CLOSE %s", cursor);
-    if (!pg->in_transaction && pg->cursors == 0)
-        (void)snprintf(text, sizeof text, "COMMIT");
+    (void)snprintf(text, sizeof text, "CLOSE tally%u", cursor);
+    send_text(pg, text);
+}
+
+/* A visitor may wait for a node or a pipe.  So the transaction ends before the first row is shown,
+ * and a long answer waits in a temporary file. */
+static void walk_afterwards(struct postgres *pg, const struct tl_db_question *question,
+                            const struct tl_db_visitor *visitor)
+{
+    struct tl_db_spool spool = {.owner = &pg->db};
+    PGresult *rows;
+
+    enter(pg);
+    rows = declare(pg, question, 0);
+    if (rows != NULL && PQntuples(rows) == FETCH_ROWS) {
+        show_parts(pg, rows, 0, &(struct tl_db_visitor){tl_db_spool_add, &spool});
+        rows = NULL;
+    }
+    send_text(pg, "COMMIT");
+    rollback(&pg->db); /* reads the answer; undoes only what failed */
     if (pg->db.status == TL_OK)
-        sent(pg, PQsendQueryParams(pg->server, text, 0, NULL, NULL, NULL, NULL, 0));
-    return parts <= 1 && count < FETCH_ROWS;
+        (void)show(pg, rows, visitor);
+    else
+        PQclear(rows);
+    tl_db_spool_show(&spool, visitor);
 }
 
 static void each(struct tl_db *db, const struct tl_db_question *question,
                  const struct tl_db_visitor *visitor)
 {
     struct postgres *pg = (struct postgres *)db;
-    char name[24];
-    size_t at = known(pg, question->sql, name);
 
-    if (db->status != TL_OK)
-        return;
-    if (pg->statement[at].few)
+    if (question->few)
         (void)show(pg, ask(pg, question), visitor);
+    else if (pg->in_transaction)
+        walk(pg, question, visitor);
     else
-        pg->statement[at].few = walk(pg, question, visitor);
+        walk_afterwards(pg, question, visitor);
 }
 
 /* ---- whole tables ---- */
 
-/* A line of COPY's text format. */
-struct line {
+struct copying {
     struct postgres *pg;
-    char *text;
-    size_t len;
-    size_t cap;
+    struct tl_pg_line line;
 };
-
-static char *room_for(struct line *line, size_t more)
-{
-    line->text = tl_mem_grow(line->text, &line->cap, line->len + more, 1);
-    return line->text + line->len;
-}
-
-/* How a letter is written behind a backslash; 0: as it is. */
-static char escaped(uint8_t letter)
-{
-    switch (letter) {
-    case '\\':
-        return '\\';
-    case '\n':
-        return 'n';
-    case '\r':
-        return 'r';
-    case '\t':
-        return 't';
-    default:
-        return 0;
-    }
-}
-
-static void add_text(struct line *line, struct tl_bytes text)
-{
-    char *at = room_for(line, 2 * text.len);
-
-    for (size_t i = 0; i < text.len; i++) {
-        char other = escaped(text.ptr[i]);
-
-        if (other != 0)
-            *at++ = '\\';
-        *at++ = other != 0 ? other : (char)text.ptr[i];
-    }
-    line->len = (size_t)(at - line->text);
-}
-
-static void add_cell(struct line *line, const struct tl_cell *cell)
-{
-    char *at = room_for(line, 2 * cell->bytes.len + 32);
-
-    switch (cell->kind) {
-    case TL_CELL_NONE:
-        line->len += (size_t)snprintf(at, 32, "\\N");
-        break;
-    case TL_CELL_INT:
-        line->len += (size_t)snprintf(at, 32, "%" PRId64, cell->number);
-        break;
-    case TL_CELL_TEXT:
-        add_text(line, cell->bytes);
-        break;
-    case TL_CELL_BLOB:
-        line->len += (size_t)snprintf(at, 32, "\\\\x");
-        tl_hex(line->text + line->len, cell->bytes);
-        line->len += 2 * cell->bytes.len;
-        break;
-    }
-}
 
 static bool copy_row(void *host, const struct tl_db_row *row)
 {
-    struct line *line = host;
+    struct copying *copying = host;
 
-    line->len = 0;
-    for (size_t i = 0; i < row->count; i++) {
-        add_cell(line, &row->cell[i]);
-        *room_for(line, 1) = i + 1 == row->count ? '\n' : '\t';
-        line->len++;
-    }
-    if (PQputCopyData(line->pg->server, line->text, (int)line->len) != 1)
-        fail(line->pg, NULL);
-    return line->pg->db.status == TL_OK;
+    tl_pg_line_set(&copying->line, row);
+    if (PQputCopyData(copying->pg->server, copying->line.text, (int)copying->line.len) != 1)
+        fail(copying->pg, NULL);
+    return copying->pg->db.status == TL_OK;
 }
 
 static void end_copy(struct postgres *pg, bool whole)
@@ -547,24 +499,10 @@ static void end_copy(struct postgres *pg, bool whole)
     }
 }
 
-/* Rows that come in any order are sorted into an index at once, not one by one. */
-#define INDEXES                                                                                    \
-    " FROM pg_indexes WHERE schemaname = current_schema() AND tablename = '%s'"                    \
-    " AND indexdef NOT LIKE 'CREATE UNIQUE%%'"
-static const char drop_indexes[] =
-    "DO $$ DECLARE one text; BEGIN"
-    " PERFORM set_config('tallystick.indexes', coalesce(string_agg(indexdef, ';'), ''), "
-    "true)" INDEXES "; FOR one IN SELECT indexname" INDEXES
-    " LOOP EXECUTE format('DROP INDEX %%I', one); END LOOP;"
-    " END $$";
-static const char make_indexes[] = "DO $$ BEGIN IF current_setting('tallystick.indexes') <> '' THEN"
-                                   " EXECUTE current_setting('tallystick.indexes'); END IF; END $$;"
-                                   "ANALYZE "; /* so that questions are planned well */
-
 /* Columns stand in the same order: both were made by the same statements. */
 static void copy(struct postgres *pg, struct tl_db *from, const char *table)
 {
-    struct line line = {.pg = pg};
+    struct copying copying = {.pg = pg};
     char text[128];
     PGresult *result;
 
@@ -572,30 +510,47 @@ static void copy(struct postgres *pg, struct tl_db *from, const char *table)
     result = PQexec(pg->server, text);
     if (PQresultStatus(result) == PGRES_COPY_IN) {
         (void)snprintf(text, sizeof text, "SELECT * FROM \"%s\"", table);
-        tl_db_each(from, text, NULL, 0, &(struct tl_db_visitor){copy_row, &line});
+        tl_db_each(from, text, NULL, 0, &(struct tl_db_visitor){copy_row, &copying});
         end_copy(pg, tl_db_status(from, NULL) == TL_OK);
-        tl_mem_free(line.text);
+        tl_mem_free(copying.line.text);
     } else {
         fail(pg, result);
     }
     PQclear(result);
 }
 
+static bool run_row(void *host, const struct tl_db_row *row)
+{
+    tl_db_script(host, (const char *)row->cell[0].bytes.ptr);
+    return true;
+}
+
+/* Rows that come in any order are sorted into an index at once, not one by one.  Only the indexes
+ * that `from` has: any other is a user's. */
+#define INDEXES " FROM sqlite_master WHERE type = 'index' AND sql IS NOT NULL AND tbl_name = ?"
+
 static void fill(struct tl_db *db, struct tl_db *from, const char *table)
 {
     struct postgres *pg = (struct postgres *)db;
-    char text[1024];
+    const struct tl_cell name = tl_cell_text(table);
+    const struct tl_db_visitor each_run = {run_row, db};
+    char text[128];
 
-    (void)snprintf(text, sizeof text, drop_indexes, table, table);
-    script(db, text);
-    if (db->status != TL_OK || PQexitPipelineMode(pg->server) != 1)
+    TL_CHECK(pg->in_transaction);
+    tl_db_each(from, "SELECT 'DROP INDEX IF EXISTS ' || name" INDEXES, &name, 1, &each_run);
+    PQclear(answers(pg));
+    forget_unnamed(pg);
+    if (db->status != TL_OK)
         return;
-    copy(pg, from, table);
+    if (PQexitPipelineMode(pg->server) == 1)
+        copy(pg, from, table);
+    else
+        fail(pg, NULL);
     if (PQenterPipelineMode(pg->server) != 1)
         fail(pg, NULL);
-    (void)snprintf(text, sizeof text, "%s\"%s\"", make_indexes, table);
-    if (db->status == TL_OK)
-        script(db, text);
+    tl_db_each(from, "SELECT sql" INDEXES, &name, 1, &each_run);
+    (void)snprintf(text, sizeof text, "ANALYZE \"%s\"", table); /* for good plans */
+    tl_db_script(db, text);
 }
 
 /* ---- opening ---- */
@@ -604,21 +559,51 @@ static void close_connection(struct tl_db *db)
 {
     struct postgres *pg = (struct postgres *)db;
 
-    for (size_t i = 0; i < pg->statements; i++)
-        tl_mem_free(pg->statement[i].text);
+    tl_mem_free(pg->schema);
+    tl_mem_free(pg->settings);
+    tl_mem_free(pg->unnamed);
     PQfinish(pg->server);
     tl_mem_free(pg);
 }
 
-#define BEGIN                                                                                      \
-    "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE;"                                             \
-    "SELECT pg_advisory_xact_lock(hashtext('tallystick ' || current_setting('search_path')))"
+#define LOCK "SELECT pg_advisory_xact_lock(hashtext('tallystick ' || OUR_SCHEMA));"
 
-/* Tables that were empty when a statement was planned are not read whole later. */
+/* Tables that were empty when they were last analyzed are not read whole. */
 static void begin_writing(struct tl_db *db)
 {
-    script(db, BEGIN "; SET LOCAL enable_seqscan = off");
+    struct postgres *pg = (struct postgres *)db;
+
+    execute(pg, "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
+    send_text(pg, pg->settings);
+    tl_db_script(db, LOCK "SET LOCAL enable_seqscan = off");
 }
+
+static void reconnect(struct tl_db *db)
+{
+    struct postgres *pg = (struct postgres *)db;
+
+    if (PQstatus(pg->server) == CONNECTION_OK)
+        return;
+    PQreset(pg->server);
+    if (PQstatus(pg->server) != CONNECTION_OK || PQenterPipelineMode(pg->server) != 1)
+        fail(pg, NULL);
+}
+
+/* Tables must not land in the next schema of the path, which is pg_temp. */
+static void make(struct tl_db *db)
+{
+    begin_writing(db);
+    tl_db_few(db,
+              "SELECT 'CREATE SCHEMA ' || quote_ident(OUR_SCHEMA) WHERE NOT EXISTS (SELECT FROM"
+              " pg_namespace WHERE nspname = OUR_SCHEMA)",
+              NULL, 0, &(struct tl_db_visitor){run_row, db});
+    if (tl_db_number(db, "SELECT current_schema() = OUR_SCHEMA", NULL, 0, 0) != 1)
+        tl_db_fail(db, TL_ERR_DENIED, "permission denied for its schema: grant USAGE and CREATE");
+    tl_db_script(db, "COMMIT");
+}
+
+#define OURS                                                                                       \
+    " FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = OUR_SCHEMA"
 
 static const struct tl_db_library library = {
     .script = script,
@@ -627,29 +612,27 @@ static const struct tl_db_library library = {
     .each = each,
     .close = close_connection,
     .begin = begin_writing,
-    .make = BEGIN ";"
-                  "DO $$ BEGIN IF current_schema() IS NULL THEN"
-                  " EXECUTE 'CREATE SCHEMA ' || current_setting('search_path'); END IF; END $$;"
-                  "COMMIT",
-    .how_many = "SELECT count(*) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-                " WHERE n.nspname = current_schema()",
-    .is_there = "SELECT count(*) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-                " WHERE n.nspname = current_schema() AND c.relname = ?",
-    .views = "SELECT c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-             " WHERE n.nspname = current_schema() AND c.relkind = 'v' ORDER BY c.relname",
-    .tables = "SELECT c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-              " WHERE n.nspname = current_schema() AND c.relkind = 'r' ORDER BY c.relname",
+    .rollback = rollback,
+    .reconnect = reconnect,
+    .make = make,
+    .how_many = "SELECT count(*)" OURS,
+    .is_there = "SELECT count(*)" OURS " AND c.relname = ?",
+    .views = "SELECT c.relname" OURS " AND c.relkind = 'v' ORDER BY c.relname",
+    .tables = "SELECT c.relname" OURS " AND c.relkind = 'r' ORDER BY c.relname",
+    .cascades =
+        "SELECT CAST(conrelid AS regclass) FROM pg_constraint WHERE contype = 'f' AND"
+        " confdeltype IN ('c', 'n', 'd') AND confrelid IN (SELECT c.oid" OURS " AND c.relname = ?)",
+    .keyless = "REPLICA IDENTITY FULL",
     .fill = fill};
 
 /* Nobody waits for the disk (db.h), nor for ever for another program, nor that one for us should
- * this machine be gone in the middle.  The schema: what the connection string's options ask for,
- * not what the server has for everybody. */
-static const char session[] =
-    "SET synchronous_commit = off; SET lock_timeout = '60s';"
-    "SET idle_in_transaction_session_timeout = '10min'; SET jit = off;"
-    "SELECT set_config('search_path', quote_ident(CASE source WHEN 'client'"
-    " THEN (parse_ident(split_part(setting, ',', 1)))[1] ELSE 'tallystick' END), false)"
-    " FROM pg_settings WHERE name = 'search_path'";
+ * this machine be gone in the middle.  pg_temp comes last, or the temporary tables that another
+ * program left on a pooled connection would hide ours. */
+#define SETTINGS                                                                                   \
+    "SELECT set_config('search_path', quote_ident(OUR_SCHEMA) || ', pg_temp', true),"              \
+    " set_config('bytea_output', 'hex', true), set_config('synchronous_commit', 'off', true),"     \
+    " set_config('lock_timeout', '60s', true), set_config('jit', 'off', true),"                    \
+    " set_config('idle_in_transaction_session_timeout', '10min', true);"
 
 static void silent(void *host, const char *text)
 {
@@ -670,43 +653,81 @@ static bool keeps_every_letter(struct postgres *pg)
     return false;
 }
 
-static bool is_readable(const char *connection)
+/* Connects with what the connection string gives, less its search_path.  Of two values for a key
+ * the later counts. */
+static void connect_with(struct postgres *pg, PQconninfoOption *given, char *schema)
 {
-    PQconninfoOption *options = PQconninfoParse(connection, NULL);
+    size_t count = 0;
+    const char **keys;
+    const char **values;
 
-    PQconninfoFree(options);
-    return options != NULL;
+    while (given[count].keyword != NULL)
+        count++;
+    keys = tl_mem_new(count + 4u, sizeof *keys);
+    values = tl_mem_new(count + 4u, sizeof *values);
+    keys[0] = "connect_timeout";
+    values[0] = "30";
+    for (size_t i = 0; i < count; i++) {
+        if (given[i].val != NULL && strcmp(given[i].keyword, "options") == 0)
+            pg->db.status = tl_db_schema_take(given[i].val, schema, &pg->db.why);
+        keys[i + 1] = given[i].keyword;
+        values[i + 1] = given[i].val;
+    }
+    keys[count + 1] = "fallback_application_name";
+    values[count + 1] = "tally";
+    keys[count + 2] = "client_encoding";
+    values[count + 2] = "UTF8";
+    if (pg->db.status == TL_OK)
+        pg->server = PQconnectdbParams(keys, values, 0);
+    tl_mem_free((void *)keys);
+    tl_mem_free((void *)values);
+}
+
+/* PGOPTIONS or a service file may name it too.  What the server has for everybody does not count.
+ */
+static void find_schema(struct postgres *pg, char *schema)
+{
+    const char *used = PQoptions(pg->server);
+
+    if (schema[0] == '\0' && used != NULL) {
+        char *options = tl_mem_copy(used, strlen(used));
+
+        pg->db.status = tl_db_schema_take(options, schema, &pg->db.why);
+        tl_mem_free(options);
+    }
+    pg->schema = tl_pg_literal(schema[0] == '\0' ? "tallystick" : schema);
+    pg->settings = tl_pg_sql(pg->schema, "", SETTINGS);
 }
 
 void tl_db_open_postgres(struct tl_db **out, const char *connection)
 {
-    /* What stands before the connection string gives way to it, what stands behind does not. */
-    static const char *const keys[] = {"connect_timeout", "dbname", "fallback_application_name",
-                                       "client_encoding", NULL};
-    const char *const values[] = {"30", connection, "tally", "UTF8", NULL};
+    PQconninfoOption *given = PQconninfoParse(connection, NULL);
     struct postgres *pg = tl_mem_new(1, sizeof *pg);
+    char schema[TL_DB_SCHEMA_MAX] = "";
 
     *out = &pg->db;
     pg->db.library = &library;
-    if (!is_readable(connection)) { /* libpq would say the string, password and all */
-        pg->db.status =
-            tl_why_set(&pg->db.why, TL_ERR_USAGE,
-                       "the connection string is not understood: write"
-                       " postgresql://user@host:port/database, or 'host=... dbname=...',"
-                       " and ./ before the name of a file");
+    if (given == NULL) { /* libpq would say the string, password and all */
+        tl_db_fail(&pg->db, TL_ERR_USAGE,
+                   "the connection string is not understood: write"
+                   " postgresql://user@host:port/database, or 'host=... dbname=...',"
+                   " and ./ before the name of a file");
         return;
     }
-    pg->server = PQconnectdbParams(keys, values, 1);
+    connect_with(pg, given, schema);
+    PQconninfoFree(given);
     if (PQstatus(pg->server) != CONNECTION_OK) {
         char said[TL_WHY_MAX];
 
         one_line(said, sizeof said, PQerrorMessage(pg->server));
-        pg->db.status = tl_why_set(&pg->db.why, TL_ERR_UNREACHABLE, "%s", said);
+        tl_db_fail(&pg->db, TL_ERR_UNREACHABLE, "%s", said);
         return;
     }
     (void)PQsetNoticeProcessor(pg->server, silent, NULL);
-    if (PQenterPipelineMode(pg->server) == 1 && keeps_every_letter(pg))
-        tl_db_script(&pg->db, session);
+    if (PQenterPipelineMode(pg->server) != 1)
+        fail(pg, NULL);
+    else if (keeps_every_letter(pg))
+        find_schema(pg, schema);
 }
 
 void tl_db_postgres_title(char *out, size_t cap, const char *connection)

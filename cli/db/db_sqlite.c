@@ -3,6 +3,8 @@
 
 #include "base/mem.h"
 
+#include "tl/check.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <sqlite3.h>
@@ -12,14 +14,20 @@
 /* For another program that is writing, to end its transaction. */
 #define BUSY_MS 60000
 
+/* Compiled statements that are kept; the one unused for longest gives way. */
+#define STATEMENTS_MAX 128u
+
+struct statement {
+    const char *sql; /* known by its address and its text */
+    sqlite3_stmt *compiled;
+    uint64_t used; /* `uses` when it last was; 0: the place is free */
+};
+
 struct sqlite {
     struct tl_db db; /* first: the two are one */
     sqlite3 *handle;
-    struct {
-        const char *sql;
-        sqlite3_stmt *compiled;
-    } statement[TL_DB_STATEMENTS_MAX];
-    size_t statements;
+    struct statement statement[STATEMENTS_MAX];
+    uint64_t uses;
 };
 
 /* ---- failing ---- */
@@ -61,26 +69,35 @@ static void script(struct tl_db *db, const char *sql)
     (void)failed(lite, sqlite3_exec(lite->handle, sql, NULL, NULL, NULL));
 }
 
+/* A statement whose rows a visitor is reading is neither given out again nor evicted. */
+static struct statement *place_for(struct sqlite *lite, const char *sql)
+{
+    struct statement *oldest = NULL;
+
+    for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++)
+        if (at->sql == sql && sqlite3_stmt_busy(at->compiled) == 0 &&
+            strcmp(sqlite3_sql(at->compiled), sql) == 0)
+            return at;
+    for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++)
+        if (sqlite3_stmt_busy(at->compiled) == 0 && (oldest == NULL || at->used < oldest->used))
+            oldest = at;
+    TL_CHECK(oldest != NULL); /* visitors nest a few deep */
+    (void)sqlite3_finalize(oldest->compiled);
+    *oldest = (struct statement){.sql = NULL};
+    return oldest;
+}
+
 static sqlite3_stmt *compiled(struct sqlite *lite, const char *sql)
 {
-    sqlite3_stmt *statement = NULL;
+    struct statement *place = place_for(lite, sql);
 
-    for (size_t i = 0; i < lite->statements; i++) {
-        sqlite3_stmt *found = lite->statement[i].compiled;
-
-        if (lite->statement[i].sql == sql && strcmp(sqlite3_sql(found), sql) == 0)
-            return found;
-    }
-    if (lite->statements == TL_DB_STATEMENTS_MAX) {
-        lite->db.status = tl_why_set(&lite->db.why, TL_ERR_LIMIT, "too many statements");
+    if (place->compiled == NULL &&
+        failed(lite, sqlite3_prepare_v3(lite->handle, sql, -1, SQLITE_PREPARE_PERSISTENT,
+                                        &place->compiled, NULL)))
         return NULL;
-    }
-    if (failed(lite, sqlite3_prepare_v3(lite->handle, sql, -1, SQLITE_PREPARE_PERSISTENT,
-                                        &statement, NULL)))
-        return NULL;
-    lite->statement[lite->statements].sql = sql;
-    lite->statement[lite->statements++].compiled = statement;
-    return statement;
+    place->sql = sql;
+    place->used = ++lite->uses;
+    return place->compiled;
 }
 
 static int bind(sqlite3_stmt *statement, int at, const struct tl_cell *cell)
@@ -172,7 +189,8 @@ static void each(struct tl_db *db, const struct tl_db_question *question,
 
     if (statement == NULL)
         return;
-    while ((code = sqlite3_step(statement)) == SQLITE_ROW && show(statement, visitor))
+    while ((code = sqlite3_step(statement)) == SQLITE_ROW && show(statement, visitor) &&
+           db->status == TL_OK)
         ;
     end(lite, statement, code);
 }
@@ -208,16 +226,29 @@ static void begin_writing(struct tl_db *db)
     (void)failed(lite, code);
 }
 
+static void rollback(struct tl_db *db)
+{
+    struct sqlite *lite = (struct sqlite *)db;
+
+    if (sqlite3_get_autocommit(lite->handle) == 0)
+        script(db, "ROLLBACK");
+}
+
 /* ---- opening ---- */
 
 static void close_file(struct tl_db *db)
 {
     struct sqlite *lite = (struct sqlite *)db;
 
-    for (size_t i = 0; i < lite->statements; i++)
+    for (size_t i = 0; i < STATEMENTS_MAX; i++)
         (void)sqlite3_finalize(lite->statement[i].compiled);
     (void)sqlite3_close(lite->handle);
     tl_mem_free(lite);
+}
+
+static void make(struct tl_db *db)
+{
+    script(db, "PRAGMA journal_mode = WAL"); /* others read while it is written */
 }
 
 static const struct tl_db_library library = {
@@ -227,7 +258,8 @@ static const struct tl_db_library library = {
     .each = each,
     .close = close_file,
     .begin = begin_writing,
-    .make = "PRAGMA journal_mode = WAL", /* others read while it is written */
+    .rollback = rollback,
+    .make = make,
     /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
      * read and written again and again. */
     .much = "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 16384",

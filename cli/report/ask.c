@@ -12,38 +12,32 @@
 
 /* ---- what is asked ---- */
 
-/* All views are made again for this connection alone, over the days that were asked for: what
- * `asked` says is the one thing in which they differ (figures.sql). */
-static void ask_days(struct tl_db *db, const struct tl_report_call *call)
+/* Puts the views of figures.sql before a question, as common table expressions that hide them.
+ * `asked` alone differs: its two days are the statement's first values.  To be freed. */
+static char *over_days(const char *sql)
 {
     static const char make[] = "CREATE VIEW ";
-    char since[11];
-    char until[11];
     char *text = NULL;
     size_t len = 0;
     FILE *to = open_memstream(&text, &len);
-    const char *at = strstr(tl_book_figures, make);
 
     if (to == NULL)
         tl_mem_out();
-    tl_date_text(since, call->has_since ? call->since : TL_DATE_MIN);
-    tl_date_text(until, call->has_until ? call->until : TL_DATE_MAX);
-    while (at != NULL) {
+    (void)fputs("WITH asked AS NOT MATERIALIZED (SELECT CAST(? AS TEXT) AS since,"
+                " CAST(? AS TEXT) AS until)",
+                to);
+    for (const char *at = strstr(tl_book_figures, make); at != NULL; at = strstr(at + 1, make)) {
         const char *name = at + strlen(make);
-        const char *next = strstr(name, make);
-        int rest = next == NULL ? (int)strlen(name) : (int)(next - name);
+        const char *query = strstr(name, " AS ") + strlen(" AS ");
 
-        if (strncmp(name, "asked ", 6) == 0)
-            (void)fprintf(to, "CREATE TEMP VIEW asked AS SELECT '%s' AS since, '%s' AS until;",
-                          since, until);
-        else
-            (void)fprintf(to, "CREATE TEMP VIEW %.*s", rest, name);
-        at = next;
+        if (strncmp(name, "asked ", 6) != 0)
+            (void)fprintf(to, ", %.*sNOT MATERIALIZED (%.*s)", (int)(query - name), name,
+                          (int)strcspn(query, ";"), query);
     }
+    (void)fprintf(to, " %s", sql);
     if (fclose(to) != 0)
         tl_mem_out();
-    tl_db_script(db, text);
-    free(text);
+    return text;
 }
 
 /* The last day of --within. */
@@ -51,6 +45,28 @@ static int32_t within(const struct tl_report_call *call, int32_t closed_on)
 {
     return call->within_days < TL_DATE_MAX - closed_on ? closed_on + (int32_t)call->within_days
                                                        : TL_DATE_MAX;
+}
+
+static void ask(const struct tl_report_call *call, const struct tl_question *question,
+                struct tl_casebook *book, const struct tl_db_visitor *visitor)
+{
+    size_t own = question->within ? 1 : 0;
+    char day[3][11];
+    struct tl_cell cells[3];
+    char *sql;
+
+    tl_date_text(day[0], call->has_since ? call->since : TL_DATE_MIN);
+    tl_date_text(day[1], call->has_until ? call->until : TL_DATE_MAX);
+    tl_date_text(day[2], within(call, book->closed_on));
+    for (size_t i = 0; i < 3; i++)
+        cells[i] = tl_cell_text(day[i]);
+    if (!call->has_since && !call->has_until) {
+        tl_db_each(book->db, question->sql, &cells[2], own, visitor);
+        return;
+    }
+    sql = over_days(question->sql);
+    tl_db_each(book->db, sql, cells, 2 + own, visitor);
+    free(sql);
 }
 
 static const struct tl_question *question_by(const struct tl_report *report, const char *by)
@@ -160,20 +176,14 @@ enum tl_status tl_report_ask(const struct tl_report_call *call, const struct tl_
 {
     const struct tl_question *question = question_by(report, call->by);
     struct answer *answer;
-    char last[11];
-    struct tl_cell cell;
     enum tl_status status;
 
     if (question == NULL)
         return TL_ERR_USAGE;
-    if (call->has_since || call->has_until)
-        ask_days(book->db, call);
-    tl_date_text(last, within(call, book->closed_on));
-    cell = tl_cell_text(last);
+    tl_db_reset(book->db);
     answer = tl_mem_new(1, sizeof *answer);
     *answer = (struct answer){.report = report, .out = out, .book = book};
-    tl_db_each(book->db, question->sql, &cell, question->within ? 1 : 0,
-               &(struct tl_db_visitor){add_row, answer});
+    ask(call, question, book, &(struct tl_db_visitor){add_row, answer});
     status = end(answer, book);
     tl_mem_free(answer);
     return status;

@@ -26,10 +26,10 @@ static bool take_account(void *context, struct tl_bytes key, struct tl_bytes val
     (void)key;
     balances->account = tl_mem_grow(balances->account, &balances->account_cap,
                                     balances->accounts + 1u, sizeof *balances->account);
-    if (tl_record_decode(&tl_account_record, &balances->account[balances->accounts], value) ==
-        TL_OK)
-        balances->accounts++;
-    return true;
+    balances->unreadable =
+        tl_record_decode(&tl_account_record, &balances->account[balances->accounts++], value) !=
+        TL_OK;
+    return !balances->unreadable;
 }
 
 static bool take_statement(void *context, struct tl_bytes key, struct tl_bytes value)
@@ -37,8 +37,9 @@ static bool take_statement(void *context, struct tl_bytes key, struct tl_bytes v
     struct tl_balances *balances = context;
     struct tl_month *to;
 
-    if (key.len != 10)
-        return true;
+    balances->unreadable = key.len != 10;
+    if (balances->unreadable)
+        return false;
     balances->statement = tl_mem_grow(balances->statement, &balances->statement_cap,
                                       balances->statements + 1u, sizeof *balances->statement);
     to = &balances->statement[balances->statements];
@@ -47,17 +48,19 @@ static bool take_statement(void *context, struct tl_bytes key, struct tl_bytes v
                             .owner = key.ptr[4],
                             .mode = (enum tl_remit_mode)key.ptr[5],
                             .period = tl_get_u32be(key.ptr + 6)};
-    if (tl_record_decode(&tl_statement_record, &to->sums, value) == TL_OK)
-        balances->statements++;
-    return true;
+    balances->statements++;
+    balances->unreadable = tl_record_decode(&tl_statement_record, &to->sums, value) != TL_OK;
+    return !balances->unreadable;
 }
 
 static enum tl_status scan(struct tl_overlay *state, uint8_t prefix, tl_overlay_visit *visit,
                            struct tl_balances *balances)
 {
     const uint8_t to = (uint8_t)(prefix + 1u);
+    enum tl_status status =
+        tl_overlay_scan(state, tl_bytes(&prefix, 1), tl_bytes(&to, 1), visit, balances);
 
-    return tl_overlay_scan(state, tl_bytes(&prefix, 1), tl_bytes(&to, 1), visit, balances);
+    return status == TL_OK && balances->unreadable ? TL_ERR_ENCODING : status;
 }
 
 static enum tl_status genesis_copy(struct tl_balances *balances,

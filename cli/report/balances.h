@@ -30,6 +30,7 @@ struct tl_balances {
     struct tl_month *statement; /* by currency, receiver, owner, mode, month */
     size_t statements;
     size_t statement_cap;
+    bool unreadable; /* a record did not decode, and the read failed */
 };
 
 /* tl_balances_read walks the ledger the options name; it has said why on failure. */

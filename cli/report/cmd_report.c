@@ -157,9 +157,14 @@ static enum tl_status sees_others(struct tl_client *client, bool *all)
         (void)tl_fail(status, NULL, "cannot ask for the members: %s", why.text);
     else
         status = tl_ask(client, "ask for the accounts", &exchange);
-    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
-        *all = *all || (tl_record_decode(&tl_account_record, &account, pair.value) == TL_OK &&
-                        account.member != place);
+    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
+        status = tl_record_decode(&tl_account_record, &account, pair.value);
+        if (status == TL_OK)
+            *all = *all || account.member != place;
+        else
+            (void)tl_fail(status, "check that tally is as new as the node",
+                          "cannot decode an account from the node");
+    }
     return status;
 }
 

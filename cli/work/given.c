@@ -66,16 +66,21 @@ static bool look(void *host, const struct tl_db_row *row)
 bool tl_given_before(struct tl_given *given, const struct tl_due *due, enum tl_way way,
                      char reason[80])
 {
-    const struct tl_cell leaf = tl_cell_int((int64_t)due->leaf);
+    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf),
+                                    tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES))};
     struct asking asking = {given, way, reason};
 
     reason[0] = '\0';
-    tl_db_each(given->db,
-               "SELECT way, given_on FROM given g LEFT JOIN given_mark USING (reference, leaf)"
-               " WHERE leaf = ? AND result IS NULL AND written IS NOT 0 AND NOT EXISTS (SELECT 1"
-               " FROM given n WHERE n.leaf = g.leaf AND n.rowid > g.rowid AND n.result IS NOT NULL)"
-               " ORDER BY given_on DESC",
-               &leaf, 1, &(struct tl_db_visitor){look, &asking});
+    /* After a restore of an older backup the leaf may be another case's. */
+    tl_db_each(
+        given->db,
+        "WITH step AS (SELECT given.rowid AS place, way, given_on, result, written FROM given"
+        " LEFT JOIN given_mark USING (reference, leaf) WHERE leaf = ? AND (case_id IS NULL"
+        " OR case_id = ?))"
+        " SELECT way, given_on FROM step g WHERE result IS NULL AND written IS NOT 0 AND NOT"
+        " EXISTS (SELECT 1 FROM step n WHERE n.place > g.place AND n.result IS NOT NULL)"
+        " ORDER BY given_on DESC",
+        cells, 2, &(struct tl_db_visitor){look, &asking});
     return reason[0] != '\0';
 }
 

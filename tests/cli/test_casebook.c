@@ -1,10 +1,15 @@
-/* Records of cases in a book that several programs follow, each by a node of its own. */
+/* Records of cases in a book that several programs follow, each by a node of its own; records
+ * that do not decode; one handle for many reports. */
+#include "book/policies.h"
 #include "book/rows.h"
 #include "book/schema.h"
+#include "report/report.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -16,9 +21,7 @@ static struct tl_db *tables(void)
     struct tl_db *db;
 
     assert_int_equal(tl_db_open(&db, NULL, &why), TL_OK);
-    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
-        if ((*table)->tables != NULL)
-            tl_db_script(db, (*table)->tables);
+    tl_book_tables_make(db);
     return db;
 }
 
@@ -66,10 +69,98 @@ static void a_node_that_is_behind_takes_nothing_back(void **state)
     tl_db_close(db);
 }
 
+static void failed_with(struct tl_db *db, enum tl_status status, const char *named)
+{
+    struct tl_why why = {""};
+
+    assert_int_equal(tl_db_status(db, &why), status);
+    assert_non_null(strstr(why.text, named));
+    tl_db_reset(db);
+}
+
+static void what_does_not_decode_is_an_error(void **state)
+{
+    static struct tl_book_anew anew;
+    const struct tl_bytes junk = tl_bytes_str("junk");
+    struct tl_casebook book = {.db = tables()};
+    uint8_t bytes[256];
+    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
+    struct tl_list leaves = {TL_BYTES_NONE, 0};
+    struct tl_hash hash;
+
+    (void)state;
+    page(&book, 1, 5);
+    tl_book_put_case(&book, &(struct tl_case_item){id, junk});
+    failed_with(book.db, TL_ERR_ENCODING, "case ca5e");
+    holds(book.db, 1, 5);
+    tl_list_add(&leaves, &buf, &tl_feed_leaf_record,
+                &(struct tl_feed_leaf){.index = 7, .leaf = junk});
+    tl_book_put_page(&book, leaves, &anew);
+    failed_with(book.db, TL_ERR_ENCODING, "leaf 7");
+    tl_table_day.put(&book, &(struct tl_book_leaf){.index = 8, .stood = junk});
+    failed_with(book.db, TL_ERR_ENCODING, "leaf 8");
+    tl_policy_hash(&hash, junk);
+    assert_null(tl_book_policy(&book, &hash));
+    failed_with(book.db, TL_ERR_NOT_FOUND, "policy");
+    tl_book_policies_add(&book, junk);
+    assert_null(tl_book_policy(&book, &hash));
+    failed_with(book.db, TL_ERR_ENCODING, "policy");
+    tl_db_script(book.db, "UPDATE case_now SET record = x'00'");
+    assert_int_equal(tl_book_count(&book, NULL), TL_ERR_CORRUPT);
+    failed_with(book.db, TL_ERR_CORRUPT, "case ca5e");
+    tl_casebook_close(&book);
+}
+
+/* How many rows the report of violations prints for these days. */
+static int violations(struct tl_casebook *book, const struct tl_report_call *call)
+{
+    const struct tl_out out = {.format = TL_OUT_CSV};
+    FILE *file = tmpfile();
+    int before = dup(STDOUT_FILENO);
+    enum tl_status status;
+    int rows = -1;
+
+    assert_non_null(file);
+    (void)fflush(stdout);
+    assert_true(dup2(fileno(file), STDOUT_FILENO) >= 0);
+    status = tl_report_ask(call, &tl_report_violations, &out, book);
+    (void)fflush(stdout);
+    assert_true(dup2(before, STDOUT_FILENO) >= 0);
+    (void)close(before);
+    assert_int_equal(status, TL_OK);
+    rewind(file);
+    for (int letter = fgetc(file); letter != EOF; letter = fgetc(file))
+        rows += letter == '\n';
+    (void)fclose(file);
+    return rows;
+}
+
+static void a_date_range_is_for_one_report(void **state)
+{
+    struct tl_casebook book = {.db = tables()};
+
+    (void)state;
+    tl_db_script(book.db, "INSERT INTO violation (leaf, date, rule) VALUES (1, '1970-01-02', 'a'),"
+                          " (2, '1970-01-03', 'b'), (3, '1970-01-04', 'c')");
+    for (int32_t i = 0; i < 60; i++) {
+        int32_t day = i % 3 + 1;
+
+        assert_int_equal(
+            violations(&book, &(struct tl_report_call){.has_until = true, .until = day}), day);
+        assert_int_equal(
+            violations(&book, &(struct tl_report_call){.has_since = true, .since = day}), 4 - day);
+        tl_db_script(book.db, "SELECT * FROM none"); /* an operation that failed */
+        assert_int_equal(violations(&book, &(struct tl_report_call){.by = NULL}), 3);
+    }
+    tl_casebook_close(&book);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_node_that_is_behind_takes_nothing_back),
+        cmocka_unit_test(what_does_not_decode_is_an_error),
+        cmocka_unit_test(a_date_range_is_for_one_report),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

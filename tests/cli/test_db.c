@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "base/process_title.h"
 #include "db/db.h"
+#include "db/db_schema_name.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -108,6 +109,80 @@ static void a_statement_is_known_by_its_text(void **state)
     tl_db_close(db);
 }
 
+static void a_failure_ends_with_its_operation(void **state)
+{
+    struct tl_db *db = with_table();
+
+    (void)state;
+    for (int64_t i = 0; i < 200; i++) {
+        tl_db_begin(db);
+        tl_db_script(db, "INSERT INTO one VALUES (1); INSERT INTO none VALUES (1)");
+        assert_int_equal(tl_db_status(db, NULL), TL_ERR_USAGE);
+        tl_db_reset(db);
+        tl_db_script(db, "INSERT INTO one VALUES (2)");
+        assert_int_equal(tl_db_number(db, "SELECT count(*) FROM one", NULL, 0, -1), i + 1);
+    }
+    tl_db_close(db);
+}
+
+struct visits {
+    struct tl_db *db;
+    int64_t sum;
+};
+
+static bool ask_much(void *host, const struct tl_db_row *row)
+{
+    struct visits *visits = host;
+    char sql[32];
+
+    for (int i = 0; i < 1000; i++) {
+        (void)snprintf(sql, sizeof sql, "SELECT %d", i);
+        assert_int_equal(tl_db_number(visits->db, sql, NULL, 0, -1), i);
+    }
+    visits->sum += row->cell[0].number;
+    return true;
+}
+
+/* The statement whose rows are being read is the oldest, and stays. */
+static void statements_give_way(void **state)
+{
+    struct visits visits = {with_table(), 0};
+
+    (void)state;
+    tl_db_script(visits.db, "INSERT INTO one VALUES (1), (2), (4)");
+    tl_db_each(visits.db, "SELECT a FROM one", NULL, 0, &(struct tl_db_visitor){ask_much, &visits});
+    assert_int_equal(tl_db_status(visits.db, NULL), TL_OK);
+    assert_int_equal(visits.sum, 7);
+    tl_db_close(visits.db);
+}
+
+static void a_schema_is_read_from_the_options(void **state)
+{
+    /* Options, the schema (NULL: refused), what is left for the server. */
+    static const char *const cases[][3] = {
+        {"-csearch_path=Acme,public", "acme", ""},
+        {"-c jit=off -c search_path=\"My\\ \"\"B,\"\"\" -cx=1", "My \"B,\"", "-c jit=off -cx=1"},
+        {"--search-path=o'neil", "o'neil", ""},
+        {"-cjit=off -c", "", "-cjit=off -c"},
+        {"-csearch_path=\"open", NULL, NULL},
+        {"-csearch_path=two\\ words", NULL, NULL},
+        {"-csearch_path=", NULL, NULL}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char schema[TL_DB_SCHEMA_MAX] = "";
+        char options[128];
+
+        (void)snprintf(options, sizeof options, "%s", cases[i][0]);
+        assert_int_equal(tl_db_schema_take(options, schema, NULL),
+                         cases[i][1] == NULL ? TL_ERR_USAGE : TL_OK);
+        if (cases[i][1] == NULL)
+            continue;
+        assert_string_equal(schema, cases[i][1]);
+        assert_string_equal(options, cases[i][2]);
+    }
+}
+
 /* ---- two writers ---- */
 
 static int make_file(void **state)
@@ -208,6 +283,9 @@ int main(void)
         cmocka_unit_test(others_see_no_password),
         cmocka_unit_test(the_first_failure_stays),
         cmocka_unit_test(a_statement_is_known_by_its_text),
+        cmocka_unit_test(a_failure_ends_with_its_operation),
+        cmocka_unit_test(statements_give_way),
+        cmocka_unit_test(a_schema_is_read_from_the_options),
         cmocka_unit_test_setup_teardown(a_writer_that_is_stuck_is_told, make_file, remove_file),
         cmocka_unit_test_setup_teardown(a_writer_that_gets_on_is_waited_for, make_file,
                                         remove_file),

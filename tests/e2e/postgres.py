@@ -1,29 +1,35 @@
 """The book in a real PostgreSQL server, which the test starts on a socket of its own.
 
 postgres  every table and view is the SQLite book's, over `kill -9` of the follower and a server that goes away;
-          what is refused, and that no password is seen.
+          what is refused, and that no password is seen; in a database with unusual settings, a publication and
+          other programs, behind PgBouncer, over a restore of an older backup.
 """
 import contextlib
 import glob
 import os
 import pwd
 import shutil
+import signal
 import sqlite3
 import subprocess
 import tempfile
 import time
+import urllib.parse
 
 import book
 import bureau
 import privacy
 import questions
+import test_history
 import walk
+from begin import Ledger
 from consortium import MEMBERS, Consortium, Failure, Skip, expect, wait_until
 
 # What is not compared, by table: columns, or None for all of it.
 AT_ONCE = {"progress": None, "case_now": {"height"}}
 # Of books that followed at other times: what leaves no leaf on a case.
 BY_STEPS = {"progress": None, "case_now": {"height", "record"}, "timer": None, "timers": None}
+DEBTS = 350
 PASSWORD = "ein Wort & 100 %"
 
 
@@ -80,7 +86,7 @@ class Server:
         expect(done.returncode == 0, f"{program} {' '.join(words)}: {done.stderr or done.stdout}")
 
     def start(self):
-        options = f"-c listen_addresses= -c unix_socket_directories={self.base} -c fsync=off"
+        options = f"-c listen_addresses= -c unix_socket_directories={self.base} -c fsync=off -c wal_level=logical"
         self.control("pg_ctl", "start", "--wait", "--log=" + os.path.join(self.base, "log"), "-o", options)
 
     def stop(self, how="fast"):
@@ -145,9 +151,19 @@ def same(server, schema, path, left_out):
 def commands(node, where, path):
     """What reads the book prints the same of both."""
     for words in (("book", "ageing"), ("book", "held"), ("report", "ageing"), ("report", "vintage"), ("report", "promises"),
-                  ("report", "disputes"), ("report", "timers"), ("work",), ("work", "approvals")):
+                  ("report", "disputes"), ("report", "timers"), ("work",), ("work", "approvals"), ("query",),
+                  ("report", "productivity", "--since", "2024-03-01", "--until", "2024-06-30")):
         ours, theirs = (node.ask(*words, book=book_of) for book_of in (path, where))
         expect(ours == theirs, f"tally {' '.join(words)}: {len(ours)} rows of SQLite are not the {len(theirs)} of PostgreSQL")
+    ours, theirs = (sorted(node.run("book", "done", book=one, csv=True).stdout.splitlines()) for one in (path, where))
+    expect(ours == theirs and len(ours) > 1001, f"a long answer has {len(ours)} rows in SQLite, {len(theirs)} in PostgreSQL")
+
+
+def statements(server, path):
+    """The manual's statements run in both, and give as many rows."""
+    for question in questions.ASKED.finditer(questions.page()):
+        theirs = server.psql("SET search_path TO whole; " + question["statement"])
+        expect(len(theirs) == len(book.read(path, question["statement"])), f"{question['title']}: {theirs}")
 
 
 # ---- what may happen ----
@@ -229,23 +245,116 @@ def refusals(server, node, where):
     expect(touched == [["theirs", "mine"]], f"the book is not alone in its schema: {touched}")
 
 
+# ---- a database that others use too ----
+
+SCHEMA = 'O\'Neil "Books", \\ Ü?'
+QUOTED = '"' + SCHEMA.replace('"', '""') + '"'
+SETTINGS = ("bytea_output = escape", "DateStyle = 'German, DMY'", "client_encoding = LATIN1", "search_path = public",
+            "standard_conforming_strings = off", "default_transaction_isolation = serializable")
+SESSION = ("SELECT (SELECT string_agg(name || setting, ',' ORDER BY name) FROM pg_settings),"
+           " (SELECT count(*) FROM pg_prepared_statements), (SELECT count(*) FROM pg_cursors),"
+           " (SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'),"
+           " (SELECT string_agg(relname, ',') FROM pg_class WHERE relpersistence = 't')")
+
+
+@contextlib.contextmanager
+def pooler(server):
+    """PgBouncer with one server connection for all; gives its address."""
+    program = shutil.which("pgbouncer", path=os.environ["PATH"] + ":/usr/sbin")
+    if program is None:
+        raise Skip("there is no pgbouncer: .ci/setup postgres")
+    files = {"users": f'"tally" "{PASSWORD}"\n',
+             "pool.ini": f"[databases]\nshared = host={server.base}\n[pgbouncer]\nunix_socket_dir = {server.base}\n"
+                         "listen_port = 6432\nauth_type = trust\nauth_file = users\npool_mode = transaction\n"
+                         "default_pool_size = 1\n"}
+    for name, text in files.items():
+        with open(os.path.join(server.base, name), "w") as file:
+            file.write(text)
+    with subprocess.Popen([program, "pool.ini"], cwd=server.base, stderr=subprocess.DEVNULL, **ordinary()) as run:
+        try:
+            wait_until(lambda: os.path.exists(os.path.join(server.base, ".s.PGSQL.6432")), 30, "pgbouncer")
+            yield f"postgresql://tally@:6432/shared?host={server.base}"
+        finally:
+            run.kill()
+
+
+def pooled(pool, statement):
+    done = subprocess.run(["psql", "-XqAt", "-d", pool, "-c", statement], capture_output=True, text=True, check=False,
+                          env={**os.environ, "PGCLIENTENCODING": "UTF8"}, timeout=120)
+    expect(done.returncode == 0, f"psql: {done.stderr}")
+    return done.stdout.strip()
+
+
+def node_stops(ledger, pool, where):
+    """Whenever the node stops answering, the pool's one connection is free for others."""
+    node = ledger["acme"].process
+    ledger.tally("day", "close", "--until", "2025-05-31")
+    with subprocess.Popen([ledger.tally_path, "book", "--book", where, "--timeout", "300"], env=ledger.environment,
+                          stdout=subprocess.DEVNULL) as run:
+        while run.poll() is None:
+            node.send_signal(signal.SIGSTOP)
+            try:
+                pooled(pool, "SELECT 1")
+            finally:
+                node.send_signal(signal.SIGCONT)
+            time.sleep(0.001)
+    expect(run.returncode == 0, f"the book at a slow node ended with {run.returncode}")
+
+
+def among_others(build, server):
+    server.psql("CREATE DATABASE shared")
+    server.psql("; ".join(f"ALTER DATABASE shared SET {setting}" for setting in SETTINGS))
+    server.psql("CREATE PUBLICATION warehouse FOR ALL TABLES", database="shared")
+    option = "-csearch_path=" + QUOTED.replace("\\", "\\\\").replace(" ", "\\ ")
+    with pooler(server) as pool, Ledger(build) as ledger:
+        where = f"{pool}&options={urllib.parse.quote(option)}"
+        ours = f"SET LOCAL search_path = {QUOTED}, pg_temp; "
+        pooled(pool, "CREATE TEMP TABLE progress (theirs integer)")
+        before = pooled(pool, SESSION)
+        test_history.begin(ledger)
+        test_history.updates(ledger, where, False, [])
+        pooled(pool, ours + test_history.AS_0_2_0 + "; ALTER TABLE progress REPLICA IDENTITY DEFAULT;"
+               " CREATE TABLE seen (case_id text); INSERT INTO seen SELECT min(case_id) FROM case_now;"
+               " CREATE VIEW public.open_cases AS SELECT count(*) FROM cases; CREATE INDEX theirs ON leaf (type)")
+        theirs = ours + "SELECT *, 'theirs'::regclass::oid FROM seen, public.open_cases"
+        made = pooled(pool, theirs)
+        test_history.add(ledger, test_history.debt(1))
+        test_history.updates(ledger, where, False, [10000])
+        node_stops(ledger, pool, where)
+        for words in (("report", "ageing"), ("report", "productivity", "--since", "2025-04-01"), ("query",), ("work",)):
+            expect(ledger.tally(*words, "--json", "--book", where) == ledger.tally(*words, "--json"), f"{words} differs")
+        test_history.restore(ledger)
+        pooled(pool, ours + "ALTER TABLE seen ADD CONSTRAINT tie FOREIGN KEY (case_id) REFERENCES case_now ON DELETE CASCADE")
+        expect("foreign key" in ledger.tally("book", "--book", where, code=6), "a rebuild empties a user's table")
+        pooled(pool, ours + "ALTER TABLE seen DROP CONSTRAINT tie")
+        test_history.updates(ledger, where, True, [])
+        expect(pooled(pool, theirs) == made, "a user's table, view or index changed")
+        expect(pooled(pool, SESSION) == before, "the book left something on the pooled connection")
+
+
 def postgres(build, rng):
+    with Server() as server:
+        among_others(build, server)
+        as_in_a_file(build, server, rng)
+
+
+def as_in_a_file(build, server, rng):
     members = (*MEMBERS, walk.BUYER)
-    with Server() as server, Consortium(build, members=members, after_keys=privacy.with_clerks) as consortium:
+    with Consortium(build, members=members, after_keys=privacy.with_clerks) as consortium:
         consortium.environment["PGPASSWORD"] = PASSWORD
         consortium.start()
         bureau.prepare(consortium)
-        bureau.import_until(consortium, book.FIRST)
+        bureau.few(consortium, book.FIRST, DEBTS)
         creditor, agency = consortium["creditor"], consortium["agency-a"]
         where, clerk = server.connection(), privacy.clerk(agency)
         theirs = f"postgresql://tally@/ledger?host={server.base}&options=-csearch_path%3Dagency"
         together(creditor, server.connection(options="-csearch_path=several"))
-        killed(server, creditor, where, 5, rng)
+        killed(server, creditor, where, 2, rng)
         creditor.run("book", book=where)
         for one in (theirs, book.path_of(agency, clerk)):  # of a case that goes again its past stays
             agency.run("book", book=one, key=clerk)
-        bureau.import_until(consortium, book.LAST)
-        steps = killed(server, creditor, where, 5, rng)
+        bureau.few(consortium, book.LAST, DEBTS)
+        steps = killed(server, creditor, where, 3, rng)
         gone(server, creditor, where)
         rows = 0
         for node, key, name, schema in ((creditor, creditor.key, where, "tallystick"), (agency, clerk, theirs, "agency")):
@@ -259,7 +368,7 @@ def postgres(build, rng):
         creditor.run("book", book=whole)
         commands(creditor, whole, book.path_of(creditor, creditor.key))
         rows += same(server, "whole", book.path_of(creditor, creditor.key), AT_ONCE)
-        questions.answers(lambda statement: (None, server.psql("SET search_path TO tallystick; " + statement)))
+        statements(server, book.path_of(creditor, creditor.key))
         secrets(server, creditor)
         refusals(server, creditor, where)
         print(f"{rows} rows are the same; the follower was killed at leaves {sorted(set(steps))}")

@@ -1,0 +1,106 @@
+/* Brings a book up to date, and rebuilds one that follows another history than the ledger.
+ *
+ * On a server, leaf by leaf, every statement is a round trip.  So a whole ledger is first put into
+ * a temporary file, and then moved over in one transaction: readers see the old book or the new. */
+#include "lineage.h"
+#include "rows.h"
+#include "schema.h"
+
+#include <string.h>
+
+/* Once for the history that changed, and once more for a program that was still on the old one. */
+#define TRIES 3
+
+struct moving {
+    struct tl_db *from; /* has the book's tables and no others */
+    struct tl_db *to;
+};
+
+/* Client account numbers do not come from the ledger, and may be from another clerk's machine. */
+static bool replace_table(void *host, const struct tl_db_row *row)
+{
+    const struct moving *moving = host;
+    const char *name = (const char *)row->cell[0].bytes.ptr;
+
+    if (strcmp(name, "name") == 0 || (!tl_db_is_far(moving->to) && strcmp(name, "progress") == 0))
+        return true;
+    tl_db_clear(moving->to, name);
+    if (tl_db_is_far(moving->to))
+        tl_db_fill(moving->to, moving->from, name);
+    return true;
+}
+
+/* A server gets the rows of `made`; a file is emptied.  Unless another program was quicker. */
+static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made,
+                              struct tl_why *why)
+{
+    struct moving moving = {made->db, book->db};
+    const struct tl_block_mark was = book->stored;
+    uint64_t next = book->next;
+    enum tl_status status;
+
+    tl_db_begin(book->db);
+    tl_book_read_progress(book);
+    if (tl_block_mark_eq(&book->stored, &was) && book->next == next) {
+        tl_db_tables(made->db, &(struct tl_db_visitor){replace_table, &moving});
+        if (!tl_db_is_far(book->db))
+            tl_book_restart(book->db);
+    }
+    status = tl_db_status(made->db, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_script(book->db, "COMMIT");
+    return tl_db_status(book->db, why);
+}
+
+static enum tl_status rebuild(struct tl_casebook *book, struct tl_why *why)
+{
+    struct tl_casebook made;
+    enum tl_status status = tl_casebook_open(&made, NULL, book->client, why);
+
+    if (status != TL_OK)
+        return status;
+    made.seen = book->seen;
+    made.closed_on = book->closed_on;
+    if (tl_db_is_far(book->db))
+        status = tl_book_follow(&made, why);
+    if (status == TL_OK)
+        status = replace(book, &made, why);
+    book->past_missing = made.past_missing;
+    tl_casebook_close(&made);
+    return status;
+}
+
+static enum tl_status update_once(struct tl_casebook *book, struct tl_why *why)
+{
+    enum tl_book_is is = TL_BOOK_FOLLOWS;
+    enum tl_status status = tl_book_compare(book, &is, why);
+    bool astray = is == TL_BOOK_ASTRAY;
+
+    if (status == TL_OK &&
+        (astray || (is == TL_BOOK_FOLLOWS && tl_db_is_far(book->db) && book->next == 0))) {
+        status = rebuild(book, why);
+        book->rebuilt = book->rebuilt || (astray && status == TL_OK);
+        if (status == TL_OK)
+            status = tl_book_compare(book, &is, why);
+    }
+    if (status != TL_OK || is == TL_BOOK_AHEAD)
+        return status;
+    if (is == TL_BOOK_ASTRAY)
+        return tl_why_set(why, TL_ERR_FORK,
+                          "another program writes this book from a node with another history");
+    return tl_book_follow(book, why);
+}
+
+enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why)
+{
+    enum tl_status status = TL_ERR_FORK;
+
+    book->rebuilt = book->past_missing = false;
+    for (int tries = 0; tries < TRIES && status == TL_ERR_FORK; tries++) {
+        tl_db_reset(book->db);
+        status = update_once(book, why);
+    }
+    tl_db_rollback(book->db);
+    return status;
+}

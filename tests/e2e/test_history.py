@@ -1,0 +1,162 @@
+"""A book, a feed and exported letters know which history they follow.
+
+After a restore of an older backup the book is rebuilt and says so, whether the new history is shorter, as long or
+longer, and whether this release or 0.2.0 made it; the feed refuses. A node that is only behind causes no rebuild.
+"""
+import contextlib
+import csv
+import json
+import os
+import shutil
+import sqlite3
+import subprocess
+
+import small
+import work
+from begin import Ledger
+from consortium import Consortium, expect, wait_until
+
+REBUILT = "the book was rebuilt"
+AS_0_2_0 = ("ALTER TABLE progress DROP COLUMN block_height; ALTER TABLE progress DROP COLUMN block_hash;"
+            " UPDATE progress SET format = 12")
+
+
+def debt(number, amount="100.00"):
+    return (f"RE-{number}", f"K-{number}", f"Shop {number}", f"{number} Mill Road", "Albany", "NY", "12207", "", "",
+            "2025-04-01", "2025-05-13", amount)
+
+
+def add(ledger, *debts):
+    with open(os.path.join(ledger.base, "more.csv"), "w", encoding="utf-8", newline="") as file:
+        csv.writer(file).writerows((work.COLUMNS, *debts))
+    ledger.tally("import", "more.csv", "--map", "invoices.yaml")
+
+
+def begin(ledger):
+    """A member with five debts, and a backup of that."""
+    work.begin(ledger)
+    ledger.tally("backup", "keygen", "backup.key")
+    ledger.tally("backup", "make", "acme", "old.backup", "--for", "backup.key.pub")
+
+
+def restore(ledger):
+    node = ledger["acme"]
+    node.stop()
+    shutil.rmtree(node.dir)
+    ledger.tally("restore", "old.backup", "acme", "--secret", "backup.key", "--alone")
+    node.start()
+    wait_until(node.status, 30, "the restored node to answer")
+
+
+def sql(ledger, name, script):
+    with contextlib.closing(sqlite3.connect(os.path.join(ledger.base, name))) as base:
+        base.executescript(script)
+
+
+def rows(ledger, name, question):
+    with contextlib.closing(sqlite3.connect(os.path.join(ledger.base, name))) as base:
+        return base.execute(question).fetchall()
+
+
+def updates(ledger, name, rebuilt, owed):
+    """Once, the book says whether it was rebuilt; it has the debts of the ledger."""
+    said = ledger.tally("book", "--book", name)
+    expect((REBUILT in said) == rebuilt, f"{name}: rebuilt should be {rebuilt}: {said}")
+    expect(REBUILT not in ledger.tally("book", "check", "--book", name), f"{name} is rebuilt twice")
+    found = sorted(row["owed_minor"] for row in ledger.tally("book", "cases", "--book", name, "--json"))
+    expect(found == sorted([150000, 8050, 22000, 31025, 9900, *owed]), f"{name} has the debts {found}")
+
+
+def restored(ledger, imports, code):
+    """Two imports are lost, and others take their place."""
+    for number in (1, 2):
+        add(ledger, debt(number))
+    for name in ("new.db", "old.db"):
+        ledger.tally("book", "--book", name)
+    sql(ledger, "old.db", AS_0_2_0)
+    page = ledger.tally("feed", "--json")
+    cursor = ("--from", str(page["next"]), "--block", page["block"])
+    expect(ledger.tally("feed", *cursor, "--json")["leaves"] == [], "the feed does not go on in the same history")
+    restore(ledger)
+    for number in range(imports):
+        add(ledger, debt(number + 1, "70.00"))
+    for name in ("new.db", "old.db"):
+        updates(ledger, name, True, [7000] * imports)
+    expect("older backup" in ledger.tally("feed", *cursor, code=code), "the feed does not name the cause")
+    restore(ledger)
+
+
+def users_objects_and_upgrade(ledger):
+    """A book of 0.2.0 that is right is kept; a user's tables and views outlive checks and rebuilds."""
+    ledger.tally("book", "--book", "mine.db")
+    sql(ledger, "mine.db", AS_0_2_0 + "; CREATE TABLE seen (note); INSERT INTO seen VALUES ('mine');"
+                           " CREATE VIEW open_cases AS SELECT count(*) FROM cases")
+    add(ledger, debt(1))
+    updates(ledger, "mine.db", False, [10000])
+    restore(ledger)
+    updates(ledger, "mine.db", True, [])
+    expect(rows(ledger, "mine.db", "SELECT * FROM seen, open_cases") == [("mine", 5)], "a user's table or view changed")
+
+
+def damaged_record(ledger):
+    sql(ledger, "mine.db", "UPDATE case_now SET record = x'00' WHERE case_id = (SELECT min(case_id) FROM case_now)")
+    expect("does not decode" in ledger.tally("query", "--book", "mine.db", code=11), "a damaged case is left out")
+
+
+def follower(ledger):
+    add(ledger, debt(1))
+    command = [ledger.tally_path, "feed", "--follow", "--json", "--timeout", "20"]
+    with subprocess.Popen(command, env=ledger.environment, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as run:
+        try:
+            expect(json.loads(run.stdout.readline())["leaves"], "the follower gets no leaves")
+            restore(ledger)
+            add(ledger, debt(2), debt(3))
+            said = "".join(run.communicate(timeout=120))
+        finally:
+            run.kill()
+    expect(run.returncode in (20, 21) and '"leaves"' not in said, f"the follower went on: {run.returncode} {said}")
+    restore(ledger)
+
+
+def letters(ledger):
+    """A letter of the lost history does not hold back another debtor's, whose step has the same leaf."""
+    leaves = []
+    for number, day in ((1, "2025-05-28"), (2, "2025-05-29")):
+        add(ledger, debt(number))
+        ledger.tally("day", "close", "--until", day)
+        listed = ledger.tally("work", "--for", "letters", "--json")
+        leaves += [row["reference"].split("-")[0] for row in listed["letters"] if row["number"] == f"RE-{number}"]
+        restore(ledger)
+    expect(len(leaves) == 2 and leaves[0] == leaves[1], f"letters went out for the leaves {leaves}: {listed}")
+
+
+def behind(build, rng):
+    with Consortium(build) as consortium:
+        consortium.start()
+        creditor, late = consortium["creditor"], consortium["bureau"]
+        path = os.path.join(consortium.base, "book.db")
+        small.fill(consortium, 3, rng)
+        consortium.agree()
+        late.stop()
+        small.import_log(consortium, small.log(consortium, "more.csv", 3, rng))
+        before, page = creditor.ask("book", book=path), creditor.ask("feed")
+        consortium.kill_all()
+        consortium.start("bureau")
+        asking = {"key": creditor.key, "to": "bureau"}
+        done = late.run("book", book=path, **asking)
+        expect("is behind" in done.stderr and REBUILT not in done.stderr, f"at a node that is behind: {done.stderr}")
+        expect(late.ask("book", book=path, **asking) == before, "a node that is behind changed the book")
+        done = late.run("feed", block=page["block"], check=False, **asking)
+        expect(done.returncode == 12, f"the feed at a node that is behind: {done.returncode} {done.stderr}")
+
+
+def history(build, rng):
+    with Ledger(build) as ledger:
+        begin(ledger)
+        for imports, code in ((0, 20), (1, 20), (2, 21), (3, 21)):
+            restored(ledger, imports, code)
+        users_objects_and_upgrade(ledger)
+        damaged_record(ledger)
+        follower(ledger)
+        letters(ledger)
+    behind(build, rng)
