@@ -273,6 +273,20 @@ static void ask_elsewhere(struct tl_node *node, uint32_t from)
     tl_join_start(node);
 }
 
+/* `from` is still ahead after its page, which began at height `asked`.  Only a page that left that
+ * height missing counts against it: with one other member, a single such page leads to a snapshot,
+ * which replaces all blocks that are here. */
+static void ask_for_more(struct tl_node *node, uint32_t from, uint64_t asked)
+{
+    if (tl_chain_tip(node->chain)->height < asked) {
+        ask_elsewhere(node, from);
+        return;
+    }
+    node->catchup.without = 0;
+    if (!node->turn_due) /* the next epoch's core asks by itself */
+        tl_catchup_ask(node, from);
+}
+
 void tl_catchup_page(struct tl_node *node, const struct tl_verify_job *check, enum tl_status status)
 {
     uint64_t before = tl_chain_tip(node->chain)->height;
@@ -297,12 +311,8 @@ void tl_catchup_page(struct tl_node *node, const struct tl_verify_job *check, en
     tl_agree_recheck(node);
     if (status != TL_OK) {
         tl_catchup_ask(node, tl_catchup_next(node, from));
-    } else if (!node->turn_due && tl_chain_tip(node->chain)->height > before &&
-               check->page.tip > tl_chain_tip(node->chain)->height) {
-        node->catchup.without = 0;
-        tl_catchup_ask(node, from);
     } else if (check->page.tip > tl_chain_tip(node->chain)->height) {
-        ask_elsewhere(node, from);
+        ask_for_more(node, from, check->page.height);
     } else {
         /* Whoever is as far behind as we are says nothing about that. */
         if (tl_chain_tip(node->chain)->height > before)
