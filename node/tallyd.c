@@ -69,6 +69,7 @@ struct signals {
     struct tl_mailbox *mailbox;
     pthread_t thread;
     bool running;
+    bool stop_asked; /* read after the thread has ended */
 };
 
 static void *wait_for_signals(void *arg)
@@ -79,6 +80,7 @@ static void *wait_for_signals(void *arg)
     while (sigwait(&signals->set, &number) == 0 && number != SIGUSR2) {
         struct tl_mail *mail = tl_mail_new(TL_MAIL_STOP, TL_MAIL_OURS, TL_BYTES_NONE);
 
+        signals->stop_asked = true;
         if (mail != NULL && !tl_mailbox_post(signals->mailbox, mail))
             tl_mail_free(mail);
     }
@@ -164,7 +166,7 @@ static int run(const struct arguments *args, bool *again)
     if (st == TL_OK) {
         block_signals(&signals);
         st = serve(node, &signals, &why);
-        *again = st == TL_OK && node->again;
+        *again = st == TL_OK && node->again && !signals.stop_asked;
         tl_node_close(node);
     }
     free(node);
