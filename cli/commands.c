@@ -133,6 +133,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_restore,
          &tl_cmd_rejoin,
          &tl_cmd_resume,
+         &tl_cmd_clock_accept,
          &tl_cmd_prune,
      }},
 };

@@ -82,6 +82,7 @@ extern const struct tl_cmd tl_cmd_backup_verify;
 extern const struct tl_cmd tl_cmd_prune;
 extern const struct tl_cmd tl_cmd_restore;
 extern const struct tl_cmd tl_cmd_rejoin;
+extern const struct tl_cmd tl_cmd_clock_accept;
 extern const struct tl_cmd tl_cmd_resume;
 extern const struct tl_cmd tl_cmd_init;
 extern const struct tl_cmd tl_cmd_context_add;

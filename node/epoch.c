@@ -337,7 +337,7 @@ void tl_era_turn(struct tl_node *node)
 enum tl_status tl_core_open(struct tl_node *node, struct tl_why *why)
 {
     struct tl_sign_floor floor = tl_signer_floor(node->signer);
-    uint64_t from = floor.epoch == node->voters.epoch ? floor.view : 0;
+    const bool in_epoch = floor.epoch == node->voters.epoch;
     /* A ledger that was lost begins in an epoch that the journal knows to be over. */
     bool votes =
         tl_identity_votes(node) && !node->rejoining.due && floor.epoch <= node->voters.epoch;
@@ -350,8 +350,9 @@ enum tl_status tl_core_open(struct tl_node *node, struct tl_why *why)
                                    .epoch_genesis = node->era.genesis,
                                    .genesis_height = node->era.genesis_height,
                                    .genesis_time_ms = node->era.genesis_time_ms,
-                                   .floor = from,
-                                   .journal_from = from,
+                                   .floor = in_epoch ? floor.view : 0,
+                                   .journal_from =
+                                       in_epoch ? tl_signer_complete_from(node->signer) : 0,
                                    .delta_ms = node->epoch.genesis.delta_ms,
                                    .heartbeat_ms = node->epoch.genesis.heartbeat_ms,
                                    .drift_ms = node->epoch.genesis.drift_ms};

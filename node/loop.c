@@ -288,6 +288,13 @@ static void on_mail(struct tl_node *node, struct tl_mail *mail)
     tl_mail_free(mail);
 }
 
+/* Members that all doubt their clocks would give up view after view, and run out of the window
+ * within days.  One that is behind keeps its timers: the blocks it lacks may confirm its clock. */
+static bool waits_for_clock(const struct tl_node *node)
+{
+    return !tl_clock_guard_believes(node, tl_clock_wall_ms()) && tl_level(node);
+}
+
 static void on_time(struct tl_node *node)
 {
     struct tl_bft_event tick = {.kind = TL_BFT_TICK, .from = TL_BFT_OURSELVES};
@@ -295,7 +302,9 @@ static void on_time(struct tl_node *node)
 
     if (tl_join_settling(node))
         return;
-    if (now_ms >= node->timer_ms) {
+    if (now_ms >= node->timer_ms && waits_for_clock(node)) {
+        node->timer_ms = now_ms + TICK_MS;
+    } else if (now_ms >= node->timer_ms) {
         node->timer_ms = TL_BFT_NEVER;
         tl_agree(node, &tick);
     }
@@ -303,6 +312,7 @@ static void on_time(struct tl_node *node)
     if (now_ms < node->tick_ms)
         return;
     node->tick_ms = now_ms + TICK_MS;
+    tl_clock_guard_tick(node, now_ms);
     tl_waiters_expire(node, now_ms);
     tl_submit_tick(node, now_ms);
     tl_catchup_tick(node, now_ms);

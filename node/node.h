@@ -42,6 +42,7 @@
  *                 tripwire.c   our execution refutes what a quorum certified
  *                 compare.c    a state kept for a member that compares its own
  *                 disk_room.c  what is left on the disks
+ *                 clock_guard.c  whether the machine's clock can be believed
  *                 notes_past.c notes on leaves that an older program executed
  *   net/          answer.c     answers to clients */
 #ifndef TL_NODE_NODE_H
@@ -49,6 +50,7 @@
 
 #include "api/access.h"
 #include "net/wire.h"
+#include "state/clock_guard.h"
 #include "state/disk_room.h"
 #include "tl/api_socket.h"
 #include "tl/authors.h"
@@ -362,6 +364,7 @@ struct tl_node {
     struct tl_watchers watchers;
     struct tl_cosigns cosigns;
     struct tl_room room;
+    struct tl_clock_guard clock;
     uint64_t peer_height[TL_MEMBERS_MAX];
     struct tl_hash *chosen_ids; /* TL_BLOCK_ENVELOPES_MAX, while a block is built */
     uint8_t *scratch;           /* TL_FRAME_BYTES_MAX, for encoding */
@@ -661,6 +664,9 @@ TL_MUST_USE enum tl_status tl_rejoin_open(struct tl_node *node, const struct tl_
 void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body);
 void tl_rejoin_heard(struct tl_node *node, uint32_t from, struct tl_bytes body);
 void tl_rejoin_tick(struct tl_node *node, uint64_t now_ms);
+/* How many other voters must answer before this member votes again, and how many have. */
+uint32_t tl_rejoin_answers_needed(const struct tl_node *node);
+uint32_t tl_rejoin_answers(const struct tl_node *node);
 
 /* tripwire.c: PROTOCOL R11 */
 /* tl_tripwire_open finds out whether this member stopped before. */

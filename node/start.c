@@ -216,6 +216,8 @@ enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
     if (st == TL_OK)
         st = tl_tripwire_open(node, why);
     if (st == TL_OK)
+        st = tl_clock_guard_open(node, why);
+    if (st == TL_OK)
         st = tl_core_open(node, why);
     if (st == TL_OK)
         st = open_threads(node, why);

@@ -163,13 +163,20 @@ static uint32_t voters(const struct tl_epoch *epoch)
     return epoch->genesis.members.count - tl_popcount32(tl_epoch_silent(epoch));
 }
 
-/* A member alone, or few of them, do not reach the quorum of many. */
-static void newcomers_note(const struct tl_epoch *now, const struct tl_epoch *next)
+/* What the operator must know before the change is in force. */
+static void warn_of_change(const struct tl_epoch *now, const struct tl_epoch *next)
 {
+    char failures[TL_GENESIS_FAILURES_TEXT];
+
+    tl_genesis_failures(voters(next), next->genesis.quorum, failures, sizeof failures);
+    tl_note("after this change %s", failures);
     if (next->genesis.quorum > voters(now))
-        tl_note("from then on %u of %u members must run, and until so many newcomers' nodes do, "
-                "the ledger stands still: start them at once",
+        tl_note("%u of %u members must run from then on, and the ledger waits until they do: start "
+                "the new members' nodes at once",
                 (unsigned)next->genesis.quorum, (unsigned)voters(next));
+    if (voters(now) == 1 && voters(next) > 1)
+        tl_note("have every member make a new backup once the change is in force, and never "
+                "restore an earlier one with --alone: that would start a second history");
 }
 
 /* ---- commands ---- */
@@ -199,7 +206,7 @@ static enum tl_status propose(struct tl_call *call, struct tl_connection *connec
     row = epoch_row(&next, next.from_height);
     tl_out_one(&call->out, epoch_columns, row);
     tl_json_free(row);
-    newcomers_note(now, &next);
+    warn_of_change(now, &next);
     return TL_OK;
 }
 

@@ -125,7 +125,7 @@ static void withstands(struct tl_json *row, const struct tl_connection *connecti
     struct tl_bytes chain;
     struct tl_epoch epoch;
     uint32_t voters;
-    char text[128];
+    char text[TL_GENESIS_FAILURES_TEXT];
 
     if (tl_epochs_ask(connection->client, &chain, &why) != TL_OK ||
         tl_epoch_walk(&epoch, chain, &connection->genesis, &why) != TL_OK)
@@ -135,6 +135,8 @@ static void withstands(struct tl_json *row, const struct tl_connection *connecti
     tl_json_set_int(row, "voters", voters);
     tl_json_set_int(row, "quorum", epoch.genesis.quorum);
     tl_json_set_str(row, "withstands", text);
+    tl_genesis_failures(voters, epoch.genesis.quorum, text, sizeof text);
+    tl_json_set_str(row, "if_a_member_fails", text);
 }
 
 /* Every member needs one: personal data of accounts that are not placed has no other copy. */
@@ -169,6 +171,7 @@ static int run_status(struct tl_call *call)
         {"blocks_from", "keeps blocks from", TL_COLUMN_NUMBER},
         {"leaves_from", "keeps leaves from", TL_COLUMN_NUMBER},
         {"elsewhere", "older ones", TL_COLUMN_TEXT},
+        {"if_a_member_fails", "if a member fails", TL_COLUMN_TEXT},
         TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_node_status status;

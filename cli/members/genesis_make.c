@@ -246,3 +246,35 @@ void tl_genesis_withstands(uint32_t n, uint32_t q, char *out, size_t cap)
         (void)snprintf(out, cap, "%u of %u members that fail%s or cheat%s", both, n,
                        both == 1 ? "s" : "", both == 1 ? "s" : "");
 }
+
+static const char *plural(uint32_t count)
+{
+    return count == 1 ? "" : "s";
+}
+
+void tl_genesis_failures(uint32_t n, uint32_t q, char *out, size_t cap)
+{
+    const uint32_t away = n > q ? n - q : 0;
+    const uint32_t cheat = 2u * q > n ? 2u * q - n - 1u : 0;
+    char dishonest[96] = "one dishonest member can split the history, which its signatures prove";
+
+    if (cheat > 0)
+        (void)snprintf(dishonest, sizeof dishonest,
+                       "%u dishonest member%s cannot change the history", cheat, plural(cheat));
+    if (n <= 1)
+        (void)snprintf(out, cap,
+                       "the ledger stops while its one voting member is stopped, a lost machine "
+                       "loses everything since the last backup, and no other member can stop a "
+                       "dishonest one");
+    else if (away == 0)
+        (void)snprintf(out, cap,
+                       "the ledger waits while any of its %u voting members is stopped, a lost "
+                       "machine must be restored from its backup or the ledger ends, and a "
+                       "dishonest member can halt the ledger but not change its history",
+                       n);
+    else
+        (void)snprintf(out, cap,
+                       "the ledger goes on while %u of its %u voting members %s stopped, a lost "
+                       "machine catches up after its backup is restored, and %s",
+                       away, n, away == 1 ? "is" : "are", dishonest);
+}

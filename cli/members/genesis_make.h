@@ -44,6 +44,10 @@ void tl_genesis_tolerance_print(uint32_t n, uint32_t q);
 
 /* tl_genesis_withstands says it in a few words: what one member, two or three, four, ... stand. */
 void tl_genesis_withstands(uint32_t n, uint32_t q, char *out, size_t cap);
+/* tl_genesis_failures says in one sentence what a stopped, a lost and a dishonest member mean
+ * among n voters with a quorum of q. */
+#define TL_GENESIS_FAILURES_TEXT 256u
+void tl_genesis_failures(uint32_t n, uint32_t q, char *out, size_t cap);
 
 /* tl_member_file writes the path of member.txt: given itself or its directory. */
 TL_MUST_USE bool tl_member_file(char *path, size_t cap, const char *given);

@@ -298,7 +298,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The leaf is the first the decision follows from; \`tally case history\` shows both in their place. --json has
 	every field of a decision.
 
-*tally feed* [--from N] [--follow]
+*tally feed* [--from N [--block BLOCK]] [--follow]
 	Follow the ledger: what is new on your cases, in order.
 
 	Each entry and decision has a number, its leaf, which is final and the same at every node. A key sees the
@@ -306,8 +306,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	right "audit" all.
 	\--json gives \`leaves\`, the \`cases\` they touched as they are now (\`party\` is false where yours is none any
 	more), and \`next\`. A program that keeps \`next\` in one transaction with what it made of the leaves has each of
-	them once, whatever is switched off in between. What happened to a case before it came to you is in \`tally
-	case history\`.
+	them once, whatever is switched off in between. Keep \`block\` too and give it back: after a restore of an older
+	backup the numbers mean other leaves, and the command exits with status 20 or 21. --follow checks by itself.
+	What happened to a case before it came to you is in \`tally case history\`.
 
 *tally totals*
 	Print the trial balance by account and member.
@@ -570,10 +571,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally backup make* DIR TARGET --for FILE.pub [--keep NUMBER]
 	Back up all of a member while it runs, encrypted.
 
-	Ledger, people's data, keys and configuration, as they are at one moment, go into one file that only the
-	secret half of the key opens. TARGET is that file, or a directory in which each backup gets a name of its own.
-	It takes its name when all of it is on the disk: what was there before stays until then. Run it as the user of
-	the node, whose files it reads; the node is asked with DIR's author-main.key or --key (right operate).
+	Writes ledger, personal data, keys and configuration, as they are at one moment, into one file that only the
+	secret half of the key opens. TARGET is a directory, in which each backup gets a new name, or a file, which
+	must be new or this member's earlier backup. The command verifies the new backup before it removes an older
+	one. Run it as the node's user or as root. It asks the node with DIR's author-main.key or --key (right
+	operate).
 
 *tally backup verify* FILE [--secret FILE]
 	Tell whether an encrypted backup is whole.
@@ -610,6 +612,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The node says so in its status and writes DIR/divergence.txt, whose last line says what to blame. Read it
 	first. Where the program was wrong, install the right one and resume. Where the disk was, replace it and
 	resume with --rebuild: the ledger is put aside, journals stay, and the node takes a new one from the others.
+
+*tally clock accept* DIR
+	Confirm that this machine's clock is right.
+
+	A node proposes no blocks when its clock is more than 14 days past the last time it saw: after a long
+	shutdown, or because the clock is wrong. Check the date first. The ledger's time never goes back, so a wrong
+	date that you accept stays on it. Run the command on the node's machine; a running node goes on within
+	seconds.
 
 *tally prune* DIR --archive DIR | --without-archive --where TEXT [--keep BLOCKS]
 	Drop old blocks of a stopped member, keep what proves.

@@ -152,8 +152,15 @@ static void build(struct tl_node *node, const struct tl_bft_effect *effect, stru
                                    .room_bytes = TL_BLOCK_FILL_BYTES,
                                    .one_may_fill = tl_rules_have_room(node->epoch.genesis.rules)};
     struct tl_built result;
-    enum tl_status st = tl_chain_build(node->chain, &proposal, &result);
+    enum tl_status st;
 
+    /* PROTOCOL R2-5: A leader MUST NOT propose while its clock is more than 14 days past both its
+     * last final block and the latest time it believed. */
+    if (!tl_clock_guard_believes(node, proposal.time_ms)) {
+        not_built(node, effect->view);
+        return;
+    }
+    st = tl_chain_build(node->chain, &proposal, &result);
     if (st == TL_OK) {
         drop_refused(node, c, &result);
         built(node, &result, justification, c->envelopes);

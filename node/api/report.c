@@ -165,6 +165,13 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
         waiting_for_members(node, here, text, cap);
     else if (node->catchup.active)
         (void)snprintf(text, cap, "catching up with the other members");
+    else if (node->rejoining.due)
+        (void)snprintf(text, cap,
+                       "answers from the other members (%u of %u so far); this member votes again "
+                       "when they have said how far the ledger is",
+                       (unsigned)tl_rejoin_answers(node), (unsigned)tl_rejoin_answers_needed(node));
+    else if (tl_clock_guard_trouble(node, text, cap))
+        return;
     else if (tl_mempool_ready(node->mempool) && tl_clock_mono_ms() - node->final_ms > HEARD_MS)
         (void)snprintf(text, cap, "%u envelopes wait; the leader of view %llu is member %u",
                        (unsigned)tl_mempool_count(node->mempool), (unsigned long long)bft->view,

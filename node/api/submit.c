@@ -214,6 +214,23 @@ static void answer_admitted(struct tl_node *node, struct tl_verify_job *check,
     tl_answer(node, check->mail->number, reply);
 }
 
+/* Nobody else could record the envelope, so the client learns why at once. */
+static bool is_refused_for_clock(struct tl_node *node, const struct tl_verify_job *check,
+                                 struct tl_reply *reply)
+{
+    char trouble[TL_API_REASON_MAX - 32];
+    char text[TL_API_REASON_MAX];
+
+    if (node->voters.quorum != 1 || tl_clock_guard_believes(node, tl_clock_wall_ms()) ||
+        !tl_clock_guard_trouble(node, trouble, sizeof trouble))
+        return false;
+    (void)snprintf(text, sizeof text, "the node is waiting for %s", trouble);
+    reply->status = TL_ERR_EARLY; /* not one that clients try again */
+    reply->reason = tl_bytes_str(text);
+    tl_answer(node, check->mail->number, reply);
+    return true;
+}
+
 void tl_submit_request(struct tl_node *node, struct tl_verify_job *check, struct tl_reply *reply)
 {
     enum tl_status st = check->envelope_status;
@@ -227,6 +244,8 @@ void tl_submit_request(struct tl_node *node, struct tl_verify_job *check, struct
             tl_answer_place(node, check->mail->number, reply->nonce, place);
             return;
         }
+        if (is_refused_for_clock(node, check, reply))
+            return;
         st = put(node, check, &recorded);
     }
     if (st == TL_OK || st == TL_ERR_DUPLICATE) {

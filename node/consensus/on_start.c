@@ -60,6 +60,39 @@ enum tl_status tl_core_on_tip(struct tl_bft *core, const struct tl_bft_event *ev
     return TL_OK;
 }
 
+/* A crash may have come between a sole voter's vote and its certificate.  No other member's vote
+ * will ever have that view counted again. */
+static void certify_own_votes(struct tl_bft *core, struct slot *slot, struct tl_bft_effects *out)
+{
+    for (uint32_t i = TL_VOTE_NOTARIZE; i <= TL_VOTE_FINALIZE; i++) {
+        const enum tl_vote_kind kind = (enum tl_vote_kind)i;
+        struct tl_hash hash;
+
+        if (!tl_core_slot_voted(slot, kind, core->config.self) ||
+            !tl_core_effects_have_room(core, out))
+            continue;
+        hash = tl_core_slot_seat(core, slot, kind, core->config.self)->hash;
+        /* The journal may have reached its disk before the block did. */
+        if (kind == TL_VOTE_NULLIFY || tl_core_block_find(core, &hash, slot->view) != NULL)
+            tl_core_certificate_form(core, slot, kind, &hash, out);
+    }
+}
+
+static void certify_as_sole_voter(struct tl_bft *core, struct tl_bft_effects *out)
+{
+    /* PROTOCOL A.3-5: On restart a sole voter MUST form the certificates of its journal's votes,
+     * as far as it holds their blocks. */
+    if (core->config.quorum != 1 || core->config.self == TL_BFT_NOBODY)
+        return;
+    for (uint64_t view = core->final_view + 1;
+         view <= core->top_signed && tl_core_window_has(core, view); view++) {
+        struct slot *slot = tl_core_slot_find(core, view);
+
+        if (slot != NULL)
+            certify_own_votes(core, slot, out);
+    }
+}
+
 enum tl_status tl_core_on_start(struct tl_bft *core, struct tl_bft_effects *out)
 {
     uint64_t view =
@@ -74,6 +107,7 @@ enum tl_status tl_core_on_start(struct tl_bft *core, struct tl_bft_effects *out)
      * and the highest view in its signer journal, and run its retained certificates through
      * R5 to R9 again. */
     tl_core_enter(core, view, out);
+    certify_as_sole_voter(core, out);
     /* PROTOCOL R10-4: A member that starts, or meets a peer again, MUST ask for a higher FINALIZE
      * certificate than its own. */
     tl_core_effect_ask_tip(core, out, TL_BFT_EVERYBODY);

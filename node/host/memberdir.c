@@ -34,6 +34,7 @@ static const char *const item_names[TL_MEMBERDIR_ITEM_COUNT] = {
     [TL_MEMBERDIR_REJOIN] = "rejoin",
     [TL_MEMBERDIR_DIVERGENCE] = "divergence.txt",
     [TL_MEMBERDIR_FENCING] = "fencing",
+    [TL_MEMBERDIR_CLOCK_MARK] = "clock-mark",
     [TL_MEMBERDIR_WATCHERS] = "keys/watchers.txt",
     [TL_MEMBERDIR_BACKED_UP] = "backup-made",
 };

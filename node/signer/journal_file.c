@@ -138,11 +138,29 @@ static void start_record(uint8_t out[REC], const struct tl_hash *chain_id, struc
     tl_journal_encode(out, &start, own);
 }
 
+/* Appends the fence's records to the START in `bytes`; returns how many there are in all. */
+static size_t fence_records(uint8_t *bytes, const struct tl_sign_fence *fence, struct tl_hash *own)
+{
+    size_t count = 1;
+
+    TL_CHECK(fence->nullified <= TL_SIGNER_NULLIFIED_MAX);
+    for (uint32_t i = 0; i <= fence->nullified; i++, count++) {
+        const struct journal_record record = {.seq = count + 1,
+                                              .prev = *own,
+                                              .kind = i == 0 ? JOURNAL_FLOOR : TL_VOTE_NULLIFY,
+                                              .epoch = fence->floor.epoch,
+                                              .view = fence->floor.view + (i == 0 ? 0 : i - 1)};
+
+        tl_journal_encode(bytes + count * REC, &record, own);
+    }
+    return count;
+}
+
 enum tl_status tl_journal_create(const char *dir_a, const char *dir_b,
-                                 const struct tl_hash *chain_id, const struct tl_sign_floor *floor,
+                                 const struct tl_hash *chain_id, const struct tl_sign_fence *fence,
                                  struct tl_why *why)
 {
-    uint8_t bytes[2 * REC] = {0};
+    uint8_t bytes[(2 + TL_SIGNER_NULLIFIED_MAX) * REC] = {0};
     struct tl_bytes records = tl_bytes(bytes, REC);
     struct tl_hash own;
     enum tl_status status;
@@ -153,16 +171,8 @@ enum tl_status tl_journal_create(const char *dir_a, const char *dir_b,
                           "replaced",
                           dir_a, dir_b);
     start_record(bytes, chain_id, &own);
-    if (floor != NULL) {
-        const struct journal_record fence = {.seq = 2,
-                                             .prev = own,
-                                             .kind = JOURNAL_FLOOR,
-                                             .epoch = floor->epoch,
-                                             .view = floor->view};
-
-        tl_journal_encode(bytes + REC, &fence, &own);
-        records.len = sizeof bytes;
-    }
+    if (fence != NULL)
+        records.len = fence_records(bytes, fence, &own) * REC;
     status = create_copy(dir_a, records, why);
     return status == TL_OK ? create_copy(dir_b, records, why) : status;
 }

@@ -43,10 +43,10 @@ enum tl_status tl_signer_create(const char *dir_a, const char *dir_b,
 
 enum tl_status tl_signer_create_fenced(const char *dir_a, const char *dir_b,
                                        const struct tl_hash *chain_id,
-                                       const struct tl_sign_floor *floor, struct tl_why *why)
+                                       const struct tl_sign_fence *fence, struct tl_why *why)
 {
-    TL_CHECK(floor->view > 0);
-    return tl_journal_create(dir_a, dir_b, chain_id, floor, why);
+    TL_CHECK(fence->floor.view > 0);
+    return tl_journal_create(dir_a, dir_b, chain_id, fence, why);
 }
 
 enum tl_status tl_signer_open_mute(struct tl_signer **out, const struct tl_signer_plan *plan,
@@ -422,6 +422,23 @@ static void visit_slot(struct tl_signer *s, const struct slot *slot, tl_signer_v
         if (slot->seq[kind] != 0 && tl_signer_sign(s, &vote) == TL_OK)
             visit(context, &vote);
     }
+}
+
+static bool is_only_nullified(const struct tl_signer *signer, uint64_t view)
+{
+    const struct tl_sign_record *record = &signer->slots[view % TL_SIGNER_VIEWS_MAX].record;
+
+    return record->epoch == signer->floor.epoch && record->view == view && record->nullified &&
+           !record->has_notarized;
+}
+
+uint64_t tl_signer_complete_from(const struct tl_signer *signer)
+{
+    uint64_t view = signer->floor.view;
+
+    while (view < signer->floor.view + TL_SIGNER_NULLIFIED_MAX && is_only_nullified(signer, view))
+        view++;
+    return view;
 }
 
 void tl_signer_votes(struct tl_signer *signer, tl_signer_visit *visit, void *context)

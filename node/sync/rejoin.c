@@ -9,7 +9,10 @@
  * has looked (tally rejoin, tally restore).  Then it runs as a learner, its signer
  * mute, and asks everybody for their highest certificate under a nonce of its own.
  * When q others have answered, no vote it may have forgotten is above the highest of
- * those views + 2: it makes a journal whose floor is one above and starts anew. */
+ * those views + 2: it makes a journal whose floor is one above and starts again.
+ *
+ * Where the quorum is every voter, the others cannot pass those two views alone.  The member
+ * then asks all of them, and its new journal begins with NULLIFY votes for both views. */
 #include "node.h"
 
 #include "tl/check.h"
@@ -25,6 +28,29 @@
 #define ASK_MS 1000u
 /* A.8-1 again: how far the fence lies above what the others know. */
 #define FENCE_VIEWS 3u
+
+static bool needs_every_voter(const struct tl_voters *voters)
+{
+    return voters->quorum == voters->count - tl_popcount32(voters->silent);
+}
+
+static bool has_vote(const struct tl_voters *voters, uint32_t member)
+{
+    return member < voters->count && (voters->silent >> member & 1u) == 0;
+}
+
+/* Whether the others cannot certify a view without this member. */
+static bool is_indispensable(const struct tl_node *node)
+{
+    return needs_every_voter(&node->voters) && has_vote(&node->voters, node->self);
+}
+
+uint32_t tl_rejoin_answers_needed(const struct tl_node *node)
+{
+    /* A sole voter that waits for its `peers` must not be satisfied with no answer. */
+    return is_indispensable(node) && node->voters.quorum > 1 ? node->voters.quorum - 1u
+                                                             : node->voters.quorum;
+}
 
 /* ---- opening ---- */
 
@@ -132,7 +158,8 @@ static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_p
     /* PROTOCOL A.8-3: A member that alone has a vote has nobody to ask: it MUST NOT vote before its
      * operator has said that nobody has joined since; its new journal begins above its last final
      * block, with the votes that its certificates show. */
-    const struct tl_sign_floor floor = {node->voters.epoch, tl_chain_tip_view(node->chain) + 1};
+    const struct tl_sign_fence fence = {{node->voters.epoch, tl_chain_tip_view(node->chain) + 1},
+                                        0};
     enum tl_status st;
 
     if (!is_said_alone(mark))
@@ -141,7 +168,7 @@ static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_p
                           "this one stood; if that is still so, run: tally rejoin '%s' --alone; if "
                           "others have joined since, give their plan as \"peers\" in tallyd.conf",
                           node->config.dir);
-    st = tl_signer_create_fenced(plan->dir_a, plan->dir_b, plan->chain_id, &floor, why);
+    st = tl_signer_create_fenced(plan->dir_a, plan->dir_b, plan->chain_id, &fence, why);
     if (st == TL_OK)
         st = tl_signer_open(&node->signer, plan, why);
     if (st == TL_OK)
@@ -155,29 +182,22 @@ static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_p
 static enum tl_status open_mute(struct tl_node *node, const struct tl_signer_plan *plan,
                                 const char *mark, struct tl_why *why)
 {
-    uint32_t ours = node->self < node->voters.count ? ~node->voters.silent >> node->self & 1u : 0;
-    uint32_t others = node->voters.count - tl_popcount32(node->voters.silent) - ours;
     /* By this ledger, which may be of before others joined: then `peers` says who they are. */
-    const bool alone = ours == 1 && others == 0;
-    enum tl_status st = TL_OK;
+    const bool alone = is_indispensable(node) && node->voters.quorum == 1;
+    enum tl_status st;
 
     if (alone && (is_said_alone(mark) || node->config.peers.text[0] == '\0'))
         return go_on_alone(node, plan, mark, why);
     /* PROTOCOL A.8-1: Such a member MUST run as a learner until q other members each answered its
      * nonce with their highest certificate, and then MUST NOT vote below the highest certified
      * view + 3. */
-    if (node->voters.quorum > others && !alone)
-        st = tl_why_set(why, TL_ERR_NO_QUORUM,
-                        "a fenced rejoin needs the answers of %u others and there are %u; have "
-                        "the members give this one a new consensus key",
-                        node->voters.quorum, others);
-    if (st == TL_OK)
-        st = tl_signer_open_mute(&node->signer, plan, why);
+    st = tl_signer_open_mute(&node->signer, plan, why);
     if (st != TL_OK)
         return st;
     node->rejoining.due = true;
     tl_random(node->rejoining.nonce.b, sizeof node->rejoining.nonce.b);
-    tl_log(TL_LOG_ODD, "rejoin-begun", tl_log_uint("answers_needed", node->voters.quorum));
+    tl_log(TL_LOG_ODD, "rejoin-begun",
+           tl_log_uint("answers_needed", tl_rejoin_answers_needed(node)));
     return TL_OK;
 }
 
@@ -309,16 +329,15 @@ static enum tl_status check_answer(struct tl_node *node, uint32_t from,
 
 /* Everything that is known goes to disk with the fence: the core keeps certificates,
  * so that we can vouch for them to the next who asks. */
-static void finish(struct tl_node *node, uint64_t view)
+static void finish(struct tl_node *node, const struct tl_sign_fence *fence)
 {
-    struct tl_sign_floor floor = {node->voters.epoch, view + FENCE_VIEWS};
     struct tl_why why = {""};
     char mark[TL_PATH_MAX];
     enum tl_status st = tl_store_commit(node->store, true);
 
     if (st == TL_OK)
         st = tl_signer_create_fenced(node->config.journal_a.text, node->config.journal_b.text,
-                                     &node->chain_id, &floor, &why);
+                                     &node->chain_id, fence, &why);
     if (st == TL_OK)
         st = path_of(node, TL_MEMBERDIR_FENCING, mark, &why);
     if (st == TL_OK)
@@ -328,24 +347,53 @@ static void finish(struct tl_node *node, uint64_t view)
         tl_node_fail(node, st, "beginning a fenced journal");
         return;
     }
-    tl_log(TL_LOG_INFO, "rejoined", tl_log_uint("floor", floor.view));
+    tl_log(TL_LOG_INFO, "rejoined", tl_log_uint("floor", fence->floor.view),
+           tl_log_uint("nullified", fence->nullified));
     node->rejoining.due = false;
     node->again = true;
     node->stopping = true;
 }
 
+uint32_t tl_rejoin_answers(const struct tl_node *node)
+{
+    const struct tl_rejoining *r = &node->rejoining;
+    uint32_t answers = 0;
+
+    for (uint32_t i = 0; r->epoch == node->voters.epoch && i < node->voters.count; i++)
+        answers += r->heard[i];
+    return answers;
+}
+
+/* The core must be able to take up the two NULLIFY votes at its next start. */
+static bool has_reached(const struct tl_node *node, uint64_t view)
+{
+    uint64_t held;
+    const struct tl_cert *cert = tl_bft_top_cert(node->core, &held);
+
+    return held >= view && (cert != NULL || held == 0) && tl_level(node);
+}
+
 static void count(struct tl_node *node)
 {
-    struct tl_rejoining *r = &node->rejoining;
-    uint32_t answers = 0;
+    struct tl_sign_fence fence = {{node->voters.epoch, 0}, 0};
     uint64_t view = 0;
 
+    if (tl_rejoin_answers(node) < tl_rejoin_answers_needed(node))
+        return;
     for (uint32_t i = 0; i < node->voters.count; i++) {
-        answers += r->heard[i] && (node->voters.silent >> i & 1u) == 0;
-        view = r->heard[i] && r->view[i] > view ? r->view[i] : view;
+        if (node->rejoining.heard[i] && node->rejoining.view[i] > view)
+            view = node->rejoining.view[i];
     }
-    if (answers >= node->voters.quorum)
-        finish(node, view);
+    /* PROTOCOL A.8-4: Where q is the number of voters, such a member MUST instead wait until all
+     * other voters have answered and it has caught up, and its new journal MUST begin with NULLIFY
+     * for the two views above the highest certified one. */
+    if (is_indispensable(node)) {
+        if (!has_reached(node, view))
+            return;
+        fence.nullified = FENCE_VIEWS - 1u;
+    }
+    fence.floor.view = view + FENCE_VIEWS - fence.nullified;
+    finish(node, &fence);
 }
 
 /* Views begin anew with an epoch: what was said of the last one would put the fence as
@@ -367,7 +415,8 @@ void tl_rejoin_heard(struct tl_node *node, uint32_t from, struct tl_bytes body)
     struct tl_cert cert;
     enum tl_status st = tl_record_decode(&tl_status_answer_record, &answer, body);
 
-    if (!r->due || from == node->self ||
+    /* A member without a vote here may be a newcomer, whose key this epoch does not know. */
+    if (!r->due || from == node->self || !has_vote(&node->voters, from) ||
         (st == TL_OK &&
          (!tl_hash_eq(&answer.nonce, &r->nonce) || answer.epoch != node->voters.epoch)))
         return;

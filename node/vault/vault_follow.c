@@ -32,6 +32,9 @@ static bool follow(struct tl_node *node, const struct tl_id *id)
     /* That the ledger has no word of a case is no reason by itself. */
     if (st != TL_OK && (st != TL_ERR_NOT_FOUND || !v->expiring))
         return true;
+    /* Data that no entry names expires by its age, which a clock that jumped would overstate. */
+    if (st == TL_ERR_NOT_FOUND && !tl_clock_guard_believes(node, tl_clock_wall_ms()))
+        return true;
     job = tl_vault_job_new(v->store, TL_VAULT_TASK_FOLLOW);
     if (job == NULL)
         return false;

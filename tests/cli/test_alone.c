@@ -112,11 +112,37 @@ static void members_are_told_what_they_withstand(void **state)
     }
 }
 
+static void one_sentence_covers_stopped_lost_and_dishonest(void **state)
+{
+    static const struct {
+        uint32_t n, q;
+        const char *stopped, *lost, *dishonest;
+    } cases[] = {
+        {1, 1, "stops while", "since the last backup", "no other member can stop"},
+        {2, 2, "waits while any of its 2", "or the ledger ends", "not change its history"},
+        {3, 3, "waits while any of its 3", "or the ledger ends", "not change its history"},
+        {3, 2, "goes on while 1 of its 3", "catches up", "signatures prove"},
+        {4, 3, "goes on while 1 of its 4", "catches up", "1 dishonest member cannot"},
+        {32, 22, "while 10 of its 32", "catches up",
+         "11 dishonest members cannot change the history"},
+    };
+    char text[TL_GENESIS_FAILURES_TEXT];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        tl_genesis_failures(cases[i].n, cases[i].q, text, sizeof text);
+        assert_non_null(strstr(text, cases[i].stopped));
+        assert_non_null(strstr(text, cases[i].lost));
+        assert_non_null(strstr(text, cases[i].dishonest));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(shipped_policies_serve_one_member),
         cmocka_unit_test(members_are_told_what_they_withstand),
+        cmocka_unit_test(one_sentence_covers_stopped_lost_and_dishonest),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

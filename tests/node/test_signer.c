@@ -159,6 +159,29 @@ static void a_pruned_view_is_never_signable(void **state)
     tl_signer_close(signer);
 }
 
+/* Where every voter is needed, a new journal gives up the two views that may hold lost votes. */
+static void a_fence_allows_only_nullify_in_its_views(void **state)
+{
+    const struct tl_sign_fence fence = {{0, 8}, 2};
+    struct tl_signer *signer;
+    struct place p;
+
+    place_init(&p, state);
+    assert_int_equal(tl_signer_create_fenced(p.a, p.b, &chain, &fence, NULL), TL_OK);
+    assert_int_equal(open_at(&p, &signer), TL_OK);
+    assert_int_equal(tl_signer_complete_from(signer), 10);
+    assert_int_equal(say(signer, TL_VOTE_NULLIFY, 7, NULL), TL_ERR_WOULD_DOUBLE_SIGN);
+    for (uint64_t view = 8; view <= 9; view++) {
+        assert_int_equal(say(signer, TL_VOTE_NOTARIZE, view, &block_a), TL_ERR_WOULD_DOUBLE_SIGN);
+        assert_int_equal(say(signer, TL_VOTE_FINALIZE, view, &block_a), TL_ERR_WOULD_DOUBLE_SIGN);
+        assert_int_equal(say(signer, TL_VOTE_NULLIFY, view, NULL), TL_OK);
+    }
+    assert_int_equal(say(signer, TL_VOTE_NOTARIZE, 10, &block_a), TL_OK);
+    tl_signer_raise_floor(signer, 0, 10);
+    assert_int_equal(tl_signer_complete_from(signer), 10);
+    tl_signer_close(signer);
+}
+
 /* A long life: far more views than there are slots, the floor following. */
 static void slots_are_used_again(void **state)
 {
@@ -587,6 +610,7 @@ int main(void)
         IN_SCRATCH(nothing_is_signed_before_it_is_on_disk),
         IN_SCRATCH(nothing_is_signed_twice),
         IN_SCRATCH(a_pruned_view_is_never_signable),
+        IN_SCRATCH(a_fence_allows_only_nullify_in_its_views),
         IN_SCRATCH(slots_are_used_again),
         IN_SCRATCH(a_cut_copy_never_loses_a_vote),
         IN_SCRATCH(a_torn_last_record_is_dropped),

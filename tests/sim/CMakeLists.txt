@@ -6,7 +6,7 @@ set_source_files_properties(${JOURNAL} PROPERTIES COMPILE_OPTIONS
     "-U_FORTIFY_SOURCE;-Dopen=sim_open;-Dread=sim_read;-Dpwrite=sim_pwrite;-Dfsync=sim_fsync;-Dfdatasync=sim_fdatasync;-Dftruncate=sim_ftruncate;-Dfstat=sim_fstat;-Dclose=sim_close")
 set(SNAPSHOT ${CMAKE_SOURCE_DIR}/node/state/snapshot_file.c)
 set_source_files_properties(${SNAPSHOT} PROPERTIES COMPILE_OPTIONS
-    "-U_FORTIFY_SOURCE;-Dopen=snap_open;-Dunlink=snap_unlink;-Dpread=snap_pread;-Dpwrite=snap_pwrite;-Dclose=snap_close")
+    "-U_FORTIFY_SOURCE;-Dopen=snap_open;-Dunlink=snap_unlink;-Dpread=snap_pread;-Dclose=snap_close")
 add_library(tl_sim OBJECT chance.c checkers.c clients.c disk.c epochs.c flaws.c hosts.c lies.c machine.c net.c
             options.c snapshots.c toy_sign.c world.c ${JOURNAL} ${SNAPSHOT})
 target_include_directories(tl_sim PRIVATE ${CMAKE_SOURCE_DIR}/node ${CMAKE_SOURCE_DIR}/node/signer

@@ -38,6 +38,21 @@ static bool other(bool has, const struct tl_hash *held, const struct tl_hash *ha
     return has && !tl_hash_eq(held, hash);
 }
 
+void check_forget(struct host *host)
+{
+    for (size_t i = 0; i < host->sim->saids; i++)
+        host->sim->said[i].forgotten |= host->sim->said[i].member == host->member;
+}
+
+/* PROTOCOL A.8-4 accepts one contradiction: NULLIFY after a forgotten FINALIZE. */
+static bool is_excused(struct sim *sim, const struct said *s)
+{
+    const struct shape shape = shape_of(&sim->options, s->epoch);
+
+    return s->forgotten && s->has_finalized &&
+           shape.quorum == (uint32_t)__builtin_popcount(shape.voters);
+}
+
 /* Held against all it said before: an honest member never contradicts itself. */
 static void hear_vote(struct host *from, const struct tl_vote *vote)
 {
@@ -50,7 +65,8 @@ static void hear_vote(struct host *from, const struct tl_vote *vote)
                      "honest member %u votes in epoch %llu, where it may not", vote->member,
                      (unsigned long long)vote->epoch);
     if (vote->kind == TL_VOTE_NULLIFY) {
-        bad = s->has_finalized;
+        bad = s->has_finalized && !is_excused(sim, s);
+        sim->result.excused += s->has_finalized && !bad && !s->nullified;
         s->nullified = true;
     } else {
         bad = other(s->has_notarized, &s->notarized, &vote->hash) ||
@@ -335,6 +351,11 @@ static void accused(struct host *host, uint64_t member, uint64_t view)
                      host->index, (unsigned long long)member);
 }
 
+static bool is_framed(struct sim *sim, uint32_t member, uint64_t epoch, uint64_t view)
+{
+    return honest_member(sim, member) && !is_excused(sim, said_by(sim, member, epoch, view));
+}
+
 void check_log(struct host *host, const char *event, const struct tl_log_field *fields)
 {
     struct sim *sim = host->sim;
@@ -344,7 +365,7 @@ void check_log(struct host *host, const char *event, const struct tl_log_field *
     if (strcmp(event, "double-vote") == 0) {
         sim->result.evidence++;
         accused(host, fields[0].number, fields[1].number);
-        if (honest_member(sim, (uint32_t)fields[0].number))
+        if (is_framed(sim, (uint32_t)fields[0].number, host->node->epoch.number, fields[1].number))
             fail_history(sim, SIM_DISAGREEMENT, "machine %u accuses honest member %llu",
                          host->index, (unsigned long long)fields[0].number);
     }
@@ -558,7 +579,9 @@ static bool check_named(void *context, struct tl_bytes key, struct tl_bytes valu
 
     (void)value;
     host->sim->result.named++;
-    if (key.len != GUILT_KEY_BYTES || honest_member(host->sim, key.ptr[GUILT_KEY_BYTES - 1]))
+    if (key.len != GUILT_KEY_BYTES ||
+        is_framed(host->sim, key.ptr[GUILT_KEY_BYTES - 1], tl_get_u64be(key.ptr + 2),
+                  tl_get_u64be(key.ptr + 10)))
         fail_history(host->sim, SIM_DISAGREEMENT, "machine %u has an honest member on record",
                      host->index);
     return true;

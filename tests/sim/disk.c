@@ -486,7 +486,11 @@ enum tl_status tl_file_remove(const char *path, struct tl_why *why)
     if (strstr(path, "never-voted") != NULL) {
         machine()->voted = true;
     } else if (strstr(path, "fencing") != NULL) {
+        const struct tl_voters *voters = &machine()->node->voters;
+
         machine()->sim->result.rejoined += machine()->fencing;
+        machine()->sim->result.nullified_fences +=
+            machine()->fencing && voters->quorum == voters->count - tl_popcount32(voters->silent);
         machine()->fencing = false;
     } else {
         machine()->rejoins = false;
@@ -646,6 +650,22 @@ void disk_replace(struct sim_disk *disk)
     restore_live(disk);
 }
 
+void disk_back_up(struct sim_disk *disk)
+{
+    if (disk->backup_memory == NULL)
+        disk->backup_memory = grab(STORE_BYTES, 1);
+    disk->backup = tl_store_mem_init(disk->backup_memory, STORE_BYTES);
+    TL_CHECK(disk->backup != NULL);
+    store_copy(disk->safe, disk->backup);
+}
+
+void disk_restore(struct sim_disk *disk)
+{
+    disk_replace(disk);
+    if (disk->backup != NULL)
+        disk_take(disk, disk->backup);
+}
+
 void disk_power(struct sim_disk *disk)
 {
     disk->off = false;
@@ -677,6 +697,7 @@ void disk_fini(struct sim_disk *disk)
         free(disk->file[i].live);
         free(disk->file[i].safe);
     }
+    free(disk->backup_memory);
     free(disk->live_memory);
     free(disk->safe_memory);
 }

@@ -19,6 +19,10 @@ uint64_t host_wall_ms(const struct host *host)
 {
     int64_t off = (int64_t)host->sim->now_ms * host->drift_permille / 1000 + host->wall_jump_ms;
 
+    /* An operator sets up a machine with the right time. */
+    if (host->sim->options.leap != 0 && host->sim->now_ms > host->sim->options.chaos_ms / 2 &&
+        host->clock_mark_ms != 0)
+        off += (int64_t)(365 * DAY_MS);
     return EPOCH_MS + 60000 + host->sim->now_ms + (uint64_t)(host->sim->healed ? 0 : off);
 }
 
@@ -57,7 +61,7 @@ static void set_config(const struct host *host, struct tl_config *config)
     (void)snprintf(config->journal_a.text, sizeof config->journal_a.text, "journal-a");
     (void)snprintf(config->journal_b.text, sizeof config->journal_b.text, "journal-b");
     (void)snprintf(config->listen.text, sizeof config->listen.text, "here");
-    if (is_newcomer(host))
+    if (is_newcomer(host) || host->restored)
         (void)snprintf(config->peers.text, sizeof config->peers.text, "peers");
     config->mempool_bytes = 16u << 20;
     config->threads = 2;
@@ -166,16 +170,43 @@ void host_boot(struct host *host)
     host_plan(host, host->sim->now_ms);
 }
 
-/* Both copies are gone. */
+static void restore_machine(struct host *host)
+{
+    host->sim->result.machines_lost++;
+    disk_restore(&host->disk);
+    host->base_height = host->disk.backup == NULL ? 0 : host->backup_base_height;
+    host->seen_height = host->disk.backup == NULL ? 0 : host->backup_seen_height;
+    host->clock_mark_ms = 0;
+    host->restored = host->sim->options.epochs != 0;
+}
+
+/* A sole voter loses what it recorded after its backup: there is no history to keep. */
+static bool others_have_the_history(const struct sim *sim)
+{
+    return shape_of(&sim->options, sim->epoch).quorum > 1 || sim->options.version < DRAW_SMALL;
+}
+
+/* Both copies are gone, maybe with the whole machine. */
 static void lose_journal(struct host *host)
 {
     struct sim *sim = host->sim;
 
     if (sim->options.lost_journal == 0 || sim->result.journals_lost != 0 || !host_is_honest(host) ||
-        !host->voted || chance(sim, 2) == 0)
+        !host->voted)
         return;
+    if (chance(sim, 2) == 0 || !others_have_the_history(sim)) {
+        if (sim->options.lost_journal == 2 && host->disk.beside == NULL) {
+            disk_back_up(&host->disk);
+            host->backup_base_height = host->base_height;
+            host->backup_seen_height = host->seen_height;
+        }
+        return;
+    }
     sim->result.journals_lost++;
+    if (sim->options.lost_journal == 2)
+        restore_machine(host);
     disk_lose_journal(&host->disk);
+    check_forget(host);
     say_rejoin(host);
     record(sim, "journal-lost", host->index, 0, TL_BYTES_NONE);
 }
@@ -184,17 +215,17 @@ static void lose_journal(struct host *host)
 static void prune_journal(struct host *host)
 {
     struct sim *sim = host->sim;
-    struct tl_sign_floor floor = {sim->epoch, 1};
+    struct tl_sign_fence fence = {{sim->epoch, 1}, 0};
     struct tl_why why = {""};
 
     for (size_t i = 0; i < sim->saids; i++) {
-        if (sim->said[i].member == host->member && sim->said[i].epoch == floor.epoch &&
-            sim->said[i].view >= floor.view)
-            floor.view = sim->said[i].view + 1;
+        if (sim->said[i].member == host->member && sim->said[i].epoch == fence.floor.epoch &&
+            sim->said[i].view >= fence.floor.view)
+            fence.floor.view = sim->said[i].view + 1;
     }
     machine_is(host);
     disk_lose_journal(&host->disk);
-    TL_CHECK(tl_signer_create_fenced("journal-a", "journal-b", &sim->consortium.chain_id, &floor,
+    TL_CHECK(tl_signer_create_fenced("journal-a", "journal-b", &sim->consortium.chain_id, &fence,
                                      &why) == TL_OK);
 }
 

@@ -5,6 +5,7 @@
 #include "tl/backup_stage.h"
 #include "tl/check.h"
 #include "tl/clock.h"
+#include "tl/clock_mark.h"
 #include "tl/memberdir.h"
 #include "tl/watchers.h"
 
@@ -40,6 +41,24 @@ uint64_t tl_clock_mono_us(void)
 uint64_t tl_clock_wall_ms(void)
 {
     return host_wall_ms(machine());
+}
+
+/* ---- clock_mark.h ---- */
+
+enum tl_status tl_clock_mark_read(const char *dir, uint64_t *time_ms, struct tl_why *why)
+{
+    (void)dir;
+    (void)why;
+    *time_ms = machine()->clock_mark_ms;
+    return TL_OK;
+}
+
+enum tl_status tl_clock_mark_write(const char *dir, uint64_t time_ms, struct tl_why *why)
+{
+    (void)dir;
+    (void)why;
+    machine()->clock_mark_ms = time_ms;
+    return TL_OK;
 }
 
 /* ---- mailbox.h ---- */

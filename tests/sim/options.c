@@ -107,6 +107,31 @@ static void draw_membership(struct sim *sim, struct options *o)
         *o = before;
 }
 
+/* Two or three voters who all must vote, some of them grown from one.  A machine that is lost
+ * counts as one traitor, so only three can have a liar beside it. */
+static void draw_small(struct sim *sim, struct options *o)
+{
+    o->members = o->quorum = 2 + pick(sim, 2);
+    o->twins = o->suspended = o->removed = o->misdirected = o->misdirected_permille = 0;
+    o->liars = o->members == 3 && o->lies != 0 && pick(sim, 2) == 0 ? 1u << pick(sim, 3) : 0;
+    o->lies = o->liars == 0 ? 0 : o->lies;
+    o->partitions %= 3;
+    o->newcomers = o->liars == 0 && pick(sim, 3) == 0 ? 1 + pick(sim, o->members - 1) : 0;
+    o->epochs += o->newcomers != 0 && o->epochs == 0;
+    o->crashes = 1 + pick(sim, 2);
+    o->lost_journal = 1;
+}
+
+static void draw_losses(struct sim *sim, struct options *o)
+{
+    if (pick(sim, 4) == 0)
+        draw_small(sim, o);
+    if (o->lost_journal != 0 && o->misdirected == 0 && pick(sim, 3) != 0)
+        o->lost_journal = 2;
+    /* A liar's block from the future would pass clocks that are all wrong. */
+    o->leap = (o->lies & LIE_FUTURE) == 0 && pick(sim, 8) == 0;
+}
+
 void options_draw(struct options *options, uint64_t seed, uint32_t version)
 {
     struct sim *sim = grab(1, sizeof *sim);
@@ -137,6 +162,8 @@ void options_draw(struct options *options, uint64_t seed, uint32_t version)
         draw_misdirected(sim, options);
         draw_membership(sim, options);
     }
+    if (version >= DRAW_SMALL)
+        draw_losses(sim, options);
     free(sim);
 }
 
@@ -190,8 +217,10 @@ bool within_liveness(const struct options *o)
         struct shape s = shape_of(o, e);
         uint32_t voting = (uint32_t)__builtin_popcount(s.voters);
         uint32_t lying = (uint32_t)__builtin_popcount(s.voters & (o->twins | o->liars));
+        /* Where every voter is needed, the one that lost its memory asks all the others. */
+        const uint32_t out = o->version >= DRAW_SMALL && s.quorum == voting && lost == 1 ? 0 : lost;
 
-        live &= lying + lost + s.quorum <= voting;
+        live &= lying + out + s.quorum <= voting;
     }
     return live;
 }

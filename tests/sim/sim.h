@@ -68,9 +68,10 @@ enum lie {
     X(disk_permille, "reads and writes that fail")                                                 \
     X(full_disk, "1: a disk is full for a while")                                                  \
     X(torn_permille, "crashes that tear what was being written")                                   \
-    X(lost_journal, "1: one machine loses its journal at a crash and must be fenced")              \
+    X(lost_journal, "one machine must be fenced: 1 its journal is lost, 2 all but a backup")       \
     X(drift_permille, "clocks run so much too fast or slow, at most")                              \
     X(jumps, "1: wall clocks are set now and then")                                                \
+    X(leap, "1: all wall clocks are a year ahead for the second half of the first phase")          \
     X(slow_ms, "how long one slow machine takes for a turn; 0: none")                              \
     X(delta_ms, "network delay the timers assume")                                                 \
     X(envelopes, "envelopes each client sends")                                                    \
@@ -93,7 +94,8 @@ enum lie {
  * the one before drew, so that a seed that is kept with its version means for ever
  * what it meant. */
 #define DRAW_FIRST 1u
-#define DRAW_NOW   2u
+#define DRAW_SMALL 3u /* ledgers of two or three, lost machines, clocks that leap */
+#define DRAW_NOW   3u
 
 struct options {
     uint64_t seed;
@@ -150,6 +152,8 @@ struct sim_disk {
     struct sim_batch *unsynced;
     struct sim_batch **unsynced_last;
     struct sim_file file[FILES];
+    struct tl_store *backup; /* kept elsewhere; NULL: none was made */
+    void *backup_memory;
     struct sim_copy *beside;  /* a ledger that may take this one's place */
     struct sim_file *astray;  /* writes to it land elsewhere, now and then */
     bool misdirects;          /* its store does */
@@ -180,9 +184,11 @@ struct host {
     uint32_t life; /* counts starts; what belongs to an earlier life is void */
     bool twin;
     bool liar;
-    bool voted;           /* once: the mark of a member that never did is gone */
-    bool rejoins;         /* its journal was lost, somebody has said that it may rejoin */
-    bool fencing;         /* and it has begun to */
+    bool voted;    /* once: the mark of a member that never did is gone */
+    bool rejoins;  /* its journal was lost, somebody has said that it may rejoin */
+    bool fencing;  /* and it has begun to */
+    bool restored; /* from a backup, with the newest plan as its peers */
+    uint64_t clock_mark_ms;
     struct tl_node *node; /* NULL: down */
     struct tl_mailbox mailbox;
     struct tl_workers workers[3];
@@ -201,10 +207,12 @@ struct host {
     bool stuck;          /* of a variant that never builds again */
     uint64_t second;     /* in which it last sent, and how much */
     uint32_t sent;
-    bool reconnected;     /* it was opened anew in this turn */
-    uint32_t failures;    /* of a disk that misdirects, so far */
-    uint64_t base_height; /* of the snapshot its ledger came from */
-    uint64_t seen_height; /* by the checkers */
+    bool reconnected;            /* it was opened anew in this turn */
+    uint32_t failures;           /* of a disk that misdirects, so far */
+    uint64_t base_height;        /* of the snapshot its ledger came from */
+    uint64_t seen_height;        /* by the checkers */
+    uint64_t backup_base_height; /* those two when its backup was made */
+    uint64_t backup_seen_height;
     uint64_t turns;
 };
 
@@ -267,6 +275,7 @@ struct said {
     uint64_t view;
     uint32_t member;
     bool has_notarized, nullified, has_finalized;
+    bool forgotten; /* said before its member lost the journal */
     struct tl_hash notarized;
     struct tl_hash finalized;
 };
@@ -300,6 +309,10 @@ enum verdict {
     X(misdirected, "writes that landed elsewhere")                                                 \
     X(disks_replaced, "disks replaced")                                                            \
     X(journals_lost, "journals lost")                                                              \
+    X(machines_lost, "machines restored from a backup")                                            \
+    X(nullified_fences, "fenced rejoins where the quorum is every voter")                          \
+    X(excused, "forgotten FINALIZE votes that such a rejoin nullified")                            \
+    X(leaps, "histories in which all clocks leapt")                                                \
     X(journals_doubtful, "journals found doubtful")                                                \
     X(rejoined, "fenced rejoins")                                                                  \
     X(caught_up, "blocks caught up")                                                               \
@@ -431,6 +444,9 @@ void disk_crash(struct sim_disk *disk);
 /* Both copies of the journal are gone. */
 void disk_lose_journal(struct sim_disk *disk);
 void disk_power(struct sim_disk *disk);
+/* Copies what is durable; disk_restore puts that, or nothing, on a new disk. */
+void disk_back_up(struct sim_disk *disk);
+void disk_restore(struct sim_disk *disk);
 /* A new disk, empty. */
 void disk_replace(struct sim_disk *disk);
 /* Makes `store` the whole content of the disk, durably. */
@@ -489,6 +505,8 @@ bool clients_done(const struct sim *sim);
 /* checkers.c */
 void check_frame(struct host *from, uint32_t number, struct tl_bytes body);
 void check_host(struct host *host);
+/* A machine has lost the journal of all it said so far. */
+void check_forget(struct host *host);
 /* A machine takes its own state for wrong. */
 void check_divergence(struct host *host);
 void check_log(struct host *host, const char *event, const struct tl_log_field *fields);

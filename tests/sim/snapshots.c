@@ -6,6 +6,7 @@
 #include "sim.h"
 
 #include "tl/check.h"
+#include "tl/file_stream.h"
 #include "tl/store_mem.h"
 #include "tl/store_rocksdb.h"
 
@@ -218,25 +219,29 @@ int snap_close(int fd)
     return 0;
 }
 
-ssize_t snap_pwrite(int fd, const void *bytes, size_t len, off_t offset);
-ssize_t snap_pwrite(int fd, const void *bytes, size_t len, off_t offset)
+enum tl_status tl_fd_failed(int fd, const char *verb, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_IO, "cannot %s snapshot %d", verb, fd);
+}
+
+enum tl_status tl_fd_write_at(int fd, uint64_t offset, struct tl_bytes bytes, struct tl_why *why)
 {
     struct snap *snap = &snaps[fd - SNAP_FD];
-    size_t end = (size_t)offset + len;
+    size_t end = (size_t)offset + bytes.len;
 
-    if (disk_write_fault(&snap->host->disk)) {
-        errno = EIO;
-        return -1;
-    }
+    if (bytes.len == 0)
+        return TL_OK;
+    if (disk_write_fault(&snap->host->disk))
+        return tl_fd_failed(fd, "write", why);
     if (end > snap->cap) {
         snap->bytes = realloc(snap->bytes, 2 * end);
         TL_CHECK(snap->bytes != NULL);
         memset(snap->bytes + snap->cap, 0, 2 * end - snap->cap);
         snap->cap = 2 * end;
     }
-    memcpy(snap->bytes + offset, bytes, len);
+    memcpy(snap->bytes + offset, bytes.ptr, bytes.len);
     snap->len = end > snap->len ? end : snap->len;
-    return (ssize_t)len;
+    return TL_OK;
 }
 
 ssize_t snap_pread(int fd, void *out, size_t len, off_t offset);

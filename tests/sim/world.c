@@ -181,6 +181,7 @@ static void count_up(struct sim *sim)
     r->twins = bits(o->twins);
     r->liars = bits(o->liars);
     r->slow = o->slow_ms != 0;
+    r->leaps = o->leap;
     for (uint32_t i = 0; i < sim->hosts; i++)
         r->drifting += sim->host[i].drift_permille != 0;
 }

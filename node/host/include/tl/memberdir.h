@@ -21,6 +21,7 @@
  *   DIR/vault/                     personal data, encrypted: blobs, outbox, read log
  *   DIR/vault-keys-a/ -b/          its keys, in two copies; never part of a backup
  *   DIR/divergence.txt             why this member has stopped voting, if it has (tally resume)
+ *   DIR/clock-mark                 the latest time the node believed (clock_mark.h)
  *   DIR/api.sock                   local control socket
  *
  * member.txt is text, so a person can read what they are about to trust:
@@ -72,6 +73,7 @@ enum tl_memberdir_item {
     TL_MEMBERDIR_DIVERGENCE,  /* our execution was refuted: no vote until somebody has looked */
     TL_MEMBERDIR_FENCING,     /* it is aside; there until the fenced journal is whole */
     TL_MEMBERDIR_WATCHERS,
+    TL_MEMBERDIR_CLOCK_MARK,
     TL_MEMBERDIR_BACKED_UP, /* the last backup: where it is; its time is the file's */
     TL_MEMBERDIR_ITEM_COUNT
 };

@@ -66,11 +66,17 @@ bool tl_signer_is_long(const struct tl_signer *signer);
  * the other then, since nothing was ever signed. */
 TL_MUST_USE enum tl_status tl_signer_create(const char *dir_a, const char *dir_b,
                                             const struct tl_hash *chain_id, struct tl_why *why);
-/* tl_signer_create_fenced is the journal of a member that lost its own and was told
- * the floor below which it must never vote again (PROTOCOL A.8). */
+
+/* Where the journal of a member that lost its own begins (PROTOCOL A.8). */
+#define TL_SIGNER_NULLIFIED_MAX 2u
+struct tl_sign_fence {
+    struct tl_sign_floor floor; /* the member never votes below it */
+    uint32_t nullified;         /* so many views from the floor on begin with a NULLIFY vote */
+};
+/* tl_signer_create_fenced starts such a journal.  Errors as for tl_signer_create. */
 TL_MUST_USE enum tl_status tl_signer_create_fenced(const char *dir_a, const char *dir_b,
                                                    const struct tl_hash *chain_id,
-                                                   const struct tl_sign_floor *floor,
+                                                   const struct tl_sign_fence *fence,
                                                    struct tl_why *why);
 /* tl_signer_set_aside renames what there is of a journal that must not be used any
  * more to votes.journal.doubtful-N.  None: fine. */
@@ -143,6 +149,10 @@ void tl_signer_turn(struct tl_signer *signer, const struct tl_seckey *key, uint8
  * own record goes along with the next group. */
 void tl_signer_raise_floor(struct tl_signer *signer, uint64_t epoch, uint64_t view);
 struct tl_sign_floor tl_signer_floor(const struct tl_signer *signer);
+/* tl_signer_complete_from gives the first view of the floor's epoch from which the journal holds
+ * every vote the member ever signed: the floor, or above the views that a fence may have
+ * nullified. */
+uint64_t tl_signer_complete_from(const struct tl_signer *signer);
 
 /* tl_signer_votes gives every journalled vote at or above the floor, signed
  * anew, ascending by view; for feeding the core after a restart. */
