@@ -38,7 +38,7 @@ class Load:
 
     def work(self):
         try:
-            while not self.ending.is_set():
+            while not self.ending.wait(0.2):
                 path = small.log(self.consortium, f"load{len(self.files)}.csv", ROWS, self.rng)
                 small.import_log(self.consortium, path, key=load_key(self.consortium), timeout=120)
                 self.files.append(path)
