@@ -12,7 +12,7 @@ list(FILTER client_sources EXCLUDE REGEX "^verify/")
 if(PQ_FOUND)
     list(REMOVE_ITEM client_sources db/db_no_postgres.c)
 else()
-    list(REMOVE_ITEM client_sources db/db_postgres.c)
+    list(REMOVE_ITEM client_sources db/db_postgres.c db/libpq.c)
 endif()
 
 # tl_client: what tally is made of, apart from the commands, so that tests reach it.
@@ -33,7 +33,7 @@ add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
 target_sources(tl_client PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c)
 target_include_directories(tl_client PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tl_client PUBLIC tl_ledger tl_contracts tl_host tl_policy_yaml
-    PRIVATE tl_flags tl_csv PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP PkgConfig::EXPAT PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:PkgConfig::PQ> m nng::nng)
+    PRIVATE tl_flags tl_csv PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP PkgConfig::EXPAT PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng)
 
 # The commands, apart from main, so that tests can read their table.
 add_library(tl_commands STATIC ${command_sources})

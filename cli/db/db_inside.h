@@ -42,6 +42,8 @@ struct tl_db {
     struct tl_why why;
 };
 
+/* tl_db_postgres_load loads libpq, once; it must succeed before the other PostgreSQL functions. */
+enum tl_status tl_db_postgres_load(struct tl_why *why);
 /* *out is set also on failure, and then says why. */
 void tl_db_open_sqlite(struct tl_db **out, const char *path); /* NULL: see db.h */
 void tl_db_open_postgres(struct tl_db **out, const char *connection);

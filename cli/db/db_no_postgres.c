@@ -12,6 +12,12 @@ static void close_none(struct tl_db *db)
 
 static const struct tl_db_library library = {.close = close_none};
 
+enum tl_status tl_db_postgres_load(struct tl_why *why)
+{
+    (void)why;
+    return TL_OK;
+}
+
 void tl_db_open_postgres(struct tl_db **out, const char *connection)
 {
     (void)connection;

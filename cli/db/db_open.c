@@ -15,10 +15,14 @@ bool tl_db_is_server(const char *path)
 
 enum tl_status tl_db_open(struct tl_db **out, const char *path, struct tl_why *why)
 {
+    bool server = path != NULL && tl_db_is_server(path);
+    enum tl_status status = server ? tl_db_postgres_load(why) : TL_OK;
     struct tl_db *db = NULL;
-    enum tl_status status;
 
-    if (path != NULL && tl_db_is_server(path))
+    *out = NULL;
+    if (status != TL_OK)
+        return status;
+    if (server)
         tl_db_open_postgres(&db, path);
     else
         tl_db_open_sqlite(&db, path);
@@ -31,8 +35,10 @@ enum tl_status tl_db_open(struct tl_db **out, const char *path, struct tl_why *w
 
 void tl_db_title(char *out, size_t cap, const char *path)
 {
-    if (tl_db_is_server(path))
-        tl_db_postgres_title(out, cap, path);
-    else
+    if (!tl_db_is_server(path))
         (void)snprintf(out, cap, "%s", path);
+    else if (tl_db_postgres_load(NULL) == TL_OK)
+        tl_db_postgres_title(out, cap, path);
+    else /* only libpq can tell which part is the password */
+        (void)snprintf(out, cap, "postgresql:");
 }

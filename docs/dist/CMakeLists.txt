@@ -5,6 +5,12 @@ install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION share/doc/tallystick)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION share/doc/tallystick
     FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN dist EXCLUDE PATTERN examples EXCLUDE PATTERN man EXCLUDE)
 
+# For debian/rules.
+if(PQ_FOUND)
+    add_executable(loaded_libraries loaded_libraries.c)
+    target_link_libraries(loaded_libraries PRIVATE tl_flags RocksDB::rocksdb-shared PkgConfig::PQ)
+endif()
+
 # Man pages, where their compiler is at hand.
 find_program(SCDOC scdoc)
 if(SCDOC)

@@ -3,7 +3,7 @@
 tl_room(tl_host
     SOURCES
             address.c api_records.c api_request.c authors.c clock.c clock_mark.c config.c file.c file_stream.c keyfile.c logline.c
-            member_rotate.c memberdir.c memberfile.c packing.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
+            member_rotate.c memberdir.c memberfile.c packing.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
             store/store_gathered.c store/store_rocksdb.c store/store_tail.c store/store_warm.c
             backup/backup_box.c backup/backup_read.c backup/backup_stage.c backup/backup_write.c
             vault/access_log.c vault/vault_keys.c vault/vault_parts.c vault/vault_record.c vault/vault_store.c
@@ -13,8 +13,9 @@ tl_room(tl_host
             include/tl/vault_parts.h include/tl/watchers.h include/tl/vault_store.h include/tl/access_log.h
             include/tl/backup_file.h include/tl/backup_stage.h include/tl/input_limits.h
             include/tl/file_stream.h include/tl/why_catch.h
+            include/tl/shared_library.h
     LINK tl_ledger
-    PRIVATE_LINK RocksDB::rocksdb-shared PkgConfig::YAML PkgConfig::CRYPTO PkgConfig::LZ4 nng::nng Threads::Threads)
+    PRIVATE_LINK tl_rocksdb PkgConfig::YAML PkgConfig::CRYPTO PkgConfig::LZ4 nng::nng Threads::Threads)
 
 # Apart from tl_host, because test programs say goodbye in their own way.
 add_library(tl_panic STATIC panic.c)

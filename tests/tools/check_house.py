@@ -47,7 +47,7 @@ DOORS = {
              "node/net/api_socket.c", "cli/client/client.c", "cli/audit/http_nng.c", "node/host/tls_pin.c"},
     "jansson": {"cli/base/json.c"},
     "sqlite3.h": {"cli/db/db_sqlite.c"},
-    "libpq": {"cli/db/db_postgres.c"},
+    "libpq": {"cli/db/db_postgres.c", "cli/db/libpq.c"},
     "csv.h": {"cli/base/csv_rows.c"},
     "yaml.h": {"node/host/yaml.c"},
     "utf8proc.h": {"cli/base/words.c"},

@@ -37,6 +37,8 @@ KNOWN_DOORS = {
     "tl_type_at": "what goes through all types of entries: the tables of docs/FORMAT.md, tests, fuzzers",
     "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/intake)",
 }
+# Defines libpq's own names, as calls into the library that it loads.
+FORWARDER = "/db/libpq.c"
 
 TOKEN = re.compile(r'/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\\n])*"', re.S)
 
@@ -150,7 +152,7 @@ def circular(program):
 
 def nameless(program):
     for name, home in sorted(program.home.items()):
-        if not name.startswith("tl_") and name != "main":
+        if not name.startswith("tl_") and name != "main" and not home.endswith(FORWARDER):
             yield f"{home}:{program.line(home, name)}: {name} leaves its file without the prefix tl_"
 
 

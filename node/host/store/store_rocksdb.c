@@ -7,9 +7,11 @@
 #include "tl/check.h"
 #include "tl/file.h"
 #include "tl/keys.h"
+#include "tl/shared_library.h"
 #include "tl/statemap.h"
 
 #include <fcntl.h>
+#include <pthread.h>
 #include <rocksdb/c.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -23,6 +25,41 @@
 #define WARM_BYTES (96 * MIB)
 
 enum { FAULT_TEXT_MAX = 256 };
+
+/* ---- the library, loaded when the first store is opened ---- */
+
+/* rocksdb.open is rocksdb_open, with the type that the header gives it. */
+static struct {
+#define FUNCTION(name) __typeof__(rocksdb_##name) *(name);
+#include "rocksdb_functions.def"
+#undef FUNCTION
+} rocksdb;
+
+static enum tl_status load_status;
+static struct tl_why load_why;
+
+static void load_once(void)
+{
+    static const struct tl_shared_function functions[] = {
+#define FUNCTION(name) {"rocksdb_" #name, &rocksdb.name},
+#include "rocksdb_functions.def"
+#undef FUNCTION
+    };
+    const struct tl_shared_library library = {"RocksDB", TL_ROCKSDB_FILE, functions,
+                                              sizeof functions / sizeof functions[0]};
+
+    load_status = tl_shared_library_load(&library, &load_why);
+}
+
+static enum tl_status load_rocksdb(struct tl_why *why)
+{
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+    TL_CHECK(pthread_once(&once, load_once) == 0);
+    return load_status == TL_OK ? TL_OK : tl_why_set(why, load_status, "%s", load_why.text);
+}
+
+/* ---- a store ---- */
 
 struct rocks {
     struct tl_store store; /* first: the door */
@@ -54,14 +91,14 @@ static struct rocks *rocks_of(struct tl_store *store)
 static enum tl_status store_fault(struct rocks *r, char *error)
 {
     (void)snprintf(r->fault, sizeof r->fault, "%s", error);
-    rocksdb_free(error);
+    rocksdb.free(error);
     return TL_ERR_STORE;
 }
 
 static void drop_pinned(struct rocks *r)
 {
     if (r->pinned != NULL)
-        rocksdb_pinnableslice_destroy(r->pinned);
+        rocksdb.pinnableslice_destroy(r->pinned);
     r->pinned = NULL;
 }
 
@@ -87,7 +124,7 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
         return TL_OK;
     if (warm && tl_warm_lacks(r->warm, key))
         return TL_ERR_NOT_FOUND;
-    r->pinned = rocksdb_get_pinned(r->db, r->read, (const char *)key.ptr, key.len, &error);
+    r->pinned = rocksdb.get_pinned(r->db, r->read, (const char *)key.ptr, key.len, &error);
     if (error != NULL)
         return store_fault(r, error);
     if (r->pinned == NULL) {
@@ -95,7 +132,7 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
             tl_warm_lack(r->warm, key);
         return TL_ERR_NOT_FOUND;
     }
-    bytes = rocksdb_pinnableslice_value(r->pinned, &len);
+    bytes = rocksdb.pinnableslice_value(r->pinned, &len);
     *value = tl_bytes(bytes, len);
     if (warm)
         tl_warm_put(r->warm, key, *value);
@@ -104,13 +141,13 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
 
 static void visit_all(rocksdb_iterator_t *it, tl_store_visit *visit, void *context)
 {
-    for (; rocksdb_iter_valid(it); rocksdb_iter_next(it)) {
+    for (; rocksdb.iter_valid(it); rocksdb.iter_next(it)) {
         struct tl_bytes key;
         struct tl_bytes value;
         size_t len;
-        key.ptr = (const uint8_t *)rocksdb_iter_key(it, &len);
+        key.ptr = (const uint8_t *)rocksdb.iter_key(it, &len);
         key.len = len;
-        value.ptr = (const uint8_t *)rocksdb_iter_value(it, &len);
+        value.ptr = (const uint8_t *)rocksdb.iter_value(it, &len);
         value.len = len;
         if (!visit(context, key, value))
             return;
@@ -120,11 +157,11 @@ static void visit_all(rocksdb_iterator_t *it, tl_store_visit *visit, void *conte
 /* A view reads all of the store once, and must not push out what the loop needs. */
 static rocksdb_readoptions_t *read_options(const struct rocks *r)
 {
-    rocksdb_readoptions_t *options = rocksdb_readoptions_create();
+    rocksdb_readoptions_t *options = rocksdb.readoptions_create();
 
     if (r->at != NULL) {
-        rocksdb_readoptions_set_snapshot(options, r->at);
-        rocksdb_readoptions_set_fill_cache(options, 0);
+        rocksdb.readoptions_set_snapshot(options, r->at);
+        rocksdb.readoptions_set_fill_cache(options, 0);
     }
     return options;
 }
@@ -139,16 +176,16 @@ static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, s
 
     /* Else it passes all that was deleted behind the range, to find a key nobody wants. */
     if (to.len != 0)
-        rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)to.ptr, to.len);
-    it = rocksdb_create_iterator(r->db, options);
+        rocksdb.readoptions_set_iterate_upper_bound(options, (const char *)to.ptr, to.len);
+    it = rocksdb.create_iterator(r->db, options);
     if (from.len == 0)
-        rocksdb_iter_seek_to_first(it);
+        rocksdb.iter_seek_to_first(it);
     else
-        rocksdb_iter_seek(it, (const char *)from.ptr, from.len);
+        rocksdb.iter_seek(it, (const char *)from.ptr, from.len);
     visit_all(it, visit, context);
-    rocksdb_iter_get_error(it, &error);
-    rocksdb_iter_destroy(it);
-    rocksdb_readoptions_destroy(options);
+    rocksdb.iter_get_error(it, &error);
+    rocksdb.iter_destroy(it);
+    rocksdb.readoptions_destroy(options);
     return error == NULL ? TL_OK : store_fault(r, error);
 }
 
@@ -181,9 +218,9 @@ static void fill_batch(struct rocks *r)
         const struct tl_gathered_write *w = &r->gathered.write[i];
 
         if (w->deletes)
-            rocksdb_writebatch_delete(r->batch, (const char *)w->key.ptr, w->key.len);
+            rocksdb.writebatch_delete(r->batch, (const char *)w->key.ptr, w->key.len);
         else
-            rocksdb_writebatch_put(r->batch, (const char *)w->key.ptr, w->key.len,
+            rocksdb.writebatch_put(r->batch, (const char *)w->key.ptr, w->key.len,
                                    (const char *)w->value.ptr, w->value.len);
     }
 }
@@ -208,11 +245,11 @@ static void keep_warm(struct rocks *r)
 /* Without a log ahead it is the files that are durable. */
 static void make_files(struct rocks *r, char **error)
 {
-    rocksdb_flushoptions_t *options = rocksdb_flushoptions_create();
+    rocksdb_flushoptions_t *options = rocksdb.flushoptions_create();
 
-    rocksdb_flushoptions_set_wait(options, 1);
-    rocksdb_flush(r->db, options, error);
-    rocksdb_flushoptions_destroy(options);
+    rocksdb.flushoptions_set_wait(options, 1);
+    rocksdb.flush(r->db, options, error);
+    rocksdb.flushoptions_destroy(options);
 }
 
 static enum tl_status rocks_commit(struct tl_store *store, bool sync)
@@ -225,7 +262,7 @@ static enum tl_status rocks_commit(struct tl_store *store, bool sync)
     if (atomic_load(&r->wounded))
         return TL_ERR_STORE;
     fill_batch(r);
-    rocksdb_write(r->db, sync ? r->write_sync : r->write_fast, r->batch, &error);
+    rocksdb.write(r->db, sync ? r->write_sync : r->write_fast, r->batch, &error);
     if (error == NULL && sync && r->filling)
         make_files(r, &error);
     if (error == NULL)
@@ -234,7 +271,7 @@ static enum tl_status rocks_commit(struct tl_store *store, bool sync)
         tl_warm_clear(r->warm);
     if (error != NULL)
         atomic_store(&r->wounded, true);
-    rocksdb_writebatch_clear(r->batch);
+    rocksdb.writebatch_clear(r->batch);
     tl_gathered_clear(&r->gathered);
     return error == NULL ? TL_OK : store_fault(r, error);
 }
@@ -263,12 +300,12 @@ enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why)
      * share, and the owner may be gathering its next batch meanwhile. */
     if (atomic_load(&r->wounded))
         return tl_why_set(why, TL_ERR_STORE, "the store failed before");
-    rocksdb_flush_wal(r->db, 1, &error);
+    rocksdb.flush_wal(r->db, 1, &error);
     if (error == NULL)
         return TL_OK;
     atomic_store(&r->wounded, true);
     status = tl_why_set(why, TL_ERR_STORE, "cannot make the store durable: %s", error);
-    rocksdb_free(error);
+    rocksdb.free(error);
     return status;
 }
 
@@ -284,15 +321,15 @@ enum tl_status tl_store_rocksdb_copy(struct tl_store *store, const char *to, str
 
     if (atomic_load(&r->wounded))
         return tl_why_set(why, TL_ERR_STORE, "the store failed before");
-    copy = rocksdb_checkpoint_object_create(r->db, &error);
+    copy = rocksdb.checkpoint_object_create(r->db, &error);
     if (error == NULL)
-        rocksdb_checkpoint_create(copy, to, 0, &error);
+        rocksdb.checkpoint_create(copy, to, 0, &error);
     if (copy != NULL)
-        rocksdb_checkpoint_object_destroy(copy);
+        rocksdb.checkpoint_object_destroy(copy);
     if (error == NULL)
         return TL_OK;
     status = tl_why_set(why, TL_ERR_STORE, "cannot copy the store to \"%s\": %s", to, error);
-    rocksdb_free(error);
+    rocksdb.free(error);
     return status;
 }
 
@@ -319,11 +356,11 @@ enum tl_status tl_store_rocksdb_drop(struct tl_store *store, const struct tl_sto
     drop_pinned(r);
     tl_warm_clear(r->warm);
     for (size_t i = 0; i < count; i++)
-        rocksdb_writebatch_delete_range(r->batch, (const char *)ranges[i].from.ptr,
+        rocksdb.writebatch_delete_range(r->batch, (const char *)ranges[i].from.ptr,
                                         ranges[i].from.len, (const char *)ranges[i].to.ptr,
                                         ranges[i].to.len);
-    rocksdb_write(r->db, r->write_sync, r->batch, &error);
-    rocksdb_writebatch_clear(r->batch);
+    rocksdb.write(r->db, r->write_sync, r->batch, &error);
+    rocksdb.writebatch_clear(r->batch);
     return error == NULL ? TL_OK : wounded(r, error, "drop keys of", why);
 }
 
@@ -340,7 +377,7 @@ enum tl_status tl_store_rocksdb_shrink(struct tl_store *store, const struct tl_s
     drop_pinned(r);
     make_files(r, &error);
     if (error == NULL)
-        rocksdb_compact_range(r->db, (const char *)range->from.ptr, range->from.len,
+        rocksdb.compact_range(r->db, (const char *)range->from.ptr, range->from.len,
                               (const char *)range->to.ptr, range->to.len);
     return error == NULL ? TL_OK : wounded(r, error, "write the files of", why);
 }
@@ -364,7 +401,7 @@ enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *sto
     view->store.ops = &rocks_ops;
     view->read_only = true;
     view->db = r->db;
-    view->at = rocksdb_create_snapshot(r->db);
+    view->at = rocksdb.create_snapshot(r->db);
     view->read = read_options(view);
     *out = &view->store;
     return TL_OK;
@@ -377,8 +414,8 @@ void tl_store_rocksdb_view_close(struct tl_store *store)
     if (view == NULL)
         return;
     drop_pinned(view);
-    rocksdb_readoptions_destroy(view->read);
-    rocksdb_release_snapshot(view->db, view->at);
+    rocksdb.readoptions_destroy(view->read);
+    rocksdb.release_snapshot(view->db, view->at);
     free(view);
 }
 
@@ -390,13 +427,13 @@ void tl_store_rocksdb_view_close(struct tl_store *store)
  * asks most. */
 static rocksdb_cache_t *cache_in_one_piece(size_t bytes)
 {
-    rocksdb_lru_cache_options_t *options = rocksdb_lru_cache_options_create();
+    rocksdb_lru_cache_options_t *options = rocksdb.lru_cache_options_create();
     rocksdb_cache_t *cache;
 
-    rocksdb_lru_cache_options_set_capacity(options, bytes);
-    rocksdb_lru_cache_options_set_num_shard_bits(options, 0);
-    cache = rocksdb_cache_create_lru_opts(options);
-    rocksdb_lru_cache_options_destroy(options);
+    rocksdb.lru_cache_options_set_capacity(options, bytes);
+    rocksdb.lru_cache_options_set_num_shard_bits(options, 0);
+    cache = rocksdb.cache_create_lru_opts(options);
+    rocksdb.lru_cache_options_destroy(options);
     return cache;
 }
 
@@ -405,72 +442,72 @@ static rocksdb_cache_t *cache_in_one_piece(size_t bytes)
  * are not there (a new case, a new author) cheap. */
 static void tune_table(struct rocks *r)
 {
-    rocksdb_block_based_table_options_t *table = rocksdb_block_based_options_create();
+    rocksdb_block_based_table_options_t *table = rocksdb.block_based_options_create();
 
     r->cache = cache_in_one_piece(64 * MIB);
-    rocksdb_block_based_options_set_block_cache(table, r->cache);
-    rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1);
-    rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1);
-    rocksdb_block_based_options_set_filter_policy(table, rocksdb_filterpolicy_create_bloom(10));
-    rocksdb_block_based_options_set_block_size(table, (size_t)16 << 10);
-    rocksdb_options_set_block_based_table_factory(r->options, table);
-    rocksdb_block_based_options_destroy(table);
+    rocksdb.block_based_options_set_block_cache(table, r->cache);
+    rocksdb.block_based_options_set_cache_index_and_filter_blocks(table, 1);
+    rocksdb.block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1);
+    rocksdb.block_based_options_set_filter_policy(table, rocksdb.filterpolicy_create_bloom(10));
+    rocksdb.block_based_options_set_block_size(table, (size_t)16 << 10);
+    rocksdb.options_set_block_based_table_factory(r->options, table);
+    rocksdb.block_based_options_destroy(table);
 }
 
 /* What is written lies in memory as it came and is sorted when it becomes a file. */
 static void tune_to_fill(struct rocks *r)
 {
-    rocksdb_options_set_memtable_vector_rep(r->options);
-    rocksdb_options_set_allow_concurrent_memtable_write(r->options, 0);
-    rocksdb_options_set_memtable_prefix_bloom_size_ratio(r->options, 0);
-    rocksdb_options_set_disable_auto_compactions(r->options, 1);
-    rocksdb_options_set_write_buffer_size(r->options, 32 * MIB);
-    rocksdb_options_set_db_write_buffer_size(r->options, 96 * MIB);
-    rocksdb_options_set_level0_slowdown_writes_trigger(r->options, 1 << 20);
-    rocksdb_options_set_level0_stop_writes_trigger(r->options, 1 << 20);
-    rocksdb_writeoptions_disable_WAL(r->write_fast, 1);
-    rocksdb_writeoptions_set_sync(r->write_sync, 0);
-    rocksdb_writeoptions_disable_WAL(r->write_sync, 1);
+    rocksdb.options_set_memtable_vector_rep(r->options);
+    rocksdb.options_set_allow_concurrent_memtable_write(r->options, 0);
+    rocksdb.options_set_memtable_prefix_bloom_size_ratio(r->options, 0);
+    rocksdb.options_set_disable_auto_compactions(r->options, 1);
+    rocksdb.options_set_write_buffer_size(r->options, 32 * MIB);
+    rocksdb.options_set_db_write_buffer_size(r->options, 96 * MIB);
+    rocksdb.options_set_level0_slowdown_writes_trigger(r->options, 1 << 20);
+    rocksdb.options_set_level0_stop_writes_trigger(r->options, 1 << 20);
+    rocksdb.writeoptions_disable_WAL(r->write_fast, 1);
+    rocksdb.writeoptions_set_sync(r->write_sync, 0);
+    rocksdb.writeoptions_disable_WAL(r->write_sync, 1);
 }
 
 static void tune(struct rocks *r, enum tl_store_mode mode)
 {
-    r->options = rocksdb_options_create();
-    rocksdb_options_set_create_if_missing(r->options,
+    r->options = rocksdb.options_create();
+    rocksdb.options_set_create_if_missing(r->options,
                                           mode == TL_STORE_CREATE || mode == TL_STORE_FILL);
-    rocksdb_options_set_write_buffer_size(r->options, 16 * MIB);
-    rocksdb_options_set_max_write_buffer_number(r->options, 3);
-    rocksdb_options_set_db_write_buffer_size(r->options, 48 * MIB);
+    rocksdb.options_set_write_buffer_size(r->options, 16 * MIB);
+    rocksdb.options_set_max_write_buffer_number(r->options, 3);
+    rocksdb.options_set_db_write_buffer_size(r->options, 48 * MIB);
     /* Three tables of memory are asked for every key that is not there. */
-    rocksdb_options_set_memtable_prefix_bloom_size_ratio(r->options, 0.05);
-    rocksdb_options_set_memtable_whole_key_filtering(r->options, 1);
-    rocksdb_options_set_max_total_wal_size(r->options, 128 * MIB);
-    rocksdb_options_set_max_open_files(r->options, 256);
-    rocksdb_options_set_max_background_jobs(r->options, 2);
-    rocksdb_options_set_bytes_per_sync(r->options, MIB);
-    rocksdb_options_set_level_compaction_dynamic_level_bytes(r->options, 1);
+    rocksdb.options_set_memtable_prefix_bloom_size_ratio(r->options, 0.05);
+    rocksdb.options_set_memtable_whole_key_filtering(r->options, 1);
+    rocksdb.options_set_max_total_wal_size(r->options, 128 * MIB);
+    rocksdb.options_set_max_open_files(r->options, 256);
+    rocksdb.options_set_max_background_jobs(r->options, 2);
+    rocksdb.options_set_bytes_per_sync(r->options, MIB);
+    rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 1);
     /* What is new has keys of every class, so all of the level it comes to is written anew each
      * time.  Hence twelve new files at a time, in which a bucket that changed often counts once,
      * and a first level with room for them: what does not fit is written once more at once. */
-    rocksdb_options_set_max_bytes_for_level_base(r->options, 256 * MIB);
-    rocksdb_options_set_level0_file_num_compaction_trigger(r->options, 12);
-    rocksdb_options_set_level0_slowdown_writes_trigger(r->options, 28);
-    rocksdb_options_set_target_file_size_base(r->options, 8 * MIB);
-    rocksdb_options_set_target_file_size_multiplier(r->options, 4);
+    rocksdb.options_set_max_bytes_for_level_base(r->options, 256 * MIB);
+    rocksdb.options_set_level0_file_num_compaction_trigger(r->options, 12);
+    rocksdb.options_set_level0_slowdown_writes_trigger(r->options, 28);
+    rocksdb.options_set_target_file_size_base(r->options, 8 * MIB);
+    rocksdb.options_set_target_file_size_multiplier(r->options, 4);
     /* Cases and leaves shrink to a third, and what is smaller is sooner written and read. */
-    rocksdb_options_set_compression(r->options, rocksdb_lz4_compression);
-    rocksdb_options_set_keep_log_file_num(r->options, 4);
+    rocksdb.options_set_compression(r->options, rocksdb_lz4_compression);
+    rocksdb.options_set_keep_log_file_num(r->options, 4);
     /* Nothing: what fails is told to us anyway, and with a full disk Debian's RocksDB
      * stops the process over its own log of it. */
-    rocksdb_options_set_info_log_level(r->options, 4);
-    rocksdb_options_set_wal_recovery_mode(r->options,
+    rocksdb.options_set_info_log_level(r->options, 4);
+    rocksdb.options_set_wal_recovery_mode(r->options,
                                           rocksdb_tolerate_corrupted_tail_records_recovery);
     tune_table(r);
     r->read = read_options(r);
-    r->write_fast = rocksdb_writeoptions_create();
-    r->write_sync = rocksdb_writeoptions_create();
-    rocksdb_writeoptions_set_sync(r->write_sync, 1);
-    r->batch = rocksdb_writebatch_create();
+    r->write_fast = rocksdb.writeoptions_create();
+    r->write_sync = rocksdb.writeoptions_create();
+    rocksdb.writeoptions_set_sync(r->write_sync, 1);
+    r->batch = rocksdb.writebatch_create();
     if (mode == TL_STORE_FILL)
         tune_to_fill(r);
 }
@@ -485,13 +522,13 @@ void tl_store_rocksdb_close(struct tl_store *store)
     if (atomic_load(&r->wounded))
         return;
     if (r->db != NULL)
-        rocksdb_close(r->db);
-    rocksdb_writebatch_destroy(r->batch);
-    rocksdb_writeoptions_destroy(r->write_sync);
-    rocksdb_writeoptions_destroy(r->write_fast);
-    rocksdb_readoptions_destroy(r->read);
-    rocksdb_options_destroy(r->options);
-    rocksdb_cache_destroy(r->cache);
+        rocksdb.close(r->db);
+    rocksdb.writebatch_destroy(r->batch);
+    rocksdb.writeoptions_destroy(r->write_sync);
+    rocksdb.writeoptions_destroy(r->write_fast);
+    rocksdb.readoptions_destroy(r->read);
+    rocksdb.options_destroy(r->options);
+    rocksdb.cache_destroy(r->cache);
     tl_gathered_free(&r->gathered);
     tl_warm_free(r->warm);
     free(r);
@@ -552,7 +589,7 @@ static enum tl_status open_failed(char *error, const char *path, struct tl_why *
                             error);
     else
         status = tl_why_set(why, TL_ERR_STORE, "cannot open store \"%s\": %s", path, error);
-    rocksdb_free(error);
+    rocksdb.free(error);
     return status;
 }
 
@@ -620,20 +657,22 @@ static char *open_db(struct rocks *r, const char *path)
 {
     char *error = NULL;
 
-    r->db = r->read_only ? rocksdb_open_for_read_only(r->options, path, 0, &error)
-                         : rocksdb_open(r->options, path, &error);
+    r->db = r->read_only ? rocksdb.open_for_read_only(r->options, path, 0, &error)
+                         : rocksdb.open(r->options, path, &error);
     return error;
 }
 
 enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
                                      enum tl_store_mode mode, struct tl_why *why)
 {
-    enum tl_status status = check_place(path, mode, why);
+    enum tl_status status = load_rocksdb(why);
     struct rocks *r;
     char *error;
     bool cut = false;
 
     *out = NULL;
+    if (status == TL_OK)
+        status = check_place(path, mode, why);
     if (status != TL_OK)
         return status;
     r = calloc(1, sizeof *r);
@@ -651,7 +690,7 @@ enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
     error = open_db(r, path);
     if (error != NULL && !r->read_only && is_corruption(error) &&
         tl_store_tail_mend(path, &cut, why) == TL_OK && cut) {
-        rocksdb_free(error);
+        rocksdb.free(error);
         error = open_db(r, path);
     }
     if (error != NULL) {

@@ -13,7 +13,8 @@
  * everything committed before the call durable.  A crash in between loses a
  * suffix of whole batches, never a part of one.
  *
- * Failure: TL_ERR_CONFLICT when another process has the directory,
+ * Failure: TL_ERR_IO when the RocksDB library, which the first open loads, is missing,
+ * TL_ERR_CONFLICT when another process has the directory,
  * TL_ERR_NOT_FOUND when it is not a store, TL_ERR_STORE when a later program wrote it
  * in a format of its own, and with RocksDB's words otherwise.  A write-ahead log that is damaged
  * anywhere but in its unfinished last record is refused: what was synced must all be there.  An
