@@ -243,28 +243,48 @@ static void wrapped_records_are_read(void **state)
 
 /* ---- refused ----------------------------------------------------------- */
 
-static void crashers_are_refused(void **state)
+#define BROKEN(what, bytes)                                                                        \
+    {                                                                                              \
+        what, bytes, sizeof(bytes) - 1                                                             \
+    }
+
+/* Each file is in a block of its exact size, so that a sanitizer sees a read past its end. */
+static void broken_files_are_refused(void **state)
 {
-    static const char *const names[] = {"FuzzJSON_1b557a3a811c2d1b",
-                                        "FuzzReader_0b50fec11361504c",
-                                        "FuzzReader_1b557a3a811c2d1b",
-                                        "crashers_095fc33da8989029f8de95581227c9408d15eed6",
-                                        "crashers_0a80c2ffa71f7b3655f5f50f3e72ff28e4ef092f",
-                                        "crashers_10c935414cdc13f9358b71f97c819e455cc01ace",
-                                        "crashers_616e90a06df85c12530b6d9f48b83562b3ff9fe8"};
-    char path[160];
+    static const struct {
+        const char *what;
+        const char *bytes;
+        size_t len;
+    } rows[] = {
+        BROKEN("half a descriptor word", "04"),
+        BROKEN("a descriptor word alone", "0426"),
+        BROKEN("a record of length zero", "0000HEADER"),
+        BROKEN("a record shorter than its word", "0003HEADER"),
+        BROKEN("a negative length", "-426HEADER"),
+        BROKEN("a record longer than the file", "9999HEADER"),
+        BROKEN("a header cut after its name", "0426HEADER\n"),
+        BROKEN("a trailer cut after its name", "0426TRAILER\r\n"),
+        BROKEN("a block that holds half a word", "047004"),
+        BROKEN("a packed word alone", "\1\156\0\0"),
+        BROKEN("a packed header cut after its name", "\1\156\0\0HEADER"),
+        BROKEN("a packed record longer than its block", "\0\10\0\0\1\156\0\0HEADER"),
+        BROKEN("zeros", "\0\0\0\0\0\0\0\0\0\0\0\0"),
+        BROKEN("bytes that are not text", "\377\376\375\374\373\372\371\370"),
+        BROKEN("JSON", "{\"header\": {\"recordDescriptorWord\": 426}}\n"),
+    };
 
     (void)state;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        struct tl_bytes file;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        uint8_t *file = malloc(rows[i].len);
         struct seen seen;
 
-        (void)snprintf(path, sizeof path, "vectors/metro2/moov-io/crashers/%s", names[i]);
-        file = sample(path);
-        seen = see(file, 0);
-        assert_int_equal(seen.status, TL_ERR_ENCODING);
+        assert_non_null(file);
+        memcpy(file, rows[i].bytes, rows[i].len);
+        seen = see(tl_bytes(file, rows[i].len), 0);
+        if (seen.status != TL_ERR_ENCODING || seen.records != 0)
+            fail_msg("%s: %s", rows[i].what, tl_status_text(seen.status));
         seen_free(&seen);
-        forget(file);
+        free(file);
     }
 }
 
@@ -486,7 +506,7 @@ int main(void)
         cmocka_unit_test(samples_are_judged),
         cmocka_unit_test(good_files_have_no_findings),
         cmocka_unit_test(wrapped_records_are_read),
-        cmocka_unit_test(crashers_are_refused),
+        cmocka_unit_test(broken_files_are_refused),
         cmocka_unit_test(cut_files_are_refused),
         cmocka_unit_test(damaged_words_are_refused),
         cmocka_unit_test(damaged_lines),
