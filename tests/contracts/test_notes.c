@@ -1,6 +1,7 @@
 /* Who sees a leaf, in random histories: whoever was a party to its case before the entry or after
  * it, and nobody else.  Who is a party is said here once more, member by member. */
 #include "rig.h"
+#include "turns.h"
 
 #include "tl/keys.h"
 #include "tl/notes.h"
@@ -358,13 +359,14 @@ static void play(struct history *h)
 static void parties_see_what_made_and_ended_them(void **state)
 {
     static struct history h;
+    const uint32_t histories = 6 / (uint32_t)tl_turns(3).step;
     uint32_t recalls = 0;
     uint32_t sales = 0;
     uint32_t handed_on = 0;
     uint32_t changes = 0;
 
     (void)state;
-    for (uint64_t seed = 41; seed < 47; seed++) {
+    for (uint64_t seed = 41; seed < 41 + histories; seed++) {
         h = (struct history){.seed = seed};
         play(&h);
         recalls += h.seen_recalls;
@@ -372,7 +374,8 @@ static void parties_see_what_made_and_ended_them(void **state)
         handed_on += h.handed_on;
         changes += h.changes;
     }
-    assert_true(recalls > 100 && sales > 10 && handed_on > 10 && changes > 1000);
+    assert_true(recalls > 16 * histories && sales > histories && handed_on > histories &&
+                changes > 160 * histories);
 }
 
 int main(void)

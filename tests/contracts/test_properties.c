@@ -23,7 +23,7 @@
 
 enum { BATCH = 400, OPS_PER_CASE = 12 };
 
-static uint64_t cases_wanted = 1600;
+static uint64_t cases_wanted = 400; /* `make properties` tries 100,000 */
 static uint64_t first_seed = 1;
 
 __extension__ typedef __int128 huge;

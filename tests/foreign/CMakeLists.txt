@@ -3,4 +3,4 @@ add_executable(foreign_data foreign_data.c)
 target_link_libraries(foreign_data PRIVATE tl_flags tl_test_support)
 add_test(NAME foreign_go COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh $<TARGET_FILE:foreign_data>
          ${CMAKE_CURRENT_BINARY_DIR}/data)
-set_tests_properties(foreign_go PROPERTIES LABELS foreign SKIP_RETURN_CODE 77 TIMEOUT 300)
+set_tests_properties(foreign_go PROPERTIES LABELS foreign SKIP_RETURN_CODE 77 TIMEOUT 300 COST 50)

@@ -6,6 +6,7 @@
 #include "fuzz.h"
 
 #include "shared.h"
+#include "turns.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -59,9 +60,10 @@ static void run_near(struct gen *gen, const uint8_t *good, size_t good_len)
 static void run_seeds(void)
 {
     static uint8_t good[FUZZ_BYTES_MAX];
-    struct gen gen = gen_seed(1);
+    const struct turns turns = tl_turns(4);
+    struct gen gen = gen_seed(1 + turns.first);
 
-    for (uint32_t i = 0; i < SEEDS; i++) {
+    for (size_t i = 0; i < SEEDS; i += turns.step) {
         size_t len = fuzz_seed(&gen, good, sizeof good);
 
         (void)LLVMFuzzerTestOneInput(good, len);

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "chain_world.h"
+#include "turns.h"
 
 #include "tl/audit.h"
 #include "tl/export.h"
@@ -178,7 +179,7 @@ static void every_flipped_byte_is_found(void **state)
 
     (void)state;
     bench_init(&bench);
-    for (size_t i = 0; i < export_len; i++) {
+    for (size_t i = tl_turns(7).first; i < export_len; i += tl_turns(7).step) {
         uint8_t kept = export_bytes[i];
 
         export_bytes[i] ^= (uint8_t)(1u << i % 8);
@@ -236,7 +237,7 @@ static void forged_frames_are_found(void **state)
         size_t payload = reframe(export_bytes, export_len, number, &payload_len);
 
         assert_true(payload_len != 0);
-        for (size_t i = 0; i < payload_len; i += 5) {
+        for (size_t i = 5 * tl_turns(3).first; i < payload_len; i += 5 * tl_turns(3).step) {
             size_t unused;
 
             memcpy(copy, export_bytes, export_len);

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "chain_world.h"
+#include "turns.h"
 
 #include "tl/case.h"
 #include "tl/inclusion.h"
@@ -254,7 +255,7 @@ static void test_no_bit_of_a_promise_changes_unseen(void **state)
     struct tl_bytes view = encoded(&promise, bytes);
 
     (void)state;
-    for (size_t i = 0; i < 8 * view.len; i++) {
+    for (size_t i = tl_turns(7).first; i < 8 * view.len; i += tl_turns(7).step) {
         bytes[i / 8] = (uint8_t)(bytes[i / 8] ^ 1u << i % 8);
         assert_int_not_equal(read(&facts, view), TL_OK);
         bytes[i / 8] = (uint8_t)(bytes[i / 8] ^ 1u << i % 8);
@@ -340,7 +341,7 @@ static void test_no_byte_of_a_breach_changes_unseen(void **state)
     (void)state;
     grow_to(5);
     breach = breach_of(&promise, 3, &promise.author);
-    for (size_t i = 0; i < breach.len; i++) {
+    for (size_t i = tl_turns(11).first; i < breach.len; i += tl_turns(11).step) {
         memory[i] ^= (uint8_t)(1u << i % 8);
         assert_int_not_equal(judged(&facts, breach), TL_OK);
         memory[i] ^= (uint8_t)(1u << i % 8);
@@ -426,7 +427,7 @@ static void test_no_byte_of_a_later_breach_changes_unseen(void **state)
     (void)state;
     grow_to(5);
     breach = breach_of(&promise, 3, &promise.author);
-    for (size_t i = 0; i < breach.len; i++) {
+    for (size_t i = tl_turns(11).first; i < breach.len; i += tl_turns(11).step) {
         memory[i] ^= (uint8_t)(1u << i % 8);
         assert_int_not_equal(judged(&facts, breach), TL_OK);
         memory[i] ^= (uint8_t)(1u << i % 8);

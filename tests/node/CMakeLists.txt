@@ -58,3 +58,6 @@ tl_test(test_disk_faults SOURCES test_disk_faults.c disk_faults.c ../ledger/chai
 target_include_directories(test_disk_faults PRIVATE ${CMAKE_SOURCE_DIR}/tests/ledger)
 tl_test(test_disk_faults_member SOURCES test_disk_faults_member.c disk_faults.c LINK tl_node tl_client tl_test_scratch LABELS node)
 target_include_directories(test_disk_faults_member PRIVATE ${CMAKE_SOURCE_DIR}/node)
+
+# CTest starts these early; much of their time is waiting for the network's timeouts.
+set_tests_properties(test_net test_cluster test_host_tls PROPERTIES COST 20)

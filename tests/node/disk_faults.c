@@ -4,6 +4,7 @@
 #endif
 #include "disk_faults.h"
 #include "scratch.h"
+#include "turns.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -81,6 +82,13 @@ IN_FRONT int fdatasync(int fd)
     return fails(SYNC) ? -1 : (int)syscall(SYS_fdatasync, fd);
 }
 
+/* Scratch directories may be in /dev/shm. */
+static bool is_a_file(const char *path)
+{
+    return strncmp(path, "/dev/shm", 8) == 0 ||
+           (strncmp(path, "/dev/", 5) != 0 && strncmp(path, "/proc/", 6) != 0);
+}
+
 IN_FRONT int open(const char *path, int flags, ...)
 {
     va_list list;
@@ -89,7 +97,7 @@ IN_FRONT int open(const char *path, int flags, ...)
     va_start(list, flags);
     mode = (flags & O_CREAT) != 0 ? (mode_t)va_arg(list, int) : 0;
     va_end(list);
-    if (strncmp(path, "/dev/", 5) != 0 && strncmp(path, "/proc/", 6) != 0 && fails(OPEN))
+    if (is_a_file(path) && fails(OPEN))
         return -1;
     return (int)syscall(SYS_openat, AT_FDCWD, path, flags, mode);
 }
@@ -174,14 +182,28 @@ static void verify_apart(void **state, verify_fn *verify, const char *promised, 
     assert_true(WIFEXITED(how) && WEXITSTATUS(how) == 0);
 }
 
+/* Each of the first calls of a kind fails; of the later ones, those whose turn it is. */
+static int next_call(int n)
+{
+    enum { ALWAYS = 6 };
+    const struct turns turns = tl_turns(5);
+
+    do
+        n++;
+    while (n >= ALWAYS && (size_t)n % turns.step != turns.first);
+    return n;
+}
+
 void fail_each(work_fn *work, verify_fn *verify, int least)
 {
+    int calls = 0; /* that the work is known to make */
     int met = 0;
 
     for (enum fault kind = WRITE; kind < FAULTS; kind++) {
+        const int before = calls;
         bool more = true;
 
-        for (int n = 0; more; n++) {
+        for (int n = 0; more; n = next_call(n)) {
             void *place = NULL;
             char promised[PROMISED_MAX];
             size_t count;
@@ -191,10 +213,11 @@ void fail_each(work_fn *work, verify_fn *verify, int least)
             verify_apart(&place, verify, promised, count);
             assert_int_equal(scratch_teardown(&place), 0);
             met += more;
+            calls = more ? before + n + 1 : calls;
         }
     }
-    print_message("%d faults met\n", met);
-    assert_true(met >= least);
+    print_message("%d faults met in %d calls\n", met, calls);
+    assert_true(calls >= least);
 }
 
 /* A check in a child must end it with a code of its own. */

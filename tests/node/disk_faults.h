@@ -23,7 +23,8 @@ typedef int work_fn(void **state);
 /* Holds a sound disk to what was promised. */
 typedef void verify_fn(void **state, const char *promised, size_t count);
 
-/* fail_each runs the loop; at least so many faults must have been met. */
+/* fail_each runs the loop; the work must make at least so many calls that can fail.  `make check`
+ * tries a sample of the later calls (turns.h), `make long` all. */
 void fail_each(work_fn *work, verify_fn *verify, int least);
 
 void promise(char what);

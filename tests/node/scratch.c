@@ -6,9 +6,22 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { PATH_BYTES = 1024 };
+
+/* Memory, where there is enough of it.  These tests damage files and fail calls by hand, so tens of
+ * thousands of real syncs would only make them wait.  `make long` sets TMPDIR to a disk. */
+static const char *default_base(void)
+{
+    struct statvfs memory;
+
+    if (access("/dev/shm", W_OK) == 0 && statvfs("/dev/shm", &memory) == 0 &&
+        (unsigned long long)memory.f_bavail * memory.f_frsize >= 4ull << 30)
+        return "/dev/shm";
+    return "/tmp";
+}
 
 int scratch_setup(void **state)
 {
@@ -17,7 +30,7 @@ int scratch_setup(void **state)
 
     if (path == NULL)
         return -1;
-    (void)snprintf(path, PATH_BYTES, "%s/tally-test.XXXXXX", base == NULL ? "/tmp" : base);
+    (void)snprintf(path, PATH_BYTES, "%s/tally-test.XXXXXX", base == NULL ? default_base() : base);
     if (mkdtemp(path) == NULL) {
         free(path);
         return -1;

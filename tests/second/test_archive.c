@@ -266,7 +266,7 @@ static void both_accept_the_archive(void **state)
 
 static void no_byte_of_the_archive_is_free(void **state)
 {
-    struct turns turns = tl_turns(13);
+    struct turns turns = tl_turns(67);
     size_t all = 0;
 
     (void)state;
@@ -289,6 +289,7 @@ static void no_byte_of_the_archive_is_free(void **state)
 
 static void no_byte_of_a_tlog_proof_is_free(void **state)
 {
+    const struct turns turns = tl_turns(7);
     struct target proof = {.name = "proof"};
     struct tl_file_bytes policy;
     struct tl_why why;
@@ -300,6 +301,8 @@ static void no_byte_of_a_tlog_proof_is_free(void **state)
         uint8_t bit = (uint8_t)(at == proof.len ? 0 : 1u << at % 8); /* at last as it was */
         bool changed = bit != 0;
 
+        if (changed && at % turns.step != turns.first)
+            continue;
         proof.bytes[at < proof.len ? at : 0] ^= bit;
         if (first_accepts_proof(tl_bytes(proof.bytes, proof.len),
                                 tl_bytes(policy.text, policy.len)) == changed ||

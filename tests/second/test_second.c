@@ -208,7 +208,7 @@ static void assert_refused(enum subject subject, const void *bytes, size_t len, 
 /* Every byte changed, every shorter and one longer file. */
 static void assert_no_byte_is_free(enum subject subject, uint8_t *bytes, size_t len)
 {
-    struct turns turns = tl_turns(5);
+    struct turns turns = tl_turns(23);
 
     for (size_t i = turns.first; i < len; i += turns.step) {
         bytes[i] ^= (uint8_t)(1u << i % 8);
@@ -217,7 +217,7 @@ static void assert_no_byte_is_free(enum subject subject, uint8_t *bytes, size_t 
         assert_true(strlen(run.text) > 12);
         bytes[i] ^= (uint8_t)(1u << i % 8);
     }
-    for (size_t cut = 0; cut < len; cut += 13)
+    for (size_t cut = turns.first; cut < len; cut += 3 * turns.step)
         assert_int_equal(opinion(subject, bytes, cut), EXIT_DOES_NOT_HOLD);
 }
 
@@ -371,7 +371,7 @@ static void a_resealed_claim_is_held_to_its_proofs(void **state)
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 7);
     size_t end = made.len - 32;
     uint8_t *copy = malloc(made.len);
-    const struct turns turns = tl_turns(5);
+    const struct turns turns = tl_turns(23);
 
     (void)state;
     for (size_t i = turns.first; i < end; i += turns.step) {
@@ -595,7 +595,7 @@ static void hold_page(struct tl_bytes made, const struct tl_genesis_file *file,
 {
     struct tl_dossier dossier;
     struct tl_dossier again;
-    const struct turns turns = tl_turns(8);
+    const struct turns turns = tl_turns(31);
     const char *why = "";
     size_t words = 0;
     bool in_word = false;
@@ -857,7 +857,7 @@ static void reframe(uint8_t *bytes, size_t len)
 static void forged_frames_are_found(void **state)
 {
     uint8_t *copy = malloc(EXPORT_CAP);
-    struct turns turns = tl_turns(23);
+    struct turns turns = tl_turns(89);
     size_t tried = 0;
     size_t found = 0;
 
@@ -910,11 +910,12 @@ static void forged_epochs_are_found(void **state)
     uint8_t *copy = malloc(EXPORT_CAP);
     size_t seal = frame_at(SEAL_FRAME, 0);
     size_t seal_len = 5 + tl_get_u32be(eras_export + seal + 1) + 32;
-    const struct turns turns = tl_turns(5);
+    const struct turns turns = tl_turns(23);
+    const size_t stride = 53 * tl_turns(3).step;
     size_t found = 0;
 
     (void)state;
-    for (size_t i = 8; i < eras_export_len; i += 53) {
+    for (size_t i = 8; i < eras_export_len; i += stride) {
         memcpy(copy, eras_export, eras_export_len);
         copy[i] ^= (uint8_t)(1u << i % 8);
         reframe(copy, eras_export_len);
@@ -924,7 +925,7 @@ static void forged_epochs_are_found(void **state)
             fail_msg("byte %zu of %zu may be forged", i, eras_export_len);
         found++;
     }
-    assert_true(found > eras_export_len / 53 / 2);
+    assert_true(found > eras_export_len / stride / 2);
     /* The repetition that makes an end final. */
     for (size_t i = seal + 5 + turns.first; i < seal + seal_len - 32; i += turns.step) {
         memcpy(copy, eras_export, eras_export_len);
@@ -947,6 +948,7 @@ static void receipts_stand_on_epochs(void **state)
     static uint8_t bytes[TL_RECEIPT_BYTES_MAX];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
     uint64_t last = tl_chain_tip(eras.chain)->log_size - 1;
+    const struct turns turns = tl_turns(23);
 
     (void)state;
     for (uint64_t leaf = 0; leaf <= last; leaf++) {
@@ -954,7 +956,7 @@ static void receipts_stand_on_epochs(void **state)
         assert_int_equal(tl_receipt_make(eras.chain, leaf, &buf), TL_OK);
         assert_valid(A_RECEIPT_OF_ERAS, bytes, buf.len);
     }
-    for (size_t i = 0; i < buf.len; i += 3) {
+    for (size_t i = turns.first; i < buf.len; i += turns.step) {
         bytes[i] ^= (uint8_t)(1u << i % 8);
         if (opinion(A_RECEIPT_OF_ERAS, bytes, buf.len) != EXIT_DOES_NOT_HOLD)
             fail_msg("byte %zu of %zu may be changed", i, buf.len);

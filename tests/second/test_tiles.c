@@ -224,7 +224,7 @@ static void both_readers_accept_it(void **state)
 
 static void no_byte_of_any_file_changes_unseen(void **state)
 {
-    struct turns turns = tl_turns(7);
+    struct turns turns = tl_turns(23);
 
     (void)state;
     for (size_t i = 0; i < files; i++) {

@@ -33,11 +33,11 @@ target_link_libraries(test_backlog PRIVATE tl_sim)
 add_executable(test_far test_far.c)
 target_include_directories(test_far PRIVATE ${CMAKE_SOURCE_DIR}/node)
 target_link_libraries(test_far PRIVATE tl_sim)
-add_test(NAME sim_one_member_away COMMAND test_far 3)
+add_test(NAME sim_one_member_away COMMAND test_far 1)
 set_tests_properties(sim_one_member_away PROPERTIES TIMEOUT 300)
-add_test(NAME sim_backlog_becomes_final COMMAND test_backlog 10)
+add_test(NAME sim_backlog_becomes_final COMMAND test_backlog 5)
 set_tests_properties(sim_backlog_becomes_final PROPERTIES TIMEOUT 300)
-add_test(NAME sim_bound_of_safety COMMAND test_bound 10)
+add_test(NAME sim_bound_of_safety COMMAND test_bound 3)
 set_tests_properties(sim_bound_of_safety PROPERTIES TIMEOUT 600)
 add_test(NAME sim_flaws_are_caught COMMAND test_flaws 80)
 set_tests_properties(sim_flaws_are_caught PROPERTIES TIMEOUT 600)
@@ -46,9 +46,22 @@ add_test(NAME sim_flaws_are_listed COMMAND Python3::Interpreter
     ${CMAKE_SOURCE_DIR}/tests/tools/flaws_table.py)
 set_tests_properties(sim_flaws_are_listed PROPERTIES LABELS "lint;docs")
 add_test(NAME sim_kept_seeds COMMAND tallysim -f ${CMAKE_CURRENT_SOURCE_DIR}/seeds.txt)
-add_test(NAME sim_few_seeds COMMAND tallysim 1000 24)
-add_test(NAME sim_same_history_twice COMMAND tallysim -r 2000 4)
+add_test(NAME sim_few_seeds COMMAND tallysim 1000 8)
+add_test(NAME sim_same_history_twice COMMAND tallysim -r 2000 2)
 set_tests_properties(sim_kept_seeds sim_few_seeds sim_same_history_twice PROPERTIES TIMEOUT 300)
+set_tests_properties(sim_flaws_are_caught PROPERTIES COST 15)
+# As in run_sim.sh: simulated machines boot all the time, and memory that goes back to the system is cleared again.
+set_tests_properties(sim_one_member_away sim_backlog_becomes_final sim_bound_of_safety sim_flaws_are_caught
+    sim_kept_seeds sim_few_seeds sim_same_history_twice
+    PROPERTIES ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold=2000000000)
+
+# The same with more seeds, for `make long`.
+add_test(NAME sim_one_member_away_large COMMAND test_far 3)
+add_test(NAME sim_backlog_becomes_final_large COMMAND test_backlog 10)
+add_test(NAME sim_bound_of_safety_large COMMAND test_bound 10)
+add_test(NAME sim_same_history_twice_large COMMAND tallysim -r 2000 8)
+set_tests_properties(sim_one_member_away_large sim_backlog_becomes_final_large sim_bound_of_safety_large
+    sim_same_history_twice_large PROPERTIES TIMEOUT 1800 LABELS long)
 
 # Every schedule of a few cores; a short walk in CTest, the whole by hand.
 add_executable(exhaustive exhaustive.c)

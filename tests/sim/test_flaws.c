@@ -2,7 +2,8 @@
  * must be caught, within a stated number of seeds.
  *
  * Usage: test_flaws [SEEDS [all|first [NAME]]]   at most SEEDS (default 60) for
- * each; with "all" every seed is run and those that caught it are counted */
+ * each; with "all" every seed is run and those that caught it are counted.  Otherwise the
+ * search begins at the seed that caught the variant last time (begins_at) and goes round. */
 #include "sim.h"
 
 #include <stdio.h>
@@ -28,6 +29,14 @@ static const char *const seens[] = {
 #undef X
 };
 #define WHY_BYTES 256u
+
+/* Only a shortcut: after a change to the simulator, copy the third column of the output here. */
+static const uint8_t begins_at[FLAW_COUNT] = {
+    [FLAW_QUORUM] = 2,         [FLAW_FINALIZE_NULLIFIED] = 3, [FLAW_JOURNAL_UNSYNCED] = 3,
+    [FLAW_STORE_UNSYNCED] = 6, [FLAW_NO_FENCE] = 3,           [FLAW_STUCK_PROPOSING] = 13,
+    [FLAW_EPOCH_IGNORED] = 3,  [FLAW_REPEAT_HEIGHT] = 13,     [FLAW_TIME_UNBOUNDED] = 3,
+    [FLAW_NO_FETCH] = 6,
+};
 
 static void traitor(struct options *o, uint32_t twins, uint32_t lies)
 {
@@ -140,10 +149,13 @@ static bool try_flaw(enum flaw which, uint64_t seeds, bool all)
     bool sound = true;
     char how[WHY_BYTES] = "";
     char first_how[WHY_BYTES] = "";
-    uint64_t seed;
+    uint64_t skipped = all || begins_at[which] == 0 ? 0 : begins_at[which] - 1u;
+    uint64_t tried;
 
     flaw = which;
-    for (seed = 1; seed <= seeds && (all || count == 0); seed++) {
+    for (tried = 0; tried < seeds && (all || count == 0); tried++) {
+        uint64_t seed = 1 + (skipped + tried) % seeds;
+
         if (!caught_by(seed, false, how))
             continue;
         if (first == 0) {
@@ -154,8 +166,8 @@ static bool try_flaw(enum flaw which, uint64_t seeds, bool all)
         count++;
     }
     (void)printf("| %s | %s | %llu | %llu of %llu | %s |\n", whats[which], seens[which],
-                 (unsigned long long)first, (unsigned long long)count,
-                 (unsigned long long)(seed - 1), first_how);
+                 (unsigned long long)first, (unsigned long long)count, (unsigned long long)tried,
+                 first_how);
     (void)fflush(stdout);
     if (!sound)
         (void)printf("... and so is the node as it is, by seed %llu: %s\n",
@@ -167,7 +179,7 @@ int main(int argc, char **argv)
 {
     uint64_t seeds = argc > 1 ? strtoull(argv[1], NULL, 10) : 60;
     bool all = argc > 2 && strcmp(argv[2], "all") == 0;
-    bool well = try_flaw(FLAW_NONE, all ? seeds : 10, all);
+    bool well = try_flaw(FLAW_NONE, all ? seeds : 2, all);
 
     for (uint32_t i = 1; i < FLAW_COUNT; i++)
         if (argc <= 3 || strcmp(argv[3], names[i]) == 0)

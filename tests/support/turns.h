@@ -1,4 +1,4 @@
-/* turns.h -- which of a file's many bytes are changed in this run.
+/* turns.h -- which of many bytes, faults or seeds a test tries in this run.
  *
  * One in `apart` has its turn, from a place that SEED says; each one with TALLY_EVERY_BYTE=1, as
  * `make long` runs these tests. */

@@ -66,6 +66,7 @@ A_VERSION = (r"(?:(?:\w+(?:\[\w+\])?(?:->|\.))*rules\b(?!\s*(?:->|\.|\[|\())"
              r"|TL_RULES_(?:OLDEST|RELEASED|NEWEST)\b)")
 NUMBER = r"(?:1[0-9]u?\b|TL_RULES_)"
 VERSION = re.compile(rf"{A_VERSION}\s*{ORDER}|{ORDER}\s*{A_VERSION}|\b(?:rules|version)\s*(?:[!=]=|{ORDER})\s*{NUMBER}")
+A_VERSION_WORD = re.compile("rules|version|TL_RULES_")  # VERSION is slow, and few lines can match it
 PURE_SYSTEM = {"stdint.h", "stddef.h", "stdbool.h", "string.h"}
 
 DISCOURAGED = re.compile(r"\b(sprintf|vsprintf|strcpy|strcat|strncat|gets|scanf|sscanf|fscanf|atoi|atol|atoll|atof"
@@ -169,7 +170,7 @@ def check_words(path, lines, code):
             breach(path, n, "typedef hides what is a struct or enum")
         if room in PURE and FLOAT.search(bare):
             breach(path, n, "no floating point in a pure room")
-        if VERSION.search(bare) and path not in VERSIONS and not test:
+        if not test and A_VERSION_WORD.search(bare) and VERSION.search(bare) and path not in VERSIONS:
             breach(path, n, "a version of the rules is compared: ask rules_have for the correction by name")
         if LEFTOVER.search(line) and not test:
             breach(path, n, "leftover: " + line.strip()[:60])
