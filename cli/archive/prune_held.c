@@ -18,6 +18,7 @@ struct finding {
     size_t count;
     size_t cap;
     struct tl_policy *policy;
+    bool damaged; /* a record did not decode, so it may be one that must stay */
 };
 
 static void add_case(struct finding *f, const struct tl_id *id)
@@ -28,29 +29,35 @@ static void add_case(struct finding *f, const struct tl_id *id)
 
 static bool visit_case(void *context, struct tl_bytes key, struct tl_bytes value)
 {
+    struct finding *f = context;
     struct tl_case c;
 
     (void)key;
-    if (tl_case_decode(&c, value) == TL_OK && c.holds != 0)
-        add_case(context, &c.id);
-    return true;
+    f->damaged = tl_case_decode(&c, value) != TL_OK;
+    if (!f->damaged && c.holds != 0)
+        add_case(f, &c.id);
+    return !f->damaged;
 }
 
 static bool visit_vault(void *context, struct tl_bytes key, struct tl_bytes value)
 {
+    struct finding *f = context;
     struct tl_vault vault;
 
     (void)key;
-    if (tl_record_decode(&tl_vault_record, &vault, value) == TL_OK && vault.stage != TL_VAULT_OPEN)
-        add_case(context, &vault.case_id);
-    return true;
+    f->damaged = tl_record_decode(&tl_vault_record, &vault, value) != TL_OK;
+    if (!f->damaged && vault.stage != TL_VAULT_OPEN)
+        add_case(f, &vault.case_id);
+    return !f->damaged;
 }
 
 static enum tl_status scan_class(struct finding *f, uint8_t class_byte, tl_store_visit *visit)
 {
     uint8_t to = (uint8_t)(class_byte + 1u);
+    enum tl_status status =
+        tl_overlay_scan(f->state, tl_bytes(&class_byte, 1), tl_bytes(&to, 1), visit, f);
 
-    return tl_overlay_scan(f->state, tl_bytes(&class_byte, 1), tl_bytes(&to, 1), visit, f);
+    return status == TL_OK && f->damaged ? TL_ERR_CORRUPT : status;
 }
 
 /* The last leaf of a case under a legal hold; TL_LEAF_NONE of any other. */

@@ -28,8 +28,8 @@ static struct tl_json *row_of(const struct tl_genesis *genesis, const uint8_t *a
     return row;
 }
 
-static void add_pair(struct tl_json *rows, const struct tl_genesis *genesis,
-                     const struct tl_pair *pair)
+static enum tl_status add_pair(struct tl_json *rows, const struct tl_genesis *genesis,
+                               const struct tl_pair *pair)
 {
     struct tl_body_evidence body;
     struct tl_json *row;
@@ -39,13 +39,15 @@ static void add_pair(struct tl_json *rows, const struct tl_genesis *genesis,
         tl_json_set_str(row, "state", "on record");
         tl_json_set_int(row, "leaf", (int64_t)tl_get_u64be(pair->value.ptr));
         tl_json_add(rows, row);
-    } else if (pair->key.len == WAITING_KEY_BYTES &&
-               tl_record_decode(&tl_body_evidence_record, &body, pair->value) == TL_OK) {
+    } else if (pair->key.len == WAITING_KEY_BYTES) {
+        if (tl_record_decode(&tl_body_evidence_record, &body, pair->value) != TL_OK)
+            return TL_ERR_ENCODING;
         row = row_of(genesis, pair->key.ptr + 1,
                      tl_votes_conflict(body.kind_a, &body.hash_a, body.kind_b, &body.hash_b));
         tl_json_set_str(row, "state", "waiting");
         tl_json_add(rows, row);
     }
+    return TL_OK;
 }
 
 static int run_list(struct tl_call *call)
@@ -73,9 +75,12 @@ static int run_list(struct tl_call *call)
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();
 
-        while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
-            add_pair(rows, names, &pair);
-        tl_out_rows(&call->out, columns, rows);
+        while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
+            status = add_pair(rows, names, &pair);
+        if (status == TL_OK)
+            tl_out_rows(&call->out, columns, rows);
+        else
+            (void)tl_fail(status, NULL, "evidence from the node does not decode");
         tl_json_free(rows);
     }
     tl_disconnect(&connection);

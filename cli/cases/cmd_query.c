@@ -201,6 +201,7 @@ struct listing {
     struct sortable *item;
     size_t cap;
     bool failed;
+    bool unreadable; /* a case did not decode */
 };
 
 static bool in_window(const struct listing *l, uint64_t place)
@@ -244,12 +245,15 @@ static void on_case(void *context, const struct tl_scanned *found)
     l->as = *found;
     if (l->kept != NULL) {
         row = tl_show_case(found->names, found->value, found->today);
-        if (row == NULL)
+        if (row == NULL) {
+            l->unreadable = true;
             return;
+        }
         keep_row(l, row, found->value);
         tl_json_free(row);
     } else if (in_window(l, l->seen) ? !show_row(l, found)
                                      : tl_case_decode(&c, found->value) != TL_OK) {
+        l->unreadable = true;
         return;
     }
     l->seen++;
@@ -310,6 +314,10 @@ static enum tl_status from_node(const struct tl_call *call, struct tl_connection
         status = no_room();
     if (status == TL_OK)
         status = tl_scan_each(connection, &filter, on_case, &l);
+    if (status == TL_OK && l.unreadable) {
+        status = TL_ERR_ENCODING;
+        (void)tl_fail(status, NULL, "a case from the node does not decode");
+    }
     if (status == TL_OK && ((l.kept != NULL && !show_sorted(&l)) || !tl_out_end(&l.stream)))
         status = no_room();
     if (status == TL_OK)

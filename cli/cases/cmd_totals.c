@@ -98,14 +98,19 @@ static int run(struct tl_call *call)
         bool with_sums = call->out.format == TL_OUT_TABLE;
         struct sum sum = {0};
 
-        while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
-            if (tl_record_decode(&tl_account_record, &account, pair.value) == TL_OK) {
+        while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
+            status = tl_record_decode(&tl_account_record, &account, pair.value);
+            if (status == TL_OK) {
                 add_account(rows, &sum, &account, with_sums);
                 tl_json_add(rows, row_of(&account, names));
             }
+        }
         if (with_sums && sum.currency != 0)
             tl_json_add(rows, sum_row(&sum));
-        tl_out_rows(&call->out, columns, rows);
+        if (status == TL_OK)
+            tl_out_rows(&call->out, columns, rows);
+        else
+            (void)tl_fail(status, NULL, "an account from the node does not decode");
         tl_json_free(rows);
     }
     tl_disconnect(&connection);

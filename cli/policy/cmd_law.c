@@ -232,15 +232,17 @@ static int run_approve(struct tl_call *call)
 /* ---- what is there --------------------------------------------------------- */
 
 /* A published table, with what the book of those in force says of it. */
-static void add_table(struct tl_json *rows, struct tl_list book, const struct tl_pair *pair)
+static enum tl_status add_table(struct tl_json *rows, struct tl_list book,
+                                const struct tl_pair *pair)
 {
     struct tl_law_table *table = tl_mem_new(1, sizeof *table);
     struct tl_law_adopted one;
     struct tl_hash hash;
     struct tl_json *row;
     char date[11];
+    enum tl_status status = tl_law_table_decode(table, pair->value);
 
-    if (tl_law_table_decode(table, pair->value) == TL_OK) {
+    if (status == TL_OK) {
         tl_law_table_hash(&hash, pair->value);
         row = table_json(table, &hash);
         tl_json_set_str(row, "state", "published");
@@ -255,6 +257,7 @@ static void add_table(struct tl_json *rows, struct tl_list book, const struct tl
         tl_json_add(rows, row);
     }
     tl_mem_free(table);
+    return status;
 }
 
 static enum tl_status tables_show(const struct tl_call *call, struct tl_client *client)
@@ -270,9 +273,11 @@ static enum tl_status tables_show(const struct tl_call *call, struct tl_client *
         if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_TABLE)
             continue;
         if (pair.key.len > 1) /* the book comes before all tables */
-            add_table(rows, book.tables, &pair);
-        else if (tl_record_decode(&tl_law_book_record, &book, pair.value) != TL_OK)
-            book.tables.count = 0;
+            status = add_table(rows, book.tables, &pair);
+        else
+            status = tl_record_decode(&tl_law_book_record, &book, pair.value);
+        if (status != TL_OK)
+            (void)tl_fail(status, NULL, "a state rule table from the node does not decode");
     }
     if (status == TL_OK)
         tl_out_rows(&call->out, columns, rows);
@@ -292,9 +297,12 @@ static enum tl_status changes_note(struct tl_client *client)
         struct tl_motion motion;
         struct tl_body_law_propose body;
 
-        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK ||
-            tl_record_decode(&tl_body_law_propose_record, &body, motion.plan) != TL_OK)
-            continue;
+        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK) {
+            (void)tl_fail(TL_ERR_ENCODING, NULL, "a proposal from the node does not decode");
+            return TL_ERR_ENCODING;
+        }
+        if (tl_record_decode(&tl_body_law_propose_record, &body, motion.plan) != TL_OK)
+            continue; /* it proposes something else */
         tl_hex(hex, tl_bytes(motion.hash.b, TL_HASH_BYTES));
         tl_note("proposed: %zu tables, unreviewed rows %s, %u approvals; tally law approve %s",
                 body.tables.len / TL_HASH_BYTES, body.unreviewed ? "count" : "deny",

@@ -35,19 +35,24 @@ static struct tl_json *change_row(const struct tl_body_policy_propose *body,
 }
 
 /* Plans of epochs are motions too; they are none of ours. */
-static void add_motion(struct tl_json *rows, struct tl_policy *policy, const struct tl_pair *pair)
+static enum tl_status add_motion(struct tl_json *rows, struct tl_policy *policy,
+                                 const struct tl_pair *pair)
 {
     struct tl_motion motion;
     struct tl_body_policy_propose body;
     struct tl_json *row;
 
-    if (tl_record_decode(&tl_motion_record, &motion, pair->value) != TL_OK ||
-        tl_record_decode(&tl_body_policy_propose_record, &body, motion.plan) != TL_OK ||
+    if (tl_record_decode(&tl_motion_record, &motion, pair->value) != TL_OK) {
+        (void)tl_fail(TL_ERR_ENCODING, NULL, "a proposal from the node does not decode");
+        return TL_ERR_ENCODING;
+    }
+    if (tl_record_decode(&tl_body_policy_propose_record, &body, motion.plan) != TL_OK ||
         tl_policy_decode(policy, body.policy) != TL_OK)
-        return;
+        return TL_OK;
     row = change_row(&body, policy, &motion.hash);
     tl_json_set_int(row, "approvals", tl_popcount32(motion.approvals));
     tl_json_add(rows, row);
+    return TL_OK;
 }
 
 /* ---- commands ---- */
@@ -142,7 +147,7 @@ static int run_changes(struct tl_call *call)
     if (status == TL_OK) {
         status = tl_ask(connection.client, "ask for open changes", &exchange);
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
-            add_motion(rows, policy, &pair);
+            status = add_motion(rows, policy, &pair);
         if (status == TL_OK)
             tl_out_rows(&call->out, columns, rows);
         tl_disconnect(&connection);

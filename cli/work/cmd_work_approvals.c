@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "book/open.h"
+#include "book/table.h"
 #include "client/names.h"
 #include "commands.h"
 
@@ -138,6 +139,8 @@ static enum tl_status add_motions(struct waiting *w, struct tl_why *why)
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
         if (tl_record_decode(&tl_motion_record, &motion, pair.value) == TL_OK)
             add_motion(w, &motion, policy);
+        else
+            status = tl_why_set(why, TL_ERR_ENCODING, "a proposal from the node does not decode");
     tl_mem_free(policy);
     return status;
 }
@@ -204,8 +207,10 @@ static bool take_offer(void *host, const struct tl_db_row *row)
     struct about_case about = {.what = NULL};
     struct tl_case c;
 
-    if (tl_case_decode(&c, row->cell[4].bytes) != TL_OK)
-        return true;
+    if (tl_case_decode(&c, row->cell[4].bytes) != TL_OK) {
+        tl_book_damaged(&w->own->book, "case", row->cell[3].bytes);
+        return false;
+    }
     about.minor = tl_case_owed(&c, w->own->book.closed_on);
     about.currency = c.currency;
     if (c.for_sale && c.sale_to == w->place) {

@@ -6,6 +6,7 @@
 #include "tl/policy.h"
 
 #include "base/mem.h"
+#include "book/table.h"
 
 #include <string.h>
 
@@ -19,6 +20,7 @@ static const uint32_t kinds_of[TL_WAYS] = {
 
 struct loading {
     struct tl_due_list *list;
+    struct tl_casebook *book;
     struct tl_facets *facets;
     uint32_t kinds;
     int32_t closed_on;
@@ -110,8 +112,10 @@ static bool take_due(void *host, const struct tl_db_row *row)
     if (due.leaf != 0 && (!tl_name_find(&tl_action_kind_names, row->cell[1].bytes, &due.kind) ||
                           (l->kinds & (1u << due.kind)) == 0))
         return true;
-    if (!take_case(l, &due, row->cell[6].bytes))
-        return true;
+    if (!take_case(l, &due, row->cell[6].bytes)) {
+        tl_book_damaged(l->book, "case", row->cell[5].bytes);
+        return false;
+    }
     due.came_back = row->cell[7].number > 0;
     due.correction = rule_is(&row->cell[2], "engine.correction");
     due.suit = rule_is(&row->cell[2], "engine.release");
@@ -126,7 +130,7 @@ static bool take_due(void *host, const struct tl_db_row *row)
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted)
 {
-    struct loading l = {list, tl_mem_new(1, sizeof *l.facets), kinds_of[way] & wanted,
+    struct loading l = {list, book, tl_mem_new(1, sizeof *l.facets), kinds_of[way] & wanted,
                         book->closed_on};
     const struct tl_cell by = tl_cell_text(way == TL_WAY_MAIL ? "email" : "letter");
 
@@ -143,7 +147,7 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
 
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
 {
-    struct loading l = {list, tl_mem_new(1, sizeof *l.facets), UINT32_MAX, book->closed_on};
+    struct loading l = {list, book, tl_mem_new(1, sizeof *l.facets), UINT32_MAX, book->closed_on};
     const struct tl_cell named = tl_cell_text(customer);
 
     tl_db_each(

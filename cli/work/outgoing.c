@@ -349,7 +349,7 @@ static enum tl_status name_others(struct outgoing *o, struct beside *beside,
                                   const struct place *place, size_t count, struct tl_why *why)
 {
     struct tl_due_list others = {NULL, 0, 0};
-    enum tl_status status = TL_OK;
+    enum tl_status status;
 
     for (size_t i = 0; i < count; i++) {
         const char *customer = new_customer(o, place, i);
@@ -357,6 +357,7 @@ static enum tl_status name_others(struct outgoing *o, struct beside *beside,
         if (customer != NULL)
             tl_due_beside(&others, &o->own->book, customer);
     }
+    status = tl_db_status(o->own->book.db, why);
     for (size_t i = 0; i < others.count && status == TL_OK; i++) {
         bool may = false;
 

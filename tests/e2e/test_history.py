@@ -101,6 +101,17 @@ def users_objects_and_upgrade(ledger):
 def damaged_record(ledger):
     sql(ledger, "mine.db", "UPDATE case_now SET record = x'00' WHERE case_id = (SELECT min(case_id) FROM case_now)")
     expect("does not decode" in ledger.tally("query", "--book", "mine.db", code=11), "a damaged case is left out")
+    sql(ledger, "mine.db", "UPDATE case_now SET record = x'00', stage = 'sold'")
+    said = ledger.tally("work", "approvals", "--book", "mine.db", code=11)
+    expect("does not decode" in said, f"a damaged case is left out of the approvals: {said}")
+
+
+def damaged_letter(ledger):
+    ledger.tally("day", "close", "--until", "2025-05-28")
+    ledger.tally("book", "--book", "due.db")
+    sql(ledger, "due.db", "UPDATE case_now SET record = x'00'")
+    said = ledger.tally("work", "--for", "letters", "--book", "due.db", code=11)
+    expect("does not decode" in said, f"a damaged case is left out of the letters: {said}")
 
 
 def follower(ledger):
@@ -159,4 +170,5 @@ def history(build, rng):
         damaged_record(ledger)
         follower(ledger)
         letters(ledger)
+        damaged_letter(ledger)
     behind(build, rng)
