@@ -1,5 +1,6 @@
 /* Disputes a bureau sends on, and what bureaus say of what they were sent. */
 #include "base/mem.h"
+#include "base/spool.h"
 #include "client/connect.h"
 #include "client/faults.h"
 #include "client/outcome.h"
@@ -285,7 +286,7 @@ static const struct tl_opt answers_options[] = {
     TL_OPT_END};
 
 struct answers {
-    struct tl_submitter *submitter;
+    struct tl_submitter *submitter; /* NULL: the rows are only checked */
     const struct tl_map *map;
     int32_t date;
     int at[3]; /* columns case, cycle, code */
@@ -358,7 +359,7 @@ static enum tl_status answers_row(void *context, const struct tl_csv_row *row)
     if (status == TL_OK && (body.cycle == 0 || !tl_entry_encode(&out, &entry, &body)))
         status = tl_why_set(a->why, TL_ERR_RANGE, "line %zu: no cycle yyyymm, or a code too long",
                             row->line);
-    if (status == TL_OK)
+    if (status == TL_OK && a->submitter != NULL)
         status = tl_submitter_add(a->submitter, tl_buf_bytes(&out), a->why);
     a->accepted += body.code.len == 0;
     a->rejected += body.code.len > 0;
@@ -371,37 +372,56 @@ static enum tl_status answers_bad(void *context, const struct tl_csv_row *row, c
                       reason);
 }
 
-static enum tl_status answers_send(struct answers *a, const char *path)
+static enum tl_status answers_read(struct answers *a, const char *path)
 {
     const struct tl_csv_sink sink = {answers_row, answers_bad, a};
     const char *names[] = {"case", "cycle", "code", NULL};
-    const struct tl_table_wants wants = {.names = tl_table_names_any, .context = names};
-    enum tl_status status = tl_table_read(path, &wants, &sink, NULL, a->why);
+    const struct tl_table_wants wants = {
+        .names = tl_table_names_any, .context = names, .quiet = a->submitter == NULL};
 
-    return status == TL_OK ? tl_submitter_flush(a->submitter, a->why) : status;
+    a->at[0] = -1;
+    a->accepted = 0;
+    a->rejected = 0;
+    return tl_table_read(path, &wants, &sink, NULL, a->why);
+}
+
+static enum tl_status answers_send(struct tl_call *call, struct answers *a, const char *path)
+{
+    struct tl_connection connection;
+    enum tl_status status = tl_connect(&connection, &call->args);
+
+    if (status != TL_OK)
+        return status;
+    status = tl_submitter_open(&a->submitter, connection.client, 256, a->why);
+    if (status == TL_OK)
+        status = answers_read(a, path);
+    if (status == TL_OK)
+        status = tl_submitter_flush(a->submitter, a->why);
+    if (status == TL_OK)
+        status = tl_submitter_verdict(a->submitter, a->why);
+    if (a->submitter != NULL)
+        tl_submitter_close(a->submitter);
+    tl_disconnect(&connection);
+    return status;
 }
 
 static enum tl_status answers_run(struct tl_call *call, struct answers *a)
 {
     const char *map = tl_opt_value(&call->args, "map");
-    struct tl_connection connection;
+    struct tl_spool spool;
     struct tl_map mapping;
     enum tl_status status = map != NULL ? tl_map_load(&mapping, map, a->why) : TL_OK;
 
     if (status != TL_OK)
         return status;
     a->map = map != NULL ? &mapping : NULL;
-    status = tl_connect(&connection, &call->args);
-    if (status == TL_OK) {
-        status = tl_submitter_open(&a->submitter, connection.client, 256, a->why);
-        if (status == TL_OK)
-            status = answers_send(a, call->args.word[0]);
-        if (status == TL_OK)
-            status = tl_submitter_verdict(a->submitter, a->why);
-        if (a->submitter != NULL)
-            tl_submitter_close(a->submitter);
-        tl_disconnect(&connection);
-    }
+    status = tl_spool_open(&spool, call->args.word[0], a->why);
+    /* The first pass records nothing, so a refused file leaves the ledger unchanged. */
+    if (status == TL_OK)
+        status = answers_read(a, spool.path);
+    if (status == TL_OK)
+        status = answers_send(call, a, spool.path);
+    tl_spool_close(&spool);
     a->map = NULL;
     if (map != NULL)
         tl_map_free(&mapping);
@@ -414,7 +434,7 @@ static int run_answers(struct tl_call *call)
                                                {"rejected", "rejected", TL_COLUMN_NUMBER},
                                                TL_COLUMN_END};
     struct tl_why why = {""};
-    struct answers a = {.at = {-1, -1, -1}, .why = &why};
+    struct answers a = {.why = &why};
     bool given = false;
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file of answers");
