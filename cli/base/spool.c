@@ -1,6 +1,8 @@
 /* Copies what can be read only once into a nameless file, from where it is read again. */
 #include "spool.h"
 
+#include "expansion.h"
+
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -54,10 +56,18 @@ static enum tl_status copy(int from, struct tl_spool *spool, struct tl_why *why)
 {
     char data[65536];
     ssize_t got = 0;
+    uint64_t total = 0;
     bool kept = spool->fd >= 0;
 
-    while (kept && (got = read(from, data, sizeof data)) > 0)
+    while (kept && (got = read(from, data, sizeof data)) > 0) {
+        enum tl_status status;
+
+        total += (uint64_t)got;
+        status = tl_expansion_check(0, total, "", why);
+        if (status != TL_OK)
+            return status;
         kept = write_all(spool->fd, data, (size_t)got);
+    }
     if (!kept)
         return tl_why_errno(why, TL_ERR_IO, "cannot keep a copy of it in \"%s\" (TMPDIR)",
                             tl_spool_folder());

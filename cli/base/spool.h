@@ -15,7 +15,8 @@ struct tl_spool {
     const char *path; /* to open, as often as wanted */
 };
 
-/* `path` must live as long.  A file that is not there is told by whoever opens it. */
+/* `path` must live as long.  A file that is not there is told by whoever opens it.
+ * TL_ERR_LIMIT: a pipe brings more than TL_STREAM_BYTES_MAX. */
 TL_MUST_USE enum tl_status tl_spool_open(struct tl_spool *spool, const char *path,
                                          struct tl_why *why);
 void tl_spool_close(struct tl_spool *spool);

@@ -5,11 +5,10 @@
 #include "dossier.h"
 
 #include "tl/file_stream.h"
+#include "tl/input_limits.h"
 
 #include <string.h>
 #include <sys/stat.h>
-
-#define PAGE_MAX (64u << 20)
 
 static const struct tl_opt options[] = {
     {"out", "PATH", "a .html file, or a directory for page, JSON, evidence and genesis"},
@@ -172,7 +171,7 @@ static enum tl_status invalid(enum tl_status status, const char *path, const cha
 static enum tl_status read_part(const char *path, struct tl_file_bytes *out)
 {
     struct tl_why why = {""};
-    enum tl_status status = tl_file_read(path, PAGE_MAX, out, &why);
+    enum tl_status status = tl_file_read(path, TL_DOSSIER_BYTES_MAX, out, &why);
 
     if (status != TL_OK)
         (void)tl_fail(status, NULL, "cannot read '%s': %s", path, why.text);

@@ -4,10 +4,10 @@
 #include "intake/text.h"
 #include "interchange.h"
 
+#include "tl/input_limits.h"
+
 #include <inttypes.h>
 #include <string.h>
-
-#define FILE_MAX (512u << 20)
 
 static const struct tl_opt options[] = {
     {"record", "KIND",
@@ -132,7 +132,7 @@ static int run(struct tl_call *call)
 
     if (status != TL_OK)
         return tl_status_exit(status);
-    status = tl_text_file(call->args.word[0], FILE_MAX, &data, &len, &why);
+    status = tl_text_file(call->args.word[0], TL_INTERCHANGE_BYTES_MAX, &data, &len, &why);
     if (status != TL_OK)
         return tl_fail(status, NULL, "%s", why.text);
     r.rows = tl_json_array();

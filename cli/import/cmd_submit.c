@@ -12,6 +12,8 @@
 #include "show/entry_text.h"
 #include "show/show.h"
 
+#include "tl/input_limits.h"
+
 #include <string.h>
 
 static const struct tl_opt options[] = {
@@ -223,7 +225,7 @@ static enum tl_status from_json(struct tl_entry_text *text, const struct tl_args
     struct body body = {text, why, TL_OK};
     const char *type;
     struct tl_moment moment;
-    enum tl_status status = tl_file_read(path, 1u << 20, &file, why);
+    enum tl_status status = tl_file_read(path, TL_JSON_BYTES_MAX, &file, why);
 
     if (status != TL_OK)
         return status;

@@ -8,6 +8,7 @@
 #include "commands.h"
 
 #include "tl/file.h"
+#include "tl/input_limits.h"
 #include "tl/vault.h"
 
 #include "show/show.h"
@@ -86,7 +87,7 @@ static void gather_file(struct gathering *g, const char *path)
     struct tl_file_bytes file;
     char reason[256] = "";
 
-    g->status = tl_file_read(path, 1u << 20, &file, g->why);
+    g->status = tl_file_read(path, TL_JSON_BYTES_MAX, &file, g->why);
     if (g->status != TL_OK)
         return;
     document = tl_json_parse(tl_bytes(file.text, file.len), reason, sizeof reason);

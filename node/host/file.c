@@ -88,7 +88,9 @@ static enum tl_status read_all(int fd, const char *path, size_t max, struct tl_f
         out->len += (size_t)got;
         out->text[out->len] = '\0';
         if (out->len > max)
-            return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is longer than the %zu bytes allowed",
+            return tl_why_set(why, TL_ERR_LIMIT,
+                              "\"%s\" is longer than the %zu bytes allowed, the limit for this "
+                              "kind of file; check that it is the right file",
                               path, max);
         if (got == 0)
             return TL_OK;
