@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/say.h"
+#include "base/spool.h"
 #include "book/schema.h"
 
 #include <errno.h>
@@ -166,8 +167,8 @@ static enum tl_status end(struct answer *answer, struct tl_casebook *book)
         begin(answer, NULL);
     if (!answer->failed && tl_out_end(&answer->stream))
         return TL_OK;
-    (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room", "cannot keep the rows meanwhile: %s",
-                  strerror(errno));
+    (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room", "cannot keep the rows in \"%s\": %s",
+                  tl_spool_folder(), strerror(errno));
     return TL_ERR_IO;
 }
 

@@ -284,7 +284,9 @@ enum tl_status tl_case_receipt_verify(struct tl_case_facts *facts, struct tl_byt
         return refuse(&v, TL_ERR_ENCODING, "the receipt is malformed");
     check_of(&check, receipt);
     if (!tl_hash_eq(&check, &claim.check))
-        return refuse(&v, TL_ERR_PROOF, "the receipt is damaged: its check does not match");
+        return refuse(
+            &v, TL_ERR_PROOF,
+            "the receipt was changed since it was written: its check does not match its bytes");
     facts->claim = (enum tl_claim)claim.claim;
     facts->absent = claim.absent;
     facts->case_id = claim.case_id;
