@@ -85,6 +85,18 @@ enum tl_status tl_tls_pin_listen(struct nng_tls_config **out, const struct tl_ge
     return end(out, status);
 }
 
+enum tl_status tl_tls_pin_anybody(struct nng_tls_config **out, const struct tl_tls_identity *own,
+                                  struct tl_why *why)
+{
+    enum tl_status status;
+
+    *out = NULL;
+    status = begin(out, NNG_TLS_MODE_SERVER, own, why);
+    if (status == TL_OK)
+        status = refused(why, nng_tls_config_auth_mode(*out, NNG_TLS_AUTH_MODE_NONE));
+    return end(out, status);
+}
+
 void tl_tls_pin_free(struct nng_tls_config *config)
 {
     if (config != NULL)

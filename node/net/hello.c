@@ -40,17 +40,27 @@ enum tl_status tl_hello_write(const struct tl_net_plan *plan, uint32_t to, struc
     return st;
 }
 
+static bool is_for_us(const struct tl_net_plan *plan, struct tl_bytes body, struct tl_hello *hello)
+{
+    return tl_record_decode(&tl_hello_record, hello, body) == TL_OK &&
+           tl_hash_eq(&hello->chain_id, &plan->chain_id) && hello->version == TL_WIRE_VERSION &&
+           hello->to == plan->self && hello->from != hello->to;
+}
+
+uint32_t tl_hello_claim(const struct tl_net_plan *plan, struct tl_bytes body)
+{
+    struct tl_hello hello;
+
+    return is_for_us(plan, body, &hello) && hello.from < TL_MEMBERS_MAX ? 1u << hello.from : 0;
+}
+
 bool tl_hello_read(const struct tl_net_plan *plan, const struct tl_voters *voters,
                    struct tl_bytes body, uint32_t *member)
 {
     struct tl_hello hello;
     struct tl_hash message;
 
-    if (tl_record_decode(&tl_hello_record, &hello, body) != TL_OK)
-        return false;
-    if (!tl_hash_eq(&hello.chain_id, &plan->chain_id) || hello.version != TL_WIRE_VERSION)
-        return false;
-    if (hello.to != plan->self || hello.from == hello.to || hello.from >= voters->count)
+    if (!is_for_us(plan, body, &hello) || hello.from >= voters->count)
         return false;
     hello_message(&message, &hello);
     if (tl_sig_verify(&hello.sig, tl_bytes(message.b, sizeof message.b),

@@ -13,5 +13,8 @@ enum tl_status tl_hello_write(const struct tl_net_plan *plan, uint32_t to, struc
 /* tl_hello_read says which member a hello proves the sender to be; false: none. */
 bool tl_hello_read(const struct tl_net_plan *plan, const struct tl_voters *voters,
                    struct tl_bytes body, uint32_t *member);
+/* tl_hello_claim gives the bit of the member that a hello to us claims to be from, without proof;
+ * 0: it is no hello to us on this ledger. */
+uint32_t tl_hello_claim(const struct tl_net_plan *plan, struct tl_bytes body);
 
 #endif

@@ -47,6 +47,7 @@ struct tl_net {
     struct peer peer[TL_MEMBERS_MAX];
     pthread_mutex_t lock;
     uint64_t strangers;
+    uint32_t claimed; /* bitmap of members that callers said they are */
 };
 
 static void tell(struct tl_net *net, uint32_t member, bool up)
@@ -161,10 +162,19 @@ static bool is_removed(const struct tl_net *net, uint32_t member)
     return ((net->plan.removed >> member | net->plan.removed >> net->plan.self) & 1u) != 0;
 }
 
+static void note_claim(struct tl_net *net, uint32_t claim)
+{
+    (void)pthread_mutex_lock(&net->lock);
+    net->claimed |= claim;
+    (void)pthread_mutex_unlock(&net->lock);
+}
+
 static bool name_caller(struct tl_net *net, struct caller *caller, const struct tl_frame *frame)
 {
-    if (frame->number != TL_MSG_HELLO ||
-        !tl_hello_read(&net->plan, &net->voters, frame->body, &caller->member) ||
+    if (frame->number != TL_MSG_HELLO)
+        return false;
+    note_claim(net, tl_hello_claim(&net->plan, frame->body));
+    if (net->plan.probe || !tl_hello_read(&net->plan, &net->voters, frame->body, &caller->member) ||
         is_removed(net, caller->member))
         return false;
     caller->named = true;
@@ -325,8 +335,10 @@ static enum tl_status listen_to_all(struct tl_net *net, struct tl_why *why)
     struct tl_member self;
     struct resolved own;
     enum tl_status st =
-        tl_tls_pin_listen(&net->tls, net->plan.genesis, net->plan.removed | 1u << net->plan.self,
-                          net->plan.identity, why);
+        net->plan.probe
+            ? tl_tls_pin_anybody(&net->tls, net->plan.identity, why)
+            : tl_tls_pin_listen(&net->tls, net->plan.genesis,
+                                net->plan.removed | 1u << net->plan.self, net->plan.identity, why);
 
     if (st != TL_OK)
         return st;
@@ -390,7 +402,7 @@ enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan, 
         net->peer[m] = (struct peer){.net = net, .member = m};
     /* Callers wake our own connections: these are there before the first caller, and after the
      * last. */
-    st = dial_all(net, why);
+    st = plan->probe ? TL_OK : dial_all(net, why);
     if (st == TL_OK)
         st = listen_to_all(net, why);
     if (st != TL_OK)
@@ -433,4 +445,14 @@ uint64_t tl_net_strangers(struct tl_net *net)
     strangers = net->strangers;
     (void)pthread_mutex_unlock(&net->lock);
     return strangers;
+}
+
+uint32_t tl_net_claimed(struct tl_net *net)
+{
+    uint32_t claimed;
+
+    (void)pthread_mutex_lock(&net->lock);
+    claimed = net->claimed;
+    (void)pthread_mutex_unlock(&net->lock);
+    return claimed;
 }

@@ -28,6 +28,9 @@
 #define ASK_MS 1000u
 /* A.8-1 again: how far the fence lies above what the others know. */
 #define FENCE_VIEWS 3u
+/* Longer than a running member waits between two attempts to connect. */
+#define LISTEN_MS    3000u
+#define FENCING_WORD "no vote before others say where they stand\n"
 
 static bool needs_every_voter(const struct tl_voters *voters)
 {
@@ -152,6 +155,45 @@ static enum tl_status take_votes(struct tl_node *node, struct tl_why *why)
                                     node->config.data.text, tl_status_text(st));
 }
 
+/* Members that joined after this ledger's last block keep calling its address. */
+static enum tl_status listen_for_later_members(struct tl_node *node, bool *heard,
+                                               struct tl_why *why)
+{
+    const struct tl_net_plan plan = {.genesis = &node->epoch.genesis,
+                                     .chain_id = node->chain_id,
+                                     .self = node->self,
+                                     .listen = node->config.listen.text,
+                                     .identity = &node->identity,
+                                     .mailbox = node->mailbox,
+                                     .probe = true};
+    struct tl_net *net;
+    const enum tl_status st = tl_net_open(&net, &plan, why);
+
+    if (st != TL_OK)
+        return st;
+    tl_clock_sleep_ms(LISTEN_MS);
+    *heard = (uint64_t)tl_net_claimed(net) >> node->voters.count != 0;
+    tl_net_close(net);
+    return TL_OK;
+}
+
+/* The operator's word is dropped with the refusal, so that `peers` alone mends it. */
+static enum tl_status check_alone(struct tl_node *node, const char *mark, struct tl_why *why)
+{
+    bool heard = false;
+    enum tl_status st = listen_for_later_members(node, &heard, why);
+
+    if (st != TL_OK || !heard)
+        return st;
+    st = tl_file_write(mark, tl_bytes_str(FENCING_WORD), TL_FILE_SECRET, why);
+    return st != TL_OK
+               ? st
+               : tl_why_set(why, TL_ERR_CONFLICT,
+                            "a member that joined after this backup is calling, so going on "
+                            "alone would start a second history; get the current plan from "
+                            "it and give it as \"peers\" in tallyd.conf");
+}
+
 static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_plan *plan,
                                   const char *mark, struct tl_why *why)
 {
@@ -168,7 +210,9 @@ static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_p
                           "this one stood; if that is still so, run: tally rejoin '%s' --alone; if "
                           "others have joined since, give their plan as \"peers\" in tallyd.conf",
                           node->config.dir);
-    st = tl_signer_create_fenced(plan->dir_a, plan->dir_b, plan->chain_id, &fence, why);
+    st = check_alone(node, mark, why);
+    if (st == TL_OK)
+        st = tl_signer_create_fenced(plan->dir_a, plan->dir_b, plan->chain_id, &fence, why);
     if (st == TL_OK)
         st = tl_signer_open(&node->signer, plan, why);
     if (st == TL_OK)
@@ -221,8 +265,7 @@ static enum tl_status reopen(struct tl_node *node, const struct tl_signer_plan *
 static enum tl_status begin_fencing(const struct tl_signer_plan *plan, const char *asked,
                                     const char *fencing, struct tl_why *why)
 {
-    const char *word =
-        is_said_alone(asked) ? TL_MEMBERDIR_ALONE : "no vote before others say where they stand\n";
+    const char *word = is_said_alone(asked) ? TL_MEMBERDIR_ALONE : FENCING_WORD;
     enum tl_status st = tl_signer_set_aside(plan->dir_a, plan->dir_b, why);
 
     if (st == TL_OK)

@@ -54,6 +54,9 @@ class Ledger:
         shutil.rmtree(node.dir)
         self.consortium.tool("restore", backup, node.dir, "--secret", self.key, *options)
         if plan:
+            node.start()
+            expect(node.process.wait(30) == 6 and "second history" in tail(node.log),
+                   f"a backup from before the others joined went on alone: {tail(node.log)}")
             self.use_plan(node)
         self.consortium.start(node.member)
         wait_until(lambda: " rejoined" in tail(node.log, 1000), 60, f"{node.member} to rejoin")
@@ -90,7 +93,7 @@ def growth(build, rng):
             said = creditor.status()["if_a_member_fails"]
             expect(FAILURES[len(consortium.nodes)] in said, f"status says: {said}")
             if member == "agency-a":
-                ledger.lose_and_restore(creditor, when_alone, plan=True)
+                ledger.lose_and_restore(creditor, when_alone, "--alone", plan=True)
             for node in rng.sample(consortium.nodes, len(consortium.nodes)):
                 backup = ledger.back_up(node)
                 ledger.pay()  # so that the backup lacks something

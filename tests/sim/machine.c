@@ -43,6 +43,11 @@ uint64_t tl_clock_wall_ms(void)
     return host_wall_ms(machine());
 }
 
+void tl_clock_sleep_ms(uint32_t time_ms)
+{
+    (void)time_ms;
+}
+
 /* ---- clock_mark.h ---- */
 
 enum tl_status tl_clock_mark_read(const char *dir, uint64_t *time_ms, struct tl_why *why)
@@ -317,6 +322,12 @@ bool tl_net_knows(struct tl_net *net, uint32_t member, uint32_t level)
 }
 
 uint64_t tl_net_strangers(struct tl_net *net)
+{
+    (void)net;
+    return 0;
+}
+
+uint32_t tl_net_claimed(struct tl_net *net)
 {
     (void)net;
     return 0;

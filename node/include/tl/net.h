@@ -113,6 +113,7 @@ struct tl_net_plan {
     void *host;
     struct tl_mailbox *mailbox;
     size_t queue_bytes; /* unsent frames per member */
+    bool probe; /* dial nobody, and take nothing from any caller but its claim (tl_net_claimed) */
 };
 
 TL_MUST_USE enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan,
@@ -157,5 +158,8 @@ struct tl_net_peer {
 void tl_net_peer(struct tl_net *net, uint32_t member, struct tl_net_peer *out);
 /* Connections and frames turned away before they had a name. */
 uint64_t tl_net_strangers(struct tl_net *net);
+/* Bitmap of the members that callers on this ledger have claimed to be, also members this node
+ * does not know.  Nothing proves a claim: use it only to stop and ask the operator. */
+uint32_t tl_net_claimed(struct tl_net *net);
 
 #endif

@@ -28,6 +28,10 @@ TL_MUST_USE enum tl_status tl_tls_pin_nobody(struct nng_tls_config **out, struct
 TL_MUST_USE enum tl_status tl_tls_pin_listen(struct nng_tls_config **out,
                                              const struct tl_genesis *genesis, uint32_t without,
                                              const struct tl_tls_identity *own, struct tl_why *why);
+/* tl_tls_pin_anybody is for hearing any caller, and trusting nothing it says. */
+TL_MUST_USE enum tl_status tl_tls_pin_anybody(struct nng_tls_config **out,
+                                              const struct tl_tls_identity *own,
+                                              struct tl_why *why);
 /* NULL is fine. */
 void tl_tls_pin_free(struct nng_tls_config *config);
 
