@@ -204,13 +204,32 @@ static enum tl_status init_dir(struct tl_whole_target *t, uint64_t now_ms, struc
     return status;
 }
 
+/* The highest number among this minute's backups, 1 if none has one.  --keep frees the low
+ * numbers, and people take the highest for the newest. */
+static unsigned last_number(const char *path, size_t stem)
+{
+    char other[TL_PATH_MAX + 32];
+    struct stat info;
+    unsigned n = 1000; /* more than fit into a minute */
+
+    for (; n > 1; n--) {
+        (void)snprintf(other, sizeof other, "%.*s_%u" ENDING, (int)stem, path, n);
+        if (lstat(other, &info) == 0)
+            break;
+    }
+    return n;
+}
+
 static enum tl_status publish_in_dir(struct tl_whole_target *t, struct tl_backup_writer *writer,
                                      struct tl_why *why)
 {
     const size_t stem = strlen(t->path) - strlen(ENDING);
-    enum tl_status status = tl_backup_publish(writer, t->path, false, why);
+    const unsigned last = last_number(t->path, stem);
+    enum tl_status status =
+        last == 1 ? tl_backup_publish(writer, t->path, false, why)
+                  : tl_why_set(why, TL_ERR_CONFLICT, "there are too many backups of this minute");
 
-    for (unsigned n = 2; status == TL_ERR_CONFLICT && n <= NAMES_MAX; n++) {
+    for (unsigned n = last + 1; status == TL_ERR_CONFLICT && n <= NAMES_MAX; n++) {
         const int len = snprintf(t->path + stem, sizeof t->path - stem, "_%u" ENDING, n);
 
         status = fits((int)stem + len, t->given, why);
