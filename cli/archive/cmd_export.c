@@ -136,7 +136,7 @@ static int run(struct tl_call *call)
     if (status != TL_OK)
         return tl_status_exit(status);
     if (tl_file_exists(call->args.word[0]))
-        return tl_fail(TL_ERR_IO, "give another name, or remove it first",
+        return tl_fail(TL_ERR_IO, "give the name of a new file",
                        "cannot export to '%s': there is such a file already", call->args.word[0]);
     status = dir != NULL
                  ? from_dir(dir, call->args.word[0], &tip, &why)

@@ -401,7 +401,7 @@ static int run(struct tl_call *call)
     else if (tl_opt_given(&call->args, "blocks"))
         export.form = TL_METRO2_BLOCKS;
     if (tl_file_exists(call->args.word[0]))
-        return tl_fail(TL_ERR_IO, "give another name, or remove it first",
+        return tl_fail(TL_ERR_IO, "give the name of a new file",
                        "cannot export to '%s': there is such a file already", call->args.word[0]);
     tl_random(export.salt, sizeof export.salt);
     status = only_read(&call->args, &only, &export.only_count);

@@ -211,8 +211,9 @@ void tl_waiters_expire(struct tl_node *node, uint64_t now_ms)
             continue;
         w = stop_waiting(node, i - 1);
         reply.nonce = w.nonce;
-        reply.reason = tl_bytes_str("the envelope waits for a block but is not final yet; "
-                                    "ask for its sequence later");
+        reply.reason =
+            tl_bytes_str("the entry is not final yet, and may still be recorded; see why with "
+                         "tally status, and send it again only with the same reference");
         tl_answer(node, w.conversation, &reply);
     }
 }
