@@ -137,6 +137,10 @@ enum tl_status tl_book_compare(struct tl_casebook *book, enum tl_book_is *is, st
     book->seen = node.tip;
     book->closed_on = node.closed_on;
     *is = !same ? TL_BOOK_ASTRAY : node.is == TL_HISTORY_BEHIND ? TL_BOOK_AHEAD : TL_BOOK_FOLLOWS;
+    if (!same && node.rejoining)
+        return tl_why_set(why, TL_ERR_NO_QUORUM,
+                          "the book follows another history than this restored node, which the "
+                          "other members have not confirmed; see what it waits for in its status");
     if (!same && node.leaves_from != 0)
         return tl_why_set(why, TL_ERR_PRUNED,
                           "the book follows another history than the ledger, and this node lacks"

@@ -189,7 +189,7 @@ enum tl_status tl_own_book_try(struct tl_own_book *own, const struct tl_args *ar
         else
             close_book(own);
     }
-    if (opened != TL_ERR_UNREACHABLE && opened != TL_ERR_TIMEOUT)
+    if (opened != TL_ERR_UNREACHABLE && opened != TL_ERR_TIMEOUT && opened != TL_ERR_NO_QUORUM)
         return TL_OK;
     tl_disconnect(&own->connection);
     (void)tl_fail(opened, NULL, "cannot bring the book up to date: %s", why->text);

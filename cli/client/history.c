@@ -28,6 +28,16 @@ static bool nobody_has_more(const struct tl_node_status *node)
     return true;
 }
 
+static bool is_rejoining(struct tl_list counters)
+{
+    struct tl_counter counter;
+
+    while (tl_list_next(&counters, &tl_counter_record, &counter))
+        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_REJOINING)))
+            return counter.value != 0;
+    return false;
+}
+
 /* An epoch's last block may come as a repetition, which names it. */
 static enum tl_status hash_of(struct tl_hash *hash, struct tl_bytes bytes, struct tl_why *why)
 {
@@ -78,11 +88,9 @@ static enum tl_status look(struct tl_client *client, const struct tl_block_mark 
 
     if (status != TL_OK)
         return status;
-    *out = (struct tl_history){TL_HISTORY_SAME,
-                               {node.height, node.block_hash},
-                               node.log_size,
-                               node.leaves_from,
-                               node.business_date};
+    *out = (struct tl_history){TL_HISTORY_SAME,    {node.height, node.block_hash},
+                               node.log_size,      node.leaves_from,
+                               node.business_date, is_rejoining(node.counters)};
     if (mark->height == 0 || tl_block_mark_eq(mark, &out->tip))
         return TL_OK;
     if (node.height > mark->height)

@@ -31,6 +31,7 @@ struct tl_history {
     uint64_t log_size;
     uint64_t leaves_from; /* the first leaf that the node keeps */
     int32_t closed_on;
+    bool rejoining; /* it was restored, and the other members have not confirmed its history */
 };
 
 /* tl_history_find looks for the mark at the client's node.  It gives a node that is behind a second

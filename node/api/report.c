@@ -99,6 +99,7 @@ static void add_counters(struct tl_node *node, struct tl_list *list, struct tl_b
         add_counter(list, buf, TL_COUNTER_BACKUP, node->room.backup_s);
     tl_bft_status(node->core, &bft);
     add_counter(list, buf, "stopped_voting", node->tripwire.tripped || bft.halted ? 1 : 0);
+    add_counter(list, buf, TL_COUNTER_REJOINING, node->rejoining.due ? 1 : 0);
     add_counter(list, buf, "diverged_height", node->tripwire.found.height);
 }
 
@@ -144,6 +145,22 @@ static void waiting_for_members(struct tl_node *node, uint32_t here, char *text,
                        (unsigned)refuse);
 }
 
+/* A restored member that has taken what the others have, and is still not in the epoch of their
+ * plan, has a ledger that does not lead there. */
+static void waiting_for_answers(const struct tl_node *node, char *text, size_t cap)
+{
+    if (node->catchup.told && node->peers.number > node->epoch.number)
+        (void)snprintf(text, cap,
+                       "blocks that lead to the plan in \"peers\", which the other members do not "
+                       "offer; if this lasts, the backup is of a history that an earlier restore "
+                       "abandoned: see docs/operating/backup.md");
+    else
+        (void)snprintf(text, cap,
+                       "answers from the other members (%u of %u so far); this member votes again "
+                       "when they have said how far the ledger is",
+                       (unsigned)tl_rejoin_answers(node), (unsigned)tl_rejoin_answers_needed(node));
+}
+
 static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, char *text,
                         size_t cap)
 {
@@ -166,10 +183,7 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
     else if (node->catchup.active)
         (void)snprintf(text, cap, "catching up with the other members");
     else if (node->rejoining.due)
-        (void)snprintf(text, cap,
-                       "answers from the other members (%u of %u so far); this member votes again "
-                       "when they have said how far the ledger is",
-                       (unsigned)tl_rejoin_answers(node), (unsigned)tl_rejoin_answers_needed(node));
+        waiting_for_answers(node, text, cap);
     else if (tl_clock_guard_trouble(node, text, cap))
         return;
     else if (tl_mempool_ready(node->mempool) && tl_clock_mono_ms() - node->final_ms > HEARD_MS)

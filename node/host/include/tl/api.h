@@ -168,6 +168,8 @@ TL_DECLARE_RECORD(tl_reply, TL_REPLY_FIELDS)
 #define TL_COUNTER_BACKUP "backup_made_s"
 /* 1: of what falls due on the days that are closed, some has not been done yet. */
 #define TL_COUNTER_WORK "day_work_left"
+/* 1 from a restore until the other members have confirmed how far the ledger is. */
+#define TL_COUNTER_REJOINING "rejoining"
 #define TL_COUNTER_FIELDS(FIELD, T)                                                                \
     FIELD(T, STR, name, 48, NULL)                                                                  \
     FIELD(T, U64, value, UINT64_MAX, NULL)
