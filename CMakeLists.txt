@@ -4,7 +4,7 @@ project(tallystick VERSION 0.3.0 LANGUAGES C
 
 option(TL_VERIFY "Check whole-object invariants on every public call" OFF)
 option(TL_WERROR "Treat warnings as errors" OFF)
-option(TL_FUZZ "Build the fuzzers (clang only)" OFF)
+set(TL_FUZZ OFF CACHE STRING "Build the fuzzers (clang only): ON, or edges for less instrumentation")
 set(TL_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined")
 option(TL_COVERAGE "Instrument for coverage" OFF)
 

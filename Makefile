@@ -4,10 +4,12 @@
 
 JOBS  ?= $(shell nproc 2>/dev/null || echo 2)
 FUZZ_SECONDS ?= 60
+FUZZ_PRESET ?= fuzz
 DATA  ?=
 MINUTES ?= 30
-# One more at once than there are processors: tests of real nodes wait now and then.
-CTEST  = ctest --parallel $$(($(JOBS) + 1)) --output-on-failure --no-tests=error --test-output-size-passed 1000000 $(CTEST_ARGS)
+# More at once than there are processors: tests of real nodes spend much of their time waiting.
+CTEST  = ctest --parallel $$(($(JOBS) + 2)) --output-on-failure --no-tests=error --test-output-size-passed 1000000 \
+  --output-junit Testing/Temporary/junit.xml $(CTEST_ARGS)
 
 # The commits of the releases, oldest first.
 RELEASES = 7a17442 bba9788
@@ -17,7 +19,7 @@ LAST_RELEASE = $(lastword $(RELEASES))
 PROGRAMS = tally tallyd tally-verify tally-verify-tiles
 
 .DEFAULT_GOAL := help
-.PHONY: help build check long test lint asan tsan valgrind clang fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres demo deb clean
+.PHONY: help build check long older test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres demo deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -44,8 +46,10 @@ check: ## build with every check on and run all tests
 
 long: ## all that takes too long for check: long tests, random histories, simulators, MINUTES=30 of chaos
 	$(call built,release)
+	for release in $(RELEASES); do $(call released,$$release) || exit; done
 	cd build/release && $(CTEST) --label-regex '^long$$'
-	cd build/release && TALLY_EVERY_BYTE=1 $(CTEST) --tests-regex '^test_(second|archive|tiles)$$'
+	cd build/release && TALLY_EVERY_BYTE=1 TMPDIR=$${TMPDIR:-/tmp} $(CTEST) --tests-regex '^(test|replay)_' --label-exclude long
+	$(MAKE) lint TIDY=all
 	for release in $(RELEASES); do \
 	  tests/tools/replay_release.sh $$release build/release && tests/tools/replay_exports.sh $$release build/release || exit; \
 	done
@@ -53,18 +57,25 @@ long: ## all that takes too long for check: long tests, random histories, simula
 	$(MAKE) sim SEEDS=$(or $(SEEDS),2000)
 	$(MAKE) chaos
 
+older: ## the upgrade tests from 0.1.0; check has those from the last release
+	$(call built,dev)
+	$(call released,$(firstword $(RELEASES)))
+	cd build/dev && $(CTEST) --tests-regex '^e2e_(.*_0[.]1[.]0|feedpast)$$'
+
 test: ## the unit tests only: fast
 	$(call built,dev)
 	cd build/dev && $(CTEST) --label-exclude 'e2e|slow|long'
 
-lint: ## house rules, layout, static checks, spelling
+lint: ## house rules, layout, static checks, spelling; TIDY=all runs clang-tidy on unchanged files too
 	$(call built,dev,lint)
-	tests/tools/lint.sh
+	BASE=$(or $(BASE),$(LAST_RELEASE)) tests/tools/lint.sh
 
-asan: ## unit tests and the crash test under AddressSanitizer and UndefinedBehaviorSanitizer
-	$(call built,asan)
+# The unit tests, and the quicker ones of the simulator and of real nodes.
+SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector)$$)
+asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer
+	$(call built,asan,fuzz)
 	cd build/asan && LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
-	  $(CTEST) --label-exclude 'slow|long' --exclude-regex 'e2e_[^c]|cli_demo|sim_[fs]|house|wire_is'
+	  $(CTEST) --label-exclude 'slow|long' --tests-regex '$(SANITIZED)'
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store host_tls host_yaml)
 tsan: ## the threaded tests under ThreadSanitizer
@@ -76,19 +87,15 @@ valgrind: ## the unit tests under valgrind; ONLY=REGEX those alone
 	$(call built,release,valgrind)
 	tests/tools/run_valgrind.sh build/release $(ONLY)
 
-clang: ## build all and run quick unit tests with the second compiler
-	$(call built,clang,lint)
-	cd build/clang && $(CTEST) --label-exclude 'e2e|slow|long' --exclude-regex 'test_(archive|second|disk_)|sim_f'
-
 fuzz: ## every fuzzer for FUZZ_SECONDS each (default 60)
-	$(call built,fuzz,fuzz,,fuzzers)
-	tests/tools/run_fuzz.sh build/fuzz $(FUZZ_SECONDS)
+	$(call built,$(FUZZ_PRESET),fuzz,,fuzzers)
+	tests/tools/run_fuzz.sh build/$(FUZZ_PRESET) $(FUZZ_SECONDS)
 
 fuzz-keep: ## keep in tests/fuzz/corpus what the fuzzers have found since
 	tests/tools/fuzz_corpus.py keep build/fuzz
 
 sim: ## the simulators; SEEDS=1000 runs ten times as many seeds
-	$(call built,release)
+	$(call built,release,,,$(PROGRAMS) tallysim test_cluster_sim test_cluster_flaws)
 	tests/tools/run_sim.sh build/release $(SEEDS)
 
 sim-coverage: ## line and branch coverage of the core by SEEDS=500 simulated histories alone
@@ -125,8 +132,8 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 	  build/coverage --csv | python3 tests/tools/coverage_by_room.py
 
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
-	$(call built,release,postgres,,$(PROGRAMS))
-	tests/e2e/run.py --build build/release postgres
+	$(call built,dev,postgres,,$(PROGRAMS))
+	tests/e2e/run.py --build build/dev postgres
 
 demo: ## a consortium of four nodes, end to end; DATA=FILE.csv[.gz] imports a fines log
 	$(call built,release,,,$(PROGRAMS))

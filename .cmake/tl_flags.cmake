@@ -21,7 +21,21 @@ if(TL_SANITIZE)
                            -fno-sanitize-recover=all)
     target_link_options(tl_flags INTERFACE -fsanitize=${TL_SANITIZE})
 endif()
-if(TL_FUZZ)
+if(TL_SANITIZE MATCHES "address" AND CMAKE_C_COMPILER_ID STREQUAL "Clang")
+    # gcc defines this, and tests that measure memory skip themselves by it.
+    target_compile_definitions(tl_flags INTERFACE __SANITIZE_ADDRESS__=1)
+    # Copying the run-time into each of some 200 programs takes longer than compiling them.
+    execute_process(COMMAND ${CMAKE_C_COMPILER} -print-file-name=libclang_rt.asan-${CMAKE_SYSTEM_PROCESSOR}.so
+                    OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE)
+    if(IS_ABSOLUTE "${runtime}")
+        cmake_path(GET runtime PARENT_PATH runtime_dir)
+        target_link_options(tl_flags INTERFACE -shared-libsan LINKER:-rpath,${runtime_dir})
+    endif()
+endif()
+if(TL_FUZZ STREQUAL "edges")
+    # Enough to guide a short run of the fuzzers, and cheap enough for the unit tests of the same build.
+    target_compile_options(tl_flags INTERFACE -fsanitize-coverage=inline-8bit-counters,pc-table)
+elseif(TL_FUZZ)
     target_compile_options(tl_flags INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 if(TL_COVERAGE)

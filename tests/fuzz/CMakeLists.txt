@@ -1,5 +1,5 @@
-# Fuzz targets.  Every build replays them (replay_NAME); the preset "fuzz" also
-# makes libFuzzer programs (target "fuzzers"):
+# Fuzz targets.  Every build replays them (replay_NAME); the presets "fuzz" and "asan" also
+# make libFuzzer programs (target "fuzzers"):
 #   build/fuzz/tests/fuzz/replay_NAME --write DIR
 #   build/fuzz/tests/fuzz/fuzz_NAME DIR
 # Further arguments of tl_fuzz are libraries.  The inputs kept for it are in
@@ -14,7 +14,7 @@ function(tl_fuzz name)
     set_tests_properties(replay_${name} PROPERTIES TIMEOUT 300 LABELS "ledger;fuzz")
     if(TL_FUZZ)
         add_executable(fuzz_${name} ${sources})
-        target_link_libraries(fuzz_${name} PRIVATE tl_flags tl_test_support ${ARGN})
+        target_link_libraries(fuzz_${name} PRIVATE tl_flags tl_test_support ${ARGN} -static-libsan) # overrides tl_flags
         target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
         add_dependencies(fuzzers fuzz_${name} replay_${name})
     endif()

@@ -1,46 +1,47 @@
 #!/bin/sh
-# The same blocks give the same state root on every compiler and optimisation.
+# The same blocks give the same roots with every compiler and optimization.
 #
-# Usage: check_same_root.sh [EXPORT]
+# Usage: check_same_root.sh
 #
-# Builds the auditor with gcc and clang at -O0 and -O3, with signed and with
-# unsigned char, replays one exported ledger with each and compares what they
-# print: height, log root, state root.  Without EXPORT, a consortium is started
-# and its ledger exported first (needs build/release).
+# Builds test_released with gcc and clang, at -O0 and -O3, with signed and unsigned char.  Each
+# build replays the recorded ledgers of every release, which hold every type of entry, and must
+# reach the recorded roots.  It then executes them by the newest rules, which nothing has recorded:
+# those roots must be the same in all builds.
 set -eu
 
 cd "$(dirname -- "$0")/../.."
 work=build/same-root
 mkdir -p "$work"
-if [ $# -gt 0 ]; then
-    export_file=$1
-else
-    export_file=$work/ledger.export
-    [ -x build/release/node/tallyd ] || make build
-    rm -f "$export_file"
-    python3 tests/e2e/run.py --build build/release --make-export "$export_file"
-fi
 
-first=''
+# replay COMPILER FLAGS: writes the roots to build/same-root/NAME.roots.
+replay() {
+    dir=$work/$1$(printf '%s' "$2" | tr -d ' ')
+    if ! {
+        cmake -S . -B "$dir" -G Ninja -DCMAKE_C_COMPILER="$1" -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS="$2" &&
+            cmake --build "$dir" -j "${JOBS:-$(nproc)}" --target test_released &&
+            printf '%s\n' tests/released/*.ledgers | xargs -n 1 "$dir/tests/released/test_released"
+    } >"$dir.log" 2>&1; then
+        tail -n 40 "$dir.log"
+        return 1
+    fi
+    sed -n 's/^roots by the newest rules: //p' "$dir.log" | xargs >"$dir.roots"
+    printf '%-28s %s\n' "$(basename "$dir")" "$(cat "$dir.roots")"
+}
+
+rm -f "$work"/*.roots
+pids=''
 for compiler in gcc clang; do
     for flags in '-O0 -fsigned-char' '-O3 -funsigned-char'; do
-        name=$compiler$(printf '%s' "$flags" | tr -d ' ')
-        dir=$work/$name
-        cmake -S . -B "$dir" -G Ninja -DCMAKE_C_COMPILER="$compiler" -DCMAKE_BUILD_TYPE=None \
-            -DCMAKE_C_FLAGS="$flags" -DBUILD_TESTING=OFF >"$dir.log" 2>&1 ||
-            { cat "$dir.log"; exit 1; }
-        cmake --build "$dir" --target tally >>"$dir.log" 2>&1 || { tail -n 40 "$dir.log"; exit 1; }
-        root=$("$dir/cli/tally" audit "$export_file" --json | python3 -c '
-import json, sys
-found = json.load(sys.stdin)
-print(found["height"], found["log_root"], found["state_root"])')
-        printf '%-28s %s\n' "$name" "$root"
-        if [ -z "$first" ]; then
-            first=$root
-        elif [ "$root" != "$first" ]; then
-            echo "same-root: $name differs from the first"
-            exit 1
-        fi
+        replay "$compiler" "$flags" &
+        pids="$pids $!"
     done
 done
+failed=0
+for pid in $pids; do
+    wait "$pid" || failed=1
+done
+if [ "$failed" -ne 0 ] || [ "$(sort -u "$work"/*.roots | wc -l)" -ne 1 ] || ! grep -q . "$work"/*.roots; then
+    echo 'same-root: the builds do not agree'
+    exit 1
+fi
 echo 'same-root: every build agrees'

@@ -4,28 +4,26 @@
 Usage: count_tests.py LOG...          LOG is build/PRESET/Testing/Temporary/LastTest.log
        count_tests.py --failed LOG... what failed, each with its last words
 
-Prints "PASSED FAILED".  A program that ended before it said how a test of it went counts as one
-failure; what was skipped counts as neither.
+Prints "PASSED FAILED SKIPPED".  A program that ended before it said how a test of it went counts as one
+failure.
 """
+import pathlib
 import re
 import sys
-
-VERDICT = re.compile(r"^Test (Passed|Failed|Timeout)|^Test (?:\w+ )*(Not Run|Skipped)|^\*\*\*", re.M)
+from xml.etree import ElementTree
 
 
 def count(text):
-    """(passed, failed) of one program's part of the log."""
+    """(passed, failed, skipped) of one program's part of the log."""
     begun = len(re.findall(r"^\[ RUN      \]", text, re.M))
     kept = len(re.findall(r"^\[       OK \]", text, re.M))
-    skipped = len(re.findall(r"^\[  SKIPPED \] \w+$", text, re.M))
+    skipped = sum(int(n) for n in re.findall(r"^\[  SKIPPED \] (\d+) test\(s\)", text, re.M))
     said = re.findall(r"^Test (\w+)\.?", text, re.M)
     whole = said[-1] if said else "Failed"
-    if whole == "Skipped" or re.search(r"^Skip return code", text, re.M):
-        return 0, 0
     if begun == 0:
-        return (1, 0) if whole == "Passed" else (0, 1)
+        return (1, 0, 0) if whole == "Passed" else (0, 1, 0)
     bad = max(0, begun - kept - skipped)
-    return kept, bad if whole == "Passed" else max(1, bad)
+    return kept, bad if whole == "Passed" else max(1, bad), skipped
 
 
 def parts_of(paths):
@@ -35,6 +33,20 @@ def parts_of(paths):
             yield from re.split(r"^\d+/\d+ Testing: ", log.read(), flags=re.M)[1:]
 
 
+def skipped_programs(path):
+    """The log calls a skipped program passed; the JUnit report that the Makefile asks for beside it does not."""
+    report = pathlib.Path(path).with_name("junit.xml")
+    if not report.exists():
+        return set()
+    return {case.get("name") for case in ElementTree.parse(report).iter("testcase")
+            if any(mark.get("message", "").startswith("SKIP_") for mark in case.iter("skipped"))}
+
+
+def counts_of(path):
+    skipped = skipped_programs(path)
+    return [(0, 0, 1) if part.split(None, 1)[0] in skipped else count(part) for part in parts_of([path])]
+
+
 def main():
     if sys.argv[1:2] == ["--failed"]:
         for part in parts_of(sys.argv[2:]):
@@ -42,8 +54,8 @@ def main():
                 lines = [line for line in part.splitlines() if line.strip()]
                 print(f"failed: {lines[0]}", *lines[1:][-30:], sep="\n    ")
         return
-    counts = [count(part) for part in parts_of(sys.argv[1:])]
-    print(sum(good for good, _ in counts), sum(bad for _, bad in counts))
+    counts = [one for path in sys.argv[1:] for one in counts_of(path)]
+    print(*(sum(one[i] for one in counts) for i in range(3)))
 
 
 main()

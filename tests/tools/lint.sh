@@ -2,7 +2,7 @@
 # Every check that needs no running program, one line of verdict each.
 #
 # Usage: lint.sh [BUILD_DIR]      (default build/dev; it must be built)
-#   BASE=REV   clang-tidy looks only at C files changed since REV
+#   BASE=REV   clang-tidy checks only C files changed since REV (run_tidy.sh); the Makefile sets it
 set -u
 
 cd "$(dirname -- "$0")/../.." || exit 2
@@ -34,6 +34,23 @@ quotes() {
     [ ! -f tests/tools/check_quotes.py ] || python3 tests/tools/check_quotes.py
 }
 
+# Files that were there at 0.2.0 are older than these two checks, and stay as they are.
+PYTHON_CHECKED_SINCE=bba9788
+new_python() {
+    git diff --name-only --find-renames --diff-filter=A "$PYTHON_CHECKED_SINCE" -- '*.py'
+    git ls-files -o --exclude-standard '*.py'
+}
+
+python_style() {
+    new_python | xargs -r build/venv/bin/ruff check --no-cache
+}
+
+# Tests need no annotations.  Tools do, also those under tests/tools.
+python_types() {
+    new_python | awk '!/^tests\// || /^tests\/tools\//' |
+        xargs -r build/venv/bin/mypy --strict --follow-imports=silent --cache-dir=build/mypy
+}
+
 run house python3 tests/tools/check_house.py .
 run purity tests/tools/check_pure.sh "$build"
 run names tests/tools/check_names.sh "$build"
@@ -46,6 +63,12 @@ case $(clang-format --version) in
 esac
 run scripts scripts
 run spelling spelling
+if git cat-file -e "$PYTHON_CHECKED_SINCE^{commit}" 2>/dev/null; then
+    run ruff python_style
+    run mypy python_types
+else
+    echo "== ruff, mypy: skipped, this copy has no history that tells which files are new"
+fi
 run tidy tests/tools/run_tidy.sh "$build"
 
 if [ -n "$failed" ]; then

@@ -2,12 +2,13 @@
 # clang-tidy over the product's C files, in parallel, remembering what passed.
 #
 # Usage: run_tidy.sh BUILD_DIR
-#   BASE=REV   only files changed since REV
+#   BASE=REV   only files changed since REV; all when REV is not in this copy's history
+#   TIDY=all   all files, and the analyzer looks three times as far (make long)
 #   JOBS=N     at once (default: number of processors)
 #
 # A file that passed is not looked at again until it, any header of ours or a
-# .clang-tidy changes; marks lie in BUILD_DIR/tidy.  The analyzer takes a third of its
-# default steps in a function: the others take twice the time and have found nothing here.
+# .clang-tidy changes; marks lie in BUILD_DIR/tidy.  The analyzer takes nine tenths of
+# the time, in proportion to its limit of steps in a function (max-nodes, 225,000 by default).
 set -eu
 
 build=${1:?usage: run_tidy.sh BUILD_DIR}
@@ -16,17 +17,39 @@ marks=$build/tidy
 mkdir -p "$marks"
 
 shared=$(git ls-files -co --exclude-standard '*.h' '*.def' '*.clang-tidy' '.clang-tidy' | sort | xargs cat | sha256sum)
-if [ -n "${BASE:-}" ]; then
-    files=$(git diff --name-only --diff-filter=d "$BASE" -- '*.c')
-else
-    files=$(git ls-files -co --exclude-standard '*.c')
+
+# changed PATTERN...: the product's new and changed files; one that only moved has no new code.
+changed() {
+    {
+        git diff --name-status --find-renames -l0 --diff-filter=d "$BASE" -- "$@" | awk '$1 != "R100" { print $NF }'
+        git ls-files -o --exclude-standard "$@"
+    } | sed '/^tests\//d'
+}
+
+# includer_of HEADER: a C file through which clang-tidy sees the header; a changed one if possible.
+includer_of() {
+    # shellcheck disable=SC2086  # lists of files
+    grep -lE "^#include \"(.*/)?$(basename "$1")\"" $sources $every_source | head -n 1
+}
+
+every_source=$(git ls-files -co --exclude-standard '*.c' | sed '/^tests\//d')
+files=$every_source
+export TIDY_STEPS=25000
+if [ "${TIDY:-}" = all ]; then
+    TIDY_STEPS=75000
+elif [ -n "${BASE:-}" ] && git cat-file -e "$BASE^{commit}" 2>/dev/null &&
+    git diff --quiet --find-renames --diff-filter=AM "$BASE" -- '*.clang-tidy'; then
+    sources=$(changed '*.c')
+    files=$({
+        echo "$sources"
+        for header in $(changed '*.h'); do includer_of "$header"; done
+    } | sort -u)
 fi
 
 todo=$(for file in $files; do
-    case $file in tests/*) continue ;; esac
     # Only what this build compiles can be checked with the right flags.
     grep -q "\"file\": \"$PWD/$file\"" "$build/compile_commands.json" || continue
-    mark=$marks/$(printf '%s' "$shared" | cat - "$file" | sha256sum | cut -c 1-32)
+    mark=$marks/$(printf '%s' "$shared $TIDY_STEPS" | cat - "$file" | sha256sum | cut -c 1-32)
     [ -f "$mark" ] || printf '%s %s\n' "$file" "$mark"
 done)
 [ -n "$todo" ] || {
@@ -36,6 +59,6 @@ done)
 echo "tidy: $(printf '%s\n' "$todo" | wc -l) files"
 # shellcheck disable=SC2016  # expanded by the inner shell
 printf '%s\n' "$todo" | xargs -P "${JOBS:-$(nproc)}" -n 2 sh -c '
-    steps="--extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang --extra-arg=max-nodes=75000"
+    steps="--extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang --extra-arg=max-nodes=$TIDY_STEPS"
     # shellcheck disable=SC2086  # four words
     out=$(clang-tidy --quiet $steps -p "$0" "$1" 2>/dev/null) && : >"$2" || { printf "%s\n" "$out"; exit 1; }' "$build"
