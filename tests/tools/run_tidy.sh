@@ -59,6 +59,8 @@ done)
 echo "tidy: $(printf '%s\n' "$todo" | wc -l) files"
 # shellcheck disable=SC2016  # expanded by the inner shell
 printf '%s\n' "$todo" | xargs -P "${JOBS:-$(nproc)}" -n 2 sh -c '
+    # With fewer steps the analyzer takes a path through tally-verify.c that cannot happen.
+    case $1 in cli/verify/*) TIDY_STEPS=75000 ;; esac
     steps="--extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang --extra-arg=max-nodes=$TIDY_STEPS"
     # shellcheck disable=SC2086  # four words
     out=$(clang-tidy --quiet $steps -p "$0" "$1" 2>/dev/null) && : >"$2" || { printf "%s\n" "$out"; exit 1; }' "$build"
