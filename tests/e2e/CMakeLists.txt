@@ -37,6 +37,8 @@ tl_e2e(COST 60 LABELS long TESTS postgres feedpast)
 # A file test_NAME.py is the test NAME, and needs no line above.
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
 list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
+list(REMOVE_ITEM found growth lost_people)
+tl_e2e(COST 30 TESTS growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.

@@ -11,7 +11,7 @@ import time
 
 import small
 import synthetic
-from consortium import Consortium, Failure, expect, sized
+from consortium import Consortium, Failure, expect, sized, tail
 from machine import Machine
 
 CASES = sized(200, 4000)
@@ -51,7 +51,7 @@ def start_import(consortium, path, **options):
 def finish_import(process):
     out, err = process.communicate(timeout=300)
     expect(process.returncode == 0 or (process.returncode == 8 and json.loads(out)["rejected"] == 0),
-           f"the import ended with {process.returncode}: {err.strip()[-400:]}")
+           f"the import ended with {process.returncode}: {(err + out).strip()[-400:]}")
     return json.loads(out)
 
 
@@ -79,6 +79,9 @@ def strike(consortium, path, faults):
                 if importing.poll() is None and faults[0]():
                     faults.pop(0)
                 finish_import(importing)
+            except Failure as failure:
+                states = [(node.member, node.status(), tail(node.log)) for node in consortium.nodes]
+                raise Failure(f"{failure}; the members: {states}") from None
             finally:
                 importing.kill()
         # Whatever the import was told is final is there: a second one has nothing to send.

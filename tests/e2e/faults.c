@@ -9,8 +9,10 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -102,6 +104,14 @@ static bool may_write(int fd)
     return true;
 }
 
+/* A test sets a file size limit to cut a program off in the middle of a file. */
+static ssize_t unless_too_large(ssize_t written)
+{
+    if (written < 0 && errno == EFBIG)
+        (void)raise(SIGKILL);
+    return written;
+}
+
 #define EXPORTED __attribute__((visibility("default")))
 /* The function of this name behind ours, looked up once. */
 #define FIND_REAL(name)                                                                            \
@@ -114,13 +124,31 @@ static bool may_write(int fd)
     ssize_t name declared                                                                          \
     {                                                                                              \
         FIND_REAL(name);                                                                           \
-        return may_write(fd) ? real passed : -1;                                                   \
+        return may_write(fd) ? unless_too_large(real passed) : -1;                                 \
     }
 
 REFUSED(write, (int fd, const void *bytes, size_t len), (fd, bytes, len))
 REFUSED(pwrite, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
 REFUSED(pwrite64, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
 REFUSED(writev, (int fd, const struct iovec *parts, int count), (fd, parts, count))
+
+/* The C library's streams write past the functions above. */
+EXPORTED size_t fwrite(const void *restrict bytes, size_t size, size_t count, FILE *restrict file)
+{
+    size_t written;
+    FIND_REAL(fwrite);
+
+    written = real(bytes, size, count, file);
+    (void)unless_too_large(written < count ? -1 : 0);
+    return written;
+}
+
+EXPORTED int fflush(FILE *file)
+{
+    FIND_REAL(fflush);
+
+    return (int)unless_too_large(real(file));
+}
 
 /* What is written while a sync is under way may not be part of it. */
 #define SYNCED(name)                                                                               \

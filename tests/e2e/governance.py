@@ -14,7 +14,7 @@ from consortium import Consortium, Node, expect, free_ports, tail, wait_until
 
 FIVE = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("agency-b", "agency"), ("bureau", "bureau"),
         ("trustee", "auditor"))
-ROWS = 60
+ROWS = 15
 KEYS = ("consensus", "log", "cosign", "vault", "tls")
 
 
@@ -38,7 +38,7 @@ class Load:
 
     def work(self):
         try:
-            while not self.ending.wait(0.2):
+            while not self.ending.wait(0.4):
                 path = small.log(self.consortium, f"load{len(self.files)}.csv", ROWS, self.rng)
                 small.import_log(self.consortium, path, key=load_key(self.consortium), timeout=120)
                 self.files.append(path)

@@ -344,7 +344,7 @@ def as_in_a_file(build, server, rng):
         consortium.environment["PGPASSWORD"] = PASSWORD
         consortium.start()
         bureau.prepare(consortium)
-        bureau.few(consortium, book.FIRST, DEBTS)
+        bureau.import_until(consortium, book.FIRST, bureau.sample(DEBTS))
         creditor, agency = consortium["creditor"], consortium["agency-a"]
         where, clerk = server.connection(), privacy.clerk(agency)
         theirs = f"postgresql://tally@/ledger?host={server.base}&options=-csearch_path%3Dagency"
@@ -353,7 +353,7 @@ def as_in_a_file(build, server, rng):
         creditor.run("book", book=where)
         for one in (theirs, book.path_of(agency, clerk)):  # of a case that goes again its past stays
             agency.run("book", book=one, key=clerk)
-        bureau.few(consortium, book.LAST, DEBTS)
+        bureau.import_until(consortium, book.LAST, bureau.sample(DEBTS))
         steps = killed(server, creditor, where, 3, rng)
         gone(server, creditor, where)
         rows = 0

@@ -19,14 +19,16 @@ def all_the_users(path, after):
 
 
 def cut_off(consortium, *words):
-    """The kernel kills the command when a file grows past 2,000 bytes."""
+    """The command is killed when a file grows past 2,000 bytes."""
 
     def limit():
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
         resource.setrlimit(resource.RLIMIT_FSIZE, (2000, 2000))
 
-    done = subprocess.run([consortium.tally_path, *words], preexec_fn=limit, capture_output=True, check=False)
-    expect(done.returncode == -signal.SIGXFSZ, f"tally {words[0]} was not cut off: {done.returncode} {done.stderr}")
+    faults = os.path.join(consortium.build, "tests", "e2e", "libtally_faults.so")
+    done = subprocess.run([consortium.tally_path, *words], preexec_fn=limit, capture_output=True, check=False,
+                          env={**os.environ, "LD_PRELOAD": faults})
+    expect(done.returncode == -signal.SIGKILL, f"tally {words[0]} was not cut off: {done.returncode} {done.stderr}")
 
 
 def as_user(program, *words):
