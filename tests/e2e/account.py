@@ -54,7 +54,7 @@ def check_reason(consortium, name, export, step, leaves):
     expect(said["policy"]["name"] in ("us-consumer", "us-commercial"), f"{name}: {said['policy']}")
     conditions = len(said["found"]) - 2
     expect(conditions >= 0 and sum(o.startswith("if ") and "another stage" not in o for o in said["otherwise"]) == conditions,
-           f"{name}: {conditions} conditions and {said['otherwise']}")
+           f"{name}: {conditions} conditions and {said['otherwise']} in {said['decision']}")
     body = step["body"].get("balance_minor")
     seen = next((re.match(r"balance \((-?[0-9.]+)\)", f) for f in said["found"] if f.startswith("balance (")), None)
     if body is not None and seen:
@@ -82,7 +82,8 @@ def accounts(build, rng):
             lines += len(check_statement(consortium, name, export, node.ask("case", "show", name, map=bureau.MAP), rows)["postings"])
             expect(case in cases, f"{name} is not on the ledger")
             history = node.ask("case", "history", name, map=bureau.MAP)
-            steps = [s for s in history if s.get("rule", "").startswith(("consumer.", "commercial."))]
+            steps = [s for s in history if s.get("rule", "").startswith(("consumer.", "commercial."))
+                     and not s["body"].get("why", "").startswith("held back")]  # the engine holds a step back, not its rule
             for step in rng.sample(steps, min(2, len(steps))):
                 reasons += 1
                 seen += check_reason(consortium, name, export, step, [s["leaf"] for s in history])

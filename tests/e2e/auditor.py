@@ -12,11 +12,17 @@ import subprocess
 
 import governance
 import small
-from consortium import Consortium, Skip, expect
+from consortium import Consortium, Skip, expect, wait_until
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
 DOCUMENT = os.path.join(ROOT, "docs", "AUDITOR.md")
 MARK = "-- the next command --"
+
+
+def all_have_signed(consortium):
+    node = consortium.nodes[0]
+    note = node.run("checkpoint").stdout
+    return int(note.split("\n")[1]) == node.status()["log_size"] and note.count("\n\N{EM DASH} ") == 8
 
 
 def stick_of(consortium):
@@ -95,6 +101,7 @@ def auditor(build, _rng):
         small.fill(consortium, 60, random.Random(5))
         governance.rotate(consortium, "agency-a", "log,cosign")  # honest members exchange keys
         height = consortium.agree()["height"]
+        wait_until(lambda: all_have_signed(consortium), 60, "all members to sign the checkpoint")
         stick, case = stick_of(consortium)
         consortium.stop()
         blocks = blocks_of(document)
