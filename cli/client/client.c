@@ -26,11 +26,23 @@ struct slot {
     bool waiting;
 };
 
+/* nng dials again by itself, but gives up for good when a node is gone before it was greeted: EPIPE
+ * looks like the dialer's own end.  So a timer replaces a dialer that has had no connection for a
+ * while.  Once it runs, only its callback touches these fields, apart from `lost`. */
+struct redial {
+    nng_aio *timer;
+    nng_dialer dialer;
+    struct tl_member member; /* whose certificate is pinned; borrows from the genesis or epochs */
+    atomic_bool lost;
+    bool was_lost; /* at the last look */
+};
+
 struct tl_client {
     struct tl_client_config config;
     char member[TL_MEMBER_ID_MAX + 1u];
     nng_socket socket;
     bool connected;
+    struct redial redial;
     struct slot slot[TL_CLIENT_SLOTS];
     uint8_t *body;    /* what is asked, */
     uint8_t *scratch; /* the request around it */
@@ -137,6 +149,66 @@ static bool is_remote(const struct tl_client *client)
     return strncmp(client->config.address, "tls+tcp://", 10) == 0;
 }
 
+static void on_pipe(nng_pipe pipe, nng_pipe_ev event, void *context)
+{
+    struct redial *r = context;
+
+    (void)pipe;
+    atomic_store(&r->lost, event == NNG_PIPE_EV_REM_POST);
+}
+
+/* A TLS handshake with a distant node needs time to finish. */
+static void redial_later(struct tl_client *client)
+{
+    nng_sleep_aio(is_remote(client) ? 5000 : 1000, client->redial.timer);
+}
+
+static void on_redial(void *context)
+{
+    struct tl_client *client = context;
+    struct redial *r = &client->redial;
+    const bool lost = atomic_load(&r->lost);
+    const bool replace = lost && r->was_lost;
+
+    if (nng_aio_result(r->timer) != 0)
+        return;
+    r->was_lost = lost && !replace;
+    if (replace) {
+        (void)nng_dialer_close(r->dialer);
+        if (nng_dialer_create(&r->dialer, client->socket, client->config.address) == 0 &&
+            (!is_remote(client) || tls_pin(r->dialer, &r->member, NULL) == TL_OK))
+            (void)nng_dialer_start(r->dialer, NNG_FLAG_NONBLOCK);
+    }
+    redial_later(client);
+}
+
+static int redial_begin(struct tl_client *client, nng_dialer dialer, const struct tl_member *member)
+{
+    struct redial *r = &client->redial;
+    int error = nng_pipe_notify(client->socket, NNG_PIPE_EV_REM_POST, on_pipe, r);
+
+    TL_CHECK(r->timer == NULL);
+    r->dialer = dialer;
+    if (is_remote(client))
+        r->member = *member;
+    if (error == 0)
+        error = nng_pipe_notify(client->socket, NNG_PIPE_EV_ADD_POST, on_pipe, r);
+    if (error == 0)
+        error = nng_aio_alloc(&r->timer, on_redial, client);
+    if (error == 0)
+        redial_later(client);
+    return error;
+}
+
+static void redial_end(struct redial *r)
+{
+    if (r->timer == NULL)
+        return;
+    nng_aio_stop(r->timer);
+    nng_aio_free(r->timer);
+    r->timer = NULL;
+}
+
 /* TL_ERR_CERTIFICATE: somebody is there who is not `member`. */
 static enum tl_status dial(struct tl_client *client, const struct tl_member *member,
                            struct tl_why *why)
@@ -160,6 +232,8 @@ static enum tl_status dial(struct tl_client *client, const struct tl_member *mem
     /* A stranger may let us wait for ever: the question's timeout ends that. */
     error = member == NULL ? nng_dialer_start(dialer, NNG_FLAG_NONBLOCK)
                            : dial_in_time(dialer, client->config.timeout_ms);
+    if (error == 0 && member != NULL)
+        error = redial_begin(client, dialer, member);
     return error == 0 ? TL_OK : dial_failed(client, error, why);
 }
 
@@ -187,6 +261,7 @@ static enum tl_status socket_open(struct tl_client *client, struct tl_why *why)
 
 static void socket_close(struct tl_client *client)
 {
+    redial_end(&client->redial);
     for (uint32_t i = 0; i < TL_CLIENT_SLOTS; i++) {
         struct slot *slot = &client->slot[i];
 

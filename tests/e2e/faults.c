@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/uio.h>
@@ -33,6 +34,7 @@ struct page {
     volatile int64_t clock_ms;
     volatile int64_t disk_full;
     struct file file[FILES];
+    volatile int64_t peer_gone;
 };
 
 static struct page *page;
@@ -131,6 +133,18 @@ REFUSED(write, (int fd, const void *bytes, size_t len), (fd, bytes, len))
 REFUSED(pwrite, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
 REFUSED(pwrite64, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
 REFUSED(writev, (int fd, const struct iovec *parts, int count), (fd, parts, count))
+
+/* A peer that is gone before it was greeted: the next send fails, once. */
+EXPORTED ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
+{
+    FIND_REAL(sendmsg);
+
+    if (page == NULL || page->peer_gone == 0)
+        return real(fd, message, flags);
+    page->peer_gone = 0;
+    errno = EPIPE;
+    return -1;
+}
 
 /* The C library's streams write past the functions above. */
 EXPORTED size_t fwrite(const void *restrict bytes, size_t size, size_t count, FILE *restrict file)

@@ -10,6 +10,7 @@ from consortium import expect
 HEAD = struct.Struct("=qq")  # what the clock is wrong by, whether the disk is full
 FILE = struct.Struct("=Qq")  # an inode, and how many of its bytes are on the disk
 FILES = 4096
+PEER_GONE = HEAD.size + FILES * FILE.size  # where that flag is
 LOOKS = 200  # for a moment at which there is something to lose
 
 
@@ -19,7 +20,7 @@ class Machine:
         library = os.path.join(node.consortium.build, "tests", "e2e", "libtally_faults.so")
         path = os.path.join(node.dir, "faults")
         with open(path, "w+b") as f:
-            f.truncate(HEAD.size + FILES * FILE.size)
+            f.truncate(PEER_GONE + 8)
             self.page = mmap.mmap(f.fileno(), 0)
         expect(os.path.exists(library), f"no {library}: build the target tally_faults")
         node.environment = {"LD_PRELOAD": library, "TALLY_FAULTS": path}
@@ -29,6 +30,12 @@ class Machine:
         HEAD.pack_into(self.page, 0, clock_ms, disk_full)
         if disk_full:
             self.full_lately = 2
+
+    def break_next_send(self):
+        self.page[PEER_GONE] = 1
+
+    def send_was_broken(self):
+        return self.page[PEER_GONE] == 0
 
     def unsynced(self):
         """(path, bytes on the disk, bytes written) of each file that a power cut would take something of."""
