@@ -8,7 +8,7 @@ FUZZ_PRESET ?= fuzz
 DATA  ?=
 MINUTES ?= 30
 # More at once than there are processors: tests of real nodes spend much of their time waiting.
-CTEST  = ctest --parallel $$(($(JOBS) + 2)) --output-on-failure --no-tests=error --test-output-size-passed 1000000 \
+CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error --test-output-size-passed 1000000 \
   --output-junit Testing/Temporary/junit.xml $(CTEST_ARGS)
 
 # The commits of the releases, oldest first.
