@@ -115,7 +115,7 @@ static int dispatch(int argc, char **argv)
 
 int main(int argc, char **argv)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int code;
 
     tl_process_title_clean(argc, argv);

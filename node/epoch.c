@@ -262,7 +262,7 @@ static void take_keys(struct tl_node *node)
 static void show_certificate(struct tl_node *node, struct tl_bytes before)
 {
     const struct tl_tls_identity *now = &node->identity;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (node->api == NULL || tl_bytes_eq(before, tl_bytes(now->cert_der, now->cert_der_len)))
         return;

@@ -150,7 +150,7 @@ static int finish(enum tl_status st, const struct tl_why *why)
 static int run(const struct arguments *args, bool *again)
 {
     struct tl_node *node = calloc(1, sizeof *node);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct signals signals = {.running = false};
     enum tl_status st;
 

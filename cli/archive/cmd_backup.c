@@ -180,7 +180,7 @@ static enum tl_status copy_certificates(const struct trip *t, struct tl_why *why
 static int backup(struct tl_call *call)
 {
     struct tl_dirlock lock = {-1};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup's");
     const char *from = call->args.word[0];
     const char *to = call->args.word[1];
@@ -232,7 +232,7 @@ static enum tl_status check_pair(const char *key, const char *cert, struct tl_wh
 
 static bool is_pair(const char *key, const char *cert)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     return check_pair(key, cert, &why) == TL_OK;
 }
@@ -284,7 +284,7 @@ static enum tl_status restore_certificates(const struct trip *t, const char *key
                                            struct tl_why *why)
 {
     const char *place = t->config.tls_cert.text;
-    struct tl_why odd = {""};
+    struct tl_why odd = {0};
     struct certificates c;
     enum tl_status status;
 
@@ -341,7 +341,7 @@ static int restore_whole(struct tl_call *call)
 {
     const char *secret = tl_opt_value(&call->args, "secret");
     struct tl_whole_restored done;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_keyfile key = {0};
     const struct tl_whole_restore plan = {call->args.word[0], call->args.word[1], &key,
                                           tl_opt_given(&call->args, "alone")};
@@ -367,7 +367,7 @@ static bool is_file(const char *path)
 
 static int restore_any(struct tl_call *call)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
     const char *from = call->args.word[0];
     const char *to = call->args.word[1];
@@ -397,7 +397,7 @@ static int restore_any(struct tl_call *call)
 
 static int restore(struct tl_call *call)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_owner owner;
     int code = 0;
     enum tl_status status = tl_cmd_words(call, 2, 2, "the backup and the directory to make");
@@ -417,7 +417,7 @@ static int restore(struct tl_call *call)
 static int rejoin(struct tl_call *call)
 {
     struct tl_dirlock lock = {-1};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char fresh[TL_PATH_MAX];
     struct tl_config config;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");

@@ -26,7 +26,7 @@ static int run(struct tl_call *call)
     static const struct tl_column columns[] = {{"accepted", "time accepted", TL_COLUMN_TEXT},
                                                TL_COLUMN_END};
     const uint64_t now_ms = tl_clock_wall_ms();
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char text[TL_MOMENT_TEXT];
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");

@@ -120,7 +120,7 @@ static int run(struct tl_call *call)
                                                {"leaves", "leaves", TL_COLUMN_NUMBER},
                                                TL_COLUMN_END};
     const char *dir = tl_opt_value(&call->args, "dir");
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_tip tip = {0};
     struct tl_json *row;
     int64_t memory_mib = 2048;

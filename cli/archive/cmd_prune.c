@@ -66,7 +66,7 @@ static int run(struct tl_call *call)
 {
     struct tl_prune_request request = {0};
     struct tl_prune_outcome outcome;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = read_request(call, &request);
 

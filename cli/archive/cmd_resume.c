@@ -68,7 +68,7 @@ static enum tl_status resume(const char *dir, bool rebuild, struct tl_why *why)
 
 static int run(struct tl_call *call)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
     const char *dir = call->args.word[0];
 

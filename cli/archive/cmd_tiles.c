@@ -33,7 +33,7 @@ int tl_publish_command(const struct tl_call *call, const char *out, enum tl_publ
                                    .checkpoint = tl_opt_value(&call->args, "checkpoint"),
                                    .form = form};
     struct tl_published done;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t memory_mib = 2048;
     enum tl_status status =
         tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 2048, &memory_mib);

@@ -18,7 +18,7 @@ static const struct tl_opt verify_options[] = {
 static int run_keygen(struct tl_call *call)
 {
     struct tl_keyfile key = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the key's file");
     const char *path = call->args.word[0];
 
@@ -39,7 +39,7 @@ static int run_keygen(struct tl_call *call)
 static enum tl_status read_public(const char *path, struct tl_pubkey *to)
 {
     struct tl_keyfile key;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     if (path == NULL) {
@@ -84,7 +84,7 @@ static int run_make(struct tl_call *call)
                                                TL_COLUMN_END};
     struct tl_whole_plan plan = {.timeout_ms = NODE_MS};
     struct tl_whole_made made;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     int64_t keep = 0;
     enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup");
@@ -138,7 +138,7 @@ static int run_verify(struct tl_call *call)
                                                TL_COLUMN_END};
     const char *secret = tl_opt_value(&call->args, "secret");
     struct tl_whole_restored read = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_pubkey to;
     char hex[2 * TL_PUBKEY_BYTES + 1];
     struct tl_json *row;

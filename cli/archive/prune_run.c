@@ -86,7 +86,7 @@ static enum tl_status make_plan(struct pruning *p, struct tl_why *why)
 
 static enum tl_status check_copy(struct pruning *p, struct tl_why *why)
 {
-    struct tl_why reason = {""};
+    struct tl_why reason = {0};
     enum tl_status status;
 
     if (p->request->archive == NULL)

@@ -327,7 +327,7 @@ static enum tl_status note_made(const struct making *m, struct tl_why *why)
 static enum tl_status make(struct making *m, struct tl_why *why)
 {
     struct tl_dirlock ledger = {-1};
-    struct tl_why ignored = {""};
+    struct tl_why ignored = {0};
     const uint64_t now_ms = tl_unix_ms();
     enum tl_status status = tl_whole_target_init(&m->target, m->plan->target, &m->genesis.chain_id,
                                                  m->member, now_ms, why);

@@ -111,7 +111,7 @@ static enum tl_status audit(struct auditor *a, const struct tl_audit_source *sou
 static enum tl_status begin_at(struct auditor *a, const struct tl_audit_plan *plan,
                                const struct tl_genesis_file *genesis, struct tl_why *why)
 {
-    struct tl_why reason = {""};
+    struct tl_why reason = {0};
     uint64_t height;
     enum tl_status status = TL_OK;
 
@@ -295,7 +295,7 @@ enum tl_status tl_audit_path(struct tl_audit_outcome *outcome, const struct tl_a
 {
     struct tl_genesis_file trusted = {0};
     const struct tl_hash *chain_id = plan->genesis != NULL ? &trusted.chain_id : NULL;
-    struct tl_why reason = {""};
+    struct tl_why reason = {0};
     struct stat info;
     enum tl_status status = TL_OK;
 

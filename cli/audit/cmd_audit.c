@@ -103,7 +103,7 @@ static int follow(struct tl_call *call)
     struct tl_connection connection;
     struct tl_audit_outcome outcome;
     struct tl_follow_plan plan;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = plan_read(&plan, call);
 
     if (status == TL_OK)
@@ -125,7 +125,7 @@ static int run(struct tl_call *call)
 {
     struct tl_audit_plan plan = {.genesis = tl_opt_value(&call->args, "genesis")};
     struct tl_audit_outcome outcome;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t memory_mib = 1024;
     enum tl_status status = tl_cmd_words(call, 1, 1, "an export or a stopped node's directory");
 

@@ -45,7 +45,7 @@ static int run(struct tl_call *call)
 {
     struct tl_blame_verdict verdict;
     struct tl_genesis_file genesis;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 2, 2, "two exports, or two receipts");
 
     if (status == TL_OK)

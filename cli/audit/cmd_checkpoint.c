@@ -11,7 +11,7 @@ static int run_checkpoint(struct tl_call *call)
     static const struct tl_column columns[] = {{"note", "checkpoint", TL_COLUMN_TEXT},
                                                TL_COLUMN_END};
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_bytes note;
     uint64_t size;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");

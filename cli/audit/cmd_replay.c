@@ -86,7 +86,7 @@ static int run(struct tl_call *call)
     struct tl_audit_outcome outcome;
     struct tl_audit_plan plan = {.genesis = tl_opt_value(&call->args, "genesis"),
                                  .from = tl_opt_value(&call->args, "from")};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t memory_mib = 1024;
     int code = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "an export or a stopped node's directory");

@@ -37,7 +37,7 @@ static void on_signal(int number)
 
 static void on_post(void *host, struct tl_bytes body, struct tl_http_answer *answer)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     answer->code = tl_witness_dir_answer(host, body, tl_unix_ms() / 1000, &answer->body, &why);
     answer->type = answer->code == TL_WITNESS_CONFLICT ? TYPE_SIZE : TYPE_TEXT;
@@ -116,7 +116,7 @@ static enum tl_status serve(const struct tl_call *call, struct tl_witness_dir *d
 static int run_serve(struct tl_call *call)
 {
     struct tl_witness_dir *dir = tl_mem_new(1, sizeof *dir);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's directory");
     int code = tl_status_exit(status);
 
@@ -347,7 +347,7 @@ static int run_ask(struct tl_call *call)
     struct tl_connection connection;
     struct asking a = {.request = tl_mem_new(TL_WITNESS_BYTES_MAX, 1)};
     uint8_t *memory = tl_mem_new(TL_NOTE_BYTES_MAX + ANSWER_MAX, 1);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's URL");
     int code;
 

@@ -162,7 +162,7 @@ static enum tl_status check_growth(struct follow *f, uint64_t time_s, uint64_t s
 /* The alarm goes out even where its evidence cannot be written. */
 static void keep_evidence(const struct follow *f, const char *name, struct tl_bytes bytes)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_follow_dir_alarm(&f->dir, name, bytes, &why) != TL_OK)
         tl_note("cannot keep evidence 'alarms/%s': %s", name, why.text);

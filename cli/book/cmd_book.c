@@ -101,7 +101,7 @@ static enum tl_status show_view(const struct tl_call *call, struct tl_casebook *
     char sql[128];
     struct views views = {.asked = view};
     struct shown shown = {.rows = NULL};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     tl_db_views(book->db, &(struct tl_db_visitor){add_view, &views});
@@ -132,7 +132,7 @@ static enum tl_status show_progress(const struct tl_call *call, struct tl_casebo
                                                {"height", "as of height", TL_COLUMN_NUMBER},
                                                TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     tl_json_set_int(
@@ -182,7 +182,7 @@ static int run_check(struct tl_call *call)
         TL_COLUMN_END};
     struct tl_own_book own;
     struct tl_casebook_checked checked;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 

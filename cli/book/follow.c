@@ -92,7 +92,7 @@ static enum tl_status turn_page(struct tl_casebook *book, struct tl_feed_page *p
 
 static enum tl_status end_early(struct tl_casebook *book, enum tl_status status)
 {
-    struct tl_why why = {""}; /* the first failure is said */
+    struct tl_why why = {0}; /* the first failure is said */
 
     (void)end_pages(book, &why);
     return status;

@@ -40,7 +40,7 @@ static enum tl_status nameless(struct tl_db **db)
     const char *set = getenv("TMPDIR");
     const char *folder = set != NULL && set[0] != '\0' ? set : "/tmp";
     char path[TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
     int fd;
 
@@ -77,7 +77,7 @@ struct made {
 
 static enum tl_status failed(const struct made *made)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_db_status(made->book->db, &why);
 
     if (status != TL_OK)
@@ -171,7 +171,7 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
 {
     struct made *made = host;
     struct tl_casebook *book = made->book;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     page_end(made);

@@ -103,7 +103,7 @@ static enum tl_status open_any(struct tl_own_book *own, const struct tl_args *ar
 
 enum tl_status tl_own_book_open(struct tl_own_book *own, const struct tl_args *args)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status opened = TL_OK;
     enum tl_status status = open_any(own, args, &opened, &why);
 
@@ -116,7 +116,7 @@ enum tl_status tl_own_book_open(struct tl_own_book *own, const struct tl_args *a
 /* Damage may lie where only some questions come. */
 static void close_book(struct tl_own_book *own)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     bool damaged = own->book.db != NULL && tl_db_status(own->book.db, &why) == TL_ERR_CORRUPT;
     char title[TL_PATH_MAX];
 
@@ -146,7 +146,7 @@ void tl_own_book_warn(const struct tl_own_book *own)
 
 static void say_missing(struct tl_own_book *own)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     tl_own_book_warn(own);
     if (tl_casebook_name(&own->book, &why) != TL_OK)
@@ -155,7 +155,7 @@ static void say_missing(struct tl_own_book *own)
 
 enum tl_status tl_own_book_read(struct tl_own_book *own, const struct tl_args *args)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_own_book_open(own, args);
 
     if (status != TL_OK)

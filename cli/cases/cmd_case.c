@@ -36,7 +36,7 @@ static enum tl_status case_open(struct tl_call *call, struct tl_id *id,
 
 static enum tl_status today_of(struct tl_client *client, int32_t *today)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_business_date(client, today, &why);
 
     if (status != TL_OK)

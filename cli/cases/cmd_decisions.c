@@ -103,7 +103,7 @@ static int run(struct tl_call *call)
     struct tl_connection connection;
     struct tl_decision_counts counts = {0};
     struct listing list = {.counts = tl_opt_given(&call->args, "count") ? &counts : NULL};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)

@@ -83,7 +83,7 @@ static void say(const struct tl_call *call, const struct tl_dossier *d, const ch
 
 static enum tl_status write_part(const char *path, struct tl_bytes bytes)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_file_write(path, bytes, TL_FILE_SECRET, &why);
 
     if (status != TL_OK)
@@ -97,7 +97,7 @@ static enum tl_status write_dir(const struct tl_dossier *d, struct tl_bytes evid
     struct part parts[PARTS];
     struct tl_file_part files[PARTS];
     char path[PARTS][TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_dir_make(dir, TL_FILE_SECRET, &why);
 
     parts_of(parts, d, evidence, genesis);
@@ -170,7 +170,7 @@ static enum tl_status invalid(enum tl_status status, const char *path, const cha
 
 static enum tl_status read_part(const char *path, struct tl_file_bytes *out)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_file_read(path, TL_DOSSIER_BYTES_MAX, out, &why);
 
     if (status != TL_OK)

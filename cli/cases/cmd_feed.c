@@ -65,7 +65,7 @@ static enum tl_status ask_once(struct following *f)
 static enum tl_status confirm(struct following *f, bool *behind)
 {
     struct tl_history node;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_history_find(f->client, &f->mark, &node, &why);
 
     if (status != TL_OK) {

@@ -51,7 +51,7 @@ static enum tl_status members_find(struct between *between, struct tl_connection
                                    const char *with)
 {
     const struct tl_genesis *names = tl_names(connection->client);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint32_t place = 0;
     enum tl_status status = tl_client_place(connection->client, &place, &why);
 
@@ -224,7 +224,7 @@ static enum tl_status state(const struct tl_call *call, struct tl_client *client
     struct tl_body_inventory body = {.counterpart = between->other.id,
                                      .currency = (uint16_t)between->currency};
     struct tl_body_compared sum = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = state_list(client, own, &body, &sum, &why);
 
     if (status != TL_OK) {
@@ -297,7 +297,7 @@ static enum tl_status own_list(struct tl_call *call, const struct between *betwe
     struct tl_inventory_file file = {.path = call->args.word[0],
                                      .sheet = tl_opt_value(&call->args, "sheet"),
                                      .map = tl_opt_value(&call->args, "map")};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     (void)tl_dossier_currency(between->currency, &file.decimals);

@@ -191,7 +191,7 @@ static enum tl_status ask(struct tl_call *call, struct tl_client *client, const 
     struct tl_entry_text *text = tl_mem_new(1, sizeof *text);
     uint8_t bytes[1024];
     struct tl_buf entry = tl_buf(bytes, sizeof bytes);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_permit_query query;
     struct tl_permit_reply reply;
     struct tl_exchange exchange = {TL_METHOD_PERMIT, &tl_permit_query_record, &query,

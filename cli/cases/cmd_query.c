@@ -373,7 +373,7 @@ static int run(struct tl_call *call)
 {
     const char *sort = tl_opt_value(&call->args, "sort");
     struct tl_own_book own;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status != TL_OK)

@@ -175,7 +175,7 @@ enum tl_status tl_query_book(const struct tl_query *query, struct tl_casebook *b
     char count[1100];
     struct question *q = tl_mem_new(1, sizeof *q);
     struct answer answer = {book, stream};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     tl_db_reset(book->db);

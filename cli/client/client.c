@@ -299,7 +299,7 @@ static bool member_in(const struct tl_client *client, const struct tl_genesis *g
 static enum tl_status know_epoch(struct tl_client *client, struct tl_why *why)
 {
     const struct tl_client_config *config = &client->config;
-    struct tl_why reason = {""};
+    struct tl_why reason = {0};
     struct tl_file_bytes file;
     enum tl_status status;
 

@@ -16,7 +16,7 @@ static enum tl_status missing(const char *what, const char *hint)
 
 static enum tl_status key_load(struct tl_keyfile *key, const char *path)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     if (path == NULL)
@@ -43,7 +43,7 @@ static void how_to_start(const char *address, char *out, size_t cap)
 
 static enum tl_status client_open(struct tl_connection *connection, const struct tl_args *args)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t timeout_s = 30;
     char start[128];
     struct tl_client_config config = {.genesis = &connection->genesis, .key = &connection->key};
@@ -118,7 +118,7 @@ void tl_disconnect(struct tl_connection *connection)
 enum tl_status tl_ask(struct tl_client *client, const char *what,
                       const struct tl_exchange *exchange)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_client_call(client, exchange, &why);
 
     if (status != TL_OK)

@@ -251,7 +251,7 @@ static enum tl_status look(struct tl_told *told)
     char chosen[TL_CONTEXT_NAME_MAX + 1] = "";
     struct tl_context_places places;
     enum tl_context_whose whose;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     told->looked = true;

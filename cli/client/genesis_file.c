@@ -28,7 +28,7 @@ enum tl_status tl_genesis_file_read(struct tl_genesis_file *file, const char *pa
 
 enum tl_status tl_genesis_file_in(struct tl_genesis_file *file, const char *dir, struct tl_why *why)
 {
-    struct tl_why reason = {""};
+    struct tl_why reason = {0};
     char path[TL_PATH_MAX];
     enum tl_status status = tl_config_genesis(path, dir, why);
 
@@ -41,7 +41,7 @@ enum tl_status tl_genesis_file_in(struct tl_genesis_file *file, const char *dir,
 
 enum tl_status tl_genesis_file_load(struct tl_genesis_file *file, const char *path)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     if (path == NULL) {

@@ -75,7 +75,7 @@ const struct tl_genesis *tl_names(struct tl_client *client)
     struct tl_client_names *names = tl_client_names(client);
     struct tl_epoch epoch;
     struct tl_bytes file;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (names->epochs != NULL)
         return &names->genesis;

@@ -19,7 +19,7 @@ enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct 
 
 uint16_t tl_outcome_at(struct tl_client *client, uint64_t index, union tl_body *body)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_leaf leaf;
     struct tl_decision decision;
 
@@ -65,7 +65,7 @@ enum tl_status tl_outcome_repeated(struct tl_client *client, const struct tl_sub
                                    struct tl_bytes entry, struct tl_why *why)
 {
     struct tl_repeat repeat = {.entry = entry, .verdict = TL_REPEAT_SAME};
-    struct tl_why cause = {""};
+    struct tl_why cause = {0};
     struct tl_entry head;
     bool dropped = false;
     enum tl_status status = TL_OK;

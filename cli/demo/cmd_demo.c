@@ -268,7 +268,7 @@ static enum tl_status steps(struct run *run, struct tl_connection *connection)
 
 static enum tl_status rows_read(struct run *run, const char *quarantine)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_batch_read(&run->batch, &run->mapping, run->data, quarantine, &why);
 
     return status == TL_OK

@@ -124,7 +124,7 @@ enum tl_status tl_demo_create(struct tl_demo *demo, const char *dir, const char 
 static enum tl_status node_wait(struct tl_demo *demo, uint32_t index, struct tl_why *why)
 {
     struct tl_demo_node *node = &demo->node[index];
-    struct tl_why reason = {""};
+    struct tl_why reason = {0};
     enum tl_status status = tl_node_child_wait(&node->child, &demo->genesis, &reason);
 
     return status == TL_OK ? TL_OK

@@ -201,7 +201,7 @@ static struct tl_json *play(struct tl_shadow_history *history, const struct tl_b
     struct tl_shadow_run run;
     struct tl_pubkey calendar;
     struct tl_json *rows;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (history->genesis.genesis.time_source != TL_TIME_CALENDAR ||
         !calendar_key(&history->genesis.genesis, &calendar)) {

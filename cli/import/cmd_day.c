@@ -19,7 +19,7 @@ static enum tl_status close_days(struct tl_call *call, struct tl_client *client,
     static const struct tl_column columns[] = {{"days_closed", "days closed", TL_COLUMN_NUMBER},
                                                {"business_date", "closed until", TL_COLUMN_TEXT},
                                                TL_COLUMN_END};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     uint64_t days = 0;
     int32_t closed_on = 0;

@@ -351,7 +351,7 @@ static void add_ahead(struct tl_json *row, const struct tl_json *next)
 /* The ledger does not need them: an import that cannot keep them has done its work. */
 static void keep_names(struct tl_batch *batch, const struct tl_connection *connection)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint64_t fresh;
 
     if (tl_batch_names_keep(&batch->names, &connection->genesis.chain_id, &fresh, &why) != TL_OK)
@@ -363,7 +363,7 @@ static int send_batch(struct tl_call *call, struct tl_import_plan plan, struct t
 {
     struct tl_connection connection;
     struct tl_import_result result = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     uint64_t changed;
     enum tl_status status = tl_connect(&connection, &call->args);
@@ -435,7 +435,7 @@ static int run_mapped(struct tl_call *call, struct tl_map *map, const struct tl_
     bool dry = tl_opt_given(&call->args, "dry-run");
     struct tl_json *next = NULL;
     struct tl_batch batch;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int code;
     enum tl_status status;
 
@@ -470,7 +470,7 @@ static int run(struct tl_call *call)
     const char *path = tl_opt_value(&call->args, "map");
     struct tl_map map;
     struct tl_import_plan plan;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int code;
     bool check = tl_opt_given(&call->args, "check-map");
     enum tl_status status = tl_cmd_words(call, check ? 0 : 1, 1, "the file to import");

@@ -125,7 +125,7 @@ static int run(struct tl_call *call)
 {
     struct reading r = {.kind = tl_opt_value(&call->args, "record")};
     struct tl_column columns[64];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char *data = NULL;
     size_t len = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file");

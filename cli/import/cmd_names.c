@@ -63,7 +63,7 @@ static int run(struct tl_call *call)
     const char *path = tl_opt_value(&call->args, "map");
     struct tl_map *map = tl_mem_new(1, sizeof *map);
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint64_t rejected = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file that was imported");
 

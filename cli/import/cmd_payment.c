@@ -136,7 +136,7 @@ static enum tl_status split_read(struct split *s, struct tl_why *why)
 static enum tl_status name_ask(struct split *s, struct tl_client *client)
 {
     const char *name = tl_opt_value(s->args, "ref");
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint32_t place = 0;
     enum tl_status status = name == NULL ? TL_OK : tl_client_place(client, &place, &why);
 
@@ -183,7 +183,7 @@ static enum tl_status name_is_new(const struct split *s, struct tl_client *clien
     uint8_t bytes[SHARE_BYTES];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
     struct tl_repeat repeat = {.verdict = TL_REPEAT_NOT_FOUND};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = share_encode(s, at, s->amount_minor, &out, &why);
 
     repeat.entry = tl_buf_bytes(&out);
@@ -300,7 +300,7 @@ static enum tl_status share_add(const struct split *s, struct tl_submitter *subm
 static enum tl_status record(const struct split *s, struct tl_client *client)
 {
     struct tl_submitter *submitter = NULL;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_submitter_open(&submitter, client, DEBTS_MAX, &why);
 
     for (uint32_t i = 0; i < s->debts && status == TL_OK; i++)
@@ -344,7 +344,7 @@ static enum tl_status carry_out(struct tl_call *call, struct split *s)
 static int run(struct tl_call *call)
 {
     struct split *s = tl_mem_new(1, sizeof *s);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     bool dated = false;
     enum tl_status status = tl_cmd_words(call, 1, DEBTS_MAX, "the cases the payment is for");
 

@@ -265,7 +265,7 @@ static enum tl_status consequences(struct tl_client *client, const struct tl_sub
         struct tl_leaf_item item;
         struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
                                        &tl_leaf_item_record, &item};
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         struct tl_json *leaf = NULL;
         const char *type;
         size_t at = strlen(did);
@@ -345,7 +345,7 @@ static int send(struct tl_call *call, struct tl_bytes entry)
                                                TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_submitted_counts done;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_connect(&connection, &call->args);
 
@@ -408,7 +408,7 @@ static int run(struct tl_call *call)
     struct tl_buf bytes = tl_buf(memory, TL_ENTRY_BYTES_MAX);
     struct tl_json *document = NULL;
     struct tl_moment moment;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char hint[512];
     int code;
     enum tl_status status =

@@ -82,7 +82,7 @@ static void say_left_out(const struct tl_suggest *suggest)
 
 static int keep(const char *path, const char *text, size_t len)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_file_create(path, tl_bytes(text, len), TL_FILE_SECRET, &why);
 
     return status == TL_OK
@@ -154,7 +154,7 @@ int tl_import_suggest(struct tl_call *call)
                                    .find = find,
                                    .known = invoices != NULL};
     struct tl_suggest suggest;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
     int code;
 

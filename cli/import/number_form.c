@@ -48,7 +48,7 @@ static bool is_telling(const char *text)
 static void look(char out[TL_NUMBER_FORM], const struct tl_hash *ledger)
 {
     struct form form = {.text = out};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_db *names;
     enum tl_status status = tl_own_file_open(&names, ledger, false, &why);
 
@@ -64,7 +64,7 @@ void tl_number_form(char out[TL_NUMBER_FORM], const struct tl_args *args)
 {
     struct tl_told *told = tl_mem_new(1, sizeof *told);
     struct tl_genesis_file genesis = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     const char *path = NULL;
 
     out[0] = '\0';

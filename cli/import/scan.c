@@ -22,7 +22,7 @@ enum tl_status tl_scan_each(struct tl_connection *connection, struct tl_scan_que
     struct tl_progress progress;
     struct tl_case_page page = {.more = true};
     struct tl_case_item item;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint64_t seen = 0;
     enum tl_status status = tl_business_date(connection->client, &found.today, &why);
 

@@ -71,7 +71,7 @@ enum tl_status tl_table_measure(const char *path, const struct tl_table_wants *w
                                 struct tl_why *why)
 {
     uint8_t piece[16384];
-    struct tl_why own = {""};
+    struct tl_why own = {0};
     struct tl_text *text;
     struct stat about;
     size_t lines = 0;

@@ -380,7 +380,7 @@ enum tl_status tl_text_file(const char *path, size_t max, char **data, size_t *l
                             struct tl_why *why)
 {
     struct tl_text *text;
-    struct tl_why own = {""};
+    struct tl_why own = {0};
     enum tl_status status = tl_text_open(&text, path, &own);
 
     *data = NULL;

@@ -19,7 +19,7 @@ static const struct tl_opt create_options[] = {
 static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_args *args)
 {
     const char *config = tl_opt_value(args, "config");
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t quorum = 0;
     int32_t date = 0;
     bool dated = false;
@@ -123,7 +123,7 @@ static int run_create(struct tl_call *call)
 {
     const char *out = tl_opt_value(&call->args, "out");
     struct tl_genesis_plan plan;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, TL_MEMBERS_MAX, "the members' directories");
 
     if (status == TL_OK)

@@ -181,7 +181,7 @@ static enum tl_status grant(const struct tl_call *call, const char *dir,
 static int run_grant(struct tl_call *call)
 {
     struct tl_body_key_grant body = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char dir[TL_PATH_MAX];
     enum tl_status status = read_grant(call, &body);
 
@@ -207,7 +207,7 @@ static int run_grant(struct tl_call *call)
 static enum tl_status read_key(const char *word, struct tl_pubkey *out)
 {
     struct tl_keyfile key;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     if (strlen(word) == 2u * TL_PUBKEY_BYTES && tl_unhex(out->b, sizeof out->b, word))
@@ -233,7 +233,7 @@ static enum tl_status stop_watching(const struct tl_call *call, const struct tl_
     struct tl_watcher watcher = {.key = *key};
     const struct tl_watcher *found;
     struct tl_watchers *all;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char dir[TL_PATH_MAX];
     enum tl_status status = dir_told(&call->args, dir);
 
@@ -258,7 +258,7 @@ static int run_revoke(struct tl_call *call)
 {
     struct tl_body_key_revoke body = {{{0}}};
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     bool done = false;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the key: a .key.pub file or 64 hex digits");
 

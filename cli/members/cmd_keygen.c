@@ -103,7 +103,7 @@ static void answer(const struct tl_call *call, const struct tl_memberdir_plan *p
 static int run(struct tl_call *call)
 {
     struct tl_memberdir_plan plan = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint16_t rotate = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the directory to make");
 

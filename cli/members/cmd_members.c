@@ -105,7 +105,7 @@ static enum tl_status present_epoch(struct tl_connection *connection, struct tl_
                                     struct tl_buf *memory, struct tl_json *rows)
 {
     struct tl_bytes chain;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_epochs_ask(connection->client, &chain, &why);
 
     if (status != TL_OK) {
@@ -123,7 +123,7 @@ static enum tl_status present_epoch(struct tl_connection *connection, struct tl_
 
 static enum tl_status send(struct tl_connection *connection, enum tl_type type, const void *body)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_submit_today(connection->client, type, NULL, body, &why);
 
     if (status != TL_OK)
@@ -137,7 +137,7 @@ static enum tl_status all_know_rules(struct tl_call *call, struct tl_client *cli
                                      const struct tl_epoch *now, const struct tl_epoch *next)
 {
     struct tl_programs programs;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char lack[1024];
     enum tl_status status;
 
@@ -188,7 +188,7 @@ static enum tl_status propose(struct tl_call *call, struct tl_connection *connec
     struct tl_body_propose body = {tl_buf_bytes(plan)};
     bool dry = tl_opt_given(&call->args, "dry-run");
     struct tl_epoch next = {.number = 0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     const char *rule;
     enum tl_status status = tl_epoch_decode(&next, body.plan, &rule);
@@ -217,7 +217,7 @@ static int run_propose(struct tl_call *call)
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_buf plan = tl_buf(memory + CHAIN_BYTES_MAX, TL_EPOCH_PLAN_MAX);
     struct tl_epoch now = {.number = 0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
@@ -358,7 +358,7 @@ static int run_history(struct tl_call *call)
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_json *rows = tl_json_array();
     struct tl_epoch epoch;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
@@ -423,7 +423,7 @@ static enum tl_status count_signers(uint32_t *signers, const struct tl_note *not
 static enum tl_status check_note(const char *path, const struct tl_epoch *epoch)
 {
     struct tl_file_bytes file = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_note note = {.text = TL_BYTES_NONE};
     uint32_t signers = 0;
     enum tl_status status = tl_file_read(path, 1u << 20, &file, &why);
@@ -453,7 +453,7 @@ static int run_verify(struct tl_call *call)
     struct tl_file_bytes file = {0};
     struct tl_json *rows = tl_json_array();
     struct tl_epoch epoch = {.number = 0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the epoch file");
 
     if (status == TL_OK)

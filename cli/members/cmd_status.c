@@ -121,7 +121,7 @@ static void print_room(struct tl_list list, char *text, size_t cap)
  * proven.  A node that does not say leaves it out. */
 static void withstands(struct tl_json *row, const struct tl_connection *connection)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_bytes chain;
     struct tl_epoch epoch;
     uint32_t voters;
@@ -206,7 +206,7 @@ static int run_status(struct tl_call *call)
 
 static enum tl_status ask_programs(struct tl_client *client, struct tl_programs *programs)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_programs_ask(client, programs, &why);
 
     if (status != TL_OK)

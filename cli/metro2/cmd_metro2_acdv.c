@@ -222,7 +222,7 @@ static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes ent
                                                TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_submitted_counts done = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_connect(&connection, &call->args);
 
     if (status != TL_OK)
@@ -249,7 +249,7 @@ static int run_write(const struct tl_call *call, bool ask)
     struct tl_entry_text *text = tl_mem_new(1, sizeof *text);
     uint8_t memory[1024];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = entry_make(text, call, ask, &why);
 
     if (status == TL_OK)
@@ -433,7 +433,7 @@ static int run_answers(struct tl_call *call)
     static const struct tl_column columns[] = {{"accepted", "acknowledged", TL_COLUMN_NUMBER},
                                                {"rejected", "rejected", TL_COLUMN_NUMBER},
                                                TL_COLUMN_END};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct answers a = {.why = &why};
     bool given = false;
     struct tl_json *row;

@@ -190,7 +190,7 @@ static enum tl_status furnished_write(const struct tl_metro2_export *export,
 {
     struct tl_connection connection;
     struct tl_submitter *submitter = NULL;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_connect(&connection, args);
 
     if (status != TL_OK)
@@ -279,7 +279,7 @@ static enum tl_status answer(const struct tl_call *call, const struct tl_metro2_
 static enum tl_status people_read(struct tl_metro2_export *export, const struct tl_args *args)
 {
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_connect(&connection, args);
 
     if (status != TL_OK)
@@ -295,7 +295,7 @@ static enum tl_status export_all(const struct tl_call *call, struct tl_metro2_ex
 {
     const char *file = call->args.word[0];
     char sources[TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status told;
     enum tl_status status = tl_metro2_export_walk(export, &call->args);
 
@@ -334,7 +334,7 @@ static enum tl_status inputs_read(const struct tl_call *call,
     const char *path = tl_opt_value(&call->args, "profile");
     const char *people = tl_opt_value(&call->args, "side");
     const char *previous = tl_opt_value(&call->args, "previous");
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = TL_ERR_USAGE;
 
     bool vault = tl_opt_given(&call->args, "vault");
@@ -365,7 +365,7 @@ static enum tl_status only_read(const struct tl_args *args, struct tl_id **ids, 
     const char *word;
 
     for (; (word = tl_opt_nth(args, "only", *count)) != NULL; ++*count) {
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         enum tl_status status;
 
         *ids = tl_mem_grow(*ids, &cap, *count + 1u, sizeof **ids);

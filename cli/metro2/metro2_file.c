@@ -51,7 +51,7 @@ static void window_settle(struct tl_metro2_file *file, size_t from)
 static enum tl_status refill(struct tl_metro2_file *file)
 {
     size_t from = file->len - file->at;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     size_t len;
     enum tl_status status;
 

@@ -105,7 +105,7 @@ static enum tl_status read_person(struct tl_metro2_export *export, struct tl_cli
     struct tl_exchange exchange = {TL_METHOD_VAULT_GET, &tl_vault_query_record, &query,
                                    &tl_personal_record, &data};
     struct person person = {.export = export, .line = line, .data = &data};
-    struct tl_why said = {""};
+    struct tl_why said = {0};
     enum tl_status status;
 
     (void)snprintf(purpose, sizeof purpose, TL_METRO2_PURPOSE "-%04d%02d", (int)month.year,
@@ -191,7 +191,7 @@ static void fill_person(const struct tl_metro2_export *export, struct tl_metro2_
     const struct tl_metro2_side_row *row =
         tl_metro2_side_row(export->side, &line->case_id, TL_METRO2_BASE);
     const char *wrong = wrong_row(export, &line->case_id);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (wrong != NULL)
         line->left_out = wrong;

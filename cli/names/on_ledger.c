@@ -13,7 +13,7 @@ bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id)
     struct tl_case_reply reply;
     const struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
                                          &tl_case_reply_record, &reply};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     return tl_client_call(client, &exchange, &why) == TL_ERR_NOT_FOUND;
 }

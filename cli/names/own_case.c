@@ -157,7 +157,7 @@ void tl_own_case_add(struct tl_json *row, const struct tl_hash *ledger, const st
 {
     char hex[2u * TL_ID_BYTES + 1u];
     struct tl_cell cell;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_db *names;
     enum tl_status status = tl_own_file_open(&names, ledger, false, &why);
 

@@ -127,7 +127,7 @@ static enum tl_status table_take(struct tables *tables, const char *path, size_t
 
 static enum tl_status tables_take(struct tables *tables, const struct tl_call *call)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < call->args.words && status == TL_OK; i++) {
@@ -174,7 +174,7 @@ static enum tl_status propose(struct tl_call *call, struct tl_client *client)
     struct tables tables = {client, {{{0}}}, tl_json_array()};
     struct tl_body_law_propose body = {tl_bytes(tables.hash, call->args.words * TL_HASH_BYTES),
                                        tl_opt_given(&call->args, "accept-unreviewed")};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tables_take(&tables, call);
 
@@ -211,7 +211,7 @@ static int run_approve(struct tl_call *call)
 {
     struct tl_connection connection;
     struct tl_body_approve body;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
 
     if (status != TL_OK)

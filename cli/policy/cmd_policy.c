@@ -137,7 +137,7 @@ static int run_check(struct tl_call *call)
     struct tl_policy *policy;
     uint8_t *memory;
     struct tl_buf bytes;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
 
     if (status != TL_OK)
@@ -201,7 +201,7 @@ static int run_publish(struct tl_call *call)
                                                     TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_submitted_counts done = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
 

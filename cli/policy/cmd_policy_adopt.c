@@ -61,7 +61,7 @@ static enum tl_status propose(struct tl_call *call, const struct tl_body_policy_
                               const struct tl_policy *policy)
 {
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_hash change;
     struct tl_json *row;
     enum tl_status status = tl_connect(&connection, &call->args);
@@ -89,7 +89,7 @@ static int run_propose(struct tl_call *call)
     uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     struct tl_buf bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
     struct tl_body_policy_propose body = {TL_BYTES_NONE, 0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t from = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
 
@@ -114,7 +114,7 @@ static int run_approve(struct tl_call *call)
 {
     struct tl_connection connection;
     struct tl_body_approve body;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
 
     if (status != TL_OK)

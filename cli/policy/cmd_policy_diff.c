@@ -42,7 +42,7 @@ static enum tl_status side_load(struct side *side, const struct tl_shadow_histor
 {
     struct tl_buf bytes = tl_buf(side->memory, TL_POLICY_BYTES_MAX);
     char path[TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     bool file = tl_file_exists(side->word);
     enum tl_status status = file ? TL_ERR_NOT_FOUND : from_ledger(side, history);
 
@@ -97,7 +97,7 @@ static enum tl_status side_rename(struct side *side, const char *name)
 static enum tl_status side_play(struct side *side, const struct tl_shadow_history *history,
                                 const char *name)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     const struct tl_shadow_plan plan = {.name = tl_bytes_str(name), .policy = side->bytes};
     enum tl_status status = tl_shadow_play(&side->run, history, &plan, &why);
 

@@ -66,7 +66,7 @@ static enum tl_status publish(const struct tl_call *call, struct tl_bytes card,
     uint8_t *memory = tl_mem_new(TL_ENTRY_BYTES_MAX, 1);
     struct tl_buf out = tl_buf(memory, TL_ENTRY_BYTES_MAX);
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_connect(&connection, &call->args);
 
     if (status == TL_OK) {
@@ -93,7 +93,7 @@ static int run(struct tl_call *call, bool publishing)
     uint8_t memory[TL_SCORE_BYTES_MAX];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
     struct tl_submitted_counts done = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the scorecard's file");
 

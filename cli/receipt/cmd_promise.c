@@ -105,7 +105,7 @@ static enum tl_status read_epochs(const struct tl_call *call, const struct tl_ge
                                   struct tl_epochs *epochs)
 {
     const char *path = tl_opt_value(&call->args, "epochs");
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     if (path != NULL)
@@ -120,7 +120,7 @@ static int run_verify(struct tl_call *call)
     struct tl_genesis_file genesis;
     struct tl_epochs epochs = {0};
     struct tl_file_bytes bytes = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file of a promise or of its breach");
 
     if (status == TL_OK)
@@ -170,7 +170,7 @@ static enum tl_status save(const struct tl_call *call, const struct tl_genesis_f
     const char *out = tl_opt_value(&call->args, "out");
     char path[TL_PATH_MAX];
     struct tl_breach_facts facts;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     const char *reason = "";
     enum tl_status status;
 
@@ -193,7 +193,7 @@ static enum tl_status breach(const struct tl_call *call, struct tl_connection *c
     struct tl_buf out = tl_buf(tl_mem_new(TL_BREACH_BYTES_MAX, 1), TL_BREACH_BYTES_MAX);
     enum tl_promise_state state = TL_PROMISE_OPEN;
     struct tl_file_bytes bytes = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_file_read(file, TL_PROMISE_BYTES_MAX, &bytes, &why);
 
     if (status == TL_OK)

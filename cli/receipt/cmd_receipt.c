@@ -74,7 +74,7 @@ static enum tl_status keep(const struct tl_call *call, const struct tl_genesis_f
                            struct tl_bytes bytes, const char *unless)
 {
     const char *path = tl_opt_value(&call->args, "out");
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status;
 
@@ -156,7 +156,7 @@ static enum tl_status save_proof(struct tl_connection *connection, uint64_t inde
     struct tl_bytes own = keep_bytes(leaf);
     struct tl_bytes epochs = TL_BYTES_NONE;
     struct tl_bytes proof = TL_BYTES_NONE;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_epochs_ask(connection->client, &epochs, &why);
 
     epochs = keep_bytes(epochs);
@@ -227,7 +227,7 @@ static enum tl_status read_wanted(struct wanted *wanted, const struct tl_args *a
 {
     const char *word = tl_opt_value(args, "case");
     struct tl_case_question *question = &wanted->question;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char id[2u * TL_ID_BYTES + 1u];
     enum tl_status status = tl_own_case(&question->case_id, word, args, &why);
 
@@ -266,7 +266,7 @@ static enum tl_status get_case_now(const struct tl_call *call, struct tl_connect
     struct tl_blob blob;
     struct tl_exchange exchange = {TL_METHOD_CASE_RECEIPT, &tl_case_claim_query_record, &query,
                                    &tl_blob_record, &blob};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_client_call(connection->client, &exchange, &why);
 
     if (status != TL_OK)
@@ -281,7 +281,7 @@ static enum tl_status make_case(const struct tl_call *call, struct tl_rewind *re
     struct tl_case_question question = wanted->question;
     struct tl_buf scratch = tl_buf(tl_mem_new(SCRATCH_BYTES, 1), SCRATCH_BYTES);
     struct tl_buf out = tl_buf(tl_mem_new(TL_CASE_RECEIPT_BYTES_MAX, 1), TL_CASE_RECEIPT_BYTES_MAX);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     question.descent = &rewind->descent;
@@ -298,7 +298,7 @@ static enum tl_status make_case(const struct tl_call *call, struct tl_rewind *re
 static enum tl_status get_case_then(const struct tl_call *call, struct tl_connection *connection,
                                     const struct wanted *wanted)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_rewind rewind;
     enum tl_status status = tl_rewind_node(&rewind, connection->client, (uint64_t)wanted->height,
                                            (size_t)wanted->memory * MIB, &why);
@@ -314,7 +314,7 @@ static enum tl_status get_case_from_export(const struct tl_call *call, const cha
                                            const struct wanted *wanted)
 {
     struct tl_genesis_file genesis;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_rewind rewind;
     enum tl_status status;
 
@@ -388,7 +388,7 @@ static enum tl_status read_option(const struct tl_args *args, const char *name, 
                                   struct tl_file_bytes *out)
 {
     const char *path = tl_opt_value(args, name);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     *out = (struct tl_file_bytes){0};
@@ -405,7 +405,7 @@ static enum tl_status verify_by_policy(const struct tl_call *call, struct tl_byt
     struct tl_file_bytes policy;
     struct tl_file_bytes leaf = {0};
     struct tl_proof_trust trust = {.strict = tl_opt_given(&call->args, "strict")};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = read_option(&call->args, "policy", TL_TLOG_PROOF_MAX, &policy);
 
@@ -425,7 +425,7 @@ static enum tl_status verify_by_policy(const struct tl_call *call, struct tl_byt
 static enum tl_status verify_by_genesis(const struct tl_call *call, struct tl_bytes receipt)
 {
     struct tl_genesis_file genesis;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_genesis_told(&genesis, &call->args);
 
@@ -440,7 +440,7 @@ static enum tl_status verify_by_genesis(const struct tl_call *call, struct tl_by
 static int run_verify(struct tl_call *call)
 {
     struct tl_file_bytes bytes;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the receipt's file");
 
     if (status != TL_OK)

@@ -364,7 +364,7 @@ enum tl_status tl_past_walk(const struct tl_args *args, const struct tl_past_vis
 {
     const char *path = tl_opt_value(args, "ledger");
     struct walk walk = {.visitor = visitor};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     int64_t memory_mib = 2048;
     int64_t height = 0;
     enum tl_status status =

@@ -156,7 +156,7 @@ static bool add_row(void *host, const struct tl_db_row *row)
 
 static enum tl_status end(struct answer *answer, struct tl_casebook *book)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_db_status(book->db, &why);
 
     if (status != TL_OK) {

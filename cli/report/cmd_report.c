@@ -121,7 +121,7 @@ static enum tl_status from_book(struct tl_call *call, const struct tl_report *re
                                 struct tl_report_call *asked)
 {
     struct tl_own_book own;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
     bool kept;
 
@@ -149,7 +149,7 @@ static enum tl_status sees_others(struct tl_client *client, bool *all)
     struct tl_pair pair;
     struct tl_account account;
     struct tl_exchange exchange = {TL_METHOD_TOTALS, NULL, NULL, &tl_pair_list_record, &list};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint32_t place;
     enum tl_status status = tl_client_place(client, &place, &why);
 

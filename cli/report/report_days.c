@@ -71,7 +71,7 @@ static enum tl_status play(struct tl_report_call *call, struct snapshot stood[2]
     const struct tl_shadow_plan plan = {.watch = watch, .watches = 2};
     struct tl_shadow_history history;
     struct tl_shadow_run run = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_shadow_gather(&history, call->args);
 
     if (status != TL_OK)

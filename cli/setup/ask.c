@@ -62,7 +62,7 @@ static int policies_list(const char *folder, char name[POLICIES_MAX][NAME_MAX_SH
 
 static void policy_line(int number, const char *name)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_yaml doc;
     struct tl_bytes title = TL_BYTES_NONE;
     char path[TL_PATH_MAX];

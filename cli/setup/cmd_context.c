@@ -162,7 +162,7 @@ static void context_print(const struct tl_call *call, const struct tl_context *c
 static int run_add(struct tl_call *call)
 {
     struct tl_context *context;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     bool chosen = false;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
 
@@ -190,7 +190,7 @@ static int run_use(struct tl_call *call)
     struct tl_context_places places;
     struct tl_context *context;
     enum tl_context_whose whose = TL_CONTEXT_OWN;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
 
     if (status != TL_OK)
@@ -219,7 +219,7 @@ static int run_show(struct tl_call *call)
     enum tl_context_whose whose = TL_CONTEXT_OWN;
     char now[TL_CONTEXT_NAME_MAX + 1] = "";
     const char *name = now;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 1, "");
 
     if (status != TL_OK)
@@ -250,7 +250,7 @@ static int run_remove(struct tl_call *call)
     enum tl_context_whose whose = whose_of(call);
     char path[TL_PATH_MAX];
     char now[TL_CONTEXT_NAME_MAX + 1] = "";
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
     const char *name = status == TL_OK ? call->args.word[0] : "";
 
@@ -288,7 +288,7 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
         char name[256];
         char *end;
         enum tl_context_whose first;
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         enum tl_status status;
 
         (void)snprintf(name, sizeof name, "%s", found[i]->d_name);
@@ -318,7 +318,7 @@ static int run_list(struct tl_call *call)
                                                TL_COLUMN_END};
     struct tl_context_places places;
     char now[TL_CONTEXT_NAME_MAX + 1];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *rows;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 

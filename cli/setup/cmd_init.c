@@ -98,7 +98,7 @@ static enum tl_status member_read(struct making *m)
 
 static enum tl_status policy_add(struct making *m, const char *name)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_first_policy_add(&m->first, name, &why);
 
     if (status != TL_OK)
@@ -136,7 +136,7 @@ static enum tl_status roles_read(struct making *m)
 
 static enum tl_status address_read(struct making *m)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     m->first.address = tl_opt_value(&m->call->args, "address");
@@ -367,7 +367,7 @@ static void tell(const struct making *m)
 
 static int run_made(struct making *m)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = dir_choose(m, &why);
 
     if (status == TL_OK)

@@ -98,7 +98,7 @@ static enum tl_status publish(const struct tl_first *first, const char *dir,
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < first->policies && status == TL_OK; i++) {
-        struct tl_why reason = {""};
+        struct tl_why reason = {0};
         char path[TL_PATH_MAX];
 
         status = policy_path(path, dir, first->policy[i].file)

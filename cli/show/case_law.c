@@ -31,7 +31,7 @@ static enum tl_status policy_of(struct tl_client *client, const struct tl_hash *
 enum tl_status tl_case_policy(struct tl_client *client, const struct tl_hash *hash,
                               struct tl_policy *policy)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = policy_of(client, hash, policy, &why);
 
     if (status != TL_OK)
@@ -47,7 +47,7 @@ struct tl_case_law *tl_case_law_ask(struct tl_client *client, const struct tl_id
                                    &tl_case_reply_record, &reply};
     struct tl_case_law *law = tl_mem_new(1, sizeof *law);
     uint32_t rules = tl_names(client)->rules;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_client_place(client, &law->member, &why);
 
     if (status == TL_OK)

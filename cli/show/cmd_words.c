@@ -16,7 +16,7 @@ enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t mos
 
 enum tl_status tl_cmd_case_named(const struct tl_call *call, struct tl_id *id)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_own_case(id, call->args.word[0], &call->args, &why);
 
     if (status != TL_OK)

@@ -124,7 +124,7 @@ static int run_request(struct tl_call *call)
     const char *word = tl_opt_value(&call->args, "ground");
     struct tl_body_erasure body = {TL_ERASURE_NOT_NEEDED};
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     struct tl_id id;
     enum tl_status status;
@@ -168,7 +168,7 @@ static enum tl_status attest(struct attesting *a, const struct tl_id *id)
     struct tl_exchange exchange = {TL_METHOD_VAULT_DESTROYED, &tl_case_id_record, &query,
                                    &tl_vault_destroyed_record, &gone};
     struct tl_body_attestation body;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *row;
     char hex[2 * TL_ID_BYTES + 1];
     enum tl_status status = tl_client_call(a->client, &exchange, &why);
@@ -291,7 +291,7 @@ static enum tl_status save_receipt(const struct tl_call *call, struct tl_connect
     struct tl_exchange exchange = {TL_METHOD_RECEIPT, &tl_leaf_query_record, &query,
                                    &tl_blob_record, &blob};
     struct tl_json *row = NULL;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char name[TL_PATH_MAX];
     enum tl_status status = tl_ask(connection->client, "get the receipt of erasure", &exchange);
 

@@ -182,7 +182,7 @@ static int run_put(struct tl_call *call)
                                                TL_COLUMN_END};
     const char *file = tl_opt_value(&call->args, "file");
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
     struct gathering g = {.buf = tl_buf(memory, TL_VAULT_RECORD_BYTES), .why = &why};
     struct sent sent = {0};
@@ -231,7 +231,7 @@ static int run_get(struct tl_call *call)
     struct tl_connection connection;
     struct tl_personal_field field;
     struct tl_personal data;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_json *rows;
     struct tl_id id;
     enum tl_status status;

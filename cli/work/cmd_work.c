@@ -255,7 +255,7 @@ static bool show_row(void *host, const struct tl_db_row *row)
 static enum tl_status list(struct listing *l, struct tl_casebook *book)
 {
     const struct tl_out *out = &l->call->out;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     say_counts(l, book);

@@ -249,7 +249,7 @@ static int run(struct tl_call *call)
 {
     struct tl_own_book own;
     struct waiting w = {.own = &own, .rows = NULL, .table = call->out.format == TL_OUT_TABLE};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     size_t count;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 

@@ -169,7 +169,7 @@ static int run(struct tl_call *call)
                                  .date = TL_DATE_NONE};
     struct tl_import_result done = {0};
     struct tl_connection connection;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file with the results");
 
     if (status == TL_OK)

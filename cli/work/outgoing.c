@@ -710,7 +710,7 @@ enum tl_status tl_outgoing_list(const struct tl_outgoing *wanted, struct tl_own_
                          .keeps = out->format != TL_OUT_TABLE,
                          .rows = tl_json_array(),
                          .left_out = tl_json_array()};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     tl_date_text(o.today, o.day);

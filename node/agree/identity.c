@@ -385,7 +385,7 @@ static enum tl_status refuse_stranger(const struct tl_node *node, struct tl_why 
 enum tl_status tl_identity_open(struct tl_node *node, struct tl_keyfile *consensus,
                                 struct tl_why *why)
 {
-    struct tl_why missing = {""};
+    struct tl_why missing = {0};
     enum tl_status in_place;
     enum tl_status st;
     bool whole;

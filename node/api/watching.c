@@ -10,7 +10,7 @@ enum tl_status tl_access_watching(struct tl_node *node, const struct tl_pubkey *
 {
     enum tl_status st = tl_access_author(node, key, author);
     const struct tl_watcher *watcher;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_member own;
 
     if (st != TL_OK && st != TL_ERR_DENIED)

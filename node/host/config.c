@@ -124,7 +124,7 @@ static enum tl_status place(const struct tl_config_value *value, const char *key
 {
     struct tl_bytes text = tl_bytes_str(value->text);
     struct tl_address address;
-    struct tl_why fault = {""};
+    struct tl_why fault = {0};
 
     if (text.len == 0 ||
         (tl_address_split(&address, text) &&

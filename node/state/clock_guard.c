@@ -32,7 +32,7 @@ bool tl_clock_guard_believes(const struct tl_node *node, uint64_t wall_ms)
 /* A full disk must not stop the node here; the mark on disk is then only older. */
 static void advance_mark(struct tl_node *node, uint64_t wall_ms)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     node->clock.mark_ms = wall_ms;
     if (tl_clock_mark_write(node->config.dir, wall_ms, &why) != TL_OK)

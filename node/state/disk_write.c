@@ -77,7 +77,7 @@ static enum tl_status sync_store(void *arg)
 static enum tl_status run(struct tl_job *job)
 {
     struct write_job *w = (struct write_job *)job;
-    struct copy_call copy[2] = {{w, 0, {""}}, {w, 1, {""}}};
+    struct copy_call copy[2] = {{w, 0, {.text = ""}}, {w, 1, {.text = ""}}};
     struct tl_call call[3];
     size_t count = 0;
 

@@ -145,7 +145,7 @@ static enum tl_status slice_run(struct tl_job *job)
 
 static void noting_free(struct tl_noting *n)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     tl_store_rocksdb_close(n->store);
     tl_store_rocksdb_view_close(n->view);

@@ -120,7 +120,7 @@ static void write_report(struct tl_node *node)
     const struct tl_divergence *d = &node->tripwire.found;
     const struct tl_executor executor = tl_contract_executor(node->contract);
     struct report *r = calloc(1, sizeof *r);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char path[TL_PATH_MAX];
 
     if (r == NULL || !path_of(node, path)) {

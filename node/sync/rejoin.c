@@ -251,7 +251,7 @@ static enum tl_status open_mute(struct tl_node *node, const struct tl_signer_pla
 static enum tl_status reopen(struct tl_node *node, const struct tl_signer_plan *plan,
                              const char *mark, struct tl_why *why)
 {
-    struct tl_why ignored = {""};
+    struct tl_why ignored = {0};
     enum tl_status st;
 
     if (!is_said_alone(mark) && tl_signer_exists(plan->dir_a, plan->dir_b) &&
@@ -374,7 +374,7 @@ static enum tl_status check_answer(struct tl_node *node, uint32_t from,
  * so that we can vouch for them to the next who asks. */
 static void finish(struct tl_node *node, const struct tl_sign_fence *fence)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char mark[TL_PATH_MAX];
     enum tl_status st = tl_store_commit(node->store, true);
 

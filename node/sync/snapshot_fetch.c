@@ -259,7 +259,7 @@ static void ask_head(struct tl_node *node, uint64_t now_ms)
 static enum tl_status open_staging(struct tl_node *node)
 {
     struct tl_joining *j = node->joining;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char path[TL_PATH_MAX];
     enum tl_status st = tl_replace_path(node, TL_REPLACE_FILLING, path);
 
@@ -605,7 +605,7 @@ static enum tl_status settle_run(struct tl_job *job)
     struct tl_node *node = ((struct settle *)job)->node;
     struct tl_joining *j = node->joining;
     struct tl_store_sink sink = tl_store_sink(j->staging);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status st = tl_snapshot_settle(&j->snapshot, &sink);
 
     if (st == TL_OK)

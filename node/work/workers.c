@@ -81,7 +81,7 @@ static enum tl_status run(struct tl_job *job)
 
 static enum tl_status settle(const struct tl_workers *w, struct tl_job *jobs)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status;
 
     tl_why_catch(&why);

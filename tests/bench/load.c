@@ -58,7 +58,7 @@ static void fail(const char *what, const struct tl_why *why)
 static void check(enum tl_status status, const char *what, const struct tl_why *why)
 {
     if (status != TL_OK)
-        fail(what, why->text[0] != '\0' ? why : &(struct tl_why){"refused"});
+        fail(what, why->text[0] != '\0' ? why : &(struct tl_why){.text = "refused"});
 }
 
 static void add(struct tl_list *list, struct tl_buf *entries, const struct tl_entry *entry,
@@ -69,7 +69,7 @@ static void add(struct tl_list *list, struct tl_buf *entries, const struct tl_en
     struct tl_entry_bytes item;
 
     if (!tl_entry_encode(&buf, entry, body))
-        fail("cannot encode an entry", &(struct tl_why){"too long"});
+        fail("cannot encode an entry", &(struct tl_why){.text = "too long"});
     item.bytes = tl_buf_bytes(&buf);
     tl_list_add(list, entries, &tl_entry_bytes_record, &item);
 }
@@ -85,7 +85,7 @@ static void submit(struct worker *w, const struct tl_list *list)
     struct tl_submitted answer;
     struct tl_exchange exchange = {TL_METHOD_SUBMIT, &tl_submit_record, &question,
                                    &tl_submitted_record, &answer};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     tl_envelope_seal(&envelope, &genesis.chain_id, &w->key.sec);
     tl_record_write(&tl_envelope_record, &envelope, &buf);
@@ -163,7 +163,7 @@ static void begin(struct worker *w)
     struct tl_sequence_reply answer;
     struct tl_exchange exchange = {TL_METHOD_SEQUENCE, &tl_sequence_query_record, &question,
                                    &tl_sequence_reply_record, &answer};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     check(tl_keyfile_load(&w->key, w->key_path, TL_KEY_AUTHOR, &why), "cannot load a key", &why);
     check(tl_client_open(&w->client, &config, &why), "cannot reach the node", &why);
@@ -200,7 +200,7 @@ static void report(struct worker *workers, size_t clients, double seconds)
     size_t samples = 0;
 
     if (all == NULL)
-        fail("out of memory", &(struct tl_why){""});
+        fail("out of memory", &(struct tl_why){0});
     for (size_t i = 0; i < clients; i++) {
         memcpy(all + samples, workers[i].sample_us, workers[i].samples * sizeof *all);
         samples += workers[i].samples;
@@ -236,7 +236,7 @@ int main(int argc, char **argv)
     policy = argv[7];
     if (clients < 1 || clients > CLIENTS_MAX || per_envelope < 1 ||
         per_envelope > TL_ENVELOPE_ENTRIES_MAX)
-        fail("usage", &(struct tl_why){"CLIENTS is 1 to 64, PER_ENVELOPE 1 to 4096"});
+        fail("usage", &(struct tl_why){.text = "CLIENTS is 1 to 64, PER_ENVELOPE 1 to 4096"});
     if (tl_genesis_file_load(&genesis, argv[2]) != TL_OK)
         return 1;
     until_ms = UINT64_MAX;
@@ -246,7 +246,7 @@ int main(int argc, char **argv)
         workers[i].sample_us = malloc(SAMPLES_MAX * sizeof *workers[i].sample_us);
         if (workers[i].sample_us == NULL ||
             pthread_create(&workers[i].thread, NULL, work, &workers[i]) != 0)
-            fail("cannot start a client", &(struct tl_why){"no memory or no thread"});
+            fail("cannot start a client", &(struct tl_why){.text = "no memory or no thread"});
     }
     (void)pthread_barrier_wait(&opened);
     began_ms = tl_clock_mono_ms();

@@ -28,7 +28,7 @@ static void begin(const char *file)
                                      .due_on = TODAY - 30,
                                      .principal_minor = 150000};
     struct tl_body_contact call = {.outcome = TL_CONTACT_NO_ANSWER};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_policy_yaml_load(&policy, file, &why) != TL_OK) {
         (void)fprintf(stderr, "permit: %s\n", why.text);

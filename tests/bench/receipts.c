@@ -232,7 +232,7 @@ static void measure(enum kind kind)
 
 int main(int argc, char **argv)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_store *store;
 
     must(argc == 3, "usage: receipts DIR LEAVES");

@@ -46,7 +46,7 @@ static void shipped(const char *name)
 {
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     char path[TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char *text = NULL;
     char *alone;
     size_t len = 0;

@@ -49,7 +49,7 @@ static void everything_is_synced(void **state)
         "/.", "/a", "/a/tile", "/a/tile/0", "/a/tile/0/000", "/a/SHA256SUMS"};
     char base[] = "/tmp/test_archive_XXXXXX";
     char path[128];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_non_null(mkdtemp(base));

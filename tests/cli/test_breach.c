@@ -87,7 +87,7 @@ static enum tl_status judge(uint32_t writer, enum tl_promise_state *state, struc
 static void only_the_authors_own_sequence_counts(void **state)
 {
     enum tl_promise_state found;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_hash hash;
 
     (void)state;

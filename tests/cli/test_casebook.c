@@ -17,7 +17,7 @@ static const struct tl_id id = {{0xca, 0x5e}};
 
 static struct tl_db *tables(void)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_db *db;
 
     assert_int_equal(tl_db_open(&db, NULL, &why), TL_OK);
@@ -40,7 +40,7 @@ static void page(struct tl_casebook *book, uint64_t height, uint32_t leaves)
 
 static void holds(struct tl_db *db, int64_t party, int64_t leaves)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_db_status(db, &why), TL_OK);
     assert_int_equal(tl_db_number(db, "SELECT party FROM case_now", NULL, 0, -1), party);
@@ -71,7 +71,7 @@ static void a_node_that_is_behind_takes_nothing_back(void **state)
 
 static void failed_with(struct tl_db *db, enum tl_status status, const char *named)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_db_status(db, &why), status);
     assert_non_null(strstr(why.text, named));

@@ -29,7 +29,7 @@ static void world_make(struct world *w)
 static void write_file(const char *folder, const char *name, const char *text)
 {
     char path[TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)snprintf(path, sizeof path, "%s/contexts", folder);
     assert_int_equal(tl_dir_make(path, TL_FILE_PUBLIC, &why), TL_OK);

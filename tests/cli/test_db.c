@@ -67,7 +67,7 @@ static void others_see_no_password(void **state)
 
 static struct tl_db *with_table(void)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_db *db;
 
     assert_int_equal(tl_db_open(&db, NULL, &why), TL_OK);
@@ -81,7 +81,7 @@ static void the_first_failure_stays(void **state)
 {
     const struct tl_cell cell = tl_cell_int(7);
     struct tl_db *db = with_table();
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     tl_db_put(db, "INSERT INTO one VALUES (?)", &cell, 1);
@@ -204,7 +204,7 @@ static int remove_file(void **state)
 /* One that waits for a second where the program waits for a minute. */
 static struct tl_db *impatient(const char *path)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_db *db;
 
     assert_int_equal(tl_db_open(&db, path, &why), TL_OK);
@@ -226,7 +226,7 @@ static void a_writer_that_is_stuck_is_told(void **state)
 {
     struct tl_db *stuck = writing(*state);
     struct tl_db *other = impatient(*state);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     tl_db_begin(other);
     assert_int_equal(tl_db_status(other, &why), TL_ERR_FULL);
@@ -252,7 +252,7 @@ static void write_on_and_on(const char *path, int begun)
 
 static void a_writer_that_gets_on_is_waited_for(void **state)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_db *db;
     int begun[2];
     char nothing;

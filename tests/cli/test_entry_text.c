@@ -13,7 +13,7 @@ static struct tl_entry_text text;
 
 static enum tl_status begin(const char *type)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_entry_text_init(&text, type, &why);
 
     text.entry.value_date = 19900;
@@ -23,7 +23,7 @@ static enum tl_status begin(const char *type)
 
 static enum tl_status set(const char *name, const char *value)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     return tl_entry_text_set(&text, tl_bytes_str(name), tl_bytes_str(value), &why);
 }
@@ -32,7 +32,7 @@ static enum tl_status written(void)
 {
     static uint8_t bytes[TL_ENTRY_BYTES_MAX];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     return tl_entry_text_write(&text, &out, &why);
 }

@@ -89,7 +89,7 @@ static int compare(const char *name)
     char path[512];
     struct expected e;
     struct tl_table_found found;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     size_t rows = 0;
     const struct tl_csv_sink sink = {count_row, no_bad_row, &rows};
     struct tl_table_wants wants = {.names = tl_table_names_any, .quiet = true};
@@ -143,7 +143,7 @@ static size_t rows_given(const char *text)
     const struct tl_csv_sink sink = {count_row, no_bad_row, &rows};
     char path[] = "/tmp/test_lists_XXXXXX";
     int fd = mkstemp(path);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_true(fd >= 0);
     assert_int_equal(write(fd, text, strlen(text)), (ssize_t)strlen(text));

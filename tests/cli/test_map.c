@@ -64,7 +64,7 @@ static const char *file_of(const char *name, const char *text)
 
 static void batch_of(struct tl_batch *batch, struct tl_map *map, const char *csv)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_map_load(map, file_of("map.yaml", good), &why), TL_OK);
     assert_int_equal(
@@ -119,7 +119,7 @@ static void numbers_are_written_as_words(void **state)
     struct tl_map map;
     struct tl_batch batch;
     struct tl_entry entry;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("words.yaml", mapping), &why), TL_OK);
@@ -160,7 +160,7 @@ static void above_reads_numbers_as_they_are_written(void **state)
                 {"{unit: major, point: \",\", group: \".\"}", "\"1.250,00\"", 1, 0},
                 {"{unit: major, point: \",\", group: \".\"}", "\"0,10\"", 1, 0},
                 {"{unit: major, point: \",\", group: \".\"}", "\"-0,10\"", 0, 0}};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -279,7 +279,7 @@ static void a_declared_date_format_is_the_only_one(void **state)
                                   "      body: {kind: sent}\n";
     struct tl_map map;
     struct tl_batch batch;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", swapped), &why), TL_OK);
@@ -308,7 +308,7 @@ static int64_t called_at(const char *how, const char *time)
     struct tl_map map;
     struct tl_batch batch;
     struct tl_entry entry = {0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char mapping[1024];
     char rows[256];
     int64_t time_s;
@@ -335,7 +335,7 @@ static void an_hour_has_a_clock(void **state)
         "time: {column: at, format: \"%-H:%M %p\"}\nzone: {column: where, empty: \"-06:00\"}\n";
     static const char itself[] = "time: {column: at, format: \"%Y-%m-%dT%H:%M:%S%z\"}\n";
     struct tl_map map;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(called_at(there, "10:00,"), 1788274800);
@@ -466,7 +466,7 @@ static void mistakes_of_a_mapping_name_their_line(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct tl_map map;
-        struct tl_why why = {""};
+        struct tl_why why = {0};
 
         assert_int_not_equal(tl_map_load(&map, file_of("bad.yaml", bad[i].text), &why), TL_OK);
         assert_non_null(strstr(why.text, bad[i].line));
@@ -478,7 +478,7 @@ static void a_column_that_is_not_there_is_said(void **state)
 {
     struct tl_map map;
     struct tl_batch batch;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", good), &why), TL_OK);
@@ -500,7 +500,7 @@ static void shipped_mappings_are_right(void **state)
         skip();
     for (size_t i = 0; i < 2; i++) {
         struct tl_map map;
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         char path[512];
 
         (void)snprintf(path, sizeof path, "%s/docs/examples/maps/%s.yaml", source, names[i]);
@@ -530,7 +530,7 @@ static void the_shipped_files_give_the_same_entries_for_ever(void **state)
     for (size_t i = 0; i < sizeof shipped / sizeof shipped[0]; i++) {
         struct tl_map map;
         struct tl_batch batch;
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         struct tl_hasher hasher;
         struct tl_hash hash;
         char hex[2u * TL_HASH_BYTES + 1u];

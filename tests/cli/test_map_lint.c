@@ -124,7 +124,7 @@ static void a_mapping_that_would_publish_people_is_refused(void **state)
          "a phone number"},
     };
     struct tl_map map;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
@@ -182,7 +182,7 @@ static void rows_are_split(void **state)
 {
     struct tl_map map;
     struct tl_batch batch;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", split), &why), TL_OK);
@@ -219,7 +219,7 @@ static void what_a_spreadsheet_cut_is_refused(void **state)
         "      body: {currency: 840, policy: p, jurisdiction: US-MA, principal_minor: \"1\"}\n";
     struct tl_map map;
     struct tl_batch batch;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", mapping), &why), TL_OK);

@@ -157,7 +157,7 @@ static enum tl_status profile_with(struct tl_metro2_profile_file *profile, const
 static void a_profile_says_what_the_vault_fills(void **state)
 {
     struct tl_metro2_profile_file profile;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(
@@ -194,7 +194,7 @@ static void what_the_vault_may_not_fill_is_refused(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct tl_metro2_profile_file profile;
-        struct tl_why why = {""};
+        struct tl_why why = {0};
 
         assert_int_not_equal(profile_with(&profile, bad[i], &why), TL_OK);
         assert_int_not_equal(why.text[0], '\0');
@@ -329,7 +329,7 @@ static void a_wrong_row_is_kept_as_wrong(void **state)
                               "00000000000000000000000000000002,base,Иванова,77002\n"
                               "00000000000000000000000000000003,base,García,2139\n";
     struct tl_metro2_side side;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     FILE *to;
     int fd;
 

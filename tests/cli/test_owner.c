@@ -48,7 +48,7 @@ static uid_t owner_of(const char *path)
 
 static void file_make(const char *name)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_file_write(below(name), tl_bytes("x", 1), TL_FILE_SECRET, &why), TL_OK);
 }
@@ -57,7 +57,7 @@ static void root_works_as_the_owner_and_comes_back(void **state)
 {
     uid_t expected = geteuid() == 0 ? MEMBERS : geteuid();
     struct tl_owner owner;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     dir_of(MEMBERS);
@@ -90,7 +90,7 @@ static void a_new_directory_is_given_to_whom_the_one_above_belongs(void **state)
 {
     uid_t expected = geteuid() == 0 ? MEMBERS : geteuid();
     char outside[80];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     dir_of(geteuid());
@@ -111,7 +111,7 @@ static void a_new_directory_is_given_to_whom_the_one_above_belongs(void **state)
 static void a_lock_belongs_to_the_directorys_owner(void **state)
 {
     struct tl_dirlock lock;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     dir_of(MEMBERS);

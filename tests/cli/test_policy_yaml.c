@@ -48,7 +48,7 @@ static void shipped_policies_compile_and_keep_their_hash(void **state)
     for (size_t i = 0; i < sizeof shipped / sizeof shipped[0]; i++) {
         char path[1024];
         char hash[65];
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         path_of(path, sizeof path, shipped[i].file);
         if (tl_policy_yaml_load(&policy, path, &why) != TL_OK)
             fail_msg("%s", why.text);
@@ -219,7 +219,7 @@ static void a_cut_document_is_refused_or_whole(void **state)
     text = test_read_file(path, &len);
     assert_non_null(text);
     for (size_t cut = 0; cut < len; cut += 7) {
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         if (tl_policy_yaml_parse(&policy, "cut", tl_bytes(text, cut), &why) != TL_OK)
             assert_int_not_equal(why.text[0], '\0');
     }

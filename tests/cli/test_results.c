@@ -21,7 +21,7 @@ static void give(uint64_t leaf, enum tl_way way, const char *reference)
                                .kind = way == TL_WAY_CALLS ? TL_DUE_CALL : TL_DUE_REMINDER,
                                .opened_on = 20000};
     struct tl_given given = {.today = "2025-06-01"};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_given_open(&given, &ledger, &why), TL_OK);
     tl_given_begin(&given);
@@ -33,7 +33,7 @@ static void give(uint64_t leaf, enum tl_way way, const char *reference)
 static void read_back(struct tl_results *results, const char *text)
 {
     char path[64];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     FILE *file;
 
     (void)snprintf(path, sizeof path, "%s/back.csv", folder);
@@ -61,7 +61,7 @@ static void noted_once_it_is_recorded(void **state)
     struct tl_entry_fault denied = {.line = 3, .type = TL_DECISION_DENIED};
     const struct tl_faults faults = {.item = &denied, .count = 1};
     struct tl_results results;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     give(11, TL_WAY_LETTERS, "11-20250601");
@@ -123,7 +123,7 @@ static void a_file_with_nothing_is_none(void **state)
 {
     static const struct tl_hash other = {{2}};
     struct tl_db *names;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char path[96];
     FILE *file;
 

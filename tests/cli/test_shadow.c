@@ -154,7 +154,7 @@ static void gather(void)
 static void play(const char *name, struct tl_bytes text)
 {
     const struct tl_shadow_plan plan = {.name = tl_bytes_str(name), .policy = text};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     tl_shadow_run_free(&played);
     assert_int_equal(tl_shadow_play(&played, &history, &plan, &why), TL_OK);

@@ -253,7 +253,7 @@ static void a_moment_is_on_its_day(void **state)
     int32_t first = tl_date_from_civil((struct tl_civil){2026, 9, 1});
     struct tl_moment moment;
     struct tl_entry entry = {.value_date = TL_DATE_NONE};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_moment_read(tl_bytes_str("2026-09-01T22:00-05:00"), &moment), TL_OK);

@@ -224,7 +224,7 @@ static void timers_add(void)
 static void policy_ready(void)
 {
     char path[1024];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_rule *gate;
 
     (void)snprintf(path, sizeof path, "%s/docs/examples/policies/us-consumer.yaml",
@@ -298,7 +298,7 @@ static int64_t moment(int32_t day, const char *at)
 static void fill(struct tl_entry_text *text, int32_t day, char *const *word,
                  char (*room)[LINE_MAX_])
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     text->entry.value_date = DAY_0 + day;
     text->entry.event_time_s = moment(day, NULL);
@@ -326,7 +326,7 @@ static void send(int32_t day, uint32_t who, const char *type, char *const *word)
 {
     static struct tl_entry_text text;
     char room[WORDS_MAX][LINE_MAX_];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_entry_text_init(&text, type, &why) != TL_OK)
         fail_msg("line %d: %s", s.line, why.text);
@@ -437,7 +437,7 @@ static void leave(int32_t day, uint32_t who, const char *act, char *const *word,
     struct tl_permit_plan asked = {&text.entry, &text.body.act, who};
     struct tl_judgment judgment;
     struct tl_act judged;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_entry_text_init(&text, "PERMIT_REQUEST", &why), TL_OK);
     assert_int_equal(tl_entry_text_set(&text, tl_bytes_str("act"), tl_bytes_str(act), &why), TL_OK);

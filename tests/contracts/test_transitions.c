@@ -47,7 +47,7 @@ static struct tl_policy published;
 static void publish(const char *name)
 {
     char path[1024];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)snprintf(path, sizeof path, "%s/docs/examples/policies/%s.yaml", getenv("TALLY_SOURCE"),
                    name);

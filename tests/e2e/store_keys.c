@@ -19,7 +19,7 @@ int main(int argc, char **argv)
     uint8_t from = argc == 3 ? (uint8_t)strtoul(argv[2], NULL, 16) : 0;
     uint8_t to = (uint8_t)(from + 1u);
     struct tl_store *store = NULL;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     unsigned long keys = 0;
     enum tl_status status = argc == 3 ? TL_OK : TL_ERR_USAGE;
 

@@ -311,7 +311,7 @@ static void write_one(struct rig *rig, struct feed *feed, int32_t today, struct 
 static const struct tl_policy *shipped(void)
 {
     static struct tl_policy policy;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (policy.rule_count == 0)
         TL_CHECK(tl_policy_yaml_load(&policy, TL_TEST_POLICY, &why) == TL_OK);

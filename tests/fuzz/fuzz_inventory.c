@@ -35,7 +35,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct tl_inventory_file file = {.decimals = 2};
     struct tl_inventory_list list;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char path[64];
     int fd;
 

@@ -59,7 +59,7 @@ static void use(struct tl_map *map)
 {
     struct tl_bytes field[8];
     struct tl_csv_row names = {.line = 1, .field = field, .raw = tl_bytes_str(header)};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     names.count = split(names.raw, field, 8);
     if (tl_map_bind(map, &names, &why) != TL_OK) {
@@ -78,7 +78,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static struct tl_map map;
     char path[64];
     int fd = fuzz_file(tl_bytes(data, size), path);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_map_load(&map, path, &why) == TL_OK) {
         use(&map);

@@ -26,7 +26,7 @@ static void use(const struct tl_member *member)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static uint8_t memory[65536];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_member member;
     struct tl_arena arena;
     char path[64];

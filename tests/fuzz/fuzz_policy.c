@@ -15,7 +15,7 @@ static uint8_t out_bytes[FUZZ_BYTES_MAX];
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct tl_buf out = tl_buf(out_bytes, sizeof out_bytes);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_policy_yaml_parse(&policy, "fuzz", tl_bytes(data, size), &why) != TL_OK) {
         TL_CHECK(why.text[0] != '\0');

@@ -48,7 +48,7 @@ static enum tl_status read_table(struct tl_bytes bytes, struct tl_hash *rows)
         .quiet = true, .names = tl_table_names_any, .context = names};
     struct reading r = {.line = 0};
     const struct tl_csv_sink sink = {on_row, on_bad, &r};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char path[64];
     int fd = fuzz_file(bytes, path);
     enum tl_status status;

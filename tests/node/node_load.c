@@ -84,7 +84,7 @@ static int run(struct load *l, uint32_t envelopes, uint32_t parallel)
     uint64_t began_us[TL_CLIENT_SLOTS];
     uint64_t start_us = tl_clock_mono_us();
     uint32_t sent = 0;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (took_us == NULL)
         return 1;
@@ -119,7 +119,7 @@ int main(int argc, char **argv)
     char genesis[TL_PATH_MAX];
     char key[TL_PATH_MAX];
     char address[TL_PATH_MAX];
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_client_config config = {
         .address = address, .genesis = &l.genesis, .key = &l.key, .timeout_ms = 60000};
     struct tl_sequence_reply reply;

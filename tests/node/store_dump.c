@@ -19,7 +19,7 @@ int main(int argc, char **argv)
     static const uint8_t first = 0;
     static const uint8_t last[2] = {0xff, 0xff};
     struct tl_store *store;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (argc != 2)
         return 2;

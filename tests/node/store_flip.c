@@ -26,7 +26,7 @@ static bool visit(void *context, struct tl_bytes key, struct tl_bytes value)
 int main(int argc, char **argv)
 {
     struct flip f = {NULL, 0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint8_t from;
     uint8_t to;
 

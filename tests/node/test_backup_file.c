@@ -234,7 +234,7 @@ static void what_finds_no_room_leaves_the_good_one(void **state)
     const struct rlimit little = {200000, RLIM_INFINITY};
     const struct rlimit all = {RLIM_INFINITY, RLIM_INFINITY};
     struct tl_backup_writer *writer;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     uint8_t *room = calloc(1, 4 * PIECE);
     uint64_t bytes;
 

@@ -388,7 +388,7 @@ static void a_new_ledger_on_a_chosen_disk(void **state)
 static void a_node_that_0_1_0_stopped_starts_again(void **state)
 {
     struct tl_node *node = malloc(sizeof *node);
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     must(node != NULL, "no memory");
     name_data(state, node);
@@ -559,7 +559,7 @@ static enum tl_status open_identity(void **state, bool *votes)
     struct tl_genesis_file genesis;
     struct tl_node *node = calloc(1, sizeof *node);
     struct tl_keyfile consensus;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status st;
 
     must(node != NULL, "no memory");

@@ -266,7 +266,7 @@ static void a_member_directory_is_made_once(void **state)
     struct tl_member_key key;
     struct tl_member member;
     struct tl_arena arena;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_memberdir_create(&plan, &why), TL_OK);
     assert_int_equal(tl_memberdir_create(&plan, &why), TL_ERR_CONFLICT);
@@ -342,7 +342,7 @@ static void a_damaged_member_file_is_refused_or_read(void **state)
     assert_int_equal(tl_file_read(scratch_path(state, "m/member.txt"), 65536, &file, NULL), TL_OK);
     for (size_t i = 0; i < file.len; i++) {
         struct tl_member member;
-        struct tl_why why = {""};
+        struct tl_why why = {0};
         file.text[i] ^= 1;
         assert_int_equal(tl_file_write(hurt, tl_bytes(file.text, file.len), TL_FILE_PUBLIC, NULL),
                          TL_OK);

@@ -17,7 +17,7 @@
 static struct tl_store *open_store(void **state, enum tl_store_mode mode)
 {
     struct tl_store *store;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_store_rocksdb_open(&store, scratch_path(state, "db"), mode, &why) != TL_OK)
         fail_msg("%s", why.text);
@@ -319,7 +319,7 @@ static void a_store_bears_its_format(void **state)
     static const uint8_t newer[4] = {0, 0, 0, TL_STORE_FORMAT + 1};
     struct tl_store *store = open_store(state, TL_STORE_CREATE);
     struct tl_bytes value;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     assert_int_equal(tl_store_get(store, tl_bytes(&key, 1), &value), TL_OK);
     assert_true(value.len == 4 && tl_get_u32be(value.ptr) == 1);

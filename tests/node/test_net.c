@@ -121,7 +121,7 @@ static struct tl_net_plan plan_of(struct party *p, uint32_t self)
 
 static void start(struct party *p, const struct tl_net_plan *plan)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     if (tl_net_open(&p->net, plan, &why) != TL_OK)
         fail_msg("%s", why.text);

@@ -33,7 +33,7 @@ static struct tl_vault_store *open_store(void **state, const char *name,
     static char dir[3][TL_PATH_MAX];
     static const char *const parts[] = {"vault", "a", "b"};
     struct tl_vault_store *store = NULL;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct tl_vault_store_plan plan = {dir[0], dir[1], dir[2], key, NULL, 0};
 
     for (size_t i = 0; i < 3; i++) {

@@ -53,7 +53,7 @@ int main(int argc, char **argv)
     struct gen gen;
     struct feed feed = {bytes, sizeof bytes};
     int32_t today = OPENED;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     struct rig rig;
 
     TL_CHECK(argc == 5);

@@ -180,7 +180,7 @@ static int begin(void **state)
         .out = archive, .dir = base, .memory = (size_t)64 << 20, .form = TL_PUBLISH_ARCHIVE};
     const struct tl_call nobody = {0}; /* no node is asked */
     struct tl_published done;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     char checkpoint[512];
     struct tl_store *store;
 
@@ -219,7 +219,7 @@ static bool first_accepts_archive(void)
 {
     struct tl_checkpoint checkpoint;
     struct tl_published found;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     return tl_published_audit(archive, &genesis, &checkpoint, &found, &why) == TL_OK;
 }
@@ -247,7 +247,7 @@ static bool first_accepts_proof(struct tl_bytes bytes, struct tl_bytes policy)
 {
     const struct tl_proof_trust trust = {.policy = policy, .strict = true};
     struct tl_json *row = NULL;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status status = tl_receipt_check_policy(&row, bytes, &trust, &why);
 
     tl_json_free(row);

@@ -321,7 +321,7 @@ static void the_record_is_read_where_its_fields_are(void **state)
         int place;
     } rows[] = {CASE_FIELDS(ROW)};
     struct tl_file_bytes format;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     (void)state;
     assert_int_equal(tl_file_read(TL_TEST_RECORDS, 1u << 20, &format, &why), TL_OK);

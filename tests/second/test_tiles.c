@@ -189,7 +189,7 @@ static bool first_reader_accepts(void)
 {
     struct tl_checkpoint checkpoint;
     struct tl_published found;
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     return tl_published_audit(dir, &genesis, &checkpoint, &found, &why) == TL_OK;
 }

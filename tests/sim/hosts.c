@@ -146,7 +146,7 @@ static void start_failed(struct host *host, enum tl_status st, const struct tl_w
 
 void host_boot(struct host *host)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status st;
 
     if (host->node != NULL)
@@ -216,7 +216,7 @@ static void prune_journal(struct host *host)
 {
     struct sim *sim = host->sim;
     struct tl_sign_fence fence = {{sim->epoch, 1}, 0};
-    struct tl_why why = {""};
+    struct tl_why why = {0};
 
     for (size_t i = 0; i < sim->saids; i++) {
         if (sim->said[i].member == host->member && sim->said[i].epoch == fence.floor.epoch &&

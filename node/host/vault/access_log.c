@@ -308,7 +308,7 @@ void tl_access_log_close(struct tl_access_log *log)
 
 enum tl_status tl_access_log_add(struct tl_access_log *log, struct tl_access *access)
 {
-    struct tl_why why = {""};
+    struct tl_why why = {0};
     enum tl_status st = TL_OK;
 
     /* A log that cannot be turned goes on as it is: no read may stay unlogged. */

@@ -19,6 +19,9 @@
 
 struct tl_why {
     char text[TL_WHY_MAX];
+    /* The field of the request or configuration that the user must change, as static text, or NULL.
+     * The sentence names no option or command, so each program words its own hint from this. */
+    const char *field;
 };
 
 /* tl_why_set writes the sentence and returns `status`, so that a failure is one
@@ -28,6 +31,15 @@ enum tl_status tl_why_set(struct tl_why *why, enum tl_status status, const char 
 
 /* tl_why_errno is tl_why_set with ": <what errno says>" behind the sentence. */
 enum tl_status tl_why_errno(struct tl_why *why, enum tl_status status, const char *format, ...)
+    TL_PRINTF(3, 4);
+
+/* tl_why_field is tl_why_set that also names the field at fault. */
+enum tl_status tl_why_field(struct tl_why *why, enum tl_status status, const char *field,
+                            const char *format, ...) TL_PRINTF(4, 5);
+
+/* tl_why_wrap puts "<what failed>: " before the sentence and keeps the field.  Without a sentence
+ * it uses the text of the status.  TL_OK passes through and changes nothing. */
+enum tl_status tl_why_wrap(struct tl_why *why, enum tl_status status, const char *format, ...)
     TL_PRINTF(3, 4);
 
 #endif
