@@ -5,7 +5,7 @@ tl_room(tl_contracts PURE
             money/allocate.c money/big.c money/commission.c money/daycount.c money/interest.c
             money/plan.c money/remittance.c money/settlement_amount.c money/sum128.c
             # a case as it is recorded
-            case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/parties.c case/vault_state.c case/words.c
+            case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/vault_state.c case/words.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
             policy/scorecard.c policy/steps.c
@@ -16,7 +16,7 @@ tl_room(tl_contracts PURE
             run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/run.c run/versions.c run/work.c
             # what is owed
             balance/accrual.c balance/buckets.c balance/instalments.c balance/interest_book.c balance/paid.c
-            balance/deal_parts.c balance/statements.c balance/streak.c
+            balance/credit.c balance/deal_parts.c balance/listed.c balance/statements.c balance/streak.c
             # stages, holds, deals, custody, endings
             lifecycle/acts.c lifecycle/deals.c lifecycle/endings.c lifecycle/holds.c lifecycle/letters.c
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
@@ -24,7 +24,7 @@ tl_room(tl_contracts PURE
             # what each kind of entry does
             entries/agreement.c entries/disputes.c entries/given.c entries/inherit.c
             entries/law_effects.c entries/legal.c entries/payments.c entries/person.c entries/reach.c
-            entries/sale.c entries/spoken.c entries/taken_over.c
+            entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             # epochs, keys, adopted policies, remittances
             members/authors.c members/daily.c members/governance.c members/guilt.c members/inventory.c
             members/law_tables.c members/motions.c members/policies.c members/remittances.c
@@ -37,7 +37,7 @@ tl_room(tl_contracts PURE
             metro2/check.c metro2/check_base.c metro2/codes.c metro2/cycle.c metro2/finding.c
             metro2/from_case.c metro2/layout.c metro2/packed.c metro2/read.c metro2/write.c
     HEADERS include/tl/case.h include/tl/policy.h include/tl/books.h include/tl/contract.h include/tl/vault.h
-            include/tl/interest.h include/tl/allocation.h include/tl/arrangement.h
+            include/tl/listing.h include/tl/interest.h include/tl/allocation.h include/tl/arrangement.h
             include/tl/commission.h include/tl/reg_f.h include/tl/fcra.h
             include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
             include/tl/zones.def include/tl/zones.h

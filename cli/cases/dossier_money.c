@@ -276,10 +276,21 @@ static void post_settlement(struct statement *s, const struct tl_json *row)
     }
 }
 
+/* An ADJUSTMENT was posted whole, so what it left as credit is posted back. */
+static void post_adjusted(struct statement *s, const struct tl_json *row)
+{
+    if (says(row, "rule", "engine.credit_note"))
+        post(s, row, "Kept as the customer's credit", of_body(row, "credit_minor"));
+    else
+        post(s, row, "Changed without a payment", of_body(row, "owed_minor"));
+}
+
 static void post_leaf(struct statement *s, const struct tl_json *row)
 {
     if (is(row, "ALLOCATION"))
         post_allocation(s, row);
+    else if (is(row, "BALANCE_ADJUSTED"))
+        post_adjusted(s, row);
     else if (is(row, "FEE_ASSESSED"))
         post(s, row, says(tl_json_get(row, "body"), "bucket", "interest") ? "Interest" : "Fee",
              of_body(row, "amount_minor"));

@@ -1370,6 +1370,10 @@ static const struct body {
     {"taken_over", "paid_minor owed_minor paid_on:d commenced_on:d stage:stage reminders step_on:d "
                    "demand_until_on:d agency:t charged_off_on:d"},
     {"adjustment", "reason:reason bucket:bucket amount_minor note:t"},
+    {"adjusted", "from_on:d owed_minor credit_minor"},
+    {"listed", "open_minor due_on:d complete_on:d with_credits:b"},
+    {"credit_moved", "- - amount_minor"},
+    {"undo", "about entry_ref:t entry_on:d payment:t bucket:bucket amount_minor"},
     {"rate", "rate_bp from_on:d notice:y"},
     {"payment", "payment:t amount_minor method:method"},
     {"postdated", "payment:t amount_minor deposit_on:d"},
@@ -1484,7 +1488,10 @@ static const struct type {
     {2050, "accrual", "Interest is booked"},
     {2060, "fee", "A fee is assessed"},
     {2070, "adjustment", "The balance is adjusted"},
+    {2071, "adjusted", "The balance changes without a payment"},
     {2080, "rate", "The rate of interest changes"},
+    {2090, "listed", "The creditor's list of open items states the debt"},
+    {2091, "reage", "The due date changes"},
     {3010, "payment", "A payment is received"},
     {3011, "postdated", "A postdated payment is taken"},
     {3012, "share", "A share of a payment is received"},
@@ -1492,6 +1499,7 @@ static const struct type {
     {3030, "reversal", "A payment is taken back"},
     {3040, "amount", "More was paid than is owed"},
     {3041, "refund", "Money is paid back to the debtor"},
+    {3042, "credit_moved", "The customer's credit moves between debts"},
     {3050, "autopay", "The debtor authorises debits"},
     {3051, "answer", "The debtor stops the debits"},
     {4010, "notice", "A notice"},
@@ -1620,6 +1628,7 @@ static const struct type {
     {14054, "finding", "An alert"},
     {14055, "finding", "The entry has no effect and is to be sent again"},
     {15010, "record", "An act recorded elsewhere"},
+    {15020, "undo", "An entry is undone"},
     {16010, "vault", "Personal data is kept"},
     {16011, "vault_access", "A member may read the personal data"},
     {16012, "vault_access", "A member may no longer read the personal data"},
@@ -1636,6 +1645,7 @@ static const struct type {
     X(INTEREST_ACCRUED, 2050)                                                                      \
     X(FEE_ASSESSED, 2060)                                                                          \
     X(ADJUSTMENT, 2070)                                                                            \
+    X(BALANCE_ADJUSTED, 2071)                                                                      \
     X(ALLOCATION, 3020)                                                                            \
     X(REFUND_DUE, 3040)                                                                            \
     X(REFUND_PAID, 3041)                                                                           \
@@ -2074,6 +2084,15 @@ static void post_allocation(const struct event *e)
     }
 }
 
+/* An ADJUSTMENT was posted whole, so what it left as credit is posted back. */
+static void post_adjusted(const struct event *e)
+{
+    if (named(e->source, "engine.credit_note"))
+        post(e, "Kept as the customer's credit", number_of(e, "credit_minor"));
+    else
+        post(e, "Changed without a payment", number_of(e, "owed_minor"));
+}
+
 static bool judges(const struct event *e)
 {
     return e != NULL && !e->is_void &&
@@ -2157,6 +2176,8 @@ static void post_event(const struct event *e)
     uint64_t type = e->type->code;
     if (type == TYPE_ALLOCATION) {
         post_allocation(e);
+    } else if (type == TYPE_BALANCE_ADJUSTED) {
+        post_adjusted(e);
     } else if (type == TYPE_FEE_ASSESSED) {
         post(e, number_of(e, "bucket") == 1 ? "Interest" : "Fee", number_of(e, "amount_minor"));
     } else if (type == TYPE_INSTALMENT_DUE) {

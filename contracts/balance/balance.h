@@ -85,6 +85,9 @@ int64_t *tl_bucket_credited(struct tl_case *c, enum tl_bucket bucket);
 void tl_claim_change(struct run *r, struct work *w, struct side against, int64_t amount);
 /* What is owed rises or falls without money. */
 void tl_bucket_adjust(struct run *r, struct work *w, enum tl_bucket bucket, int64_t amount);
+/* The same against another account of the owner. */
+void tl_bucket_change(struct run *r, struct work *w, enum tl_bucket bucket, int64_t amount,
+                      enum tl_account_no against);
 /* Money out of `from` fills buckets in the policy's order; gives what is left. */
 int64_t tl_payment_allocate(struct run *r, struct work *w, int64_t amount, struct side from,
                             int64_t to[TL_PARTS_MAX]);
@@ -95,6 +98,38 @@ int64_t tl_loss_of(const struct tl_case *c);
 /* Money that counts from before the charge-off, though it is told after it: it was never lost. */
 bool tl_before_loss(const struct run *r, const struct work *w);
 void tl_loss_post(struct run *r, const struct work *w);
+
+/* credit.c */
+/* tl_net_change moves the net balance from w->on on, without money, and records it.  A rise uses
+ * up credit and is principal beyond that; a fall lowers principal first, and what exceeds the debt
+ * is credit.  Gives the change in the debt.  The caller settles the case. */
+int64_t tl_net_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against,
+                      const struct why *why);
+/* The customer's credit rises or falls against an account of the owner. */
+void tl_credit_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against);
+/* The customer's credit pays what is owed now. */
+void tl_credit_use(struct run *r, struct work *w, const struct why *why);
+/* Records BALANCE_ADJUSTED, unless nothing changed. */
+void tl_adjusted_note(struct run *r, struct work *w, int64_t owed, int64_t credit,
+                      const struct why *why);
+
+/* listed.c: each does nothing under rules without lists.  The caller settles the case. */
+/* Before an entry touches the case. */
+void tl_listed_begin(const struct run *r, struct work *w);
+/* An entry of that day moves the net balance by `amount`, and explains what lists showed of it.
+ * Called before a fall and after a rise, so that neither finds the debt gone. */
+void tl_listed_move(struct run *r, struct work *w, int32_t on, int64_t amount);
+/* The same for the entry that takes back, as a mistake, a movement of that day and amount. */
+void tl_listed_unmove(struct run *r, struct work *w, int32_t on, int64_t amount);
+/* What tl_listed_move would add to the net balance. */
+int64_t tl_listed_would(const struct run *r, const struct work *w, int32_t on, int64_t amount);
+/* Whether the customer had that much credit to give on that day, though a list may have shown
+ * it gone since. */
+bool tl_credit_covers(const struct run *r, const struct work *w, int32_t on, int64_t amount);
+/* Keeps a changed listing and posts what is unexplained now. */
+void tl_listed_keep(struct run *r, struct work *w, struct tl_listing *listing, const char *rule);
+/* Takes back what that row posted. */
+void tl_listed_drop(struct run *r, struct work *w, const struct tl_list_row *row);
 
 /* instalments.c */
 /* The due date of the oldest part that is not paid. */
@@ -135,6 +170,9 @@ int64_t tl_paid_total(const struct tl_paid *paid);
 void tl_paid_enter(struct run *r, struct work *w, struct tl_paid *paid, int32_t on,
                    const struct tl_hash *name);
 void tl_paid_last(struct run *r, struct work *w); /* after one was taken back */
+/* Frees the name of a payment that was taken back; false: too many came after it. */
+bool tl_paid_forget(struct run *r, struct work *w, const struct tl_hash *name,
+                    const struct tl_paid *paid);
 
 /* deal_parts.c */
 /* A part is due of what the debtor lets be debited: the debit is too. */

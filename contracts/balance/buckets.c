@@ -53,7 +53,8 @@ bool tl_amount_out_of_range(const struct tl_case *c)
                       c->fee_charged_minor + c->cost_charged_minor + c->tax_charged_minor;
 
     return charged > CASE_AMOUNT_MAX || c->paid_minor > CASE_AMOUNT_MAX ||
-           c->adjusted_minor > CASE_AMOUNT_MAX || c->adjusted_minor < -CASE_AMOUNT_MAX;
+           c->adjusted_minor > CASE_AMOUNT_MAX || c->adjusted_minor < -CASE_AMOUNT_MAX ||
+           c->credit_minor > CASE_AMOUNT_MAX;
 }
 
 /* What is owed in all is what was charged, adjusted and not paid; no part of it is
@@ -166,9 +167,8 @@ int64_t tl_charge_reverse(struct run *r, struct work *w, enum tl_bucket bucket, 
     return owed + paid;
 }
 
-/* What is owed rises or falls without money, against an account of the owner. */
-static void change(struct run *r, struct work *w, enum tl_bucket bucket, int64_t amount,
-                   enum tl_account_no against)
+void tl_bucket_change(struct run *r, struct work *w, enum tl_bucket bucket, int64_t amount,
+                      enum tl_account_no against)
 {
     *tl_bucket_owed(&w->c, bucket) += amount;
     w->c.adjusted_minor += amount;
@@ -183,7 +183,7 @@ static void change(struct run *r, struct work *w, enum tl_bucket bucket, int64_t
 
 void tl_bucket_adjust(struct run *r, struct work *w, enum tl_bucket bucket, int64_t amount)
 {
-    change(r, w, bucket, amount, TL_ACCOUNT_ADJUSTMENT);
+    tl_bucket_change(r, w, bucket, amount, TL_ACCOUNT_ADJUSTMENT);
 }
 
 int64_t tl_balance_lower(struct run *r, struct work *w, int64_t amount)
@@ -219,8 +219,8 @@ int64_t tl_balance_forgive(struct run *r, struct work *w)
 void tl_balance_sell(struct run *r, struct work *w)
 {
     for (uint32_t i = 0; i < TL_BUCKETS; i++)
-        change(r, w, (enum tl_bucket)i, -*tl_bucket_owed(&w->c, (enum tl_bucket)i),
-               TL_ACCOUNT_SOLD);
+        tl_bucket_change(r, w, (enum tl_bucket)i, -*tl_bucket_owed(&w->c, (enum tl_bucket)i),
+                         TL_ACCOUNT_SOLD);
     TL_CHECK(tl_case_balance(&w->c) == 0);
 }
 
@@ -344,6 +344,7 @@ void tl_credit_apply(struct run *r, struct work *w, const struct why *why)
     struct tl_body_allocation body;
     struct why reason = *why;
 
+    tl_credit_use(r, w, why); /* first, so that money stays the debtor's to get back */
     if (before == 0 || tl_case_balance(&w->c) == 0)
         return;
     TL_CHECK(before > 0);

@@ -94,3 +94,40 @@ void tl_paid_last(struct run *r, struct work *w)
         w->c.paid_name = last.before_name;
     }
 }
+
+/* The chain must not lead to the name any more: a new payment of that name would close a loop. */
+static bool paid_unlink(struct run *r, struct work *w, const struct tl_hash *name,
+                        const struct tl_paid *paid)
+{
+    struct tl_hash at = w->c.paid_name;
+
+    for (uint32_t i = 0; i < PAID_LATER_MAX; i++) {
+        struct tl_state_key key = tl_key_payment(&w->c.id, &at);
+        struct tl_paid after;
+
+        if (tl_hash_eq(&at, &nameless) || tl_paid_load(r, &key, &after) != TL_OK)
+            return true;
+        if (tl_hash_eq(&after.before_name, name)) {
+            after.before_on = paid->before_on;
+            after.before_leaf = paid->before_leaf;
+            after.before_name = paid->before_name;
+            tl_run_put(r, &key, &tl_paid_record, &after);
+            return true;
+        }
+        at = after.before_name;
+    }
+    return false;
+}
+
+bool tl_paid_forget(struct run *r, struct work *w, const struct tl_hash *name,
+                    const struct tl_paid *paid)
+{
+    struct tl_state_key key = tl_key_payment(&w->c.id, name);
+
+    TL_CHECK(paid->reversed);
+    if (!paid_unlink(r, w, name, paid))
+        return false;
+    if (r->status == TL_OK)
+        tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), TL_BYTES_NONE));
+    return true;
+}

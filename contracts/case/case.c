@@ -29,6 +29,11 @@ int64_t tl_case_balance(const struct tl_case *c)
     return c->principal_minor + c->interest_minor + c->fee_minor + c->cost_minor + c->tax_minor;
 }
 
+int64_t tl_case_net(const struct tl_case *c)
+{
+    return tl_case_balance(c) - c->unapplied_minor - c->credit_minor;
+}
+
 void tl_case_history_add(struct tl_hash *history, uint64_t index, const struct tl_hash *leaf)
 {
     struct tl_hasher hasher;
@@ -54,7 +59,8 @@ static bool sums_ok(const struct tl_case *c)
 static bool amounts_ok(const struct tl_case *c)
 {
     return c->principal_minor >= 0 && c->interest_minor >= 0 && c->fee_minor >= 0 &&
-           c->cost_minor >= 0 && c->tax_minor >= 0 && c->unapplied_minor >= 0;
+           c->cost_minor >= 0 && c->tax_minor >= 0 && c->unapplied_minor >= 0 &&
+           c->credit_minor >= 0;
 }
 
 static bool terms_ok(const struct tl_case *c)

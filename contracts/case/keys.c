@@ -161,6 +161,11 @@ struct tl_state_key tl_key_traces(const struct tl_id *id)
     return make(TL_STATE_TRACES, tl_bytes(id->b, sizeof id->b));
 }
 
+struct tl_state_key tl_key_transit(const struct tl_id *id)
+{
+    return make(TL_STATE_TRANSIT, tl_bytes(id->b, sizeof id->b));
+}
+
 struct tl_state_key tl_key_statement(uint16_t currency, uint8_t receiver, uint8_t owner,
                                      enum tl_remit_mode mode, uint32_t period)
 {

@@ -25,7 +25,8 @@ WORDS(tl_fee, "flat", "percent", "tariff")
 WORDS(tl_commission_kind, "flat", "tiers", "brackets")
 WORDS(tl_account, NULL, "receivable", "cash", "unapplied", "principal", "interest", "fee", "cost",
       "tax", "adjustment", "loss", "recovery", "memo", "memo_contra", "sold", "due_from", "trust",
-      "commission_expense", "payable", "agency_due", "commission_income", "advanced")
+      "commission_expense", "payable", "agency_due", "commission_income", "advanced", "unexplained",
+      "customer_credit", "credit_in_transit")
 
 #define X(code, word, kind) word,
 WORDS(tl_feature, TL_FEATURE_TABLE(X))
@@ -33,6 +34,9 @@ WORDS(tl_feature, TL_FEATURE_TABLE(X))
 
 TL_DEFINE_RECORD(tl_segment, TL_SEGMENT_FIELDS)
 TL_DEFINE_RECORD(tl_credit, TL_CREDIT_FIELDS)
+TL_DEFINE_RECORD(tl_movement, TL_MOVEMENT_FIELDS)
+TL_DEFINE_RECORD(tl_list_row, TL_LIST_ROW_FIELDS)
+TL_DEFINE_RECORD(tl_transit, TL_TRANSIT_FIELDS)
 TL_DEFINE_RECORD(tl_statement, TL_STATEMENT_FIELDS)
 TL_DEFINE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DEFINE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)

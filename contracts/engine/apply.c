@@ -97,6 +97,7 @@ static void case_init(const struct run *r, struct work *w, const struct tl_entry
     c->promise_kept_on = c->broken_deal_on = c->broken_promise_on = TL_DATE_NONE;
     tl_facets_init(&w->facets);
     w->facets.fixes = tl_law_fixes(r->rules);
+    c->list_due_on = c->list_base_on = TL_DATE_NONE;
     c->legal_leaf = TL_LEAF_NONE;
     c->notified_leaf = c->paid_leaf = c->disputed_leaf = TL_LEAF_NONE;
     c->penalty_leaf = c->placed_leaf = c->last_leaf = TL_LEAF_NONE;
@@ -133,7 +134,66 @@ static bool open_case(struct run *r, struct work *w, const struct tl_entry *e,
     r->clock.cases++;
     r->clock_dirty = true;
     tl_charge_add(r, w, TL_BUCKET_PRINCIPAL, b->principal_minor);
+    tl_listed_begin(r, w);
     return true;
+}
+
+/* The record is new; its history, and who sees it, go on. */
+static void case_init_again(const struct run *r, struct work *w, const struct tl_entry *e,
+                            const struct tl_body_agreement *b, const struct tl_case *old)
+{
+    const struct tl_case_stood stood = w->stood;
+    const uint64_t parties_from = w->parties_from;
+    const uint32_t parties = w->parties;
+    const int32_t indexed_due = w->indexed_due;
+
+    case_init(r, w, e, b);
+    w->stood = stood;
+    w->parties_from = parties_from;
+    w->parties = parties;
+    w->indexed_due = indexed_due;
+    w->c.entries = old->entries;
+    w->c.violations = old->violations;
+    w->c.last_leaf = old->last_leaf;
+    w->c.leaves = old->leaves;
+    w->c.history = old->history;
+    w->c.refs = old->refs;
+}
+
+/* An AGREEMENT after the one that was undone.  What protects the debtor stays, as in a sale. */
+static void open_again(struct run *r, struct work *w, const struct tl_entry *e,
+                       const struct tl_body_agreement *b)
+{
+    const struct tl_state_key traces = tl_key_traces(&e->case_id);
+    const struct tl_case old = w->c;
+    const struct tl_policy *policy;
+    struct tl_facet blank;
+    struct tl_hash hash;
+
+    if (!policy_named(r, b->policy, &hash) || (policy = tl_policy_cached(r, &hash)) == NULL)
+        return;
+    case_init_again(r, w, e, b, &old);
+    w->c.policy = hash;
+    w->policy = policy;
+    tl_law_here_for(r, w->c.jurisdiction);
+    blank = w->facets.f;
+    tl_case_inherit(r, w, &old);
+    w->facets.f.incurred_on = blank.incurred_on; /* the days of the debt are stated anew */
+    w->facets.f.began_on = blank.began_on;
+    tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&traces), TL_BYTES_NONE));
+    tl_charge_add(r, w, TL_BUCKET_PRINCIPAL, b->principal_minor);
+    tl_listed_begin(r, w);
+}
+
+/* Nothing has come to the case since, no money and no dispute, that a new record would lose. */
+static bool may_open_again(const struct run *r, const struct work *w, const struct tl_entry *e,
+                           const union tl_body *b)
+{
+    const struct tl_case *c = &w->c;
+
+    return e->type == TL_ENTRY_AGREEMENT && c->undone && r->author.member == c->owner &&
+           tl_id_is_zero(&b->agreement.debt_id) && tl_case_balance(c) == 0 && tl_case_net(c) == 0 &&
+           c->paid_minor == 0 && c->disputes.count == 0 && c->reporting != TL_REPORTING_FURNISHED;
 }
 
 /* ---- dispatch ---------------------------------------------------------- */
@@ -149,14 +209,18 @@ static void apply_charge_off(struct run *r, struct work *w, const struct tl_entr
                    "charged off already, ended, or nothing is owed");
 }
 
-static void apply_cancel(struct run *r, struct work *w, const struct tl_entry *e)
+static void apply_cancel(struct run *r, struct work *w, const struct tl_entry *e,
+                         const struct tl_body_cancel *b)
 {
     struct why why = tl_why_entry(r, w->c.floor_on, "engine.cancel", "the owner's cancellation");
 
-    if (tl_case_ended(&w->c) && w->c.stage != TL_STAGE_PAID)
+    if (tl_case_ended(&w->c) && w->c.stage != TL_STAGE_PAID) {
         tl_finding(r, w, TL_DECISION_DENIED, e->type, "the debt has ended already");
-    else
-        tl_case_cancel(r, w, &why);
+        return;
+    }
+    if (b->reason == TL_CANCEL_ERROR)
+        tl_void_note(r, w);
+    tl_case_cancel(r, w, &why);
     TL_INVARIANT(tl_case_ended(&w->c));
 }
 
@@ -164,7 +228,8 @@ static bool moves_money(uint16_t type)
 {
     return type == TL_ENTRY_CHARGE || type == TL_ENTRY_ADJUSTMENT || type == TL_ENTRY_PAYMENT ||
            type == TL_ENTRY_PAYMENT_SHARE || type == TL_ENTRY_PAYMENT_REVERSAL ||
-           type == TL_ENTRY_REFUND_PAID;
+           type == TL_ENTRY_REFUND_PAID || type == TL_ENTRY_LISTED ||
+           type == TL_ENTRY_CREDIT_MOVED || type == TL_ENTRY_UNDO;
 }
 
 static bool states_terms(uint16_t type)
@@ -204,6 +269,12 @@ static void apply_money(struct run *r, struct work *w, const struct tl_entry *e,
         tl_apply_refund(r, w, e, &b->refund);
     else if (e->type == TL_ENTRY_PAYMENT_REVERSAL)
         tl_apply_reversal(r, w, e, &b->reversal);
+    else if (e->type == TL_ENTRY_LISTED)
+        tl_apply_listed(r, w, e, &b->listed);
+    else if (e->type == TL_ENTRY_CREDIT_MOVED)
+        tl_apply_credit_moved(r, w, e, &b->credit_moved);
+    else if (e->type == TL_ENTRY_UNDO)
+        tl_apply_undo(r, w, e, &b->undo);
     else
         TL_UNREACHABLE();
 }
@@ -233,7 +304,10 @@ static bool apply_single(struct run *r, struct work *w, const struct tl_entry *e
         apply_charge_off(r, w, e);
         return true;
     case TL_ENTRY_CANCEL_DEBT:
-        apply_cancel(r, w, e);
+        apply_cancel(r, w, e, &b->cancel);
+        return true;
+    case TL_ENTRY_DUE_DATE:
+        tl_apply_due_date(r, w, e, &b->reage);
         return true;
     case TL_ENTRY_CONTACT_ATTEMPT:
     case TL_ENTRY_CONTACT_INBOUND:
@@ -340,6 +414,7 @@ static void carry_out(struct run *r, struct work *w, const struct tl_entry *e,
     struct law_before before;
 
     w->on = sooner(e->value_date, today);
+    tl_listed_begin(r, w);
     if (needs_balance(e->type))
         tl_interest_book(r, w, w->on, &why);
     TL_CHECK(w->on <= today && w->policy != NULL);
@@ -393,6 +468,8 @@ static bool permitted(struct run *r, struct work *w, const struct tl_entry *e)
     TL_CHECK(info != NULL && info->about_case);
     if (e->type == TL_ENTRY_AGREEMENT && !w->fresh) {
         tl_finding(r, w, TL_DECISION_DENIED, e->type, "the case exists already");
+        if (w->c.undone) /* it may be sent again when the obstacle is gone */
+            tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref);
         return false;
     }
     if (tl_related(r, w, info->relation))
@@ -419,6 +496,8 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
     }
     w->c.entries++;
     known = !remember(r, w, e);
+    if (!known && may_open_again(r, w, e, body))
+        open_again(r, w, e, &body->agreement);
     may = !known && permitted(r, w, e);
     if (!known && !may && !tl_type_find(e->type)->act)
         (void)tl_law_admits(r, w, e, body); /* what it broke besides */

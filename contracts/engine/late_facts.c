@@ -178,14 +178,38 @@ static void lower(const struct work *w, struct tl_trace *s, int64_t amount)
     }
 }
 
+/* What lists that came before the step now change otherwise: rises, or falls. */
+static void step_relists(const struct work *w, struct tl_trace *s, bool rises)
+{
+    for (uint32_t i = 0; i < w->relisted_count; i++) {
+        const struct tl_movement *m = &w->relisted[i];
+        int64_t principal = lesser(-m->amount_minor, s->principal_minor);
+
+        if ((m->amount_minor > 0) != rises || m->on > s->on)
+            continue;
+        s->principal_minor -= principal;
+        lower(w, s, -m->amount_minor - principal);
+    }
+}
+
+static int64_t relisted_sum(const struct work *w)
+{
+    int64_t sum = 0;
+
+    for (uint32_t i = 0; i < w->relisted_count; i++)
+        sum += w->relisted[i].amount_minor;
+    return sum;
+}
+
 /* What was owed then, had the fact been known. */
 static void step_learns(const struct work *w, struct tl_trace *s, const struct fact *fact)
 {
     const struct tl_entry *e = fact->e;
     const struct tl_body_charge *charge = &fact->b->charge;
     int64_t paid = w->c.paid_minor - fact->before->paid_minor;
-    int64_t adjusted = w->c.adjusted_minor - fact->before->adjusted_minor;
+    int64_t adjusted = w->c.adjusted_minor - fact->before->adjusted_minor - relisted_sum(w);
 
+    step_relists(w, s, true);
     if (e->type == TL_ENTRY_CHARGE) {
         *owed_then(s, (enum tl_bucket)charge->bucket) += charge->amount_minor;
     } else if (e->type == TL_ENTRY_PAYMENT || e->type == TL_ENTRY_PAYMENT_SHARE) {
@@ -194,12 +218,14 @@ static void step_learns(const struct work *w, struct tl_trace *s, const struct f
     } else if (e->type == TL_ENTRY_PAYMENT_REVERSAL) {
         s->paid_minor += paid;
         s->principal_minor -= paid;
-    } else if (e->type == TL_ENTRY_ADJUSTMENT || e->type == TL_ENTRY_DISPUTE_RESOLVED) {
+    } else if (e->type == TL_ENTRY_ADJUSTMENT || e->type == TL_ENTRY_DISPUTE_RESOLVED ||
+               e->type == TL_ENTRY_CREDIT_MOVED) {
         if (adjusted > 0)
             s->principal_minor += adjusted;
         else
             lower(w, s, -adjusted);
     }
+    step_relists(w, s, false);
 }
 
 /* The case as it was, with what is known now. */
@@ -376,6 +402,9 @@ static void letters_correct(struct run *r, struct work *w, const struct fact *fa
     const struct tl_body_action body = {TL_DUE_NOTICE, tl_schedule_asked(r, w)};
     int32_t sent_on = later(w->c.sent_on, later(w->c.reminded_on, w->c.demanded_on));
 
+    if (w->relisted_count != 0 && /* it only explains a list */
+        w->c.paid_minor - before->paid_minor == w->c.adjusted_minor - before->adjusted_minor)
+        return;
     if (sent_on == TL_DATE_NONE || sent_on < fact->on ||
         (w->c.paid_minor == before->paid_minor && w->c.adjusted_minor == before->adjusted_minor) ||
         tl_policy_blocked(w->policy, &w->c, TL_CLASS_CONTACT))

@@ -54,7 +54,26 @@ void tl_apply_reage(struct run *r, struct work *w, const struct tl_entry *e,
 void tl_apply_legal(struct run *r, struct work *w, const struct tl_entry *e,
                     const union tl_body *b);
 
+/* open_items.c */
+void tl_apply_listed(struct run *r, struct work *w, const struct tl_entry *e,
+                     const struct tl_body_listed *b);
+/* Takes back the last LISTED of that day and amount; else says why it cannot. */
+const char *tl_listed_undo(struct run *r, struct work *w, int32_t on, int64_t open_minor);
+void tl_apply_due_date(struct run *r, struct work *w, const struct tl_entry *e,
+                       const struct tl_body_reage *b);
+void tl_apply_credit_moved(struct run *r, struct work *w, const struct tl_entry *e,
+                           const struct tl_body_credit_moved *b);
+
+/* undo.c */
+void tl_apply_undo(struct run *r, struct work *w, const struct tl_entry *e,
+                   const struct tl_body_undo *b);
+/* Before a debt is cancelled as an error: remembers what an UNDO restores. */
+void tl_void_note(const struct run *r, struct work *w);
+
 /* payments.c */
+/* A payment stands again whose reversal of that day was a mistake. */
+void tl_payment_restore(struct run *r, struct work *w, const struct tl_entry *e,
+                        const struct tl_body_payment *b, int32_t reversed_on);
 void tl_apply_refund(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_refund *b);
 void tl_apply_charge(struct run *r, struct work *w, const struct tl_entry *e,

@@ -42,6 +42,7 @@ void tl_apply_charge(struct run *r, struct work *w, const struct tl_entry *e,
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type,
                    "interest and fees were waived for good (12 CFR 1026.5(b)(2)(i))");
     tl_charge_add(r, w, (enum tl_bucket)b->bucket, b->amount_minor);
+    tl_listed_move(r, w, e->value_date, b->amount_minor);
     if (b->bucket == TL_BUCKET_COST)
         tl_commission_advance(r, w, b->amount_minor);
     if (w->c.due_on == TL_DATE_NONE || tl_case_balance(&w->c) == b->amount_minor)
@@ -51,21 +52,72 @@ void tl_apply_charge(struct run *r, struct work *w, const struct tl_entry *e,
     tl_case_settle(r, w, &why);
 }
 
-void tl_apply_adjustment(struct run *r, struct work *w, const struct tl_entry *e,
-                         const struct tl_body_adjustment *b)
+static bool only_lowers(const struct tl_body_adjustment *b)
 {
-    struct why why = tl_why_entry(r, w->c.floor_on, "engine.adjustment", "");
-    int64_t amount = b->amount_minor;
+    return b->reason != TL_ADJUST_ERROR && b->reason != TL_ADJUST_COURT;
+}
 
-    TL_CHECK(b->bucket < TL_BUCKETS);
-    if (-amount > *tl_bucket_owed(&w->c, (enum tl_bucket)b->bucket)) {
+/* It stands whatever is still owed.  A waiver gives up only what is. */
+static bool is_credit_note(const struct run *r, const struct work *w,
+                           const struct tl_body_adjustment *b)
+{
+    return tl_run_has(r, FIX_OPEN_ITEMS) && tl_listing_follows(&w->c) && only_lowers(b) &&
+           b->reason != TL_ADJUST_WAIVER && b->bucket == TL_BUCKET_PRINCIPAL;
+}
+
+static void credit_note(struct run *r, struct work *w, const struct tl_entry *e, int64_t amount)
+{
+    struct why why = tl_why_entry(r, w->c.floor_on, "engine.credit_note",
+                                  "what a credit exceeds the debt by is the customer's");
+    int64_t over;
+
+    tl_listed_move(r, w, e->value_date, -amount);
+    over = amount - lesser(amount, w->c.principal_minor);
+    tl_bucket_adjust(r, w, TL_BUCKET_PRINCIPAL, over - amount);
+    tl_credit_change(r, w, over, TL_ACCOUNT_ADJUSTMENT);
+    tl_adjusted_note(r, w, 0, over, &why);
+}
+
+static void adjust(struct run *r, struct work *w, const struct tl_entry *e,
+                   const struct tl_body_adjustment *b)
+{
+    const int64_t *owed = tl_bucket_owed(&w->c, (enum tl_bucket)b->bucket);
+    int64_t amount = b->amount_minor;
+    int64_t listed = 0; /* principal that a list took off, and that this entry explains */
+
+    if (amount < 0 && b->bucket == TL_BUCKET_PRINCIPAL)
+        listed = tl_listed_would(r, w, e->value_date, amount);
+    if (amount < 0)
+        tl_listed_move(r, w, e->value_date,
+                       -amount <= *owed + listed ? amount : -lesser(-amount, *owed));
+    if (-amount > *owed) {
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "more is taken off than is owed");
-        amount = -*tl_bucket_owed(&w->c, (enum tl_bucket)b->bucket);
+        amount = -*owed;
     }
     if (amount > 0 && tl_run_has(r, FIX_MONEY) && tl_case_ended(&w->c) &&
         w->c.stage != TL_STAGE_PAID)
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "the debt has ended");
     tl_bucket_adjust(r, w, (enum tl_bucket)b->bucket, amount);
+    if (amount > 0)
+        tl_listed_move(r, w, e->value_date, amount);
+}
+
+void tl_apply_adjustment(struct run *r, struct work *w, const struct tl_entry *e,
+                         const struct tl_body_adjustment *b)
+{
+    struct why why = tl_why_entry(r, w->c.floor_on, "engine.adjustment", "");
+
+    TL_CHECK(b->bucket < TL_BUCKETS);
+    if (tl_run_has(r, FIX_OPEN_ITEMS) && b->amount_minor > 0 && only_lowers(b)) {
+        tl_finding(r, w, TL_DECISION_DENIED, e->type,
+                   "a credit never raises a debt: give the amount a minus, or the reason error");
+        tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref); /* the mended entry has it */
+        return;
+    }
+    if (is_credit_note(r, w, b))
+        credit_note(r, w, e, -b->amount_minor);
+    else
+        adjust(r, w, e, b);
     tl_case_settle(r, w, &why);
 }
 
@@ -108,8 +160,9 @@ static void payment_book(struct run *r, struct work *w, struct tl_paid *paid, in
     TL_INVARIANT(tl_paid_total(paid) == amount);
 }
 
-void tl_apply_payment(struct run *r, struct work *w, const struct tl_entry *e,
-                      const struct tl_body_payment *b)
+/* `undoes_on`: the day of the reversal that this payment undoes; or none. */
+static void pay(struct run *r, struct work *w, const struct tl_entry *e,
+                const struct tl_body_payment *b, int32_t undoes_on)
 {
     struct tl_bytes name = payment_name(b->payment, e);
     struct tl_hash hash;
@@ -125,10 +178,17 @@ void tl_apply_payment(struct run *r, struct work *w, const struct tl_entry *e,
         tl_finding(r, w, TL_DECISION_DUPLICATE, e->type, "a payment of this name is recorded");
         return;
     }
+    if (undoes_on != TL_DATE_NONE)
+        tl_listed_unmove(r, w, undoes_on, b->amount_minor);
+    else if (e->type == TL_ENTRY_TAKEN_OVER) /* every list of the owner knows it already */
+        w->c.list_base_minor -= tl_run_has(r, FIX_OPEN_ITEMS) ? b->amount_minor : 0;
+    else
+        tl_listed_move(r, w, e->value_date, -b->amount_minor);
     paid = (struct tl_paid){.receiver = (uint8_t)r->author.member,
                             .after_charge_off = w->c.charged_off && !tl_before_loss(r, w),
                             .leaf = r->entry_leaf,
-                            .paid_on = w->on};
+                            .paid_on = w->on,
+                            .dated_on = e->value_date};
     due = tl_schedule_reached(r, w);
     w->c.payments++;
     w->c.receivers |= 1u << r->author.member;
@@ -139,6 +199,18 @@ void tl_apply_payment(struct run *r, struct work *w, const struct tl_entry *e,
     if (due)
         tl_debit_due(r, w, tl_case_past_due(&w->c), &why);
     tl_case_settle(r, w, &why);
+}
+
+void tl_apply_payment(struct run *r, struct work *w, const struct tl_entry *e,
+                      const struct tl_body_payment *b)
+{
+    pay(r, w, e, b, TL_DATE_NONE);
+}
+
+void tl_payment_restore(struct run *r, struct work *w, const struct tl_entry *e,
+                        const struct tl_body_payment *b, int32_t reversed_on)
+{
+    pay(r, w, e, b, reversed_on);
 }
 
 /* What is owed again after a charge-off never came back, or was lost with the rest. */
@@ -342,6 +414,10 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
     body = tl_allocation_body(back, unapplied, true);
     tl_decide(r, w, TL_DECISION_ALLOCATION, &why, &body);
     tl_commission_back(r, w, &paid, tl_paid_total(&paid), &why);
+    if (b->reason == TL_REVERSAL_ERROR) /* it explains nothing: it was never this debt's */
+        tl_listed_unmove(r, w, later(paid.paid_on, paid.dated_on), -tl_paid_total(&paid));
+    else
+        tl_listed_move(r, w, e->value_date, tl_paid_total(&paid));
     tl_charge_add(r, w, TL_BUCKET_FEE, b->fee_minor);
     tl_case_settle(r, w, &why);
     if (w->c.stage == TL_STAGE_SETTLED && tl_case_balance(&w->c) > 0)
@@ -351,6 +427,20 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
     tl_promise_bounced(r, w, &paid, &why);
 }
 
+/* The owner may also pay out credit that is not money received. */
+static int64_t refundable(const struct run *r, const struct work *w)
+{
+    return w->c.unapplied_minor + (r->author.member == w->c.owner ? w->c.credit_minor : 0);
+}
+
+static void refund_credit(struct run *r, struct work *w, int64_t amount)
+{
+    struct why why = tl_why_entry(r, w->c.floor_on, "engine.credit_refunded", "");
+
+    tl_credit_change(r, w, -amount, TL_ACCOUNT_CASH);
+    tl_adjusted_note(r, w, 0, -amount, &why);
+}
+
 void tl_apply_refund(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_refund *b)
 {
@@ -358,7 +448,7 @@ void tl_apply_refund(struct run *r, struct work *w, const struct tl_entry *e,
     uint8_t member = (uint8_t)r->author.member;
     struct tl_paid back = {.receiver = member, .earner = w->c.owner};
     struct why why = tl_why_entry(r, w->c.floor_on, "engine.refund", "");
-    int64_t amount = lesser(b->amount_minor, w->c.unapplied_minor);
+    int64_t amount;
 
     if ((w->c.receivers >> member & 1u) == 0 && member != w->c.owner &&
         (r->author.roles & TL_ROLE_PROCESSOR) == 0) {
@@ -366,12 +456,20 @@ void tl_apply_refund(struct run *r, struct work *w, const struct tl_entry *e,
                    "this member never had the debtor's money");
         return;
     }
-    if (amount < b->amount_minor)
+    tl_listed_move(r, w, e->value_date,
+                   member == w->c.owner && tl_credit_covers(r, w, e->value_date, b->amount_minor)
+                       ? b->amount_minor
+                       : lesser(b->amount_minor, refundable(r, w)));
+    if (refundable(r, w) < b->amount_minor)
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "more is paid back than was over");
+    amount = lesser(b->amount_minor, w->c.unapplied_minor);
+    refund_credit(r, w, lesser(b->amount_minor, refundable(r, w)) - amount);
     w->c.unapplied_minor -= amount;
     w->c.paid_minor -= amount;
     tl_deals_rebase(w, 0, -amount);
     tl_books_post(r, w->c.currency, unapplied, money_at(w, member), amount);
     money_moves(r, w, member, -amount);
     tl_commission_back(r, w, &back, amount, &why);
+    if (w->relisted_count != 0)
+        tl_case_settle(r, w, &why);
 }

@@ -16,7 +16,8 @@ void tl_interest_correct(struct run *r, struct work *w, const struct why *why)
     bool fixed = tl_run_has(r, FIX_MONEY);
 
     for (uint32_t round = 0; round < (fixed ? ROUNDS_MAX : ROUNDS_BEFORE); round++) {
-        bool over = fixed && w->c.unapplied_minor != 0 && tl_case_balance(&w->c) != 0;
+        bool over =
+            fixed && w->c.unapplied_minor + w->c.credit_minor != 0 && tl_case_balance(&w->c) != 0;
 
         if (tl_case_pending(&w->c, w->c.accrued_on) == 0 && !over)
             return;
@@ -96,6 +97,17 @@ static void loss_back(struct run *r, struct work *w)
     tl_books_post(r, w->c.currency, recovery, receivable, w->c.recovered_minor);
     tl_books_post(r, w->c.currency, receivable, income,
                   balance - w->c.charged_off_minor + w->c.recovered_minor);
+}
+
+void tl_case_withdraw(struct run *r, struct work *w, const struct why *why)
+{
+    if (w->c.charged_off) {
+        loss_back(r, w);
+        w->c.charged_off_on = TL_DATE_NONE;
+        w->c.charged_off_minor = w->c.recovered_minor = 0;
+    }
+    tl_case_cancel(r, w, why);
+    w->c.undone = true;
 }
 
 static bool after_loss(uint8_t stage)

@@ -47,6 +47,8 @@ void tl_interest_correct(struct run *r, struct work *w, const struct why *why);
 /* After money moved: nothing owed ends a case, something owed again takes the end back. */
 void tl_case_settle(struct run *r, struct work *w, const struct why *why);
 void tl_case_cancel(struct run *r, struct work *w, const struct why *why);
+/* The debt was recorded by mistake: it is cancelled, and was no loss. */
+void tl_case_withdraw(struct run *r, struct work *w, const struct why *why);
 bool tl_case_charge_off(struct run *r, struct work *w, const struct why *why);
 /* The loss was none: the claim is back in the books, and the case where it was. */
 void tl_charge_off_undo(struct run *r, struct work *w, enum tl_stage before, const struct why *why);

@@ -58,6 +58,10 @@ static void see_account(struct tl_books *books, struct tl_bytes value)
     } else if (account.account == TL_ACCOUNT_UNAPPLIED) {
         at->unapplied_dr = tl_u128_add(at->unapplied_dr, dr);
         at->unapplied_cr = tl_u128_add(at->unapplied_cr, cr);
+    } else if (account.account == TL_ACCOUNT_CUSTOMER_CREDIT ||
+               account.account == TL_ACCOUNT_CREDIT_IN_TRANSIT) {
+        at->held_dr = tl_u128_add(at->held_dr, dr);
+        at->held_cr = tl_u128_add(at->held_cr, cr);
     }
 }
 
@@ -83,6 +87,20 @@ static void see_case(struct tl_books *books, struct tl_bytes value)
     else
         at->owed = tl_u128_add(at->owed, owed);
     at->over = tl_u128_add(at->over, (struct tl_u128){0, (uint64_t)c.unapplied_minor});
+    at->held = tl_u128_add(at->held, (struct tl_u128){0, (uint64_t)c.credit_minor});
+}
+
+static void see_transit(struct tl_books *books, struct tl_bytes value)
+{
+    struct tl_transit transit;
+    struct tl_books_currency *at;
+
+    if (tl_record_decode(&tl_transit_record, &transit, value) != TL_OK) {
+        spoil(books, TL_ERR_CORRUPT, "a credit in transit is not in canonical form");
+        return;
+    }
+    at = currency_at(books, transit.currency);
+    at->held = tl_u128_add(at->held, (struct tl_u128){0, (uint64_t)transit.amount_minor});
 }
 
 void tl_books_see(struct tl_books *books, struct tl_bytes key, struct tl_bytes value)
@@ -93,6 +111,8 @@ void tl_books_see(struct tl_books *books, struct tl_bytes key, struct tl_bytes v
         see_account(books, value);
     else if (key.ptr[0] == TL_STATE_CASE)
         see_case(books, value);
+    else if (key.ptr[0] == TL_STATE_TRANSIT)
+        see_transit(books, value);
 }
 
 /* plus - minus == expected, without going below zero. */
@@ -111,6 +131,8 @@ static const char *currency_fault(const struct tl_books_currency *at)
         return "the memo account is not what charged-off cases owe";
     if (!net_is(at->unapplied_cr, at->unapplied_dr, at->over))
         return "unapplied money is not what the cases hold";
+    if (!net_is(at->held_cr, at->held_dr, at->held))
+        return "customers' credit is not what the cases hold";
     return NULL;
 }
 
@@ -149,5 +171,7 @@ enum tl_status tl_books_check(void *host, struct tl_overlay *state, const char *
     status = see_class(host, state, TL_STATE_CASE);
     if (status == TL_OK)
         status = see_class(host, state, TL_STATE_LEDGER);
+    if (status == TL_OK)
+        status = see_class(host, state, TL_STATE_TRANSIT);
     return status == TL_OK ? tl_books_verdict(host, why) : status;
 }

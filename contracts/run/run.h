@@ -12,6 +12,7 @@
 #include "tl/contract.h"
 #include "tl/epoch.h"
 #include "tl/law_table.h"
+#include "tl/listing.h"
 #include "tl/notes.h"
 #include "tl/scorecard.h"
 
@@ -78,6 +79,11 @@ struct work {
     uint8_t facet[2 * TL_FACETS_BYTES_MAX];       /* their lists, and facets encoded */
     uint8_t disputed[TL_CASE_DISPUTES_MAX * 64u]; /* open disputes, encoded */
     uint8_t credits[TL_CREDITS_MAX * 16u];
+    uint8_t listing[TL_MOVEMENTS_MAX * 16u + TL_LIST_ROWS_MAX * 48u];
+    uint8_t voided[TL_BUCKETS * 16u];
+    /* what the entry at hand changed in the debt from the day of each list on */
+    struct tl_movement relisted[TL_LIST_ROWS_MAX + 1u];
+    uint32_t relisted_count;
     uint8_t out[TL_CASE_BYTES_MAX];
 };
 
@@ -232,6 +238,7 @@ enum fix {
     FIX_LATE_FACTS,    /* what only the absence of a fact caused is taken back when it comes */
     FIX_MONEY,         /* late charges, losses and commission are of what is really owed */
     FIX_LAW_TABLES,    /* rows of law stand apart from policies and bind open cases */
+    FIX_OPEN_ITEMS,    /* lists of open items, the customer's credit, entries undone */
     FIXES
 };
 
@@ -336,6 +343,8 @@ void tl_work_load(struct run *r, struct work *w, const struct tl_id *id, bool *f
 /* next_due: the next day something is due on the case (tl_timers_next). */
 void tl_work_store(struct run *r, struct work *w, int32_t next_due);
 void tl_work_add_ref(struct work *w, const uint8_t ref[TL_CASE_REF_BYTES]);
+/* That member's entry of that type and reference is no repeat when it comes again. */
+void tl_work_drop_ref(struct work *w, uint32_t member, uint16_t type, struct tl_bytes ext_ref);
 /* Shows a rule that is about to act, or a gate that lets an act through, to who looks on. */
 void tl_rule_watched(const struct run *r, const struct tl_case *c, uint32_t rule, int32_t on);
 /* The facets, about to be changed. */

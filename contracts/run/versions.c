@@ -49,6 +49,7 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_CONTACT_LAW] = 14,     [FIX_DISPUTE_LAW] = 14,     [FIX_PERSON_LAW] = 14,
     [FIX_LOCAL_TIME] = 14,      [FIX_STEP_DISTANCE] = 14,   [FIX_TAKEN_OVER] = 14,
     [FIX_LATE_FACTS] = 14,      [FIX_MONEY] = 14,           [FIX_LAW_TABLES] = 14,
+    [FIX_OPEN_ITEMS] = 15,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -92,6 +93,11 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_ZONES_FOUND:
     case TL_ENTRY_TAKEN_OVER:
         return 14;
+    case TL_ENTRY_LISTED:
+    case TL_ENTRY_DUE_DATE:
+    case TL_ENTRY_CREDIT_MOVED:
+    case TL_ENTRY_UNDO:
+        return 15;
     }
     return TL_RULES_OLDEST;
 }

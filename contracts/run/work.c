@@ -170,6 +170,22 @@ void tl_work_add_ref(struct work *w, const uint8_t ref[TL_CASE_REF_BYTES])
     w->c.refs = tl_bytes(w->refs, len + TL_CASE_REF_BYTES);
 }
 
+void tl_work_drop_ref(struct work *w, uint32_t member, uint16_t type, struct tl_bytes ext_ref)
+{
+    const struct tl_bytes old = w->c.refs;
+    uint8_t ref[TL_CASE_REF_BYTES];
+    size_t len = 0;
+
+    tl_case_ref(ref, member, type, ext_ref);
+    for (size_t at = 0; at + TL_CASE_REF_BYTES <= old.len; at += TL_CASE_REF_BYTES) {
+        if (memcmp(old.ptr + at, ref, TL_CASE_REF_BYTES) == 0)
+            continue;
+        memmove(w->refs + len, old.ptr + at, TL_CASE_REF_BYTES);
+        len += TL_CASE_REF_BYTES;
+    }
+    w->c.refs = tl_bytes(w->refs, len);
+}
+
 void tl_rule_watched(const struct run *r, const struct tl_case *c, uint32_t rule, int32_t on)
 {
     const struct tl_contract_watch *watch = r->k->watch;

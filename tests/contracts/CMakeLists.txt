@@ -5,6 +5,8 @@ target_link_libraries(tl_test_rig PUBLIC tl_contracts PRIVATE tl_test_support tl
 
 tl_test(test_life SOURCES test_life.c LINK tl_test_rig LABELS contracts)
 tl_test(test_taken_over SOURCES test_taken_over.c LINK tl_test_rig LABELS contracts)
+tl_test(test_open_items SOURCES test_open_items.c LINK tl_test_rig LABELS contracts)
+tl_test(test_list_order SOURCES test_list_order.c script.c naive_law.c naive_steps.c LINK tl_test_rig LABELS contracts)
 tl_test(test_bounds SOURCES test_bounds.c LINK tl_test_rig LABELS contracts)
 tl_test(test_person SOURCES test_person.c LINK tl_test_rig LABELS contracts)
 tl_test(test_deals SOURCES test_deals.c LINK tl_test_rig tl_test_vector LABELS contracts)

@@ -37,6 +37,7 @@ struct deal {
 struct life {
     struct naive_owed now;
     int64_t has_paid[TL_BUCKETS];
+    int64_t noted;                   /* what credit notes left as the customer's credit */
     int64_t from_credit[TL_BUCKETS]; /* of that, out of money that was over */
     /* by day since SCRIPT_START */
     int64_t principal[SCRIPT_DAYS];
@@ -110,9 +111,20 @@ static void owe(struct life *life, uint32_t bucket, int32_t day, int64_t by)
         principal_changes(life, day, by);
 }
 
-/* Money that is over pays what is owed. */
+static void use_noted(struct life *life, uint32_t bucket, int32_t day)
+{
+    int64_t part = smaller(life->noted, life->now.owed[bucket]);
+
+    owe(life, bucket, day, -part);
+    life->noted -= part;
+}
+
+/* The customer's credit, and then money that is over, pay what is owed. */
 static void use_credit(struct life *life, int32_t day)
 {
+    use_noted(life, TL_BUCKET_PRINCIPAL, day);
+    for (uint32_t i = 0; i < TL_BUCKETS; i++)
+        use_noted(life, order[i], day);
     if (life->now.unapplied == 0 || total(life) == 0)
         return;
     for (uint32_t i = 0; i < TL_BUCKETS; i++) {
@@ -462,9 +474,21 @@ static void adjust(struct life *life, int32_t day, const struct tl_body_adjustme
 {
     int64_t by = b->amount_minor;
 
+    if (by > 0 && b->reason == TL_ADJUST_GOODWILL)
+        return;
     if (-by > life->now.owed[b->bucket])
         by = -life->now.owed[b->bucket];
     owe(life, b->bucket, day, by);
+    if (b->reason == TL_ADJUST_GOODWILL && b->bucket == TL_BUCKET_PRINCIPAL && !life->settled)
+        life->noted += by - b->amount_minor;
+}
+
+static void refund(struct life *life, int64_t amount)
+{
+    int64_t money = smaller(amount, life->now.unapplied);
+
+    life->now.unapplied -= money;
+    life->noted -= smaller(amount - money, life->noted);
 }
 
 /* Of these nobody has to know what is owed on their day. */
@@ -491,7 +515,7 @@ static void happen(struct life *life, int32_t day, const struct script_op *op)
     else if (op->type == TL_ENTRY_AGREEMENT_AMEND)
         set_terms(life, &op->body.terms);
     else if (op->type == TL_ENTRY_REFUND_PAID)
-        life->now.unapplied -= smaller(op->body.refund.amount_minor, life->now.unapplied);
+        refund(life, op->body.refund.amount_minor);
     else
         set_hold(life, day, op);
 }

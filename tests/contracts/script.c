@@ -92,6 +92,7 @@ static void some_money(struct script_op *op, uint64_t *seed, uint32_t number)
         op->type = TL_ENTRY_ADJUSTMENT;
         op->body.adjustment = (struct tl_body_adjustment){
             0, (uint8_t)ROLL(5), (int64_t)ROLL(4000) - 3000, TL_BYTES_NONE};
+        op->body.adjustment.reason = number % 2 == 0 ? TL_ADJUST_ERROR : TL_ADJUST_GOODWILL;
         break;
     case 3:
         some_reversal(op, seed, number);
@@ -405,6 +406,66 @@ static void some_end(struct script_op *op, uint64_t *seed)
     }
 }
 
+static int64_t op_number(const struct script_op *op)
+{
+    if (op->type == TL_ENTRY_CHARGE)
+        return op->body.charge.amount_minor;
+    if (op->type == TL_ENTRY_ADJUSTMENT)
+        return op->body.adjustment.amount_minor;
+    if (op->type == TL_ENTRY_PAYMENT)
+        return op->body.payment.amount_minor;
+    if (op->type == TL_ENTRY_REFUND_PAID)
+        return op->body.refund.amount_minor;
+    if (op->type == TL_ENTRY_RATE_CHANGE)
+        return op->body.rate.rate_bp;
+    if (op->type == TL_ENTRY_AGREEMENT_AMEND)
+        return op->body.terms.rate_bp;
+    if (op->type == TL_ENTRY_PLAN_OFFER_INTEREST)
+        return op->body.plan_interest.principal_minor;
+    if (op->type == TL_ENTRY_SETTLEMENT_OFFER_PARTS)
+        return op->body.settlement_parts.amount_minor;
+    return op->type == TL_ENTRY_LISTED ? op->body.listed.open_minor : 0;
+}
+
+/* Of an earlier entry of this case, whether it counted or not. */
+static void some_undo(struct script_op *op, uint64_t *seed, uint32_t number)
+{
+    op->type = TL_ENTRY_UNDO;
+    op->body.undo = (struct tl_body_undo){.about = TL_ENTRY_AGREEMENT, .entry_on = SCRIPT_START};
+    for (uint32_t back = 1; back <= number; back++) {
+        const struct script_op *before = op - back;
+
+        if (before->case_no != op->case_no || ROLL(3) == 0)
+            continue;
+        op->member = before->member == NORTH ? NORTH : CITY;
+        op->body.undo = (struct tl_body_undo){.about = (uint16_t)before->type,
+                                              .entry_on = before->date,
+                                              .payment = tl_bytes_str(before->name),
+                                              .bucket = (uint8_t)(ROLL(2) * ROLL(5)),
+                                              .amount_minor = op_number(before)};
+        return;
+    }
+}
+
+static void some_open_item(struct script_op *op, uint64_t *seed, uint32_t number)
+{
+    uint64_t what = ROLL(8);
+    int32_t due_on = op->date - 30 + (int32_t)ROLL(60);
+
+    if (what < 4) {
+        op->type = TL_ENTRY_LISTED;
+        op->body.listed = (struct tl_body_listed){
+            ROLL(3) == 0 ? 0 : (int64_t)ROLL((uint64_t)script_principal(op->case_no) + 2000) - 1000,
+            ROLL(3) == 0 ? due_on : TL_DATE_NONE, ROLL(3) == 0 ? op->date - 7 : TL_DATE_NONE,
+            ROLL(2) == 0};
+    } else if (what == 4) {
+        op->type = TL_ENTRY_DUE_DATE;
+        op->body.reage.due_on = due_on;
+    } else {
+        some_undo(op, seed, number);
+    }
+}
+
 static void some_law(struct script_op *op, uint64_t *seed, uint32_t number)
 {
     uint64_t what = ROLL(20);
@@ -492,7 +553,9 @@ void script_init(struct script *script, enum script_kind kind, uint64_t seed, ui
             some_obstacle(op, &state, i);
         else if (in_parts(op->case_no) && script_roll(&state, 3) != 0)
             some_parts(op, &state, i, kind);
-        else if (kind == SCRIPT_LAW)
+        else if (kind == SCRIPT_LISTS && script_roll(&state, 5) < 2)
+            some_open_item(op, &state, i);
+        else if (kind == SCRIPT_LAW || kind == SCRIPT_LISTS)
             some_law(op, &state, i);
         else if (kind == SCRIPT_MONEY)
             some_money(op, &state, i);
@@ -569,7 +632,7 @@ void script_policy(struct tl_policy *policy, enum script_kind kind)
     policy->agency_count = 2;
     policy->agency[0] = (struct tl_policy_agency){.id = "agency-a", .weight = 60, .commission = 1};
     policy->agency[1] = (struct tl_policy_agency){.id = "agency-b", .weight = 40};
-    if (kind == SCRIPT_LAW)
+    if (kind == SCRIPT_LAW || kind == SCRIPT_LISTS)
         law_rules(policy);
     if (kind == SCRIPT_STEPS)
         naive_steps_rules(policy);
@@ -670,27 +733,6 @@ void script_play(const struct script *script, struct rig *rig, bool shuffled, ui
         rig_day(rig, script->day[SCRIPT_ROUNDS]);
     while (work_left(rig));
     rig->per_block = per_block;
-}
-
-static int64_t op_number(const struct script_op *op)
-{
-    if (op->type == TL_ENTRY_CHARGE)
-        return op->body.charge.amount_minor;
-    if (op->type == TL_ENTRY_ADJUSTMENT)
-        return op->body.adjustment.amount_minor;
-    if (op->type == TL_ENTRY_PAYMENT)
-        return op->body.payment.amount_minor;
-    if (op->type == TL_ENTRY_REFUND_PAID)
-        return op->body.refund.amount_minor;
-    if (op->type == TL_ENTRY_RATE_CHANGE)
-        return op->body.rate.rate_bp;
-    if (op->type == TL_ENTRY_AGREEMENT_AMEND)
-        return op->body.terms.rate_bp;
-    if (op->type == TL_ENTRY_PLAN_OFFER_INTEREST)
-        return op->body.plan_interest.principal_minor;
-    if (op->type == TL_ENTRY_SETTLEMENT_OFFER_PARTS)
-        return op->body.settlement_parts.amount_minor;
-    return 0;
 }
 
 void script_tell(const struct script *script, uint32_t case_no)

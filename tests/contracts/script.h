@@ -13,6 +13,7 @@ enum { SCRIPT_START = 10000, SCRIPT_ROUNDS = 8, SCRIPT_DAYS = 400, SCRIPT_PARTS_
 
 enum script_kind {
     SCRIPT_LAW,      /* everything a case can meet */
+    SCRIPT_LISTS,    /* the same, with lists of open items, new due dates and undone entries */
     SCRIPT_MONEY,    /* charges, payments, interest and what changes it */
     SCRIPT_UNDOABLE, /* payments, and what does not look at them */
     SCRIPT_STEPS     /* what makes a case late on its way: the policy of naive_steps.h */

@@ -581,7 +581,8 @@ static void who_paid_in_time_kept_the_deal(void **state)
 /* Nobody collects what is added once a debt has ended: it is said, as for a charge. */
 static void nothing_is_added_to_a_settled_debt_silently(void **state)
 {
-    const struct tl_body_adjustment more = {.bucket = TL_BUCKET_PRINCIPAL, .amount_minor = 100};
+    const struct tl_body_adjustment more = {
+        .reason = TL_ADJUST_ERROR, .bucket = TL_BUCKET_PRINCIPAL, .amount_minor = 100};
     struct rig rig;
 
     (void)state;

@@ -31,8 +31,8 @@ static void random_money(struct rig *rig, uint64_t *seed, uint32_t no, int32_t d
     char name[32];
     struct tl_body_charge charge = {(uint8_t)roll(seed, 5), (int64_t)roll(seed, 5000), date + 30,
                                     TL_AUTHORITY_CONTRACT, tl_bytes_str("art. 7")};
-    struct tl_body_adjustment off = {0, (uint8_t)roll(seed, 5), (int64_t)roll(seed, 4000) - 3000,
-                                     TL_BYTES_NONE};
+    struct tl_body_adjustment off = {TL_ADJUST_ERROR, (uint8_t)roll(seed, 5),
+                                     (int64_t)roll(seed, 4000) - 3000, TL_BYTES_NONE};
     struct tl_body_reversal back = {TL_BYTES_NONE, TL_REVERSAL_BOUNCED, (int64_t)roll(seed, 2),
                                     TL_BYTES_NONE};
 

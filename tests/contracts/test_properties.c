@@ -96,7 +96,8 @@ static struct tl_hash digest(struct rig *rig, uint32_t cases)
         hash = digest_case(rig, no);
         tl_hasher_put(&hasher, tl_bytes(hash.b, sizeof hash.b));
     }
-    for (uint8_t account = TL_ACCOUNT_RECEIVABLE; account <= TL_ACCOUNT_ADVANCED; account++) {
+    for (uint8_t account = TL_ACCOUNT_RECEIVABLE; account <= TL_ACCOUNT_CREDIT_IN_TRANSIT;
+         account++) {
         for (uint32_t member = 0; member < RIG_MEMBERS; member++)
             tl_hasher_u64(&hasher, (uint64_t)rig_account(rig, account, member));
     }
@@ -160,12 +161,12 @@ static void see_block(void *host)
 
 /* Debits equal credits after every single entry, and nothing is decided that a
  * hold forbids, an end ends, or that leaves a case in two hands. */
-static void lawful(uint64_t seed)
+static void lawful_of(enum script_kind kind, uint64_t seed)
 {
     struct watcher watcher = {.law = naive_law_new()};
     struct script script;
 
-    script_init(&script, SCRIPT_LAW, seed, BATCH, BATCH * OPS_PER_CASE);
+    script_init(&script, kind, seed, BATCH, BATCH * OPS_PER_CASE);
     rig_open(&watcher.rig, 0, 1);
     watcher.rig.watch = (struct rig_watch){see_entry, see_decision, see_block, &watcher};
     script_play(&script, &watcher.rig, false, 0);
@@ -174,6 +175,12 @@ static void lawful(uint64_t seed)
     rig_close(&watcher.rig);
     script_fini(&script);
     naive_law_free(watcher.law);
+}
+
+static void lawful(uint64_t seed)
+{
+    lawful_of(SCRIPT_LAW, seed);
+    lawful_of(SCRIPT_LISTS, seed);
 }
 
 static void even_and_lawful_at_every_step(void **state)
@@ -209,18 +216,24 @@ static void the_same_entries_give_the_same_bits(void **state)
     for_all(repeatable);
 }
 
-static void commuting(uint64_t seed)
+static void commuting_of(enum script_kind kind, uint64_t seed)
 {
     struct script script;
     struct tl_hash log;
     struct tl_hash a;
     struct tl_hash b;
 
-    script_init(&script, SCRIPT_LAW, seed, BATCH, BATCH * OPS_PER_CASE);
+    script_init(&script, kind, seed, BATCH, BATCH * OPS_PER_CASE);
     a = play(&script, 0, 500, false, &log);
     b = play(&script, 0, 500, true, &log);
     assert_memory_equal(&a, &b, sizeof a);
     script_fini(&script);
+}
+
+static void commuting(uint64_t seed)
+{
+    commuting_of(SCRIPT_LAW, seed);
+    commuting_of(SCRIPT_LISTS, seed);
 }
 
 static void the_order_of_unrelated_cases_does_not_matter(void **state)

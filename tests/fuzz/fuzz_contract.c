@@ -225,7 +225,8 @@ static const struct tl_type_info *type_of(struct feed *feed)
         TL_ENTRY_HOLD_RELEASE,     TL_ENTRY_PLACEMENT_OFFER,  TL_ENTRY_PLACEMENT_ACCEPT,
         TL_ENTRY_PLACEMENT_RECALL, TL_ENTRY_SETTLEMENT_OFFER, TL_ENTRY_SETTLEMENT_ACCEPT,
         TL_ENTRY_PLAN_OFFER,       TL_ENTRY_PLAN_ACCEPT,      TL_ENTRY_PROMISE_TO_PAY,
-        TL_ENTRY_CHARGE_OFF,       TL_ENTRY_SCHEDULE,         TL_ENTRY_RECORD};
+        TL_ENTRY_CHARGE_OFF,       TL_ENTRY_SCHEDULE,         TL_ENTRY_RECORD,
+        TL_ENTRY_LISTED,           TL_ENTRY_DUE_DATE,         TL_ENTRY_UNDO};
 
     if (take(feed, 2) == 0)
         return tl_type_at(take(feed, 200));

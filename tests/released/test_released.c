@@ -276,10 +276,18 @@ static bool is_newer(uint16_t type)
     static const struct {
         uint16_t type;
         uint32_t since;
-    } added[] = {{TL_ENTRY_LAW_PUBLISH, 14},     {TL_ENTRY_LAW_PROPOSE, 14},
-                 {TL_ENTRY_LAW_APPROVE, 14},     {TL_DECISION_LAW_ADOPTED, 14},
-                 {TL_ENTRY_PREFERENCES_END, 14}, {TL_ENTRY_ZONES_FOUND, 14},
-                 {TL_ENTRY_TAKEN_OVER, 14}};
+    } added[] = {{TL_ENTRY_LAW_PUBLISH, 14},
+                 {TL_ENTRY_LAW_PROPOSE, 14},
+                 {TL_ENTRY_LAW_APPROVE, 14},
+                 {TL_DECISION_LAW_ADOPTED, 14},
+                 {TL_ENTRY_PREFERENCES_END, 14},
+                 {TL_ENTRY_ZONES_FOUND, 14},
+                 {TL_ENTRY_TAKEN_OVER, 14},
+                 {TL_ENTRY_LISTED, 15},
+                 {TL_ENTRY_DUE_DATE, 15},
+                 {TL_ENTRY_CREDIT_MOVED, 15},
+                 {TL_ENTRY_UNDO, 15},
+                 {TL_DECISION_BALANCE_ADJUSTED, 15}};
 
     for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
         if (added[i].type == type)

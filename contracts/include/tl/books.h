@@ -44,7 +44,12 @@ enum tl_account_no {
     TL_ACCOUNT_PAYABLE = 18,    /* liability of the owner: commission, costs */
     TL_ACCOUNT_AGENCY_DUE = 19, /* asset of the agency: the same */
     TL_ACCOUNT_COMMISSION_INCOME = 20,
-    TL_ACCOUNT_ADVANCED = 21 /* costs an agency got back */
+    TL_ACCOUNT_ADVANCED = 21, /* costs an agency got back */
+    /* lists of open items and the customer's credit */
+    TL_ACCOUNT_UNEXPLAINED = 22,     /* what lists changed and no entry explains */
+    TL_ACCOUNT_CUSTOMER_CREDIT = 23, /* liability: credit that is not money received */
+    TL_ACCOUNT_CREDIT_IN_TRANSIT =
+        24 /* liability: one case gave it, the other has yet to take it */
 };
 extern const struct tl_names tl_account_names;
 
@@ -54,7 +59,7 @@ struct tl_u128 {
 };
 #define TL_ACCOUNT_FIELDS(FIELD, T)                                                                \
     FIELD(T, U16, currency, 999, NULL)                                                             \
-    FIELD(T, ENUM, account, TL_ACCOUNT_ADVANCED, &tl_account_names)                                \
+    FIELD(T, ENUM, account, TL_ACCOUNT_CREDIT_IN_TRANSIT, &tl_account_names)                       \
     FIELD(T, U8, member, TL_MEMBERS_MAX - 1u, NULL)                                                \
     FIELD(T, U64, debit_hi, UINT64_MAX, NULL)                                                      \
     FIELD(T, U64, debit_lo, UINT64_MAX, NULL)                                                      \
@@ -73,11 +78,12 @@ int tl_u128_cmp(struct tl_u128 a, struct tl_u128 b);
 #define TL_AUDIT_CURRENCIES_MAX 64u
 struct tl_books_currency {
     uint16_t currency;
-    struct tl_u128 debit, credit;                /* all accounts */
-    struct tl_u128 receivable_dr, receivable_cr; /* RECEIVABLE */
-    struct tl_u128 memo_dr, memo_cr;             /* MEMO */
-    struct tl_u128 unapplied_dr, unapplied_cr;   /* UNAPPLIED */
-    struct tl_u128 owed, owed_charged_off, over; /* from the cases */
+    struct tl_u128 debit, credit;                      /* all accounts */
+    struct tl_u128 receivable_dr, receivable_cr;       /* RECEIVABLE */
+    struct tl_u128 memo_dr, memo_cr;                   /* MEMO */
+    struct tl_u128 unapplied_dr, unapplied_cr;         /* UNAPPLIED */
+    struct tl_u128 held_dr, held_cr;                   /* CUSTOMER_CREDIT and CREDIT_IN_TRANSIT */
+    struct tl_u128 owed, owed_charged_off, over, held; /* from the cases */
 };
 struct tl_books {
     struct tl_books_currency at[TL_AUDIT_CURRENCIES_MAX];

@@ -20,7 +20,7 @@
 
 #define TL_CASE_DISPUTES_MAX 16u
 #define TL_CASE_REF_BYTES    8u
-#define TL_CASE_BYTES_MAX    (TL_CASE_ENTRIES_MAX * TL_CASE_REF_BYTES + 12288u)
+#define TL_CASE_BYTES_MAX    (TL_CASE_ENTRIES_MAX * TL_CASE_REF_BYTES + 14336u)
 #define TL_RULES_MAX         64u
 /* A timer is looked at so often since its anchor date was last moved. */
 #define TL_RULE_REVIEWS_MAX 1000u
@@ -100,6 +100,23 @@ extern const struct tl_names tl_open_regime_names;
 #define TL_CREDIT_FIELDS(FIELD, T)                                                                 \
     FIELD(T, I32, from_on, 0, NULL)                                                                \
     FIELD(T, I64, principal_minor, 0, NULL)
+
+/* An entry changed the net balance by so much on that day: the owner's lists will show it. */
+#define TL_MOVEMENTS_MAX 10u
+#define TL_MOVEMENT_FIELDS(FIELD, T)                                                               \
+    FIELD(T, I32, on, 0, NULL)                                                                     \
+    FIELD(T, I64, amount_minor, 0, NULL)
+
+/* A LISTED entry (tl/listing.h). */
+#define TL_LIST_ROWS_MAX 8u
+#define TL_LIST_ROW_FIELDS(FIELD, T)                                                               \
+    FIELD(T, I32, on, 0, NULL)                                                                     \
+    FIELD(T, I64, open_minor, 0, NULL)                                                             \
+    FIELD(T, I32, complete_on, 0, NULL)                                                            \
+    FIELD(T, BOOL, with_credits, 0, NULL)                                                          \
+    FIELD(T, I64, own_minor, 0, NULL)         /* the ledger's own changes since the row before */  \
+    FIELD(T, I64, unexplained_minor, 0, NULL) /* as it is posted */                                \
+    FIELD(T, I32, due_before_on, 0, NULL)     /* the due date it replaced; or none */
 
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
@@ -305,7 +322,20 @@ extern const struct tl_names tl_open_regime_names;
     /* the last deal, if it was broken, and promise: until when money would have kept them */      \
     FIELD(T, ENUM, broken_deal, TL_DEAL_PLAN, &tl_deal_names, 14, 0)                               \
     FIELD(T, I32, broken_deal_on, 0, NULL, 14, TL_DATE_NONE)                                       \
-    FIELD(T, I32, broken_promise_on, 0, NULL, 14, TL_DATE_NONE)
+    FIELD(T, I32, broken_promise_on, 0, NULL, 14, TL_DATE_NONE)                                    \
+    /* the customer's credit that is not money received; what lists changed without explanation */ \
+    FIELD(T, I64, credit_minor, 0, NULL, 15, 0)                                                    \
+    FIELD(T, I64, unexplained_minor, 0, NULL, 15, 0)                                               \
+    /* lists of open items: read them with tl/listing.h */                                         \
+    FIELD(T, BOOL, list_begun, 0, NULL, 15)                                                        \
+    FIELD(T, I32, list_due_on, 0, NULL, 15, TL_DATE_NONE)                                          \
+    FIELD(T, I32, list_base_on, 0, NULL, 15, TL_DATE_NONE)                                         \
+    FIELD(T, I64, list_base_minor, 0, NULL, 15, 0)                                                 \
+    FIELD(T, I64, list_own_minor, 0, NULL, 15, 0)                                                  \
+    FIELD(T, LIST, movements, TL_MOVEMENTS_MAX, &tl_movement_record, 15)                           \
+    FIELD(T, LIST, list_rows, TL_LIST_ROWS_MAX, &tl_list_row_record, 15)                           \
+    FIELD(T, LIST, voided, TL_BUCKETS, &tl_body_fee_record, 15) /* what a void took off */         \
+    FIELD(T, BOOL, undone, 0, NULL, 15) /* its AGREEMENT: another may follow */
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -323,6 +353,8 @@ extern const struct tl_names tl_open_regime_names;
 TL_DECLARE_RECORD(tl_case_stood, TL_CASE_STOOD_FIELDS)
 TL_DECLARE_RECORD(tl_segment, TL_SEGMENT_FIELDS)
 TL_DECLARE_RECORD(tl_credit, TL_CREDIT_FIELDS)
+TL_DECLARE_RECORD(tl_movement, TL_MOVEMENT_FIELDS)
+TL_DECLARE_RECORD(tl_list_row, TL_LIST_ROW_FIELDS)
 TL_DECLARE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DECLARE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
 TL_DECLARE_RECORD(tl_case, TL_CASE_FIELDS)
@@ -336,6 +368,9 @@ TL_MUST_USE enum tl_status tl_case_load(struct tl_case *c, struct tl_overlay *st
 /* tl_case_balance is what the books say is owed; interest since accrued_on is not
  * in it. */
 int64_t tl_case_balance(const struct tl_case *c);
+/* tl_case_net is the balance less the customer's credit, unapplied money included: below zero
+ * when the owner owes the customer. */
+int64_t tl_case_net(const struct tl_case *c);
 /* tl_case_history_add moves a case's history on by one of its leaves; before the
  * first it is all zero:
  *
@@ -504,6 +539,7 @@ TL_MUST_USE bool tl_case_feature(const struct tl_case *c, enum tl_feature featur
 
 /* Authenticated keys begin with a letter, derivable ones at 0x80. */
 enum tl_state_prefix {
+    TL_STATE_TRANSIT = 'T',      /* case id -> tl_transit, while credit waits for it */
     TL_STATE_AUTHOR = 'a',       /* author key -> last sequence u64be */
     TL_STATE_DAY = 'b',          /* member u8 -> tl_member_day */
     TL_STATE_CASE = 'c',         /* case id -> tl_case */
@@ -563,6 +599,7 @@ struct tl_state_key tl_key_payment(const struct tl_id *id, const struct tl_hash 
 struct tl_state_key tl_key_schedule(const struct tl_id *id);
 struct tl_state_key tl_key_deal(const struct tl_id *id);
 struct tl_state_key tl_key_traces(const struct tl_id *id);
+struct tl_state_key tl_key_transit(const struct tl_id *id);
 /* period is yyyymm. */
 struct tl_state_key tl_key_statement(uint16_t currency, uint8_t receiver, uint8_t owner,
                                      enum tl_remit_mode mode, uint32_t period);
@@ -633,7 +670,9 @@ TL_DECLARE_RECORD(tl_clock, TL_CLOCK_FIELDS)
     FIELD(T, I64, commission_minor, 0, NULL)                                                       \
     FIELD(T, I32, before_on, 0, NULL) /* the last payment before it: day, leaf, name */            \
     FIELD(T, U64, before_leaf, UINT64_MAX, NULL)                                                   \
-    FIELD(T, HASH, before_name, 0, NULL)
+    FIELD(T, HASH, before_name, 0, NULL)                                                           \
+    FIELD(T, I32, dated_on, 0, NULL, 15, TL_DATE_NONE) /* by its entry: the ledger's day may lag   \
+                                                        */
 TL_DECLARE_RECORD(tl_paid, TL_PAID_FIELDS)
 
 /* What was owed when a rule charged, escalated, offered or wrote off, or when only money kept it
@@ -658,6 +697,12 @@ TL_DECLARE_RECORD(tl_paid, TL_PAID_FIELDS)
 #define TL_TRACES_FIELDS(FIELD, T) FIELD(T, LIST, traces, TL_TRACES_MAX, &tl_trace_record)
 TL_DECLARE_RECORD(tl_trace, TL_TRACE_FIELDS)
 TL_DECLARE_RECORD(tl_traces, TL_TRACES_FIELDS)
+
+/* Credit that other cases gave and this one has not taken yet. */
+#define TL_TRANSIT_FIELDS(FIELD, T)                                                                \
+    FIELD(T, U16, currency, 999, NULL)                                                             \
+    FIELD(T, I64, amount_minor, 0, NULL)
+TL_DECLARE_RECORD(tl_transit, TL_TRANSIT_FIELDS)
 
 /* A month between whoever received money and the debts' owner. */
 #define TL_STATEMENT_FIELDS(FIELD, T)                                                              \

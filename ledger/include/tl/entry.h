@@ -134,12 +134,34 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, I32, due_on, 0, NULL)                                                                 \
     FIELD(T, ENUM, authority, TL_AUTHORITY_COURT, &tl_authority_names)                             \
     FIELD(T, STR, clause, 64, NULL)
-/* amount_minor < 0 is in the debtor's favour. */
+/* amount_minor < 0 is in the debtor's favour.  Since rules 15 only an error or a court raises
+ * a debt. */
 #define TL_BODY_ADJUSTMENT_FIELDS(FIELD, T)                                                        \
     FIELD(T, ENUM, reason, TL_ADJUST_COURT, &tl_adjust_reason_names)                               \
     FIELD(T, ENUM, bucket, TL_BUCKET_TAX, &tl_bucket_names)                                        \
     FIELD(T, I64, amount_minor, 0, NULL)                                                           \
     FIELD(T, STR, note, 64, NULL)
+/* What the owner's list of open items says of this one at the end of the entry's day (ADR 44).
+ * open_minor: 0 when it is gone from the list, below zero for a credit. */
+#define TL_BODY_LISTED_FIELDS(FIELD, T)                                                            \
+    FIELD(T, I64, open_minor, 0, NULL)                                                             \
+    FIELD(T, I32, due_on, 0, NULL)        /* none: the list does not say */                        \
+    FIELD(T, I32, complete_on, 0, NULL)   /* it shows all money up to that day; or none */         \
+    FIELD(T, BOOL, with_credits, 0, NULL) /* overpayments are rows of the list */
+/* The customer's credit goes from one case to another: the same entry on both, giver first. */
+#define TL_BODY_CREDIT_MOVED_FIELDS(FIELD, T)                                                      \
+    FIELD(T, ID, from_case, 0, NULL)                                                               \
+    FIELD(T, ID, to_case, 0, NULL)                                                                 \
+    FIELD(T, I64, amount_minor, 0, NULL)
+/* The author's entry of type `about` with that reference and day was a mistake, and may be
+ * sent again.  The other fields repeat its body, where it has them (ADR 44). */
+#define TL_BODY_UNDO_FIELDS(FIELD, T)                                                              \
+    FIELD(T, U16, about, UINT16_MAX, NULL)                                                         \
+    FIELD(T, STR, entry_ref, TL_EXT_REF_MAX, NULL)                                                 \
+    FIELD(T, I32, entry_on, 0, NULL)                                                               \
+    FIELD(T, STR, payment, TL_EXT_REF_MAX, NULL)                                                   \
+    FIELD(T, ENUM, bucket, TL_BUCKET_TAX, &tl_bucket_names)                                        \
+    FIELD(T, I64, amount_minor, 0, NULL)
 #define TL_BODY_NOTICE_FIELDS(FIELD, T)                                                            \
     FIELD(T, ENUM, kind, TL_NOTICE_TRANSFER, &tl_notice_kind_names)                                \
     FIELD(T, STR, channel, 16, NULL)                                                               \
@@ -361,6 +383,9 @@ TL_DECLARE_RECORD(tl_body_agreement, TL_BODY_AGREEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_taken_over, TL_BODY_TAKEN_OVER_FIELDS)
 TL_DECLARE_RECORD(tl_body_charge, TL_BODY_CHARGE_FIELDS)
 TL_DECLARE_RECORD(tl_body_adjustment, TL_BODY_ADJUSTMENT_FIELDS)
+TL_DECLARE_RECORD(tl_body_listed, TL_BODY_LISTED_FIELDS)
+TL_DECLARE_RECORD(tl_body_credit_moved, TL_BODY_CREDIT_MOVED_FIELDS)
+TL_DECLARE_RECORD(tl_body_undo, TL_BODY_UNDO_FIELDS)
 TL_DECLARE_RECORD(tl_body_notice, TL_BODY_NOTICE_FIELDS)
 TL_DECLARE_RECORD(tl_body_payment, TL_BODY_PAYMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_reversal, TL_BODY_REVERSAL_FIELDS)
@@ -424,6 +449,12 @@ TL_DECLARE_RECORD(tl_decision, TL_DECISION_FIELDS)
     FIELD(T, I64, tax_minor, 0, NULL)                                                              \
     FIELD(T, I64, unapplied_minor, 0, NULL)                                                        \
     FIELD(T, BOOL, reversed, 0, NULL)
+/* No money moved: by how much the debt and the customer's credit rose, counted from from_on.
+ * The decision's rule gives the cause. */
+#define TL_BODY_ADJUSTED_FIELDS(FIELD, T)                                                          \
+    FIELD(T, I32, from_on, 0, NULL)                                                                \
+    FIELD(T, I64, owed_minor, 0, NULL)                                                             \
+    FIELD(T, I64, credit_minor, 0, NULL)
 #define TL_BODY_ACTION_FIELDS(FIELD, T)                                                            \
     FIELD(T, ENUM, kind, TL_DUE_DEBIT, &tl_action_kind_names)                                      \
     FIELD(T, I64, balance_minor, 0, NULL)
@@ -560,6 +591,7 @@ TL_DECLARE_RECORD(tl_body_restatement, TL_BODY_RESTATEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_stage, TL_BODY_STAGE_FIELDS)
 TL_DECLARE_RECORD(tl_body_fee, TL_BODY_FEE_FIELDS)
 TL_DECLARE_RECORD(tl_body_allocation, TL_BODY_ALLOCATION_FIELDS)
+TL_DECLARE_RECORD(tl_body_adjusted, TL_BODY_ADJUSTED_FIELDS)
 TL_DECLARE_RECORD(tl_body_action, TL_BODY_ACTION_FIELDS)
 TL_DECLARE_RECORD(tl_body_placement, TL_BODY_PLACEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_eligible, TL_BODY_ELIGIBLE_FIELDS)
@@ -591,11 +623,14 @@ enum tl_type {
     TL_ENTRY_SCHEDULE = 2040,
     TL_ENTRY_ADJUSTMENT = 2070,
     TL_ENTRY_RATE_CHANGE = 2080,
+    TL_ENTRY_LISTED = 2090,
+    TL_ENTRY_DUE_DATE = 2091,
     TL_ENTRY_PAYMENT = 3010,
     TL_ENTRY_POSTDATED = 3011,
     TL_ENTRY_PAYMENT_SHARE = 3012,
     TL_ENTRY_PAYMENT_REVERSAL = 3030,
     TL_ENTRY_REFUND_PAID = 3041,
+    TL_ENTRY_CREDIT_MOVED = 3042,
     TL_ENTRY_AUTOPAY_AUTHORISE = 3050,
     TL_ENTRY_AUTOPAY_REVOKE = 3051,
     TL_ENTRY_NOTICE = 4010,
@@ -698,6 +733,7 @@ enum tl_type {
     TL_ENTRY_DAY_CLOSE = 14010,
     TL_ENTRY_AUDIT_ACCESS = 14060,
     TL_ENTRY_RECORD = 15010,
+    TL_ENTRY_UNDO = 15020,
     TL_ENTRY_VAULT_PUT = 16010,
     TL_ENTRY_ERASURE_REQUEST = 16020,
     TL_ENTRY_ERASURE_ATTESTED = 16022,
@@ -711,6 +747,7 @@ enum tl_type {
     TL_DECISION_SCORED = 1046,
     TL_DECISION_INTEREST_ACCRUED = 2050,
     TL_DECISION_FEE_ASSESSED = 2060,
+    TL_DECISION_BALANCE_ADJUSTED = 2071,
     TL_DECISION_ALLOCATION = 3020,
     TL_DECISION_REFUND_DUE = 3040,
     TL_DECISION_PERMIT_RESULT = 4021,
@@ -790,6 +827,10 @@ union tl_body {
     struct tl_body_taken_over taken_over;
     struct tl_body_charge charge;
     struct tl_body_adjustment adjustment;
+    struct tl_body_listed listed;
+    struct tl_body_credit_moved credit_moved;
+    struct tl_body_undo undo;
+    struct tl_body_adjusted adjusted;
     struct tl_body_notice notice;
     struct tl_body_payment payment;
     struct tl_body_reversal reversal;
