@@ -467,7 +467,10 @@ static bool permitted(struct run *r, struct work *w, const struct tl_entry *e)
 
     TL_CHECK(info != NULL && info->about_case);
     if (e->type == TL_ENTRY_AGREEMENT && !w->fresh) {
-        tl_finding(r, w, TL_DECISION_DENIED, e->type, "the case exists already");
+        tl_finding(r, w, TL_DECISION_DENIED, e->type,
+                   w->c.undone ? "the undone case is another owner's or holds money or a dispute, "
+                                 "or the policy is not published"
+                               : "the case exists already");
         if (w->c.undone) /* it may be sent again when the obstacle is gone */
             tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref);
         return false;

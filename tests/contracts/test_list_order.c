@@ -283,12 +283,73 @@ static void a_long_history_fits(void **state)
     for_each(many_weeks);
 }
 
+/* Makes an entry of a script a new AGREEMENT, or one half of a credit that moves. */
+static void mix_in(struct script *script, uint32_t at, uint64_t *seed)
+{
+    struct script_op *op = &script->op[at];
+    const struct script_op *before = op - 1;
+
+    op->member = CITY;
+    if (before->type == TL_ENTRY_CREDIT_MOVED) {
+        op->type = before->type;
+        op->body = before->body;
+        op->case_no = (before->case_no + 1) % script->cases;
+    } else if (before->type == TL_ENTRY_UNDO) {
+        op->type = TL_ENTRY_AGREEMENT;
+        op->case_no = before->case_no;
+        op->body.agreement = (struct tl_body_agreement){.jurisdiction = tl_bytes_str("IT"),
+                                                        .currency = 978,
+                                                        .policy = tl_bytes_str("fines"),
+                                                        .opened_on = START,
+                                                        .due_on = op->date,
+                                                        .principal_minor = ROLL(5000)};
+    } else {
+        op->type = TL_ENTRY_CREDIT_MOVED;
+        op->body.credit_moved = (struct tl_body_credit_moved){
+            rig_id(op->case_no), rig_id((op->case_no + 1) % script->cases), ROLL(500)};
+    }
+}
+
+/* Among everything else a case can meet, with the entries that reach beyond one record. */
+static void the_books_hold(void **state)
+{
+    uint32_t again = 0;
+    uint32_t moved = 0;
+
+    (void)state;
+    for (uint64_t seed = 1; seed * PER_LEDGER <= histories; seed++) {
+        uint64_t dice = seed * UINT64_C(0x9e3779b97f4a7c15) | 1;
+        struct script script;
+        struct rig rig;
+
+        script_init(&script, SCRIPT_LISTS, seed, PER_LEDGER, 20 * PER_LEDGER);
+        for (uint32_t i = 1; i < script.ops; i++) {
+            if (script_roll(&dice, script.op[i - 1].type == TL_ENTRY_UNDO ||
+                                           script.op[i - 1].type == TL_ENTRY_CREDIT_MOVED
+                                       ? 2
+                                       : 10) == 0)
+                mix_in(&script, i, &dice);
+        }
+        rig_open(&rig, 0, 50);
+        script_play(&script, &rig, false, 0);
+        rig_books(&rig);
+        for (uint32_t no = 0; no < PER_LEDGER; no++)
+            again += rig_case(&rig, no).came_on > START + 1;
+        for (uint32_t i = 0; i < rig.decisions; i++)
+            moved += strcmp(rig.decision[i].rule, "engine.credit_moved") == 0;
+        rig_close(&rig);
+        script_fini(&script);
+    }
+    assert_true(again > 0 && moved > 0);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_order_of_entry_changes_nothing),
         cmocka_unit_test(lagging_lists_never_move_a_right_balance),
         cmocka_unit_test(in_the_end_only_what_nobody_told_is_unexplained),
+        cmocka_unit_test(the_books_hold),
         cmocka_unit_test(a_long_history_fits),
     };
 
