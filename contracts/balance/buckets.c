@@ -344,7 +344,6 @@ void tl_credit_apply(struct run *r, struct work *w, const struct why *why)
     struct tl_body_allocation body;
     struct why reason = *why;
 
-    tl_credit_use(r, w, why); /* first, so that money stays the debtor's to get back */
     if (before == 0 || tl_case_balance(&w->c) == 0)
         return;
     TL_CHECK(before > 0);

@@ -26,15 +26,22 @@ void tl_interest_correct(struct run *r, struct work *w, const struct why *why)
     }
 }
 
+/* Credit first, so that money that is over stays the debtor's to get back. */
+static void credit_spend(struct run *r, struct work *w, const struct why *why)
+{
+    tl_credit_use(r, w, why);
+    tl_credit_apply(r, w, why);
+}
+
 /* Nothing owed ends a case; something owed again takes the end back. */
 void tl_case_settle(struct run *r, struct work *w, const struct why *why)
 {
     struct why reason = *why;
     bool owes;
 
-    tl_credit_apply(r, w, why);
+    credit_spend(r, w, why);
     tl_deals_settle(r, w, why);
-    tl_credit_apply(r, w, why); /* a settlement undone: what was forgiven is owed again */
+    credit_spend(r, w, why); /* a settlement undone: what was forgiven is owed again */
     TL_INVARIANT(w->c.unapplied_minor == 0 || tl_case_balance(&w->c) == 0);
     owes = tl_case_balance(&w->c) > 0;
     if (!owes && (!tl_case_ended(&w->c) || w->c.stage == TL_STAGE_UNCOLLECTIBLE)) {
