@@ -8,7 +8,7 @@ tl_room(tl_contracts PURE
             case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/vault_state.c case/words.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
-            policy/scorecard.c policy/steps.c
+            policy/next_step.c policy/scorecard.c policy/steps.c policy/waiting.c
             # may this be done, and what is due
             law/case_rules.c law/contact_rules.c law/notice_rules.c law/delinquency.c law/furnish.c law/hours.c law/judge.c
             law/persons.c law/phone.c law/terms.c law/workdays.c law/figures.c law/zones.c
@@ -30,7 +30,7 @@ tl_room(tl_contracts PURE
             members/law_tables.c members/motions.c members/policies.c members/remittances.c
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
-            engine/permit.c engine/timers.c
+            engine/permit.c engine/policy_move.c engine/tasks.c engine/timers.c
             # evidence for outsiders
             proof/books_audit.c proof/case_receipt.c proof/inclusion.c
             # bureau files
@@ -40,7 +40,7 @@ tl_room(tl_contracts PURE
             include/tl/listing.h include/tl/interest.h include/tl/allocation.h include/tl/arrangement.h
             include/tl/commission.h include/tl/reg_f.h include/tl/fcra.h
             include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
-            include/tl/zones.def include/tl/zones.h
+            include/tl/next_step.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
     LINK tl_ledger)
 # Its own files name each other's headers by folder: "run/run.h".

@@ -11,6 +11,7 @@ static const struct {
     const char *type;
     const char *title;
 } titles[] = {
+    {"POLICY_MOVE", "The case moves to a newer version of its policy"},
     {"SCORED", "The case is scored"},
     {"AGREEMENT", "The debt is recorded"},
     {"JOINT_DEBTOR", "Another person owes the debt too"},

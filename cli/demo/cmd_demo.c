@@ -497,8 +497,8 @@ static enum tl_status portfolio(const struct tl_call *call, struct plan *plan)
 
     if (!examples_path(plan->data, &call->args, "portfolio.csv.gz") ||
         !examples_path(plan->map, &call->args, "maps/portfolio.yaml") ||
-        !examples_path(plan->policy[0], &call->args, "policies/us-consumer.yaml") ||
-        !examples_path(plan->policy[1], &call->args, "policies/us-commercial.yaml"))
+        !examples_path(plan->policy[0], &call->args, "portfolio/policies/us-consumer.yaml") ||
+        !examples_path(plan->policy[1], &call->args, "portfolio/policies/us-commercial.yaml"))
         return TL_ERR_LIMIT;
     return one(call, plan, "portfolio", policies);
 }

@@ -1355,6 +1355,7 @@ static const struct body {
 } bodies[] = {
     {"policy_adopted", "- name:t version from_height approvals"},
     {"law_adopted", "- tables from_on:d unreviewed:b approvals"},
+    {"policy_move", "-"},
     {"scheduled", "epoch from_height - approvals"},
     {"scored", "- score band expected_minor shadow:b"},
     {"named", "member:m kind epoch view"},
@@ -1475,6 +1476,7 @@ static const struct type {
 } types[] = {
     {1033, "policy_adopted", "POLICY_ADOPTED"},
     {1037, "law_adopted", "LAW_ADOPTED"},
+    {1038, "policy_move", "The case moves to a newer version of its policy"},
     {1042, "scheduled", "EPOCH_SCHEDULED"},
     {1046, "scored", "The case is scored"},
     {1051, "named", "MEMBER_NAMED"},

@@ -229,6 +229,7 @@ static const struct {
     I32(SCRA_CHECKED_ON, scra_checked_on),
     I32(SUE_UNTIL_ON, sue_until_on),
     I32(ACTIVITY_ON, floor_on),
+    I32(PROMISE_BROKEN_ON, broken_promise_on),
     I64(CHARGED_OFF_AMOUNT, charged_off_minor),
 };
 
@@ -317,6 +318,9 @@ static bool derived_strategy(const struct tl_case *c, enum tl_feature feature, i
         *value = (int64_t)today - (c->paid_on != TL_DATE_NONE ? c->paid_on : c->opened_on);
     else if (feature == TL_FEATURE_PAID_PERMILLE)
         *value = paid_permille(c);
+    else if (feature == TL_FEATURE_WORKED_ON)
+        *value = later(later(later(c->worked_on, c->stage_on), c->due_on),
+                       later(c->reminded_on, c->demanded_on));
     else
         return false;
     return true;

@@ -1,5 +1,6 @@
 /* The words of cases, policies and books, and their records. */
 #include "tl/books.h"
+#include "tl/next_step.h"
 #include "tl/policy.h"
 
 #define WORDS(name, ...)                                                                           \
@@ -21,6 +22,11 @@ WORDS(tl_op, "<", "<=", "=", "!=", ">=", ">")
 WORDS(tl_action, "set_stage", "assess_fee", "action_due", "offer_placement", "recall_placement",
       "furnish_eligible", "charge_off", "alert", "permit_suit", "permit_settlement", "permit_plan",
       "permit_erasure", "score", "announce_recall")
+WORDS(tl_next, "none", "task", "placement", "recall_notice", "recall", "charge_off")
+WORDS(tl_next_owner, "member", "person", "contract")
+WORDS(tl_wait_reason, "none", "ended", "dispute", "hold", "promise", "plan", "settlement", "task",
+      "deadline", "agency_answer", "with_agency", "suit", "blocked", "below_minimum", "no_due_date",
+      "installment", "no_rule")
 WORDS(tl_fee, "flat", "percent", "tariff")
 WORDS(tl_commission_kind, "flat", "tiers", "brackets")
 WORDS(tl_account, NULL, "receivable", "cash", "unapplied", "principal", "interest", "fee", "cost",

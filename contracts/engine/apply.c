@@ -38,21 +38,6 @@ static void floor_raise(const struct run *r, struct work *w, int32_t value_date)
 
 /* ---- a new case -------------------------------------------------------- */
 
-static bool policy_named(struct run *r, struct tl_bytes name, struct tl_hash *hash)
-{
-    struct tl_state_key key = tl_key_policy_name(name);
-    struct tl_bytes value;
-    enum tl_status status = tl_overlay_get(r->state, tl_state_key_bytes(&key), &value);
-
-    if (status == TL_OK && value.len == sizeof hash->b) {
-        memcpy(hash->b, value.ptr, sizeof hash->b);
-        return true;
-    }
-    if (status != TL_ERR_NOT_FOUND)
-        tl_run_fail(r, status == TL_OK ? TL_ERR_CORRUPT : status);
-    return false;
-}
-
 static void case_init(const struct run *r, struct work *w, const struct tl_entry *e,
                       const struct tl_body_agreement *b)
 {
@@ -95,6 +80,7 @@ static void case_init(const struct run *r, struct work *w, const struct tl_entry
     c->scored_on = TL_DATE_NONE;
     c->outward_on = c->rest_until_on = c->paid_up_on = TL_DATE_NONE;
     c->promise_kept_on = c->broken_deal_on = c->broken_promise_on = TL_DATE_NONE;
+    tl_task_init(c);
     tl_facets_init(&w->facets);
     w->facets.fixes = tl_law_fixes(r->rules);
     c->list_due_on = c->list_base_on = TL_DATE_NONE;
@@ -115,7 +101,7 @@ static bool open_case(struct run *r, struct work *w, const struct tl_entry *e,
     struct tl_hash policy;
     const char *fault;
 
-    if (!policy_named(r, b->policy, &policy)) {
+    if (!tl_policy_named(r, b->policy, &policy)) {
         tl_finding(r, NULL, TL_DECISION_DENIED, e->type, "no policy of that name is published");
         return false;
     }
@@ -170,7 +156,7 @@ static void open_again(struct run *r, struct work *w, const struct tl_entry *e,
     struct tl_facet blank;
     struct tl_hash hash;
 
-    if (!policy_named(r, b->policy, &hash) || (policy = tl_policy_cached(r, &hash)) == NULL)
+    if (!tl_policy_named(r, b->policy, &hash) || (policy = tl_policy_cached(r, &hash)) == NULL)
         return;
     case_init_again(r, w, e, b, &old);
     w->c.policy = hash;
@@ -319,6 +305,9 @@ static bool apply_single(struct run *r, struct work *w, const struct tl_entry *e
     case TL_ENTRY_SCHEDULE:
         tl_apply_schedule(r, w, e, &b->schedule);
         return true;
+    case TL_ENTRY_POLICY_MOVE:
+        tl_apply_policy_move(r, w, e, &b->policy_move);
+        return true;
     case TL_ENTRY_RECORD:
         w->c.records++;
         return true;
@@ -411,6 +400,7 @@ static void carry_out(struct run *r, struct work *w, const struct tl_entry *e,
     int32_t today = r->clock.closed_on + 1;
     int64_t over = w->c.unapplied_minor;
     struct late late = tl_late_begin(w);
+    uint32_t denials = w->c.denials;
     struct law_before before;
 
     w->on = sooner(e->value_date, today);
@@ -422,6 +412,8 @@ static void carry_out(struct run *r, struct work *w, const struct tl_entry *e,
     debtor_known(r, w, e, b);
     if (tl_law_admits(r, w, e, b))
         dispatch(r, w, e, b);
+    if (w->c.denials == denials)
+        tl_task_entry(r, w, e, b);
     tl_late_heal(r, w, e, b, &late);
     tl_law_after(r, w, e, b, &before);
     tl_interest_follow(w);
@@ -517,6 +509,9 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
         TL_INVARIANT(tl_work_ok(w));
         if (!tl_type_find(e->type)->act)
             tl_backdate_note(r, w, e, &before);
+        if (w->policy->waiting && w->c.came_on > r->clock.closed_on)
+            tl_case_join(w->policy, &w->c);
+        tl_task_keep(r, w);
         tl_timers_on_fact(r, w);
     }
     tl_timers_run(r, w);

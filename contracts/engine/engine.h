@@ -17,6 +17,20 @@ bool tl_related(const struct run *r, const struct work *w, enum tl_relation rela
 void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
                     const union tl_body *body);
 
+/* policy_move.c */
+void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *e,
+                          const struct tl_body_policy_move *b);
+
+/* tasks.c */
+/* An entry took effect: it may complete the task, or say that a letter came back. */
+void tl_task_entry(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b);
+/* Asks a person to decide before the policy goes on. */
+void tl_task_review(struct run *r, struct work *w, const struct why *cause);
+/* No demand has reached the debtor: its deadline is void, and it is due again. */
+void tl_task_demand_again(struct work *w, int32_t today);
+/* After any change: drops a task that no longer applies, asks again for one that must be. */
+void tl_task_keep(struct run *r, struct work *w);
+
 /* restatement.c */
 void tl_values_take(const struct run *r, const struct work *w, struct values *values);
 void tl_backdate_note(struct run *r, struct work *w, const struct tl_entry *e,
@@ -48,6 +62,8 @@ void tl_late_heal(struct run *r, struct work *w, const struct tl_entry *e, const
 struct tl_trace tl_trace_begin(const struct run *r, const struct work *w, uint32_t index,
                                int32_t on);
 void tl_trace_keep(struct run *r, struct work *w, struct tl_trace *step, bool done);
+/* The case moves to another version: `place` has each rule's new index, or UINT8_MAX. */
+void tl_traces_move(struct run *r, const struct work *w, const uint8_t place[TL_RULES_MAX]);
 
 /* held.c */
 /* No longer than that many days pass between two tries. */

@@ -31,6 +31,7 @@ static bool still_due(const struct work *w, const struct tl_held_back *held)
     return held->why != TL_HELD_BY_HOLD &&
            (rule->from_stages & tl_stage_bit((enum tl_stage)w->c.stage)) != 0 &&
            !tl_rule_spent(rule, &w->use[held->rule]) &&
+           tl_wait_ends(w->policy, rule, &w->c) != TL_DATE_NONE &&
            !tl_policy_blocked(w->policy, &w->c, (enum tl_class)rule->action_class) &&
            (held->anchor == TL_DATE_NONE ||
             (tl_case_feature(&w->c, (enum tl_feature)rule->anchor, 0, &anchor) &&

@@ -78,6 +78,23 @@ static void steps_store(struct run *r, const struct work *w, const struct steps 
         tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), tl_buf_bytes(&out)));
 }
 
+void tl_traces_move(struct run *r, const struct work *w, const uint8_t place[TL_RULES_MAX])
+{
+    struct steps steps;
+    uint32_t count;
+
+    steps_load(r, w, &steps);
+    count = steps.count;
+    steps.count = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        steps.at[i].rule = place[steps.at[i].rule];
+        if (steps.at[i].rule < TL_RULES_MAX)
+            steps.at[steps.count++] = steps.at[i];
+    }
+    if (count != 0)
+        steps_store(r, w, &steps);
+}
+
 struct tl_trace tl_trace_begin(const struct run *r, const struct work *w, uint32_t index,
                                int32_t on)
 {

@@ -99,6 +99,15 @@ static bool act_eligible(struct run *r, struct work *w, struct why *why)
     return true;
 }
 
+/* One that the law dates waits for nobody, but somebody hears of it. */
+static bool act_charge_off(struct run *r, struct work *w, struct why *why)
+{
+    if (w->policy->waiting && !tl_case_was_listed(&w->c) && !w->c.charged_off &&
+        !tl_case_ended(&w->c) && tl_case_balance(&w->c) > 0)
+        tl_task_review(r, w, why);
+    return tl_case_charge_off(r, w, why);
+}
+
 static bool act_alert(struct run *r, struct work *w, struct why *why)
 {
     struct tl_body_finding body = {0, tl_bytes_str(why->citation)};
@@ -124,7 +133,7 @@ static bool act(struct run *r, struct work *w, const struct tl_rule *rule, struc
     case TL_ACTION_FURNISH_ELIGIBLE:
         return act_eligible(r, w, why);
     case TL_ACTION_CHARGE_OFF:
-        return tl_case_charge_off(r, w, why);
+        return act_charge_off(r, w, why);
     case TL_ACTION_ALERT:
         return act_alert(r, w, why);
     case TL_ACTION_SCORE:
@@ -161,7 +170,8 @@ static void rule_fire(struct run *r, struct work *w, uint32_t index, struct why 
     TL_CHECK(index < w->policy->rule_count && why->date != TL_DATE_NONE);
     why->rule = rule->id;
     why->citation = rule->citation;
-    if (!tl_rule_guard_holds(rule, &w->c, why->date))
+    if (!tl_rule_guard_holds(rule, &w->c, why->date) ||
+        tl_step_is_passed(w->policy, rule, &w->c, w->use, why->date))
         return;
     tl_rule_watched(r, &w->c, index, why->date);
     tl_notes_timer(r, w, why->date);
@@ -196,43 +206,16 @@ static void rule_try(struct run *r, struct work *w, uint32_t index, struct why *
     tl_trace_keep(r, w, &step, w->use[index].fires != fires);
 }
 
-/* The rule due first; false: none up to `until`.  Steps stay in their order: while one
- * waits for a day of its own, those after it do, and what has its own time does not. */
+/* The rule due first; false: none up to `until`. */
 static bool first_due(const struct work *w, int32_t until, uint32_t *index, int32_t *due)
 {
-    struct {
-        uint32_t index;
-        int32_t due;
-    } first[2] = {{0, TL_DATE_NONE}, {0, TL_DATE_NONE}}; /* of the others, of the steps */
-    uint32_t at;
-
-    for (uint32_t i = 0; i < w->policy->rule_count; i++) {
-        int32_t date = tl_step_due(w->policy, i, &w->c, w->use);
-
-        at = tl_rule_is_step(&w->policy->rule[i]);
-        if (date == TL_DATE_NONE || (first[at].due != TL_DATE_NONE && date >= first[at].due))
-            continue;
-        first[at].index = i;
-        first[at].due = date;
-    }
-    if (first[1].due != TL_DATE_NONE)
-        first[1].due = tl_step_free_day(&w->policy->rule[first[1].index], &w->c, first[1].due);
-    at = first[0].due == TL_DATE_NONE ||
-         (first[1].due != TL_DATE_NONE &&
-          (first[1].due < first[0].due ||
-           (first[1].due == first[0].due && first[1].index < first[0].index)));
-    *index = first[at].index;
-    *due = first[at].due;
+    *due = tl_step_first(w->policy, &w->c, w->use, index);
     return *due != TL_DATE_NONE && *due <= until;
 }
 
-/* The day a rule acts on that is due, or that a fact calls for: what was held back until now
- * happens now, not on the day it was due. */
 static int32_t acts_on(const struct work *w, const struct tl_rule *rule, int32_t due)
 {
-    int32_t date = later(due, w->c.floor_on);
-
-    return tl_rule_is_step(rule) ? later(date, w->from_on) : date;
+    return tl_step_day(w->policy, rule, &w->c, due, w->from_on);
 }
 
 static void rule_review(struct run *r, struct work *w, uint32_t index, int32_t due)
@@ -240,20 +223,19 @@ static void rule_review(struct run *r, struct work *w, uint32_t index, int32_t d
     const struct tl_rule *rule = &w->policy->rule[index];
     struct tl_rule_use *use = &w->use[index];
     struct why why = {.date = acts_on(w, rule, due)};
-    int64_t anchor = TL_DATE_NONE;
-    bool known = tl_case_feature(&w->c, (enum tl_feature)rule->anchor, 0, &anchor);
 
-    TL_CHECK((known || use->waits) && due <= r->clock.closed_on);
-    if (!use->waits) {
-        if (use->anchor != anchor)
-            *use = (struct tl_rule_use){use->rule, 0, use->fires, 0, use->fired_on, 0, false};
-        use->anchor = (int32_t)anchor;
-        count_up(&use->reviews);
-    }
-    use->waits = false;
+    TL_CHECK(due <= r->clock.closed_on);
     r->reviews++;
     tl_why_add(&why, anchor_leaf(&w->c, (enum tl_feature)rule->anchor));
     tl_why_add(&why, r->clock.leaf);
+    if (w->policy->waiting &&
+        tl_rule_is_step(rule)) /* those after it waited, whether it acts or not */
+        steps_from(r, w, why.date);
+    if (tl_step_needs_review(w->policy, rule, &w->c, why.date)) {
+        tl_task_review(r, w, &why); /* the rule stays due, and waits for it */
+        return;
+    }
+    tl_rule_reviewed(rule, &w->c, use);
     rule_try(r, w, index, &why);
     if (tl_run_has(r, FIX_STEP_DISTANCE) && use->fires == 0)
         use->fired_on = why.date; /* judged: a payment it counted on may come back */
@@ -287,7 +269,7 @@ static bool held_tried(struct run *r, struct work *w, int32_t before)
     tl_why_add(&why, anchor_leaf(&w->c, (enum tl_feature)rule->anchor));
     tl_why_add(&why, r->clock.leaf);
     r->reviews++;
-    waits = tl_step_must_wait(rule, &w->c, why.date);
+    waits = tl_step_must_wait(w->policy, rule, &w->c, why.date);
     tl_held_tried(w, index, due, waits);
     if (waits)
         return true; /* that day has its step; tomorrow again */
@@ -307,9 +289,11 @@ void tl_timers_run(struct run *r, struct work *w)
         uint32_t index = 0;
         int32_t due = TL_DATE_NONE;
         int32_t deal = tl_deals_due(&w->c);
-        bool found = first_due(w, closed_on, &index, &due);
         int32_t term = tl_terms_due(w);
+        bool found;
 
+        tl_task_keep(r, w);
+        found = first_due(w, closed_on, &index, &due);
         r->unreviewed[0] = r->unreviewed[1] = 0; /* what comes next rests on its own rows */
         if (held_tried(r, w, sooner(sooner(found ? due : TL_DATE_NONE, deal), term)))
             continue;
@@ -356,8 +340,9 @@ void tl_timers_on_fact(struct run *r, struct work *w)
             tl_policy_blocked(w->policy, &w->c, (enum tl_class)rule->action_class))
             continue;
         why.date = acts_on(w, rule, why.date);
-        w->use[i].waits =
-            tl_step_must_wait(rule, &w->c, why.date) && tl_rule_guard_holds(rule, &w->c, why.date);
+        w->use[i].waits = (tl_step_must_wait(w->policy, rule, &w->c, why.date) &&
+                           tl_rule_guard_holds(rule, &w->c, why.date)) ||
+                          tl_step_needs_review(w->policy, rule, &w->c, why.date);
         if (!w->use[i].waits)
             rule_try(r, w, i, &why);
     }

@@ -54,27 +54,69 @@ static void put_feature(struct tl_buf *out, enum tl_feature feature, const struc
     put(out, ")");
 }
 
-static void put_side(struct tl_buf *out, const uint8_t *terms, uint32_t count,
+static void put_share(struct tl_buf *out, uint32_t bp)
+{
+    if (bp == 0)
+        return;
+    put_int(out, bp / 100u);
+    if (bp % 100u != 0) {
+        put(out, ".");
+        put_int(out, bp / 10u % 10u);
+    }
+    if (bp % 10u != 0)
+        put_int(out, bp % 10u);
+    put(out, "% of ");
+}
+
+/* With a case, each feature is followed by its value. */
+static void put_side(struct tl_buf *out, const struct tl_clause *clause, bool right,
                      const struct tl_case *c, int32_t today)
 {
-    for (uint32_t i = 0; i < count; i++) {
+    const uint8_t *terms = right ? clause->right : clause->left;
+
+    for (uint32_t i = 0; i < (right ? clause->right_count : clause->left_count); i++) {
         if (i > 0)
             put(out, " + ");
-        put_feature(out, (enum tl_feature)terms[i], c, today);
+        put_share(out, clause->share_bp[right][i]);
+        if (c != NULL)
+            put_feature(out, (enum tl_feature)terms[i], c, today);
+        else
+            put(out, tl_name_of(&tl_feature_names, terms[i]));
     }
+}
+
+static void put_terms(struct tl_buf *out, const struct tl_clause *clause, const struct tl_case *c,
+                      int32_t today)
+{
+    put_side(out, clause, false, c, today);
+    if (clause->left_count == 0)
+        put(out, "0");
+    put(out, " ");
+    put(out, tl_name_of(&tl_op_names, clause->op));
+    put(out, " ");
+    put_side(out, clause, true, c, today);
+}
+
+void tl_clause_text(struct tl_buf *out, const struct tl_clause *clause)
+{
+    put_terms(out, clause, NULL, 0);
+    if (clause->right_count == 0 && clause->left_count > 0 &&
+        tl_feature_kind((enum tl_feature)clause->left[0]) == TL_FEATURE_IS_DATE &&
+        clause->constant >= TL_DATE_MIN && clause->constant <= TL_DATE_MAX) {
+        put_date(out, clause->constant);
+        return;
+    }
+    if (clause->right_count != 0 && clause->constant > 0)
+        put(out, " + ");
+    if (clause->right_count == 0 || clause->constant != 0)
+        put_int(out, clause->constant);
 }
 
 static void put_clause(struct tl_buf *out, const struct tl_clause *clause, const struct tl_case *c,
                        int32_t today)
 {
     put(out, tl_clause_holds(clause, c, today) ? "  yes  " : "  no   ");
-    put_side(out, clause->left, clause->left_count, c, today);
-    if (clause->left_count == 0)
-        put(out, "0");
-    put(out, " ");
-    put(out, tl_name_of(&tl_op_names, clause->op));
-    put(out, " ");
-    put_side(out, clause->right, clause->right_count, c, today);
+    put_terms(out, clause, c, today);
     if (clause->right_count != 0 && clause->constant != 0)
         put(out, " + ");
     if (clause->right_count == 0 || clause->constant != 0)
@@ -177,6 +219,25 @@ static void put_holds(struct tl_buf *out, const struct tl_policy *policy,
     }
 }
 
+static void put_wait(struct tl_buf *out, const struct tl_policy *policy, const struct tl_rule *rule,
+                     const struct tl_case *c)
+{
+    if (tl_wait_ends(policy, rule, c) != TL_DATE_NONE)
+        return;
+    if (c->promise_on != TL_DATE_NONE) {
+        put(out, "  no   waits for the payment promised for ");
+        put_date(out, c->promise_on);
+    } else if (!c->task_open) {
+        put(out, "  no   waits for the end of a hold");
+    } else {
+        put(out, "  no   waits for the ");
+        put(out, tl_name_of(&tl_action_kind_names, c->task));
+        put(out, " that is due since ");
+        put_date(out, c->task_on);
+    }
+    put(out, "\n");
+}
+
 void tl_explain(struct tl_buf *out, const struct tl_policy *policy, uint32_t rule,
                 const struct tl_case *c, int32_t today)
 {
@@ -199,6 +260,7 @@ void tl_explain(struct tl_buf *out, const struct tl_policy *policy, uint32_t rul
         put_clause(out, &r->guard[i], c, today);
     put_holds(out, policy, r, c);
     put_held(out, rule, c);
+    put_wait(out, policy, r, c);
     put(out, "  fired ");
     put_int(out, use.fires);
     put(out, r->times == 0 ? " times" : tl_rule_spent(r, &use) ? " times, spent" : " times");

@@ -97,20 +97,25 @@ static bool wrong(struct tl_policy_fault *fault, const char *subject, const char
     return false;
 }
 
+/* A share is of an amount or a count; all of it is written as no share. */
+static bool side_ok(const uint8_t *terms, uint32_t count, const uint16_t share_bp[TL_TERMS_MAX])
+{
+    for (uint32_t i = 0; i < TL_TERMS_MAX; i++) {
+        if (i < count && terms[i] >= TL_FEATURE_COUNT)
+            return false;
+        if (share_bp[i] != 0 &&
+            (i >= count || share_bp[i] == 10000u || share_bp[i] > TL_SHARE_BP_MAX ||
+             tl_feature_kind((enum tl_feature)terms[i]) == TL_FEATURE_IS_DATE))
+            return false;
+    }
+    return count <= TL_TERMS_MAX;
+}
+
 static bool clause_ok(const struct tl_clause *clause)
 {
-    if (clause->left_count > TL_TERMS_MAX || clause->right_count > TL_TERMS_MAX ||
-        clause->op > TL_OP_GT)
-        return false;
-    for (uint32_t i = 0; i < clause->left_count; i++) {
-        if (clause->left[i] >= TL_FEATURE_COUNT)
-            return false;
-    }
-    for (uint32_t i = 0; i < clause->right_count; i++) {
-        if (clause->right[i] >= TL_FEATURE_COUNT)
-            return false;
-    }
-    return true;
+    return clause->op <= TL_OP_GT &&
+           side_ok(clause->left, clause->left_count, clause->share_bp[0]) &&
+           side_ok(clause->right, clause->right_count, clause->share_bp[1]);
 }
 
 static bool anchor_ok(const struct tl_rule *rule)
@@ -204,6 +209,9 @@ static bool what_ok(const struct tl_policy *policy, const struct tl_rule *rule,
         return wrong(fault, "kind", "no such action due");
     if (rule->action == TL_ACTION_OFFER_PLACEMENT && policy->agency_count == 0)
         return wrong(fault, "agencies", "nobody to offer to");
+    if (rule->never_waits && !policy->waiting)
+        return wrong(fault, "wait",
+                     "no rule waits in a policy without \"waiting\"; remove the key");
     return true;
 }
 
@@ -375,6 +383,13 @@ static bool law_ok(const struct tl_policy *policy)
     return true;
 }
 
+static bool waiting_ok(const struct tl_policy *policy)
+{
+    if (!policy->waiting)
+        return policy->demand_days == 0 && policy->call_days == 0;
+    return policy->demand_days >= 1 && policy->demand_days <= 365 && policy->call_days <= 365;
+}
+
 static bool head_ok(const struct tl_policy *policy, struct tl_policy_fault *fault)
 {
     if (!text_ok(policy->name, sizeof policy->name))
@@ -383,6 +398,8 @@ static bool head_ok(const struct tl_policy *policy, struct tl_policy_fault *faul
         return wrong(fault, "title", "a policy needs a title");
     if (policy->version == 0)
         return wrong(fault, "version", "versions count from 1");
+    if (!waiting_ok(policy))
+        return wrong(fault, "waiting", "demand_days must be 1 to 365, call_days 0 to 365");
     if (!allocation_ok(policy))
         return wrong(fault, "allocation", "every bucket must be named once");
     if (!holds_ok(policy))

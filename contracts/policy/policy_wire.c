@@ -74,6 +74,18 @@
     FIELD(T, U16, since_year, 9999, NULL)
 /* A byte behind the buckets says that instalments are paid one by one. */
 #define BY_INSTALMENT 1u
+/* A term of a clause that counts in part; `term` counts the right side from TL_TERMS_MAX. */
+#define SHARE_FIELDS(FIELD, T)                                                                     \
+    FIELD(T, U8, rule, TL_RULES_MAX - 1u, NULL)                                                    \
+    FIELD(T, U8, clause, TL_CLAUSES_MAX - 1u, NULL)                                                \
+    FIELD(T, U8, term, 2u * TL_TERMS_MAX - 1u, NULL)                                               \
+    FIELD(T, U16, share_bp, TL_SHARE_BP_MAX, NULL)
+#define CLAUSE_TERMS (2u * TL_TERMS_MAX)
+#define RULE_TERMS   (TL_CLAUSES_MAX * CLAUSE_TERMS)
+/* The fields of rules 15 are written if and only if the policy uses one, so each policy has one
+ * encoding, and older policies keep their bytes.  `waiting` tells a reader that they are absent. */
+#define NOT_EXTENDED     2
+#define EXTENSION_FIELDS 5u
 #define POLICY_FIELDS(FIELD, T)                                                                    \
     FIELD(T, U16, format, 1, NULL)                                                                 \
     FIELD(T, STR, name, TL_POLICY_NAME_MAX, NULL)                                                  \
@@ -88,7 +100,12 @@
     FIELD(T, U32, scra_cap_bp, TL_CAP_NONE, NULL)                                                  \
     FIELD(T, LIST, commissions, TL_COMMISSIONS_MAX, &tl_wire_commission_record)                    \
     FIELD(T, LIST, law, TL_LAW_ROWS_MAX, &tl_wire_law_record)                                      \
-    FIELD(T, LIST, holidays, TL_HOLIDAYS_MAX, &tl_wire_holiday_record)
+    FIELD(T, LIST, holidays, TL_HOLIDAYS_MAX, &tl_wire_holiday_record)                             \
+    FIELD(T, U8, waiting, 1, NULL, 15, NOT_EXTENDED)                                               \
+    FIELD(T, U16, demand_days, UINT16_MAX, NULL, 15, 0)                                            \
+    FIELD(T, U16, call_days, UINT16_MAX, NULL, 15, 0)                                              \
+    FIELD(T, U64, never_wait, UINT64_MAX, NULL, 15, 0) /* bit per rule */                          \
+    FIELD(T, LIST, shares, TL_RULES_MAX *RULE_TERMS, &tl_wire_share_record, 15)
 
 TL_DECLARE_RECORD(tl_wire_clause, CLAUSE_FIELDS)
 TL_DECLARE_RECORD(tl_wire_rule, RULE_FIELDS)
@@ -101,6 +118,7 @@ TL_DECLARE_RECORD(tl_wire_mask, MASK_FIELDS)
 TL_DECLARE_RECORD(tl_wire_number, NUMBER_FIELDS)
 TL_DECLARE_RECORD(tl_wire_law, LAW_FIELDS)
 TL_DECLARE_RECORD(tl_wire_holiday, HOLIDAY_FIELDS)
+TL_DECLARE_RECORD(tl_wire_share, SHARE_FIELDS)
 TL_DECLARE_RECORD(tl_wire_policy, POLICY_FIELDS)
 TL_DEFINE_RECORD(tl_wire_clause, CLAUSE_FIELDS)
 TL_DEFINE_RECORD(tl_wire_rule, RULE_FIELDS)
@@ -113,6 +131,7 @@ TL_DEFINE_RECORD(tl_wire_mask, MASK_FIELDS)
 TL_DEFINE_RECORD(tl_wire_number, NUMBER_FIELDS)
 TL_DEFINE_RECORD(tl_wire_law, LAW_FIELDS)
 TL_DEFINE_RECORD(tl_wire_holiday, HOLIDAY_FIELDS)
+TL_DEFINE_RECORD(tl_wire_share, SHARE_FIELDS)
 TL_DEFINE_RECORD(tl_wire_policy, POLICY_FIELDS)
 
 /* ---- writing ----------------------------------------------------------- */
@@ -250,9 +269,51 @@ static void put_allocation(const struct tl_policy *policy, struct tl_buf *out)
     tl_write_bin(out, tl_bytes(order, TL_BUCKETS + (policy->by_instalment ? 1u : 0u)));
 }
 
+/* Counts the shares in order, and writes them if there is a buffer. */
+static uint32_t put_shares(const struct tl_policy *policy, struct tl_buf *out)
+{
+    uint32_t count = 0;
+
+    for (uint8_t i = 0; i < policy->rule_count; i++) {
+        for (uint32_t at = 0; at < policy->rule[i].guard_count * CLAUSE_TERMS; at++) {
+            struct tl_wire_share share = {i, (uint8_t)(at / CLAUSE_TERMS),
+                                          (uint8_t)(at % CLAUSE_TERMS), 0};
+
+            share.share_bp = policy->rule[i]
+                                 .guard[share.clause]
+                                 .share_bp[share.term / TL_TERMS_MAX][share.term % TL_TERMS_MAX];
+            count += share.share_bp != 0;
+            if (share.share_bp != 0 && out != NULL)
+                tl_record_write(&tl_wire_share_record, &share, out);
+        }
+    }
+    return count;
+}
+
+bool tl_policy_is_extended(const struct tl_policy *policy)
+{
+    return policy->waiting || put_shares(policy, NULL) != 0;
+}
+
+static void put_extension(const struct tl_policy *policy, struct tl_buf *out)
+{
+    uint64_t never_wait = 0;
+
+    for (uint32_t i = 0; i < policy->rule_count; i++)
+        never_wait |= (uint64_t)policy->rule[i].never_waits << i;
+    tl_write_uint(out, policy->waiting);
+    tl_write_uint(out, policy->demand_days);
+    tl_write_uint(out, policy->call_days);
+    tl_write_uint(out, never_wait);
+    tl_write_array(out, put_shares(policy, NULL));
+    (void)put_shares(policy, out);
+}
+
 bool tl_policy_encode(const struct tl_policy *policy, struct tl_buf *out)
 {
-    tl_write_array(out, (uint32_t)tl_wire_policy_record.count);
+    bool extended = tl_policy_is_extended(policy);
+
+    tl_write_array(out, (uint32_t)tl_wire_policy_record.count - (extended ? 0u : EXTENSION_FIELDS));
     tl_write_uint(out, 1);
     tl_write_str(out, tl_bytes_str(policy->name));
     tl_write_str(out, tl_bytes_str(policy->title));
@@ -266,6 +327,8 @@ bool tl_policy_encode(const struct tl_policy *policy, struct tl_buf *out)
     }
     tl_write_bin(out, tl_bytes(policy->regime_holds, sizeof policy->regime_holds));
     put_lists(policy, out);
+    if (extended)
+        put_extension(policy, out);
     return !out->full;
 }
 
@@ -438,6 +501,39 @@ static enum tl_status take_head(struct tl_policy *policy, const struct tl_wire_p
     return TL_OK;
 }
 
+/* False: out of order, or of a clause that the policy does not have. */
+static bool take_shares(struct tl_policy *policy, struct tl_list list)
+{
+    struct tl_wire_share share;
+    uint32_t next = 0;
+
+    while (tl_list_next(&list, &tl_wire_share_record, &share)) {
+        struct tl_rule *rule = &policy->rule[share.rule];
+        uint32_t at = share.rule * RULE_TERMS + share.clause * CLAUSE_TERMS + share.term;
+
+        if (at < next || share.clause >= rule->guard_count || share.share_bp == 0)
+            return false;
+        rule->guard[share.clause].share_bp[share.term / TL_TERMS_MAX][share.term % TL_TERMS_MAX] =
+            share.share_bp;
+        next = at + 1u;
+    }
+    return true;
+}
+
+static bool take_extension(struct tl_policy *policy, const struct tl_wire_policy *wire)
+{
+    uint64_t never_wait = wire->never_wait;
+
+    if (wire->waiting == NOT_EXTENDED)
+        return true;
+    policy->waiting = wire->waiting != 0;
+    policy->demand_days = wire->demand_days;
+    policy->call_days = wire->call_days;
+    for (uint32_t i = 0; i < policy->rule_count; i++, never_wait >>= 1)
+        policy->rule[i].never_waits = (never_wait & 1u) != 0;
+    return never_wait == 0 && take_shares(policy, wire->shares) && tl_policy_is_extended(policy);
+}
+
 enum tl_status tl_policy_decode(struct tl_policy *policy, struct tl_bytes bytes)
 {
     struct tl_wire_policy wire;
@@ -452,7 +548,8 @@ enum tl_status tl_policy_decode(struct tl_policy *policy, struct tl_bytes bytes)
         status = take_law(policy, &wire);
     }
     if (status == TL_OK) {
-        status = tl_policy_check(policy, &fault) ? TL_OK : TL_ERR_RANGE;
+        status =
+            take_extension(policy, &wire) && tl_policy_check(policy, &fault) ? TL_OK : TL_ERR_RANGE;
     }
     if (status != TL_OK)
         memset(policy, 0, sizeof *policy);

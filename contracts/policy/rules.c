@@ -41,9 +41,20 @@ bool tl_stage_edge_ok(enum tl_stage from, enum tl_stage to)
     return to > from || to == TL_STAGE_CURRENT;
 }
 
-/* False: a term is unknown. */
-static bool sum(const uint8_t *terms, uint32_t count, const struct tl_case *c, int32_t today,
-                int64_t *total)
+/* Ten thousand times an int64, six times over, fits. */
+__extension__ typedef __int128 scaled;
+enum { WHOLE_BP = 10000 };
+
+static bool add(scaled *total, int64_t value, int32_t bp)
+{
+    *total += (scaled)value * bp;
+    return *total <= (scaled)INT64_MAX * WHOLE_BP && *total >= (scaled)INT64_MIN * WHOLE_BP;
+}
+
+/* In ten-thousandths, so that no share is rounded.  False: a term is unknown, or the sum is no
+ * int64. */
+static bool sum(const uint8_t *terms, const uint16_t *share_bp, uint32_t count,
+                const struct tl_case *c, int32_t today, scaled *total)
 {
     TL_CHECK(count <= TL_TERMS_MAX);
     *total = 0;
@@ -51,13 +62,13 @@ static bool sum(const uint8_t *terms, uint32_t count, const struct tl_case *c, i
         int64_t value;
 
         if (!tl_case_feature(c, (enum tl_feature)terms[i], today, &value) ||
-            __builtin_add_overflow(*total, value, total))
+            !add(total, value, share_bp[i] == 0 ? WHOLE_BP : share_bp[i]))
             return false;
     }
     return true;
 }
 
-static bool compare(enum tl_op op, int64_t left, int64_t right)
+static bool compare(enum tl_op op, scaled left, scaled right)
 {
     switch (op) {
     case TL_OP_LT:
@@ -78,12 +89,12 @@ static bool compare(enum tl_op op, int64_t left, int64_t right)
 
 bool tl_clause_holds(const struct tl_clause *clause, const struct tl_case *c, int32_t today)
 {
-    int64_t left;
-    int64_t right;
+    scaled left;
+    scaled right;
 
-    if (!sum(clause->left, clause->left_count, c, today, &left) ||
-        !sum(clause->right, clause->right_count, c, today, &right) ||
-        __builtin_add_overflow(right, clause->constant, &right))
+    if (!sum(clause->left, clause->share_bp[0], clause->left_count, c, today, &left) ||
+        !sum(clause->right, clause->share_bp[1], clause->right_count, c, today, &right) ||
+        !add(&right, clause->constant, WHOLE_BP))
         return false;
     return compare((enum tl_op)clause->op, left, right);
 }
@@ -141,6 +152,46 @@ struct tl_rule_use tl_rule_use_of(const struct tl_case *c, uint32_t rule)
 bool tl_rule_spent(const struct tl_rule *rule, const struct tl_rule_use *use)
 {
     return rule->times != 0 && use->fires >= rule->times;
+}
+
+/* Answers, notices and reviews are not the policy's to begin. */
+bool tl_rule_is_outward(const struct tl_rule *rule)
+{
+    return rule->action == TL_ACTION_OFFER_PLACEMENT ||
+           (rule->action == TL_ACTION_ACTION_DUE &&
+            (rule->kind == TL_DUE_REMINDER || rule->kind == TL_DUE_CALL ||
+             rule->kind == TL_DUE_DEMAND || rule->kind == TL_DUE_CAMPAIGN ||
+             rule->kind == TL_DUE_PREDUE_REMINDER));
+}
+
+/* What no hold may stop has its own time, too: a penalty the law counts from a notice. */
+bool tl_rule_is_step(const struct tl_rule *rule)
+{
+    return tl_rule_is_outward(rule) ||
+           (rule->action_class != TL_CLASS_NONE &&
+            (rule->action == TL_ACTION_SET_STAGE || rule->action == TL_ACTION_ASSESS_FEE ||
+             rule->action == TL_ACTION_ACTION_DUE));
+}
+
+bool tl_rule_follows_demand(const struct tl_rule *rule)
+{
+    return rule->action == TL_ACTION_OFFER_PLACEMENT ||
+           (rule->action == TL_ACTION_SET_STAGE && rule->stage > TL_STAGE_DEMAND);
+}
+
+void tl_rule_reviewed(const struct tl_rule *rule, const struct tl_case *c, struct tl_rule_use *use)
+{
+    int64_t anchor = TL_DATE_NONE;
+    bool known = tl_case_feature(c, (enum tl_feature)rule->anchor, 0, &anchor);
+
+    TL_CHECK(known || use->waits);
+    if (!use->waits) {
+        if (use->anchor != anchor)
+            *use = (struct tl_rule_use){use->rule, 0, use->fires, 0, use->fired_on, 0, false};
+        use->anchor = (int32_t)anchor;
+        use->reviews = (uint16_t)(use->reviews + (use->reviews < UINT16_MAX));
+    }
+    use->waits = false;
 }
 
 /* It reminds of a day that was over when the debt came. */

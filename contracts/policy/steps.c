@@ -12,36 +12,11 @@
 
 #include "tl/check.h"
 
-/* Answers, notices and reviews are not the policy's to begin. */
-bool tl_rule_is_outward(const struct tl_rule *rule)
-{
-    return rule->action == TL_ACTION_OFFER_PLACEMENT ||
-           (rule->action == TL_ACTION_ACTION_DUE &&
-            (rule->kind == TL_DUE_REMINDER || rule->kind == TL_DUE_CALL ||
-             rule->kind == TL_DUE_DEMAND || rule->kind == TL_DUE_CAMPAIGN ||
-             rule->kind == TL_DUE_PREDUE_REMINDER));
-}
-
-/* What no hold may stop has its own time, too: a penalty the law counts from a notice. */
-bool tl_rule_is_step(const struct tl_rule *rule)
-{
-    return tl_rule_is_outward(rule) ||
-           (rule->action_class != TL_CLASS_NONE &&
-            (rule->action == TL_ACTION_SET_STAGE || rule->action == TL_ACTION_ASSESS_FEE ||
-             rule->action == TL_ACTION_ACTION_DUE));
-}
-
-/* What may only follow on a demand when its deadline has passed. */
-static bool follows_demand(const struct tl_rule *rule)
-{
-    return rule->action == TL_ACTION_OFFER_PLACEMENT ||
-           (rule->action == TL_ACTION_SET_STAGE && rule->stage > TL_STAGE_DEMAND);
-}
-
 /* By how many days the nearest step before this one was late, among those of its kind that
  * were taken since the date both count from last moved.  Nothing waits for a fee. */
-static int32_t lateness(const struct tl_policy *policy, const struct tl_rule *rule, bool outward,
-                        int32_t anchor, const struct tl_rule_use use[TL_RULES_MAX])
+static int32_t lateness(const struct tl_policy *policy, const struct tl_rule *rule,
+                        const struct tl_case *c, bool outward, int32_t anchor,
+                        const struct tl_rule_use use[TL_RULES_MAX])
 {
     int32_t nearest = INT32_MIN;
     int32_t late = 0;
@@ -52,7 +27,7 @@ static int32_t lateness(const struct tl_policy *policy, const struct tl_rule *ru
         if (use[i].taken == 0 || use[i].anchor != anchor || other->anchor != rule->anchor ||
             !tl_rule_is_step(other) || other->action == TL_ACTION_ASSESS_FEE ||
             other->days > rule->days || other->days < nearest ||
-            tl_rule_is_outward(other) != outward)
+            tl_rule_is_outward(other) != outward || tl_step_before_joining(policy, other, c))
             continue;
         late = other->days > nearest ? 0 : late;
         late = later(late, (int32_t)use[i].taken - 1);
@@ -61,8 +36,8 @@ static int32_t lateness(const struct tl_policy *policy, const struct tl_rule *ru
     return late;
 }
 
-int32_t tl_step_due(const struct tl_policy *policy, uint32_t index, const struct tl_case *c,
-                    const struct tl_rule_use use[TL_RULES_MAX])
+static int32_t spaced_due(const struct tl_policy *policy, uint32_t index, const struct tl_case *c,
+                          const struct tl_rule_use use[TL_RULES_MAX])
 {
     const struct tl_rule *rule = &policy->rule[index];
     int32_t due = tl_rule_due_with(policy, rule, c, &use[index], 0);
@@ -73,12 +48,26 @@ int32_t tl_step_due(const struct tl_policy *policy, uint32_t index, const struct
     if (due == TL_DATE_NONE || !tl_rule_is_step(rule))
         return due;
     if (!use[index].waits && tl_case_feature(c, (enum tl_feature)rule->anchor, 0, &anchor))
-        late = later(lateness(policy, rule, true, (int32_t)anchor, use),
-                     lateness(policy, rule, false, (int32_t)anchor, use));
+        late = later(lateness(policy, rule, c, true, (int32_t)anchor, use),
+                     lateness(policy, rule, c, false, (int32_t)anchor, use));
+    late = tl_step_late_joined(policy, rule, c, late);
     if (late != 0)
         due = tl_rule_due_with(policy, rule, c, &use[index], late);
-    if (due != TL_DATE_NONE && follows_demand(rule) && c->rest_until_on != TL_DATE_NONE)
+    if (due != TL_DATE_NONE && tl_rule_follows_demand(rule) && c->rest_until_on != TL_DATE_NONE)
         due = later(due, c->rest_until_on + 1);
+    return due;
+}
+
+int32_t tl_step_due(const struct tl_policy *policy, uint32_t index, const struct tl_case *c,
+                    const struct tl_rule_use use[TL_RULES_MAX])
+{
+    int32_t due = spaced_due(policy, index, c, use);
+
+    if (due != TL_DATE_NONE && policy->waiting) {
+        int32_t free_on = tl_wait_ends(policy, &policy->rule[index], c);
+
+        due = free_on == TL_DATE_NONE ? free_on : later(due, free_on);
+    }
     return due > TL_DATE_MAX ? TL_DATE_NONE : due;
 }
 
@@ -101,10 +90,56 @@ int32_t tl_rule_due(const struct tl_policy *policy, uint32_t rule, const struct 
     return due == TL_DATE_NONE ? due : tl_step_free_day(&policy->rule[rule], c, due);
 }
 
-bool tl_step_must_wait(const struct tl_rule *rule, const struct tl_case *c, int32_t day)
+/* Steps stay in their order: while one waits for a day of its own, those after it do, and what
+ * has its own time does not. */
+int32_t tl_step_first(const struct tl_policy *policy, const struct tl_case *c,
+                      const struct tl_rule_use use[TL_RULES_MAX], uint32_t *index)
 {
-    return tl_step_free_day(rule, c, day) > day ||
-           (follows_demand(rule) && c->rest_until_on != TL_DATE_NONE && day <= c->rest_until_on);
+    struct {
+        uint32_t index;
+        int32_t due;
+    } first[2] = {{0, TL_DATE_NONE}, {0, TL_DATE_NONE}}; /* of the others, of the steps */
+    uint32_t at;
+
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        int32_t date = tl_step_due(policy, i, c, use);
+
+        at = tl_rule_is_step(&policy->rule[i]);
+        if (date == TL_DATE_NONE || (first[at].due != TL_DATE_NONE && date >= first[at].due))
+            continue;
+        first[at].index = i;
+        first[at].due = date;
+    }
+    if (first[1].due != TL_DATE_NONE)
+        first[1].due = tl_step_free_day(&policy->rule[first[1].index], c, first[1].due);
+    at = first[0].due == TL_DATE_NONE ||
+         (first[1].due != TL_DATE_NONE &&
+          (first[1].due < first[0].due ||
+           (first[1].due == first[0].due && first[1].index < first[0].index)));
+    *index = first[at].index;
+    return first[at].due;
+}
+
+int32_t tl_step_day(const struct tl_policy *policy, const struct tl_rule *rule,
+                    const struct tl_case *c, int32_t due, int32_t from_on)
+{
+    int32_t date = later(due, c->floor_on);
+    bool follows = tl_rule_is_step(rule) || tl_rule_waits(policy, rule) ||
+                   (policy->waiting &&
+                    rule->action == TL_ACTION_FURNISH_ELIGIBLE); /* its stage may have waited */
+
+    return follows ? later(date, from_on) : date;
+}
+
+bool tl_step_must_wait(const struct tl_policy *policy, const struct tl_rule *rule,
+                       const struct tl_case *c, int32_t day)
+{
+    int32_t free_on = tl_wait_ends(policy, rule, c);
+
+    return free_on == TL_DATE_NONE || (policy->waiting && free_on > day) ||
+           tl_step_free_day(rule, c, day) > day ||
+           (tl_rule_follows_demand(rule) && c->rest_until_on != TL_DATE_NONE &&
+            day <= c->rest_until_on);
 }
 
 /* The day the rule was to be taken on if nothing had been late: the policy's day, or the one
@@ -126,8 +161,8 @@ static int64_t planned_on(const struct tl_policy *policy, uint32_t index, enum t
     return planned;
 }
 
-void tl_step_taken(const struct tl_policy *policy, uint32_t index, struct tl_case *c,
-                   enum tl_stage from, struct tl_rule_use use[TL_RULES_MAX], int32_t on)
+static void keep_distance(const struct tl_policy *policy, uint32_t index, struct tl_case *c,
+                          enum tl_stage from, struct tl_rule_use use[TL_RULES_MAX], int32_t on)
 {
     const struct tl_rule *rule = &policy->rule[index];
     int64_t anchor;
@@ -141,4 +176,15 @@ void tl_step_taken(const struct tl_policy *policy, uint32_t index, struct tl_cas
         return;
     late = on - planned_on(policy, index, from, use, anchor);
     use[index].taken = late > 0 ? (uint32_t)late + 1u : 1u;
+}
+
+void tl_step_taken(const struct tl_policy *policy, uint32_t index, struct tl_case *c,
+                   enum tl_stage from, struct tl_rule_use use[TL_RULES_MAX], int32_t on)
+{
+    const struct tl_rule *rule = &policy->rule[index];
+
+    keep_distance(policy, index, c, from, use, on);
+    if (tl_rule_sets_task(policy, rule))
+        tl_task_begin(c, use, index, (enum tl_action_kind)rule->kind, on);
+    tl_task_follow(c);
 }

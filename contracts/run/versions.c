@@ -97,6 +97,7 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_DUE_DATE:
     case TL_ENTRY_CREDIT_MOVED:
     case TL_ENTRY_UNDO:
+    case TL_ENTRY_POLICY_MOVE:
         return 15;
     }
     return TL_RULES_OLDEST;
@@ -109,6 +110,8 @@ bool tl_rules_have_type(uint32_t version, uint16_t type)
 
 bool tl_rules_have_feature(uint32_t version, enum tl_feature feature)
 {
+    if (feature == TL_FEATURE_WORKED_ON || feature == TL_FEATURE_PROMISE_BROKEN_ON)
+        return version >= 15;
     return version >= 13 || feature < TL_FEATURE_INSTALMENTS;
 }
 
@@ -148,7 +151,7 @@ bool tl_rules_have_row(uint32_t version, const struct tl_law_row *row)
 
 bool tl_rules_have_policy(uint32_t version, const struct tl_policy *policy)
 {
-    if (version < 13 && policy->by_instalment)
+    if ((version < 13 && policy->by_instalment) || (version < 15 && tl_policy_is_extended(policy)))
         return false;
     for (uint32_t i = 0; i < policy->rule_count; i++) {
         if (!knows_rule(version, &policy->rule[i]))
@@ -159,4 +162,13 @@ bool tl_rules_have_policy(uint32_t version, const struct tl_policy *policy)
             return false;
     }
     return true;
+}
+
+uint32_t tl_rules_for_policy(const struct tl_policy *policy)
+{
+    uint32_t version = TL_RULES_OLDEST;
+
+    while (version < TL_RULES_NEWEST && !tl_rules_have_policy(version, policy))
+        version++;
+    return version;
 }

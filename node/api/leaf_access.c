@@ -31,7 +31,8 @@ static const uint16_t of_auditors[] = {TL_DECISION_KPI_SNAPSHOT};
 static const uint16_t of_cause[] = {TL_DECISION_DENIED, TL_DECISION_DUPLICATE, TL_DECISION_ALERT,
                                     TL_DECISION_DEFERRED, TL_DECISION_VIOLATION};
 
-static const uint16_t of_case[] = {TL_DECISION_SCORED,
+static const uint16_t of_case[] = {TL_ENTRY_POLICY_MOVE,
+                                   TL_DECISION_SCORED,
                                    TL_ENTRY_AGREEMENT,
                                    TL_ENTRY_JOINT_DEBTOR,
                                    TL_ENTRY_ACCOUNT_CLOSED,

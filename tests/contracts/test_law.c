@@ -233,6 +233,8 @@ static void policy_ready(void)
         fail_msg("%s", why.text);
     (void)strcpy(policy.name, "fines");
     policy.rule_count = 0; /* only what the law says happens by itself */
+    policy.waiting = false;
+    policy.demand_days = policy.call_days = 0;
     timers_add();
     gate = rig_rule(&policy, "gate", TL_ACTION_PERMIT_SUIT);
     gate->trigger = TL_TRIGGER_ASKED;

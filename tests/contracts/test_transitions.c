@@ -53,6 +53,11 @@ static void publish(const char *name)
                    name);
     if (tl_policy_yaml_load(&published, path, &why) != TL_OK)
         fail_msg("%s", why.text);
+    /* Nobody sends letters here; test_waiting has what waits for them. */
+    published.waiting = false;
+    published.demand_days = published.call_days = 0;
+    for (uint32_t i = 0; i < published.rule_count; i++)
+        published.rule[i].never_waits = false;
     rig_publish(&rig, &published);
 }
 

@@ -115,11 +115,11 @@ def join(ledger):
 def place(ledger):
     """The first member's policy names the agencies, as the comments in it say."""
     path = os.path.join(ledger["acme"].dir, "policies", "us-commercial.yaml")
-    edit(path, lambda line: (line[2:] if line.startswith(("# agencies:", "#   ")) else line).replace("version: 5",
-                                                                                                     "version: 6"))
+    edit(path, lambda line: (line[2:] if line.startswith(("# agencies:", "#   ")) else line).replace("version: 6",
+                                                                                                     "version: 7"))
     ledger.tally("policy", "publish", path)
     shown = ledger.tally("policy", "show", "--json")
-    expect([row["version"] for row in shown] == [5, 6] or [row["version"] for row in shown] == [6, 5],
+    expect([row["version"] for row in shown] == [6, 7] or [row["version"] for row in shown] == [7, 6],
            f"policies: {shown}")
     old = ledger.tally("case", "list", "--stage", "demand", "--limit", "1", "--json")[0]["case"]
     ledger.tally("submit", "PLACEMENT_OFFER", "--case", old, "--date", datetime.date.today().isoformat(), "--set",

@@ -50,7 +50,7 @@ def write_rows(out, rows):
 
 def prepare(consortium):
     for policy in ("us-consumer", "us-commercial"):
-        consortium["creditor"].run("policy", "publish", os.path.join(small.EXAMPLES, "policies", policy + ".yaml"))
+        consortium["creditor"].run("policy", "publish", os.path.join(small.EXAMPLES, "portfolio", "policies", policy + ".yaml"))
     for agency in ("agency-a", "agency-b"):
         standing = ["--set", "accepts=true", "--set", "from_on=2000-01-01", "--set", "terms=test"]
         consortium[agency].run("submit", "PLACEMENT_STANDING", *standing, date="2000-01-01")

@@ -39,7 +39,7 @@ def agency(case, tier):
 def publish(consortium):
     creditor = consortium["creditor"]
     for policy in (POLICY, "us-commercial"):
-        creditor.run("policy", "publish", os.path.join(small.EXAMPLES, "policies", policy + ".yaml"))
+        creditor.run("policy", "publish", small.without_waiting(policy, consortium.base))
     creditor.run("scorecard", "publish", CARD, policy=POLICY)
     for name, _ in WEIGHTS:
         standing = ["--set", "accepts=true", "--set", "from_on=2000-01-01", "--set", "terms=test"]

@@ -13,14 +13,14 @@ BETWEEN = ("trust", "due_from", "payable", "agency_due")
 
 def publish(consortium, mode):
     """The shipped consumer policy with another way to remit."""
-    with open(os.path.join(small.EXAMPLES, "policies", "us-consumer.yaml")) as source:
+    with open(os.path.join(small.EXAMPLES, "portfolio", "policies", "us-consumer.yaml")) as source:
         text = source.read()
     expect("remit: net" in text, "the shipped policy does not say how months are remitted")
     path = os.path.join(consortium.base, "us-consumer.yaml")
     with open(path, "w") as out:
         out.write(text.replace("remit: net", f"remit: {mode}"))
     consortium["creditor"].run("policy", "publish", path)
-    consortium["creditor"].run("policy", "publish", os.path.join(small.EXAMPLES, "policies", "us-commercial.yaml"))
+    consortium["creditor"].run("policy", "publish", os.path.join(small.EXAMPLES, "portfolio", "policies", "us-commercial.yaml"))
     for agency in ("agency-a", "agency-b"):
         standing = ["--set", "accepts=true", "--set", "from_on=2000-01-01", "--set", "terms=test"]
         consortium[agency].run("submit", "PLACEMENT_STANDING", *standing, date="2000-01-01")

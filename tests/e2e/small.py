@@ -70,3 +70,13 @@ def fill(consortium, cases, rng):
 
 def export(consortium, path):
     consortium["creditor"].run("export", path)
+
+
+def without_waiting(policy, folder):
+    """Copies a shipped policy into the folder, for debts whose letters nobody records; gives its path."""
+    with open(os.path.join(EXAMPLES, "policies", policy + ".yaml"), encoding="utf-8") as shipped:
+        lines = [line for line in shipped if not line.lstrip().startswith(("waiting:", "wait:"))]
+    path = os.path.join(folder, policy + ".yaml")
+    with open(path, "w", encoding="utf-8") as out:
+        out.writelines(lines)
+    return path

@@ -30,8 +30,20 @@ DEBTS = (("RE-1001", *ANN, "2025-04-01", "2025-05-01", "1500.00"), ("RE-1002", *
          ("RE-1005", *CY, "2025-04-01", "2025-06-20", "99.00"))
 
 
-def begin(ledger, debts=DEBTS, policy="us-consumer"):
+def policy_alone(ledger, change=str):
+    """The consumer policy whose steps do not wait (test_waiting.py has those that do), without agencies."""
+    path = os.path.join(ledger.base, "us-consumer.yaml")
+    with open(os.path.join(EXAMPLES, "portfolio", "policies", "us-consumer.yaml"), encoding="utf-8") as file:
+        parts = change(file.read()).split("\n\n")
+    alone = [part for part in parts if "do: offer_placement" not in part]
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("\n".join(line for line in "\n\n".join(alone).split("\n") if not line.startswith(("agencies:", "  agency-"))))
+    return path
+
+
+def begin(ledger, debts=DEBTS, policy=None):
     """The member, its node and its open invoices."""
+    policy = policy or policy_alone(ledger)
     acme = ledger["acme"]
     ledger.tally("init", "acme", "--policy", policy, "--address", f"127.0.0.1:{acme.port}", "--first-day",
                  "2025-04-01", "--dir", "acme")
@@ -322,13 +334,8 @@ EARLY = """  - id: consumer.demand-early
 
 def two_steps(ledger):
     """A debt for which two things are due is one debt, and owed once."""
-    path, before = os.path.join(ledger.base, "early.yaml"), "  - id: consumer.reminder-3\n"
-    with open(os.path.join(EXAMPLES, "policies", "us-consumer.yaml"), encoding="utf-8") as file:
-        parts = file.read().replace(before, EARLY + before).split("\n\n")
-    alone = [part for part in parts if "do: offer_placement" not in part]
-    with open(path, "w", encoding="utf-8") as file:
-        file.write("\n".join(line for line in "\n\n".join(alone).split("\n") if not line.startswith(("agencies:", "  agency-"))))
-    begin(ledger, policy=path)
+    before = "  - id: consumer.reminder-3\n"
+    begin(ledger, policy=policy_alone(ledger, lambda text: text.replace(before, EARLY + before)))
     ledger.tally("day", "close", "--until", "2025-05-31")
     expect({("demand", "RE-1003", "K-18"), ("reminder", "RE-1003", "K-18")} <= set(due(ledger)), "there are no two steps")
     found, _ = given(ledger, "letters")
@@ -522,6 +529,9 @@ def collector(build, rng):
             privacy.submit(creditor, "AGREEMENT", case, "2025-04-01", "policy=us-consumer-third-party", "currency=USD",
                            "jurisdiction=US-XX", "product=chair", "principal_minor=150000", "due_on=2025-04-01")
             privacy.put(creditor, case, JANE)
+        creditor.run("day", "close", until="2025-04-11")
+        for case in (privacy.CASE, privacy.OTHER):
+            privacy.submit(creditor, "NOTICE", case, "2025-04-12", "kind=reminder", "channel=letter")
         creditor.run("day", "close", until="2025-05-04")
         consortium.agree()
         for case in (privacy.CASE, privacy.OTHER):

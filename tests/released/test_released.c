@@ -287,7 +287,8 @@ static bool is_newer(uint16_t type)
                  {TL_ENTRY_DUE_DATE, 15},
                  {TL_ENTRY_CREDIT_MOVED, 15},
                  {TL_ENTRY_UNDO, 15},
-                 {TL_DECISION_BALANCE_ADJUSTED, 15}};
+                 {TL_DECISION_BALANCE_ADJUSTED, 15},
+                 {TL_ENTRY_POLICY_MOVE, 15}};
 
     for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
         if (added[i].type == type)

@@ -33,6 +33,9 @@ TL_MUST_USE enum tl_status tl_compile_text(const struct compile *c, const struct
 TL_MUST_USE enum tl_status tl_compile_clause(const struct compile *c,
                                              const struct tl_yaml_node *node,
                                              struct tl_clause *clause);
+/* Digits with at most two decimals, as hundredths; *at moves past them.  False: there is no such
+ * number, or it is above TL_AMOUNT_MAX. */
+TL_MUST_USE bool tl_compile_hundredths(const char **at, int64_t *out);
 /* A map's key as a number. */
 TL_MUST_USE enum tl_status tl_compile_key_int(const struct compile *c,
                                               const struct tl_yaml_node *child, int64_t *out);

@@ -1,5 +1,7 @@
 /* A whole policy document. */
-#include "compile.h"
+#include "schedule.h"
+
+#include "tl/contract.h"
 
 #include <string.h>
 
@@ -137,6 +139,35 @@ static enum tl_status read_cap(const struct compile *c, const struct tl_yaml_nod
     return status;
 }
 
+/* waiting: {demand_days: 14, call_days: 14} */
+static enum tl_status read_waiting(const struct compile *c, const struct tl_yaml_node *node)
+{
+    static const char *const keys[] = {"demand_days", "call_days", NULL};
+    const struct tl_yaml_node *days;
+    int64_t demand = 0;
+    int64_t call = 0;
+    enum tl_status status;
+
+    if (node == NULL)
+        return TL_OK;
+    if (node->kind != TL_YAML_MAP)
+        return tl_yaml_fail(
+            c->doc, node, TL_ERR_ENCODING, c->why,
+            "write \"waiting: {demand_days: 14, call_days: 14}\", or leave the key out");
+    status = tl_yaml_only(c->doc, node, keys, c->why);
+    if (status == TL_OK)
+        status = tl_yaml_need(c->doc, node, "demand_days", &days, c->why);
+    if (status == TL_OK)
+        status = tl_yaml_int(c->doc, days, 1, 365, &demand, c->why);
+    days = tl_yaml_get(node, "call_days");
+    if (status == TL_OK && days != NULL)
+        status = tl_yaml_int(c->doc, days, 1, 365, &call, c->why);
+    c->policy->waiting = true;
+    c->policy->demand_days = (uint16_t)demand;
+    c->policy->call_days = (uint16_t)call;
+    return status;
+}
+
 /* agencies: {member id: weight or map} */
 static enum tl_status read_agencies(const struct compile *c, const struct tl_yaml_node *node)
 {
@@ -270,12 +301,14 @@ static enum tl_status compile(const struct compile *c)
     static const char *const keys[] = {"policy",        "title",    "version",     "allocation",
                                        "allocation_by", "holds",    "disputes",    "agencies",
                                        "tariffs",       "rules",    "commissions", "scra_cap_bp",
-                                       "law",           "holidays", NULL};
+                                       "law",           "holidays", "waiting",     NULL};
     const struct tl_yaml_node *root = c->doc->root;
     enum tl_status status = tl_yaml_only(c->doc, root, keys, c->why);
 
     if (status == TL_OK)
         status = read_head(c, root);
+    if (status == TL_OK)
+        status = read_waiting(c, tl_yaml_get(root, "waiting"));
     if (status == TL_OK)
         status = read_allocation(c, tl_yaml_get(root, "allocation"));
     if (status == TL_OK)
@@ -301,13 +334,35 @@ static enum tl_status compile(const struct compile *c)
     return status == TL_OK ? check_whole(c) : status;
 }
 
+static enum tl_status compile_schedule(const struct compile *c)
+{
+    struct schedule schedule;
+    struct tl_yaml base;
+    enum tl_status status = tl_schedule_read(c, &schedule);
+
+    if (status == TL_OK)
+        status = tl_yaml_parse(
+            &base, "the shipped policy",
+            tl_bytes_str((const char *)(schedule.consumer ? tl_schedule_base_consumer
+                                                          : tl_schedule_base_commercial)),
+            c->why);
+    if (status != TL_OK)
+        return status;
+    status = compile(&(struct compile){&base, c->policy, c->why});
+    tl_yaml_free(&base);
+    if (status != TL_OK)
+        return status;
+    tl_schedule_apply(c->policy, &schedule);
+    return check_whole(c);
+}
+
 static enum tl_status finish(struct tl_policy *policy, struct tl_yaml *doc, struct tl_why *why)
 {
     const struct compile c = {doc, policy, why};
     enum tl_status status;
 
     tl_policy_init(policy);
-    status = compile(&c);
+    status = tl_yaml_get(doc->root, "schedule") != NULL ? compile_schedule(&c) : compile(&c);
     tl_yaml_free(doc);
     if (status != TL_OK)
         tl_policy_init(policy);
@@ -329,4 +384,17 @@ enum tl_status tl_policy_yaml_load(struct tl_policy *policy, const char *path, s
     const enum tl_status status = tl_yaml_load(&doc, path, why);
 
     return status == TL_OK ? finish(policy, &doc, why) : status;
+}
+
+enum tl_status tl_policy_fits_rules(const struct tl_policy *policy, uint32_t rules,
+                                    struct tl_why *why)
+{
+    const uint32_t needed = tl_rules_for_policy(policy);
+
+    if (!tl_rules_raised(rules, needed))
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_REFUSED,
+                      "policy '%s' needs rules %u, and the ledger is under rules %u: the members "
+                      "must raise the ledger's rules first",
+                      policy->name, (unsigned)needed, (unsigned)rules);
 }

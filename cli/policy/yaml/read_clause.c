@@ -24,6 +24,13 @@ static enum tl_status bad(const struct parse *p, const char *what)
                         (const char *)p->node->text.ptr, what);
 }
 
+static enum tl_status bad_share(const struct parse *p, const char *what)
+{
+    return tl_yaml_fail(p->c->doc, p->node, TL_ERR_ENCODING, p->c->why,
+                        "guard \"%.80s\": %s; write it like \"deal_amount >= 75%% of balance\"",
+                        (const char *)p->node->text.ptr, what);
+}
+
 static void skip_blanks(struct parse *p)
 {
     p->at += strspn(p->at, " ");
@@ -70,7 +77,7 @@ static enum tl_status read_number(struct parse *p, bool minus)
     return add_constant(p, value, minus);
 }
 
-static enum tl_status read_feature(struct parse *p, bool minus)
+static enum tl_status read_feature(struct parse *p, bool minus, uint16_t share_bp)
 {
     struct tl_clause *clause = p->clause;
     const bool right = p->right != minus;
@@ -88,9 +95,37 @@ static enum tl_status read_feature(struct parse *p, bool minus)
                             (const char *)p->node->text.ptr, (int)word.len, p->at);
     if (*count == TL_TERMS_MAX)
         return bad(p, "too many terms");
+    if (share_bp != 0 && tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)
+        return bad_share(p, "a date has no percentage");
+    clause->share_bp[right][*count] = share_bp;
     terms[(*count)++] = feature;
     p->at += word.len;
     return TL_OK;
+}
+
+static bool is_share(const char *at)
+{
+    return is_digit(*at) && at[strspn(at, "0123456789. ")] == '%';
+}
+
+/* "62.5% of balance" */
+static enum tl_status read_share(struct parse *p, bool minus)
+{
+    int64_t bp;
+
+    if (!tl_compile_hundredths(&p->at, &bp) || bp == 0 || bp > TL_SHARE_BP_MAX)
+        return bad_share(p, "a percentage is from 0.01 to 600, with at most two decimals");
+    skip_blanks(p);
+    if (*p->at++ != '%')
+        return bad_share(p, "the percentage is not a number");
+    skip_blanks(p);
+    if (strncmp(p->at, "of ", 3) != 0)
+        return bad_share(p, "say what the percentage is of");
+    p->at += 3;
+    skip_blanks(p);
+    if (!is_word(*p->at))
+        return bad_share(p, "a percentage is of one feature");
+    return read_feature(p, minus, bp == 10000 ? 0 : (uint16_t)bp);
 }
 
 /* term (+ term | - term)*, up to a comparison or the end. */
@@ -103,10 +138,12 @@ static enum tl_status read_sum(struct parse *p)
         if (*p->at == '-' || *p->at == '+')
             minus = *p->at++ == '-';
         skip_blanks(p);
-        if (is_digit(*p->at))
+        if (is_share(p->at))
+            status = read_share(p, minus);
+        else if (is_digit(*p->at))
             status = read_number(p, minus);
         else if (is_word(*p->at))
-            status = read_feature(p, minus);
+            status = read_feature(p, minus, 0);
         else
             return bad(p, "a feature or a number is missing");
         if (status != TL_OK)

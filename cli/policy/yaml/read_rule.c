@@ -202,7 +202,9 @@ static enum tl_status read_do(const struct compile *c, const struct tl_yaml_node
 static enum tl_status read_rest(const struct compile *c, const struct tl_yaml_node *node,
                                 struct tl_rule *rule)
 {
+    const struct tl_yaml_node *wait = tl_yaml_get(node, "wait");
     int64_t times = rule->times;
+    bool waits = true;
     enum tl_status status = read_stages(c, node, &rule->from_stages);
 
     if (status == TL_OK)
@@ -213,6 +215,9 @@ static enum tl_status read_rest(const struct compile *c, const struct tl_yaml_no
         status = read_word(c, node, "class", &tl_class_names, &rule->action_class);
     if (status == TL_OK)
         status = read_guard(c, node, rule);
+    if (status == TL_OK && wait != NULL)
+        status = tl_yaml_bool(c->doc, wait, &waits, c->why);
+    rule->never_waits = !waits;
     rule->times = (uint16_t)times;
     return status;
 }
@@ -221,7 +226,7 @@ enum tl_status tl_compile_rule(const struct compile *c, const struct tl_yaml_nod
                                struct tl_rule *rule)
 {
     static const char *const keys[] = {"id",    "citation", "stages", "when", "times",
-                                       "class", "if",       "do",     NULL};
+                                       "class", "if",       "do",     "wait", NULL};
     const struct tl_yaml_node *id;
     const struct tl_yaml_node *citation;
     const struct tl_yaml_node *action;

@@ -52,6 +52,24 @@ enum tl_status tl_compile_text(const struct compile *c, const struct tl_yaml_nod
     return TL_OK;
 }
 
+bool tl_compile_hundredths(const char **at, int64_t *out)
+{
+    enum { DIGITS_MAX = 10 };
+    const char *text = *at;
+    size_t whole = strspn(text, "0123456789");
+    size_t part = text[whole] == '.' ? strspn(text + whole + 1, "0123456789") : 0;
+
+    if (whole == 0 || whole > DIGITS_MAX || part > 2)
+        return false;
+    *out = 0;
+    for (size_t i = 0; i < whole; i++)
+        *out = *out * 10 + (text[i] - '0');
+    for (size_t i = 0; i < 2; i++)
+        *out = *out * 10 + (i < part ? text[whole + 1 + i] - '0' : 0);
+    *at = text + whole + (part == 0 ? 0 : 1 + part);
+    return true;
+}
+
 /* A key is a text to YAML; read as a number it needs a node of its own. */
 enum tl_status tl_compile_key_int(const struct compile *c, const struct tl_yaml_node *child,
                                   int64_t *out)

@@ -335,7 +335,29 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, LIST, movements, TL_MOVEMENTS_MAX, &tl_movement_record, 15)                           \
     FIELD(T, LIST, list_rows, TL_LIST_ROWS_MAX, &tl_list_row_record, 15)                           \
     FIELD(T, LIST, voided, TL_BUCKETS, &tl_body_fee_record, 15) /* what a void took off */         \
-    FIELD(T, BOOL, undone, 0, NULL, 15) /* its AGREEMENT: another may follow */
+    FIELD(T, BOOL, undone, 0, NULL, 15) /* its AGREEMENT: another may follow */                    \
+    /* Under a waiting policy: the last task it asked for (tl/next_step.h reads all of this) */    \
+    FIELD(T, ENUM, task, TL_DUE_DEBIT, &tl_action_kind_names, 15, 0)                               \
+    FIELD(T, I32, task_on, 0, NULL, 15, TL_DATE_NONE)                                              \
+    FIELD(T, BOOL, task_open, 0, NULL, 15, 0)                                                      \
+    FIELD(T, BOOL, task_again, 0, NULL, 15, 0) /* to be asked for once more */                     \
+    FIELD(T, U8, task_rule, UINT8_MAX, NULL, 15, UINT8_MAX)                                        \
+    FIELD(T, ENUM, task_stage, TL_STAGE_UNCOLLECTIBLE, &tl_stage_names, 15, 0)                     \
+    FIELD(T, U8, task_holder, TL_MEMBERS_MAX - 1u, NULL, 15, 0)                                    \
+    /* when a task was last done, and each kind of work, asked for or not */                       \
+    FIELD(T, I32, worked_on, 0, NULL, 15, TL_DATE_NONE)                                            \
+    FIELD(T, I32, reminder_done_on, 0, NULL, 15, TL_DATE_NONE)                                     \
+    FIELD(T, I32, call_done_on, 0, NULL, 15, TL_DATE_NONE)                                         \
+    FIELD(T, I32, demand_done_on, 0, NULL, 15, TL_DATE_NONE)                                       \
+    FIELD(T, I32, notice_done_on, 0, NULL, 15, TL_DATE_NONE)                                       \
+    FIELD(T, I32, review_done_on, 0, NULL, 15, TL_DATE_NONE)                                       \
+    /* the last letter and the last demand, should they come back; 0: none */                      \
+    FIELD(T, ENUM, letter, TL_DUE_DEBIT, &tl_action_kind_names, 15, 0)                             \
+    FIELD(T, U8, letter_channel, UINT8_MAX, NULL, 15, UINT8_MAX)                                   \
+    FIELD(T, U64, letter_item, UINT64_MAX, NULL, 15, 0)                                            \
+    FIELD(T, U64, demand_item, UINT64_MAX, NULL, 15, 0)                                            \
+    /* of a debt that arrived late: the policy's day for the step at which it joined */            \
+    FIELD(T, I32, joined_on, 0, NULL, 15, TL_DATE_NONE)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -512,7 +534,9 @@ bool tl_case_has_ref(const struct tl_case *c, const uint8_t ref[TL_CASE_REF_BYTE
     X(RESPONSE, "response", COUNT) /* of 60 days: 2 talked, 1 paid in part, 0 silent */            \
     X(DAYS_SINCE_PAID, "days_since_paid", DAYS) /* since opening when nothing was */               \
     X(PAID_PERMILLE, "paid_permille", COUNT)    /* of all that was charged, cut */                 \
-    X(INSTALMENTS, "instalments", COUNT)        /* of its schedule; 0: not agreed in parts */
+    X(INSTALMENTS, "instalments", COUNT)        /* of its schedule; 0: not agreed in parts */      \
+    X(WORKED_ON, "worked_on", DATE)             /* last task, letter or stage; or due date */      \
+    X(PROMISE_BROKEN_ON, "promise_broken_on", DATE)
 
 enum tl_feature {
 #define X(code, word, kind) TL_FEATURE_##code,

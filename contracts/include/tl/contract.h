@@ -104,6 +104,9 @@ bool tl_rules_within(uint32_t version, uint32_t oldest, uint32_t newest);
 bool tl_rules_have_room(uint32_t version);
 /* tl_rules_have_type: the rules of that version know entries of this type. */
 bool tl_rules_have_type(uint32_t version, uint16_t type);
+/* tl_rules_for_policy: the oldest version under which a ledger accepts this policy.  Older rules
+ * deny it as malformed, as the programs that know only them do, so a client asks first. */
+uint32_t tl_rules_for_policy(const struct tl_policy *policy);
 
 /* What a member added on the last day it added anything, in bytes of entries. */
 #define TL_MEMBER_DAY_FIELDS(FIELD, T)                                                             \

@@ -20,6 +20,9 @@
  * A timer that is held back (hold, other stage) stays due and runs when the
  * obstacle goes.  Trigger BOTH: a timer, and once it is due, on facts too.
  *
+ * A policy that is `waiting` takes no further step while a letter or call that it
+ * asked for is not done, or a promise to pay is open (tl/next_step.h).
+ *
  * A rule that is asked is a gate: an act that needs leave (a suit) is let
  * through if one gate for it has a stage and guard that hold and no hold blocks
  * its kind.  A policy without a gate for an act never permits it.
@@ -27,7 +30,7 @@
  * struct tl_policy is a plain value without pointers: fill it in, ask
  * tl_policy_check, encode it.  Its canonical bytes are what is published; their
  * domain-separated hash names the policy for ever.  Cases keep the policy
- * they were opened under.
+ * they were opened under, until their owner moves them (POLICY_MOVE).
  *
  * Pure. */
 #ifndef TL_POLICY_H
@@ -99,7 +102,9 @@ extern const struct tl_names tl_op_names; /* "<" "<=" "=" "!=" ">=" ">" */
 extern const struct tl_names tl_action_names;
 extern const struct tl_names tl_fee_names;
 
-/* sum(left) op sum(right) + constant; an empty side is 0. */
+/* sum(left) op sum(right) + constant; an empty side is 0.  A term with a share counts for so many
+ * basis points of its feature, without rounding. */
+#define TL_SHARE_BP_MAX 60000u
 struct tl_clause {
     uint8_t left[TL_TERMS_MAX]; /* enum tl_feature */
     uint8_t left_count;
@@ -107,6 +112,7 @@ struct tl_clause {
     uint8_t right_count;
     uint8_t op; /* enum tl_op */
     int64_t constant;
+    uint16_t share_bp[2][TL_TERMS_MAX]; /* of left and right; 0: the whole, never 10000 */
 };
 
 struct tl_rule {
@@ -119,6 +125,7 @@ struct tl_rule {
     uint16_t every_days;  /* review again, 0: no */
     uint16_t times;       /* fire at most so often; 0: no bound */
     uint8_t action_class; /* enum tl_class */
+    bool never_waits;     /* in a waiting policy: it neither waits nor is waited for */
     struct tl_clause guard[TL_CLAUSES_MAX];
     uint8_t guard_count;
 
@@ -211,6 +218,9 @@ struct tl_policy {
     struct tl_commission_terms commission[TL_COMMISSIONS_MAX];
     struct tl_law_row law[TL_LAW_ROWS_MAX];
     struct tl_holiday holiday[TL_HOLIDAYS_MAX]; /* for business days */
+    bool waiting;         /* steps wait for letters and calls; without it the next two are 0 */
+    uint16_t demand_days; /* from a demand letter to its deadline, 1..365 */
+    uint16_t call_days;   /* how long steps wait for a call; 0: until it is made */
     /* Not of the policy: what members adopted for the place of the case at hand
      * (law_table.h).  Set by a run of rules 14 or later; NULL: rows are read as before. */
     const struct tl_law_here *here;
@@ -248,6 +258,8 @@ void tl_policy_change_hash(struct tl_hash *out, const struct tl_body_policy_prop
 
 /* tl_clause_holds: false also when a feature in it is unknown. */
 bool tl_clause_holds(const struct tl_clause *clause, const struct tl_case *c, int32_t today);
+/* tl_clause_text writes a clause as a policy would say it, without a terminator. */
+void tl_clause_text(struct tl_buf *out, const struct tl_clause *clause);
 /* tl_policy_blocked: some hold of the case blocks this class of action. */
 bool tl_policy_blocked(const struct tl_policy *policy, const struct tl_case *c,
                        enum tl_class action_class);

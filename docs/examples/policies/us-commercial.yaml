@@ -5,8 +5,12 @@
 # the rest is the consortium's own choice and says so.  Rules of the engine that
 # no policy can switch off (double entry, custody, holds) are not repeated here.
 policy: us-commercial
-version: 5
+version: 6
 title: US commercial debts
+
+# Each step waits until the letter before it was sent, and up to 14 days for a call.  A demand
+# leaves 14 days to pay, from the day it is sent.
+waiting: {demand_days: 14, call_days: 14}
 
 allocation: [cost, fee, tax, interest, principal]
 
@@ -111,7 +115,7 @@ rules:
   # 6: internal collections.
   - id: commercial.internal
     citation: Policy of the consortium, step 6, the deadline of the demand has passed
-    stages: [overdue, reminding, contact, demand]
+    stages: [demand]
     when: {since: due_on, days: 50}
     times: 5
     if: ["balance >= 500"]
@@ -124,6 +128,48 @@ rules:
     when: {since: due_on, days: 60, facts: true}
     if: ["balance >= 25000", "cancelled = 0", "disputes_open = 0", "is_placed + is_offered = 0", "recalls = 0"]
     do: offer_placement
+
+  # A debt that no agency has keeps coming back to the list until it ends.
+  - id: commercial.after-demand
+    citation: Policy of the consortium, a call when the demand's deadline has passed, or the debt comes back
+    stages: [internal, charged_off]
+    when: {since: stage_on, days: 0}
+    times: 20
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: commercial.follow-up
+    citation: Policy of the consortium, a call every 14 days
+    stages: [internal]
+    when: {since: worked_on, days: 14, every: 14}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: commercial.follow-up-loss
+    citation: Policy of the consortium, a reminder every 90 days after the charge-off
+    stages: [charged_off, reactivated]
+    when: {since: worked_on, days: 90, every: 90}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  # For a debt that the steps above passed by: it was too small on their day, or is late a sixth time.
+  - id: commercial.keep-reminding
+    citation: Policy of the consortium, a reminder after 45 days without a step
+    stages: [current, predue, overdue, reminding, contact, demand]
+    when: {since: worked_on, days: 45, every: 45}
+    times: 100
+    if: ["balance >= 500", "days_past_due > 0", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  - id: commercial.promise-broken
+    citation: Policy of the consortium, a call after a broken promise to pay
+    stages: [current, predue, overdue, reminding, contact, demand, internal, placed, charged_off, reactivated]
+    when: {since: promise_broken_on, days: 1}
+    times: 50
+    if: ["balance >= 500", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
 
   # An agency never keeps what is paid or void.
   - id: commercial.recall-paid
@@ -164,7 +210,7 @@ rules:
     citation: Policy of the consortium, an agency may settle for 75 % and more
     stages: [placed, charged_off]
     when: asked
-    if: ["deal_amount + deal_amount + deal_amount + deal_amount >= balance + balance + balance"]
+    if: ["deal_amount >= 75% of balance"]
     do: permit_settlement
 
   - id: commercial.plan
@@ -195,10 +241,10 @@ rules:
   # of what is late: when: {since: due_on, days: 30}, class: interest,
   # do: {assess_fee: {bucket: interest, rate_bp: 150, basis: past_due, cap_minor: 50_000}}
 
-  # 10: charge-off.
+  # 10: charge-off, but not before the debt has had its demand.
   - id: commercial.charge-off
     citation: Policy of the consortium, loss recognised at 180 days past due
-    stages: open
+    stages: [resolution, internal, placed, legal, reactivated]
     when: {since: due_on, days: 180}
     if: ["balance >= 500", "is_charged_off = 0"]
     do: charge_off

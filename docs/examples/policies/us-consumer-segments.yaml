@@ -14,8 +14,12 @@
 # Amounts are US cents.  Days are calendar days; dpd is days past due.  The cadence
 # is the consortium's own; holds and the law's rows are those of us-consumer.yaml.
 policy: us-consumer-segments
-version: 4
+version: 5
 title: US consumer debts, treated by score and response
+
+# Each step waits until the letter before it was sent, and up to 14 days for a call.  A demand
+# leaves 14 days to pay, from the day it is sent.
+waiting: {demand_days: 14, call_days: 14}
 
 allocation: [cost, fee, tax, interest, principal]
 
@@ -172,7 +176,7 @@ rules:
 
   - id: segments.internal
     citation: Policy of the consortium, step 6, the deadline of the demand has passed
-    stages: [overdue, reminding, contact, demand]
+    stages: [demand]
     when: {since: due_on, days: 60}
     times: 5
     if: ["balance >= 500"]
@@ -200,6 +204,48 @@ rules:
     when: {since: due_on, days: 90, facts: true}
     if: ["balance >= 5000", "cancelled = 0", "disputes_open = 0", "is_placed + is_offered = 0", "recalls = 0"]
     do: offer_placement
+
+  # A debt that no agency has keeps coming back to the list until it ends.
+  - id: segments.after-demand
+    citation: Policy of the consortium, a call when the demand's deadline has passed, or the debt comes back
+    stages: [internal, charged_off]
+    when: {since: stage_on, days: 0}
+    times: 20
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: segments.follow-up
+    citation: Policy of the consortium, a call every 30 days
+    stages: [internal]
+    when: {since: worked_on, days: 30, every: 30}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: segments.follow-up-loss
+    citation: Policy of the consortium, a reminder every 90 days after the charge-off
+    stages: [charged_off, reactivated]
+    when: {since: worked_on, days: 90, every: 90}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  # For a debt that the steps above passed by: it was too small on their day, or is late a sixth time.
+  - id: segments.keep-reminding
+    citation: Policy of the consortium, a reminder after 45 days without a step
+    stages: [current, predue, overdue, reminding, contact, demand]
+    when: {since: worked_on, days: 45, every: 45}
+    times: 100
+    if: ["balance >= 500", "days_past_due > 0", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  - id: segments.promise-broken
+    citation: Policy of the consortium, a call after a broken promise to pay
+    stages: [current, predue, overdue, reminding, contact, demand, internal, placed, charged_off, reactivated]
+    when: {since: promise_broken_on, days: 1}
+    times: 50
+    if: ["balance >= 500", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
 
   # An agency never keeps what is paid or void.
   - id: segments.recall-paid
@@ -266,11 +312,13 @@ rules:
     do: furnish_eligible
 
   # 10: charge-off at 180 days past due, at 120 where the debt was agreed in instalments.
+  # The regulator sets these days, so they wait for no letter.
   - id: segments.charge-off
     citation: FFIEC Uniform Retail Credit Classification policy (2000), open-end credit, 180 days
     stages: open
     when: {since: due_on, days: 180}
     if: ["balance >= 500", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   # A small debt is a loss, too, unless nine tenths of it were paid: 65 FR 36903 takes them for all.
@@ -279,6 +327,7 @@ rules:
     stages: open
     when: {since: due_on, days: 180}
     if: ["balance > 0", "balance < 500", "paid_permille < 900", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: segments.charge-off-instalments
@@ -286,6 +335,7 @@ rules:
     stages: open
     when: {since: due_on, days: 120}
     if: ["balance > 0", "paid_permille < 995", "is_charged_off = 0", "instalments > 0"]
+    wait: false
     do: charge_off
 
   - id: segments.charge-off-bankruptcy
@@ -293,6 +343,7 @@ rules:
     stages: open
     when: {since: bankruptcy_on, days: 60}
     if: ["balance > 0", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: segments.charge-off-fraud
@@ -301,6 +352,7 @@ rules:
     when: {since: idtheft_on, days: 90}
     class: none
     if: ["balance > 0", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   # What an agency may offer in the owner's name: more to the weak.
@@ -308,14 +360,14 @@ rules:
     citation: Policy of the consortium, an agency may settle weak scores for 50 % and more
     stages: [placed]
     when: asked
-    if: ["band = 0", "deal_amount + deal_amount >= balance"]
+    if: ["band = 0", "deal_amount >= 50% of balance"]
     do: permit_settlement
 
   - id: segments.settle
     citation: Policy of the consortium, an agency may settle for 60 % and more
     stages: [placed, charged_off]
     when: asked
-    if: ["deal_amount + deal_amount + deal_amount + deal_amount + deal_amount >= balance + balance + balance"]
+    if: ["deal_amount >= 60% of balance"]
     do: permit_settlement
 
   - id: segments.plan

@@ -5,8 +5,12 @@
 #
 # Amounts are US cents.  Days are calendar days.
 policy: us-consumer-third-party
-version: 4
+version: 5
 title: US consumer debts, collected by agencies
+
+# Each step waits until the letter before it was sent, and up to 14 days for a call.  A demand
+# leaves 14 days to pay, from the day it is sent.
+waiting: {demand_days: 14, call_days: 14}
 
 allocation: [cost, fee, tax, interest, principal]
 
@@ -58,6 +62,40 @@ rules:
     if: ["balance >= 2500", "cancelled = 0", "disputes_open = 0", "is_placed + is_offered = 0", "recalls = 0"]
     do: offer_placement
 
+  # A debt that no agency has keeps coming back to the list until it ends.
+  - id: third.follow-up
+    citation: Policy of the consortium, a call every 30 days
+    stages: [internal]
+    when: {since: worked_on, days: 30, every: 30}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: third.follow-up-loss
+    citation: Policy of the consortium, a reminder every 90 days after the charge-off
+    stages: [charged_off, reactivated]
+    when: {since: worked_on, days: 90, every: 90}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  # For a debt that the steps above passed by: it was too small on their day, or is late a sixth time.
+  - id: third.keep-reminding
+    citation: Policy of the consortium, a reminder after 45 days without a step
+    stages: [current, predue, overdue, reminding, contact, demand]
+    when: {since: worked_on, days: 45, every: 45}
+    times: 100
+    if: ["balance >= 500", "days_past_due > 0", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  - id: third.promise-broken
+    citation: Policy of the consortium, a call after a broken promise to pay
+    stages: [current, predue, overdue, reminding, contact, demand, internal, placed, charged_off, reactivated]
+    when: {since: promise_broken_on, days: 1}
+    times: 50
+    if: ["balance >= 500", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
   # The agency's first step: the validation notice, within five days of its first word.
   - id: third.notice
     citation: 12 CFR 1006.34(a)(1), validation information
@@ -103,7 +141,7 @@ rules:
     citation: Policy of the consortium, an agency may settle for 50 % and more
     stages: [placed, charged_off]
     when: asked
-    if: ["deal_amount + deal_amount >= balance"]
+    if: ["deal_amount >= 50% of balance"]
     do: permit_settlement
 
   - id: third.plan
@@ -120,11 +158,13 @@ rules:
     if: ["balance >= 500", "cancelled = 0", "is_furnished = 0"]
     do: furnish_eligible
 
+  # The regulator sets these days, so they wait for no letter.
   - id: third.charge-off
     citation: FFIEC Uniform Retail Credit Classification policy (2000), open-end credit, 180 days
     stages: open
     when: {since: due_on, days: 180}
     if: ["balance >= 500", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   # A small debt is a loss, too, unless nine tenths of it were paid: 65 FR 36903 takes them for all.
@@ -133,6 +173,7 @@ rules:
     stages: open
     when: {since: due_on, days: 180}
     if: ["balance > 0", "balance < 500", "paid_permille < 900", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: third.charge-off-instalments
@@ -140,6 +181,7 @@ rules:
     stages: open
     when: {since: due_on, days: 120}
     if: ["balance > 0", "paid_permille < 995", "is_charged_off = 0", "instalments > 0"]
+    wait: false
     do: charge_off
 
   - id: third.charge-off-bankruptcy
@@ -147,6 +189,7 @@ rules:
     stages: open
     when: {since: bankruptcy_on, days: 60}
     if: ["balance > 0", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: third.charge-off-fraud
@@ -155,6 +198,7 @@ rules:
     when: {since: idtheft_on, days: 90}
     class: none
     if: ["balance > 0", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: third.erase

@@ -5,8 +5,12 @@
 # the rest is the consortium's own choice and says so.  Rules of the engine that
 # no policy can switch off (double entry, custody, holds) are not repeated here.
 policy: us-consumer
-version: 5
+version: 6
 title: US consumer debts, creditor first
+
+# Each step waits until the letter before it was sent, and up to 14 days for a call.  A demand
+# leaves 14 days to pay, from the day it is sent.
+waiting: {demand_days: 14, call_days: 14}
 
 allocation: [cost, fee, tax, interest, principal]
 
@@ -136,7 +140,7 @@ rules:
   # 6: internal collections.
   - id: consumer.internal
     citation: Policy of the consortium, step 6, the deadline of the demand has passed
-    stages: [overdue, reminding, contact, demand]
+    stages: [demand]
     when: {since: due_on, days: 60}
     times: 5
     if: ["balance >= 500"]
@@ -157,6 +161,48 @@ rules:
     when: {since: due_on, days: 90, facts: true}
     if: ["balance >= 5000", "cancelled = 0", "disputes_open = 0", "is_placed + is_offered = 0", "recalls = 0"]
     do: offer_placement
+
+  # A debt that no agency has keeps coming back to the list until it ends.
+  - id: consumer.after-demand
+    citation: Policy of the consortium, a call when the demand's deadline has passed, or the debt comes back
+    stages: [internal, charged_off]
+    when: {since: stage_on, days: 0}
+    times: 20
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: consumer.follow-up
+    citation: Policy of the consortium, a call every 30 days
+    stages: [internal]
+    when: {since: worked_on, days: 30, every: 30}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
+
+  - id: consumer.follow-up-loss
+    citation: Policy of the consortium, a reminder every 90 days after the charge-off
+    stages: [charged_off, reactivated]
+    when: {since: worked_on, days: 90, every: 90}
+    times: 100
+    if: ["balance >= 500", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  # For a debt that the steps above passed by: it was too small on their day, or is late a sixth time.
+  - id: consumer.keep-reminding
+    citation: Policy of the consortium, a reminder after 45 days without a step
+    stages: [current, predue, overdue, reminding, contact, demand]
+    when: {since: worked_on, days: 45, every: 45}
+    times: 100
+    if: ["balance >= 500", "days_past_due > 0", "is_placed + is_offered = 0", "in_deal + disputes_open = 0"]
+    do: {action_due: reminder}
+
+  - id: consumer.promise-broken
+    citation: Policy of the consortium, a call after a broken promise to pay
+    stages: [current, predue, overdue, reminding, contact, demand, internal, placed, charged_off, reactivated]
+    when: {since: promise_broken_on, days: 1}
+    times: 50
+    if: ["balance >= 500", "in_deal + disputes_open = 0"]
+    do: {action_due: call}
 
   # An agency never keeps what is paid or void.
   - id: consumer.recall-paid
@@ -223,11 +269,13 @@ rules:
     do: furnish_eligible
 
   # 10: charge-off at 180 days past due, at 120 where the debt was agreed in instalments.
+  # The regulator sets these days, so they wait for no letter.
   - id: consumer.charge-off
     citation: FFIEC Uniform Retail Credit Classification policy (2000), open-end credit, 180 days
     stages: open
     when: {since: due_on, days: 180}
     if: ["balance >= 500", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   # A small debt is a loss, too, unless nine tenths of it were paid: 65 FR 36903 takes them for all.
@@ -236,6 +284,7 @@ rules:
     stages: open
     when: {since: due_on, days: 180}
     if: ["balance > 0", "balance < 500", "paid_permille < 900", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: consumer.charge-off-instalments
@@ -243,6 +292,7 @@ rules:
     stages: open
     when: {since: due_on, days: 120}
     if: ["balance > 0", "paid_permille < 995", "is_charged_off = 0", "instalments > 0"]
+    wait: false
     do: charge_off
 
   - id: consumer.charge-off-bankruptcy
@@ -250,6 +300,7 @@ rules:
     stages: open
     when: {since: bankruptcy_on, days: 60}
     if: ["balance > 0", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   - id: consumer.charge-off-fraud
@@ -258,6 +309,7 @@ rules:
     when: {since: idtheft_on, days: 90}
     class: none
     if: ["balance > 0", "is_charged_off = 0"]
+    wait: false
     do: charge_off
 
   # What an agency may offer in the owner's name.
@@ -265,7 +317,7 @@ rules:
     citation: Policy of the consortium, an agency may settle for 60 % and more
     stages: [placed, charged_off]
     when: asked
-    if: ["deal_amount + deal_amount + deal_amount + deal_amount + deal_amount >= balance + balance + balance"]
+    if: ["deal_amount >= 60% of balance"]
     do: permit_settlement
 
   - id: consumer.plan

@@ -74,6 +74,8 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, U32, version, UINT32_MAX, NULL)                                                       \
     FIELD(T, U64, from_height, UINT64_MAX, NULL)                                                   \
     FIELD(T, U32, approvals, UINT32_MAX, NULL) /* bitmap of members */
+/* The owner moves an open case to the version of its policy that is in force, named by its hash. */
+#define TL_BODY_POLICY_MOVE_FIELDS(FIELD, T) FIELD(T, HASH, policy, 0, NULL)
 /* A card (scorecard.h) for the cases of a policy; in shadow it decides nothing. */
 #define TL_CARD_BYTES_MAX 16384u
 #define TL_BODY_SCORECARD_FIELDS(FIELD, T)                                                         \
@@ -373,6 +375,7 @@ TL_DECLARE_RECORD(tl_body_buyback, TL_BODY_BUYBACK_FIELDS)
 TL_DECLARE_RECORD(tl_body_policy, TL_BODY_POLICY_FIELDS)
 TL_DECLARE_RECORD(tl_body_policy_propose, TL_BODY_POLICY_PROPOSE_FIELDS)
 TL_DECLARE_RECORD(tl_body_policy_adopted, TL_BODY_POLICY_ADOPTED_FIELDS)
+TL_DECLARE_RECORD(tl_body_policy_move, TL_BODY_POLICY_MOVE_FIELDS)
 TL_DECLARE_RECORD(tl_body_propose, TL_BODY_PROPOSE_FIELDS)
 TL_DECLARE_RECORD(tl_body_approve, TL_BODY_APPROVE_FIELDS)
 TL_DECLARE_RECORD(tl_body_evidence, TL_BODY_EVIDENCE_FIELDS)
@@ -610,6 +613,7 @@ enum tl_type {
     TL_ENTRY_LAW_PUBLISH = 1034,
     TL_ENTRY_LAW_PROPOSE = 1035,
     TL_ENTRY_LAW_APPROVE = 1036,
+    TL_ENTRY_POLICY_MOVE = 1038,
     TL_ENTRY_CHANGE_PROPOSE = 1040,
     TL_ENTRY_CHANGE_APPROVE = 1041,
     TL_ENTRY_SCORECARD_PUBLISH = 1045,
@@ -815,6 +819,7 @@ union tl_body {
     struct tl_body_policy policy;
     struct tl_body_policy_propose policy_propose;
     struct tl_body_policy_adopted policy_adopted;
+    struct tl_body_policy_move policy_move;
     struct tl_body_propose propose;
     struct tl_body_approve approve;
     struct tl_body_scheduled scheduled;

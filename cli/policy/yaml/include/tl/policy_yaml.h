@@ -5,6 +5,9 @@
  * whose hash names it.  Comments, order of keys and spelling of numbers do not
  * reach the bytes: two documents that mean the same have the same hash.
  *
+ * A document with the key `schedule` is the short form: it gives the days and amounts,
+ * and the shipped US policy for its kind of debt gives the rest.
+ *
  * Guards are written the way one says them, "paid < principal_charged + 500";
  * words are those of the tables in case.h, entry.h and policy.h, so a new
  * feature or stage needs no change here.
@@ -25,5 +28,9 @@ TL_MUST_USE enum tl_status tl_policy_yaml_parse(struct tl_policy *policy, const 
 /* tl_policy_yaml_load reads a file. */
 TL_MUST_USE enum tl_status tl_policy_yaml_load(struct tl_policy *policy, const char *path,
                                                struct tl_why *why);
+/* tl_policy_fits_rules: TL_ERR_REFUSED, with the reason, if a ledger under those rules would deny
+ * the policy because it uses something newer.  Ask before you publish or propose. */
+TL_MUST_USE enum tl_status tl_policy_fits_rules(const struct tl_policy *policy, uint32_t rules,
+                                                struct tl_why *why);
 
 #endif

@@ -1,0 +1,279 @@
+/* A schedule document.  Every message names the line and says what to write instead. */
+#include "schedule.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum { DAYS_MAX = 3650, PERIOD_DAYS_MAX = 365, CONSUMER_CHARGE_OFF_DAY = 180 };
+
+static bool says(const struct tl_yaml_node *node, const char *word)
+{
+    return node->kind == TL_YAML_SCALAR && tl_bytes_eq(node->text, tl_bytes_str(word));
+}
+
+static enum tl_status need(const struct compile *c, const struct tl_yaml_node *map, const char *key,
+                           const char *example, const struct tl_yaml_node **out)
+{
+    *out = tl_yaml_get(map, key);
+    if (*out != NULL)
+        return TL_OK;
+    (void)tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why, "\"%s\" is missing; add \"%s: %s\"",
+                       key, key, example);
+    return TL_ERR_ENCODING;
+}
+
+/* A key whose value is a number of days. */
+struct days_key {
+    const char *key;
+    const char *example;
+    int32_t most;
+    bool or_none;
+};
+
+static enum tl_status days_of(const struct compile *c, const struct tl_yaml_node *node,
+                              const struct days_key *key, int32_t *out)
+{
+    int64_t days = SCHEDULE_NONE;
+
+    if (!(key->or_none && says(node, "none")) &&
+        tl_yaml_int(c->doc, node, 1, key->most, &days, c->why) != TL_OK)
+        return tl_yaml_fail(c->doc, node, TL_ERR_RANGE, c->why,
+                            "\"%s\" takes whole days from 1 to %d%s; write it like \"%s: %s\"",
+                            key->key, (int)key->most, key->or_none ? ", or none" : "", key->key,
+                            key->example);
+    *out = (int32_t)days;
+    return TL_OK;
+}
+
+static enum tl_status read_days(const struct compile *c, const struct tl_yaml_node *map,
+                                const struct days_key *key, int32_t *out)
+{
+    const struct tl_yaml_node *node;
+    enum tl_status status = need(c, map, key->key, key->example, &node);
+
+    return status == TL_OK ? days_of(c, node, key, out) : status;
+}
+
+static enum tl_status read_amount(const struct compile *c, const struct tl_yaml_node *map,
+                                  int64_t *minor)
+{
+    const struct tl_yaml_node *node;
+    enum tl_status status = need(c, map, "minimum_balance", "25.00", &node);
+    const char *at;
+
+    if (status != TL_OK)
+        return status;
+    at = node->kind == TL_YAML_SCALAR ? (const char *)node->text.ptr : "";
+    at += *at == '$';
+    if (!tl_compile_hundredths(&at, minor) || *at != '\0')
+        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
+                            "\"minimum_balance\" is not an amount in dollars; write it like "
+                            "1250.00, without a comma");
+    *minor += *minor == 0; /* nobody is asked for nothing */
+    return TL_OK;
+}
+
+static enum tl_status read_head(const struct compile *c, struct schedule *s)
+{
+    static const char *const words[] = {"commercial", "consumer"};
+    static const struct tl_names kinds = {words, 2};
+    const struct tl_yaml_node *root = c->doc->root;
+    const struct tl_yaml_node *node = tl_yaml_get(root, "title");
+    enum tl_status status =
+        tl_compile_text(c, tl_yaml_get(root, "schedule"), s->name, sizeof s->name);
+    int64_t version = 0;
+    uint8_t kind = 0;
+
+    (void)snprintf(s->title, sizeof s->title, "Collection schedule %s", s->name);
+    if (status == TL_OK && node != NULL)
+        status = tl_compile_text(c, node, s->title, sizeof s->title);
+    if (status == TL_OK)
+        status = need(c, root, "version", "1", &node);
+    if (status == TL_OK)
+        status = tl_yaml_int(c->doc, node, 1, UINT32_MAX, &version, c->why);
+    if (status == TL_OK)
+        status = need(c, root, "debts", "commercial", &node);
+    if (status == TL_OK)
+        status = tl_compile_word(c, node, &kinds, &kind);
+    s->version = (uint32_t)version;
+    s->consumer = kind == 1;
+    return status;
+}
+
+static enum tl_status read_reminders(const struct compile *c, struct schedule *s)
+{
+    static const struct days_key key = {"reminders", "[5, 15]", DAYS_MAX, false};
+    const struct tl_yaml_node *list;
+    enum tl_status status = need(c, c->doc->root, key.key, key.example, &list);
+
+    if (status != TL_OK || says(list, "none"))
+        return status;
+    if (list->kind != TL_YAML_LIST || list->count > SCHEDULE_REMINDERS_MAX)
+        return tl_yaml_fail(c->doc, list, TL_ERR_ENCODING, c->why,
+                            "\"reminders\" takes a list of at most %u days, or none; write it like "
+                            "\"reminders: [5, 15]\"",
+                            SCHEDULE_REMINDERS_MAX);
+    for (const struct tl_yaml_node *at = list->first; status == TL_OK && at != NULL;
+         at = at->next) {
+        int32_t *day = &s->reminder[s->reminders++];
+
+        status = days_of(c, at, &key, day);
+        if (status == TL_OK && s->reminders > 1 && *day <= day[-1])
+            return tl_yaml_fail(c->doc, at, TL_ERR_RANGE, c->why,
+                                "the reminder on day %d follows the one on day %d; list the days "
+                                "past due in rising order",
+                                (int)*day, (int)day[-1]);
+    }
+    return status;
+}
+
+static enum tl_status read_agencies(const struct compile *c, const struct tl_yaml_node *map,
+                                    struct schedule *s)
+{
+    const struct tl_yaml_node *list;
+    enum tl_status status = need(c, map, "agencies", "[agency-a]", &list);
+
+    if (status != TL_OK)
+        return status;
+    if (list->kind != TL_YAML_LIST || list->count == 0 || list->count > TL_POLICY_AGENCIES_MAX)
+        return tl_yaml_fail(
+            c->doc, list, TL_ERR_ENCODING, c->why,
+            "\"agencies\" takes a list of 1 to %u members; write it like \"agencies: [agency-a]\"",
+            TL_POLICY_AGENCIES_MAX);
+    for (const struct tl_yaml_node *at = list->first; status == TL_OK && at != NULL;
+         at = at->next) {
+        struct tl_policy_agency *agency = &s->agency[s->agencies++];
+
+        *agency = (struct tl_policy_agency){.weight = 1, .commission = 1};
+        status = tl_compile_text(c, at, agency->id, sizeof agency->id);
+        for (const struct tl_policy_agency *other = s->agency; status == TL_OK && other < agency;
+             other++) {
+            if (strcmp(other->id, agency->id) == 0)
+                return tl_yaml_fail(c->doc, at, TL_ERR_ENCODING, c->why,
+                                    "\"%s\" is listed twice; remove one", agency->id);
+        }
+    }
+    return status;
+}
+
+static enum tl_status read_commission(const struct compile *c, const struct tl_yaml_node *map,
+                                      struct schedule *s)
+{
+    const struct tl_yaml_node *node;
+    enum tl_status status = need(c, map, "commission", "25%", &node);
+    const char *at;
+    int64_t bp;
+
+    if (status != TL_OK)
+        return status;
+    at = node->kind == TL_YAML_SCALAR ? (const char *)node->text.ptr : "";
+    if (!tl_compile_hundredths(&at, &bp) || strcmp(at + strspn(at, " "), "%") != 0 || bp > 10000)
+        return tl_yaml_fail(
+            c->doc, node, TL_ERR_ENCODING, c->why,
+            "\"commission\" takes a percentage up to 100; write it like \"commission: 25%%\"");
+    s->commission_bp = (uint32_t)bp;
+    return TL_OK;
+}
+
+static enum tl_status read_handoff(const struct compile *c, struct schedule *s)
+{
+    static const char *const keys[] = {"day", "minimum_balance", "agencies", "commission", NULL};
+    static const struct days_key day = {"day", "60", DAYS_MAX, false};
+    const struct tl_yaml_node *map;
+    enum tl_status status = need(c, c->doc->root, "handoff", "none", &map);
+
+    if (status != TL_OK || says(map, "none"))
+        return status;
+    if (map->kind != TL_YAML_MAP)
+        return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why,
+                            "\"handoff\" is none, or like {day: 60, minimum_balance: 250.00, "
+                            "agencies: [agency-a], commission: 25%%}");
+    status = tl_yaml_only(c->doc, map, keys, c->why);
+    if (status == TL_OK)
+        status = read_days(c, map, &day, &s->handoff);
+    if (status == TL_OK)
+        status = read_amount(c, map, &s->handoff_minor);
+    if (status == TL_OK)
+        status = read_agencies(c, map, s);
+    return status == TL_OK ? read_commission(c, map, s) : status;
+}
+
+static enum tl_status read_steps(const struct compile *c, struct schedule *s)
+{
+    const struct {
+        struct days_key key;
+        int32_t *to;
+    } steps[] = {{{"remind_before_due", "7", PERIOD_DAYS_MAX, true}, &s->before_due_days},
+                 {{"call", "25", DAYS_MAX, true}, &s->call},
+                 {{"demand", "35", DAYS_MAX, false}, &s->demand},
+                 {{"demand_deadline", "14", PERIOD_DAYS_MAX, false}, &s->deadline_days},
+                 {{"follow_up_every", "14", PERIOD_DAYS_MAX, false}, &s->follow_up_days},
+                 {{"charge_off", "180", DAYS_MAX, true}, &s->charge_off}};
+    enum tl_status status = read_reminders(c, s);
+
+    for (size_t i = 0; status == TL_OK && i < sizeof steps / sizeof steps[0]; i++)
+        status = read_days(c, c->doc->root, &steps[i].key, steps[i].to);
+    return status;
+}
+
+/* The step of that key comes after another, if the schedule has it. */
+static enum tl_status after(const struct compile *c, const char *key, int32_t day,
+                            const char *other, int32_t other_day)
+{
+    if (day == SCHEDULE_NONE || day > other_day)
+        return TL_OK;
+    return tl_yaml_fail(c->doc, tl_yaml_get(c->doc->root, key), TL_ERR_RANGE, c->why,
+                        "\"%s\" on day %d does not come after %s on day %d; make it %d or later",
+                        key, (int)day, other, (int)other_day, (int)other_day + 1);
+}
+
+static enum tl_status check_order(const struct compile *c, const struct schedule *s)
+{
+    int32_t deadline = s->demand + s->deadline_days;
+    enum tl_status status = after(c, "demand", s->demand, "the call", s->call);
+
+    if (status == TL_OK && s->reminders != 0)
+        status = after(c, "demand", s->demand, "the last reminder", s->reminder[s->reminders - 1u]);
+    if (status == TL_OK)
+        status = after(c, "handoff", s->handoff, "the demand's deadline", deadline);
+    if (status == TL_OK)
+        status = after(c, "charge_off", s->charge_off, "the demand's deadline", deadline);
+    if (status == TL_OK)
+        status = after(c, "charge_off", s->charge_off, "the handoff", s->handoff);
+    if (status == TL_OK && s->consumer &&
+        (s->charge_off == SCHEDULE_NONE || s->charge_off > CONSUMER_CHARGE_OFF_DAY))
+        return tl_yaml_fail(c->doc, tl_yaml_get(c->doc->root, "charge_off"), TL_ERR_RANGE, c->why,
+                            "consumer debts are charged off by day 180 (rule US-01); write "
+                            "\"charge_off: 180\" or less");
+    return status;
+}
+
+enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
+{
+    static const char *const keys[] = {"schedule",
+                                       "version",
+                                       "title",
+                                       "debts",
+                                       "remind_before_due",
+                                       "reminders",
+                                       "call",
+                                       "demand",
+                                       "demand_deadline",
+                                       "follow_up_every",
+                                       "minimum_balance",
+                                       "handoff",
+                                       "charge_off",
+                                       NULL};
+    enum tl_status status = tl_yaml_only(c->doc, c->doc->root, keys, c->why);
+
+    memset(s, 0, sizeof *s);
+    if (status == TL_OK)
+        status = read_head(c, s);
+    if (status == TL_OK)
+        status = read_steps(c, s);
+    if (status == TL_OK)
+        status = read_amount(c, c->doc->root, &s->minimum_minor);
+    if (status == TL_OK)
+        status = read_handoff(c, s);
+    return status == TL_OK ? check_order(c, s) : status;
+}

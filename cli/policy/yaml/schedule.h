@@ -1,0 +1,42 @@
+/* schedule.h -- a collection schedule: the few figures in which a clerk's policy differs from a
+ * shipped one.  Private. */
+#ifndef TL_POLICY_SCHEDULE_H
+#define TL_POLICY_SCHEDULE_H
+
+#include "compile.h"
+
+#define SCHEDULE_REMINDERS_MAX 8u
+#define SCHEDULE_NONE          0 /* as a day: the schedule has no such step */
+
+/* Days count from the due date, except where a name says otherwise. */
+struct schedule {
+    char name[TL_POLICY_NAME_MAX + 1];
+    char title[129];
+    uint32_t version;
+    bool consumer;
+    int32_t before_due_days;
+    int32_t reminder[SCHEDULE_REMINDERS_MAX];
+    uint32_t reminders;
+    int32_t call;
+    int32_t demand;
+    int32_t deadline_days;
+    int32_t follow_up_days;
+    int64_t minimum_minor;
+    int32_t handoff;
+    int64_t handoff_minor;
+    struct tl_policy_agency agency[TL_POLICY_AGENCIES_MAX];
+    uint8_t agencies;
+    uint32_t commission_bp;
+    int32_t charge_off;
+};
+
+/* The text of us-commercial.yaml and us-consumer.yaml, zero terminated. */
+extern const unsigned char tl_schedule_base_commercial[];
+extern const unsigned char tl_schedule_base_consumer[];
+
+/* read_schedule.c: reads c->doc, and checks that the steps are in order. */
+TL_MUST_USE enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s);
+/* schedule_rules.c: `policy` is the shipped one for the schedule's kind of debt. */
+void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s);
+
+#endif

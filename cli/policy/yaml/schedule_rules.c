@@ -1,0 +1,155 @@
+/* Puts a schedule's days and amounts into a shipped policy.
+ *
+ * The rules keep their ids, so a case that moves from the shipped policy to a schedule of the same
+ * name keeps its place.  Compliance rows, holds, holidays and gates stay as they are shipped. */
+#include "schedule.h"
+
+#include "tl/check.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* The minimum balance in the shipped policies' conditions. */
+#define SHIPPED_MINIMUM_MINOR 500
+
+/* By the part of its id after the dot; NULL: the policy has no such rule. */
+static struct tl_rule *find(struct tl_policy *policy, const char *name)
+{
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        const char *dot = strchr(policy->rule[i].id, '.');
+
+        if (dot != NULL && strcmp(dot + 1, name) == 0)
+            return &policy->rule[i];
+    }
+    return NULL;
+}
+
+static struct tl_rule *shipped(struct tl_policy *policy, const char *name)
+{
+    struct tl_rule *rule = find(policy, name);
+
+    TL_CHECK(rule != NULL);
+    return rule;
+}
+
+/* False: there is no such rule. */
+static bool drop(struct tl_policy *policy, const char *name)
+{
+    struct tl_rule *rule = find(policy, name);
+    struct tl_rule *last;
+
+    if (rule == NULL)
+        return false;
+    last = &policy->rule[--policy->rule_count];
+    memmove(rule, rule + 1, (size_t)(last - rule) * sizeof *rule);
+    memset(last, 0, sizeof *last);
+    return true;
+}
+
+static void set_days(struct tl_rule *rule, int32_t days, const char *what)
+{
+    rule->days = days;
+    if (rule->every_days != 0)
+        rule->every_days = (uint16_t)days;
+    memset(rule->citation, 0, sizeof rule->citation);
+    (void)snprintf(rule->citation, sizeof rule->citation, "Collection schedule, %s: %d days", what,
+                   (int)(days < 0 ? -days : days));
+}
+
+static void set_step(struct tl_policy *policy, const char *name, int32_t days, const char *what)
+{
+    if (days == SCHEDULE_NONE)
+        (void)drop(policy, name);
+    else
+        set_days(shipped(policy, name), days, what);
+}
+
+static bool is_minimum(const struct tl_clause *clause)
+{
+    return clause->left_count == 1 && clause->left[0] == TL_FEATURE_BALANCE &&
+           clause->right_count == 0;
+}
+
+static void set_minimum(struct tl_policy *policy, int64_t minor)
+{
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        for (uint32_t k = 0; k < policy->rule[i].guard_count; k++) {
+            struct tl_clause *clause = &policy->rule[i].guard[k];
+
+            if (is_minimum(clause) && clause->constant == SHIPPED_MINIMUM_MINOR)
+                clause->constant = minor;
+        }
+    }
+}
+
+/* A reminder may come after the call, so it starts from the call's stage too. */
+static void set_reminders(struct tl_policy *policy, const struct schedule *s)
+{
+    struct tl_rule *first = shipped(policy, "reminder-1");
+    struct tl_rule model = *first;
+    char name[24];
+    unsigned number = 1;
+
+    do
+        (void)snprintf(name, sizeof name, "reminder-%u", number++);
+    while (drop(policy, name));
+    TL_CHECK(policy->rule_count + s->reminders <= TL_RULES_MAX);
+    memmove(first + s->reminders, first,
+            (size_t)(&policy->rule[policy->rule_count] - first) * sizeof *first);
+    policy->rule_count = (uint8_t)(policy->rule_count + s->reminders);
+    model.from_stages |= tl_stage_bit(TL_STAGE_CONTACT);
+    for (uint32_t i = 0; i < s->reminders; i++) {
+        first[i] = model;
+        first[i].id[strlen(model.id) - 1u] = (char)('1' + i);
+        set_days(&first[i], s->reminder[i], "reminder after the due date");
+    }
+    set_step(policy, "remind", s->reminders == 0 ? SCHEDULE_NONE : s->reminder[0],
+             "reminders begin after the due date");
+}
+
+static void set_handoff(struct tl_policy *policy, const struct schedule *s)
+{
+    struct tl_rule *place = shipped(policy, "place");
+
+    TL_CHECK(is_minimum(&place->guard[0]));
+    place->guard[0].constant = s->handoff_minor;
+    set_step(policy, "place", s->handoff, "handoff after the due date");
+    memcpy(policy->agency, s->agency, sizeof policy->agency);
+    policy->agency_count = s->agencies;
+    memset(policy->commission, 0, sizeof policy->commission);
+    policy->commission_count = s->agencies != 0;
+    if (s->agencies != 0)
+        policy->commission[0] = (struct tl_commission_terms){.name = "flat",
+                                                             .kind = TL_COMMISSION_FLAT,
+                                                             .mode = TL_REMIT_NET,
+                                                             .steps = 1,
+                                                             .rate_bp = {s->commission_bp}};
+}
+
+void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
+{
+    const int32_t past_deadline = s->demand + s->deadline_days + 1;
+
+    memcpy(policy->name, s->name, sizeof policy->name);
+    memcpy(policy->title, s->title, sizeof policy->title);
+    policy->version = s->version;
+    policy->demand_days = (uint16_t)s->deadline_days;
+    set_minimum(policy, s->minimum_minor);
+    set_step(policy, "predue", -s->before_due_days, "reminder before the due date");
+    if (s->consumer)
+        set_step(policy, "predue-stage", -s->before_due_days, "reminder before the due date");
+    set_reminders(policy, s);
+    set_step(policy, "contact", s->call, "call after the due date");
+    set_step(policy, "call", s->call, "call after the due date");
+    set_step(policy, "demand", s->demand, "demand after the due date");
+    set_step(policy, "demand-letter", s->demand, "demand after the due date");
+    set_step(policy, "internal", past_deadline, "the demand's deadline has passed");
+    set_step(policy, "follow-up", s->follow_up_days, "time between follow-up calls");
+    /* Longer than any gap between the schedule's own steps. */
+    if (past_deadline > shipped(policy, "keep-reminding")->days)
+        set_step(policy, "keep-reminding", past_deadline, "reminder when no step applies");
+    set_handoff(policy, s);
+    set_step(policy, "charge-off", s->charge_off, "charge-off after the due date");
+    if (s->consumer)
+        set_step(policy, "charge-off-small", s->charge_off, "charge-off after the due date");
+}

@@ -1,0 +1,320 @@
+/* The next step of a case.  The forecast runs the policy's timers on a copy of the record, with
+ * the engine's own functions, up to the first thing that somebody would notice. */
+#include "tl/next_step.h"
+
+#include "money/lesser.h"
+#include "rules.h"
+
+#include "tl/facets.h"
+#include "tl/law.h"
+
+#include <string.h>
+
+struct forecast {
+    const struct tl_policy *policy;
+    struct tl_case c;
+    struct tl_rule_use use[TL_RULES_MAX];
+    struct tl_facet facet;
+    int32_t from_on; /* no step is dated before */
+};
+
+/* ---- the step ------------------------------------------------------------ */
+
+static void found(struct tl_next_step *next, enum tl_next step, uint32_t rule, int32_t on)
+{
+    next->step = (uint8_t)step;
+    next->rule = (uint8_t)rule;
+    next->on = on;
+}
+
+static void move_stage(struct forecast *f, enum tl_stage to, int32_t on)
+{
+    if (f->c.deal >= TL_DEAL_SETTLEMENT && to >= TL_STAGE_OVERDUE &&
+        f->c.stage < TL_STAGE_OVERDUE) {
+        f->c.resume_stage = (uint8_t)to;
+        to = TL_STAGE_RESOLUTION;
+    }
+    if (f->c.stage != (uint8_t)to)
+        f->c.stage_on = on;
+    f->c.stage = (uint8_t)to;
+    if (to >= TL_STAGE_OVERDUE && f->c.commenced_on == TL_DATE_NONE)
+        f->c.commenced_on = f->c.due_on;
+}
+
+/* What the rule would do that is a step to report. */
+static enum tl_next visible_as(const struct tl_rule *rule, const struct tl_case *c)
+{
+    bool owes = tl_case_balance(c) > 0;
+
+    if (rule->action == TL_ACTION_ACTION_DUE)
+        return TL_NEXT_TASK;
+    if (rule->action == TL_ACTION_OFFER_PLACEMENT && owes && c->placement == TL_PLACEMENT_NONE)
+        return TL_NEXT_PLACEMENT;
+    if (rule->action == TL_ACTION_ANNOUNCE_RECALL && c->placement == TL_PLACEMENT_PLACED &&
+        c->recall_notice_on == TL_DATE_NONE)
+        return TL_NEXT_RECALL_NOTICE;
+    if (rule->action == TL_ACTION_RECALL_PLACEMENT && c->placement != TL_PLACEMENT_NONE)
+        return TL_NEXT_RECALL;
+    if (rule->action == TL_ACTION_CHARGE_OFF && owes && !c->charged_off)
+        return TL_NEXT_CHARGE_OFF;
+    return TL_NEXT_NONE;
+}
+
+/* Carries out what later rules count from; false: the rule does nothing of the kind. */
+static bool act_quietly(struct forecast *f, const struct tl_rule *rule, int32_t on)
+{
+    if (rule->action == TL_ACTION_ASSESS_FEE) {
+        f->c.fee_minor += tl_late_fee_amount(f->policy, rule, &f->c, on);
+        f->c.fees++;
+        f->c.penalty_on = on;
+    } else if (rule->action == TL_ACTION_SET_STAGE) {
+        if (!tl_stage_edge_ok((enum tl_stage)f->c.stage, (enum tl_stage)rule->stage) ||
+            (rule->stage == TL_STAGE_REACTIVATED && f->facet.reactivation_stopped))
+            return false;
+        move_stage(f, (enum tl_stage)rule->stage, on);
+    }
+    return rule->action == TL_ACTION_ASSESS_FEE || rule->action == TL_ACTION_SET_STAGE ||
+           rule->action == TL_ACTION_ACTION_DUE;
+}
+
+/* It was tried, and the law or the lack of an agency blocks it. */
+static bool held_back(const struct forecast *f, uint32_t index, struct tl_held_back *held)
+{
+    struct tl_list list = f->facet.held;
+
+    while (tl_list_next(&list, &tl_held_back_record, held)) {
+        if (held->rule == index && held->why != TL_HELD_BY_HOLD)
+            return true;
+    }
+    return false;
+}
+
+static void review(struct forecast *f, uint32_t index, int32_t on, struct tl_next_step *next)
+{
+    const struct tl_rule *rule = &f->policy->rule[index];
+    enum tl_stage from = (enum tl_stage)f->c.stage;
+    struct tl_held_back held;
+    enum tl_next step = held_back(f, index, &held) ? TL_NEXT_NONE : visible_as(rule, &f->c);
+
+    if (f->policy->waiting && tl_rule_is_step(rule))
+        f->from_on = later(f->from_on, on);
+    if (tl_step_needs_review(f->policy, rule, &f->c, on)) {
+        next->kind = TL_DUE_REVIEW;
+        tl_task_begin(&f->c, f->use, UINT8_MAX, TL_DUE_REVIEW, on);
+        if (f->c.task_open)
+            found(next, TL_NEXT_TASK, UINT8_MAX, on);
+        return;
+    }
+    tl_rule_reviewed(rule, &f->c, &f->use[index]);
+    if (!tl_rule_guard_holds(rule, &f->c, on) ||
+        tl_step_is_passed(f->policy, rule, &f->c, f->use, on))
+        return;
+    if (act_quietly(f, rule, on)) {
+        f->use[index].fires++;
+        f->use[index].fired_on = on;
+        tl_step_taken(f->policy, index, &f->c, from, f->use, on);
+        f->from_on = later(f->from_on, on);
+    }
+    if (tl_rule_sets_task(f->policy, rule) && !f->c.task_open)
+        return; /* done ahead of its day */
+    next->kind = rule->kind;
+    if (step != TL_NEXT_NONE)
+        found(next, step, index, on);
+}
+
+/* What is paid ahead moves the due date on that day. */
+static int32_t next_installment(const struct tl_case *c)
+{
+    return tl_case_past_due(c) == 0 ? c->instalment_on : TL_DATE_NONE;
+}
+
+/* The first day on which something other than a rule changes what the rules see. */
+static int32_t horizon(const struct forecast *f, int32_t today)
+{
+    struct tl_list list = f->facet.timed;
+    struct tl_timed timed;
+    int32_t day = later(today, f->c.due_on) + TL_NEXT_STEP_DAYS;
+
+    while (tl_list_next(&list, &tl_timed_record, &timed))
+        day = sooner(day, timed.until_on);
+    day = sooner(day, next_installment(&f->c));
+    return sooner(day, sooner(f->c.promise_on, f->c.deal_next_on));
+}
+
+/* Ends: each round counts a review of a rule, and those are bounded. */
+static void forecast(struct forecast *f, int32_t today, struct tl_next_step *next)
+{
+    const int32_t until = horizon(f, today);
+    struct tl_list list = f->c.rules;
+    struct tl_rule_use use;
+    uint32_t index;
+    int32_t due;
+
+    while (tl_list_next(&list, &tl_rule_use_record, &use))
+        f->use[use.rule] = use;
+    while (next->step == TL_NEXT_NONE && !tl_case_ended(&f->c) &&
+           (due = tl_step_first(f->policy, &f->c, f->use, &index)) != TL_DATE_NONE && due < until)
+        review(f, index, tl_step_day(f->policy, &f->policy->rule[index], &f->c, due, f->from_on),
+               next);
+}
+
+/* ---- the reason to wait -------------------------------------------------- */
+
+static bool waits_for(struct tl_next_step *next, enum tl_wait_reason wait, int32_t until_on)
+{
+    next->wait = (uint8_t)wait;
+    next->until_on = until_on;
+    return true;
+}
+
+static bool on_hold(const struct forecast *f, const struct tl_case *c, struct tl_next_step *next)
+{
+    const uint32_t stops = 1u << TL_CLASS_CONTACT | 1u << TL_CLASS_ESCALATE | 1u << TL_CLASS_PLACE;
+    struct tl_list list = f->facet.timed;
+    struct tl_timed timed;
+    uint8_t hold = 0;
+
+    while (hold < TL_HOLDS &&
+           ((c->holds >> hold & 1u) == 0 || (f->policy->hold_masks[hold] & stops) == 0))
+        hold++;
+    if (hold == TL_HOLDS)
+        return false;
+    next->hold = hold;
+    while (tl_list_next(&list, &tl_timed_record, &timed)) {
+        if (timed.hold == hold)
+            return waits_for(next, TL_REASON_HOLD, timed.until_on);
+    }
+    return waits_for(next, TL_REASON_HOLD, TL_DATE_NONE);
+}
+
+static bool paused(const struct forecast *f, const struct tl_case *c, struct tl_next_step *next)
+{
+    if (c->disputes.count > 0)
+        return waits_for(next, TL_REASON_DISPUTE, TL_DATE_NONE);
+    if (on_hold(f, c, next))
+        return true;
+    if (c->deal >= TL_DEAL_SETTLEMENT)
+        return waits_for(next, c->deal == TL_DEAL_PLAN ? TL_REASON_PLAN : TL_REASON_SETTLEMENT,
+                         c->deal_next_on);
+    return c->promise_on != TL_DATE_NONE && waits_for(next, TL_REASON_PROMISE, c->promise_on);
+}
+
+static bool elsewhere(const struct tl_case *c, struct tl_next_step *next)
+{
+    if (c->stage == TL_STAGE_LEGAL)
+        return waits_for(next, TL_REASON_SUIT, TL_DATE_NONE);
+    if (c->placement == TL_PLACEMENT_OFFERED)
+        return waits_for(next, TL_REASON_AGENCY_ANSWER, TL_DATE_NONE);
+    return c->placement == TL_PLACEMENT_PLACED &&
+           waits_for(next, TL_REASON_WITH_AGENCY, TL_DATE_NONE);
+}
+
+static bool blocked(const struct forecast *f, const struct tl_case *c, struct tl_next_step *next)
+{
+    struct tl_held_back held;
+
+    for (uint32_t i = 0; f->facet.held.count != 0 && i < f->policy->rule_count; i++) {
+        const struct tl_rule *rule = &f->policy->rule[i];
+
+        if (!tl_rule_is_step(rule) ||
+            (rule->from_stages & tl_stage_bit((enum tl_stage)c->stage)) == 0 ||
+            !held_back(f, i, &held))
+            continue;
+        next->law = held.law;
+        next->why = held.why;
+        return waits_for(next, TL_REASON_BLOCKED, TL_DATE_NONE);
+    }
+    return false;
+}
+
+static bool needs_more_money(const struct tl_rule *rule, const struct tl_case *c, int32_t today)
+{
+    for (uint32_t i = 0; i < rule->guard_count; i++) {
+        const struct tl_clause *clause = &rule->guard[i];
+
+        if (clause->left_count == 1 && clause->right_count == 0 && clause->op >= TL_OP_GE &&
+            (clause->left[0] == TL_FEATURE_BALANCE || clause->left[0] == TL_FEATURE_PAST_DUE) &&
+            !tl_clause_holds(clause, c, today))
+            return true;
+    }
+    return false;
+}
+
+/* Too little is owed for every letter, call and placement of the policy. */
+static bool below_minimum(const struct tl_policy *policy, const struct tl_case *c, int32_t today)
+{
+    bool any = false;
+
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        if (!tl_rule_is_outward(&policy->rule[i]))
+            continue;
+        if (!needs_more_money(&policy->rule[i], c, today))
+            return false;
+        any = true;
+    }
+    return any;
+}
+
+static void reason(const struct forecast *f, const struct tl_case *c, int32_t today,
+                   struct tl_next_step *next)
+{
+    if (!(next->ready && c->task_open) && (paused(f, c, next) || elsewhere(c, next)))
+        return;
+    if (blocked(f, c, next))
+        return;
+    if (c->task_open)
+        waits_for(next, TL_REASON_TASK, TL_DATE_NONE);
+    else if (c->rest_until_on >= today)
+        waits_for(next, TL_REASON_DEADLINE, c->rest_until_on);
+    else if (below_minimum(f->policy, c, today))
+        waits_for(next, TL_REASON_BELOW_MINIMUM, TL_DATE_NONE);
+    else if (next->step == TL_NEXT_NONE && next_installment(c) != TL_DATE_NONE)
+        waits_for(next, TL_REASON_INSTALLMENT, c->instalment_on);
+    else if (next->step == TL_NEXT_NONE)
+        waits_for(next, c->due_on == TL_DATE_NONE ? TL_REASON_NO_DUE_DATE : TL_REASON_NO_RULE,
+                  TL_DATE_NONE);
+}
+
+static void assign(const struct tl_case *c, struct tl_next_step *next)
+{
+    next->member = c->holder;
+    if (next->step == TL_NEXT_TASK) {
+        if (next->kind == TL_DUE_REVIEW || next->kind == TL_DUE_LEGAL_REVIEW)
+            next->owner = TL_NEXT_BY_PERSON;
+        return;
+    }
+    next->kind = 0;
+    if (next->step != TL_NEXT_NONE) {
+        next->owner = TL_NEXT_BY_CONTRACT;
+        next->member = c->owner;
+    } else if (next->wait == TL_REASON_AGENCY_ANSWER) {
+        next->member = c->agency;
+    }
+}
+
+struct tl_next_step tl_next_step(const struct tl_policy *policy, const struct tl_case *c,
+                                 int32_t today)
+{
+    struct tl_next_step next = {.rule = UINT8_MAX, .on = TL_DATE_NONE, .until_on = TL_DATE_NONE};
+    struct forecast f = {.policy = policy, .c = *c, .from_on = TL_DATE_NONE};
+    struct tl_list facets = c->facets;
+
+    if (!tl_list_next(&facets, &tl_facet_record, &f.facet))
+        memset(&f.facet, 0, sizeof f.facet);
+    if (tl_case_ended(c)) {
+        next.wait = TL_REASON_ENDED;
+    } else if (c->task_open) {
+        found(&next, TL_NEXT_TASK, c->task_rule, c->task_on);
+        next.kind = c->task;
+        next.ready = !tl_task_paused(policy, c);
+    } else {
+        forecast(&f, today, &next);
+        /* The contract asks when the day of arrival is closed; the clerk need not wait for it. */
+        next.ready = next.step == TL_NEXT_TASK && policy->waiting && next.on <= today &&
+                     c->came_on == today && !(f.c.task_open && tl_task_paused(policy, &f.c));
+    }
+    if (next.wait == TL_REASON_NONE)
+        reason(&f, c, today, &next);
+    assign(c, &next);
+    return next;
+}

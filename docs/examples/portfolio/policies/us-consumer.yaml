@@ -1,0 +1,377 @@
+# The version that release 0.2.0 shipped.  The made-up portfolio records few letters, so the demo
+# needs steps that do not wait for them.  For real debts use ../../policies/us-consumer.yaml.
+#
+# Consumer debts in the United States, collected by the creditor first.
+#
+# Amounts are US cents.  Days are calendar days; dpd is days past due.  Defaults
+# a consortium is meant to change: where a source is a regulation it is cited,
+# the rest is the consortium's own choice and says so.  Rules of the engine that
+# no policy can switch off (double entry, custody, holds) are not repeated here.
+policy: us-consumer
+version: 5
+title: US consumer debts, creditor first
+
+allocation: [cost, fee, tax, interest, principal]
+
+# What a dispute under each regime sets.
+disputes:
+  fdcpa: dispute_validation     # 15 USC 1692g(b); 12 CFR 1006.38
+  fcra_direct: dispute_fcra     # 12 CFR 1022.43
+  fcra_acdv: dispute_fcra       # 15 USC 1681s-2(b)
+  fcba: dispute_fcba            # 12 CFR 1026.13
+  contract: dispute
+
+# Beside the usual ones: who serves in the military may be sued, and pays less interest (50 USC
+# 3931, 3937); no step asks for what a billing error is about (12 CFR 1026.13(d)(1)).
+holds:
+  scra: [interest]
+  dispute_fcba: [contact, escalate, place, sell, sue, furnish, interest, fee, erase]
+
+# What an agency earns: rates on what is collected, older debts cost more.  The
+# figures are the consortium's choice.
+commissions:
+  - name: by-age
+    remit: net
+    tail_days: 30
+    costs_first: true
+    tiers: {180: 2500, 365: 3500, rest: 5000}
+
+agencies:
+  agency-a: {weight: 1, commission: by-age}
+  agency-b: {weight: 1, commission: by-age}
+
+# For less than five dollars nobody is reminded, called or sent to an agency.
+rules:
+  # Preventive: the debt is not due yet, and the creditor asks in its own name.
+  - id: consumer.predue
+    citation: Policy of the consortium, reminder seven days before the due date
+    stages: [current]
+    when: {since: due_on, days: -7}
+    if: ["balance >= 500"]
+    do: {action_due: predue_reminder}
+
+  - id: consumer.predue-stage
+    citation: Policy of the consortium, seven days before the due date
+    stages: [current]
+    when: {since: due_on, days: -7}
+    if: ["balance >= 500"]
+    do: {set_stage: predue}
+
+  # Ten steps, each as often as the debt is cured and late again, five times at most.
+  # Days count from the due date.  A step that comes late, after a hold or a dispute, moves
+  # those after it: the days between two steps are kept, so a demand has its deadline.
+  # 1: overdue by a day, five dollars at least.
+  - id: consumer.overdue
+    citation: Policy of the consortium, step 1, past due
+    stages: [current, predue]
+    when: {since: due_on, days: 1}
+    times: 5
+    if: ["balance >= 500"]
+    do: {set_stage: overdue}
+
+  # 2: reminders.
+  - id: consumer.remind
+    citation: Policy of the consortium, step 2, reminders begin
+    stages: [overdue]
+    when: {since: due_on, days: 3}
+    times: 5
+    if: ["balance >= 500"]
+    do: {set_stage: reminding}
+
+  - id: consumer.reminder-1
+    citation: Policy of the consortium, reminder 1 at 3 days past due
+    stages: [overdue, reminding]
+    when: {since: due_on, days: 3}
+    times: 5
+    if: ["balance >= 500"]
+    do: {action_due: reminder}
+
+  - id: consumer.reminder-2
+    citation: Policy of the consortium, reminder 2 at 10 days past due
+    stages: [overdue, reminding]
+    when: {since: due_on, days: 10}
+    times: 5
+    if: ["balance >= 500"]
+    do: {action_due: reminder}
+
+  - id: consumer.reminder-3
+    citation: Policy of the consortium, reminder 3 at 20 days past due
+    stages: [overdue, reminding]
+    when: {since: due_on, days: 20}
+    times: 5
+    if: ["balance >= 500"]
+    do: {action_due: reminder}
+
+  # 3: somebody calls.
+  - id: consumer.contact
+    citation: Policy of the consortium, step 3, direct communication
+    stages: [overdue, reminding]
+    when: {since: due_on, days: 30}
+    times: 5
+    if: ["balance >= 500"]
+    do: {set_stage: contact}
+
+  - id: consumer.call
+    citation: Policy of the consortium, a call at 30 days past due
+    stages: [contact]
+    when: {since: due_on, days: 30}
+    times: 5
+    if: ["balance >= 500"]
+    do: {action_due: call}
+
+  # 4: formal demand.  (5, negotiation and dispute, follows from facts.)
+  - id: consumer.demand
+    citation: Policy of the consortium, step 4, formal demand with a deadline of 14 days
+    stages: [overdue, reminding, contact]
+    when: {since: due_on, days: 45}
+    times: 5
+    if: ["balance >= 500"]
+    do: {set_stage: demand}
+
+  - id: consumer.demand-letter
+    citation: Policy of the consortium, demand letter
+    stages: [demand]
+    when: {since: due_on, days: 45}
+    times: 5
+    if: ["balance >= 500"]
+    do: {action_due: demand}
+
+  # 6: internal collections.
+  - id: consumer.internal
+    citation: Policy of the consortium, step 6, the deadline of the demand has passed
+    stages: [overdue, reminding, contact, demand]
+    when: {since: due_on, days: 60}
+    times: 5
+    if: ["balance >= 500"]
+    do: {set_stage: internal}
+
+  - id: consumer.deadline
+    citation: Policy of the consortium, the deadline the demand letter names
+    stages: [demand]
+    when: {since: demand_until_on, days: 1}
+    times: 5
+    if: ["balance >= 500"]
+    do: {set_stage: internal}
+
+  # 7: an agency gets it, 50 dollars at least, with no dispute open.
+  - id: consumer.place
+    citation: Policy of the consortium, step 7, agency at 90 days past due
+    stages: [internal]
+    when: {since: due_on, days: 90, facts: true}
+    if: ["balance >= 5000", "cancelled = 0", "disputes_open = 0", "is_placed + is_offered = 0", "recalls = 0"]
+    do: offer_placement
+
+  # An agency never keeps what is paid or void.
+  - id: consumer.recall-paid
+    citation: 12 CFR 1006.30(b), a paid debt is not placed
+    stages: all
+    when: facts
+    times: 0
+    if: ["is_placed + is_offered > 0", "balance <= 0"]
+    do: recall_placement
+
+  - id: consumer.recall-cancelled
+    citation: 12 CFR 1006.30(b), a settled or discharged debt is not placed
+    stages: all
+    when: facts
+    times: 0
+    if: ["is_placed + is_offered > 0", "cancelled = 1"]
+    do: recall_placement
+
+  # After half a year without any payment a recall is announced, charged off meanwhile or not ...
+  - id: consumer.recall-stale
+    citation: Policy of the consortium, recall announced after 180 days without a payment
+    stages: [placed, charged_off]
+    when: {since: placed_on, days: 180, every: 30}
+    times: 5
+    if: ["balance >= 500", "days_since_paid >= 180"]
+    do: announce_recall
+
+  # ... and the agency has fifteen days to object; after an objection the next month asks again.
+  - id: consumer.recall-announced
+    citation: Policy of the consortium, recall fifteen days after its announcement
+    stages: [placed, charged_off]
+    when: {since: recall_notice_on, days: 15}
+    times: 5
+    do: recall_placement
+
+  # 8: a person decides about a suit; the ledger only asks.
+  - id: consumer.legal-review
+    citation: Policy of the consortium, step 8, review by a person before any suit
+    stages: [internal, charged_off]
+    when: {since: recalled_on, days: 15}
+    class: sue
+    if: ["balance >= 100_000"]
+    do: {action_due: legal_review}
+
+  # The gate for it: a person releases the suit, names the last day for it as
+  # counsel found it, and the register was asked in the last 30 days.
+  - id: consumer.release-suit
+    citation: 12 CFR 1006.26(b), no suit on a time-barred debt; 50 USC 3931, servicemembers; 1,000 dollars
+    stages: [internal, placed, charged_off]
+    when: asked
+    if:
+      - balance >= 100_000
+      - today <= sue_until_on
+      - today <= scra_checked_on + 30
+      - disputes_open = 0
+    do: permit_suit
+
+  # 9: a bureau may be told.  A furnisher never reports what it knows is wrong.
+  - id: consumer.furnish
+    citation: 15 USC 1681s-2(a), accurate furnishing, from 30 days past due
+    stages: [contact, demand, internal, placed, legal, charged_off]
+    when: {since: due_on, days: 30, facts: true}
+    if: ["balance >= 500", "cancelled = 0", "is_furnished = 0"]
+    do: furnish_eligible
+
+  # 10: charge-off at 180 days past due, at 120 where the debt was agreed in instalments.
+  - id: consumer.charge-off
+    citation: FFIEC Uniform Retail Credit Classification policy (2000), open-end credit, 180 days
+    stages: open
+    when: {since: due_on, days: 180}
+    if: ["balance >= 500", "is_charged_off = 0"]
+    do: charge_off
+
+  # A small debt is a loss, too, unless nine tenths of it were paid: 65 FR 36903 takes them for all.
+  - id: consumer.charge-off-small
+    citation: FFIEC Uniform Retail Credit Classification policy (2000), open-end credit, 180 days
+    stages: open
+    when: {since: due_on, days: 180}
+    if: ["balance > 0", "balance < 500", "paid_permille < 900", "is_charged_off = 0"]
+    do: charge_off
+
+  - id: consumer.charge-off-instalments
+    citation: FFIEC Uniform Retail Credit Classification policy (2000), closed-end credit, 120 days
+    stages: open
+    when: {since: due_on, days: 120}
+    if: ["balance > 0", "paid_permille < 995", "is_charged_off = 0", "instalments > 0"]
+    do: charge_off
+
+  - id: consumer.charge-off-bankruptcy
+    citation: FFIEC Uniform Retail Credit Classification policy (2000), 60 days after notice of bankruptcy
+    stages: open
+    when: {since: bankruptcy_on, days: 60}
+    if: ["balance > 0", "is_charged_off = 0"]
+    do: charge_off
+
+  - id: consumer.charge-off-fraud
+    citation: FFIEC Uniform Retail Credit Classification policy (2000), 90 days after fraud was discovered
+    stages: open
+    when: {since: idtheft_on, days: 90}
+    class: none
+    if: ["balance > 0", "is_charged_off = 0"]
+    do: charge_off
+
+  # What an agency may offer in the owner's name.
+  - id: consumer.settle
+    citation: Policy of the consortium, an agency may settle for 60 % and more
+    stages: [placed, charged_off]
+    when: asked
+    if: ["deal_amount + deal_amount + deal_amount + deal_amount + deal_amount >= balance + balance + balance"]
+    do: permit_settlement
+
+  - id: consumer.plan
+    citation: Policy of the consortium, an agency may agree to parts of 25 dollars and more
+    stages: [placed, charged_off]
+    when: asked
+    if: ["deal_amount >= 2_500"]
+    do: permit_plan
+
+  - id: consumer.reactivate
+    citation: Policy of the consortium, campaign a year after charge-off
+    stages: [charged_off]
+    when: {since: charged_off_on, days: 365}
+    if: ["balance >= 500", "is_placed + is_offered = 0"]
+    do: {set_stage: reactivated}
+
+  - id: consumer.campaign
+    citation: Policy of the consortium, reactivation campaign
+    stages: [reactivated]
+    when: {since: charged_off_on, days: 365}
+    if: ["balance >= 500"]
+    do: {action_due: campaign}
+
+  # The person's data may go when the debt has ended and the term of retention is
+  # over; a hold that blocks "erase" is a legal hold and keeps it.
+  - id: consumer.erase
+    citation: 12 CFR 1006.100(a), evidence is kept for three years after the last collection activity
+    stages: [paid, settled, sold, discharged, cancelled, uncollectible]
+    when: asked
+    if: ["today > activity_on + 1_096"]
+    do: permit_erasure
+
+# The figures of the law (docs/RULES.md).  `reviewed` says who read the clause, and
+# where; a row without it denies, and so does a rule without a row.  No row here
+# is legal advice: whoever publishes the policy answers for them.
+#
+# US-XX is a made-up state, of the made-up debts in docs/examples: the limits and
+# licences of real states are left out on purpose.  Counsel adds them, one row each;
+# until then suits, and collectors, are denied there.
+law:
+  - {rules: [JU-01], area: US, from: 1978-03-20, reviewed: "domain reference, sections 3.1 to 3.3"}
+
+  # Fair Debt Collection Practices Act, Regulation F
+  - {rule: RF-01, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", calls: 7, days: 7}
+  - {rule: RF-02, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", days: 7}
+  - {rule: RF-03, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", consent_days: 7}
+  - {rule: RF-05, area: US, from: 2021-11-30, reviewed: "the consortium: two calls a day", per_day: 2}
+  - {rule: RF-06, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", from_min: 480, to_min: 1260}
+  - {rule: RF-08, area: US, from: 2021-11-30, reviewed: "the consortium: thirty days to answer", answer_days: 30}
+  - {rule: RF-11, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", times: 1}
+  - {rule: RF-12, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", optout_days: 35, sms_days: 60}
+  - {rule: RF-17, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", over_days: 5, least_days: 3, most_days: 10}
+  - {rule: RF-20, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09; a day more than the comment asks", days: 14, extra: 1}
+  - {rule: RF-24, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", days: 5}
+  - {rule: RF-26, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09; observed holidays left out too", receipt_days: 5, period_days: 30, observed: 1}
+  - {rule: RF-30, area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09", years: 3}
+  - {rule: RF-32, area: US, from: 1978-03-20, reviewed: "15 USC 1692k", damages_minor: 100000, years: 1}
+  - {rules: [RF-04, RF-07, RF-09, RF-10, RF-13, RF-14, RF-15, RF-16, RF-18, RF-21, RF-22, RF-23,
+             RF-25, RF-27, RF-28, RF-29, RF-31, RF-33], area: US, from: 2021-11-30, reviewed: "eCFR text of 2026-03-09"}
+  - {rule: RF-19, area: US-XX, from: 2000-01-01, reviewed: "made-up state", years: 3, revives: 0}
+
+  # Fair Credit Reporting Act, Regulation V
+  - {rule: FC-01, area: US, from: 1970-10-26, reviewed: "15 USC 1681s-2; the day after a restatement is the consortium's", settle_days: 1}
+  - {rule: FC-02, area: US, from: 1970-10-26, reviewed: "the consortium: the next cycle", days: 31}
+  - {rule: FC-07, area: US, from: 2003-12-04, reviewed: "12 CFR 1022 App. B, eCFR text of 2026-03-09", days: 30}
+  - {rule: FC-08, area: US, from: 2010-07-01, reviewed: "eCFR text of 2026-03-09", days: 30, frivolous_days: 5, more_days: 15}
+  - {rule: FC-09, area: US, from: 1970-10-26, reviewed: "15 USC 1681i(a)(1)", days: 30, more_days: 15}
+  - {rule: FC-10, area: US, from: 1970-10-26, reviewed: "15 USC 1681c", late_days: 30, clock_days: 180, years: 7}
+  - {rule: FC-12, area: US, from: 2003-12-04, reviewed: "15 USC 1681c-2", days: 4}
+  - {rule: FC-15, area: US, from: 2023-04-11, reviewed: "bureaus' announcements; 12 CFR 1022.38 is vacated and has no row", least_minor: 50000, days: 365}
+  - {rule: FC-16, area: US, from: 1970-10-26, reviewed: "15 USC 1681i(a)(2)", days: 5}
+  - {rules: [FC-03, FC-04, FC-05, FC-06, FC-11, FC-13, FC-14], area: US, from: 1970-10-26,
+     reviewed: "15 USC 1681c-2, 1681m(f), 1681s-2; 12 CFR 1022"}
+
+  # Other law of the United States
+  - {rule: US-01, area: US, from: 2000-06-12, reviewed: "65 FR 36903", days: 180, age_days: 270, again_days: 365, payments: 3}
+  - {rule: US-03, area: US, from: 1975-10-28, reviewed: "eCFR text of 2026-03-09", days: 90}
+  - {rule: US-04, area: US, from: 1992-12-20, until: 2025-04-10,
+     reviewed: "47 CFR 64.1200; a reasonable time, thirty days to the consortium", revoke_days: 30}
+  - {rule: US-04, area: US, from: 2025-04-11, reviewed: "47 CFR 64.1200(a)(10)", revoke_days: 10}
+  - {rule: US-05, area: US, from: 2011-12-30, reviewed: "eCFR text of 2026-03-09", notice_days: 10, stop_days: 3}
+  - {rule: US-07, area: US, from: 2003-12-19, reviewed: "50 USC 3931, 3937; thirty days are the consortium's", check_days: 30, rate_bp: 600}
+  - {rule: US-09, area: US, from: 1996-01-01, reviewed: "26 CFR 1.6050P-1", least_minor: 60000}
+  - {rule: US-13, area: US, from: 2015-09-18, reviewed: "Nacha rules, by a bank's guide", retries: 2}
+  - {rule: US-14, area: US, from: 2000-06-12, reviewed: "65 FR 36903", days: 120}
+  - {rule: US-15, area: US, from: 2000-06-12, reviewed: "65 FR 36903", percent: 90}
+  - {rule: US-16, area: US-XX, from: 2000-01-01, reviewed: "made-up state", rate_bp: 900}
+  - {rule: US-17, area: US, from: 1975-10-28, reviewed: "eCFR text of 2026-03-09", days: 30, notice_days: 60}
+  - {rule: US-18, area: US, from: 2000-06-12, reviewed: "65 FR 36903", bankrupt_days: 60, fraud_days: 90}
+  - {rules: [US-02, US-06, US-08, US-10, US-12], area: US, from: 2011-12-30,
+     reviewed: "12 CFR 1026.5, 1002; 11 USC 362, 524; 16 CFR 314; 15 USC 7001"}
+  - {rule: US-11, area: US-XX, from: 2000-01-01, reviewed: "made-up state, no licence", needed: 0}
+
+# 5 USC 6103(a), for business days.  Weekdays count from Monday, 0; the fifth is the last.
+holidays:
+  - {month: 1, day: 1}
+  - {month: 1, weekday: 0, nth: 3, since: 1986}
+  - {month: 2, weekday: 0, nth: 3, since: 1971}
+  - {month: 5, weekday: 0, nth: 5, since: 1971}
+  - {month: 6, day: 19, since: 2021}
+  - {month: 7, day: 4}
+  - {month: 9, weekday: 0, nth: 1}
+  - {month: 10, weekday: 0, nth: 2, since: 1971}
+  - {month: 11, day: 11}
+  - {month: 11, weekday: 3, nth: 4}
+  - {month: 12, day: 25}
