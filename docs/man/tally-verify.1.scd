@@ -99,4 +99,4 @@ rules. *tally audit* shows that.
 
 # SEE ALSO
 
-*tally*(1), *tallyd*(8), docs/FORMAT.md, docs/RECORDS.md, docs/PROTOCOL.md
+*tally*(1), *tallyd*(8), docs/FORMAT.md, docs/reference/RECORDS.md, docs/PROTOCOL.md

@@ -43,8 +43,8 @@ def broken_links():
 
 
 def unlisted_pages():
-    for index, folder in (("README.md", "docs"), ("docs/OPERATING.md", "docs/operating"),
-                          ("docs/adr/README.md", "docs/adr")):
+    for index, folder in (("README.md", "docs"), ("README.md", "docs/reference"),
+                          ("docs/OPERATING.md", "docs/operating"), ("docs/adr/README.md", "docs/adr")):
         listed = {(ROOT / index).parent.joinpath(name).resolve() for name, _ in links(index)}
         for page in sorted((ROOT / folder).glob("*.md")):
             if page not in listed and page != ROOT / index:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/LIFECYCLE.md: each transition, timer and hold of the domain reference, where it is done and what tests it.
+"""Writes docs/reference/LIFECYCLE.md: each transition, timer and hold of the domain reference, where it is done and what tests it.
 
 Usage: make_lifecycle.py ROOT            writes it
        make_lifecycle.py --check ROOT    exits 1 unless it says just that, every function and test it names exists,
@@ -176,7 +176,7 @@ def page():
     yield "# Life cycle\n"
     yield ("How a case moves from stage to stage, and the terms that are counted: the function that does it, the rule of\n"
            "`us-consumer.yaml` or of [RULES](RULES.md) that times it, and its tests. *engine* means that no rule is needed.\n"
-           "[CONTRACTS](CONTRACTS.md) explains stages and holds.\n\n"
+           "[CONTRACTS](../CONTRACTS.md) explains stages and holds.\n\n"
            "`tests/tools/make_lifecycle.py` makes this page; a test compares it with the program, policies and tests.\n")
     yield "## Transitions\n\n| from, event | to | done by | rule | tests |\n|---|---|---|---|---|"
     for event, to, where, rule, tests in TRANSITIONS:
@@ -204,11 +204,11 @@ def main():
     if text is not None:
         bad += left_out(text, types)
     wanted = "\n".join(page()) + "\n"
-    out = root / "docs/LIFECYCLE.md"
+    out = root / "docs/reference/LIFECYCLE.md"
     if sys.argv[1] != "--check":
         out.write_text(wanted)
     elif not out.is_file() or out.read_text() != wanted:
-        bad.append("docs/LIFECYCLE.md says something else; make it again")
+        bad.append("docs/reference/LIFECYCLE.md says something else; make it again")
     for line in bad:
         print(line)
     return 1 if bad else 0

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/RULES.md from the table of rules, the shipped policies and the tests.
+"""Writes docs/reference/RULES.md from the table of rules, the shipped policies and the tests.
 
 Usage: make_rules.py ROOT            writes it
        make_rules.py --check ROOT    exits 1 unless it says just that, every rule has a test that breaks it
@@ -111,7 +111,7 @@ def page(root):
     rows = shipped(root)
     out = ["# Rules of law", "",
            "Every rule of law the program knows: what it says, its source, which acts and whom it concerns, the facts it",
-           "reads, the policy rows that have its figures ([POLICY](POLICY.md#figures-of-the-law)), and its tests.", "",
+           "reads, the policy rows that have its figures ([POLICY](../POLICY.md#figures-of-the-law)), and its tests.", "",
            "| kind | |", "|---|---|",
            "| deny | the act is not permitted, and is a violation if done anyway |",
            "| flag | the act is a violation, but not denied |",
@@ -154,11 +154,11 @@ def main():
     check = sys.argv[1] == "--check"
     root = pathlib.Path(sys.argv[-1])
     text, faults = page(root)
-    path = root / "docs/RULES.md"
+    path = root / "docs/reference/RULES.md"
     if not check:
         path.write_text(text)
     elif not path.exists() or path.read_text() != text:
-        faults.append("docs/RULES.md says something else: make it again with tests/tools/make_rules.py .")
+        faults.append("docs/reference/RULES.md says something else: make it again with tests/tools/make_rules.py .")
     for fault in faults:
         print(fault)
     return 1 if faults else 0
