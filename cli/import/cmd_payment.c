@@ -4,11 +4,11 @@
  * (PAYMENT_SHARE), all of them in one envelope: the whole payment is on record, or
  * none of it. */
 #include "base/mem.h"
+#include "base/personal_lint.h"
 #include "client/connect.h"
 #include "client/faults.h"
 #include "client/repeats.h"
 #include "commands.h"
-#include "mapping/map_lint.h"
 #include "names/own_case.h"
 
 #include "tl/allocation.h"

@@ -1,12 +1,12 @@
 /* One entry, out of flags or a JSON file. */
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/personal_lint.h"
 #include "client/connect.h"
 #include "client/names.h"
 #include "client/submit.h"
 #include "commands.h"
 #include "mapping/entry_needs.h"
-#include "mapping/map_lint.h"
 #include "names/own_case.h"
 #include "show/case_law.h"
 #include "show/entry_text.h"

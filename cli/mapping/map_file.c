@@ -4,10 +4,10 @@
 #include "tl/file.h"
 
 #include "base/mem.h"
+#include "base/personal_lint.h"
 #include "base/zone_names.h"
 #include "entry_needs.h"
 #include "intake/yaml_file.h"
-#include "map_lint.h"
 #include "map_open.h"
 
 #include <stdio.h>

@@ -6,10 +6,10 @@
 #include "base/date_read.h"
 #include "base/moment.h"
 #include "base/number_words.h"
+#include "base/personal_lint.h"
 #include "base/words.h"
 #include "base/zone_names.h"
 #include "case_find.h"
-#include "map_lint.h"
 
 #include <stdio.h>
 #include <string.h>

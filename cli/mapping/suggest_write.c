@@ -2,9 +2,9 @@
 #include "suggest_write.h"
 
 #include "base/date_read.h"
+#include "base/personal_lint.h"
 #include "base/today.h"
 #include "base/words.h"
-#include "map_lint.h"
 #include "map_open.h"
 
 #include <string.h>

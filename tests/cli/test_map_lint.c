@@ -1,6 +1,6 @@
 /* Personal data is split off, or the mapping or row that would not is refused. */
+#include "base/personal_lint.h"
 #include "import/batch.h"
-#include "mapping/map_lint.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,7 +1,7 @@
 /* Recognises personal data by the names of columns and by the look of values. */
-#include "map_lint.h"
+#include "personal_lint.h"
 
-#include "base/words.h"
+#include "words.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* map_lint.h -- what must not go onto the ledger, found before it does.
+/* personal_lint.h -- what must not go onto the ledger, found before it does.
  *
  * A ledger forgets nothing, so a mapping is held to three questions:
  *
@@ -13,8 +13,8 @@
  * cost a line in the mapping, a miss costs a person: in doubt these say yes.
  *
  * Who types a single entry is asked the same questions (tl_lint_typed).  Pure. */
-#ifndef TL_MAP_LINT_H
-#define TL_MAP_LINT_H
+#ifndef TL_PERSONAL_LINT_H
+#define TL_PERSONAL_LINT_H
 
 #include "tl/record.h"
 
