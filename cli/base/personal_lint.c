@@ -264,12 +264,19 @@ static bool is_name(struct tl_bytes v)
     return capital >= 2 && other <= 1;
 }
 
-const char *tl_lint_value(struct tl_bytes value)
+const char *tl_lint_certain(struct tl_bytes value)
 {
     if (is_email(value))
         return "an e-mail address";
-    if (is_ssn(value))
-        return "a social security number";
+    return is_ssn(value) ? "a social security number" : NULL;
+}
+
+const char *tl_lint_value(struct tl_bytes value)
+{
+    const char *what = tl_lint_certain(value);
+
+    if (what != NULL)
+        return what;
     if (is_phone(value))
         return "a phone number";
     return is_name(value) ? "a name or an address" : NULL;
@@ -296,7 +303,7 @@ const char *tl_lint_typed(const struct tl_field *field, struct tl_bytes value, b
 {
     const char *what = tl_lint_value(value);
 
-    if (what != NULL && declared && is_name(value))
+    if (what != NULL && declared && tl_lint_certain(value) == NULL && is_name(value))
         return NULL;
     if (what != NULL || declared)
         return what;

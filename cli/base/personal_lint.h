@@ -21,6 +21,9 @@
 /* Each says what it looks like ("an e-mail address"), static text; NULL: nothing. */
 const char *tl_lint_column(struct tl_bytes name);
 const char *tl_lint_value(struct tl_bytes value);
+/* The part of tl_lint_value that nobody can overrule: an email address or a Social Security number.
+ */
+const char *tl_lint_certain(struct tl_bytes value);
 bool tl_lint_free(const struct tl_field *field);
 /* tl_lint_typed says why a text somebody typed must not go into this field (NULL: a
  * reference).  `declared`: he says that it names nobody, which is believed of words but

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/say.h"
+#include "entry_guard.h"
 #include "key_turn.h"
 #include "outcome.h"
 #include "promises.h"
@@ -388,9 +389,9 @@ static enum tl_status envelope_send(struct tl_submitter *s, struct tl_why *why)
 enum tl_status tl_submitter_add(struct tl_submitter *s, struct tl_bytes entry, struct tl_why *why)
 {
     struct tl_entry_bytes item = {entry};
-    enum tl_status status = TL_OK;
+    enum tl_status status = tl_entry_guard(entry, why);
 
-    if (s->list.count > 0 && s->list_buf.len + entry.len + 8u > ENVELOPE_BYTES)
+    if (status == TL_OK && s->list.count > 0 && s->list_buf.len + entry.len + 8u > ENVELOPE_BYTES)
         status = envelope_send(s, why);
     if (status != TL_OK)
         return status;
