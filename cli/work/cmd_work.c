@@ -284,6 +284,29 @@ static enum tl_status list(struct listing *l, struct tl_casebook *book)
 
 /* ---- for others to send ---- */
 
+/* A table is a preview; CSV and JSON are the export. */
+static enum tl_status export_list(const struct tl_call *call, struct tl_outgoing *wanted,
+                                  struct tl_own_book *own)
+{
+    struct tl_outgoing_list *list;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    wanted->preview = call->out.format == TL_OUT_TABLE;
+    status = tl_outgoing_prepare(&list, wanted, own, &why);
+    if (status == TL_OK)
+        tl_outgoing_print(list, &call->out);
+    if (status == TL_OK && !wanted->preview)
+        status = tl_out_flush() ? tl_outgoing_confirm(list, &why)
+                                : tl_why_set(&why, TL_ERR_IO,
+                                             "standard output failed, so it is not given out");
+    tl_outgoing_free(list);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot make the list of %s: %s", tl_way_names[wanted->way],
+                      why.text);
+    return status;
+}
+
 static int run_for(struct tl_call *call, const char *word)
 {
     struct tl_outgoing wanted = {.again = tl_opt_given(&call->args, "again")};
@@ -306,7 +329,7 @@ static int run_for(struct tl_call *call, const char *word)
         status = tl_own_book_read(&own, &call->args);
     if (status != TL_OK)
         return tl_status_exit(status);
-    status = tl_outgoing_list(&wanted, &own, &call->out);
+    status = export_list(call, &wanted, &own);
     if (status == TL_OK)
         say_open_days(&own.book);
     tl_own_book_close(&own);

@@ -8,6 +8,8 @@
 #include "same_person.h"
 #include "work_words.h"
 
+#include "tl/check.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -52,7 +54,8 @@ struct one {
     struct tl_hash said; /* by the row, kept with its first step */
 };
 
-struct outgoing {
+struct tl_outgoing_list {
+    struct tl_outgoing request;
     const struct tl_outgoing *wanted;
     struct tl_own_book *own;
     struct tl_given given;
@@ -61,7 +64,6 @@ struct outgoing {
     size_t *first; /* of each step, the first one of the same person */
     int32_t day;
     char today[11];
-    bool keeps; /* what is printed is given out */
     struct tl_json *rows;
     struct tl_json *left_out;
     size_t beyond; /* steps that the limit leaves for another time */
@@ -70,7 +72,7 @@ struct outgoing {
 
 /* ---- who is left out ---- */
 
-static void leave_out(struct outgoing *o, size_t i, const char *reason)
+static void leave_out(struct tl_outgoing_list *o, size_t i, const char *reason)
 {
     struct tl_json *row = NULL;
     struct tl_json *numbers;
@@ -94,7 +96,7 @@ static void leave_out(struct outgoing *o, size_t i, const char *reason)
     tl_json_free(row);
 }
 
-static void say_left_out(const struct outgoing *o)
+static void say_left_out(const struct tl_outgoing_list *o)
 {
     for (size_t n = 0; n < tl_json_count(o->left_out); n++) {
         const struct tl_json *row = tl_json_at(o->left_out, n);
@@ -124,7 +126,7 @@ static const char *const purposes[TL_WAYS] = {"letter", "call", "mail"};
 static const char came_back[] = "the last one came back: correct the address (tally vault put)";
 
 /* Whatever else was put into the vault since is no correction. */
-static bool is_old_address(struct outgoing *o, size_t i)
+static bool is_old_address(struct tl_outgoing_list *o, size_t i)
 {
     struct tl_hash address;
 
@@ -134,7 +136,7 @@ static bool is_old_address(struct outgoing *o, size_t i)
     return tl_given_came_back(&o->given, &o->due.item[i], &address);
 }
 
-static enum tl_status read_one(struct outgoing *o, size_t i, struct tl_why *why)
+static enum tl_status read_one(struct tl_outgoing_list *o, size_t i, struct tl_why *why)
 {
     struct one *one = &o->one[i];
     const char *lacks;
@@ -200,7 +202,7 @@ static void mark_customer(struct tl_hash *out, const char *number, const struct 
 }
 
 /* Who has a customer's number in common or, once the vault was read, something that it knows. */
-static void find_persons(struct outgoing *o, bool read)
+static void find_persons(struct tl_outgoing_list *o, bool read)
 {
     struct tl_mark_of *marks = tl_mem_new(o->due.count * (TL_PERSON_KEYS + 1u) + 1u, sizeof *marks);
     size_t count = 0;
@@ -224,7 +226,7 @@ static void find_persons(struct outgoing *o, bool read)
 
 /* Nobody's data are read for a letter that is not made: beyond the limit only those of a customer
  * who gets one already. */
-static enum tl_status read_persons(struct outgoing *o, struct tl_why *why)
+static enum tl_status read_persons(struct tl_outgoing_list *o, struct tl_why *why)
 {
     bool *served = tl_mem_new(o->due.count + 1u, sizeof *served);
     enum tl_status status = TL_OK;
@@ -300,7 +302,7 @@ static void name_beside(struct beside *beside, const struct tl_due *due)
                        len > 0 ? "; " : "", due->number, money);
 }
 
-static bool in_letter(const struct outgoing *o, const struct place *place, size_t count,
+static bool in_letter(const struct tl_outgoing_list *o, const struct place *place, size_t count,
                       const struct tl_id *case_id)
 {
     for (size_t i = 0; i < count; i++)
@@ -311,7 +313,7 @@ static bool in_letter(const struct outgoing *o, const struct place *place, size_
 
 /* May a debt be named to a person: it is his, and he may be told of it by that way; calls keep to
  * its hours. */
-static enum tl_status may_name(struct outgoing *o, const struct tl_due *due, struct one *to,
+static enum tl_status may_name(struct tl_outgoing_list *o, const struct tl_due *due, struct one *to,
                                bool *may, struct tl_why *why)
 {
     struct tl_client *client = o->own->connection.client;
@@ -330,7 +332,8 @@ static enum tl_status may_name(struct outgoing *o, const struct tl_due *due, str
 }
 
 /* The customer's number of a step, unless an earlier one of the person has the same. */
-static const char *new_customer(const struct outgoing *o, const struct place *place, size_t at)
+static const char *new_customer(const struct tl_outgoing_list *o, const struct place *place,
+                                size_t at)
 {
     const char *customer = o->due.item[place[at].step].customer;
 
@@ -345,7 +348,7 @@ static const char *new_customer(const struct outgoing *o, const struct place *pl
 
 /* His debts for which nothing is due today, under each number he has, as far as he may be told of
  * them. */
-static enum tl_status name_others(struct outgoing *o, struct beside *beside,
+static enum tl_status name_others(struct tl_outgoing_list *o, struct beside *beside,
                                   const struct place *place, size_t count, struct tl_why *why)
 {
     struct tl_due_list others = {NULL, 0, 0};
@@ -460,7 +463,7 @@ static void set_shown(struct tl_json *row, const struct tl_due *due, const struc
     tl_json_set_str(row, "shown_owed", money);
 }
 
-static int32_t pay_by(const struct outgoing *o)
+static int32_t pay_by(const struct tl_outgoing_list *o)
 {
     return o->day + (int32_t)o->wanted->deadline_days;
 }
@@ -471,7 +474,7 @@ static bool has_deadline(const struct tl_due *due)
 }
 
 /* Unlike every one that any of its steps had: their entries are told apart by its number. */
-static void make_reference(struct outgoing *o, const struct place *place, size_t count,
+static void make_reference(struct tl_outgoing_list *o, const struct place *place, size_t count,
                            char out[TL_GIVEN_REFERENCE])
 {
     const struct tl_due *first = &o->due.item[place[0].step];
@@ -494,7 +497,7 @@ static void make_reference(struct outgoing *o, const struct place *place, size_t
 }
 
 /* All that the row says, and what will be recorded of the steps beside the first. */
-static void hash_row(struct outgoing *o, const struct place *place, size_t count,
+static void hash_row(struct tl_outgoing_list *o, const struct place *place, size_t count,
                      const struct tl_json *row)
 {
     struct tl_hasher hasher;
@@ -514,7 +517,7 @@ static void hash_row(struct outgoing *o, const struct place *place, size_t count
 }
 
 /* All steps of one person, the one that is served first. */
-static enum tl_status add_row(struct outgoing *o, const struct place *place, size_t count,
+static enum tl_status add_row(struct tl_outgoing_list *o, const struct place *place, size_t count,
                               struct tl_why *why)
 {
     const struct tl_due *first = &o->due.item[place[0].step];
@@ -544,7 +547,7 @@ static enum tl_status add_row(struct outgoing *o, const struct place *place, siz
     tl_json_set_str(row, "others", beside.text);
     set_money(row, "together", beside.together_minor, first->currency);
     hash_row(o, place, count, row);
-    if (!o->keeps)
+    if (o->wanted->preview)
         set_shown(row, first, one, beside.together_minor);
     tl_json_add(o->rows, row);
     return TL_OK;
@@ -561,7 +564,7 @@ static size_t person_end(const struct place *place, size_t from, size_t count)
     return to;
 }
 
-static void keep_steps(struct outgoing *o, const struct place *place, size_t count,
+static void keep_steps(struct tl_outgoing_list *o, const struct place *place, size_t count,
                        const char *reference)
 {
     const struct one *first = &o->one[place[0].step];
@@ -582,8 +585,8 @@ static void keep_steps(struct outgoing *o, const struct place *place, size_t cou
 
 /* At the end, in one go: whoever else wants the file does not wait for the node.  But before
  * anything is printed: a reference in half a list must keep its meaning, too. */
-static enum tl_status set_references(struct outgoing *o, const struct place *place, size_t count,
-                                     struct tl_why *why)
+static enum tl_status set_references(struct tl_outgoing_list *o, const struct place *place,
+                                     size_t count, struct tl_why *why)
 {
     tl_given_begin(&o->given);
     for (size_t i = 0, n = 0; i < count; n++) {
@@ -594,7 +597,7 @@ static enum tl_status set_references(struct outgoing *o, const struct place *pla
 
         if (!tl_given_same(&o->given, &o->due.item[first], &o->one[first].said, reference)) {
             make_reference(o, place + i, to - i, reference);
-            if (o->keeps)
+            if (!o->wanted->preview)
                 keep_steps(o, place + i, to - i, reference);
         }
         tl_json_set_str(row, "reference", reference);
@@ -604,10 +607,9 @@ static enum tl_status set_references(struct outgoing *o, const struct place *pla
     return tl_given_end(&o->given, why);
 }
 
-static enum tl_status give_out(struct outgoing *o, struct tl_why *why)
+enum tl_status tl_outgoing_confirm(struct tl_outgoing_list *o, struct tl_why *why)
 {
-    if (!tl_out_flush())
-        return tl_why_set(why, TL_ERR_IO, "standard output failed, so it is not given out");
+    TL_CHECK(!o->wanted->preview);
     if (o->anew > 0)
         tl_note("%zu were on an earlier list of this day, and have a new reference", o->anew);
     tl_given_begin(&o->given);
@@ -618,7 +620,7 @@ static enum tl_status give_out(struct outgoing *o, struct tl_why *why)
 }
 
 /* One call is about all debts of a person, in hours that suit each: what none suits waits. */
-static size_t join_hours(struct outgoing *o, struct place *place, size_t count)
+static size_t join_hours(struct tl_outgoing_list *o, struct place *place, size_t count)
 {
     size_t kept = 0;
     size_t first = 0; /* of the person */
@@ -635,7 +637,7 @@ static size_t join_hours(struct outgoing *o, struct place *place, size_t count)
     return kept;
 }
 
-static enum tl_status add_rows(struct outgoing *o, struct tl_why *why)
+static enum tl_status add_rows(struct tl_outgoing_list *o, struct tl_why *why)
 {
     struct place *place = tl_mem_new(o->due.count + 1u, sizeof *place);
     enum tl_status status = TL_OK;
@@ -662,7 +664,7 @@ static enum tl_status add_rows(struct outgoing *o, struct tl_why *why)
     return status;
 }
 
-static enum tl_status gather(struct outgoing *o, struct tl_why *why)
+static enum tl_status gather(struct tl_outgoing_list *o, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -678,7 +680,7 @@ static enum tl_status gather(struct outgoing *o, struct tl_why *why)
     return add_rows(o, why);
 }
 
-static void print(const struct outgoing *o, const struct tl_out *out)
+void tl_outgoing_print(const struct tl_outgoing_list *o, const struct tl_out *out)
 {
     struct tl_json *answer;
 
@@ -701,37 +703,40 @@ static void print(const struct outgoing *o, const struct tl_out *out)
         tl_note("nothing is given out yet: --csv has every field, and notes what went out");
 }
 
-enum tl_status tl_outgoing_list(const struct tl_outgoing *wanted, struct tl_own_book *own,
-                                const struct tl_out *out)
+enum tl_status tl_outgoing_prepare(struct tl_outgoing_list **out, const struct tl_outgoing *wanted,
+                                   struct tl_own_book *own, struct tl_why *why)
 {
-    struct outgoing o = {.wanted = wanted,
-                         .own = own,
-                         .day = own->book.closed_on + 1,
-                         .keeps = out->format != TL_OUT_TABLE,
-                         .rows = tl_json_array(),
-                         .left_out = tl_json_array()};
-    struct tl_why why = {0};
+    struct tl_outgoing_list *o = tl_mem_new(1, sizeof *o);
     enum tl_status status;
 
-    tl_date_text(o.today, o.day);
-    o.given.today = o.today;
-    status = tl_given_open(&o.given, &own->connection.genesis.chain_id, &why);
+    *o = (struct tl_outgoing_list){.request = *wanted,
+                                   .wanted = &o->request,
+                                   .own = own,
+                                   .day = own->book.closed_on + 1,
+                                   .rows = tl_json_array(),
+                                   .left_out = tl_json_array()};
+    tl_date_text(o->today, o->day);
+    o->given.today = o->today;
+    status = tl_given_open(&o->given, &own->connection.genesis.chain_id, why);
     if (status == TL_OK)
-        status = gather(&o, &why);
-    if (status == TL_OK)
-        print(&o, out);
-    if (status == TL_OK && o.keeps)
-        status = give_out(&o, &why);
-    tl_given_close(&o.given);
+        status = gather(o, why);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot make the list of %s: %s", tl_way_names[wanted->way],
-                      why.text);
-    if (o.one != NULL)
-        tl_wipe(o.one, o.due.count * sizeof *o.one);
-    tl_mem_free(o.one);
-    tl_mem_free(o.first);
-    tl_due_free(&o.due);
-    tl_json_free(o.rows);
-    tl_json_free(o.left_out);
+        tl_outgoing_free(o);
+    *out = status == TL_OK ? o : NULL;
     return status;
+}
+
+void tl_outgoing_free(struct tl_outgoing_list *o)
+{
+    if (o == NULL)
+        return;
+    tl_given_close(&o->given);
+    if (o->one != NULL)
+        tl_wipe(o->one, o->due.count * sizeof *o->one);
+    tl_mem_free(o->one);
+    tl_mem_free(o->first);
+    tl_due_free(&o->due);
+    tl_json_free(o->rows);
+    tl_json_free(o->left_out);
+    tl_mem_free(o);
 }
