@@ -2,7 +2,7 @@
 add_executable(bench_raw_store $<TARGET_OBJECTS:tl_panic> raw_store.c)
 target_link_libraries(bench_raw_store PRIVATE tl_flags tl_ledger tl_host RocksDB::rocksdb-shared)
 add_executable(bench_load $<TARGET_OBJECTS:tl_panic> load.c)
-target_link_libraries(bench_load PRIVATE tl_flags tl_client Threads::Threads)
+target_link_libraries(bench_load PRIVATE tl_flags tl_commands Threads::Threads)
 add_executable(bench_bounds $<TARGET_OBJECTS:tl_panic> bounds.c)
 target_link_libraries(bench_bounds PRIVATE tl_flags tl_ledger tl_host)
 add_executable(bench_receipts receipts.c)

@@ -1,7 +1,7 @@
 # tests of cli
-tl_test(test_cli_values SOURCES test_values.c LINK tl_client LABELS cli)
-tl_test(test_cli_csv SOURCES test_csv.c LINK tl_client LABELS cli)
-tl_test(test_cli_map SOURCES test_map.c LINK tl_client LABELS cli)
+tl_test(test_cli_values SOURCES test_values.c LINK tl_commands LABELS cli)
+tl_test(test_cli_csv SOURCES test_csv.c LINK tl_commands LABELS cli)
+tl_test(test_cli_map SOURCES test_map.c LINK tl_commands LABELS cli)
 tl_test(test_policy_yaml SOURCES test_policy_yaml.c LINK tl_policy_yaml tl_host LABELS cli)
 tl_test(test_alone SOURCES test_alone.c LINK tl_commands LABELS cli)
 target_compile_definitions(test_alone PRIVATE TL_TEST_EXAMPLES="${CMAKE_SOURCE_DIR}/docs/examples")
@@ -27,17 +27,17 @@ add_test(NAME cli_suggest_import COMMAND Python3::Interpreter ${CMAKE_CURRENT_SO
 set_tests_properties(portfolio_is_as_generated commands_are_documented cli_demo cli_remote cli_suggest cli_suggest_import
     PROPERTIES LABELS cli)
 set_tests_properties(cli_demo cli_remote cli_suggest_import PROPERTIES TIMEOUT 300 ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;TALLY_CONTEXT=")
-tl_test(test_cli_metro2 SOURCES test_metro2.c LINK tl_client LABELS cli)
-tl_test(test_shadow SOURCES test_shadow.c LINK tl_client tl_test_case_world LABELS cli)
-tl_test(test_dossier SOURCES test_dossier.c LINK tl_client tl_test_case_world LABELS cli)
-tl_test(test_blame_files SOURCES test_blame_files.c ../ledger/chain_world.c LINK tl_client tl_test_case_world LABELS cli)
+tl_test(test_cli_metro2 SOURCES test_metro2.c LINK tl_commands LABELS cli)
+tl_test(test_shadow SOURCES test_shadow.c LINK tl_commands tl_test_case_world LABELS cli)
+tl_test(test_dossier SOURCES test_dossier.c LINK tl_commands tl_test_case_world LABELS cli)
+tl_test(test_blame_files SOURCES test_blame_files.c ../ledger/chain_world.c LINK tl_commands tl_test_case_world LABELS cli)
 target_include_directories(test_blame_files PRIVATE ${CMAKE_SOURCE_DIR}/tests/ledger)
-tl_test(test_cli_interchange SOURCES test_interchange.c LINK tl_client tl_test_vector LABELS cli)
-tl_test(test_breach SOURCES test_breach.c ../ledger/chain_world.c LINK tl_client LABELS cli)
+tl_test(test_cli_interchange SOURCES test_interchange.c LINK tl_commands tl_test_vector LABELS cli)
+tl_test(test_breach SOURCES test_breach.c ../ledger/chain_world.c LINK tl_commands LABELS cli)
 target_include_directories(test_breach PRIVATE ${CMAKE_SOURCE_DIR}/tests/ledger)
 target_link_options(test_breach PRIVATE LINKER:--wrap=tl_client_config LINKER:--wrap=tl_epochs_node
     LINKER:--wrap=tl_client_call)
-tl_test(test_lists SOURCES test_lists.c LINK tl_client LABELS cli)
+tl_test(test_lists SOURCES test_lists.c LINK tl_commands LABELS cli)
 target_compile_definitions(test_lists PRIVATE TL_TEST_LISTS="${CMAKE_CURRENT_SOURCE_DIR}/lists")
 
 # The tables of law that are shipped can be used.
@@ -45,7 +45,7 @@ file(GLOB law_tables CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/examples/law/*.y
 add_test(NAME law_tables_are_sound COMMAND tally law check ${law_tables})
 set_tests_properties(law_tables_are_sound PROPERTIES LABELS "cli;docs")
 
-# Every other test_NAME.c is a program of that name on tl_client.
+# Every other test_NAME.c is a program of that name on tl_commands.
 file(GLOB plain_tests CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.c)
 get_directory_property(listed BUILDSYSTEM_TARGETS)
 foreach(target IN LISTS listed)
@@ -54,5 +54,5 @@ foreach(target IN LISTS listed)
 endforeach()
 foreach(source IN LISTS plain_tests)
     cmake_path(GET source STEM name)
-    tl_test(${name} SOURCES ${source} LINK tl_client LABELS cli)
+    tl_test(${name} SOURCES ${source} LINK tl_commands LABELS cli)
 endforeach()

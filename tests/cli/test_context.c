@@ -1,5 +1,5 @@
 /* Contexts: what a file of them says, which one counts, and what counts before it. */
-#include "client/context.h"
+#include "call/context.h"
 
 #include "base/tree.h"
 

@@ -1,6 +1,6 @@
 /* The door to databases, as far as it needs no server; and passwords that nobody is to see. */
 #include "base/mem.h"
-#include "base/process_title.h"
+#include "call/process_title.h"
 #include "db/db.h"
 #include "db/db_schema_name.h"
 

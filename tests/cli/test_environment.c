@@ -1,5 +1,5 @@
 /* Only the documented options have an environment variable. */
-#include "base/opt.h"
+#include "call/opt.h"
 
 #include "tl/file.h"
 

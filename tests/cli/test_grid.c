@@ -1,5 +1,5 @@
 /* Tables on a terminal: nothing is wider than it, nothing is left out in silence. */
-#include "base/grid.h"
+#include "call/grid.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

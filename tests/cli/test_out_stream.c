@@ -1,5 +1,5 @@
 /* Rows printed as they come: the same bytes as all at once, and no memory for those gone. */
-#include "base/out.h"
+#include "call/out.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* Root works on a member's directory as the one it belongs to.  Anybody else changes nothing. */
-#include "base/owner.h"
 #include "base/tree.h"
+#include "call/owner.h"
 
 #include "tl/file.h"
 

@@ -62,7 +62,7 @@ tl_test(test_case_receipt SOURCES test_case_receipt.c LINK tl_test_case_world LA
 tl_test(test_replay SOURCES test_replay.c LINK tl_test_case_world LABELS contracts)
 
 # Every rule of law, by its id.
-tl_test(test_law SOURCES test_law.c LINK tl_test_rig tl_client LABELS contracts)
+tl_test(test_law SOURCES test_law.c LINK tl_test_rig tl_commands LABELS contracts)
 tl_test(test_law_tables SOURCES test_law_tables.c LINK tl_test_rig LABELS contracts)
 tl_test(test_traps SOURCES test_traps.c LINK tl_test_rig LABELS contracts)
 

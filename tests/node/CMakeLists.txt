@@ -16,7 +16,7 @@ tl_test(test_host_tls SOURCES test_host_tls.c LINK tl_host tl_test_scratch nng::
 
 # A load to aim at running nodes.
 add_executable(node_load $<TARGET_OBJECTS:tl_panic> node_load.c)
-target_link_libraries(node_load PRIVATE tl_flags tl_client)
+target_link_libraries(node_load PRIVATE tl_flags tl_commands)
 # What a store holds, for the scan for personal data.
 add_executable(store_dump $<TARGET_OBJECTS:tl_panic> store_dump.c)
 target_link_libraries(store_dump PRIVATE tl_flags tl_host)
@@ -50,13 +50,13 @@ target_include_directories(test_resolve PRIVATE ${CMAKE_SOURCE_DIR}/node)
 target_link_options(test_resolve PRIVATE LINKER:--wrap=getaddrinfo)
 tl_test(test_frames SOURCES test_frames.c LINK tl_node LABELS node)
 target_include_directories(test_frames PRIVATE ${CMAKE_SOURCE_DIR}/node)
-tl_test(test_net SOURCES test_net.c LINK tl_node tl_client tl_test_scratch nng::nng LABELS node)
+tl_test(test_net SOURCES test_net.c LINK tl_node tl_commands tl_test_scratch nng::nng LABELS node)
 target_include_directories(test_net PRIVATE ${CMAKE_SOURCE_DIR}/node)
-tl_test(test_cluster SOURCES test_cluster.c LINK tl_client tl_test_scratch LABELS node)
+tl_test(test_cluster SOURCES test_cluster.c LINK tl_commands tl_test_scratch LABELS node)
 add_dependencies(test_cluster tallyd)
 tl_test(test_disk_faults SOURCES test_disk_faults.c disk_faults.c ../ledger/chain_world.c LINK tl_host tl_signer tl_test_scratch LABELS node)
 target_include_directories(test_disk_faults PRIVATE ${CMAKE_SOURCE_DIR}/tests/ledger)
-tl_test(test_disk_faults_member SOURCES test_disk_faults_member.c disk_faults.c LINK tl_node tl_client tl_test_scratch LABELS node)
+tl_test(test_disk_faults_member SOURCES test_disk_faults_member.c disk_faults.c LINK tl_node tl_commands tl_test_scratch LABELS node)
 target_include_directories(test_disk_faults_member PRIVATE ${CMAKE_SOURCE_DIR}/node)
 
 # CTest starts these early; much of their time is waiting for the network's timeouts.

@@ -21,17 +21,19 @@ MEDIAN_MAX, P90_MAX = 12, 40
 TEXT_MAX = 72
 
 # Deepest folder first: node/host is a room of its own inside node.
-ROOMS = ("cli/policy/yaml", "node/consensus", "node/host", "node/signer", "ledger", "contracts", "node", "cli", "tests")
+ROOMS = ("cli/lib/policy/yaml", "node/consensus", "node/host", "node/signer", "ledger", "contracts", "node",
+         "cli/lib", "cli", "tests")
 PURE = ("ledger", "contracts", "node/consensus")
 MAY_INCLUDE = {
     "ledger": {"ledger"},
     "contracts": {"ledger", "contracts"},
     "node/consensus": {"ledger", "node/consensus"},
     "node/host": {"ledger", "contracts", "node/host"},
-    "cli/policy/yaml": {"ledger", "contracts", "node/host", "cli/policy/yaml"},
+    "cli/lib/policy/yaml": {"ledger", "contracts", "node/host", "cli/lib/policy/yaml"},
     "node/signer": {"ledger", "node/consensus", "node/host", "node/signer"},
     "node": {"ledger", "contracts", "node/consensus", "node/host", "node/signer", "node"},
-    "cli": {"ledger", "contracts", "node/host", "cli/policy/yaml", "cli"},
+    "cli/lib": {"ledger", "contracts", "node/host", "cli/lib/policy/yaml", "cli/lib"},
+    "cli": {"ledger", "contracts", "node/host", "cli/lib/policy/yaml", "cli/lib", "cli"},
 }
 
 # A foreign library is entered through one door, so replacing it is one file's
@@ -44,22 +46,22 @@ DOORS = {
     "msgpack": {"ledger/bytes/codec_write.c"},
     # Peers, API server, API client, and the TLS pin they share.
     "nng/": {"node/net/stream.c", "node/net/hangup.h", "node/net/hangup.c", "node/net/earshot.h", "node/net/earshot.c",
-             "node/net/api_socket.c", "cli/client/client.c", "cli/audit/http_nng.c", "node/host/tls_pin.c"},
-    "jansson": {"cli/base/json.c"},
-    "sqlite3.h": {"cli/db/db_sqlite.c"},
-    "libpq": {"cli/db/db_postgres.c", "cli/db/libpq.c"},
-    "csv.h": {"cli/base/csv_rows.c"},
+             "node/net/api_socket.c", "cli/lib/client/client.c", "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
+    "jansson": {"cli/lib/base/json.c"},
+    "sqlite3.h": {"cli/lib/db/db_sqlite.c"},
+    "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},
+    "csv.h": {"cli/lib/base/csv_rows.c"},
     "yaml.h": {"node/host/yaml.c"},
-    "utf8proc.h": {"cli/base/words.c"},
-    "zlib.h": {"cli/base/gz.c"},
-    "zip.h": {"cli/intake/zip_file.c"},
-    "expat.h": {"cli/intake/xml_part.c"},
+    "utf8proc.h": {"cli/lib/base/words.c"},
+    "zlib.h": {"cli/lib/base/gz.c"},
+    "zip.h": {"cli/lib/intake/zip_file.c"},
+    "expat.h": {"cli/lib/intake/xml_part.c"},
 }
 # Versions of the contract's rules are compared in one place, where each correction has a name.
 VERSIONS = {"contracts/run/versions.c",
             "ledger/bytes/record.c",  # since which rules a field is written
             "ledger/block/epoch.c",  # a plan never goes back
-            "cli/client/programs.c",  # what other members' programs say they know
+            "cli/cmd/members/programs.c",  # what other members' programs say they know
             "cli/verify/tally-verify.c"}  # as epoch.c, alone
 ORDER = r"(?<![-<>])[<>]=?(?![<>])"
 A_VERSION = (r"(?:(?:\w+(?:\[\w+\])?(?:->|\.))*rules\b(?!\s*(?:->|\.|\[|\())"

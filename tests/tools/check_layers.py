@@ -17,7 +17,7 @@ import subprocess
 import sys
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-ROOMS = ("ledger", "contracts", "node", "cli")
+ROOMS = ("ledger", "contracts", "node", "cli/lib", "cli/cmd")
 
 # Each room's folders, low to high; what stands together in one row are subjects side by side.  "" is the room itself.
 LAYERS = {
@@ -25,17 +25,19 @@ LAYERS = {
     "contracts": ("money", "case", "policy", "law", "run", "balance", "lifecycle", "entries", "members", "engine",
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
-    "cli": ("base", "db", "intake", "client", "replay", "mapping", "names", "show", "book", "import", "receipt", "members", "archive", "audit", "cases",
-            "report", "metro2", "policy", "vault", "work", "demo", ""),
+    "cli/lib": ("base", "result", "db", "intake", "client", "replay", "mapping", "names", "records", "show", "book",
+                "workspace", "policy", "import", "receipt", "cases", "report", "vault", "work"),
+    "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
+                "policy", "vault", "work", "setup", "demo", ""),
 }
 
 # Circles that stay: the files, and why.
 KNOWN_CIRCLES = {}
 # What only tests call and stays all the same: the name, and why.
 KNOWN_DOORS = {
-    "tl_policy_yaml_load": "the published policies, for tests and benchmarks of the contract; tally reads files by cli/intake",
+    "tl_policy_yaml_load": "the published policies, for tests and benchmarks of the contract; tally reads files by cli/lib/intake",
     "tl_type_at": "what goes through all types of entries: the tables of docs/FORMAT.md, tests, fuzzers",
-    "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/intake)",
+    "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/lib/intake)",
 }
 # Defines libpq's own names, as calls into the library that it loads.
 FORWARDER = "/db/libpq.c"
@@ -56,7 +58,7 @@ def objects(build):
                 if name.endswith(".c.o"):
                     path = os.path.join(folder, name)
                     source = source_of(build, path)
-                    if source is not None and not source.startswith("cli/verify/"):
+                    if source is not None:
                         yield path, source
 
 
@@ -98,8 +100,8 @@ class Program:
 
 def place(path):
     """Room, and how high the file's folder stands in it; a folder that is not listed stands highest."""
-    room, _, rest = path.partition("/")
-    folder = os.path.dirname(rest)
+    room = next(room for room in ROOMS if path.startswith(room + "/"))
+    folder = os.path.dirname(path[len(room) + 1:])
     layers = LAYERS[room]
     while folder and folder not in layers:
         folder = os.path.dirname(folder)
@@ -163,7 +165,7 @@ def idle(program):
         for at, _, files in os.walk(os.path.join(ROOT, folder)):
             for name in files:
                 path = os.path.relpath(os.path.join(at, name), ROOT)
-                if name.endswith((".c", ".h", ".def")) and not path.startswith("cli/verify/"):
+                if name.endswith((".c", ".h", ".def")):
                     text = re.sub(r"^(?:[\w*]+ )+\**(\w+)\([^;{]*\);", "", program.code(path), flags=re.M)
                     words.update(re.findall(r"\b[a-z]\w+\b", text))
     for name, home in sorted(program.home.items()):

@@ -1,0 +1,58 @@
+/* The operator confirms a clock that the node doubts (tl/clock_mark.h). */
+#include "base/moment.h"
+#include "call/owner.h"
+#include "commands.h"
+
+#include "tl/clock.h"
+#include "tl/clock_mark.h"
+#include "tl/config.h"
+
+static const struct tl_opt options[] = {TL_OPT_END};
+
+static enum tl_status accept_clock(const char *dir, uint64_t now_ms, struct tl_why *why)
+{
+    struct tl_config config;
+    enum tl_status status = tl_owner_follow(dir, why);
+
+    if (status == TL_OK)
+        status = tl_config_load(&config, dir, NULL, why);
+    if (status == TL_OK && !tl_file_exists(config.genesis.text))
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "it is not a member's directory");
+    return status == TL_OK ? tl_clock_mark_write(dir, now_ms, why) : status;
+}
+
+static int run(struct tl_call *call)
+{
+    static const struct tl_column columns[] = {{"accepted", "time accepted", TL_COLUMN_TEXT},
+                                               TL_COLUMN_END};
+    const uint64_t now_ms = tl_clock_wall_ms();
+    struct tl_why why = {0};
+    char text[TL_MOMENT_TEXT];
+    struct tl_json *row;
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = accept_clock(call->args.word[0], now_ms, &why);
+    if (status != TL_OK)
+        return tl_fail(status, NULL, "cannot accept the clock for '%s': %s", call->args.word[0],
+                       why.text);
+    tl_moment_text(text, (int64_t)(now_ms / 1000u), 0);
+    row = tl_json_object();
+    tl_json_set_str(row, "accepted", text);
+    tl_out_one(&call->out, columns, row);
+    tl_json_free(row);
+    return 0;
+}
+
+const struct tl_cmd tl_cmd_clock_accept = {
+    .name = "clock accept",
+    .usage = "DIR",
+    .summary = "confirm that this machine's clock is right",
+    .more = "A node proposes no blocks when its clock is more than 14 days past the last time it\n"
+            "saw: after a long shutdown, or because the clock is wrong.  Check the date first.\n"
+            "The ledger's time never goes back, so a wrong date that you accept stays on it.\n"
+            "Run the command on the node's machine; a running node goes on within seconds.",
+    .example = "tally clock accept /var/lib/tallystick/acme",
+    .options = options,
+    .run = run};

@@ -1,0 +1,388 @@
+/* Asks for a quiet copy, then reads it file by file.  See whole_make.h. */
+#include "whole_make.h"
+
+#include "base/moment.h"
+#include "call/owner.h"
+#include "call/say.h"
+#include "client/client.h"
+#include "replay/stopped.h"
+
+#include "tl/backup_file.h"
+#include "tl/backup_stage.h"
+#include "tl/config.h"
+#include "tl/memberdir.h"
+#include "tl/vault_parts.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+
+/* For the node to note a finished backup; it would within a minute anyway. */
+#define NOTICE_MS 5000u
+
+struct making {
+    const struct tl_whole_plan *plan;
+    struct tl_whole_made *made;
+    struct tl_config config;
+    struct tl_backup_places places;
+    struct tl_backup_writer *writer;
+    struct tl_whole_target target;
+    struct tl_genesis_file genesis;
+    struct tl_owner owner;
+    struct tl_backup_query request;
+    char member[TL_MEMBER_ID_MAX + 1];
+    char when[TL_MOMENT_TEXT];
+};
+
+static enum tl_status too_long(const char *path, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
+}
+
+/* ---- a quiet copy ---- */
+
+static enum tl_status load_key(const struct making *m, struct tl_keyfile *key, struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+
+    if (m->plan->key != NULL)
+        return tl_keyfile_load(key, m->plan->key, TL_KEY_AUTHOR, why);
+    return tl_path_join(path, sizeof path, m->config.keys.text, "author-main.key")
+               ? tl_keyfile_load(key, path, TL_KEY_AUTHOR, why)
+               : too_long(m->config.keys.text, why);
+}
+
+static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, struct tl_why *why)
+{
+    const struct tl_exchange exchange = {TL_METHOD_BACKUP, &tl_backup_query_record, &m->request,
+                                         NULL, NULL};
+    struct tl_keyfile key = {0};
+    struct tl_client *client;
+    char address[TL_PATH_MAX + 8];
+    const struct tl_client_config config = {
+        .address = address, .genesis = &m->genesis, .key = &key, .timeout_ms = timeout_ms};
+    enum tl_status status = load_key(m, &key, why);
+
+    (void)snprintf(address, sizeof address, "ipc://%s", m->config.api_socket.text);
+    if (status == TL_OK)
+        status = tl_client_open(&client, &config, why);
+    if (status == TL_OK) {
+        status = tl_client_call(client, &exchange, why);
+        tl_client_close(client);
+    }
+    tl_keyfile_wipe(&key);
+    return status;
+}
+
+/* A disk that is not mounted looks like an empty directory.  A backup of that would verify, and
+ * retention would remove good ones for it. */
+static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
+{
+    const struct tl_config *c = &m->config;
+    const struct tl_vault_places vault = {c->dir, c->vault.text, c->vault_keys_a.text,
+                                          c->vault_keys_b.text};
+    struct tl_stopped ledger;
+    const enum tl_status status = tl_stopped_open(&ledger, c->dir, TL_STORE_READ_ONLY, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_stopped_close(&ledger);
+    return vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : TL_OK;
+}
+
+static enum tl_status stage_stopped(const struct making *m, struct tl_why *why)
+{
+    enum tl_status status = tl_owner_begin(&m->owner, why);
+
+    if (status == TL_OK)
+        status = check_stopped(m, why);
+    if (status == TL_OK)
+        status = tl_backup_prepare(&m->places, why);
+    if (status == TL_OK)
+        status = tl_backup_stage(&m->places, NULL, &m->plan->to, why);
+    tl_owner_end(&m->owner);
+    return status;
+}
+
+/* ---- entries ---- */
+
+static enum tl_status add(struct making *m, const char *name, const char *path, struct tl_why *why)
+{
+    m->made->files++;
+    return tl_backup_add(m->writer, name, path, why);
+}
+
+static enum tl_status add_if_there(struct making *m, const char *name, const char *path,
+                                   struct tl_why *why)
+{
+    return path[0] != '\0' && tl_file_exists(path) ? add(m, name, path, why) : TL_OK;
+}
+
+static enum tl_status add_one_of(struct making *m, const char *prefix, const char *dir,
+                                 const char *name, struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+    char entry[TL_BACKUP_NAME_MAX + 1];
+    struct stat info;
+
+    if (!tl_path_join(path, sizeof path, dir, name) ||
+        !tl_path_join(entry, sizeof entry, prefix, name))
+        return too_long(dir, why);
+    if (stat(path, &info) != 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
+    return S_ISREG(info.st_mode) ? add(m, entry, path, why) : TL_OK;
+}
+
+/* The plain files of a directory; locks say who works there now. */
+static enum tl_status add_all(struct making *m, const char *prefix, const char *dir_path,
+                              struct tl_why *why)
+{
+    DIR *dir = opendir(dir_path);
+    const struct dirent *entry;
+    enum tl_status status = TL_OK;
+
+    if (dir == NULL)
+        return errno == ENOENT ? TL_OK
+                               : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", dir_path);
+    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: one thread */
+        if (strncmp(entry->d_name, "LOCK", 4) != 0)
+            status = add_one_of(m, prefix, dir_path, entry->d_name, why);
+    }
+    (void)closedir(dir);
+    return status;
+}
+
+static enum tl_status add_about(struct making *m, struct tl_why *why)
+{
+    char text[256];
+
+    (void)snprintf(text, sizeof text, "tallystick backup v1\nmember %s\nmade %s\n", m->member,
+                   m->when);
+    return tl_backup_put(m->writer, "about", tl_bytes_str(text), why);
+}
+
+/* What lies in the directory itself, and where the configuration has it. */
+static enum tl_status add_small(struct making *m, struct tl_why *why)
+{
+    const struct tl_config *c = &m->config;
+    char conf[TL_PATH_MAX];
+    char public_file[TL_PATH_MAX];
+    char next[TL_PATH_MAX];
+    enum tl_status status = add_about(m, why);
+
+    if (!tl_memberdir_path(conf, sizeof conf, c->dir, TL_MEMBERDIR_CONFIG) ||
+        !tl_memberdir_path(public_file, sizeof public_file, c->dir, TL_MEMBERDIR_PUBLIC) ||
+        !tl_memberdir_successor(next, c->tls_cert.text))
+        return too_long(c->dir, why);
+    if (status == TL_OK)
+        status = add_if_there(m, "tallyd.conf", conf, why);
+    if (status == TL_OK)
+        status = add_if_there(m, "member.txt", public_file, why);
+    if (status == TL_OK)
+        status = add(m, "tls.crt", c->tls_cert.text, why);
+    if (status == TL_OK)
+        status = add_if_there(m, "tls.next.crt", next, why);
+    if (status == TL_OK)
+        status = add_if_there(m, "peers.tally", c->peers.text, why);
+    return status == TL_OK ? add_all(m, "keys", c->keys.text, why) : status;
+}
+
+static enum tl_status add_ledger(struct making *m, struct tl_why *why)
+{
+    char stage[TL_PATH_MAX];
+
+    if (!tl_path_join(stage, sizeof stage, m->places.data, TL_BACKUP_STAGE))
+        return too_long(m->places.data, why);
+    return add_all(m, "data", m->made->running ? stage : m->places.data, why);
+}
+
+static enum tl_status add_people(struct making *m, const char *stage, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (unsigned i = 0; i < 256 && status == TL_OK; i++) {
+        char path[TL_PATH_MAX];
+        char prefix[32];
+
+        (void)snprintf(prefix, sizeof prefix, "vault/blobs/%02x", i);
+        status = tl_path_join(path, sizeof path, stage, prefix + strlen("vault/"))
+                     ? add_all(m, prefix, path, why)
+                     : too_long(stage, why);
+    }
+    return status;
+}
+
+static enum tl_status add_vault(struct making *m, struct tl_why *why)
+{
+    char stage[TL_PATH_MAX];
+    char keys[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (m->places.vault[0] == '\0')
+        return TL_OK;
+    if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE) ||
+        !tl_path_join(keys, sizeof keys, stage, TL_BACKUP_KEYS))
+        return too_long(m->places.vault, why);
+    status = add(m, TL_BACKUP_KEYS, keys, why);
+    if (status == TL_OK)
+        status = add_people(m, stage, why);
+    if (status == TL_OK) /* its keys lie there as well, and are in already */
+        status = tl_file_remove(keys, why);
+    return status == TL_OK ? add_all(m, "vault", stage, why) : status;
+}
+
+/* Where the member's owner can write, root creates the file as that user, whose own backups must
+ * read its label later.  Elsewhere it stays root's. */
+static enum tl_status create(struct making *m, struct tl_why *why)
+{
+    const struct tl_whole_target *t = &m->target;
+    enum tl_status status = tl_owner_begin(&m->owner, why);
+
+    if (status == TL_OK)
+        status = tl_backup_create(&m->writer, t->path, &m->plan->to, &t->label, why);
+    tl_owner_end(&m->owner);
+    if (status != TL_OK && m->owner.other)
+        status = tl_backup_create(&m->writer, t->path, &m->plan->to, &t->label, why);
+    return status;
+}
+
+static enum tl_status write_all(struct making *m, struct tl_why *why)
+{
+    enum tl_status status = create(m, why);
+
+    if (status == TL_OK)
+        status = add_small(m, why);
+    if (status == TL_OK)
+        status = add_ledger(m, why);
+    if (status == TL_OK)
+        status = add_vault(m, why);
+    if (status == TL_OK)
+        status = add(m, "genesis.tally", m->config.genesis.text, why);
+    if (status == TL_OK)
+        status = tl_backup_complete(m->writer, &m->made->bytes, why);
+    if (status == TL_OK)
+        status = tl_whole_publish(&m->target, m->writer, why);
+    tl_backup_drop(m->writer);
+    m->made->written = status == TL_OK;
+    m->made->in_dir = m->target.is_dir;
+    memcpy(m->made->path, m->target.path, sizeof m->made->path);
+    memcpy(m->made->aside, m->target.aside, sizeof m->made->aside);
+    return status;
+}
+
+/* ---- all of it ---- */
+
+static enum tl_status know_member(struct making *m, struct tl_why *why)
+{
+    struct tl_keyfile key;
+    char path[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (!tl_path_join(path, sizeof path, m->config.keys.text, "consensus.key"))
+        return too_long(m->config.keys.text, why);
+    status = tl_keyfile_load(&key, path, TL_KEY_CONSENSUS, why);
+    if (status == TL_OK)
+        (void)snprintf(m->member, sizeof m->member, "%s", key.member);
+    tl_keyfile_wipe(&key);
+    return status;
+}
+
+/* A node that runs has the ledger locked; one that is stopped must stay so until the end. */
+static enum tl_status quiet_copy(struct making *m, struct tl_dirlock *ledger, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (!tl_file_exists(m->places.data))
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no ledger in \"%s\"", m->places.data);
+    status = tl_dir_lock(ledger, m->places.data, why);
+    m->made->running = status == TL_ERR_CONFLICT;
+    if (!m->made->running)
+        return status == TL_OK ? stage_stopped(m, why) : status;
+    memcpy(m->request.to.b, m->plan->to.b, sizeof m->request.to.b);
+    tl_random(&m->request.id, sizeof m->request.id);
+    return ask_node(m, m->plan->timeout_ms, why);
+}
+
+/* For the node to tell, and whoever watches it. */
+static enum tl_status note_made(const struct making *m, struct tl_why *why)
+{
+    char mark[TL_PATH_MAX];
+    char line[TL_PATH_MAX + 1];
+    enum tl_status status;
+
+    if (!tl_memberdir_path(mark, sizeof mark, m->config.dir, TL_MEMBERDIR_BACKED_UP))
+        return too_long(m->config.dir, why);
+    (void)snprintf(line, sizeof line, "%s\n", m->made->path);
+    status = tl_owner_begin(&m->owner, why);
+    if (status == TL_OK)
+        status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);
+    tl_owner_end(&m->owner);
+    return status;
+}
+
+static enum tl_status make(struct making *m, struct tl_why *why)
+{
+    struct tl_dirlock ledger = {-1};
+    struct tl_why ignored = {0};
+    const uint64_t now_ms = tl_unix_ms();
+    enum tl_status status = tl_whole_target_init(&m->target, m->plan->target, &m->genesis.chain_id,
+                                                 m->member, now_ms, why);
+
+    tl_moment_text(m->when, (int64_t)(now_ms / 1000u), 0);
+    if (status == TL_OK)
+        status = quiet_copy(m, &ledger, why);
+    if (status == TL_OK)
+        status = write_all(m, why);
+    if (status == TL_OK)
+        status = note_made(m, why);
+    /* The same request again makes the node read that note, so that its status is current. */
+    if (status == TL_OK && m->made->running)
+        (void)ask_node(m, NOTICE_MS, &ignored);
+    /* What is left of it takes room, and the next backup replaces it. */
+    if (tl_backup_unstage(&m->places, &ignored) != TL_OK)
+        tl_note("%s", ignored.text);
+    tl_dir_unlock(&ledger);
+    return status;
+}
+
+/* A second backup would take away what the first is reading.  The lock leaves no file behind,
+ * which might be of another user than the next backup's. */
+static enum tl_status lock_out(const char *dir, struct tl_dirlock *lock, struct tl_why *why)
+{
+    lock->fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock->fd < 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot open \"%s\"", dir);
+    if (flock(lock->fd, LOCK_EX | LOCK_NB) == 0)
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_CONFLICT, "another backup of it is being made");
+}
+
+enum tl_status tl_whole_make(const struct tl_whole_plan *plan, struct tl_whole_made *made,
+                             struct tl_why *why)
+{
+    struct making m = {.plan = plan, .made = made};
+    struct tl_dirlock alone = {-1};
+    enum tl_status status = tl_config_load(&m.config, plan->dir, NULL, why);
+
+    *made = (struct tl_whole_made){0};
+    m.places = (struct tl_backup_places){m.config.data.text, m.config.vault.text,
+                                         m.config.vault_keys_a.text};
+    tl_owner_of(&m.owner, plan->dir);
+    if (status == TL_OK)
+        status = know_member(&m, why);
+    if (status == TL_OK)
+        status = tl_genesis_file_read(&m.genesis, m.config.genesis.text, why);
+    if (status == TL_OK)
+        status = lock_out(plan->dir, &alone, why);
+    if (status == TL_OK)
+        status = make(&m, why);
+    if (status == TL_OK)
+        status = tl_whole_retain(&m.target, plan->keep, &made->old, why);
+    tl_dir_unlock(&alone);
+    tl_genesis_file_free(&m.genesis);
+    return status;
+}

@@ -1,0 +1,183 @@
+/* Members that contradicted themselves: what is on record, and what waits for it. */
+#include "blame.h"
+#include "call/connect.h"
+#include "client/names.h"
+#include "commands.h"
+#include "show/show.h"
+
+#include "tl/entry.h"
+
+#include <stdlib.h>
+
+static const struct tl_opt options[] = {
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+
+/* A pair of the state has prefix, kind, epoch, view and member for its key, and one that
+ * waits epoch, view and member (tl/api.h). */
+#define RECORDED_KEY_BYTES 19u
+#define WAITING_KEY_BYTES  18u
+
+static struct tl_json *row_of(const struct tl_genesis *genesis, const uint8_t *at, uint32_t kind)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set(row, "member", tl_show_member(genesis, at[16]));
+    tl_json_set_str(row, "signed", tl_blame_words(kind));
+    tl_json_set_int(row, "epoch", (int64_t)tl_get_u64be(at));
+    tl_json_set_int(row, "view", (int64_t)tl_get_u64be(at + 8));
+    return row;
+}
+
+static enum tl_status add_pair(struct tl_json *rows, const struct tl_genesis *genesis,
+                               const struct tl_pair *pair)
+{
+    struct tl_body_evidence body;
+    struct tl_json *row;
+
+    if (pair->key.len == RECORDED_KEY_BYTES && pair->value.len == 8) {
+        row = row_of(genesis, pair->key.ptr + 2, pair->key.ptr[1]);
+        tl_json_set_str(row, "state", "on record");
+        tl_json_set_int(row, "leaf", (int64_t)tl_get_u64be(pair->value.ptr));
+        tl_json_add(rows, row);
+    } else if (pair->key.len == WAITING_KEY_BYTES) {
+        if (tl_record_decode(&tl_body_evidence_record, &body, pair->value) != TL_OK)
+            return TL_ERR_ENCODING;
+        row = row_of(genesis, pair->key.ptr + 1,
+                     tl_votes_conflict(body.kind_a, &body.hash_a, body.kind_b, &body.hash_b));
+        tl_json_set_str(row, "state", "waiting");
+        tl_json_add(rows, row);
+    }
+    return TL_OK;
+}
+
+static int run_list(struct tl_call *call)
+{
+    static const struct tl_column columns[] = {{"member", "member", TL_COLUMN_TEXT},
+                                               {"signed", "signed both", TL_COLUMN_TEXT},
+                                               {"epoch", "epoch", TL_COLUMN_NUMBER},
+                                               {"view", "view", TL_COLUMN_NUMBER},
+                                               {"state", "state", TL_COLUMN_TEXT},
+                                               {"leaf", "leaf", TL_COLUMN_NUMBER},
+                                               TL_COLUMN_END};
+    struct tl_connection connection;
+    const struct tl_genesis *names;
+    struct tl_pair_list list;
+    struct tl_exchange exchange = {TL_METHOD_EVIDENCE, NULL, NULL, &tl_pair_list_record, &list};
+    struct tl_pair pair;
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    names = tl_names(connection.client);
+    status = tl_ask(connection.client, "ask for evidence", &exchange);
+    if (status == TL_OK) {
+        struct tl_json *rows = tl_json_array();
+
+        while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
+            status = add_pair(rows, names, &pair);
+        if (status == TL_OK)
+            tl_out_rows(&call->out, columns, rows);
+        else
+            (void)tl_fail(status, NULL, "evidence from the node does not decode");
+        tl_json_free(rows);
+    }
+    tl_disconnect(&connection);
+    return tl_status_exit(status);
+}
+
+/* ---- one of them ---- */
+
+static const char *message_words(uint8_t kind)
+{
+    return kind == 0 ? "PROPOSE" : tl_name_of(&tl_vote_kind_names, kind);
+}
+
+static struct tl_json *message(uint8_t kind, const struct tl_hash *hash, const struct tl_sig *sig)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "message", message_words(kind));
+    tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
+    tl_json_set(row, "signature", tl_json_hex(tl_bytes(sig->b, TL_SIG_BYTES)));
+    return row;
+}
+
+static enum tl_status show_leaf(struct tl_call *call, const struct tl_genesis *genesis,
+                                struct tl_bytes bytes)
+{
+    static const struct tl_column columns[] = {{"message", "message", TL_COLUMN_TEXT},
+                                               {"hash", "hash", TL_COLUMN_TEXT},
+                                               {"signature", "signature", TL_COLUMN_TEXT},
+                                               TL_COLUMN_END};
+    union tl_body body;
+    struct tl_entry entry;
+    struct tl_leaf leaf;
+    struct tl_json *rows;
+    struct tl_member member;
+    enum tl_status status = tl_record_decode(&tl_leaf_record, &leaf, bytes);
+
+    if (status == TL_OK && leaf.kind == TL_LEAF_ENTRY)
+        status = tl_entry_decode(&entry, &body, NULL, leaf.bytes);
+    if (status != TL_OK || leaf.kind != TL_LEAF_ENTRY || entry.type != TL_ENTRY_EVIDENCE)
+        return TL_ERR_NOT_FOUND;
+    rows = tl_json_array();
+    tl_json_add(rows, message(body.evidence.kind_a, &body.evidence.hash_a, &body.evidence.sig_a));
+    tl_json_add(rows, message(body.evidence.kind_b, &body.evidence.hash_b, &body.evidence.sig_b));
+    tl_out_rows(&call->out, columns, rows);
+    tl_json_free(rows);
+    if (tl_genesis_member(genesis, body.evidence.member, &member))
+        tl_note("signed by %.*s in view %llu of epoch %llu", (int)member.id.len,
+                (const char *)member.id.ptr, (unsigned long long)body.evidence.view,
+                (unsigned long long)body.evidence.epoch);
+    return TL_OK;
+}
+
+static int run_show(struct tl_call *call)
+{
+    struct tl_connection connection;
+    struct tl_leaf_query query = {0};
+    const struct tl_genesis *names;
+    struct tl_leaf_item item;
+    struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
+                                   &tl_leaf_item_record, &item};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the leaf it is on record at");
+    char *end;
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    query.index = strtoull(call->args.word[0], &end, 10);
+    if (*end != '\0' || end == call->args.word[0])
+        return tl_fail(TL_ERR_USAGE, "see: tally evidence list",
+                       "evidence is named by the number of its leaf, not by '%s'",
+                       call->args.word[0]);
+    status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    names = tl_names(connection.client);
+    status = tl_ask(connection.client, "ask for the leaf", &exchange);
+    if (status == TL_OK) {
+        status = show_leaf(call, names, item.leaf);
+        if (status != TL_OK)
+            (void)tl_fail(status, "see: tally evidence list", "leaf %s does not hold evidence",
+                          call->args.word[0]);
+    }
+    tl_disconnect(&connection);
+    return tl_status_exit(status);
+}
+
+const struct tl_cmd tl_cmd_evidence_list = {
+    .name = "evidence list",
+    .usage = "",
+    .summary = "print which members contradicted themselves",
+    .more = "Nodes that see two messages of one member that no honest one signs put them on\n"
+            "record by themselves, once for a member and view.  It names a member and takes\n"
+            "nothing from it: what follows is for the members to decide.",
+    .options = options,
+    .run = run_list};
+const struct tl_cmd tl_cmd_evidence_show = {.name = "evidence show",
+                                            .usage = "LEAF",
+                                            .summary = "print the two messages on record at a leaf",
+                                            .options = options,
+                                            .run = run_show};

@@ -1,0 +1,133 @@
+/* main.c -- finds the command, parses its arguments, runs it. */
+#include "help.h"
+
+#include "call/process_title.h"
+
+#include "tl/sign.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+static const struct tl_cmd *named(const char *name)
+{
+    for (size_t i = 0; tl_command_at(i) != NULL; i++)
+        if (strcmp(tl_command_at(i)->name, name) == 0)
+            return tl_command_at(i);
+    return NULL;
+}
+
+/* Finds the command that argv begins with; *used counts its words. */
+static const struct tl_cmd *find(int argc, char *const *argv, int *used)
+{
+    char two[64];
+
+    *used = 2;
+    if (argc > 1) {
+        (void)snprintf(two, sizeof two, "%.30s %.30s", argv[0], argv[1]);
+        if (named(two) != NULL)
+            return named(two);
+    }
+    *used = 1;
+    return named(argv[0]);
+}
+
+static int no_command(int argc, char *const *argv)
+{
+    bool group = tl_help_is_group(argv[0]);
+
+    if (group && (argc == 1 || strcmp(argv[1], "--help") == 0)) {
+        tl_help_list(argv[0]);
+        return argc == 1 ? tl_status_exit(TL_ERR_USAGE) : 0;
+    }
+    if (group)
+        return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s %s'", argv[0],
+                       argv[1]);
+    return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s'", argv[0]);
+}
+
+static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
+{
+    struct tl_call call = {.out = {.format = TL_OUT_TABLE, .money_exponent = 2}};
+
+    if (tl_opt_parse(&call.args, cmd->options, argc, argv) != TL_OK)
+        return tl_status_exit(TL_ERR_USAGE);
+    if (tl_opt_given(&call.args, "help")) {
+        tl_help_command(cmd);
+        return 0;
+    }
+    /* What a signature library lets pass is what an audit lets pass. */
+    if (!tl_sign_selftest())
+        return tl_fail(TL_ERR_SIGNATURE, "install libsodium 1.0.18 or later from the distribution",
+                       "the signature library fails its self test");
+    tl_say_quiet(tl_opt_given(&call.args, "quiet"));
+    if (tl_opt_given(&call.args, "csv"))
+        call.out.format = TL_OUT_CSV;
+    if (tl_opt_given(&call.args, "json"))
+        call.out.format = TL_OUT_JSON;
+    return cmd->run(&call);
+}
+
+/* What follows `tally help`: nothing, --json, a topic, a command, or a group of them. */
+static int help(int argc, char *const *argv)
+{
+    int used = 0;
+    const struct tl_cmd *cmd;
+
+    if (argc == 0) {
+        tl_help_list(NULL);
+    } else if (strcmp(argv[0], "--json") == 0) {
+        tl_help_json();
+    } else if (!tl_help_topic(argv[0])) {
+        cmd = find(argc, argv, &used);
+        if (cmd != NULL)
+            tl_help_command(cmd);
+        else if (tl_help_is_group(argv[0]))
+            tl_help_list(argv[0]);
+        else
+            return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s'", argv[0]);
+    }
+    return 0;
+}
+
+static int dispatch(int argc, char **argv)
+{
+    const struct tl_cmd *cmd;
+    int used = 0;
+
+    if (argc < 2) {
+        tl_help_list(NULL);
+        return tl_status_exit(TL_ERR_USAGE);
+    }
+    if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "help") == 0)
+        return help(argc - 2, argv + 2);
+    if (strcmp(argv[1], "--version") == 0)
+        argv[1] += 2;
+    for (int i = 1; i < argc; i++)
+        if (strcmp(argv[i], "--json") == 0)
+            tl_say_json(true);
+    cmd = find(argc - 1, argv + 1, &used);
+    if (cmd == NULL)
+        return no_command(argc - 1, argv + 1);
+    return run(cmd, argc - 1 - used, argv + 1 + used);
+}
+
+int main(int argc, char **argv)
+{
+    struct tl_why why = {0};
+    int code;
+
+    tl_process_title_clean(argc, argv);
+    /* What libraries create is its owner's, too; tl/file.h opens what is public. */
+    (void)umask(077);
+    /* A write past the file size limit then fails with a cause instead of killing the program. */
+    (void)signal(SIGXFSZ, SIG_IGN);
+    code = dispatch(argc, argv);
+    if (tl_out_finish(&why) != TL_OK) {
+        int failed = tl_fail(TL_ERR_IO, NULL, "%s", why.text);
+
+        code = code == 0 ? failed : code;
+    }
+    return code;
+}

@@ -1,0 +1,306 @@
+/* Keys of one's own member: granted to ask its node, and taken back. */
+#include "base/mem.h"
+#include "call/connect.h"
+#include "call/owner.h"
+#include "call/say.h"
+#include "client/submit_today.h"
+#include "commands.h"
+
+#include "tl/check.h"
+#include "tl/memberdir.h"
+#include "tl/watchers.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+static const struct tl_opt grant_options[] = {
+    {"dir", "DIR",
+     "the member's directory: the key goes to DIR/keys/author-NAME.key (default: that of the key "
+     "that asks)"},
+    {"rights", "LIST", "read,operate,vault,audit,health,readers (default: read)"},
+    {"expires", "DATE", "the first day on which the key is refused (default: never)"},
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_END};
+static const struct tl_opt revoke_options[] = {
+    {"dir", "DIR", "the member's directory (default: that of the key that asks)"},
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_END};
+
+static void answer(const struct tl_call *call, const char *word, const struct tl_pubkey *key)
+{
+    static const struct tl_column columns[] = {
+        {"did", "did", TL_COLUMN_TEXT}, {"key", "key", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "did", word);
+    tl_json_set(row, "key", tl_json_hex(tl_bytes(key->b, sizeof key->b)));
+    tl_out_one(&call->out, columns, row);
+    tl_json_free(row);
+}
+
+/* ---- the member's directory -------------------------------------------- */
+
+/* The one that is named, or else that in whose keys/ the key lies that asks; "": neither. */
+static enum tl_status dir_told(const struct tl_args *args, char dir[TL_PATH_MAX])
+{
+    const char *given = tl_opt_value(args, "dir");
+    struct tl_told *told = tl_mem_new(1, sizeof *told);
+    const char *key = NULL;
+    enum tl_status status = TL_OK;
+
+    told->args = args;
+    if (given == NULL)
+        status = tl_told(told, TL_CONTEXT_KEY, &key);
+    (void)snprintf(dir, TL_PATH_MAX, "%s", given != NULL ? given : key != NULL ? key : "");
+    tl_mem_free(told);
+    if (status == TL_OK && given == NULL) {
+        char *keys = strstr(dir, "/keys/author-");
+
+        *(keys != NULL ? keys : dir) = '\0';
+    }
+    return status;
+}
+
+/* What the node alone knows of a key. */
+static enum tl_status watcher_put(const char *dir, const struct tl_watcher *watcher,
+                                  struct tl_why *why)
+{
+    struct tl_owner owner;
+    enum tl_status status;
+
+    tl_owner_of(&owner, dir);
+    status = tl_owner_begin(&owner, why);
+    if (status == TL_OK)
+        status = tl_watchers_put(dir, watcher, why);
+    tl_owner_end(&owner);
+    return status;
+}
+
+/* ---- grant ------------------------------------------------------------- */
+
+static enum tl_status read_grant(const struct tl_call *call, struct tl_body_key_grant *body)
+{
+    const char *rights = tl_opt_value(&call->args, "rights");
+    const char *expires = tl_opt_value(&call->args, "expires");
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the key's name");
+
+    if (status != TL_OK)
+        return status;
+    body->name = tl_bytes_str(call->args.word[0]);
+    status = TL_ERR_USAGE;
+    if (!tl_words_parse(&tl_grant_words, rights != NULL ? rights : "read", &body->rights))
+        (void)tl_fail(status, "see: tally key grant --help", "cannot read --rights '%s'", rights);
+    else if (expires != NULL && !tl_key_expiry_parse(expires, &body->expires_ms))
+        (void)tl_fail(status, "a day is written like 2027-12-31", "cannot read --expires '%s'",
+                      expires);
+    else
+        status = TL_OK;
+    return status;
+}
+
+static void key_remove(const char *dir, const char *name)
+{
+    char path[TL_PATH_MAX];
+    char open[TL_PATH_MAX + 8u];
+
+    if (!tl_memberdir_author_path(path, sizeof path, dir, name))
+        return;
+    (void)snprintf(open, sizeof open, "%s.pub", path);
+    (void)unlink(path);
+    (void)unlink(open);
+}
+
+static enum tl_status key_make(const char *dir, const char *member, const char *name,
+                               struct tl_pubkey *key, struct tl_why *why)
+{
+    struct tl_owner owner;
+    enum tl_status status;
+
+    tl_owner_of(&owner, dir);
+    status = tl_owner_begin(&owner, why);
+    if (status == TL_OK)
+        status = tl_memberdir_make_author(dir, member, name, key, why);
+    tl_owner_end(&owner);
+    return status;
+}
+
+/* Whose directory it is, by the node's own key. */
+static enum tl_status member_of(const char *dir, struct tl_keyfile *key, struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+    char open[TL_PATH_MAX + 4u];
+
+    if (!tl_memberdir_author_path(path, sizeof path, dir, TL_MEMBERDIR_NODE_KEY))
+        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    (void)snprintf(open, sizeof open, "%s.pub", path);
+    return tl_keyfile_load_public(key, open, why);
+}
+
+/* The ledger is asked for what all members must know, and for nothing else. */
+static enum tl_status on_ledger(const struct tl_call *call, const char *dir,
+                                struct tl_body_key_grant *body, struct tl_why *why)
+{
+    struct tl_connection connection;
+    enum tl_status status = tl_connect(&connection, &call->args);
+
+    if (status != TL_OK)
+        return tl_why_set(why, status, "the node was not asked");
+    status = key_make(dir, connection.key.member, call->args.word[0], &body->key, why);
+    if (status == TL_OK) {
+        status = tl_submit_today(connection.client, TL_ENTRY_KEY_GRANT, NULL, body, why);
+        if (status == TL_ERR_REFUSED) /* nobody knows it: the name is free for the next try */
+            key_remove(dir, call->args.word[0]);
+    }
+    tl_disconnect(&connection);
+    return status;
+}
+
+static enum tl_status grant(const struct tl_call *call, const char *dir,
+                            struct tl_body_key_grant *body, struct tl_why *why)
+{
+    struct tl_watcher watcher = {.rights = body->rights, .expires_ms = body->expires_ms};
+    struct tl_keyfile own;
+    enum tl_status status;
+
+    body->rights &= TL_RIGHT_ALL;
+    if (body->rights != 0) {
+        status = on_ledger(call, dir, body, why);
+    } else {
+        status = member_of(dir, &own, why);
+        if (status == TL_OK)
+            status = key_make(dir, own.member, call->args.word[0], &body->key, why);
+    }
+    if (status != TL_OK || (watcher.rights & TL_RIGHTS_WATCHING) == 0)
+        return status;
+    watcher.key = body->key;
+    (void)snprintf(watcher.name, sizeof watcher.name, "%s", call->args.word[0]);
+    return watcher_put(dir, &watcher, why);
+}
+
+static int run_grant(struct tl_call *call)
+{
+    struct tl_body_key_grant body = {0};
+    struct tl_why why = {0};
+    char dir[TL_PATH_MAX];
+    enum tl_status status = read_grant(call, &body);
+
+    if (status == TL_OK)
+        status = dir_told(&call->args, dir);
+    if (status == TL_OK && dir[0] == '\0') {
+        status = TL_ERR_USAGE;
+        (void)tl_fail(status, "see: tally key grant --help", "missing: --dir");
+    }
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = grant(call, dir, &body, &why);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot grant key '%s': %s", call->args.word[0], why.text);
+    else
+        answer(call, "granted", &body.key);
+    return tl_status_exit(status);
+}
+
+/* ---- revoke ------------------------------------------------------------ */
+
+/* 64 hex digits, or a key file. */
+static enum tl_status read_key(const char *word, struct tl_pubkey *out)
+{
+    struct tl_keyfile key;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (strlen(word) == 2u * TL_PUBKEY_BYTES && tl_unhex(out->b, sizeof out->b, word))
+        return TL_OK;
+    status = tl_keyfile_load_public(&key, word, &why);
+    if (status != TL_OK)
+        (void)tl_fail(status, "give a .key.pub file or 64 hex digits", "cannot read key '%s': %s",
+                      word, why.text);
+    *out = key.pub;
+    return status;
+}
+
+/* A key on the ledger is revoked there whatever this file is like: somebody may have stolen it. */
+static void say_unread(const struct tl_why *why)
+{
+    tl_note("%s; it gives no key a right while it is so: mend it without this key", why->text);
+}
+
+/* True: nobody but the node knew of it, and now it does not either. */
+static enum tl_status stop_watching(const struct tl_call *call, const struct tl_pubkey *key,
+                                    bool *done)
+{
+    struct tl_watcher watcher = {.key = *key};
+    const struct tl_watcher *found;
+    struct tl_watchers *all;
+    struct tl_why why = {0};
+    char dir[TL_PATH_MAX];
+    enum tl_status status = dir_told(&call->args, dir);
+
+    *done = false;
+    if (status != TL_OK || dir[0] == '\0')
+        return status;
+    all = tl_mem_new(1, sizeof *all);
+    if (tl_watchers_read(all, dir, &why) != TL_OK)
+        say_unread(&why);
+    found = tl_watchers_find(all, key);
+    if (found != NULL) {
+        *done = (found->rights & TL_RIGHT_ALL) == 0;
+        status = watcher_put(dir, &watcher, &why);
+    }
+    tl_mem_free(all);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot revoke key '%s': %s", call->args.word[0], why.text);
+    return status;
+}
+
+static int run_revoke(struct tl_call *call)
+{
+    struct tl_body_key_revoke body = {{{0}}};
+    struct tl_connection connection;
+    struct tl_why why = {0};
+    bool done = false;
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the key: a .key.pub file or 64 hex digits");
+
+    if (status == TL_OK)
+        status = read_key(call->args.word[0], &body.key);
+    if (status == TL_OK)
+        status = stop_watching(call, &body.key, &done);
+    if (status == TL_OK && done) {
+        answer(call, "revoked", &body.key);
+        return 0;
+    }
+    if (status == TL_OK)
+        status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = tl_submit_today(connection.client, TL_ENTRY_KEY_REVOKE, NULL, &body, &why);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot revoke key '%s': %s", call->args.word[0], why.text);
+    else
+        answer(call, "revoked", &body.key);
+    tl_disconnect(&connection);
+    return tl_status_exit(status);
+}
+
+const struct tl_cmd tl_cmd_key_grant = {
+    .name = "key grant",
+    .usage = "NAME [--dir DIR] [--rights LIST] [--expires DATE]",
+    .summary = "make a key that may ask your node, known to the ledger",
+    .more = "A granted key reads and operates; it writes nothing.  Keys that write stand in the\n"
+            "genesis file or come with an epoch.  Your own key needs the right keys.\n"
+            "health (status and members) and readers (who read what) are rights at your own node:\n"
+            "they stand in DIR/keys/watchers.txt, and no other member hears of them.",
+    .example = "tally key grant reports --rights read,audit\n"
+               "tally key grant monitor --dir /var/lib/tallystick/bank --rights health",
+    .options = grant_options,
+    .run = run_grant};
+
+const struct tl_cmd tl_cmd_key_revoke = {
+    .name = "key revoke",
+    .usage = "KEY",
+    .summary = "take a key of your member back, for good",
+    .more = "Every node refuses it from the block on in which the entry is final; what it still\n"
+            "writes is recorded and has no effect.",
+    .options = revoke_options,
+    .run = run_revoke};

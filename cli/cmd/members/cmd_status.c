@@ -1,0 +1,254 @@
+/* How a node is: its own words, and its peers. */
+#include "base/moment.h"
+#include "call/connect.h"
+#include "client/epoch_walk.h"
+#include "client/names.h"
+#include "commands.h"
+#include "genesis_make.h"
+#include "programs.h"
+#include "show/show.h"
+
+#include "tl/memberdir.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const struct tl_opt options[] = {
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+
+static const struct tl_column member_columns[] = {
+    {"id", "member", TL_COLUMN_TEXT},       {"roles", "roles", TL_COLUMN_TEXT},
+    {"address", "address", TL_COLUMN_TEXT}, {"up", "up", TL_COLUMN_TEXT},
+    {"height", "height", TL_COLUMN_NUMBER}, {"dropped", "dropped", TL_COLUMN_NUMBER},
+    {"faults", "faults", TL_COLUMN_NUMBER}, TL_COLUMN_END};
+
+static const struct tl_column program_columns[] = {
+    {"id", "member", TL_COLUMN_TEXT},
+    {"roles", "roles", TL_COLUMN_TEXT},
+    {"address", "address", TL_COLUMN_TEXT},
+    {"up", "up", TL_COLUMN_TEXT},
+    {"height", "height", TL_COLUMN_NUMBER},
+    {"dropped", "dropped", TL_COLUMN_NUMBER},
+    {"faults", "faults", TL_COLUMN_NUMBER},
+    {"program", "program", TL_COLUMN_TEXT},
+    {"wire", "wire", TL_COLUMN_NUMBER},
+    {"rules", "rules", TL_COLUMN_TEXT},
+    {"heard_age_ms", "heard, ms ago", TL_COLUMN_NUMBER},
+    TL_COLUMN_END};
+
+/* `programs` may be NULL. */
+static struct tl_json *peers(struct tl_list list, const struct tl_programs *programs)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_peer peer;
+
+    while (tl_list_next(&list, &tl_peer_record, &peer)) {
+        struct tl_json *row = tl_show_record(&tl_peer_record, &peer);
+        char words[256];
+
+        tl_words_print(&tl_role_words, peer.roles, words, sizeof words);
+        tl_json_set_str(row, "roles", words);
+        if (programs != NULL)
+            tl_programs_show(programs, row);
+        tl_json_add(rows, row);
+    }
+    return rows;
+}
+
+static struct tl_json *counters(struct tl_list list)
+{
+    struct tl_json *object = tl_json_object();
+    struct tl_counter counter;
+
+    while (tl_list_next(&list, &tl_counter_record, &counter)) {
+        char name[64];
+
+        (void)snprintf(name, sizeof name, "%.*s", (int)counter.name.len,
+                       (const char *)counter.name.ptr);
+        tl_json_set_int(object, name, (int64_t)counter.value);
+    }
+    return object;
+}
+
+static bool begins(struct tl_bytes name, const char *with)
+{
+    size_t len = strlen(with);
+
+    return name.len > len && memcmp(name.ptr, with, len) == 0;
+}
+
+static uint64_t counter_of(struct tl_list list, const char *prefix, struct tl_bytes place)
+{
+    struct tl_counter counter;
+    size_t len = strlen(prefix);
+
+    while (tl_list_next(&list, &tl_counter_record, &counter)) {
+        if (begins(counter.name, prefix) &&
+            tl_bytes_eq(tl_bytes(counter.name.ptr + len, counter.name.len - len), place))
+            return counter.value;
+    }
+    return UINT64_MAX;
+}
+
+/* "ledger 79.3 GiB, vault 1.2 GiB (12 days)": each disk by what is first on it. */
+static void print_room(struct tl_list list, char *text, size_t cap)
+{
+    const size_t prefix = strlen(TL_COUNTER_FREE);
+    struct tl_list left = list;
+    struct tl_counter counter;
+    size_t len = 0;
+
+    text[0] = '\0';
+    while (tl_list_next(&left, &tl_counter_record, &counter) && len < cap) {
+        struct tl_bytes place = counter.name;
+        uint64_t days;
+
+        if (!begins(place, TL_COUNTER_FREE))
+            continue;
+        place = tl_bytes(place.ptr + prefix, place.len - prefix);
+        days = counter_of(list, TL_COUNTER_DAYS, place);
+        len += (size_t)snprintf(
+            text + len, cap - len, "%s%.*s %llu.%llu GiB", len == 0 ? "" : ", ", (int)place.len,
+            (const char *)place.ptr, (unsigned long long)(counter.value >> 30),
+            (unsigned long long)(((counter.value >> 20) % 1024u) * 10u / 1024u));
+        if (days != UINT64_MAX && len < cap)
+            len +=
+                (size_t)snprintf(text + len, cap - len, " (%llu days)", (unsigned long long)days);
+    }
+}
+
+/* What the members that vote, and their quorum, are good for: by the newest epoch that is
+ * proven.  A node that does not say leaves it out. */
+static void withstands(struct tl_json *row, const struct tl_connection *connection)
+{
+    struct tl_why why = {0};
+    struct tl_bytes chain;
+    struct tl_epoch epoch;
+    uint32_t voters;
+    char text[TL_GENESIS_FAILURES_TEXT];
+
+    if (tl_epochs_ask(connection->client, &chain, &why) != TL_OK ||
+        tl_epoch_walk(&epoch, chain, &connection->genesis, &why) != TL_OK)
+        return;
+    voters = epoch.genesis.members.count - tl_popcount32(tl_epoch_silent(&epoch));
+    tl_genesis_withstands(voters, epoch.genesis.quorum, text, sizeof text);
+    tl_json_set_int(row, "voters", voters);
+    tl_json_set_int(row, "quorum", epoch.genesis.quorum);
+    tl_json_set_str(row, "withstands", text);
+    tl_genesis_failures(voters, epoch.genesis.quorum, text, sizeof text);
+    tl_json_set_str(row, "if_a_member_fails", text);
+}
+
+/* Every member needs one: personal data of accounts that are not placed has no other copy. */
+static void last_backup(struct tl_json *row)
+{
+    char when[TL_MOMENT_TEXT] = "none: tally backup make";
+    int64_t made_s;
+
+    if (tl_json_number(tl_json_get(tl_json_get(row, "counters"), TL_COUNTER_BACKUP), &made_s))
+        tl_moment_text(when, made_s, 0);
+    tl_json_set_str(row, "last_backup", when);
+}
+
+static int run_status(struct tl_call *call)
+{
+    static const struct tl_column columns[] = {
+        {"ledger", "ledger", TL_COLUMN_TEXT},
+        {"member", "member", TL_COLUMN_TEXT},
+        {"version", "version", TL_COLUMN_TEXT},
+        {"height", "height", TL_COLUMN_NUMBER},
+        {"view", "view", TL_COLUMN_NUMBER},
+        {"log_size", "leaves", TL_COLUMN_NUMBER},
+        {"log_root", "log root", TL_COLUMN_TEXT},
+        {"state_root", "state root", TL_COLUMN_TEXT},
+        {"business_date", "days are closed until", TL_COLUMN_TEXT},
+        {"final_age_ms", "last block, ms ago", TL_COLUMN_NUMBER},
+        {"uptime_ms", "up for, ms", TL_COLUMN_NUMBER},
+        {"waiting_for", "waiting for", TL_COLUMN_TEXT},
+        {"withstands", "withstands", TL_COLUMN_TEXT},
+        {"last_backup", "last backup", TL_COLUMN_TEXT},
+        {"room_left", "room left on disk", TL_COLUMN_TEXT},
+        {"blocks_from", "keeps blocks from", TL_COLUMN_NUMBER},
+        {"leaves_from", "keeps leaves from", TL_COLUMN_NUMBER},
+        {"elsewhere", "older ones", TL_COLUMN_TEXT},
+        {"if_a_member_fails", "if a member fails", TL_COLUMN_TEXT},
+        TL_COLUMN_END};
+    struct tl_connection connection;
+    struct tl_node_status status;
+    char room[256];
+    struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &status};
+    enum tl_status result = tl_cmd_words(call, 0, 0, "");
+
+    if (result == TL_OK)
+        result = tl_connect(&connection, &call->args);
+    if (result != TL_OK)
+        return tl_status_exit(result);
+    result = tl_ask(connection.client, "ask for the status", &exchange);
+    if (result == TL_OK) {
+        struct tl_json *row = tl_show_record(&tl_node_status_record, &status);
+
+        tl_json_set(row, "members", peers(status.members, NULL));
+        tl_json_set(row, "counters", counters(status.counters));
+        print_room(status.counters, room, sizeof room);
+        tl_json_set_str(row, "room_left", room);
+        withstands(row, &connection); /* last: the next answer takes the place of this one */
+        last_backup(row);
+        tl_out_one(&call->out, columns, row);
+        if (call->out.format == TL_OUT_TABLE) {
+            (void)putchar('\n');
+            tl_out_rows(&call->out, member_columns, tl_json_get(row, "members"));
+        }
+        tl_json_free(row);
+    }
+    tl_disconnect(&connection);
+    return tl_status_exit(result);
+}
+
+static enum tl_status ask_programs(struct tl_client *client, struct tl_programs *programs)
+{
+    struct tl_why why = {0};
+    enum tl_status status = tl_programs_ask(client, programs, &why);
+
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot ask for the members' programs: %s", why.text);
+    else if (!programs->told)
+        tl_note("this node's program is too old to say what the members' programs know");
+    return status;
+}
+
+static int run_members(struct tl_call *call)
+{
+    struct tl_connection connection;
+    struct tl_programs programs;
+    struct tl_member_list list;
+    struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record, &list};
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = ask_programs(connection.client, &programs);
+    if (status == TL_OK)
+        status = tl_ask(connection.client, "ask for the members", &exchange);
+    if (status == TL_OK) {
+        struct tl_json *rows = peers(list.members, &programs);
+
+        tl_out_rows(&call->out, program_columns, rows);
+        tl_json_free(rows);
+    }
+    tl_disconnect(&connection);
+    return tl_status_exit(status);
+}
+
+const struct tl_cmd tl_cmd_status = {.name = "status",
+                                     .usage = "",
+                                     .summary = "print where a node stands and what it waits for",
+                                     .options = options,
+                                     .run = run_status};
+
+const struct tl_cmd tl_cmd_members = {.name = "members",
+                                      .usage = "",
+                                      .summary = "print the members, and what their programs know",
+                                      .options = options,
+                                      .run = run_members};

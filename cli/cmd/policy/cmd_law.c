@@ -1,0 +1,354 @@
+/* Tables of law: checked, put on the ledger, adopted by the members together, shown. */
+#include "base/mem.h"
+#include "call/connect.h"
+#include "client/submit_today.h"
+#include "commands.h"
+#include "intake/text.h"
+
+#include "tl/case.h"
+#include "tl/law_yaml.h"
+#include "tl/yaml.h"
+
+#include <string.h>
+
+static const struct tl_opt options[] = {
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt propose_options[] = {
+    {"accept-unreviewed", NULL, "rows that nobody reviewed count; without it they deny"},
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_END};
+
+static const struct tl_column columns[] = {{"place", "place", TL_COLUMN_TEXT},
+                                           {"version", "version", TL_COLUMN_NUMBER},
+                                           {"title", "title", TL_COLUMN_TEXT},
+                                           {"rows", "rows", TL_COLUMN_NUMBER},
+                                           {"unreviewed", "not reviewed", TL_COLUMN_NUMBER},
+                                           {"state", "state", TL_COLUMN_TEXT},
+                                           {"since", "since", TL_COLUMN_TEXT},
+                                           {"hash", "hash", TL_COLUMN_TEXT},
+                                           TL_COLUMN_END};
+
+static const struct tl_column change_columns[] = {{"tables", "tables", TL_COLUMN_NUMBER},
+                                                  {"unreviewed", "unreviewed rows", TL_COLUMN_TEXT},
+                                                  {"approvals", "approvals", TL_COLUMN_NUMBER},
+                                                  {"change", "change", TL_COLUMN_TEXT},
+                                                  TL_COLUMN_END};
+
+/* ---- one table ------------------------------------------------------------ */
+
+static struct tl_json *row_json(const struct tl_table_row *row)
+{
+    const struct tl_law_rule *rule = tl_law_rule((enum tl_law)row->law.rule);
+    struct tl_json *out = tl_json_object();
+    char date[11];
+
+    tl_json_set_str(out, "rule", rule->id);
+    tl_json_set_str(out, "product", row->product);
+    tl_json_set(out, "creditors", tl_json_bool(row->creditors));
+    tl_date_text(date, row->law.from_on);
+    tl_json_set_str(out, "from", date);
+    for (uint32_t i = 0; i < TL_LAW_NUMBERS_MAX && rule->number[i] != NULL; i++)
+        tl_json_set_int(out, rule->number[i], row->law.number[i]);
+    tl_json_set_str(out, "source", row->source);
+    if (row->opened_on != TL_DATE_NONE) {
+        tl_date_text(date, row->opened_on);
+        tl_json_set_str(out, "opened", date);
+    }
+    tl_json_set_str(out, "reviewed", row->law.reviewed);
+    return out;
+}
+
+static struct tl_json *table_json(const struct tl_law_table *table, const struct tl_hash *hash)
+{
+    struct tl_json *out = tl_json_object();
+    struct tl_json *rows = tl_json_array();
+    int64_t unreviewed = 0;
+
+    for (uint32_t i = 0; i < table->rows; i++) {
+        unreviewed += table->row[i].law.reviewed[0] == '\0';
+        tl_json_add(rows, row_json(&table->row[i]));
+    }
+    tl_json_set_str(out, "place", table->area);
+    tl_json_set_int(out, "version", table->version);
+    tl_json_set_str(out, "title", table->title);
+    tl_json_set_int(out, "rows", table->rows);
+    tl_json_set_int(out, "unreviewed", unreviewed);
+    tl_json_set(out, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
+    tl_json_set(out, "row_list", rows);
+    return out;
+}
+
+/* A document's canonical bytes, and their hash. */
+static enum tl_status table_read(const char *path, struct tl_law_table *table, struct tl_buf *out,
+                                 struct tl_hash *hash, struct tl_why *why)
+{
+    char *text;
+    size_t len;
+    enum tl_status status = tl_text_file(path, TL_YAML_BYTES_MAX, &text, &len, why);
+
+    if (status != TL_OK)
+        return status;
+    status = tl_law_yaml_parse(table, path, tl_bytes(text, len), why);
+    tl_mem_free(text);
+    if (status == TL_OK && !tl_law_table_encode(table, out))
+        status = tl_why_set(why, TL_ERR_LIMIT, "a table of law has at most %u bytes",
+                            TL_POLICY_BYTES_MAX);
+    if (status == TL_OK)
+        tl_law_table_hash(hash, tl_buf_bytes(out));
+    return status;
+}
+
+/* Each file in turn; what `use` does with it may fail. */
+struct tables {
+    struct tl_client *client; /* NULL: only read */
+    struct tl_hash hash[TL_ARGS_MAX];
+    struct tl_json *rows;
+};
+
+static enum tl_status table_take(struct tables *tables, const char *path, size_t at,
+                                 struct tl_why *why)
+{
+    struct tl_law_table *table = tl_mem_new(1, sizeof *table);
+    uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
+    struct tl_buf bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
+    enum tl_status status = table_read(path, table, &bytes, &tables->hash[at], why);
+
+    if (status == TL_OK && tables->client != NULL) {
+        const struct tl_body_law_table body = {tl_buf_bytes(&bytes)};
+
+        status = tl_submit_today(tables->client, TL_ENTRY_LAW_PUBLISH, NULL, &body, why);
+    }
+    if (status == TL_OK)
+        tl_json_add(tables->rows, table_json(table, &tables->hash[at]));
+    tl_mem_free(memory);
+    tl_mem_free(table);
+    return status;
+}
+
+static enum tl_status tables_take(struct tables *tables, const struct tl_call *call)
+{
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < call->args.words && status == TL_OK; i++) {
+        status = table_take(tables, call->args.word[i], i, &why);
+        if (status != TL_OK)
+            (void)tl_fail(status, "see docs/POLICY.md", "cannot use the table of law '%s': %s",
+                          call->args.word[i], why.text);
+    }
+    return status;
+}
+
+/* ---- commands -------------------------------------------------------------- */
+
+static int run_check(struct tl_call *call)
+{
+    struct tables tables = {NULL, {{{0}}}, NULL};
+    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the tables' files");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    tables.rows = tl_json_array();
+    status = tables_take(&tables, call);
+    if (status == TL_OK)
+        tl_out_rows(&call->out, columns, tables.rows);
+    tl_json_free(tables.rows);
+    return tl_status_exit(status);
+}
+
+static struct tl_json *change_json(const struct tl_body_law_propose *body, uint32_t approvals)
+{
+    struct tl_json *row = tl_json_object();
+    struct tl_hash change;
+
+    tl_law_change_hash(&change, body);
+    tl_json_set_int(row, "tables", (int64_t)(body->tables.len / TL_HASH_BYTES));
+    tl_json_set_str(row, "unreviewed", body->unreviewed ? "count" : "deny");
+    tl_json_set_int(row, "approvals", approvals);
+    tl_json_set(row, "change", tl_json_hex(tl_bytes(change.b, TL_HASH_BYTES)));
+    return row;
+}
+
+static enum tl_status propose(struct tl_call *call, struct tl_client *client)
+{
+    struct tables tables = {client, {{{0}}}, tl_json_array()};
+    struct tl_body_law_propose body = {tl_bytes(tables.hash, call->args.words * TL_HASH_BYTES),
+                                       tl_opt_given(&call->args, "accept-unreviewed")};
+    struct tl_why why = {0};
+    struct tl_json *row;
+    enum tl_status status = tables_take(&tables, call);
+
+    tl_json_free(tables.rows);
+    if (status != TL_OK)
+        return status;
+    status = tl_submit_today(client, TL_ENTRY_LAW_PROPOSE, NULL, &body, &why);
+    if (status != TL_OK) {
+        (void)tl_fail(status, "see: tally law show", "cannot propose the tables of law: %s",
+                      why.text);
+        return status;
+    }
+    row = change_json(&body, 1);
+    tl_out_one(&call->out, change_columns, row);
+    tl_json_free(row);
+    return TL_OK;
+}
+
+static int run_propose(struct tl_call *call)
+{
+    struct tl_connection connection;
+    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the tables' files");
+
+    if (status == TL_OK)
+        status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = propose(call, connection.client);
+    tl_disconnect(&connection);
+    return tl_status_exit(status);
+}
+
+static int run_approve(struct tl_call *call)
+{
+    struct tl_connection connection;
+    struct tl_body_approve body;
+    struct tl_why why = {0};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
+        return tl_fail(TL_ERR_USAGE, "see: tally law show",
+                       "'%s' is not a change's hash: 64 hex digits", call->args.word[0]);
+    status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = tl_submit_today(connection.client, TL_ENTRY_LAW_APPROVE, NULL, &body, &why);
+    tl_disconnect(&connection);
+    return status == TL_OK ? 0
+                           : tl_fail(status, "see: tally law show",
+                                     "cannot approve the tables of law: %s", why.text);
+}
+
+/* ---- what is there --------------------------------------------------------- */
+
+/* A published table, with what the book of those in force says of it. */
+static enum tl_status add_table(struct tl_json *rows, struct tl_list book,
+                                const struct tl_pair *pair)
+{
+    struct tl_law_table *table = tl_mem_new(1, sizeof *table);
+    struct tl_law_adopted one;
+    struct tl_hash hash;
+    struct tl_json *row;
+    char date[11];
+    enum tl_status status = tl_law_table_decode(table, pair->value);
+
+    if (status == TL_OK) {
+        tl_law_table_hash(&hash, pair->value);
+        row = table_json(table, &hash);
+        tl_json_set_str(row, "state", "published");
+        while (tl_list_next(&book, &tl_law_adopted_record, &one)) {
+            if (!tl_hash_eq(&one.table, &hash))
+                continue;
+            tl_date_text(date, one.since_on);
+            tl_json_set_str(row, "state",
+                            one.unreviewed ? "in force, unreviewed rows count" : "in force");
+            tl_json_set_str(row, "since", date);
+        }
+        tl_json_add(rows, row);
+    }
+    tl_mem_free(table);
+    return status;
+}
+
+static enum tl_status tables_show(const struct tl_call *call, struct tl_client *client)
+{
+    struct tl_pair_list list;
+    struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
+    struct tl_law_book book = {{TL_BYTES_NONE, 0}};
+    struct tl_json *rows = tl_json_array();
+    struct tl_pair pair;
+    enum tl_status status = tl_ask(client, "ask for the tables of law", &exchange);
+
+    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
+        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_TABLE)
+            continue;
+        if (pair.key.len > 1) /* the book comes before all tables */
+            status = add_table(rows, book.tables, &pair);
+        else
+            status = tl_record_decode(&tl_law_book_record, &book, pair.value);
+        if (status != TL_OK)
+            (void)tl_fail(status, NULL, "a state rule table from the node does not decode");
+    }
+    if (status == TL_OK)
+        tl_out_rows(&call->out, columns, rows);
+    tl_json_free(rows);
+    return status;
+}
+
+static enum tl_status changes_note(struct tl_client *client)
+{
+    struct tl_pair_list list;
+    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
+    struct tl_pair pair;
+    enum tl_status status = tl_ask(client, "ask for open changes", &exchange);
+
+    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
+        char hex[2 * TL_HASH_BYTES + 1];
+        struct tl_motion motion;
+        struct tl_body_law_propose body;
+
+        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK) {
+            (void)tl_fail(TL_ERR_ENCODING, NULL, "a proposal from the node does not decode");
+            return TL_ERR_ENCODING;
+        }
+        if (tl_record_decode(&tl_body_law_propose_record, &body, motion.plan) != TL_OK)
+            continue; /* it proposes something else */
+        tl_hex(hex, tl_bytes(motion.hash.b, TL_HASH_BYTES));
+        tl_note("proposed: %zu tables, unreviewed rows %s, %u approvals; tally law approve %s",
+                body.tables.len / TL_HASH_BYTES, body.unreviewed ? "count" : "deny",
+                tl_popcount32(motion.approvals), hex);
+    }
+    return status;
+}
+
+static int run_show(struct tl_call *call)
+{
+    struct tl_connection connection;
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_connect(&connection, &call->args);
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    status = tables_show(call, connection.client);
+    if (status == TL_OK)
+        status = changes_note(connection.client);
+    tl_disconnect(&connection);
+    return tl_status_exit(status);
+}
+
+const struct tl_cmd tl_cmd_law_check = {.name = "law check",
+                                        .usage = "FILE...",
+                                        .summary = "check tables of law and print their hashes",
+                                        .run = run_check};
+const struct tl_cmd tl_cmd_law_show = {
+    .name = "law show",
+    .usage = "",
+    .summary = "list the tables of law on a ledger, and what is proposed",
+    .options = options,
+    .run = run_show};
+const struct tl_cmd tl_cmd_law_propose = {
+    .name = "law propose",
+    .usage = "FILE... [--accept-unreviewed]",
+    .summary = "publish tables of law and propose to adopt them together",
+    .more = "They bind every case in their places, open ones too, from the day after as many\n"
+            "members as the quorum have approved the change by its hash.  To propose is to\n"
+            "approve.  Rows beside those of a case's policy can only add to them.",
+    .example = "tally law propose us-tx.yaml us-ca.yaml --accept-unreviewed",
+    .options = propose_options,
+    .run = run_propose};
+const struct tl_cmd tl_cmd_law_approve = {.name = "law approve",
+                                          .usage = "CHANGE",
+                                          .summary = "approve tables of law that are proposed",
+                                          .options = options,
+                                          .run = run_approve};

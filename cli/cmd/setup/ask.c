@@ -1,0 +1,98 @@
+/* Asks at the terminal. */
+#include "ask.h"
+
+#include "tl/yaml.h"
+
+#include "call/examples.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define NAME_MAX_SHOWN 64
+#define POLICIES_MAX   32
+
+bool tl_ask_can(void)
+{
+    return isatty(STDIN_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
+}
+
+bool tl_ask_line(const char *question, char *answer, size_t cap)
+{
+    size_t from;
+    size_t len;
+
+    (void)fprintf(stderr, "%s ", question);
+    if (fgets(answer, (int)cap, stdin) == NULL)
+        return false;
+    from = strspn(answer, " \t\r\n");
+    len = strlen(answer + from);
+    while (len > 0 && strchr(" \t\r\n", answer[from + len - 1u]) != NULL)
+        len--;
+    (void)memmove(answer, answer + from, len);
+    answer[len] = '\0';
+    return true;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+static int policies_list(const char *folder, char name[POLICIES_MAX][NAME_MAX_SHOWN])
+{
+    DIR *open_dir = opendir(folder);
+    const struct dirent *item;
+    int count = 0;
+
+    while (open_dir != NULL && count < POLICIES_MAX && (item = readdir(open_dir)) != NULL) {
+        const char *end = strstr(item->d_name, ".yaml");
+
+        if (end != NULL && end[5] == '\0' && end - item->d_name < NAME_MAX_SHOWN)
+            (void)snprintf(name[count++], NAME_MAX_SHOWN, "%.*s", (int)(end - item->d_name),
+                           item->d_name);
+    }
+    if (open_dir != NULL)
+        (void)closedir(open_dir);
+    qsort(name, (size_t)count, NAME_MAX_SHOWN, by_name);
+    return count;
+}
+
+static void policy_line(int number, const char *name)
+{
+    struct tl_why why = {0};
+    struct tl_yaml doc;
+    struct tl_bytes title = TL_BYTES_NONE;
+    char path[TL_PATH_MAX];
+
+    if (!tl_examples_policy(path, name) || tl_yaml_load(&doc, path, &why) != TL_OK)
+        return;
+    if (tl_yaml_get(doc.root, "title") != NULL)
+        title = tl_yaml_get(doc.root, "title")->text;
+    (void)fprintf(stderr, "  %d  %-24s %.*s\n", number, name, (int)title.len,
+                  title.len > 0 ? (const char *)title.ptr : "");
+    tl_yaml_free(&doc);
+}
+
+bool tl_ask_policy(char *answer, size_t cap)
+{
+    char name[POLICIES_MAX][NAME_MAX_SHOWN];
+    char folder[TL_PATH_MAX];
+    int count = tl_examples_path(folder, NULL, "policies") ? policies_list(folder, name) : 0;
+    char *end;
+    long number;
+
+    (void)fputs("Which rules do your debts follow?  You get a copy that you can change.\n", stderr);
+    for (int i = 0; i < count; i++)
+        policy_line(i + 1, name[i]);
+    while (tl_ask_line("A number, or the file of your own:", answer, cap)) {
+        number = strtol(answer, &end, 10);
+        if (*answer != '\0' && *end == '\0' && number >= 1 && number <= count)
+            (void)snprintf(answer, cap, "%s", name[number - 1]);
+        if (*answer != '\0' && (tl_examples_policy(folder, answer) || tl_file_exists(answer)))
+            return true;
+    }
+    return false;
+}

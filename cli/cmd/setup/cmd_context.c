@@ -1,0 +1,378 @@
+/* Contexts: a node, a ledger and a key under one name, chosen once. */
+#include "base/mem.h"
+#include "base/tree.h"
+#include "call/context.h"
+#include "commands.h"
+#include "db/db.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct tl_opt add_options[] = {
+    {"dir", "DIR", "a member's directory on this machine: its socket, genesis file and main key"},
+    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    {"book", "FILE", "where your own cases are kept: see tally book (default: a file of its own)"},
+    {"machine", NULL, "for everybody on this machine: below /etc/tallystick"},
+    TL_OPT_END};
+static const struct tl_opt use_options[] = {
+    {"machine", NULL, "for everybody on this machine who has chosen none"}, TL_OPT_END};
+static const struct tl_opt remove_options[] = {
+    {"machine", NULL, "one of the machine's: below /etc/tallystick"}, TL_OPT_END};
+
+static const char *const whose_words[TL_CONTEXT_FOLDERS] = {"yours", "this machine's"};
+
+static enum tl_context_whose whose_of(const struct tl_call *call)
+{
+    return tl_opt_given(&call->args, "machine") ? TL_CONTEXT_MACHINE : TL_CONTEXT_OWN;
+}
+
+/* The name that counts now; empty: none. */
+static enum tl_status in_use(char name[TL_CONTEXT_NAME_MAX + 1],
+                             const struct tl_context_places *places, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    name[0] = '\0';
+    for (int i = 0; i < TL_CONTEXT_FOLDERS && name[0] == '\0' && status == TL_OK; i++)
+        status = tl_context_chosen(name, places, (enum tl_context_whose)i, why);
+    return status;
+}
+
+/* ---- add ---- */
+
+/* Files are named from the root on: a context is used from everywhere.  The socket may not be
+ * there yet. */
+static enum tl_status value_take(struct tl_context *context, enum tl_context_value which,
+                                 const char *text, struct tl_why *why)
+{
+    const char *path = strncmp(text, "ipc://", 6) == 0 ? text + 6 : text;
+    bool is_file = which != TL_CONTEXT_TO && which != TL_CONTEXT_NODE &&
+                   !(which == TL_CONTEXT_BOOK && tl_db_is_server(text));
+    char whole[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+    int len;
+
+    if (is_file || path != text)
+        status = tl_path_whole(whole, path, why);
+    else
+        (void)snprintf(whole, sizeof whole, "%s", text);
+    if (status != TL_OK)
+        return status;
+    len = snprintf(context->value[which], TL_PATH_MAX, "%.*s%s", (int)(path - text), text, whole);
+    return len < (int)TL_PATH_MAX ? TL_OK
+                                  : tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
+}
+
+/* What is needed is named, and files that are named are there. */
+static enum tl_status values_check(const struct tl_context *context, struct tl_why *why)
+{
+    for (int i = 0; i < TL_CONTEXT_TO; i++) {
+        const char *value = context->value[i];
+
+        if (value[0] == '\0' && i <= TL_CONTEXT_KEY)
+            return tl_why_set(why, TL_ERR_USAGE, "name a member's --dir, or else --%s too",
+                              tl_context_keys[i]);
+        if (value[0] != '\0' && i != TL_CONTEXT_NODE && !tl_file_exists(value))
+            return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no file \"%s\"", value);
+    }
+    return TL_OK;
+}
+
+static enum tl_status values_read(struct tl_context *context, const struct tl_args *args,
+                                  struct tl_why *why)
+{
+    const char *dir = tl_opt_value(args, "dir");
+    char whole[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    if (dir != NULL)
+        status = tl_path_whole(whole, dir, why);
+    if (dir != NULL && status == TL_OK)
+        status = tl_context_of_dir(context, args->word[0], whole, why);
+    for (int i = 0; i < TL_CONTEXT_VALUES && status == TL_OK; i++) {
+        /* Beside a directory only what is typed counts: variables are of another node. */
+        const char *text = dir != NULL ? tl_opt_nth(args, tl_context_keys[i], 0)
+                                       : tl_opt_value(args, tl_context_keys[i]);
+
+        if (text != NULL)
+            status = value_take(context, (enum tl_context_value)i, text, why);
+    }
+    return status == TL_OK ? values_check(context, why) : status;
+}
+
+static enum tl_status add(const struct tl_call *call, struct tl_context *context, bool *chosen,
+                          struct tl_why *why)
+{
+    struct tl_context_places places;
+    char now[TL_CONTEXT_NAME_MAX + 1];
+    enum tl_status status = TL_OK;
+
+    tl_context_places(&places);
+    if (!tl_context_name_ok(call->args.word[0]))
+        return tl_why_set(why, TL_ERR_USAGE, "a name is made of letters, digits, - . _");
+    (void)snprintf(context->name, sizeof context->name, "%s", call->args.word[0]);
+    status = values_read(context, &call->args, why);
+    if (status == TL_OK)
+        status = tl_context_save(context, &places, whose_of(call), why);
+    if (status == TL_OK)
+        status = tl_context_chosen(now, &places, whose_of(call), why);
+    *chosen = status == TL_OK && now[0] == '\0';
+    return *chosen ? tl_context_choose(&places, whose_of(call), context->name, why) : status;
+}
+
+static struct tl_json *context_row(const struct tl_context *context, enum tl_context_whose whose,
+                                   bool used)
+{
+    struct tl_json *row = tl_json_object();
+    char title[TL_PATH_MAX];
+
+    tl_json_set_str(row, "name", context->name);
+    tl_db_title(title, sizeof title, context->value[TL_CONTEXT_BOOK]);
+    if (title[0] != '\0')
+        tl_json_set_str(row, "book", title);
+    for (int i = 0; i < TL_CONTEXT_BOOK; i++)
+        if (context->value[i][0] != '\0')
+            tl_json_set_str(row, tl_context_keys[i], context->value[i]);
+    tl_json_set_str(row, "whose", whose_words[whose]);
+    tl_json_set(row, "in_use", tl_json_bool(used));
+    return row;
+}
+
+static void context_print(const struct tl_call *call, const struct tl_context *context,
+                          enum tl_context_whose whose, bool used)
+{
+    static const struct tl_column columns[] = {{"name", "context", TL_COLUMN_TEXT},
+                                               {"node", "node", TL_COLUMN_TEXT},
+                                               {"genesis", "genesis file", TL_COLUMN_TEXT},
+                                               {"key", "key", TL_COLUMN_TEXT},
+                                               {"epochs", "epoch file", TL_COLUMN_TEXT},
+                                               {"to", "asks member", TL_COLUMN_TEXT},
+                                               {"book", "book", TL_COLUMN_TEXT},
+                                               {"whose", "whose", TL_COLUMN_TEXT},
+                                               {"in_use", "in use", TL_COLUMN_TEXT},
+                                               TL_COLUMN_END};
+    struct tl_json *row = context_row(context, whose, used);
+
+    tl_out_one(&call->out, columns, row);
+    tl_json_free(row);
+}
+
+static int run_add(struct tl_call *call)
+{
+    struct tl_context *context;
+    struct tl_why why = {0};
+    bool chosen = false;
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    context = tl_mem_new(1, sizeof *context);
+    status = add(call, context, &chosen, &why);
+    if (status == TL_OK) {
+        context_print(call, context, whose_of(call), chosen);
+        if (chosen)
+            tl_context_variables_note();
+        else
+            tl_note("to use it from now on: tally context use %s", context->name);
+    }
+    tl_mem_free(context);
+    return status == TL_OK
+               ? 0
+               : tl_fail(status, NULL, "cannot add context '%s': %s", call->args.word[0], why.text);
+}
+
+/* ---- use, show, remove ---- */
+
+static int run_use(struct tl_call *call)
+{
+    struct tl_context_places places;
+    struct tl_context *context;
+    enum tl_context_whose whose = TL_CONTEXT_OWN;
+    struct tl_why why = {0};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    context = tl_mem_new(1, sizeof *context);
+    tl_context_places(&places);
+    if (whose_of(call) == TL_CONTEXT_MACHINE) /* everybody finds only the machine's own */
+        places.folder[TL_CONTEXT_OWN][0] = '\0';
+    status = tl_context_find(context, &places, call->args.word[0], &whose, &why);
+    if (status == TL_OK)
+        status = tl_context_choose(&places, whose_of(call), call->args.word[0], &why);
+    if (status == TL_OK) {
+        context_print(call, context, whose, true);
+        tl_context_variables_note();
+    }
+    tl_mem_free(context);
+    return status == TL_OK ? 0
+                           : tl_fail(status, "see: tally context list",
+                                     "cannot use context '%s': %s", call->args.word[0], why.text);
+}
+
+static int run_show(struct tl_call *call)
+{
+    struct tl_context_places places;
+    struct tl_context *context;
+    enum tl_context_whose whose = TL_CONTEXT_OWN;
+    char now[TL_CONTEXT_NAME_MAX + 1] = "";
+    const char *name = now;
+    struct tl_why why = {0};
+    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    context = tl_mem_new(1, sizeof *context);
+    tl_context_places(&places);
+    status = in_use(now, &places, &why);
+    if (call->args.words > 0)
+        name = call->args.word[0];
+    else if (status == TL_OK && now[0] == '\0')
+        status = tl_why_set(&why, TL_ERR_NOT_FOUND, "none is in use");
+    if (status == TL_OK)
+        status = tl_context_find(context, &places, name, &whose, &why);
+    if (status == TL_OK) {
+        context_print(call, context, whose, strcmp(name, now) == 0);
+        tl_context_variables_note();
+    }
+    tl_mem_free(context);
+    return status == TL_OK
+               ? 0
+               : tl_fail(status, "see: tally context list", "cannot show context%s%s%s: %s",
+                         name[0] != '\0' ? " '" : "", name, name[0] != '\0' ? "'" : "", why.text);
+}
+
+static int run_remove(struct tl_call *call)
+{
+    struct tl_context_places places;
+    enum tl_context_whose whose = whose_of(call);
+    char path[TL_PATH_MAX];
+    char now[TL_CONTEXT_NAME_MAX + 1] = "";
+    struct tl_why why = {0};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
+    const char *name = status == TL_OK ? call->args.word[0] : "";
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    tl_context_places(&places);
+    if (!tl_context_name_ok(name) || !tl_context_path(path, &places, whose, name) ||
+        !tl_file_exists(path))
+        status = tl_why_set(&why, TL_ERR_NOT_FOUND, "there is no such context");
+    if (status == TL_OK)
+        status = tl_context_chosen(now, &places, whose, &why);
+    if (status == TL_OK && strcmp(now, name) == 0)
+        status = tl_context_choose(&places, whose, NULL, &why);
+    if (status == TL_OK)
+        status = tl_file_remove(path, &why);
+    return status == TL_OK ? 0
+                           : tl_fail(status, "see: tally context list",
+                                     "cannot remove context '%s': %s", name, why.text);
+}
+
+/* ---- list ---- */
+
+static void list_folder(struct tl_json *rows, const struct tl_context_places *places,
+                        enum tl_context_whose whose, const char *now)
+{
+    struct tl_context *context = tl_mem_new(1, sizeof *context);
+    char folder[TL_PATH_MAX];
+    struct dirent **found = NULL;
+    int count = -1;
+
+    if (places->folder[whose][0] != '\0' &&
+        tl_path_join(folder, sizeof folder, places->folder[whose], "contexts"))
+        count = scandir(folder, &found, NULL, alphasort);
+    for (int i = 0; i < count; i++) {
+        char name[256];
+        char *end;
+        enum tl_context_whose first;
+        struct tl_why why = {0};
+        enum tl_status status;
+
+        (void)snprintf(name, sizeof name, "%s", found[i]->d_name);
+        free(found[i]);
+        end = strstr(name, ".yaml");
+        if (end == NULL || end[5] != '\0')
+            continue;
+        *end = '\0';
+        if (!tl_context_name_ok(name))
+            continue;
+        status = tl_context_find(context, places, name, &first, &why);
+        if (status != TL_OK)
+            tl_note("context '%s' cannot be read: %s", name, why.text);
+        else if (first == whose) /* one's own hides the machine's */
+            tl_json_add(rows, context_row(context, whose, strcmp(name, now) == 0));
+    }
+    free(found);
+    tl_mem_free(context);
+}
+
+static int run_list(struct tl_call *call)
+{
+    static const struct tl_column columns[] = {{"name", "context", TL_COLUMN_TEXT},
+                                               {"in_use", "in use", TL_COLUMN_TEXT},
+                                               {"node", "node", TL_COLUMN_TEXT},
+                                               {"whose", "whose", TL_COLUMN_TEXT},
+                                               TL_COLUMN_END};
+    struct tl_context_places places;
+    char now[TL_CONTEXT_NAME_MAX + 1];
+    struct tl_why why = {0};
+    struct tl_json *rows;
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status != TL_OK)
+        return tl_status_exit(status);
+    tl_context_places(&places);
+    status = in_use(now, &places, &why);
+    if (status != TL_OK)
+        return tl_fail(status, NULL, "cannot tell which context is in use: %s", why.text);
+    rows = tl_json_array();
+    for (int i = 0; i < TL_CONTEXT_FOLDERS; i++)
+        list_folder(rows, &places, (enum tl_context_whose)i, now);
+    tl_out_rows(&call->out, columns, rows);
+    if (tl_json_count(rows) == 0)
+        tl_note("there is none yet; see: tally context add --help");
+    tl_json_free(rows);
+    tl_context_variables_note();
+    return 0;
+}
+
+const struct tl_cmd tl_cmd_context_add = {
+    .name = "context add",
+    .usage = "NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE",
+    .summary = "name a node, its ledger and your key, once",
+    .more =
+        "The first one is used from then on.  For each of them counts: its option, its variable\n"
+        "(TALLY_NODE and so on), the context you use, the machine's.  Whoever exported variables\n"
+        "until now keeps them by: tally context add NAME",
+    .example = "tally context add acme --dir /srv/acme\n"
+               "tally context add bureau --node tls+tcp://bureau.example:7101 \\\n"
+               "    --genesis genesis.tally --key me.key",
+    .options = add_options,
+    .run = run_add};
+
+const struct tl_cmd tl_cmd_context_use = {.name = "context use",
+                                          .usage = "NAME",
+                                          .summary = "have tally ask another node from now on",
+                                          .options = use_options,
+                                          .run = run_use};
+
+const struct tl_cmd tl_cmd_context_list = {.name = "context list",
+                                           .usage = "",
+                                           .summary = "list your contexts and this machine's",
+                                           .run = run_list};
+
+const struct tl_cmd tl_cmd_context_show = {
+    .name = "context show",
+    .usage = "[NAME]",
+    .summary = "print what a context names (default: the one in use)",
+    .run = run_show};
+
+const struct tl_cmd tl_cmd_context_remove = {.name = "context remove",
+                                             .usage = "NAME",
+                                             .summary =
+                                                 "forget a context; node, ledger and key stay",
+                                             .options = remove_options,
+                                             .run = run_remove};

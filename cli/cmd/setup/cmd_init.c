@@ -1,0 +1,419 @@
+/* One member alone, in one command: the beginning of a ledger. */
+#include "ask.h"
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "base/tree.h"
+#include "call/context.h"
+#include "commands.h"
+#include "first.h"
+#include "machine.h"
+#include "node_child.h"
+
+#include "tl/keyfile.h"
+#include "tl/memberdir.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static const struct tl_opt options[] = {
+    {"policy", "NAME", "rules of your debts: a shipped policy, or a file; once for each"},
+    {"dir", "DIR", "where the member lives (default: NAME here; see above for root)"},
+    {"address", "HOST:PORT",
+     "where other members will reach the node (default: this machine alone, from port 7001)"},
+    {"listen", "HOST:PORT", "where it listens, if a router forwards --address to it"},
+    {"ledger", "NAME", "name of the ledger (default: NAME/ledger)"},
+    {"roles", "LIST", "the member's roles (default: creditor,servicer)"},
+    {"first-day", "DATE", "the ledger's first day (default: today)"},
+    {"tallyd", "PATH", "the node program (default: beside tally)"},
+    TL_OPT_END};
+
+/* What is asked, made and told. */
+struct making {
+    const struct tl_call *call;
+    struct tl_owner owner; /* other: a member of the machine's */
+    struct tl_first first;
+    char member[TL_MEMBER_ID_MAX + 2u];
+    char ledger[TL_MEMBER_ID_MAX + 16u];
+    char address[64];
+    char program[TL_PATH_MAX];
+    char dir[TL_PATH_MAX];
+    bool runs;
+    bool named;  /* it has a context */
+    bool chosen; /* which counts from now on */
+};
+
+/* ---- what was answered ---- */
+
+static enum tl_status missing(const char *what, const char *hint)
+{
+    (void)tl_fail(TL_ERR_USAGE, hint, "missing: %s", what);
+    return TL_ERR_USAGE;
+}
+
+/* As a genesis file wants it: lower-case letters, digits, and '-' inside. */
+static bool member_ok(const char *id)
+{
+    size_t len = strlen(id);
+
+    return len >= 1 && len <= TL_MEMBER_ID_MAX && id[0] != '-' && id[len - 1u] != '-' &&
+           strspn(id, "abcdefghijklmnopqrstuvwxyz0123456789-") == len;
+}
+
+/* Asks until there is a name. */
+static bool member_ask(struct making *m)
+{
+    const char *question = "Your name on the ledger, as others will see it:";
+
+    while (tl_ask_can() && tl_ask_line(question, m->member, sizeof m->member)) {
+        if (member_ok(m->member)) {
+            (void)fputc('\n', stderr);
+            return true;
+        }
+        question = "It has 1 to 32 of a-z 0-9 -, as acme-bank:";
+    }
+    return false;
+}
+
+static enum tl_status member_read(struct making *m)
+{
+    const struct tl_args *args = &m->call->args;
+    enum tl_status status = tl_cmd_words(m->call, 0, 1, "");
+
+    if (status != TL_OK)
+        return status;
+    if (args->words == 0)
+        return member_ask(m)
+                   ? TL_OK
+                   : missing("the member's name", "as in: tally init acme --policy us-commercial");
+    (void)snprintf(m->member, sizeof m->member, "%s", args->word[0]);
+    if (member_ok(m->member))
+        return TL_OK;
+    (void)tl_fail(TL_ERR_USAGE, "a name has 1 to 32 of a-z 0-9 -, as acme-bank",
+                  "'%s' cannot be a member's name", args->word[0]);
+    return TL_ERR_USAGE;
+}
+
+static enum tl_status policy_add(struct making *m, const char *name)
+{
+    struct tl_why why = {0};
+    enum tl_status status = tl_first_policy_add(&m->first, name, &why);
+
+    if (status != TL_OK)
+        (void)tl_fail(status, "shipped are us-commercial, us-consumer and others: docs/POLICY.md",
+                      "cannot use policy '%s': %s", name, why.text);
+    return status;
+}
+
+static enum tl_status policies_read(struct making *m)
+{
+    char answer[TL_PATH_MAX];
+    const char *name;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; (name = tl_opt_nth(&m->call->args, "policy", i)) != NULL && status == TL_OK;
+         i++)
+        status = policy_add(m, name);
+    if (status != TL_OK || m->first.policies > 0)
+        return status;
+    if (!tl_ask_can() || !tl_ask_policy(answer, sizeof answer))
+        return missing("--policy", "as in: tally init acme --policy us-commercial");
+    return policy_add(m, answer);
+}
+
+static enum tl_status roles_read(struct making *m)
+{
+    const char *roles = tl_opt_value(&m->call->args, "roles");
+
+    if (tl_words_parse(&tl_role_words, roles != NULL ? roles : "creditor,servicer",
+                       &m->first.roles))
+        return TL_OK;
+    (void)tl_fail(TL_ERR_USAGE, "see: tally keygen --help", "cannot read --roles '%s'", roles);
+    return TL_ERR_USAGE;
+}
+
+static enum tl_status address_read(struct making *m)
+{
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+
+    m->first.address = tl_opt_value(&m->call->args, "address");
+    if (m->first.address != NULL)
+        return TL_OK;
+    status = tl_first_address(m->address, sizeof m->address, &why);
+    m->first.address = m->address;
+    if (status != TL_OK)
+        (void)tl_fail(status, "give --address HOST:PORT", "cannot choose an address: %s", why.text);
+    return status;
+}
+
+static enum tl_status answers_read(struct making *m)
+{
+    const struct tl_args *args = &m->call->args;
+    bool dated = false;
+    enum tl_status status = member_read(m);
+
+    if (status == TL_OK)
+        status = roles_read(m);
+    if (status == TL_OK)
+        status = tl_opt_date(args, "first-day", &dated, &m->first.first_day);
+    if (status == TL_OK)
+        status = policies_read(m);
+    if (status == TL_OK)
+        status = address_read(m);
+    if (!dated)
+        m->first.first_day = tl_today();
+    (void)snprintf(m->ledger, sizeof m->ledger, "%s/ledger", m->member);
+    m->first.member = m->member;
+    m->first.listen = tl_opt_value(args, "listen");
+    m->first.ledger =
+        tl_opt_value(args, "ledger") != NULL ? tl_opt_value(args, "ledger") : m->ledger;
+    m->first.tallyd = tl_node_program(tl_opt_value(args, "tallyd"), m->program);
+    return status;
+}
+
+/* ---- making it ---- */
+
+static enum tl_status dir_choose(struct making *m, struct tl_why *why)
+{
+    const char *given = tl_opt_value(&m->call->args, "dir");
+
+    if (given == NULL)
+        tl_owner_system(&m->owner);
+    if (m->owner.other)
+        return tl_machine_dir(m->dir, m->member, &m->owner, why);
+    if (given == NULL)
+        given = m->member;
+    if (tl_file_exists(given))
+        return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" is there already", given);
+    return tl_path_whole(m->dir, given, why);
+}
+
+/* A ledger that did not come to be leaves nothing behind: nobody knows its keys. */
+static enum tl_status member_make(struct making *m, struct tl_why *why)
+{
+    enum tl_status status = tl_owner_begin(&m->owner, why);
+
+    if (status == TL_OK)
+        status = tl_first_make(&m->first, m->dir, why);
+    tl_owner_end(&m->owner);
+    if (status != TL_OK)
+        tl_tree_remove(m->dir);
+    return status;
+}
+
+/* Of a member that lay here before, and is gone. */
+static enum tl_status context_forget(const struct tl_context *context,
+                                     const struct tl_context_places *places,
+                                     enum tl_context_whose whose, struct tl_why *why)
+{
+    struct tl_context *old = tl_mem_new(1, sizeof *old);
+    enum tl_context_whose found;
+    struct tl_why none;
+    char path[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    if (tl_context_find(old, places, context->name, &found, &none) == TL_OK && found == whose &&
+        strcmp(old->value[TL_CONTEXT_KEY], context->value[TL_CONTEXT_KEY]) == 0 &&
+        tl_context_path(path, places, whose, context->name))
+        status = tl_file_remove(path, why);
+    tl_mem_free(old);
+    return status;
+}
+
+static enum tl_status context_make(struct making *m, struct tl_why *why)
+{
+    enum tl_context_whose whose = m->owner.other ? TL_CONTEXT_MACHINE : TL_CONTEXT_OWN;
+    struct tl_context_places places;
+    struct tl_context *context = tl_mem_new(1, sizeof *context);
+    char chosen[TL_CONTEXT_NAME_MAX + 1];
+    enum tl_status status = tl_context_of_dir(context, m->member, m->dir, why);
+
+    tl_context_places(&places);
+    if (status == TL_OK)
+        status = context_forget(context, &places, whose, why);
+    if (status == TL_OK)
+        status = tl_context_save(context, &places, whose, why);
+    if (status == TL_OK)
+        status = tl_context_chosen(chosen, &places, whose, why);
+    m->chosen = status == TL_OK && chosen[0] == '\0';
+    if (m->chosen)
+        status = tl_context_choose(&places, whose, m->member, why);
+    tl_mem_free(context);
+    return status;
+}
+
+static enum tl_status node_start(struct making *m, struct tl_why *why)
+{
+    struct tl_node_child node = {.dir = m->dir}; /* systemd's, not ours */
+    struct tl_genesis_file genesis;
+    enum tl_status status;
+
+    if (!m->owner.other || !tl_machine_starts())
+        return TL_OK;
+    status = tl_machine_start(m->member, why);
+    if (status == TL_OK)
+        status = tl_genesis_file_in(&genesis, m->dir, why);
+    if (status != TL_OK)
+        return status;
+    status = tl_node_child_wait(&node, &genesis, why);
+    tl_genesis_file_free(&genesis);
+    m->runs = status == TL_OK;
+    return status;
+}
+
+/* ---- what is told ---- */
+
+/* The program by its name alone, where a shell finds the same one by it. */
+static const char *program_typed(const char *program)
+{
+    const char *slash = strrchr(program, '/');
+
+    for (const char *at = getenv("PATH"); slash != NULL && at != NULL && *at != '\0';) {
+        size_t len = strcspn(at, ":");
+
+        if (len == (size_t)(slash - program) && strncmp(at, program, len) == 0)
+            return slash + 1;
+        at += len + (at[len] == ':');
+    }
+    return program;
+}
+
+static void start_text(const struct making *m, char *out, size_t cap)
+{
+    const char *given = tl_opt_value(&m->call->args, "dir");
+
+    if (m->runs)
+        (void)snprintf(out, cap, "systemctl start tallyd@%s", m->member);
+    else if (m->owner.other)
+        (void)snprintf(out, cap, "runuser -u %s -- tallyd %s", TL_SYSTEM_USER, m->dir);
+    else
+        (void)snprintf(out, cap, "%s %s", program_typed(m->first.tallyd),
+                       given != NULL ? given : m->member);
+}
+
+static struct tl_json *told(const struct making *m)
+{
+    struct tl_json *row = tl_json_object();
+    struct tl_json *policies = tl_json_array();
+    char date[TL_DATE_TEXT];
+    char start[3u * TL_PATH_MAX];
+
+    for (size_t i = 0; i < m->first.policies; i++)
+        tl_json_add(policies, tl_json_str(m->first.policy[i].file));
+    tl_date_text(date, m->first.first_day);
+    start_text(m, start, sizeof start);
+    tl_json_set_str(row, "member", m->member);
+    tl_json_set_str(row, "ledger", m->first.ledger);
+    tl_json_set_str(row, "directory", m->dir);
+    tl_json_set_str(row, "address", m->first.address);
+    tl_json_set_str(row, "first_day", date);
+    tl_json_set(row, "policies", policies);
+    if (m->named)
+        tl_json_set_str(row, "context", m->member);
+    tl_json_set(row, "context_chosen", tl_json_bool(m->chosen));
+    tl_json_set(row, "runs", tl_json_bool(m->runs));
+    tl_json_set_str(row, "start", start);
+    return row;
+}
+
+/* Commands as this person types them. */
+static void next_steps(const struct making *m, const char *start)
+{
+    const char *sudo = m->owner.other && getenv("SUDO_USER") != NULL ? "sudo " : "";
+    const char *file = m->first.policy[0].file;
+
+    if (!m->runs)
+        (void)printf("\nstart the node\n  %s%s\n", sudo, start);
+    if (!m->named)
+        (void)printf("\nhave tally ask it\n  %stally context add %s --dir %s\n", sudo, m->member,
+                     m->dir);
+    else if (!m->chosen)
+        (void)printf("\nhave tally ask it\n  %stally context use %s\n", sudo, m->member);
+    (void)printf("\nthen take over your open invoices, and see what is due today\n"
+                 "  %stally import invoices.csv --suggest-map --out invoices.yaml \\\n"
+                 "    --policy %.*s --currency %s\n"
+                 "  %stally import invoices.csv --map invoices.yaml\n"
+                 "  %stally report timers --within 1\n"
+                 "\nand every morning\n"
+                 "  %stally day close\n"
+                 "  %stally work\n",
+                 sudo, (int)strcspn(file, "."), file, strncmp(file, "us-", 3) == 0 ? "USD" : "EUR",
+                 sudo, sudo, sudo, sudo);
+}
+
+static void tell(const struct making *m)
+{
+    static const struct tl_column columns[] = {
+        {"member", "member", TL_COLUMN_TEXT},       {"ledger", "ledger", TL_COLUMN_TEXT},
+        {"directory", "directory", TL_COLUMN_TEXT}, {"address", "address", TL_COLUMN_TEXT},
+        {"first_day", "first day", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    struct tl_json *row = told(m);
+
+    tl_out_one(&m->call->out, columns, row);
+    if (m->call->out.format == TL_OUT_TABLE) {
+        for (size_t i = 0; i < m->first.policies; i++)
+            (void)printf("%s  policies/%s\n", i == 0 ? "rules    " : "         ",
+                         m->first.policy[i].file);
+        if (m->runs)
+            (void)printf("node       runs, as tallyd@%s.service\n", m->member);
+        next_steps(m, tl_json_chars(tl_json_get(row, "start")));
+        tl_context_variables_note();
+    }
+    tl_json_free(row);
+}
+
+static int run_made(struct making *m)
+{
+    struct tl_why why = {0};
+    enum tl_status status = dir_choose(m, &why);
+
+    if (status == TL_OK)
+        status = member_make(m, &why);
+    if (status != TL_OK)
+        return tl_fail(status,
+                       status == TL_ERR_CONFLICT ? "take another name, or --dir"
+                       : status == TL_ERR_UNREACHABLE
+                           ? "see --address and --listen: tally init --help"
+                           : NULL,
+                       "cannot make member '%s': %s", m->member, why.text);
+    status = context_make(m, &why);
+    m->named = status == TL_OK;
+    if (status != TL_OK)
+        tl_note("the member is made, but not its context: %s", why.text);
+    status = node_start(m, &why);
+    tell(m);
+    return status == TL_OK ? 0
+                           : tl_fail(status, NULL,
+                                     "the member is made, but its node does not run: %s", why.text);
+}
+
+static int run(struct tl_call *call)
+{
+    struct making *m = tl_mem_new(1, sizeof *m);
+    enum tl_status status;
+    int code;
+
+    m->call = call;
+    status = answers_read(m);
+    code = status == TL_OK ? run_made(m) : tl_status_exit(status);
+    tl_first_free(&m->first);
+    tl_mem_free(m);
+    return code;
+}
+
+const struct tl_cmd tl_cmd_init = {
+    .name = "init",
+    .usage = "[NAME] [--policy NAME] [options]",
+    .summary = "begin a ledger as its first member",
+    .more = "Makes the member's directory with keys, genesis file and policies, and a context, so "
+            "that\n"
+            "tally asks its node.  What no option says is asked at the terminal.\n"
+            "Run by root where the package is installed, the member lives in\n"
+            "/var/lib/tallystick/NAME, belongs to the user tallystick, and systemd runs its node.\n"
+            "Others join later: see tally members propose.",
+    .example = "tally init acme --policy us-commercial",
+    .options = options,
+    .run = run};

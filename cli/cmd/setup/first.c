@@ -1,0 +1,219 @@
+/* Makes the first member of a ledger. */
+#include "first.h"
+
+#include "tl/memberdir.h"
+#include "tl/yaml.h"
+
+#include "alone.h"
+#include "base/mem.h"
+#include "call/examples.h"
+#include "intake/text.h"
+#include "members/genesis_make.h"
+#include "node_child.h"
+#include "policy/policy_send.h"
+
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#define FOLDER     "policies"
+#define PORT_FIRST 7001u
+#define PORTS      100u
+
+/* ---- policies ---- */
+
+static void agencies_leave(struct tl_first_policy *policy)
+{
+    char *alone = tl_policy_alone(policy->text, &policy->len);
+
+    tl_mem_free(policy->text);
+    policy->text = alone;
+}
+
+enum tl_status tl_first_policy_add(struct tl_first *first, const char *name, struct tl_why *why)
+{
+    struct tl_first_policy *policy = &first->policy[first->policies];
+    char path[TL_PATH_MAX];
+    bool shipped = tl_examples_policy(path, name);
+    const char *file = shipped ? path : name;
+    const char *slash = strrchr(file, '/');
+    enum tl_status status;
+
+    if (first->policies == TL_FIRST_POLICIES_MAX)
+        return tl_why_set(why, TL_ERR_LIMIT, "at most %u are published here",
+                          TL_FIRST_POLICIES_MAX);
+    if (!shipped && !tl_file_exists(file))
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "it is neither a shipped policy nor a file");
+    status = tl_text_file(file, TL_YAML_BYTES_MAX, &policy->text, &policy->len, why);
+    if (status != TL_OK)
+        return status;
+    (void)snprintf(policy->file, sizeof policy->file, "%.90s", slash != NULL ? slash + 1 : file);
+    if (shipped)
+        agencies_leave(policy);
+    first->policies++;
+    return TL_OK;
+}
+
+void tl_first_free(struct tl_first *first)
+{
+    for (size_t i = 0; i < first->policies; i++)
+        tl_mem_free(first->policy[i].text);
+    first->policies = 0;
+}
+
+static bool policy_path(char out[TL_PATH_MAX], const char *dir, const char *file)
+{
+    char folder[TL_PATH_MAX];
+
+    return tl_path_join(folder, sizeof folder, dir, FOLDER) &&
+           tl_path_join(out, TL_PATH_MAX, folder, file);
+}
+
+static enum tl_status policies_write(const struct tl_first *first, const char *dir,
+                                     struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    if (first->policies > 0 && tl_path_join(path, sizeof path, dir, FOLDER))
+        status = tl_dir_make(path, TL_FILE_PUBLIC, why);
+    for (size_t i = 0; i < first->policies && status == TL_OK; i++) {
+        const struct tl_first_policy *policy = &first->policy[i];
+
+        status =
+            policy_path(path, dir, policy->file)
+                ? tl_file_create(path, tl_bytes(policy->text, policy->len), TL_FILE_PUBLIC, why)
+                : tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    }
+    return status;
+}
+
+static enum tl_status publish(const struct tl_first *first, const char *dir,
+                              struct tl_client *client, struct tl_why *why)
+{
+    struct tl_submitted_counts done;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < first->policies && status == TL_OK; i++) {
+        struct tl_why reason = {0};
+        char path[TL_PATH_MAX];
+
+        status = policy_path(path, dir, first->policy[i].file)
+                     ? tl_policy_publish(client, path, &done, &reason)
+                     : TL_ERR_LIMIT;
+        if (status != TL_OK)
+            (void)tl_why_set(why, status, "policy \"%s\" cannot be published: %s",
+                             first->policy[i].file, reason.text);
+    }
+    return status;
+}
+
+/* ---- the member ---- */
+
+enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
+{
+    for (uint32_t port = PORT_FIRST; port < PORT_FIRST + PORTS; port++) {
+        struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
+        int held = socket(AF_INET, SOCK_STREAM, 0);
+        bool is_free;
+
+        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+        is_free = held >= 0 && bind(held, (struct sockaddr *)&address, sizeof address) == 0;
+        if (held >= 0)
+            (void)close(held);
+        if (is_free) {
+            (void)snprintf(out, cap, "127.0.0.1:%u", port);
+            return TL_OK;
+        }
+    }
+    return tl_why_errno(why, TL_ERR_IO, "no port from %u on is free", PORT_FIRST);
+}
+
+static enum tl_status genesis_make(const struct tl_first *first, const char *dir,
+                                   struct tl_genesis_file *genesis, struct tl_why *why)
+{
+    struct tl_genesis_plan plan;
+    char path[TL_PATH_MAX];
+    enum tl_status status;
+
+    tl_genesis_plan_init(&plan);
+    plan.name = first->ledger;
+    plan.first_date = first->first_day - 1;
+    if (!tl_memberdir_path(path, sizeof path, dir, TL_MEMBERDIR_GENESIS))
+        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    status = tl_genesis_make(&plan, &dir, 1, path, why);
+    return status == TL_OK ? tl_genesis_file_read(genesis, path, why) : status;
+}
+
+static enum tl_status config_write(const struct tl_first *first, const char *dir,
+                                   struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+    char text[512];
+    int len;
+
+    if (first->listen == NULL)
+        return TL_OK;
+    len = snprintf(text, sizeof text, "listen: \"%s\"\n", first->listen);
+    if (len >= (int)sizeof text || !tl_memberdir_path(path, sizeof path, dir, TL_MEMBERDIR_CONFIG))
+        return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is too long", first->listen);
+    return tl_file_create(path, tl_bytes(text, (size_t)len), TL_FILE_PUBLIC, why);
+}
+
+/* The log of this run says nothing that the node's own will not. */
+static void log_remove(const char *dir)
+{
+    char path[TL_PATH_MAX];
+
+    if (tl_path_join(path, sizeof path, dir, "tallyd.log"))
+        (void)unlink(path);
+}
+
+static enum tl_status first_run(const struct tl_first *first, const char *dir,
+                                const struct tl_genesis_file *genesis, struct tl_why *why)
+{
+    struct tl_node_child child = {.program = first->tallyd, .dir = dir};
+    struct tl_connection connection;
+    enum tl_status status = tl_node_child_start(&child, why);
+
+    if (status == TL_OK)
+        status = tl_node_child_wait(&child, genesis, why);
+    if (status == TL_OK)
+        status = tl_connect_dir(&connection, dir, genesis, why);
+    if (status == TL_OK) {
+        status = publish(first, dir, connection.client, why);
+        tl_disconnect_dir(&connection);
+    }
+    if (tl_node_child_stop(&child) != 0 && status == TL_OK)
+        status =
+            tl_why_set(why, TL_ERR_IO, "the node did not stop as asked; see %s/tallyd.log", dir);
+    if (status == TL_OK)
+        log_remove(dir);
+    return status;
+}
+
+enum tl_status tl_first_make(const struct tl_first *first, const char *dir, struct tl_why *why)
+{
+    struct tl_genesis_file genesis = {0};
+    struct tl_memberdir_plan plan = {.dir = dir,
+                                     .member = first->member,
+                                     .address = first->address,
+                                     .roles = first->roles,
+                                     .author = "main",
+                                     .rights = TL_RIGHT_ALL};
+    enum tl_status status = tl_memberdir_create(&plan, why);
+
+    if (status == TL_OK)
+        status = genesis_make(first, dir, &genesis, why);
+    if (status == TL_OK)
+        status = config_write(first, dir, why);
+    if (status == TL_OK)
+        status = policies_write(first, dir, why);
+    if (status == TL_OK)
+        status = first_run(first, dir, &genesis, why);
+    tl_genesis_file_free(&genesis);
+    return status;
+}

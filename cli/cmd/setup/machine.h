@@ -1,0 +1,19 @@
+/* machine.h -- members that belong to the machine: where they lie, and who starts them. */
+#ifndef TL_MACHINE_H
+#define TL_MACHINE_H
+
+#include "tl/file.h"
+
+#include "call/owner.h"
+
+/* tl_machine_dir makes a member's folder there, for its owner and that one's group alone, and
+ * writes its path; TL_ERR_CONFLICT when there is one. */
+TL_MUST_USE enum tl_status tl_machine_dir(char out[TL_PATH_MAX], const char *member,
+                                          const struct tl_owner *owner, struct tl_why *why);
+
+/* tl_machine_starts: systemd runs here, and starts what it is told to. */
+bool tl_machine_starts(void);
+/* tl_machine_start has it start the member's node, now and with the machine. */
+TL_MUST_USE enum tl_status tl_machine_start(const char *member, struct tl_why *why);
+
+#endif

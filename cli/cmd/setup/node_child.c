@@ -1,0 +1,185 @@
+/* Runs tallyd as a child process: starts it, waits until it answers, stops it. */
+#include "node_child.h"
+
+#include "tl/memberdir.h"
+
+#include "call/say.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#define START_MS  30000u
+#define ANSWER_MS 120000u
+#define STOP_MS   20000u
+#define NOT_RUN   127 /* as a shell says it */
+
+static void pause_ms(uint32_t time_ms)
+{
+    struct timespec wait = {time_ms / 1000u, (long)(time_ms % 1000u) * 1000000L};
+
+    (void)nanosleep(&wait, NULL);
+}
+
+const char *tl_node_program(const char *given, char *out)
+{
+    static const char *const places[] = {"tallyd", "node/tallyd"};
+    char self[TL_PATH_MAX];
+    ssize_t len = readlink("/proc/self/exe", self, sizeof self - 1u);
+
+    if (given != NULL)
+        return given;
+    self[len > 0 ? len : 0] = '\0';
+    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+        char *slash = strrchr(self, '/');
+
+        if (slash != NULL)
+            *slash = '\0';
+        if (tl_path_join(out, TL_PATH_MAX, self, places[i]) && access(out, X_OK) == 0)
+            return out;
+    }
+    return "tallyd";
+}
+
+/* The user worked for becomes the only one: a node has no way back to another. */
+static bool user_settle(void)
+{
+    gid_t group = getegid();
+    uid_t user = geteuid();
+
+    return (user == getuid() && group == getgid()) ||
+           (seteuid(getuid()) == 0 && setgid(group) == 0 && setuid(user) == 0);
+}
+
+static void child_run(const struct tl_node_child *child)
+{
+    char log[TL_PATH_MAX];
+    int fd = -1;
+    int null = open("/dev/null", O_RDONLY);
+
+    if (!user_settle())
+        _exit(NOT_RUN);
+    /* Nodes that are not to stay end with tally, however it ends: Ctrl-C, a
+     * closed pipe, kill. */
+    if (child->stays)
+        (void)setsid();
+    else
+        (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
+    if (tl_path_join(log, sizeof log, child->dir, "tallyd.log"))
+        fd = open(log, O_WRONLY | O_CREAT | O_APPEND, 0600);
+    if (null < 0 || fd < 0 || dup2(null, 0) < 0 || dup2(fd, 1) < 0 || dup2(fd, 2) < 0)
+        _exit(NOT_RUN);
+    (void)execlp(child->program, "tallyd", child->dir, (char *)NULL);
+    _exit(NOT_RUN);
+}
+
+enum tl_status tl_node_child_start(struct tl_node_child *child, struct tl_why *why)
+{
+    (void)fflush(stdout);
+    child->pid = fork();
+    if (child->pid < 0) {
+        child->pid = 0;
+        return tl_why_errno(why, TL_ERR_IO, "cannot start \"%s\"", child->program);
+    }
+    if (child->pid == 0)
+        child_run(child);
+    return TL_OK;
+}
+
+/* What the node said last, without its time; a word at least. */
+static void last_words(const char *dir, char out[512])
+{
+    char path[TL_PATH_MAX];
+    char line[512];
+    FILE *log = tl_path_join(path, sizeof path, dir, "tallyd.log") ? fopen(path, "r") : NULL;
+
+    (void)snprintf(out, 512, "it said nothing");
+    while (log != NULL && fgets(line, sizeof line, log) != NULL) {
+        const char *words = strstr(line, "Z ");
+
+        line[strcspn(line, "\n")] = '\0';
+        (void)snprintf(out, 512, "%s", words != NULL ? words + 2 : line);
+    }
+    if (log != NULL)
+        (void)fclose(log);
+}
+
+enum tl_status tl_node_child_wait(struct tl_node_child *child,
+                                  const struct tl_genesis_file *genesis, struct tl_why *why)
+{
+    uint64_t end_ms = tl_monotonic_ms() + START_MS;
+    struct tl_connection connection;
+    char words[512];
+    int code = 0;
+
+    while (tl_monotonic_ms() < end_ms) {
+        if (tl_connect_dir(&connection, child->dir, genesis, why) == TL_OK) {
+            tl_disconnect_dir(&connection);
+            return TL_OK;
+        }
+        if (child->pid != 0 && waitpid(child->pid, &code, WNOHANG) == child->pid) {
+            child->pid = 0;
+            if (WIFEXITED(code) && WEXITSTATUS(code) == NOT_RUN)
+                return tl_why_set(why, TL_ERR_NOT_FOUND,
+                                  "node program \"%s\" cannot be run; is it installed?",
+                                  child->program);
+            last_words(child->dir, words);
+            return tl_why_set(why, TL_ERR_UNREACHABLE, "the node ended at its start: %s", words);
+        }
+        pause_ms(50);
+    }
+    return tl_why_set(why, TL_ERR_TIMEOUT, "the node does not answer");
+}
+
+int tl_node_child_stop(struct tl_node_child *child)
+{
+    int code = 0;
+
+    if (child->pid == 0)
+        return -1;
+    (void)kill(child->pid, SIGTERM);
+    for (uint32_t waited = 0; waited < STOP_MS; waited += 20u) {
+        if (waitpid(child->pid, &code, WNOHANG) == child->pid) {
+            child->pid = 0;
+            return WIFEXITED(code) ? WEXITSTATUS(code) : -1;
+        }
+        pause_ms(20);
+    }
+    (void)kill(child->pid, SIGKILL);
+    (void)waitpid(child->pid, &code, 0);
+    child->pid = 0;
+    return -1;
+}
+
+enum tl_status tl_connect_dir(struct tl_connection *connection, const char *dir,
+                              const struct tl_genesis_file *genesis, struct tl_why *why)
+{
+    char key[TL_PATH_MAX];
+    char socket_path[TL_PATH_MAX];
+    struct tl_client_config config = {.address = connection->address, .timeout_ms = ANSWER_MS};
+    enum tl_status status;
+
+    *connection = (struct tl_connection){.genesis = *genesis};
+    if (!tl_memberdir_author_path(key, sizeof key, dir, "main") ||
+        !tl_memberdir_path(socket_path, sizeof socket_path, dir, TL_MEMBERDIR_SOCKET))
+        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    (void)snprintf(connection->address, sizeof connection->address, "ipc://%s", socket_path);
+    status = tl_keyfile_load(&connection->key, key, TL_KEY_AUTHOR, why);
+    if (status != TL_OK)
+        return status;
+    config.genesis = &connection->genesis;
+    config.key = &connection->key;
+    return tl_client_open(&connection->client, &config, why);
+}
+
+void tl_disconnect_dir(struct tl_connection *connection)
+{
+    tl_client_close(connection->client);
+    tl_keyfile_wipe(&connection->key);
+    connection->client = NULL;
+}

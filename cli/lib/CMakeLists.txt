@@ -1,0 +1,28 @@
+add_subdirectory(policy/yaml)
+
+# The library under every front end.  A new source file or public header needs no line here.
+file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*.c)
+file(GLOB headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} include/tl/*.h)
+if(PQ_FOUND)
+    list(REMOVE_ITEM sources db/db_no_postgres.c)
+else()
+    list(REMOVE_ITEM sources db/db_postgres.c db/libpq.c)
+endif()
+add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
+    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/book/figures.sql -DHEADER=book/schema.h -DNAME=tl_book_figures
+            -DOUT=${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c -P ${CMAKE_SOURCE_DIR}/.cmake/tl_text.cmake
+    DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/book/figures.sql ${CMAKE_SOURCE_DIR}/.cmake/tl_text.cmake VERBATIM)
+
+# The private headers, for the library itself, the commands and tests.
+add_library(tl_library_inside INTERFACE)
+target_include_directories(tl_library_inside INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
+
+tl_room(tl_library
+    SOURCES ${sources} ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
+    HEADERS ${headers}
+    LINK tl_ledger tl_contracts tl_host tl_policy_yaml
+    PRIVATE_LINK tl_library_inside tl_csv PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP
+        PkgConfig::EXPAT PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng)
+
+# Until every operation is free of the command line.
+target_link_libraries(tl_library PRIVATE tl_commands)

@@ -1,0 +1,160 @@
+/* Reads the time of day of an act, with the offset of its place. */
+#include "moment.h"
+
+#include "tl/zones.h"
+
+#include "call/say.h"
+#include "date_read.h"
+
+#include <stdio.h>
+
+enum { DATE_CHARS = 10, DAY_MIN = 1440, OFFSET_HOURS_MAX = 14 };
+
+/* Two digits, taken off the text. */
+static bool two(struct tl_bytes *text, int32_t *out)
+{
+    if (text->len < 2 || text->ptr[0] < '0' || text->ptr[0] > '9' || text->ptr[1] < '0' ||
+        text->ptr[1] > '9')
+        return false;
+    *out = (text->ptr[0] - '0') * 10 + text->ptr[1] - '0';
+    *text = tl_bytes(text->ptr + 2, text->len - 2);
+    return true;
+}
+
+static bool mark(struct tl_bytes *text, char want)
+{
+    if (text->len == 0 || text->ptr[0] != (uint8_t)want)
+        return false;
+    *text = tl_bytes(text->ptr + 1, text->len - 1);
+    return true;
+}
+
+/* Z, -05:00, -0500 or -05. */
+static bool offset(struct tl_bytes *text, int32_t *out)
+{
+    bool west = mark(text, '-');
+    int32_t hours = 0;
+    int32_t minutes = 0;
+
+    *out = 0;
+    if (!west && mark(text, 'Z'))
+        return true;
+    if ((!west && !mark(text, '+')) || !two(text, &hours))
+        return false;
+    if ((mark(text, ':') || text->len > 0) && !two(text, &minutes))
+        return false;
+    *out = (hours * 60 + minutes) * (west ? -1 : 1);
+    return hours <= OFFSET_HOURS_MAX && minutes < 60;
+}
+
+enum tl_status tl_moment_read(struct tl_bytes text, struct tl_moment *out)
+{
+    struct tl_bytes rest = text;
+    int32_t hour = 0;
+    int32_t minute = 0;
+    int32_t second = 0;
+    enum tl_status status;
+
+    *out = (struct tl_moment){.date = TL_DATE_NONE};
+    if (text.len <= DATE_CHARS)
+        return TL_ERR_ENCODING;
+    status = tl_date_read(tl_bytes(text.ptr, DATE_CHARS), "%Y-%m-%d", &out->date);
+    rest = tl_bytes(text.ptr + DATE_CHARS, text.len - DATE_CHARS);
+    if (status != TL_OK)
+        return status;
+    if ((!mark(&rest, 'T') && !mark(&rest, ' ')) || !two(&rest, &hour) || !mark(&rest, ':') ||
+        !two(&rest, &minute) || (mark(&rest, ':') && !two(&rest, &second)))
+        return TL_ERR_ENCODING;
+    (void)mark(&rest, ' ');
+    if (!offset(&rest, &out->offset_min) || rest.len > 0)
+        return TL_ERR_ENCODING;
+    if (hour > 23 || minute > 59 || second > 59)
+        return TL_ERR_RANGE;
+    out->time_s = ((int64_t)out->date * DAY_MIN + hour * 60 + minute - out->offset_min) * 60;
+    out->time_s += second;
+    return TL_OK;
+}
+
+void tl_moment_text(char out[TL_MOMENT_TEXT], int64_t time_s, int32_t offset_min)
+{
+    int64_t minutes = time_s / 60 + offset_min;
+    unsigned off = (unsigned)(offset_min < 0 ? -offset_min : offset_min);
+    char day[TL_DATE_TEXT];
+
+    out[0] = '\0';
+    if (time_s < 0 || minutes < 0 || minutes / DAY_MIN > TL_DATE_MAX)
+        return;
+    tl_date_text(day, (int32_t)(minutes / DAY_MIN));
+    (void)snprintf(out, TL_MOMENT_TEXT, "%sT%02u:%02u%c%02u:%02u", day,
+                   (unsigned)(minutes % DAY_MIN / 60), (unsigned)(minutes % 60),
+                   offset_min < 0 ? '-' : '+', off / 60 % 100, off % 60);
+}
+
+static void moment_at(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,
+                      int32_t offset_min)
+{
+    int64_t minutes = (int64_t)date * DAY_MIN + time->hour * 60 + time->minute - offset_min;
+
+    *out = (struct tl_moment){minutes * 60 + time->second, offset_min, date};
+}
+
+bool tl_moment_local(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,
+                     int16_t place)
+{
+    const struct tl_zone *zone =
+        place < TL_ZONE_CODE ? NULL : tl_zone_at((uint32_t)(place - TL_ZONE_CODE));
+
+    if (time->has_offset || zone == NULL) {
+        moment_at(out, date, time, time->has_offset ? time->offset_min : place);
+        return true;
+    }
+    for (int32_t summer = 60; summer >= 0; summer -= 60) {
+        moment_at(out, date, time, zone->standard_min + summer);
+        if (tl_zone_offset(zone, out->time_s) == out->offset_min)
+            return true;
+    }
+    return false;
+}
+
+/* Seconds alone may be of the day before or after, wherever it was. */
+static bool same_day(const struct tl_moment *moment, int32_t date)
+{
+    int64_t day = moment->time_s / 86400;
+
+    if (moment->date != TL_DATE_NONE)
+        return moment->date == date;
+    return day >= (int64_t)date - 1 && day <= (int64_t)date + 1;
+}
+
+enum tl_status tl_moment_set(struct tl_entry *entry, const struct tl_moment *moment,
+                             struct tl_why *why)
+{
+    char day[TL_DATE_TEXT];
+
+    if (entry->value_date == TL_DATE_NONE)
+        entry->value_date = moment->date;
+    entry->event_time_s = moment->time_s;
+    entry->tz_offset_min = moment->offset_min;
+    if (moment->time_s == 0 || entry->value_date == TL_DATE_NONE ||
+        same_day(moment, entry->value_date))
+        return TL_OK;
+    tl_date_text(day, entry->value_date);
+    return tl_why_set(why, TL_ERR_USAGE, "the time that was given is not on its date, %s", day);
+}
+
+enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out)
+{
+    const char *at = tl_opt_value(args, "at");
+
+    *out = (struct tl_moment){.date = TL_DATE_NONE};
+    if (at == NULL)
+        return tl_opt_number(args, "time", 0, &out->time_s);
+    if (tl_opt_given(args, "time"))
+        return tl_fail(TL_ERR_USAGE, NULL, "--at and --time both say when: give one of them"),
+               TL_ERR_USAGE;
+    if (tl_moment_read(tl_bytes_str(at), out) == TL_OK)
+        return TL_OK;
+    (void)tl_fail(TL_ERR_USAGE, "the offset is the clock's distance from UTC: -05:00, or Z",
+                  "cannot read --at '%s': not a moment like 2026-09-01T10:00-05:00", at);
+    return TL_ERR_USAGE;
+}

@@ -1,0 +1,307 @@
+/* Goes through the decisions that sent entries caused, and lists what was denied or found at fault.
+ */
+#include "faults.h"
+
+#include "base/mem.h"
+#include "call/say.h"
+#include "decisions.h"
+#include "outcome.h"
+#include "repeats.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct search {
+    struct tl_faults *faults;
+    const struct tl_submitted_span *span; /* by leaf */
+    size_t spans;
+};
+
+static int by_leaf(const void *a, const void *b)
+{
+    const struct tl_entry_fault *x = a;
+    const struct tl_entry_fault *y = b;
+
+    return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
+}
+
+/* Envelopes of one key are final in order, so their leaves ascend. */
+static bool is_ours(const struct search *search, uint64_t leaf)
+{
+    size_t from = 0;
+    size_t to = search->spans;
+
+    while (from < to) {
+        size_t middle = from + (to - from) / 2u;
+        const struct tl_submitted_span *span = &search->span[middle];
+
+        if (leaf >= span->first_leaf && leaf - span->first_leaf < span->leaves)
+            return true;
+        if (leaf < span->first_leaf)
+            to = middle;
+        else
+            from = middle + 1u;
+    }
+    return false;
+}
+
+static void copy(char *out, size_t cap, struct tl_bytes text)
+{
+    size_t len = text.len < cap ? text.len : cap - 1u;
+
+    if (len > 0)
+        memcpy(out, text.ptr, len);
+    out[len] = '\0';
+}
+
+static void see(struct search *search, const struct tl_decision *decision)
+{
+    struct tl_faults *faults = search->faults;
+    struct tl_list inputs = decision->inputs;
+    struct tl_entry_fault fault = {.type = decision->type, .case_id = decision->case_id};
+    struct tl_body_finding finding;
+    struct tl_input cause;
+
+    if ((decision->type != TL_DECISION_DENIED && decision->type != TL_DECISION_VIOLATION &&
+         decision->type != TL_DECISION_DUPLICATE) ||
+        !tl_list_next(&inputs, &tl_input_record, &cause) || !is_ours(search, cause.leaf) ||
+        tl_record_decode(&tl_body_finding_record, &finding, decision->body) != TL_OK ||
+        finding.about == 0) /* what a day's end found, about no entry */
+        return;
+    fault.leaf = cause.leaf;
+    fault.about = finding.about;
+    copy(fault.rule, sizeof fault.rule, decision->rule);
+    copy(fault.why, sizeof fault.why, finding.why);
+    faults->item =
+        tl_mem_grow(faults->item, &faults->cap, faults->count + 1u, sizeof *faults->item);
+    faults->item[faults->count++] = fault;
+}
+
+static bool visit(void *context, uint64_t height, const struct tl_decision *decision)
+{
+    (void)height;
+    see(context, decision);
+    return true;
+}
+
+static void see_leaf(struct search *search, struct tl_bytes bytes)
+{
+    struct tl_decision decision;
+    struct tl_leaf leaf;
+
+    if (tl_record_decode(&tl_leaf_record, &leaf, bytes) == TL_OK && leaf.kind == TL_LEAF_DECISION &&
+        tl_record_decode(&tl_decision_record, &decision, leaf.bytes) == TL_OK)
+        see(search, &decision);
+}
+
+/* A node of 0.1.0 has no feed, and one that took a snapshot may not have it of just these. */
+static enum tl_status leaf_by_leaf(struct search *search, struct tl_client *client,
+                                   struct tl_why *why)
+{
+    for (size_t i = 0; i < search->spans; i++)
+        for (uint64_t at = 1; at < search->span[i].leaves; at++) {
+            struct tl_leaf_query query = {search->span[i].first_leaf + at};
+            struct tl_leaf_item item;
+            struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
+                                           &tl_leaf_item_record, &item};
+            enum tl_status status = tl_client_call(client, &exchange, why);
+
+            if (status == TL_ERR_DENIED) /* about a case that is not the member's any more */
+                continue;
+            if (status != TL_OK)
+                return status;
+            see_leaf(search, item.leaf);
+        }
+    return TL_OK;
+}
+
+/* A page has what others wrote of the member's cases, too. */
+static enum tl_status by_feed(struct search *search, struct tl_client *client, struct tl_why *why)
+{
+    uint64_t next = 0;
+
+    for (size_t i = 0; i < search->spans; i++) {
+        uint64_t end = search->span[i].first_leaf + search->span[i].leaves;
+
+        if (next < search->span[i].first_leaf)
+            next = search->span[i].first_leaf;
+        while (next < end) {
+            struct tl_feed_query query = {.from = next};
+            struct tl_feed_page page;
+            struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
+                                           &tl_feed_page_record, &page};
+            enum tl_status status = tl_client_call(client, &exchange, why);
+            struct tl_feed_leaf leaf;
+
+            if (status != TL_OK)
+                return status;
+            while (tl_list_next(&page.leaves, &tl_feed_leaf_record, &leaf))
+                see_leaf(search, leaf.leaf);
+            next = page.next;
+        }
+    }
+    return TL_OK;
+}
+
+static enum tl_status judge_repeat(struct tl_client *client, struct tl_entry_fault *fault,
+                                   bool *same, struct tl_why *why)
+{
+    struct tl_repeat repeat = {.verdict = TL_REPEAT_NOT_FOUND};
+    struct tl_leaf leaf;
+    uint8_t *entry;
+    enum tl_status status = tl_outcome_leaf(client, fault->leaf, &leaf, why);
+
+    if (status != TL_OK)
+        return status;
+    entry = tl_mem_new(leaf.bytes.len + 1u, 1); /* the next question overwrites the leaf */
+    memcpy(entry, leaf.bytes.ptr, leaf.bytes.len);
+    repeat.entry = tl_bytes(entry, leaf.bytes.len);
+    status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_OF_FILE, why);
+    tl_mem_free(entry);
+    *same = repeat.verdict == TL_REPEAT_SAME;
+    copy(fault->why, sizeof fault->why, tl_bytes_str(repeat.what));
+    return status;
+}
+
+static enum tl_status drop_true_repeats(struct tl_faults *faults, struct tl_client *client,
+                                        struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < faults->count; i++) {
+        bool same = false;
+
+        if (status == TL_OK && faults->item[i].type == TL_DECISION_DUPLICATE)
+            status = judge_repeat(client, &faults->item[i], &same, why);
+        if (status == TL_ERR_DENIED) /* the case is not the member's any more */
+            status = TL_OK;
+        if (same)
+            faults->repeats++;
+        else
+            faults->item[kept++] = faults->item[i];
+    }
+    faults->count = kept;
+    return status;
+}
+
+/* Of an entry's findings the first; a denial is always the first. */
+static void keep_one_each(struct tl_faults *faults)
+{
+    size_t kept = 0;
+
+    if (faults->count > 1)
+        qsort(faults->item, faults->count, sizeof *faults->item, by_leaf);
+    for (size_t i = 0; i < faults->count; i++)
+        if (kept == 0 || faults->item[kept - 1u].leaf != faults->item[i].leaf)
+            faults->item[kept++] = faults->item[i];
+    faults->count = kept;
+}
+
+enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitter *submitter,
+                              struct tl_why *why)
+{
+    struct tl_client *client = tl_submitter_client(submitter);
+    struct search search = {.faults = faults};
+    enum tl_status status;
+
+    *faults = (struct tl_faults){0};
+    search.span = tl_submitter_spans(submitter, &search.spans);
+    if (search.spans == 0)
+        return TL_OK;
+    status = tl_decisions_between(
+        client, &(struct tl_heights){search.span[0].height, search.span[search.spans - 1u].height},
+        visit, &search, why);
+    if (status == TL_ERR_DENIED) {
+        why->text[0] = '\0';
+        status = by_feed(&search, client, why);
+    }
+    if (status == TL_ERR_ENCODING || status == TL_ERR_PRUNED) {
+        why->text[0] = '\0';
+        status = leaf_by_leaf(&search, client, why);
+    }
+    if (status == TL_ERR_DENIED) { /* who may only write is not told */
+        why->text[0] = '\0';
+        status = TL_OK;
+    }
+    if (status == TL_OK)
+        status = drop_true_repeats(faults, client, why);
+    keep_one_each(faults);
+    return status;
+}
+
+uint64_t tl_faults_of(const struct tl_faults *faults, uint16_t type)
+{
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < faults->count; i++)
+        count += faults->item[i].type == type;
+    return count;
+}
+
+bool tl_faults_alike(const struct tl_entry_fault *a, const struct tl_entry_fault *b)
+{
+    return a->type == b->type && a->about == b->about && strcmp(a->why, b->why) == 0 &&
+           strcmp(a->rule, b->rule) == 0;
+}
+
+const char *tl_faults_word(const struct tl_entry_fault *fault)
+{
+    return fault->type == TL_DECISION_DENIED ? "denied" : "found at fault";
+}
+
+void tl_faults_free(struct tl_faults *faults)
+{
+    tl_mem_free(faults->item);
+    *faults = (struct tl_faults){0};
+}
+
+static void say_duplicate(const struct tl_entry_fault *fault, const char *about)
+{
+    char id[2u * TL_ID_BYTES + 1u];
+
+    tl_hex(id, tl_bytes(fault->case_id.b, TL_ID_BYTES));
+    tl_note("case %s: %s is not recorded, its reference or payment id is known: %s", id, about,
+            fault->why);
+}
+
+static void say_each_reason(const struct tl_faults *faults)
+{
+    for (size_t i = 0; i < faults->count; i++) {
+        const struct tl_entry_fault *fault = &faults->item[i];
+        const struct tl_type_info *info = tl_type_find(fault->about);
+        uint64_t alike = 1;
+        size_t before = 0;
+
+        if (fault->type == TL_DECISION_DUPLICATE) {
+            say_duplicate(fault, info != NULL ? info->name : "?");
+            continue;
+        }
+        while (before < i && !tl_faults_alike(&faults->item[before], fault))
+            before++;
+        if (before < i)
+            continue;
+        for (size_t k = i + 1u; k < faults->count; k++)
+            alike += tl_faults_alike(&faults->item[k], fault);
+        tl_note("%" PRIu64 " %s %s: %s", alike, info != NULL ? info->name : "?",
+                tl_faults_word(fault), fault->why);
+    }
+}
+
+enum tl_status tl_submitter_verdict(const struct tl_submitter *submitter, struct tl_why *why)
+{
+    uint64_t deferred = tl_submitter_counts(submitter)->deferred;
+    struct tl_faults faults;
+    enum tl_status status = tl_faults_find(&faults, submitter, why);
+
+    if (status == TL_OK) {
+        say_each_reason(&faults);
+        if (deferred > 0)
+            tl_note("%" PRIu64 " deferred: without effect, and to be sent again", deferred);
+        if (faults.count > 0 || deferred > 0)
+            status = TL_ERR_PARTIAL;
+    }
+    tl_faults_free(&faults);
+    return status;
+}

@@ -1,0 +1,358 @@
+/* Maps the rows of a file to entries, quarantines the others, marks repeats, and puts the entries
+ * in order of their dates. */
+#include "batch.h"
+
+#include "tl/file.h"
+#include "tl/file_stream.h"
+#include "tl/hash.h"
+
+#include "base/mem.h"
+#include "base/spool.h"
+#include "call/say.h"
+#include "intake/table.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+struct reading {
+    struct tl_batch *batch;
+    struct tl_map *map;
+    struct tl_map_result result;
+    uint8_t *text;
+    bool bound;
+    struct tl_map_columns columns; /* of the first look */
+    struct tl_why *why;
+    struct tl_progress progress;
+    struct tl_file_writer quarantine;
+};
+
+static void quarantine_field(struct tl_file_writer *to, struct tl_bytes field, bool last)
+{
+    size_t cap = 2u * field.len + 2u;
+    uint8_t *memory = tl_mem_new(cap, 1);
+    struct tl_buf buf = tl_buf(memory, cap);
+
+    tl_csv_quote(&buf, field);
+    (void)tl_file_writer_put(to, tl_buf_bytes(&buf));
+    (void)tl_file_writer_put(to, tl_bytes_str(last ? "\r\n" : ","));
+    tl_mem_free(memory);
+}
+
+#define QUARANTINE_HEAD "line,column,reason,row\r\n"
+
+/* What an earlier run refused is no news of this one.  Only a file that an import made is
+ * taken away. */
+static void forget_old(const char *path)
+{
+    char head[sizeof QUARANTINE_HEAD] = "";
+    struct stat about;
+    FILE *file;
+    bool ours;
+
+    if (lstat(path, &about) != 0 || !S_ISREG(about.st_mode) || (file = fopen(path, "r")) == NULL)
+        return;
+    ours = fread(head, 1, sizeof head - 1u, file) == sizeof head - 1u &&
+           strcmp(head, QUARANTINE_HEAD) == 0;
+    (void)fclose(file);
+    if (ours)
+        (void)unlink(path);
+}
+
+/* The file is made when the first row is refused, so that none is left behind
+ * by an import without trouble. */
+static enum tl_status quarantine(struct reading *r, const struct tl_csv_row *row,
+                                 const char *column, const char *reason)
+{
+    struct tl_batch *batch = r->batch;
+    char line[32];
+
+    batch->rejected++;
+    if (r->quarantine.file == NULL) {
+        enum tl_status status = tl_file_writer_begin(&r->quarantine, batch->quarantine_path,
+                                                     TL_FILE_SECRET, true, r->why);
+
+        if (status != TL_OK)
+            return status;
+        (void)tl_file_writer_put(&r->quarantine, tl_bytes_str(QUARANTINE_HEAD));
+    }
+    (void)snprintf(line, sizeof line, "%zu", row->line);
+    quarantine_field(&r->quarantine, tl_bytes_str(line), false);
+    quarantine_field(&r->quarantine, tl_bytes_str(column), false);
+    quarantine_field(&r->quarantine, tl_bytes_str(reason), false);
+    quarantine_field(&r->quarantine, row->raw, true);
+    return r->quarantine.error == 0 ? TL_OK : TL_ERR_IO; /* the writer's end names the cause */
+}
+
+void tl_batch_ref(struct tl_hash *out, uint16_t type, const struct tl_id *case_id,
+                  struct tl_bytes ref)
+{
+    struct tl_hasher hasher;
+
+    tl_hasher_init(&hasher);
+    tl_hasher_u64(&hasher, type);
+    tl_hasher_put(&hasher, tl_bytes(case_id->b, TL_ID_BYTES));
+    tl_hasher_put(&hasher, ref);
+    tl_hasher_done(&hasher, out);
+}
+
+static int by_wanted_ref(const void *a, const void *b)
+{
+    const struct tl_batch_wanted *x = a;
+    const struct tl_batch_wanted *y = b;
+
+    return memcmp(x->ref.b, y->ref.b, TL_HASH_BYTES);
+}
+
+void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted, size_t count)
+{
+    if (count == 0)
+        return;
+    qsort(wanted, count, sizeof *wanted, by_wanted_ref);
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct tl_batch_wanted key = {.ref = batch->item[i].ref};
+        struct tl_batch_wanted *found = bsearch(&key, wanted, count, sizeof *wanted, by_wanted_ref);
+
+        if (found != NULL && batch->item[i].known == 0)
+            found->line = batch->item[i].line;
+    }
+}
+
+void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t line)
+{
+    struct tl_batch_item *item;
+
+    batch->item = tl_mem_grow(batch->item, &batch->cap, batch->count + 1u, sizeof *batch->item);
+    batch->bytes = tl_mem_grow(batch->bytes, &batch->room, batch->used + made->bytes.len, 1);
+    item = &batch->item[batch->count];
+    *item = (struct tl_batch_item){.case_id = made->case_id,
+                                   .date = made->date,
+                                   .type = made->type->code,
+                                   .order = (uint32_t)batch->count,
+                                   .line = (uint32_t)line,
+                                   .len = (uint32_t)made->bytes.len,
+                                   .at = batch->used};
+    tl_batch_ref(&item->ref, made->type->code, &made->case_id, made->ref);
+    (void)memcpy(batch->bytes + batch->used, made->bytes.ptr, made->bytes.len);
+    batch->used += made->bytes.len;
+    batch->count++;
+}
+
+/* The first row, where it names the columns, is done with. */
+static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool *header)
+{
+    *header = !r->bound && r->map->header;
+    if (r->bound)
+        return TL_OK;
+    r->bound = true;
+    return tl_map_bind(r->map, r->map->header ? row : NULL, r->why);
+}
+
+static enum tl_status bad_header(const struct reading *r, const char *reason)
+{
+    return tl_why_set(r->why, TL_ERR_ENCODING, "the header row is malformed: %s", reason);
+}
+
+/* ---- a first look ---- */
+
+static enum tl_status look_row(void *context, const struct tl_csv_row *row)
+{
+    struct reading *r = context;
+    bool header;
+    enum tl_status status = bind(r, row, &header);
+
+    if (status == TL_OK && r->columns.column == NULL)
+        tl_columns_init(&r->columns, r->map->column_count);
+    if (status != TL_OK || header)
+        return status;
+    r->result.columns = &r->columns;
+    /* What a row is refused for is told when it is read. */
+    if (tl_map_row(r->map, row, &r->result) != TL_OK)
+        r->result.count = 0;
+    r->result.columns = NULL;
+    return TL_OK;
+}
+
+static enum tl_status look_bad(void *context, const struct tl_csv_row *row, const char *reason)
+{
+    const struct reading *r = context;
+
+    (void)row;
+    return r->bound ? TL_OK : bad_header(r, reason);
+}
+
+/* ---- the rows ---- */
+
+static enum tl_status on_row(void *context, const struct tl_csv_row *row)
+{
+    struct reading *r = context;
+    bool header;
+    enum tl_status status = bind(r, row, &header);
+
+    if (status != TL_OK || header)
+        return status;
+    r->batch->rows++;
+    tl_progress_step(&r->progress, r->batch->rows);
+    if (tl_map_row(r->map, row, &r->result) != TL_OK) {
+        if (r->result.damaged && r->batch->damaged == 0)
+            r->batch->damaged = row->line;
+        return quarantine(r, row, r->result.column, r->result.why.text);
+    }
+    if (r->result.skipped)
+        r->batch->skipped++;
+    else
+        r->batch->mapped++;
+    for (uint32_t i = 0; i < r->result.count; i++)
+        tl_batch_add(r->batch, &r->result.made[i], row->line);
+    for (uint32_t i = 0; i < r->result.texts; i++)
+        tl_people_add(&r->batch->people, &r->result.case_id, &r->result.text_of[i]);
+    if (r->result.count > 0)
+        tl_batch_names_add(&r->batch->names, &r->result);
+    return TL_OK;
+}
+
+static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
+{
+    struct reading *r = context;
+
+    if (!r->bound)
+        return bad_header(r, reason);
+    r->batch->rows++;
+    return quarantine(r, row, "", reason);
+}
+
+/* Hands every row to the sink, from the one that names the columns on. */
+static enum tl_status read_rows(struct reading *r, const char *path, const struct tl_csv_sink *sink,
+                                bool quiet)
+{
+    const struct tl_table_wants wants = {.sheet = r->map->sheet,
+                                         .style = {r->map->date_format, r->map->money.point},
+                                         .delimiter = r->map->delimiter,
+                                         .headless = !r->map->header,
+                                         .quiet = quiet,
+                                         .names = tl_map_names,
+                                         .context = r->map};
+    enum tl_status status;
+
+    r->bound = false;
+    status = tl_table_read(path, &wants, sink, &r->batch->found, r->why);
+    return status == TL_OK && !r->bound ? tl_why_set(r->why, TL_ERR_ENCODING, "the file is empty")
+                                        : status;
+}
+
+void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
+                      enum tl_batch_known known, const char *what)
+{
+    struct tl_batch_change *change;
+
+    batch->change =
+        tl_mem_grow(batch->change, &batch->change_cap, batch->changes + 1u, sizeof *batch->change);
+    change = &batch->change[batch->changes++];
+    *change = (struct tl_batch_change){.line = line, .type = type, .known = (uint8_t)known};
+    (void)snprintf(change->what, sizeof change->what, "%s", what);
+}
+
+static int by_ref(const void *a, const void *b)
+{
+    const struct tl_batch_item *x = a;
+    const struct tl_batch_item *y = b;
+    int order = memcmp(x->ref.b, y->ref.b, TL_HASH_BYTES);
+
+    if (order != 0)
+        return order;
+    if (x->date != y->date)
+        return x->date < y->date ? -1 : 1;
+    return x->order < y->order ? -1 : 1;
+}
+
+static int by_date(const void *a, const void *b)
+{
+    const struct tl_batch_item *x = a;
+    const struct tl_batch_item *y = b;
+
+    if (x->date != y->date)
+        return x->date < y->date ? -1 : 1;
+    return x->order < y->order ? -1 : x->order > y->order ? 1 : 0;
+}
+
+/* Of entries with one reference only the first (by date) is wanted. */
+void tl_batch_order(struct tl_batch *batch)
+{
+    char what[TL_REPEAT_TEXT];
+    size_t first = 0;
+
+    if (batch->count < 2)
+        return;
+    qsort(batch->item, batch->count, sizeof *batch->item, by_ref);
+    for (size_t i = 1; i < batch->count; i++)
+        if (tl_hash_eq(&batch->item[i].ref, &batch->item[i - 1u].ref)) {
+            batch->item[i].known = TL_BATCH_IN_FILE;
+            if (tl_repeat_differs(tl_batch_entry(batch, first), tl_batch_entry(batch, i),
+                                  TL_REPEAT_OF_FILE, what))
+                tl_batch_changed(batch, batch->item[i].line, batch->item[i].type, TL_BATCH_IN_FILE,
+                                 what);
+            batch->repeated++;
+        } else {
+            first = i;
+        }
+    qsort(batch->item, batch->count, sizeof *batch->item, by_date);
+}
+
+static enum tl_status read_all(struct reading *r, const char *path)
+{
+    const struct tl_csv_sink first = {look_row, look_bad, r};
+    const struct tl_csv_sink rows = {on_row, on_bad, r};
+    struct tl_spool spool;
+    enum tl_status status = tl_spool_open(&spool, path, r->why);
+
+    if (status != TL_OK)
+        return status;
+    status = read_rows(r, spool.path, &first, true);
+    /* What each column means is settled before any of its values is taken. */
+    if (status == TL_OK)
+        status = tl_map_settled(r->map, &r->columns, r->why);
+    tl_columns_free(&r->columns);
+    if (status == TL_OK)
+        status = read_rows(r, spool.path, &rows, false);
+    tl_spool_close(&spool);
+    return status;
+}
+
+enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map, const char *path,
+                             const char *quarantine_path, struct tl_why *why)
+{
+    struct reading *r = tl_mem_new(1, sizeof *r);
+    enum tl_status status;
+
+    *batch = (struct tl_batch){.quarantine_path = quarantine_path};
+    r->batch = batch;
+    r->map = map;
+    r->why = why;
+    r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);
+    r->result.text = tl_buf(r->text, TL_MAP_TEXT_BYTES);
+    tl_progress_start(&r->progress, "reading rows", 0);
+    status = read_all(r, path);
+    tl_progress_end(&r->progress);
+    status = tl_file_writer_end(&r->quarantine, status, why);
+    tl_wipe(r->text, TL_MAP_TEXT_BYTES);
+    tl_mem_free(r->text);
+    tl_mem_free(r);
+    if (status == TL_OK && batch->rejected == 0)
+        forget_old(quarantine_path);
+    if (status == TL_OK)
+        tl_batch_order(batch);
+    else
+        tl_batch_free(batch);
+    return status;
+}
+
+void tl_batch_free(struct tl_batch *batch)
+{
+    tl_mem_free(batch->change);
+    tl_mem_free(batch->item);
+    tl_mem_free(batch->bytes);
+    tl_people_free(&batch->people);
+    tl_batch_names_free(&batch->names);
+    *batch = (struct tl_batch){0};
+}

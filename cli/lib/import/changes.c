@@ -1,0 +1,32 @@
+/* Lists by line what differs in the entries of a batch that were not recorded. */
+#include "changes.h"
+
+#include "call/say.h"
+
+#define SAID_MAX 12u
+
+void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch)
+{
+    struct tl_json *rows;
+
+    if (batch->changes == 0)
+        return;
+    rows = tl_json_array();
+    for (size_t i = 0; i < batch->changes; i++) {
+        const struct tl_batch_change *change = &batch->change[i];
+        const char *about = tl_type_find(change->type)->name;
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_int(row, "line", change->line);
+        tl_json_set_str(row, "about", about);
+        tl_json_set_str(row, "what", change->what);
+        tl_json_add(rows, row);
+        if (i < SAID_MAX)
+            tl_note("line %u: %s is not recorded, its reference or payment id is known: %s",
+                    (unsigned)change->line, about, change->what);
+    }
+    if (batch->changes > SAID_MAX)
+        tl_note("and %zu more: see --json", batch->changes - SAID_MAX);
+    tl_json_set_int(answer, "changed", (int64_t)batch->changes);
+    tl_json_set(answer, "differences", rows);
+}

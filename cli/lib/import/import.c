@@ -1,0 +1,276 @@
+/* Sends a batch in order of its dates, closes the days in between, and sends again what was
+ * deferred. */
+#include "import.h"
+
+#include "base/mem.h"
+#include "call/say.h"
+#include "client/business_date.h"
+#include "client/outcome.h"
+#include "known.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- sending ---- */
+
+static enum tl_status day_close(struct tl_submitter *s, int32_t date, struct tl_why *why)
+{
+    uint8_t memory[128];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    struct tl_body_day day = {date};
+    struct tl_entry entry = {.type = TL_ENTRY_DAY_CLOSE, .value_date = date};
+
+    if (!tl_entry_encode(&buf, &entry, &day))
+        return tl_why_set(why, TL_ERR_RANGE, "the calendar ends here");
+    return tl_submitter_add(s, tl_buf_bytes(&buf), why);
+}
+
+static int32_t earlier(int32_t a, int32_t b)
+{
+    return a < b ? a : b;
+}
+
+static enum tl_status days_until(struct tl_submitter *s, int32_t until,
+                                 struct tl_import_result *result, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    while (result->closed_on < until && status == TL_OK) {
+        status = day_close(s, result->closed_on + 1, why);
+        if (status == TL_OK) {
+            result->closed_on++;
+            result->days++;
+        }
+    }
+    return status;
+}
+
+static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *batch,
+                               const struct tl_import_plan *plan, struct tl_import_result *result,
+                               struct tl_why *why)
+{
+    int32_t last = batch->count > 0 ? batch->item[batch->count - 1u].date : result->closed_on;
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+
+    tl_progress_start(&progress, "sending entries", batch->count);
+    for (size_t i = 0; i < batch->count && status == TL_OK; i++) {
+        if (batch->item[i].known != 0)
+            continue;
+        if (plan->close_days)
+            status = days_until(s, earlier(batch->item[i].date - 1, plan->last_close), result, why);
+        if (status == TL_OK)
+            status = tl_submitter_add(s, tl_batch_entry(batch, i), why);
+        result->sent += status == TL_OK ? 1u : 0u;
+        tl_progress_step(&progress, i);
+    }
+    if (status == TL_OK && plan->close_days)
+        status = days_until(s, earlier(plan->has_until ? plan->until : last, plan->last_close),
+                            result, why);
+    if (status == TL_OK)
+        status = tl_submitter_flush(s, why);
+    tl_progress_end(&progress);
+    return status;
+}
+
+/* One pass: what the ledger does not have yet.  *again: some of it was deferred. */
+static enum tl_status pass(struct tl_submitter *s, struct tl_batch *batch,
+                           const struct tl_import_plan *plan, struct tl_import_result *result,
+                           bool *again, struct tl_why *why)
+{
+    uint64_t before = tl_submitter_counts(s)->deferred;
+    uint64_t deferred;
+    enum tl_status status = tl_business_date(plan->client, &result->closed_on, why);
+
+    if (status == TL_OK)
+        status = tl_known_mark(batch, plan->client, result->deferred == 0, why);
+    if (status == TL_OK)
+        status = send_all(s, batch, plan, result, why);
+    deferred = tl_submitter_counts(s)->deferred - before;
+    *again = status == TL_OK && deferred > 0;
+    result->deferred += deferred;
+    return status;
+}
+
+/* A slice of what falls due is done with each day that is closed, and another when the last one is
+ * closed again. */
+static enum tl_status days_finish(struct tl_submitter *s, struct tl_why *why)
+{
+    bool left = true;
+    int32_t closed_on;
+    enum tl_status status = TL_OK;
+
+    while (left && status == TL_OK) {
+        status = tl_business_work(tl_submitter_client(s), &closed_on, &left, why);
+        if (status == TL_OK && left)
+            status = day_close(s, closed_on, why);
+        if (status == TL_OK && left)
+            status = tl_submitter_flush(s, why);
+    }
+    if (status != TL_ERR_REFUSED && status != TL_ERR_DENIED)
+        return status;
+    tl_note("some of what falls due on the closed days is not done yet (%s): it will be with the "
+            "next entries",
+            why->text);
+    return TL_OK;
+}
+
+/* ---- what came of it ---- */
+
+/* The entry a fault is about, as the file's entries are told apart. */
+static enum tl_status ref_of(struct tl_client *client, uint64_t index, struct tl_hash *ref,
+                             struct tl_why *why)
+{
+    struct tl_leaf leaf = {0};
+    struct tl_entry entry = {0};
+    enum tl_status status = tl_outcome_leaf(client, index, &leaf, why);
+
+    if (status == TL_OK && tl_record_decode(&tl_entry_record, &entry, leaf.bytes) != TL_OK)
+        status = tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+    if (status == TL_OK)
+        tl_batch_ref(ref, entry.type, &entry.case_id, entry.ext_ref);
+    return status;
+}
+
+static enum tl_status find_lines(struct tl_faults *faults, const struct tl_batch *batch,
+                                 struct tl_client *client, struct tl_why *why)
+{
+    struct tl_batch_wanted *wanted = tl_mem_new(faults->count + 1u, sizeof *wanted);
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < faults->count && status == TL_OK; i++) {
+        wanted[i] = (struct tl_batch_wanted){.place = i};
+        status = ref_of(client, faults->item[i].leaf, &wanted[i].ref, why);
+    }
+    if (status == TL_OK)
+        tl_batch_lines(batch, wanted, faults->count);
+    for (size_t i = 0; i < faults->count && status == TL_OK; i++)
+        faults->item[wanted[i].place].line = wanted[i].line;
+    tl_mem_free(wanted);
+    return status;
+}
+
+/* A day that another member closed meanwhile was not closed by us, and is no fault. */
+static void drop_days(struct tl_import_result *result)
+{
+    struct tl_faults *faults = &result->faults;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < faults->count; i++) {
+        if (faults->item[i].about == TL_ENTRY_DAY_CLOSE)
+            result->days -= result->days > 0;
+        else
+            faults->item[kept++] = faults->item[i];
+    }
+    faults->count = kept;
+}
+
+/* The references of a case do not show a payment id that is known under another reference, nor what
+ * another program wrote meanwhile: only the contract's answer does. */
+static void move_duplicates(struct tl_faults *faults, struct tl_batch *batch)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < faults->count; i++) {
+        const struct tl_entry_fault *fault = &faults->item[i];
+
+        if (fault->type != TL_DECISION_DUPLICATE) {
+            faults->item[kept++] = *fault;
+            continue;
+        }
+        tl_batch_changed(batch, fault->line, fault->about, TL_BATCH_ON_LEDGER, fault->why);
+        batch->known++;
+    }
+    faults->count = kept;
+}
+
+static enum tl_status judge(struct tl_import_result *result, const struct tl_submitter *s,
+                            struct tl_batch *batch, struct tl_why *why)
+{
+    struct tl_client *client = tl_submitter_client(s);
+    enum tl_status status = tl_faults_find(&result->faults, s, why);
+
+    batch->known += result->faults.repeats;
+    result->sent -= result->faults.repeats < result->sent ? result->faults.repeats : result->sent;
+    if (status != TL_OK || result->faults.count == 0)
+        return status;
+    drop_days(result);
+    result->sent -= result->faults.count < result->sent ? result->faults.count : result->sent;
+    status = tl_business_date(client, &result->closed_on, why);
+    if (status == TL_OK)
+        status = find_lines(&result->faults, batch, client, why);
+    move_duplicates(&result->faults, batch);
+    return status;
+}
+
+/* Where there is no case there is no vault.  What the contract said of its entries failed
+ * first, and is told by line; this is said beside it. */
+static enum tl_status people_send(struct tl_import_result *result, struct tl_batch *batch,
+                                  const struct tl_import_plan *plan, struct tl_why *why)
+{
+    enum tl_status status = tl_people_send(&batch->people, plan->client, &result->people, why);
+
+    if (status != TL_ERR_REFUSED || result->faults.count == 0)
+        return status;
+    tl_note("%s", why->text);
+    return TL_OK;
+}
+
+enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *batch,
+                             const struct tl_import_plan *plan, struct tl_why *why)
+{
+    struct tl_submitter *s = NULL;
+    uint64_t start_ms = tl_monotonic_ms();
+    uint64_t known = 0;
+    bool again = true;
+    enum tl_status status;
+
+    *result = (struct tl_import_result){0};
+    /* First the sequence: it waits for what an interrupted run left behind. */
+    status = tl_submitter_open(&s, plan->client, plan->batch, why);
+    if (status == TL_OK)
+        status = tl_submitter_promises(s, plan->promises, why);
+    for (uint32_t i = 0; again && status == TL_OK; i++) {
+        status = pass(s, batch, plan, result, &again, why);
+        /* A later pass also finds what an earlier one has sent. */
+        known = i == 0 ? batch->known : known;
+    }
+    batch->known = known;
+    result->sent -= result->deferred < result->sent ? result->deferred : result->sent;
+    if (status == TL_OK)
+        status = judge(result, s, batch, why);
+    if (status == TL_OK && plan->close_days)
+        status = days_finish(s, why);
+    if (status == TL_OK)
+        status = people_send(result, batch, plan, why);
+    if (s != NULL)
+        result->submitted = *tl_submitter_counts(s);
+    result->time_ms = tl_monotonic_ms() - start_ms;
+    tl_submitter_close(s);
+    return status;
+}
+
+enum tl_status tl_days_close(struct tl_client *client, int32_t until, uint64_t *days,
+                             struct tl_why *why)
+{
+    struct tl_submitter *s = NULL;
+    struct tl_import_result result = {0};
+    enum tl_status status = tl_submitter_open(&s, client, 512, why);
+
+    if (status == TL_OK)
+        status = tl_business_date(client, &result.closed_on, why);
+    if (status == TL_OK)
+        status = days_until(s, until, &result, why);
+    if (status == TL_OK)
+        status = tl_submitter_flush(s, why);
+    if (status == TL_OK)
+        status = tl_faults_find(&result.faults, s, why);
+    *days = result.days - (result.faults.count < result.days ? result.faults.count : result.days);
+    if (status == TL_OK && result.faults.count > 0)
+        status = tl_why_set(why, TL_ERR_REFUSED, "%s", result.faults.item[0].why);
+    if (status == TL_OK)
+        status = days_finish(s, why);
+    tl_faults_free(&result.faults);
+    tl_submitter_close(s);
+    return status;
+}

@@ -1,0 +1,200 @@
+/* Asks a node for the references of each case in a batch, and compares entries that are there. */
+#include "known.h"
+
+#include "tl/case.h"
+
+#include "base/mem.h"
+#include "call/say.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define CASES_PER_QUESTION 512u
+
+struct by_case {
+    const struct tl_batch *batch;
+    uint32_t *index; /* of items, ordered by case */
+};
+
+static int compare_cases(const struct tl_batch *batch, uint32_t a, uint32_t b)
+{
+    return memcmp(batch->item[a].case_id.b, batch->item[b].case_id.b, TL_ID_BYTES);
+}
+
+/* What is sorted: small, so that the items themselves need not be looked at. */
+struct sorted {
+    struct tl_id case_id;
+    uint32_t item;
+};
+
+static int by_case_and_item(const void *left, const void *right)
+{
+    const struct sorted *a = left;
+    const struct sorted *b = right;
+    int order = memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
+
+    return order != 0 ? order : (a->item > b->item) - (a->item < b->item);
+}
+
+static void sort_by_case(const struct by_case *all)
+{
+    size_t count = all->batch->count;
+    struct sorted *sorted = tl_mem_new(count, sizeof *sorted);
+
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = (struct sorted){all->batch->item[i].case_id, (uint32_t)i};
+    qsort(sorted, count, sizeof *sorted, by_case_and_item);
+    for (size_t i = 0; i < count; i++)
+        all->index[i] = sorted[i].item;
+    tl_mem_free(sorted);
+}
+
+static bool holds_ref(struct tl_bytes refs, const uint8_t ref[TL_CASE_REF_BYTES])
+{
+    for (size_t at = 0; at + TL_CASE_REF_BYTES <= refs.len; at += TL_CASE_REF_BYTES)
+        if (memcmp(refs.ptr + at, ref, TL_CASE_REF_BYTES) == 0)
+            return true;
+    return false;
+}
+
+/* Marks the items [from, to) of one case that the case has seen. */
+static void mark_known(struct tl_batch *batch, const struct by_case *all, size_t from, size_t to,
+                       struct tl_bytes refs, uint32_t member)
+{
+    for (size_t i = from; i < to; i++) {
+        struct tl_batch_item *item = &batch->item[all->index[i]];
+        uint8_t ref[TL_CASE_REF_BYTES];
+        struct tl_entry entry;
+
+        if (item->known != 0 || tl_record_decode(&tl_entry_record, &entry,
+                                                 tl_batch_entry(batch, all->index[i])) != TL_OK)
+            continue;
+        tl_case_ref(ref, member, entry.type, entry.ext_ref);
+        if (holds_ref(refs, ref)) {
+            item->known = TL_BATCH_ON_LEDGER;
+            batch->known++;
+        }
+    }
+}
+
+static size_t case_end(const struct by_case *all, size_t from)
+{
+    size_t to = from + 1u;
+
+    while (to < all->batch->count &&
+           compare_cases(all->batch, all->index[from], all->index[to]) == 0)
+        to++;
+    return to;
+}
+
+/* Asks about up to CASES_PER_QUESTION cases from `from` on; gives where the
+ * answered ones end. */
+static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
+                               const struct by_case *all, size_t *from, struct tl_why *why)
+{
+    uint8_t memory[CASES_PER_QUESTION * (TL_ID_BYTES + 4u)];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    struct tl_refs_query query = {0};
+    struct tl_refs_reply reply;
+    struct tl_case_refs refs;
+    struct tl_exchange exchange = {TL_METHOD_REFS, &tl_refs_query_record, &query,
+                                   &tl_refs_reply_record, &reply};
+    uint32_t place = 0;
+    enum tl_status status = tl_client_place(client, &place, why);
+
+    if (status != TL_OK)
+        return status;
+    for (size_t at = *from; at < batch->count && query.cases.count < CASES_PER_QUESTION;
+         at = case_end(all, at)) {
+        struct tl_case_id id = {batch->item[all->index[at]].case_id};
+
+        tl_list_add(&query.cases, &buf, &tl_case_id_record, &id);
+    }
+    query.cases.raw = tl_buf_bytes(&buf);
+    status = tl_client_call(client, &exchange, why);
+    if (status == TL_OK && reply.cases.count == 0)
+        status = tl_why_set(why, TL_ERR_ENCODING, "the node answered about no case");
+    while (status == TL_OK && *from < batch->count &&
+           tl_list_next(&reply.cases, &tl_case_refs_record, &refs)) {
+        size_t to = case_end(all, *from);
+
+        mark_known(batch, all, *from, to, refs.refs, place);
+        *from = to;
+    }
+    return status;
+}
+
+/* ---- with what content ---- */
+
+static enum tl_status compare_case(struct tl_client *client, struct tl_batch *batch,
+                                   const struct by_case *all, size_t from, size_t to,
+                                   struct tl_why *why)
+{
+    struct tl_repeat *repeats = tl_mem_new(to - from, sizeof *repeats);
+    size_t count = 0;
+    enum tl_status status;
+
+    for (size_t i = from; i < to; i++)
+        if (batch->item[all->index[i]].known == TL_BATCH_ON_LEDGER)
+            repeats[count++].entry = tl_batch_entry(batch, all->index[i]);
+    status = tl_repeats_judge(client, repeats, count, TL_REPEAT_OF_FILE, why);
+    count = 0;
+    for (size_t i = from; i < to && status == TL_OK; i++) {
+        const struct tl_batch_item *item = &batch->item[all->index[i]];
+
+        if (item->known != TL_BATCH_ON_LEDGER)
+            continue;
+        if (repeats[count].verdict != TL_REPEAT_SAME)
+            tl_batch_changed(batch, item->line, item->type, TL_BATCH_ON_LEDGER,
+                             repeats[count].what);
+        count++;
+    }
+    tl_mem_free(repeats);
+    return status;
+}
+
+static bool any_known(const struct tl_batch *batch, const struct by_case *all, size_t from,
+                      size_t to)
+{
+    for (size_t i = from; i < to; i++)
+        if (batch->item[all->index[i]].known == TL_BATCH_ON_LEDGER)
+            return true;
+    return false;
+}
+
+static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *client,
+                                  const struct by_case *all, struct tl_why *why)
+{
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+
+    tl_progress_start(&progress, "comparing with what is recorded", batch->count);
+    for (size_t from = 0, to; from < batch->count && status == TL_OK; from = to) {
+        to = case_end(all, from);
+        if (any_known(batch, all, from, to))
+            status = compare_case(client, batch, all, from, to, why);
+        tl_progress_step(&progress, to);
+    }
+    tl_progress_end(&progress);
+    return status;
+}
+
+enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client, bool compare,
+                             struct tl_why *why)
+{
+    struct by_case all = {batch, tl_mem_new(batch->count, sizeof(uint32_t))};
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+
+    sort_by_case(&all);
+    tl_progress_start(&progress, "asking what is recorded", batch->count);
+    for (size_t from = 0; from < batch->count && status == TL_OK;) {
+        status = ask_refs(client, batch, &all, &from, why);
+        tl_progress_step(&progress, from);
+    }
+    tl_progress_end(&progress);
+    if (status == TL_OK && compare && batch->known > 0)
+        status = compare_all(batch, client, &all, why);
+    tl_mem_free(all.index);
+    return status;
+}

@@ -1,0 +1,27 @@
+/* scan.h -- all cases that a filter takes, page by page. */
+#ifndef TL_SCAN_H
+#define TL_SCAN_H
+
+#include "base/json.h"
+#include "call/connect.h"
+#include "client/any_case.h"
+
+/* A case as the node gave it, and what tl_show_case needs beside it.  `value` lives until
+ * the visitor returns, `names` as long as the connection. */
+struct tl_scanned {
+    const struct tl_genesis *names;
+    struct tl_bytes value;
+    int32_t today;
+};
+/* tl_scan_each gives every case as it came, for who will not show them all; says why on failure. */
+typedef void tl_scan_each_visit(void *context, const struct tl_scanned *found);
+TL_MUST_USE enum tl_status tl_scan_each(struct tl_connection *connection,
+                                        struct tl_scan_query *filter, tl_scan_each_visit *visit,
+                                        void *context);
+/* tl_scan_cases shows every case to `visit` (show.h); says why on failure. */
+typedef void tl_scan_visit(void *context, struct tl_json *take);
+TL_MUST_USE enum tl_status tl_scan_cases(struct tl_connection *connection,
+                                         struct tl_scan_query *filter, tl_scan_visit *visit,
+                                         void *context);
+
+#endif

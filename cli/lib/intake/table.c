@@ -1,0 +1,64 @@
+/* The one way in for tables: text or workbook, and what is said about it. */
+#include "table.h"
+
+#include "call/say.h"
+#include "table_parts.h"
+
+/* ---- what was decided ---- */
+
+static const char *delimiter_word(char delimiter)
+{
+    return delimiter == ';' ? "semicolons" : delimiter == '\t' ? "tabs" : "bars";
+}
+
+static void say(const char *path, const struct tl_table_wants *wants,
+                const struct tl_table_found *found)
+{
+    char likely = wants->delimiter != '\0' ? wants->delimiter : ',';
+
+    if (found->encoding == TL_ENCODING_WINDOWS)
+        tl_note("'%s' is not UTF-8: read as Windows-1252", path);
+    if (found->sheet[0] != '\0')
+        tl_note("'%s': the table is on sheet \"%s\"", path, found->sheet);
+    else if (found->delimiter != likely)
+        tl_note("'%s' has %s between its cells", path,
+                found->delimiter == ',' ? "commas" : delimiter_word(found->delimiter));
+    if (found->header_line > 1 && !wants->headless)
+        tl_note("'%s' names its columns on line %zu; what stands above is passed over", path,
+                found->header_line);
+    if (found->passed > 0)
+        tl_note("'%s' has %zu row%s of totals or notes, the first on line %zu: passed over", path,
+                found->passed, found->passed > 1 ? "s" : "", found->passed_line);
+}
+
+static enum tl_status archive_read(struct tl_text *text, struct tl_table_rows *rows,
+                                   struct tl_why *why)
+{
+    uint8_t *data;
+    size_t len;
+    enum tl_status status = tl_text_archive(text, TL_BOOK_BYTES_MAX, &data, &len);
+
+    return status == TL_OK ? tl_table_book(data, len, rows, why) : status;
+}
+
+enum tl_status tl_table_read(const char *path, const struct tl_table_wants *wants,
+                             const struct tl_csv_sink *sink, struct tl_table_found *found,
+                             struct tl_why *why)
+{
+    struct tl_table_found own;
+    struct tl_table_rows rows = {
+        .wants = wants, .sink = sink, .why = why, .found = found != NULL ? found : &own};
+    struct tl_text *text;
+    enum tl_status status = tl_text_open(&text, path, why);
+
+    *rows.found = (struct tl_table_found){0};
+    if (status == TL_OK && !tl_text_is_archive(text))
+        status = tl_table_measure(path, wants, why);
+    if (status == TL_OK)
+        status = tl_text_is_archive(text) ? archive_read(text, &rows, why)
+                                          : tl_table_text(text, &rows, why);
+    tl_text_close(text);
+    if (status == TL_OK && !wants->quiet)
+        say(path, wants, rows.found);
+    return status;
+}

@@ -1,0 +1,183 @@
+/* Keeps what a column's amounts and days allow, and settles how the whole column is read. */
+#include "map_column.h"
+
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "call/say.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* The first amount of a kind. */
+struct example {
+    size_t line; /* 0: there is none */
+    char text[24];
+};
+
+struct tl_map_column {
+    struct tl_bytes name;
+    char stated;           /* the point by the mapping; 0: it says none */
+    struct example point;  /* only a decimal point fits */
+    struct example comma;  /* only a decimal comma fits */
+    struct example either; /* both do, and give different amounts */
+    struct tl_day_form day;
+};
+
+void tl_columns_init(struct tl_map_columns *columns, size_t count)
+{
+    *columns = (struct tl_map_columns){.column = tl_mem_new(count + 1u, sizeof *columns->column),
+                                       .count = count};
+}
+
+void tl_columns_free(struct tl_map_columns *columns)
+{
+    tl_mem_free(columns->column);
+    *columns = (struct tl_map_columns){0};
+}
+
+static void keep(struct example *example, size_t line, struct tl_bytes text)
+{
+    if (example->line != 0)
+        return;
+    example->line = line;
+    (void)snprintf(example->text, sizeof example->text, "%.*s", (int)text.len,
+                   text.len > 0 ? (const char *)text.ptr : "");
+}
+
+void tl_columns_amount(struct tl_map_columns *columns, const struct tl_map_place *place,
+                       const struct tl_decimal_style *style, struct tl_bytes text)
+{
+    struct tl_map_column *column = &columns->column[place->column];
+    struct tl_decimal_style with = *style;
+    enum tl_status by_point;
+    enum tl_status by_comma;
+    int64_t point = 0;
+    int64_t comma = 0;
+
+    with.group = TL_GROUP_ANY;
+    with.point = '.';
+    by_point = tl_decimal_parse(text, &with, &point);
+    with.point = ',';
+    by_comma = tl_decimal_parse(text, &with, &comma);
+    column->name = place->name;
+    column->stated = style->point;
+    if (by_point != TL_ERR_ENCODING && by_comma == TL_ERR_ENCODING)
+        keep(&column->point, place->line, text);
+    else if (by_point == TL_ERR_ENCODING && by_comma != TL_ERR_ENCODING)
+        keep(&column->comma, place->line, text);
+    else if (by_point != by_comma || point != comma)
+        keep(&column->either, place->line, text);
+}
+
+/* The format with day and month in each other's place; false: it has not both. */
+static bool turned(char out[64], const char *format)
+{
+    bool day = false;
+    bool month = false;
+    size_t len = strlen(format);
+
+    if (len >= 64u)
+        return false;
+    (void)memcpy(out, format, len + 1u);
+    for (size_t i = 0; i + 1u < len; i++) {
+        if (out[i] != '%')
+            continue;
+        i += out[i + 1u] == '-' ? 2u : 1u;
+        day = day || out[i] == 'd';
+        month = month || out[i] == 'm';
+        if (out[i] == 'd' || out[i] == 'm')
+            out[i] = out[i] == 'd' ? 'm' : 'd';
+    }
+    return day && month;
+}
+
+void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *place,
+                    const char *format, struct tl_bytes text)
+{
+    char other[64];
+    int32_t day;
+
+    columns->column[place->column].name = place->name;
+    tl_day_form_add(&columns->column[place->column].day, format, text, place->line);
+    if (columns->why.text[0] != '\0' || tl_date_read(text, format, &day) == TL_OK ||
+        !turned(other, format) || tl_date_read(text, other, &day) != TL_OK)
+        return;
+    (void)tl_why_set(
+        &columns->why, TL_ERR_ENCODING,
+        "line %zu has \"%.*s\" in column \"%.*s\", which is a day by \"%s\" and none by "
+        "\"%s\", as the mapping has it: day and month would change places in others",
+        place->line, (int)text.len, (const char *)text.ptr, (int)place->name.len,
+        (const char *)place->name.ptr, other, format);
+}
+
+static enum tl_status settle(const struct tl_map_column *column, char *point, struct tl_why *why)
+{
+    const struct example *a = &column->point;
+    const struct example *b = &column->comma;
+
+    if (column->stated != 0) {
+        *point = column->stated;
+        a = column->stated == '.' ? b : a;
+        return a->line == 0
+                   ? TL_OK
+                   : tl_why_set(why, TL_ERR_ENCODING,
+                                "column \"%.*s\" has \"%s\" in line %zu, but by the mapping its "
+                                "decimal point is \"%c\"",
+                                (int)column->name.len, (const char *)column->name.ptr, a->text,
+                                a->line, column->stated);
+    }
+    *point = (char)(b->line != 0 ? ',' : '.');
+    if (a->line != 0 && b->line != 0)
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "column \"%.*s\" has amounts of two styles, \"%s\" in line %zu and \"%s\" "
+            "in line %zu: what does 1.250 mean there? say \"point\" under \"money\"",
+            (int)column->name.len, (const char *)column->name.ptr, a->text, a->line, b->text,
+            b->line);
+    if (a->line == 0 && b->line == 0 && column->either.line != 0)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "column \"%.*s\" has \"%s\" in line %zu, which may have decimals or "
+                          "thousands, and no other amount tells: say \"point\" under \"money\"",
+                          (int)column->name.len, (const char *)column->name.ptr,
+                          column->either.text, column->either.line);
+    return TL_OK;
+}
+
+/* Who saved the file wrote all of its days alike: what one column cannot tell another may. */
+static struct tl_day_form day_form_of(const struct tl_map_columns *columns, size_t i)
+{
+    struct tl_day_form form = columns->column[i].day;
+
+    for (size_t other = 0; other < columns->count; other++)
+        tl_day_form_join(&form, &columns->column[other].day);
+    return form;
+}
+
+static enum tl_status days_settle(const struct tl_map_columns *columns, size_t i,
+                                  char out[TL_DAY_FORM_MAX], struct tl_why *why)
+{
+    struct tl_day_form form = day_form_of(columns, i);
+    struct tl_bytes name = columns->column[i].name;
+    enum tl_status status = tl_day_form_settle(&form, name, out, why);
+
+    if (status == TL_OK && out[0] != '\0' && strcmp(out, form.loose) != 0)
+        tl_note("column \"%.*s\" has days like \"%s\": read by \"%s\", which is not the mapping's "
+                "format but fits all of them",
+                (int)name.len, (const char *)name.ptr, form.first, out);
+    return status;
+}
+
+enum tl_status tl_columns_settle(const struct tl_map_columns *columns, char *points,
+                                 char (*forms)[TL_DAY_FORM_MAX], struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    if (columns->why.text[0] != '\0')
+        return tl_why_set(why, TL_ERR_ENCODING, "%s", columns->why.text);
+    for (size_t i = 0; i < columns->count && status == TL_OK; i++) {
+        status = settle(&columns->column[i], &points[i], why);
+        if (status == TL_OK && forms != NULL)
+            status = days_settle(columns, i, forms[i], why);
+    }
+    return status;
+}

@@ -1,0 +1,125 @@
+/* Walks a ledger for what members owe each other at its end. */
+#include "balances.h"
+
+#include "base/mem.h"
+#include "call/say.h"
+
+#include <stdio.h>
+#include <string.h>
+
+void tl_balances_member(const struct tl_balances *balances, uint32_t member,
+                        char out[TL_MEMBER_ID_MAX + 1])
+{
+    struct tl_member found;
+
+    if (tl_genesis_member(&balances->names, member, &found))
+        (void)snprintf(out, TL_MEMBER_ID_MAX + 1, "%.*s", (int)found.id.len,
+                       (const char *)found.id.ptr);
+    else
+        (void)snprintf(out, TL_MEMBER_ID_MAX + 1, "%u", member);
+}
+
+static bool take_account(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    struct tl_balances *balances = context;
+
+    (void)key;
+    balances->account = tl_mem_grow(balances->account, &balances->account_cap,
+                                    balances->accounts + 1u, sizeof *balances->account);
+    balances->unreadable =
+        tl_record_decode(&tl_account_record, &balances->account[balances->accounts++], value) !=
+        TL_OK;
+    return !balances->unreadable;
+}
+
+static bool take_statement(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    struct tl_balances *balances = context;
+    struct tl_month *to;
+
+    balances->unreadable = key.len != 10;
+    if (balances->unreadable)
+        return false;
+    balances->statement = tl_mem_grow(balances->statement, &balances->statement_cap,
+                                      balances->statements + 1u, sizeof *balances->statement);
+    to = &balances->statement[balances->statements];
+    *to = (struct tl_month){.currency = tl_get_u16be(key.ptr + 1),
+                            .receiver = key.ptr[3],
+                            .owner = key.ptr[4],
+                            .mode = (enum tl_remit_mode)key.ptr[5],
+                            .period = tl_get_u32be(key.ptr + 6)};
+    balances->statements++;
+    balances->unreadable = tl_record_decode(&tl_statement_record, &to->sums, value) != TL_OK;
+    return !balances->unreadable;
+}
+
+static enum tl_status scan(struct tl_overlay *state, uint8_t prefix, tl_overlay_visit *visit,
+                           struct tl_balances *balances)
+{
+    const uint8_t to = (uint8_t)(prefix + 1u);
+    enum tl_status status =
+        tl_overlay_scan(state, tl_bytes(&prefix, 1), tl_bytes(&to, 1), visit, balances);
+
+    return status == TL_OK && balances->unreadable ? TL_ERR_ENCODING : status;
+}
+
+static enum tl_status genesis_copy(struct tl_balances *balances,
+                                   const struct tl_genesis_file *genesis)
+{
+    struct tl_genesis_file *own = &balances->genesis;
+    const char *rule = "";
+
+    own->bytes.text = tl_mem_copy(genesis->bytes.text, genesis->bytes.len);
+    own->bytes.len = genesis->bytes.len;
+    own->chain_id = genesis->chain_id;
+    return tl_genesis_decode(&own->genesis, tl_bytes(own->bytes.text, own->bytes.len), &rule);
+}
+
+static enum tl_status begin(void *host, const struct tl_genesis_file *genesis)
+{
+    enum tl_status status = genesis_copy(host, genesis);
+
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot use the genesis of the ledger");
+    return status;
+}
+
+static enum tl_status arrive(void *host, const struct tl_past_point *point,
+                             struct tl_overlay *state)
+{
+    struct tl_balances *balances = host;
+    enum tl_status status =
+        tl_past_names(&balances->names, &balances->plan, point, &balances->genesis.genesis);
+
+    balances->point = *point;
+    balances->point.genesis = &balances->names;
+    balances->point.plan = tl_bytes(balances->plan, point->plan.len);
+    if (status == TL_OK)
+        status = scan(state, TL_STATE_LEDGER, take_account, balances);
+    if (status == TL_OK)
+        status = scan(state, TL_STATE_STATEMENT, take_statement, balances);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "cannot read the accounts: %s", tl_status_text(status));
+    return status;
+}
+
+enum tl_status tl_balances_read(struct tl_balances *balances, const struct tl_args *args)
+{
+    const struct tl_past_visitor visitor = {begin, NULL, arrive, balances, NULL};
+    enum tl_status status;
+
+    *balances = (struct tl_balances){0};
+    status = tl_past_walk(args, &visitor);
+    if (status != TL_OK)
+        tl_balances_free(balances);
+    return status;
+}
+
+void tl_balances_free(struct tl_balances *balances)
+{
+    tl_mem_free(balances->genesis.bytes.text);
+    tl_mem_free(balances->plan);
+    tl_mem_free(balances->account);
+    tl_mem_free(balances->statement);
+    *balances = (struct tl_balances){0};
+}
