@@ -1,8 +1,8 @@
 /* help.c -- the table of commands as people read it, and as JSON. */
 #include "help.h"
 
-#include "base/json.h"
 #include "exit_codes.h"
+#include "tl/json.h"
 
 #include <stdio.h>
 #include <string.h>

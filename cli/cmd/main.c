@@ -47,9 +47,22 @@ static int no_command(int argc, char *const *argv)
     return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s'", argv[0]);
 }
 
+static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
+{
+    struct tl_why why = {0};
+    enum tl_status status = tl_call_open(call);
+    int code;
+
+    if (status == TL_OK && cmd->act != NULL)
+        status = cmd->act(call, &why);
+    code = status == TL_OK && cmd->act == NULL ? cmd->run(call) : tl_call_ended(call, status, &why);
+    tl_call_close(call);
+    return code;
+}
+
 static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
 {
-    struct tl_call call = {.out = {.format = TL_OUT_TABLE, .money_exponent = 2}};
+    struct tl_call call = {.out = {.format = TL_OUT_TABLE}};
 
     if (tl_opt_parse(&call.args, cmd->options, argc, argv) != TL_OK)
         return tl_status_exit(TL_ERR_USAGE);
@@ -66,7 +79,8 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
         call.out.format = TL_OUT_CSV;
     if (tl_opt_given(&call.args, "json"))
         call.out.format = TL_OUT_JSON;
-    return cmd->run(&call);
+    tl_say_hints(cmd->hints);
+    return call_command(cmd, &call);
 }
 
 /* What follows `tally help`: nothing, --json, a topic, a command, or a group of them. */
@@ -124,7 +138,8 @@ int main(int argc, char **argv)
     /* A write past the file size limit then fails with a cause instead of killing the program. */
     (void)signal(SIGXFSZ, SIG_IGN);
     code = dispatch(argc, argv);
-    if (tl_out_finish(&why) != TL_OK) {
+    /* A command that failed to write its result has said so already. */
+    if (tl_emit_flush(stdout, &why) != TL_OK && code != tl_status_exit(TL_ERR_IO)) {
         int failed = tl_fail(TL_ERR_IO, NULL, "%s", why.text);
 
         code = code == 0 ? failed : code;

@@ -11,6 +11,7 @@
  * life. */
 #include "client/client.h"
 
+#include "call/old.h"
 #include "tl/clock.h"
 #include "tl/entry.h"
 #include "tl/envelope.h"

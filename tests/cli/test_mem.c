@@ -1,7 +1,7 @@
 /* Memory that runs out: a message and its exit code, in the shape that was asked for. */
-#include "base/json.h"
 #include "base/mem.h"
 #include "call/say.h"
+#include "tl/json.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,6 +2,7 @@
  * member whose directory is DIR to its node, and how long finality took. */
 #include "client/client.h"
 
+#include "call/old.h"
 #include "tl/clock.h"
 #include "tl/entry.h"
 #include "tl/envelope.h"

@@ -2,6 +2,7 @@
  * killed and comes back to the same ledger. */
 #include "scratch.h"
 
+#include "call/old.h"
 #include "client/client.h"
 #include "members/genesis_make.h"
 #include "tl/clock.h"

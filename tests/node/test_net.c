@@ -2,6 +2,7 @@
  * nothing. */
 #include "scratch.h"
 
+#include "call/old.h"
 #include "client/genesis_file.h"
 #include "members/genesis_make.h"
 #include "net/frames.h"

@@ -14,6 +14,7 @@ int tally_verify_tiles_main(int argc, char **argv);
 #include "tl/store_rocksdb.h"
 #include "tl/tlog_policy.h"
 
+#include "call/old.h"
 #include "case_world.h"
 #include "scratch.h"
 #include "turns.h"

@@ -320,11 +320,10 @@ static enum tl_status plan_restore(struct trip *t, const char *to, struct tl_why
 
 static int restored(const struct tl_call *call, const struct tl_whole_restored *done)
 {
-    static const struct tl_column columns[] = {{"member", "member", TL_COLUMN_TEXT},
-                                               {"made", "backup of", TL_COLUMN_TEXT},
-                                               {"height", "goes on after block", TL_COLUMN_NUMBER},
-                                               {"files", "files", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {TL_COLUMN("member", "member", TEXT),
+                                               TL_COLUMN("made", "backup of", TEXT),
+                                               TL_COLUMN("height", "goes on after block", NUMBER),
+                                               TL_COLUMN("files", "files", NUMBER), TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "member", done->member);

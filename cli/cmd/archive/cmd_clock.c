@@ -23,7 +23,7 @@ static enum tl_status accept_clock(const char *dir, uint64_t now_ms, struct tl_w
 
 static int run(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"accepted", "time accepted", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("accepted", "time accepted", TEXT),
                                                TL_COLUMN_END};
     const uint64_t now_ms = tl_clock_wall_ms();
     struct tl_why why = {0};

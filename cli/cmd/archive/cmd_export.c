@@ -20,7 +20,7 @@ static const struct tl_opt options[] = {
     {"checkpoint", "FILE", "of tiles and archives: this signed one (default: the node's)"},
     {"dir", "DIR", "read a stopped node's directory instead of asking a node"},
     {"memory", "MIB", "room for the ledger while it is put together (default: 2048)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static enum tl_status write_file(struct tl_replica *replica, struct tl_bytes genesis,
@@ -115,10 +115,9 @@ static int run_published(struct tl_call *call)
 
 static int run(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"file", "file", TL_COLUMN_TEXT},
-                                               {"height", "height", TL_COLUMN_NUMBER},
-                                               {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("file", "file", TEXT), TL_COLUMN("height", "height", NUMBER),
+        TL_COLUMN("leaves", "leaves", NUMBER), TL_COLUMN_END};
     const char *dir = tl_opt_value(&call->args, "dir");
     struct tl_why why = {0};
     struct tl_tip tip = {0};

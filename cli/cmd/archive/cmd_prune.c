@@ -15,15 +15,14 @@ static const struct tl_opt options[] = {
     {"dry-run", NULL, "check everything, say what would go, drop nothing"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {
-    {"height", "blocks are whole from", TL_COLUMN_NUMBER},
-    {"leaf", "leaves are kept from", TL_COLUMN_NUMBER},
-    {"held_cases", "cases that must stay", TL_COLUMN_NUMBER},
-    {"held_blocks", "blocks kept for them", TL_COLUMN_NUMBER},
-    {"held_leaves", "leaves kept for them", TL_COLUMN_NUMBER},
-    {"bytes_before", "bytes before", TL_COLUMN_NUMBER},
-    {"bytes_after", "bytes after", TL_COLUMN_NUMBER},
-    TL_COLUMN_END};
+static const struct tl_column columns[] = {TL_COLUMN("height", "blocks are whole from", NUMBER),
+                                           TL_COLUMN("leaf", "leaves are kept from", NUMBER),
+                                           TL_COLUMN("held_cases", "cases that must stay", NUMBER),
+                                           TL_COLUMN("held_blocks", "blocks kept for them", NUMBER),
+                                           TL_COLUMN("held_leaves", "leaves kept for them", NUMBER),
+                                           TL_COLUMN("bytes_before", "bytes before", NUMBER),
+                                           TL_COLUMN("bytes_after", "bytes after", NUMBER),
+                                           TL_COLUMN_END};
 
 /* Nothing is dropped on a mere default: a copy that is checked, or a word for one. */
 static enum tl_status read_request(struct tl_call *call, struct tl_prune_request *request)

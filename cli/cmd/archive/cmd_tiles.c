@@ -6,15 +6,14 @@ static const struct tl_opt options[] = {
     {"checkpoint", "FILE", "publish this signed checkpoint (default: the node's)"},
     {"dir", "DIR", "read a stopped node's directory; needs --checkpoint"},
     {"memory", "MIB", "room for the ledger while it is put together (default: 2048)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static void show(const struct tl_call *call, const char *dir, const struct tl_published *done)
 {
-    static const struct tl_column columns[] = {{"dir", "directory", TL_COLUMN_TEXT},
-                                               {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                               {"tiles", "tiles", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {TL_COLUMN("dir", "directory", TEXT),
+                                               TL_COLUMN("leaves", "leaves", NUMBER),
+                                               TL_COLUMN("tiles", "tiles", NUMBER), TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "dir", dir);

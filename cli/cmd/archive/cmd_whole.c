@@ -77,11 +77,10 @@ static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_wh
 
 static int run_make(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"file", "backup", TL_COLUMN_TEXT},
-                                               {"bytes", "bytes", TL_COLUMN_NUMBER},
-                                               {"files", "files in it", TL_COLUMN_NUMBER},
-                                               {"removed", "old ones removed", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("file", "backup", TEXT), TL_COLUMN("bytes", "bytes", NUMBER),
+        TL_COLUMN("files", "files in it", NUMBER), TL_COLUMN("removed", "old ones removed", NUMBER),
+        TL_COLUMN_END};
     struct tl_whole_plan plan = {.timeout_ms = NODE_MS};
     struct tl_whole_made made;
     struct tl_why why = {0};
@@ -131,11 +130,9 @@ static enum tl_status open_too(const char *file, const char *secret, struct tl_w
 
 static int run_verify(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"key", "opens with the key", TL_COLUMN_TEXT},
-                                               {"member", "member", TL_COLUMN_TEXT},
-                                               {"made", "made", TL_COLUMN_TEXT},
-                                               {"files", "files in it", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("key", "opens with the key", TEXT), TL_COLUMN("member", "member", TEXT),
+        TL_COLUMN("made", "made", TEXT), TL_COLUMN("files", "files in it", NUMBER), TL_COLUMN_END};
     const char *secret = tl_opt_value(&call->args, "secret");
     struct tl_whole_restored read = {0};
     struct tl_why why = {0};

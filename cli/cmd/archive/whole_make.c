@@ -328,7 +328,7 @@ static enum tl_status make(struct making *m, struct tl_why *why)
 {
     struct tl_dirlock ledger = {-1};
     struct tl_why ignored = {0};
-    const uint64_t now_ms = tl_unix_ms();
+    const uint64_t now_ms = tl_clock_wall_ms();
     enum tl_status status = tl_whole_target_init(&m->target, m->plan->target, &m->genesis.chain_id,
                                                  m->member, now_ms, why);
 

@@ -67,7 +67,7 @@ static void auditor_init(struct auditor *a, const struct tl_genesis_file *genesi
         .resume = plan->from != NULL,
         .block_bytes = TL_BLOCK_ROOM_BYTES};
     a->memory = tl_mem_new(1, tl_audit_bytes(&a->config));
-    tl_progress_start(&a->progress, "auditing blocks", 0);
+    tl_progress_start(&a->progress, &tl_say_listener, "auditing blocks", 0);
 }
 
 static void auditor_fini(struct auditor *a)
@@ -97,10 +97,10 @@ static enum tl_status audit(struct auditor *a, const struct tl_audit_source *sou
                             struct tl_why *why)
 {
     const struct tl_audit_report *report = &outcome->report;
-    uint64_t start_ms = tl_monotonic_ms();
+    uint64_t start_ms = tl_clock_mono_ms();
     enum tl_status status = tl_audit_run(&a->config, source, a->memory, &outcome->report);
 
-    outcome->time_ms = tl_monotonic_ms() - start_ms;
+    outcome->time_ms = tl_clock_mono_ms() - start_ms;
     if (status == TL_OK)
         return TL_OK;
     outcome->derived = leaf_json(genesis, report->leaf, report->derived);

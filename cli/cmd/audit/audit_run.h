@@ -6,7 +6,7 @@
 #include "tl/genesis.h"
 #include "tl/why.h"
 
-#include "base/json.h"
+#include "tl/json.h"
 
 struct tl_audit_outcome {
     struct tl_audit_report report;

@@ -16,22 +16,22 @@ static const struct tl_opt options[] = {
     {"to", "MEMBER", "with --follow: the member whose node is asked (default: the key's own)"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {{"verdict", "verdict", TL_COLUMN_TEXT},
-                                           {"ledger", "ledger", TL_COLUMN_TEXT},
-                                           {"chain_id", "chain id", TL_COLUMN_TEXT},
-                                           {"height", "height", TL_COLUMN_NUMBER},
-                                           {"blocks", "blocks", TL_COLUMN_NUMBER},
-                                           {"envelopes", "envelopes", TL_COLUMN_NUMBER},
-                                           {"entries", "entries", TL_COLUMN_NUMBER},
-                                           {"decisions", "decisions", TL_COLUMN_NUMBER},
-                                           {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                           {"tiles", "tiles", TL_COLUMN_NUMBER},
-                                           {"files", "files", TL_COLUMN_NUMBER},
-                                           {"certificates", "certificates", TL_COLUMN_NUMBER},
-                                           {"signatures", "signatures", TL_COLUMN_NUMBER},
-                                           {"log_root", "log root", TL_COLUMN_TEXT},
-                                           {"state_root", "state root", TL_COLUMN_TEXT},
-                                           {"time_ms", "milliseconds", TL_COLUMN_NUMBER},
+static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT),
+                                           TL_COLUMN("ledger", "ledger", TEXT),
+                                           TL_COLUMN("chain_id", "chain id", TEXT),
+                                           TL_COLUMN("height", "height", NUMBER),
+                                           TL_COLUMN("blocks", "blocks", NUMBER),
+                                           TL_COLUMN("envelopes", "envelopes", NUMBER),
+                                           TL_COLUMN("entries", "entries", NUMBER),
+                                           TL_COLUMN("decisions", "decisions", NUMBER),
+                                           TL_COLUMN("leaves", "leaves", NUMBER),
+                                           TL_COLUMN("tiles", "tiles", NUMBER),
+                                           TL_COLUMN("files", "files", NUMBER),
+                                           TL_COLUMN("certificates", "certificates", NUMBER),
+                                           TL_COLUMN("signatures", "signatures", NUMBER),
+                                           TL_COLUMN("log_root", "log root", TEXT),
+                                           TL_COLUMN("state_root", "state root", TEXT),
+                                           TL_COLUMN("time_ms", "milliseconds", NUMBER),
                                            TL_COLUMN_END};
 
 struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
@@ -64,10 +64,10 @@ struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
 static void show(const struct tl_call *call, const struct tl_audit_outcome *outcome)
 {
     static const struct tl_column of_tiles[] = {
-        {"verdict", "verdict", TL_COLUMN_TEXT},   {"ledger", "ledger", TL_COLUMN_TEXT},
-        {"chain_id", "chain id", TL_COLUMN_TEXT}, {"leaves", "leaves", TL_COLUMN_NUMBER},
-        {"tiles", "tiles", TL_COLUMN_NUMBER},     {"files", "files", TL_COLUMN_NUMBER},
-        {"log_root", "log root", TL_COLUMN_TEXT}, TL_COLUMN_END};
+        TL_COLUMN("verdict", "verdict", TEXT),   TL_COLUMN("ledger", "ledger", TEXT),
+        TL_COLUMN("chain_id", "chain id", TEXT), TL_COLUMN("leaves", "leaves", NUMBER),
+        TL_COLUMN("tiles", "tiles", NUMBER),     TL_COLUMN("files", "files", NUMBER),
+        TL_COLUMN("log_root", "log root", TEXT), TL_COLUMN_END};
     struct tl_json *row = tl_audit_json(outcome);
 
     tl_out_one(&call->out, outcome->only_tiles ? of_tiles : columns, row);

@@ -3,14 +3,14 @@
 #include "call/context.h"
 #include "commands.h"
 
-static const struct tl_column columns[] = {{"member", "member", TL_COLUMN_TEXT},
-                                           {"signed", "signed both", TL_COLUMN_TEXT},
-                                           {"epoch", "epoch", TL_COLUMN_NUMBER},
-                                           {"view", "view", TL_COLUMN_NUMBER},
-                                           {"hash_a", "one", TL_COLUMN_TEXT},
-                                           {"sig_a", "its signature", TL_COLUMN_TEXT},
-                                           {"hash_b", "the other", TL_COLUMN_TEXT},
-                                           {"sig_b", "its signature", TL_COLUMN_TEXT},
+static const struct tl_column columns[] = {TL_COLUMN("member", "member", TEXT),
+                                           TL_COLUMN("signed", "signed both", TEXT),
+                                           TL_COLUMN("epoch", "epoch", NUMBER),
+                                           TL_COLUMN("view", "view", NUMBER),
+                                           TL_COLUMN("hash_a", "one", TEXT),
+                                           TL_COLUMN("sig_a", "its signature", TEXT),
+                                           TL_COLUMN("hash_b", "the other", TEXT),
+                                           TL_COLUMN("sig_b", "its signature", TEXT),
                                            TL_COLUMN_END};
 
 static struct tl_json *row_of(const struct tl_blame_verdict *verdict, uint32_t i)

@@ -3,12 +3,11 @@
 #include "client/checkpoint_ask.h"
 #include "commands.h"
 
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static int run_checkpoint(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"note", "checkpoint", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("note", "checkpoint", TEXT),
                                                TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_why why = {0};

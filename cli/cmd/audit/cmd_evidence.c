@@ -9,8 +9,7 @@
 
 #include <stdlib.h>
 
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 /* A pair of the state has prefix, kind, epoch, view and member for its key, and one that
  * waits epoch, view and member (tl/api.h). */
@@ -52,12 +51,12 @@ static enum tl_status add_pair(struct tl_json *rows, const struct tl_genesis *ge
 
 static int run_list(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"member", "member", TL_COLUMN_TEXT},
-                                               {"signed", "signed both", TL_COLUMN_TEXT},
-                                               {"epoch", "epoch", TL_COLUMN_NUMBER},
-                                               {"view", "view", TL_COLUMN_NUMBER},
-                                               {"state", "state", TL_COLUMN_TEXT},
-                                               {"leaf", "leaf", TL_COLUMN_NUMBER},
+    static const struct tl_column columns[] = {TL_COLUMN("member", "member", TEXT),
+                                               TL_COLUMN("signed", "signed both", TEXT),
+                                               TL_COLUMN("epoch", "epoch", NUMBER),
+                                               TL_COLUMN("view", "view", NUMBER),
+                                               TL_COLUMN("state", "state", TEXT),
+                                               TL_COLUMN("leaf", "leaf", NUMBER),
                                                TL_COLUMN_END};
     struct tl_connection connection;
     const struct tl_genesis *names;
@@ -107,10 +106,9 @@ static struct tl_json *message(uint8_t kind, const struct tl_hash *hash, const s
 static enum tl_status show_leaf(struct tl_call *call, const struct tl_genesis *genesis,
                                 struct tl_bytes bytes)
 {
-    static const struct tl_column columns[] = {{"message", "message", TL_COLUMN_TEXT},
-                                               {"hash", "hash", TL_COLUMN_TEXT},
-                                               {"signature", "signature", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("message", "message", TEXT), TL_COLUMN("hash", "hash", TEXT),
+        TL_COLUMN("signature", "signature", TEXT), TL_COLUMN_END};
     union tl_body body;
     struct tl_entry entry;
     struct tl_leaf leaf;

@@ -9,21 +9,21 @@ static const struct tl_opt options[] = {
     {"memory", "MIB", "room for the state that is built up again (default: 1024)"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {{"verdict", "verdict", TL_COLUMN_TEXT},
-                                           {"ledger", "ledger", TL_COLUMN_TEXT},
-                                           {"from_height", "began after block", TL_COLUMN_NUMBER},
-                                           {"height", "height", TL_COLUMN_NUMBER},
-                                           {"entries", "entries replayed", TL_COLUMN_NUMBER},
-                                           {"decisions", "decisions derived", TL_COLUMN_NUMBER},
-                                           {"state_root", "state root", TL_COLUMN_TEXT},
-                                           {"time_ms", "milliseconds", TL_COLUMN_NUMBER},
+static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT),
+                                           TL_COLUMN("ledger", "ledger", TEXT),
+                                           TL_COLUMN("from_height", "began after block", NUMBER),
+                                           TL_COLUMN("height", "height", NUMBER),
+                                           TL_COLUMN("entries", "entries replayed", NUMBER),
+                                           TL_COLUMN("decisions", "decisions derived", NUMBER),
+                                           TL_COLUMN("state_root", "state root", TEXT),
+                                           TL_COLUMN("time_ms", "milliseconds", NUMBER),
                                            TL_COLUMN_END};
 
 static const struct tl_column wrong_columns[] = {
-    {"which", "", TL_COLUMN_TEXT},      {"leaf", "leaf", TL_COLUMN_NUMBER},
-    {"date", "date", TL_COLUMN_TEXT},   {"type", "type", TL_COLUMN_TEXT},
-    {"what", "what", TL_COLUMN_TEXT},   {"rule", "rule", TL_COLUMN_TEXT},
-    {"bytes", "bytes", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    TL_COLUMN("which", "", TEXT),      TL_COLUMN("leaf", "leaf", NUMBER),
+    TL_COLUMN("date", "date", TEXT),   TL_COLUMN("type", "type", TEXT),
+    TL_COLUMN("what", "what", TEXT),   TL_COLUMN("rule", "rule", TEXT),
+    TL_COLUMN("bytes", "bytes", TEXT), TL_COLUMN_END};
 
 static void show(const struct tl_call *call, const struct tl_audit_outcome *outcome)
 {

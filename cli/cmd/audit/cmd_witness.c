@@ -39,7 +39,8 @@ static void on_post(void *host, struct tl_bytes body, struct tl_http_answer *ans
 {
     struct tl_why why = {0};
 
-    answer->code = tl_witness_dir_answer(host, body, tl_unix_ms() / 1000, &answer->body, &why);
+    answer->code =
+        tl_witness_dir_answer(host, body, tl_clock_wall_ms() / 1000, &answer->body, &why);
     answer->type = answer->code == TL_WITNESS_CONFLICT ? TYPE_SIZE : TYPE_TEXT;
     if (why.text[0] != '\0')
         tl_note("cannot cosign: %s", why.text);
@@ -62,11 +63,9 @@ static void wait_for_signal(void)
 /* A line for the tlog-policy of whoever trusts this witness. */
 static void introduce(const struct tl_call *call, const struct tl_witness_dir *dir, const char *url)
 {
-    static const struct tl_column columns[] = {{"witness", "witness", TL_COLUMN_TEXT},
-                                               {"vkey", "verifier key", TL_COLUMN_TEXT},
-                                               {"url", "listens at", TL_COLUMN_TEXT},
-                                               {"logs", "logs", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("witness", "witness", TEXT), TL_COLUMN("vkey", "verifier key", TEXT),
+        TL_COLUMN("url", "listens at", TEXT), TL_COLUMN("logs", "logs", NUMBER), TL_COLUMN_END};
     uint8_t bytes[TL_NOTE_LINE_BYTES_MAX];
     struct tl_buf vkey = tl_buf(bytes, sizeof bytes);
     struct tl_json *row = tl_json_object();
@@ -78,7 +77,7 @@ static void introduce(const struct tl_call *call, const struct tl_witness_dir *d
     tl_json_set_int(row, "logs", (int64_t)dir->count);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    (void)tl_out_flush();
+    (void)(tl_emit_flush(stdout, NULL) == TL_OK);
 }
 
 static enum tl_status serve(const struct tl_call *call, struct tl_witness_dir *dir,
@@ -141,7 +140,7 @@ static const struct tl_opt ask_options[] = {
     {"witness", "VKEY", "the witness's verifier key: no other cosignature is taken"},
     {"out", "FILE", "write the cosigned checkpoint there (default: print it)"},
     {"ca", "FILE", "certificate authorities for https (default: the system's)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 #define BEHIND_TRIES 30u /* of 100 ms */
@@ -287,10 +286,9 @@ static enum tl_status ask(struct asking *a, struct tl_why *why)
 
 static enum tl_status give(const struct tl_call *call, const struct asking *a, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {{"witness", "witness", TL_COLUMN_TEXT},
-                                               {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                               {"file", "file", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {TL_COLUMN("witness", "witness", TEXT),
+                                               TL_COLUMN("leaves", "leaves", NUMBER),
+                                               TL_COLUMN("file", "file", TEXT), TL_COLUMN_END};
     const char *out = tl_opt_value(&call->args, "out");
     struct tl_json *row;
     enum tl_status status;

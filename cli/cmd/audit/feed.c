@@ -359,7 +359,7 @@ static enum tl_status compare_first(struct tl_feed *feed, uint64_t height)
  * on another line altogether. */
 static enum tl_status behind(struct tl_feed *feed, uint64_t final_height)
 {
-    uint64_t now_ms = tl_monotonic_ms();
+    uint64_t now_ms = tl_clock_mono_ms();
     uint64_t shown = feed->tip;
     enum tl_status status = TL_OK;
 

@@ -426,7 +426,7 @@ enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_connec
                              struct tl_audit_outcome *outcome, struct tl_why *why)
 {
     struct follow *f = tl_mem_new(1, sizeof *f);
-    uint64_t start_ms = tl_monotonic_ms();
+    uint64_t start_ms = tl_clock_mono_ms();
     enum tl_status status;
 
     *outcome = (struct tl_audit_outcome){0};
@@ -443,7 +443,7 @@ enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_connec
         tl_follow_dir_close(&f->dir);
     }
     tl_audit_outcome_voters(outcome, &f->genesis->genesis);
-    outcome->time_ms = tl_monotonic_ms() - start_ms;
+    outcome->time_ms = tl_clock_mono_ms() - start_ms;
     (void)snprintf(outcome->name, sizeof outcome->name, "%.*s", (int)f->genesis->genesis.name.len,
                    (const char *)f->genesis->genesis.name.ptr);
     tl_promise_dir_free(&f->promises);

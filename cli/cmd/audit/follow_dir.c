@@ -164,7 +164,7 @@ enum tl_status tl_follow_dir_save(struct tl_follow_dir *dir, struct tl_why *why)
     if (status == TL_OK)
         status = path_of(dir, "position", path, why);
     dir->position.chain_id = dir->genesis->chain_id;
-    dir->position.time_s = tl_unix_ms() / 1000;
+    dir->position.time_s = tl_clock_wall_ms() / 1000;
     tl_position_write(&room, &dir->position, &dir->key.sec);
     if (status == TL_OK && room.full)
         status = tl_why_set(why, TL_ERR_LIMIT, "the position is too long");

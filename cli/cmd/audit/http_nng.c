@@ -245,7 +245,7 @@ static enum tl_status too_long(const struct exchange *x)
 static int read_some(struct exchange *x, uint8_t *room, size_t *len)
 {
     nng_iov iov = {room, *len};
-    uint64_t now = tl_monotonic_ms();
+    uint64_t now = tl_clock_mono_ms();
     int error = nng_aio_set_iov(x->aio, 1, &iov);
 
     *len = 0;
@@ -346,7 +346,7 @@ enum tl_status tl_http_post(const struct tl_http_question *question, struct tl_h
     answer->code = 0;
     answer->body.len = 0;
     answer->body.full = false;
-    x.end_ms = tl_monotonic_ms() + question->timeout_ms;
+    x.end_ms = tl_clock_mono_ms() + question->timeout_ms;
     if (error == 0)
         error = send_request(&x);
     status = error == 0 ? read_body(&x, answer) : failed(why, error, "ask", question->url);

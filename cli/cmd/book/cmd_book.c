@@ -1,8 +1,9 @@
 /* The book: a member's own cases in a local database, for its reports and other programs. */
-#include "book/open.h"
+#include "call/old_book.h"
 
-#include "base/json.h"
+#include "call/old.h"
 #include "commands.h"
+#include "tl/json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -44,7 +45,11 @@ static void name_columns(struct shown *shown, const struct tl_db_row *row)
         for (char *at = shown->title[i]; *at != '\0'; at++)
             *at = *at == '_' ? ' ' : *at;
         shown->column[i] =
-            (struct tl_column){shown->key[i], shown->title[i], money ? TL_COLUMN_MONEY : kind};
+            (struct tl_column){.key = shown->key[i],
+                               .title = shown->title[i],
+                               .kind = money                                   ? TL_COLUMN_MONEY
+                                       : strcmp(row->name[i], "currency") == 0 ? TL_COLUMN_CURRENCY
+                                                                               : kind};
         shown->columns = i + 1;
     }
 }
@@ -75,6 +80,19 @@ static const char *kept_of(const char *view)
         if (strcmp(kept[i][0], view) == 0)
             return kept[i][1];
     return NULL;
+}
+
+/* Which of the words it is, from 1; 0: none. */
+static unsigned place_among(const char *key, const char *words)
+{
+    for (unsigned place = 1; words != NULL && *words != '\0'; place++) {
+        size_t len = strcspn(words, " ");
+
+        if (len == strlen(key) && memcmp(words, key, len) == 0)
+            return place;
+        words += len + strspn(words + len, " ");
+    }
+    return 0;
 }
 
 struct views {
@@ -112,7 +130,8 @@ static enum tl_status show_view(const struct tl_call *call, struct tl_casebook *
     (void)snprintf(sql, sizeof sql, "SELECT * FROM \"%s\"", view);
     shown.rows = tl_json_array();
     tl_db_each(book->db, sql, NULL, 0, &(struct tl_db_visitor){add_row, &shown});
-    shown.column[shown.columns] = (struct tl_column)TL_COLUMN_END_KEEP(kept_of(view));
+    for (size_t i = 0; i < shown.columns; i++)
+        shown.column[i].rank = place_among(shown.column[i].key, kept_of(view));
     status = tl_db_status(book->db, &why);
     if (status == TL_OK && shown.columns == 0 && call->out.format == TL_OUT_TABLE)
         tl_note("%s has no row", view);
@@ -126,11 +145,10 @@ static enum tl_status show_view(const struct tl_call *call, struct tl_casebook *
 
 static enum tl_status show_progress(const struct tl_call *call, struct tl_casebook *book)
 {
-    static const struct tl_column columns[] = {{"cases", "cases", TL_COLUMN_NUMBER},
-                                               {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                               {"next", "next leaf", TL_COLUMN_NUMBER},
-                                               {"height", "as of height", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("cases", "cases", NUMBER), TL_COLUMN("leaves", "leaves", NUMBER),
+        TL_COLUMN("next", "next leaf", NUMBER), TL_COLUMN("height", "as of height", NUMBER),
+        TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
     struct tl_why why = {0};
     enum tl_status status;
@@ -173,12 +191,12 @@ static int run_book(struct tl_call *call)
 static int run_check(struct tl_call *call)
 {
     static const struct tl_column columns[] = {
-        {"cases", "cases", TL_COLUMN_NUMBER},
-        {"differ", "  not as at the node", TL_COLUMN_NUMBER},
-        {"payments_minor", "payments", TL_COLUMN_MONEY},
-        {"payments_differ", "  cases with other sums", TL_COLUMN_NUMBER},
-        {"refunded", "  cases with refunds, left out", TL_COLUMN_NUMBER},
-        {"accounts_height", "accounts, as of height", TL_COLUMN_NUMBER},
+        TL_COLUMN("cases", "cases", NUMBER),
+        TL_COLUMN("differ", "  not as at the node", NUMBER),
+        TL_COLUMN("payments_minor", "payments", MONEY),
+        TL_COLUMN("payments_differ", "  cases with other sums", NUMBER),
+        TL_COLUMN("refunded", "  cases with refunds, left out", NUMBER),
+        TL_COLUMN("accounts_height", "accounts, as of height", NUMBER),
         TL_COLUMN_END};
     struct tl_own_book own;
     struct tl_casebook_checked checked;

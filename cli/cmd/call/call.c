@@ -1,6 +1,12 @@
-/* The plain words a command was given. */
+/* Reads the arguments that many commands share, and reports how a command ended. */
 #include "cmd.h"
-#include "names/own_case.h"
+#include "owner.h"
+
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include <stdio.h>
+#include <string.h>
 
 enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t most, const char *what)
 {
@@ -9,18 +15,23 @@ enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t mos
     if (call->args.words < least)
         (void)tl_fail(TL_ERR_USAGE, "see the command's --help", "missing: %s", what);
     else
-        (void)tl_fail(TL_ERR_USAGE, "see the command's --help", "there is no place for '%s'",
+        (void)tl_fail(TL_ERR_USAGE, "see the command's --help", "unexpected argument '%s'",
                       call->args.word[most]);
     return TL_ERR_USAGE;
 }
 
+struct tl_case_name tl_call_case(const struct tl_call *call, const char *word)
+{
+    return (struct tl_case_name){word, tl_opt_value(&call->args, "map")};
+}
+
 enum tl_status tl_cmd_case_named(const struct tl_call *call, struct tl_id *id)
 {
+    const struct tl_case_name name = tl_call_case(call, call->args.word[0]);
     struct tl_why why = {0};
-    enum tl_status status = tl_own_case(id, call->args.word[0], &call->args, &why);
+    enum tl_status status = tl_workspace_case(call->ws, &name, id, &why);
 
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot tell which case is meant: %s", why.text);
+    (void)tl_call_ended(call, status, &why);
     return status;
 }
 
@@ -29,4 +40,54 @@ enum tl_status tl_cmd_case(const struct tl_call *call, struct tl_id *id)
     enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
 
     return status == TL_OK ? tl_cmd_case_named(call, id) : status;
+}
+
+enum tl_status tl_call_ledger_source(const struct tl_call *call, struct tl_ledger_source *source)
+{
+    const struct tl_args *args = &call->args;
+    int64_t memory_mib = 0;
+    int64_t height = 0;
+    enum tl_status status = TL_OK;
+
+    if (tl_opt_given(args, "memory"))
+        status = tl_opt_between(args, "memory", (struct tl_bounds){1, 1 << 20}, 1, &memory_mib);
+    if (status == TL_OK && tl_opt_given(args, "height"))
+        status = tl_opt_between(args, "height", (struct tl_bounds){1, INT64_MAX}, 1, &height);
+    *source = (struct tl_ledger_source){tl_opt_value(args, "ledger"), (uint64_t)height,
+                                        (uint64_t)memory_mib};
+    return status;
+}
+
+/* ---- the end ---- */
+
+static bool names(const struct tl_why *why, const char *field)
+{
+    return why->field != NULL && strcmp(why->field, field) == 0;
+}
+
+/* A member that belongs to the machine runs as a systemd service. */
+static int node_down(const char *address, const struct tl_why *why)
+{
+    static const char services[] = "ipc://" TL_MACHINE_MEMBERS "/";
+    char hint[160] = "is the node running?  start it with: tallyd DIR";
+
+    if (strncmp(address, services, strlen(services)) == 0 && tl_file_exists("/run/systemd/system"))
+        (void)snprintf(hint, sizeof hint, "is the node running?  see: systemctl status tallyd@%.*s",
+                       (int)strcspn(address + strlen(services), "/"), address + strlen(services));
+    return tl_fail(TL_ERR_UNREACHABLE, hint, "%s", why->text);
+}
+
+int tl_call_ended(const struct tl_call *call, enum tl_status status, const struct tl_why *why)
+{
+    bool unnamed = names(why, "genesis") || names(why, "key") || names(why, "node");
+
+    if (status == TL_OK || why->text[0] == '\0')
+        return tl_status_exit(status);
+    if (status == TL_ERR_UNREACHABLE && names(why, "node"))
+        return node_down(call->ws->config.node, why);
+    if (unnamed && call->context_status != TL_OK) {
+        status = call->context_status;
+        why = &call->context_why;
+    }
+    return tl_fail(status, tl_say_hint(why->field), "%s", why->text);
 }

@@ -1,19 +1,30 @@
 /* cmd.h -- a command of tally: a row in the table of commands.c.
  *
  * The table drives dispatch and help, and docs/COMMANDS.md and the man page are
- * made of it (tests/tools/make_commands.py), so none can forget a command.  `run` gets parsed
- * arguments and answers with the exit code of a tl_status (status.def); it prints data to stdout
- * through out.h and talk to stderr through say.h. */
+ * made of it (tests/tools/make_commands.py), so none can forget a command.
+ *
+ * main parses the arguments, makes the workspace and the sink, calls the command, reports its
+ * failure and closes everything.  A command turns arguments into a request and calls the library.
+ * It returns a status; main prints the sentence in `why`, if there is one, with the hint for its
+ * field.  The readers of arguments (opt.h, tl_cmd_words) report their own errors and leave `why`
+ * empty. */
 #ifndef TL_CMD_H
 #define TL_CMD_H
 
+#include "hint.h"
 #include "opt.h"
 #include "out.h"
 #include "say.h"
 
+#include "tl/workspace.h"
+
 struct tl_call {
     struct tl_args args;
     struct tl_out out;
+    struct tl_workspace *ws; /* connects when an operation needs it */
+    struct tl_sink *sink;    /* standard output, in the format of `out` */
+    enum tl_status context_status;
+    struct tl_why context_why;
 };
 
 struct tl_cmd {
@@ -23,7 +34,9 @@ struct tl_cmd {
     const char *more;    /* paragraphs for --help, or NULL; lines that begin with a blank stay */
     const char *example; /* lines a person could type, or NULL */
     const struct tl_opt *options;
-    int (*run)(struct tl_call *call);
+    const struct tl_hint *hints; /* for fields that the library's messages name; or NULL */
+    enum tl_status (*act)(struct tl_call *call, struct tl_why *why);
+    int (*run)(struct tl_call *call); /* the old form: it returns an exit code */
 };
 
 /* What leaves room for the longest name on a line of 80 columns. */
@@ -39,7 +52,31 @@ extern const size_t tl_subject_count;
 /* tl_command_at counts the commands through all subjects; NULL after the last. */
 const struct tl_cmd *tl_command_at(size_t index);
 
-/* tl_cmd_case_named takes the first word as a case (own_case.h, option --map);
+/* For main.  tl_call_ended reports a failure, and returns the exit code. */
+TL_MUST_USE enum tl_status tl_call_open(struct tl_call *call);
+int tl_call_ended(const struct tl_call *call, enum tl_status status, const struct tl_why *why);
+void tl_call_close(struct tl_call *call);
+
+/* Options that many commands share, each with its reader. */
+#define TL_OPT_TO                                                                                  \
+    {                                                                                              \
+        "to", "MEMBER", "the member whose node to use (default: the key's member)"                 \
+    }
+#define TL_OPT_MAP                                                                                 \
+    {                                                                                              \
+        "map", "FILE", "a mapping whose salt turns the account number into the case id"            \
+    }
+struct tl_case_name tl_call_case(const struct tl_call *call, const char *word);
+#define TL_BOOK_OPTIONS                                                                            \
+    {"book", "FILE", "the reporting database: a file or postgresql://... (TALLY_BOOK)"}, TL_OPT_TO
+#define TL_PAST_OPTIONS                                                                            \
+    {"ledger", "PATH", "read an export or a stopped node's directory instead of a node"},          \
+        {"height", "N", "as of this block (default: the last one)"},                               \
+        {"memory", "MIB", "memory for the ledger while it is read (default: 2048)"}, TL_OPT_TO
+TL_MUST_USE enum tl_status tl_call_ledger_source(const struct tl_call *call,
+                                                 struct tl_ledger_source *source);
+
+/* tl_cmd_case_named takes the first word as a case (option --map);
  * says what is wrong otherwise.  tl_cmd_case wants that word and no other. */
 TL_MUST_USE enum tl_status tl_cmd_case_named(const struct tl_call *call, struct tl_id *id);
 TL_MUST_USE enum tl_status tl_cmd_case(const struct tl_call *call, struct tl_id *id);

@@ -2,6 +2,7 @@
 #include "connect.h"
 
 #include "base/mem.h"
+#include "old.h"
 #include "owner.h"
 #include "say.h"
 
@@ -46,7 +47,8 @@ static enum tl_status client_open(struct tl_connection *connection, const struct
     struct tl_why why = {0};
     int64_t timeout_s = 30;
     char start[128];
-    struct tl_client_config config = {.genesis = &connection->genesis, .key = &connection->key};
+    struct tl_client_config config = {
+        .genesis = &connection->genesis, .key = &connection->key, .listener = &tl_say_listener};
     enum tl_status status = tl_told(connection->told, TL_CONTEXT_NODE, &config.address);
 
     if (status == TL_OK)

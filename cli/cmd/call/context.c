@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "say.h"
 
+#include "old.h"
 #include "tl/config.h"
 #include "tl/memberdir.h"
 #include "tl/yaml.h"
@@ -245,48 +246,43 @@ static const char *option(const struct tl_args *args, const char *name)
     return last;
 }
 
-static enum tl_status look(struct tl_told *told)
+static enum tl_status look(struct tl_told *told, struct tl_why *why)
 {
     const char *named = tl_opt_value(told->args, "context");
     char chosen[TL_CONTEXT_NAME_MAX + 1] = "";
     struct tl_context_places places;
     enum tl_context_whose whose;
-    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
-    told->looked = true;
     tl_context_places(&places);
     for (int i = 0; named == NULL && i < TL_CONTEXT_FOLDERS && status == TL_OK; i++) {
-        status = tl_context_chosen(chosen, &places, (enum tl_context_whose)i, &why);
+        status = tl_context_chosen(chosen, &places, (enum tl_context_whose)i, why);
         named = chosen[0] != '\0' ? chosen : NULL;
     }
     if (status == TL_OK && named != NULL && named[0] != '\0')
-        status = tl_context_find(&told->context, &places, named, &whose, &why);
+        status = tl_context_find(&told->context, &places, named, &whose, why);
+    told->looked = status == TL_OK;
     if (status != TL_OK)
-        (void)tl_fail(status, "see: tally context list", "cannot use context '%s': %s",
-                      named != NULL ? named : "", why.text);
-    return status;
+        why->field = "context";
+    return tl_why_wrap(why, status, "cannot use context '%s'", named != NULL ? named : "");
 }
 
 /* Who only typed a command hears which context led to the file. */
-static enum tl_status file_check(const struct tl_context *context, enum tl_context_value which)
+static enum tl_status file_check(const struct tl_context *context, enum tl_context_value which,
+                                 struct tl_why *why)
 {
     const char *path = context->value[which];
-    bool ours;
 
     if (which == TL_CONTEXT_NODE || which >= TL_CONTEXT_TO || path[0] == '\0' ||
         access(path, R_OK) == 0)
         return TL_OK;
-    ours = errno != EACCES;
-    (void)tl_fail(TL_ERR_IO,
-                  ours ? "see: tally context list"
-                       : "a member of this machine's is asked by root: put sudo before the command",
-                  "cannot read '%s', which context '%s' names: %s", path, context->name,
-                  strerror(errno));
-    return TL_ERR_IO;
+    return tl_why_field(why, TL_ERR_IO, errno == EACCES ? "context_owner" : "context",
+                        "cannot read '%s', which context '%s' names: %s", path, context->name,
+                        strerror(errno));
 }
 
-enum tl_status tl_told(struct tl_told *told, enum tl_context_value which, const char **value)
+enum tl_status tl_context_value(struct tl_told *told, enum tl_context_value which,
+                                const char **value, struct tl_why *why)
 {
     const char *name = tl_context_keys[which];
     const char *given = option(told->args, name);
@@ -304,9 +300,9 @@ enum tl_status tl_told(struct tl_told *told, enum tl_context_value which, const 
         return TL_OK;
     }
     if (!told->looked)
-        status = look(told);
+        status = look(told, why);
     if (status == TL_OK)
-        status = file_check(&told->context, which);
+        status = file_check(&told->context, which, why);
     if (status == TL_OK && told->context.value[which][0] != '\0')
         *value = told->context.value[which];
     if (which == TL_CONTEXT_GENESIS)
@@ -315,6 +311,16 @@ enum tl_status tl_told(struct tl_told *told, enum tl_context_value which, const 
         told->key_too = *value != NULL;
     if (*value == NULL && !of_ledger)
         *value = variable;
+    return status;
+}
+
+enum tl_status tl_told(struct tl_told *told, enum tl_context_value which, const char **value)
+{
+    struct tl_why why = {0};
+    enum tl_status status = tl_context_value(told, which, value, &why);
+
+    if (status != TL_OK)
+        (void)tl_fail(status, tl_say_hint(why.field), "%s", why.text);
     return status;
 }
 

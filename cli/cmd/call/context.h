@@ -78,9 +78,11 @@ struct tl_told {
     struct tl_context context;
 };
 
-/* tl_told gives a value, or NULL where nobody named it; ask for genesis file and key first.  A
- * context that cannot be read is told to the user, and an error; it is not read when it is not
- * needed.  Values borrow from *told. */
+/* tl_context_value gives a value, or NULL where nobody named it; ask for genesis file and key
+ * first. The context is read only when it is needed.  Values borrow from *told. */
+TL_MUST_USE enum tl_status tl_context_value(struct tl_told *told, enum tl_context_value which,
+                                            const char **value, struct tl_why *why);
+/* The old form, which reports the failure itself. */
 TL_MUST_USE enum tl_status tl_told(struct tl_told *told, enum tl_context_value which,
                                    const char **value);
 

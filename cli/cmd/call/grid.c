@@ -6,6 +6,7 @@
 #include "screen.h"
 
 #include "tl/check.h"
+#include "workspace/find_case.h"
 
 #include <stdint.h>
 #include <stdio.h>
@@ -17,7 +18,7 @@
 #define TEXT_GOOD  28u /* nor one that matters, for the sake of a column that does not */
 #define NAME_MOST  40u /* a longer number of a case goes on below itself */
 #define ID_DIGITS  32u
-#define ID_BYTES   (TL_GRID_ID_DIGITS + sizeof TL_GRID_ID_MARK)
+#define ID_BYTES   (TL_SHORT_ID_DIGITS + sizeof TL_SHORT_ID_MARK)
 #define TALK_LEAST 40u
 #define WORD_MOST  28u /* a longer word may be broken */
 
@@ -79,7 +80,7 @@ static const char *id_short(char out[ID_BYTES], const char *text)
         return text;
     if (strspn(text, "0") == ID_DIGITS)
         return "";
-    (void)snprintf(out, ID_BYTES, "%.*s" TL_GRID_ID_MARK, (int)TL_GRID_ID_DIGITS, text);
+    (void)snprintf(out, ID_BYTES, "%.*s" TL_SHORT_ID_MARK, (int)TL_SHORT_ID_DIGITS, text);
     return out;
 }
 

@@ -12,9 +12,6 @@
 #include <stddef.h>
 
 #define TL_GRID_COLUMNS_MAX 32u
-/* A shortened id; commands take it for its case. */
-#define TL_GRID_ID_DIGITS 12u
-#define TL_GRID_ID_MARK   "…"
 
 struct tl_grid {
     size_t columns;

@@ -2,6 +2,7 @@
 #include "opt.h"
 
 #include "base/date_read.h"
+#include "base/moment.h"
 #include "say.h"
 
 #include <errno.h>
@@ -189,5 +190,22 @@ enum tl_status tl_opt_date(const struct tl_args *args, const char *name, bool *g
         return TL_OK;
     (void)tl_fail(TL_ERR_USAGE, NULL, "cannot read --%s '%s': not a date like 2012-05-30", name,
                   text);
+    return TL_ERR_USAGE;
+}
+
+enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out)
+{
+    const char *at = tl_opt_value(args, "at");
+
+    *out = (struct tl_moment){.date = TL_DATE_NONE};
+    if (at == NULL)
+        return tl_opt_number(args, "time", 0, &out->time_s);
+    if (tl_opt_given(args, "time"))
+        return tl_fail(TL_ERR_USAGE, NULL, "--at and --time both say when: give one of them"),
+               TL_ERR_USAGE;
+    if (tl_moment_read(tl_bytes_str(at), out) == TL_OK)
+        return TL_OK;
+    (void)tl_fail(TL_ERR_USAGE, "the offset is the clock's distance from UTC: -05:00, or Z",
+                  "cannot read --at '%s': not a moment like 2026-09-01T10:00-05:00", at);
     return TL_ERR_USAGE;
 }

@@ -57,5 +57,8 @@ TL_MUST_USE enum tl_status tl_opt_between(const struct tl_args *args, const char
 /* tl_opt_date reads YYYY-MM-DD.  Absent: *given false. */
 TL_MUST_USE enum tl_status tl_opt_date(const struct tl_args *args, const char *name, bool *given,
                                        int32_t *days);
+/* tl_opt_moment reads --at or --time. */
+struct tl_moment;
+TL_MUST_USE enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out);
 
 #endif

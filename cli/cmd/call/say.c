@@ -1,27 +1,27 @@
-/* Prints errors, notes and progress, and reads the clocks that progress needs. */
+/* Prints errors, warnings, notes and progress. */
 #include "say.h"
 
-#include "base/json.h"
 #include "base/mem.h"
 #include "base/shown.h"
 #include "screen.h"
+#include "tl/json.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <time.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 static struct {
     bool json;
     bool quiet;
     bool trying;
+    const struct tl_hint *hints;
 } say;
 
 void tl_say_json(bool on)
 {
     say.json = on;
-    tl_mem_json(on);
 }
 
 void tl_say_quiet(bool on)
@@ -72,70 +72,81 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     return tl_status_exit(status);
 }
 
+#define LAST_WORDS "cannot go on: out of memory"
+
+/* Replaces the library's, and calls nothing that might allocate. */
+void tl_mem_out(void)
+{
+    if (say.json)
+        (void)printf("{\n  \"error\": {\n    \"code\": \"%s\",\n    \"text\": \"" LAST_WORDS
+                     "\"\n  }\n}\n",
+                     tl_status_name(TL_ERR_NO_MEMORY));
+    else
+        (void)fputs("tally: " LAST_WORDS "\n", stderr);
+    exit(tl_status_exit(TL_ERR_NO_MEMORY));
+}
+
+void tl_say_hints(const struct tl_hint *hints)
+{
+    say.hints = hints;
+}
+
+const char *tl_say_hint(const char *field)
+{
+    return tl_hint_for(say.hints, field);
+}
+
+static void print_message(void *host, const struct tl_message *message)
+{
+    char *shown;
+
+    (void)host;
+    if (say.quiet || (say.json && !message->warning))
+        return;
+    shown = tl_shown(message->text, false);
+    tl_screen_say("", shown);
+    tl_mem_free(shown);
+    if (tl_say_hint(message->field) != NULL)
+        tl_screen_say("  ", tl_say_hint(message->field));
+}
+
+static void print_progress(void *host, const char *label, uint64_t done, uint64_t total)
+{
+    (void)host;
+    if (say.quiet || !isatty(STDERR_FILENO))
+        return;
+    if (label == NULL)
+        (void)fputs("\r\x1b[K", stderr);
+    else if (total > 0)
+        (void)fprintf(stderr, "\r%s: %" PRIu64 " of %" PRIu64 " (%" PRIu64 " %%)\x1b[K", label,
+                      done, total, done * 100u / total);
+    else
+        (void)fprintf(stderr, "\r%s: %" PRIu64 "\x1b[K", label, done);
+}
+
+const struct tl_listener tl_say_listener = {print_message, print_progress, NULL};
+
 void tl_note(const char *format, ...)
 {
     va_list args;
-    char *text;
-    char *shown;
-    int len;
 
-    if (say.quiet || say.json)
-        return;
     va_start(args, format);
-    len = vsnprintf(NULL, 0, format, args);
+    tl_tell(&tl_say_listener, (struct tl_message){.warning = false}, format, args);
     va_end(args);
-    text = tl_mem_new((size_t)(len < 0 ? 0 : len) + 1u, 1);
+}
+
+void tl_warning(const char *format, ...)
+{
+    va_list args;
+
     va_start(args, format);
-    (void)vsnprintf(text, (size_t)(len < 0 ? 0 : len) + 1u, format, args);
+    tl_tell(&tl_say_listener, (struct tl_message){.warning = true}, format, args);
     va_end(args);
-    shown = tl_shown(text, false);
-    tl_screen_say("", shown);
-    tl_mem_free(shown);
-    tl_mem_free(text);
 }
 
-static uint64_t clock_ms(clockid_t id)
+const char *tl_temp_dir(void)
 {
-    struct timespec now = {0};
+    const char *folder = getenv("TMPDIR");
 
-    (void)clock_gettime(id, &now);
-    return (uint64_t)now.tv_sec * 1000u + (uint64_t)now.tv_nsec / 1000000u;
-}
-
-uint64_t tl_monotonic_ms(void)
-{
-    return clock_ms(CLOCK_MONOTONIC);
-}
-
-uint64_t tl_unix_ms(void)
-{
-    return clock_ms(CLOCK_REALTIME);
-}
-
-void tl_progress_start(struct tl_progress *progress, const char *label, uint64_t total)
-{
-    *progress =
-        (struct tl_progress){label, total, tl_monotonic_ms(), 0, isatty(STDERR_FILENO) != 0};
-}
-
-void tl_progress_step(struct tl_progress *progress, uint64_t done)
-{
-    uint64_t now = tl_monotonic_ms();
-
-    if (say.quiet || !progress->seen || now - progress->start_ms < 1000u ||
-        now - progress->shown_ms < 200u)
-        return;
-    progress->shown_ms = now;
-    if (progress->total > 0)
-        (void)fprintf(stderr, "\r%s: %" PRIu64 " of %" PRIu64 " (%" PRIu64 " %%)\x1b[K",
-                      progress->label, done, progress->total, done * 100u / progress->total);
-    else
-        (void)fprintf(stderr, "\r%s: %" PRIu64 "\x1b[K", progress->label, done);
-}
-
-void tl_progress_end(struct tl_progress *progress)
-{
-    if (progress->shown_ms > 0)
-        (void)fputs("\r\x1b[K", stderr);
-    progress->shown_ms = 0;
+    return folder != NULL && folder[0] != '\0' ? folder : "/tmp";
 }

@@ -7,6 +7,11 @@
 #ifndef TL_SAY_H
 #define TL_SAY_H
 
+#include "hint.h"
+
+#include "base/tell.h"
+
+#include "tl/clock.h"
 #include "tl/status.h"
 
 #include <stdbool.h>
@@ -26,20 +31,15 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...) TL
 /* tl_note prints one line of talk. */
 void tl_note(const char *format, ...) TL_PRINTF(1, 2);
 
-struct tl_progress {
-    const char *label;
-    uint64_t total; /* 0: not known */
-    uint64_t start_ms;
-    uint64_t shown_ms;
-    bool seen; /* by somebody at a terminal */
-};
-void tl_progress_start(struct tl_progress *progress, const char *label, uint64_t total);
-void tl_progress_step(struct tl_progress *progress, uint64_t done);
-/* tl_progress_end wipes the line. */
-void tl_progress_end(struct tl_progress *progress);
+/* tl_warning prints what the user must not miss: unlike a note, also under --json. */
+void tl_warning(const char *format, ...) TL_PRINTF(1, 2);
 
-/* Milliseconds of a clock that only moves forward, and Unix time. */
-uint64_t tl_monotonic_ms(void);
-uint64_t tl_unix_ms(void);
+/* tl_say_hints sets the running command's own hints; tl_say_hint finds one (hint.h). */
+void tl_say_hints(const struct tl_hint *hints);
+const char *tl_say_hint(const char *field);
+/* Prints the library's warnings, notes and progress. */
+extern const struct tl_listener tl_say_listener;
+/* $TMPDIR, or /tmp. */
+const char *tl_temp_dir(void);
 
 #endif

@@ -1,9 +1,9 @@
 /* One case: what it is, what happened, why. */
 #include "call/connect.h"
+#include "call/old.h"
 #include "cases/case_why.h"
 #include "client/names.h"
 #include "commands.h"
-#include "names/own_case.h"
 #include "show/case_law.h"
 #include "show/show.h"
 
@@ -13,18 +13,13 @@
 #include "base/shown.h"
 #include "client/business_date.h"
 #include "replay/past.h"
+#include "workspace/find_case.h"
 
 #include <string.h>
 
-static const struct tl_opt options[] = {
-    {"map", "FILE", "derive the case's id from the source's own number with this mapping"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
-    TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
 
-static const struct tl_opt why_options[] = {
-    {"map", "FILE", "derive the case's id from the source's own number with this mapping"},
-    TL_PAST_OPTIONS,
-    TL_OPT_END};
+static const struct tl_opt why_options[] = {TL_OPT_MAP, TL_PAST_OPTIONS, TL_OPT_END};
 
 static enum tl_status case_open(struct tl_call *call, struct tl_id *id,
                                 struct tl_connection *connection)
@@ -58,38 +53,38 @@ static enum tl_status case_ask(struct tl_client *client, const struct tl_id *id,
 }
 
 static const struct tl_column case_columns[] = {
-    {"case", "case", TL_COLUMN_TEXT},
-    {"number", "number", TL_COLUMN_TEXT},
-    {"customer", "customer", TL_COLUMN_TEXT},
-    {"stage", "stage", TL_COLUMN_TEXT},
-    {"stage_on", "  since", TL_COLUMN_TEXT},
-    {"owner", "owner", TL_COLUMN_TEXT},
-    {"holder", "holder", TL_COLUMN_TEXT},
-    {"placement", "placement", TL_COLUMN_TEXT},
-    {"placed_on", "  since", TL_COLUMN_TEXT},
-    {"reporting", "reporting", TL_COLUMN_TEXT},
-    {"debt_class", "debt class", TL_COLUMN_TEXT},
-    {"product", "product", TL_COLUMN_TEXT},
-    {"policy_name", "policy", TL_COLUMN_TEXT},
-    {"opened_on", "opened on", TL_COLUMN_TEXT},
-    {"due_on", "due on", TL_COLUMN_TEXT},
-    {"notified_on", "notified on", TL_COLUMN_TEXT},
-    {"penalty_on", "penalty on", TL_COLUMN_TEXT},
-    {"paid_on", "last payment on", TL_COLUMN_TEXT},
-    {"days_past_due", "days past due", TL_COLUMN_NUMBER},
-    {"owed_minor", "owed", TL_COLUMN_MONEY},
-    {"principal_minor", "  principal", TL_COLUMN_MONEY},
-    {"interest_minor", "  interest", TL_COLUMN_MONEY},
-    {"fee_minor", "  fees", TL_COLUMN_MONEY},
-    {"cost_minor", "  costs", TL_COLUMN_MONEY},
-    {"tax_minor", "  tax", TL_COLUMN_MONEY},
-    {"paid_minor", "paid", TL_COLUMN_MONEY},
-    {"unapplied_minor", "unapplied", TL_COLUMN_MONEY},
-    {"disputes_opened", "disputes opened", TL_COLUMN_NUMBER},
-    {"violations", "violations", TL_COLUMN_NUMBER},
-    {"entries", "entries", TL_COLUMN_NUMBER},
-    {"next_due", "next timer", TL_COLUMN_TEXT},
-    {"height", "as of height", TL_COLUMN_NUMBER},
+    TL_COLUMN("case", "case", TEXT),
+    TL_COLUMN("number", "number", TEXT),
+    TL_COLUMN("customer", "customer", TEXT),
+    TL_COLUMN("stage", "stage", TEXT),
+    TL_COLUMN("stage_on", "  since", TEXT),
+    TL_COLUMN("owner", "owner", TEXT),
+    TL_COLUMN("holder", "holder", TEXT),
+    TL_COLUMN("placement", "placement", TEXT),
+    TL_COLUMN("placed_on", "  since", TEXT),
+    TL_COLUMN("reporting", "reporting", TEXT),
+    TL_COLUMN("debt_class", "debt class", TEXT),
+    TL_COLUMN("product", "product", TEXT),
+    TL_COLUMN("policy_name", "policy", TEXT),
+    TL_COLUMN("opened_on", "opened on", TEXT),
+    TL_COLUMN("due_on", "due on", TEXT),
+    TL_COLUMN("notified_on", "notified on", TEXT),
+    TL_COLUMN("penalty_on", "penalty on", TEXT),
+    TL_COLUMN("paid_on", "last payment on", TEXT),
+    TL_COLUMN("days_past_due", "days past due", NUMBER),
+    TL_COLUMN("owed_minor", "owed", MONEY),
+    TL_COLUMN("principal_minor", "  principal", MONEY),
+    TL_COLUMN("interest_minor", "  interest", MONEY),
+    TL_COLUMN("fee_minor", "  fees", MONEY),
+    TL_COLUMN("cost_minor", "  costs", MONEY),
+    TL_COLUMN("tax_minor", "  tax", MONEY),
+    TL_COLUMN("paid_minor", "paid", MONEY),
+    TL_COLUMN("unapplied_minor", "unapplied", MONEY),
+    TL_COLUMN("disputes_opened", "disputes opened", NUMBER),
+    TL_COLUMN("violations", "violations", NUMBER),
+    TL_COLUMN("entries", "entries", NUMBER),
+    TL_COLUMN("next_due", "next timer", TEXT),
+    TL_COLUMN("height", "as of height", NUMBER),
     TL_COLUMN_END};
 
 static int run_show(struct tl_call *call)
@@ -114,7 +109,7 @@ static int run_show(struct tl_call *call)
             status = TL_ERR_ENCODING;
             (void)tl_fail(status, NULL, "the node's answer makes no sense");
         } else {
-            tl_own_case_add(row, &connection.genesis.chain_id, &id);
+            tl_workspace_add_numbers(call->ws, &id, row);
             tl_json_set_int(row, "height", (int64_t)reply.height);
             tl_out_one(&call->out, case_columns, row);
             tl_json_free(row);
@@ -181,9 +176,9 @@ static enum tl_status history_all(struct tl_client *client, const struct tl_id *
 static int run_history(struct tl_call *call)
 {
     static const struct tl_column columns[] = {
-        {"leaf", "leaf", TL_COLUMN_NUMBER}, {"date", "date", TL_COLUMN_TEXT},
-        {"kind", "kind", TL_COLUMN_TEXT},   {"type", "type", TL_COLUMN_TEXT},
-        {"what", "what", TL_COLUMN_TEXT},   TL_COLUMN_END};
+        TL_COLUMN("leaf", "leaf", NUMBER), TL_COLUMN("date", "date", TEXT),
+        TL_COLUMN("kind", "kind", TEXT),   TL_COLUMN("type", "type", TEXT),
+        TL_COLUMN("what", "what", TEXT),   TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_id id;
     struct tl_json *rows = NULL;
@@ -242,9 +237,9 @@ static struct tl_json *waiting_rows(const struct tl_policy *policy, const struct
 static void print_why(const struct tl_call *call, struct tl_json *done, struct tl_json *waiting)
 {
     static const struct tl_column columns[] = {
-        {"leaf", "leaf", TL_COLUMN_NUMBER},         {"date", "date", TL_COLUMN_TEXT},
-        {"type", "type", TL_COLUMN_TEXT},           {"what", "what", TL_COLUMN_TEXT},
-        {"citation", "because of", TL_COLUMN_TEXT}, TL_COLUMN_END};
+        TL_COLUMN("leaf", "leaf", NUMBER),         TL_COLUMN("date", "date", TEXT),
+        TL_COLUMN("type", "type", TEXT),           TL_COLUMN("what", "what", TEXT),
+        TL_COLUMN("citation", "because of", TEXT), TL_COLUMN_END};
     struct tl_json *all;
 
     if (call->out.format == TL_OUT_JSON) {

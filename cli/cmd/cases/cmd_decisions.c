@@ -15,7 +15,7 @@ static const struct tl_opt options[] = {
     {"until", "DATE", "that take effect on this day or earlier"},
     {"limit", "N", "at most so many, the first ones"},
     {"count", NULL, "count them by type, rule and reason instead of listing them"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 struct listing {
@@ -83,17 +83,17 @@ static enum tl_status options_read(struct listing *list, const struct tl_args *a
 
 static void print(const struct tl_call *call, struct listing *list)
 {
-    static const struct tl_column each[] = {{"date", "date", TL_COLUMN_TEXT},
-                                            {"type", "type", TL_COLUMN_TEXT},
-                                            {"case", "case", TL_COLUMN_TEXT},
-                                            {"what", "what", TL_COLUMN_TEXT},
-                                            {"citation", "because of", TL_COLUMN_TEXT},
-                                            {"cause", "leaf", TL_COLUMN_NUMBER},
+    static const struct tl_column each[] = {TL_COLUMN("date", "date", TEXT),
+                                            TL_COLUMN("type", "type", TEXT),
+                                            TL_COLUMN("case", "case", TEXT),
+                                            TL_COLUMN("what", "what", TEXT),
+                                            TL_COLUMN("citation", "because of", TEXT),
+                                            TL_COLUMN("cause", "leaf", NUMBER),
                                             TL_COLUMN_END};
     static const struct tl_column counted[] = {
-        {"type", "type", TL_COLUMN_TEXT},         {"rule", "rule", TL_COLUMN_TEXT},
-        {"about", "about", TL_COLUMN_TEXT},       {"why", "reason", TL_COLUMN_TEXT},
-        {"count", "decisions", TL_COLUMN_NUMBER}, TL_COLUMN_END};
+        TL_COLUMN("type", "type", TEXT),         TL_COLUMN("rule", "rule", TEXT),
+        TL_COLUMN("about", "about", TEXT),       TL_COLUMN("why", "reason", TEXT),
+        TL_COLUMN("count", "decisions", NUMBER), TL_COLUMN_END};
 
     tl_out_rows(&call->out, list->counts != NULL ? counted : each, list->rows);
 }

@@ -13,8 +13,8 @@
 static const struct tl_opt options[] = {
     {"out", "PATH", "a .html file, or a directory for page, JSON, evidence and genesis"},
     {"verify", "PATH", "check a dossier with the genesis file alone: a page, or a directory"},
-    {"map", "FILE", "derive the case's id from the source's own number with this mapping"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_MAP,
+    TL_OPT_TO,
     TL_OPT_END};
 
 static bool is_page_name(const char *path)
@@ -42,16 +42,16 @@ static void parts_of(struct part parts[PARTS], const struct tl_dossier *d, struc
 
 static void say(const struct tl_call *call, const struct tl_dossier *d, const char *path)
 {
-    static const struct tl_column columns[] = {{"verdict", "dossier", TL_COLUMN_TEXT},
-                                               {"case", "case", TL_COLUMN_TEXT},
-                                               {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                               {"owed_minor", "owed", TL_COLUMN_MONEY},
-                                               {"interest_until", "  as of", TL_COLUMN_TEXT},
-                                               {"height", "as of height", TL_COLUMN_NUMBER},
-                                               {"block", "block", TL_COLUMN_TEXT},
-                                               {"signed_by", "signed by", TL_COLUMN_TEXT},
-                                               {"chain_id", "chain id", TL_COLUMN_TEXT},
-                                               {"file", "file", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("verdict", "dossier", TEXT),
+                                               TL_COLUMN("case", "case", TEXT),
+                                               TL_COLUMN("leaves", "leaves", NUMBER),
+                                               TL_COLUMN("owed_minor", "owed", MONEY),
+                                               TL_COLUMN("interest_until", "  as of", TEXT),
+                                               TL_COLUMN("height", "as of height", NUMBER),
+                                               TL_COLUMN("block", "block", TEXT),
+                                               TL_COLUMN("signed_by", "signed by", TEXT),
+                                               TL_COLUMN("chain_id", "chain id", TEXT),
+                                               TL_COLUMN("file", "file", TEXT),
                                                TL_COLUMN_END};
     const struct tl_json *proof = tl_json_get(d->model, "proof");
     const struct tl_json *signers = tl_json_get(proof, "signers");

@@ -22,7 +22,7 @@ static const struct tl_opt options[] = {
     {"limit", "N", "at most so many leaves (default: 1000)"},
     {"wait", "SECONDS", "where nothing is new, wait so long for it"},
     {"follow", NULL, "go on until somebody ends it; --json prints one page a line"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 struct following {
@@ -206,9 +206,9 @@ static void print_json(const struct following *f)
 static void print(const struct tl_call *call, const struct following *f)
 {
     static const struct tl_column columns[] = {
-        {"leaf", "leaf", TL_COLUMN_NUMBER}, {"date", "date", TL_COLUMN_TEXT},
-        {"case", "case", TL_COLUMN_TEXT},   {"type", "type", TL_COLUMN_TEXT},
-        {"what", "what", TL_COLUMN_TEXT},   TL_COLUMN_END_KEEP("type what case leaf date")};
+        TL_COLUMN("leaf", "leaf", NUMBER, .rank = 4), TL_COLUMN("date", "date", TEXT, .rank = 5),
+        TL_COLUMN("case", "case", TEXT, .rank = 3),   TL_COLUMN("type", "type", TEXT, .rank = 1),
+        TL_COLUMN("what", "what", TEXT, .rank = 2),   TL_COLUMN_END};
 
     if (call->out.format == TL_OUT_JSON)
         print_json(f);
@@ -318,7 +318,7 @@ static int run(struct tl_call *call)
     f.names = tl_names(f.client);
     do
         status = next_page(call, &f);
-    while (status == TL_OK && f.goes_on && tl_out_flush());
+    while (status == TL_OK && f.goes_on && (tl_emit_flush(stdout, NULL) == TL_OK));
     tl_disconnect(&connection);
     return tl_status_exit(status);
 }

@@ -83,10 +83,10 @@ static enum tl_status placed_read(struct between *between, struct tl_connection 
 static int run_show(struct tl_call *call)
 {
     static const struct tl_column columns[] = {
-        {"case", "case", TL_COLUMN_TEXT},          {"owner", "owner", TL_COLUMN_TEXT},
-        {"holder", "placed with", TL_COLUMN_TEXT}, {"placed_on", "since", TL_COLUMN_TEXT},
-        {"stage", "stage", TL_COLUMN_TEXT},        {"currency", "currency", TL_COLUMN_NUMBER},
-        {"owed_minor", "owed", TL_COLUMN_MONEY},   TL_COLUMN_END};
+        TL_COLUMN("case", "case", TEXT),          TL_COLUMN("owner", "owner", TEXT),
+        TL_COLUMN("holder", "placed with", TEXT), TL_COLUMN("placed_on", "since", TEXT),
+        TL_COLUMN("stage", "stage", TEXT),        TL_COLUMN("currency", "currency", CURRENCY),
+        TL_COLUMN("owed_minor", "owed", MONEY),   TL_COLUMN_END};
     struct tl_connection connection;
     struct between between = {.rows = tl_json_array()};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
@@ -240,19 +240,19 @@ static enum tl_status state(const struct tl_call *call, struct tl_client *client
 static void print(const struct tl_call *call, const struct tl_json *answer)
 {
     static const struct tl_column whole[] = {
-        {"with", "with", TL_COLUMN_TEXT},
-        {"currency", "currency", TL_COLUMN_NUMBER},
-        {"cases", "cases in the file", TL_COLUMN_NUMBER},
-        {"total_minor", "owed on them", TL_COLUMN_MONEY},
-        {"root", "root", TL_COLUMN_TEXT},
-        {"different", "not as the ledger has them", TL_COLUMN_NUMBER},
-        {"peer", "stated by the other today", TL_COLUMN_TEXT},
+        TL_COLUMN("with", "with", TEXT),
+        TL_COLUMN("currency", "currency", CURRENCY),
+        TL_COLUMN("cases", "cases in the file", NUMBER),
+        TL_COLUMN("total_minor", "owed on them", MONEY),
+        TL_COLUMN("root", "root", TEXT),
+        TL_COLUMN("different", "not as the ledger has them", NUMBER),
+        TL_COLUMN("peer", "stated by the other today", TEXT),
         TL_COLUMN_END};
-    static const struct tl_column each[] = {{"case", "case", TL_COLUMN_TEXT},
-                                            {"line", "line", TL_COLUMN_NUMBER},
-                                            {"stated_minor", "stated", TL_COLUMN_MONEY},
-                                            {"ledger_minor", "ledger", TL_COLUMN_MONEY},
-                                            {"what", "difference", TL_COLUMN_TEXT},
+    static const struct tl_column each[] = {TL_COLUMN("case", "case", TEXT),
+                                            TL_COLUMN("line", "line", NUMBER),
+                                            TL_COLUMN("stated_minor", "stated", MONEY),
+                                            TL_COLUMN("ledger_minor", "ledger", MONEY),
+                                            TL_COLUMN("what", "difference", TEXT),
                                             TL_COLUMN_END};
     const struct tl_json *rows = tl_json_get(answer, "differences");
 
@@ -301,7 +301,6 @@ static enum tl_status own_list(struct tl_call *call, const struct between *betwe
     enum tl_status status;
 
     (void)tl_dossier_currency(between->currency, &file.decimals);
-    call->out.money_exponent = file.decimals;
     status = tl_inventory_list_read(list, &file, &why);
     if (status != TL_OK)
         (void)tl_fail(status, NULL, "cannot read '%s': %s", file.path, why.text);
@@ -338,7 +337,7 @@ static int run_state(struct tl_call *call)
 static const struct tl_opt show_options[] = {
     {"with", "MEMBER", "only what is placed with this member, or by it"},
     {"currency", "NUMBER", "only cases in this currency: its number in ISO 4217, as 978"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt state_options[] = {
     {"with", "MEMBER", "whose cases you hold, or who holds yours"},
@@ -346,7 +345,7 @@ static const struct tl_opt state_options[] = {
     {"sheet", "NAME", "the sheet of a workbook (default: the one that has the columns)"},
     {"currency", "NUMBER", "of the list, its number in ISO 4217 (default: that of the cases)"},
     {"dry-run", NULL, "compare, but state nothing"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 const struct tl_cmd tl_cmd_inventory_show = {

@@ -20,14 +20,14 @@ static const struct tl_opt options[] = {
     {"set", "FIELD=VALUE",
      "more of the plan: channel, person, purpose, place, debtor, marks, "
      "amount_minor, bucket, clause, venue"},
-    {"map", "FILE", "derive the case's id from the source's own number with this mapping"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_MAP,
+    TL_OPT_TO,
     TL_OPT_END};
 
 static const struct tl_column columns[] = {
-    {"answer", "answer", TL_COLUMN_TEXT},         {"rules", "rules", TL_COLUMN_TEXT},
-    {"height", "as of height", TL_COLUMN_NUMBER}, {"state_root", "state root", TL_COLUMN_TEXT},
-    {"proof", "proof", TL_COLUMN_TEXT},           TL_COLUMN_END};
+    TL_COLUMN("answer", "answer", TEXT),         TL_COLUMN("rules", "rules", TEXT),
+    TL_COLUMN("height", "as of height", NUMBER), TL_COLUMN("state_root", "state root", TEXT),
+    TL_COLUMN("proof", "proof", TEXT),           TL_COLUMN_END};
 
 /* FIELD=VALUE, as often as it was given. */
 static enum tl_status set_fields(struct tl_entry_text *text, const struct tl_args *args,

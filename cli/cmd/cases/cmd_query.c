@@ -3,13 +3,14 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
-#include "book/open.h"
+#include "call/old_book.h"
 #include "client/names.h"
 #include "commands.h"
 #include "import/import.h"
 #include "import/scan.h"
 #include "show/show.h"
 
+#include "call/old.h"
 #include "tl/policy.h"
 
 #include <errno.h>
@@ -33,34 +34,32 @@ static const struct tl_opt options[] = {
     TL_BOOK_OPTIONS,
     TL_OPT_END};
 
-static const struct tl_column columns[] = {
-    {"case", "case", TL_COLUMN_TEXT},
-    {"stage", "stage", TL_COLUMN_TEXT},
-    {"holder", "holder", TL_COLUMN_TEXT},
-    {"opened_on", "opened", TL_COLUMN_TEXT},
-    {"days_past_due", "days", TL_COLUMN_NUMBER},
-    {"principal_minor", "principal", TL_COLUMN_MONEY},
-    {"fee_minor", "fees", TL_COLUMN_MONEY},
-    {"cost_minor", "costs", TL_COLUMN_MONEY},
-    {"owed_minor", "owed", TL_COLUMN_MONEY},
-    {"paid_minor", "paid", TL_COLUMN_MONEY},
-    {"number", "number", TL_COLUMN_TEXT},
-    {"customer", "customer", TL_COLUMN_TEXT},
-    TL_COLUMN_END_KEEP("case owed_minor stage days_past_due")};
+static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT, .rank = 1),
+                                           TL_COLUMN("stage", "stage", TEXT, .rank = 3),
+                                           TL_COLUMN("holder", "holder", TEXT),
+                                           TL_COLUMN("opened_on", "opened", TEXT),
+                                           TL_COLUMN("days_past_due", "days", NUMBER, .rank = 4),
+                                           TL_COLUMN("principal_minor", "principal", MONEY),
+                                           TL_COLUMN("fee_minor", "fees", MONEY),
+                                           TL_COLUMN("cost_minor", "costs", MONEY),
+                                           TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),
+                                           TL_COLUMN("paid_minor", "paid", MONEY),
+                                           TL_COLUMN("number", "number", TEXT),
+                                           TL_COLUMN("customer", "customer", TEXT),
+                                           TL_COLUMN_END};
 /* What people look for, the first things first. */
-static const struct tl_column for_people[] = {
-    {"customer", "customer", TL_COLUMN_TEXT},
-    {"case", "case", TL_COLUMN_TEXT},
-    {"stage", "stage", TL_COLUMN_TEXT},
-    {"days_past_due", "days", TL_COLUMN_NUMBER},
-    {"owed_minor", "owed", TL_COLUMN_MONEY},
-    {"paid_minor", "paid", TL_COLUMN_MONEY},
-    {"holder", "holder", TL_COLUMN_TEXT},
-    {"opened_on", "opened", TL_COLUMN_TEXT},
-    {"principal_minor", "principal", TL_COLUMN_MONEY},
-    {"fee_minor", "fees", TL_COLUMN_MONEY},
-    {"cost_minor", "costs", TL_COLUMN_MONEY},
-    TL_COLUMN_END_KEEP("case owed_minor stage days_past_due")};
+static const struct tl_column for_people[] = {TL_COLUMN("customer", "customer", TEXT),
+                                              TL_COLUMN("case", "case", TEXT, .rank = 1),
+                                              TL_COLUMN("stage", "stage", TEXT, .rank = 3),
+                                              TL_COLUMN("days_past_due", "days", NUMBER, .rank = 4),
+                                              TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),
+                                              TL_COLUMN("paid_minor", "paid", MONEY),
+                                              TL_COLUMN("holder", "holder", TEXT),
+                                              TL_COLUMN("opened_on", "opened", TEXT),
+                                              TL_COLUMN("principal_minor", "principal", MONEY),
+                                              TL_COLUMN("fee_minor", "fees", MONEY),
+                                              TL_COLUMN("cost_minor", "costs", MONEY),
+                                              TL_COLUMN_END};
 
 /* Without names (NULL: no book) there are no customers either. */
 static const struct tl_column *columns_of(const struct tl_call *call, struct tl_casebook *book)
@@ -286,7 +285,7 @@ static bool show_sorted(struct listing *l)
 static enum tl_status no_room(void)
 {
     (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room",
-                  "cannot keep the cases in \"%s\": %s", tl_spool_folder(), strerror(errno));
+                  "cannot keep the cases in \"%s\": %s", tl_temp_dir(), strerror(errno));
     return TL_ERR_IO;
 }
 
@@ -308,7 +307,7 @@ static enum tl_status from_node(const struct tl_call *call, struct tl_connection
     enum tl_status status = TL_OK;
 
     if (strcmp(l.key, "case") != 0 || l.reverse)
-        l.kept = tl_spool_file();
+        l.kept = tl_spool_file(tl_temp_dir());
     if ((l.kept == NULL && (strcmp(l.key, "case") != 0 || l.reverse)) ||
         !tl_out_begin(&l.stream, &call->out, columns_of(call, NULL)))
         status = no_room();

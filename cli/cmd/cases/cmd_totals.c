@@ -7,13 +7,12 @@
 
 #include "tl/books.h"
 
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static const struct tl_column columns[] = {
-    {"currency", "currency", TL_COLUMN_NUMBER},  {"member", "member", TL_COLUMN_TEXT},
-    {"account", "account", TL_COLUMN_TEXT},      {"debit_minor", "debit", TL_COLUMN_MONEY},
-    {"credit_minor", "credit", TL_COLUMN_MONEY}, TL_COLUMN_END};
+    TL_COLUMN("currency", "currency", CURRENCY), TL_COLUMN("member", "member", TEXT),
+    TL_COLUMN("account", "account", TEXT),       TL_COLUMN("debit_minor", "debit", MONEY),
+    TL_COLUMN("credit_minor", "credit", MONEY),  TL_COLUMN_END};
 
 /* One currency's sums, as long as they take. */
 struct sum {

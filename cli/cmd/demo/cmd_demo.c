@@ -154,11 +154,10 @@ static enum tl_status import(struct run *run, struct tl_client *client)
 
 static enum tl_status compare_nodes(struct run *run)
 {
-    static const struct tl_column columns[] = {{"member", "node", TL_COLUMN_TEXT},
-                                               {"height", "height", TL_COLUMN_NUMBER},
-                                               {"log_size", "leaves", TL_COLUMN_NUMBER},
-                                               {"log_root", "log root", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("member", "node", TEXT), TL_COLUMN("height", "height", NUMBER),
+        TL_COLUMN("log_size", "leaves", NUMBER), TL_COLUMN("log_root", "log root", TEXT),
+        TL_COLUMN_END};
     enum tl_status status = tl_demo_agree(&run->demo, &run->checkpoints, &run->why);
 
     if (status == TL_OK && aloud(run))

@@ -9,9 +9,9 @@
 #include "tl/why.h"
 
 #include "base/decision_counts.h"
-#include "base/json.h"
 #include "import/batch.h"
 #include "setup/node_child.h"
+#include "tl/json.h"
 
 #define TL_DEMO_MEMBERS 4u
 

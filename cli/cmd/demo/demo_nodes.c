@@ -4,6 +4,7 @@
 #include "tl/memberdir.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 #include "members/genesis_make.h"
 #include "show/show.h"
@@ -211,7 +212,7 @@ static bool same(const struct tl_json *rows, const char *key)
 
 enum tl_status tl_demo_agree(const struct tl_demo *demo, struct tl_json **rows, struct tl_why *why)
 {
-    uint64_t end_ms = tl_monotonic_ms() + AGREE_MS;
+    uint64_t end_ms = tl_clock_mono_ms() + AGREE_MS;
     enum tl_status status = TL_OK;
 
     for (;;) {
@@ -227,7 +228,7 @@ enum tl_status tl_demo_agree(const struct tl_demo *demo, struct tl_json **rows, 
         }
         if (status == TL_OK && same(*rows, "log_root") && same(*rows, "state_root"))
             return TL_OK;
-        if (status != TL_OK || tl_monotonic_ms() > end_ms)
+        if (status != TL_OK || tl_clock_mono_ms() > end_ms)
             break;
         tl_json_free(*rows);
         pause_ms(100);

@@ -261,16 +261,13 @@ static void print_findings(const struct tl_demo_report *report)
 
 void tl_demo_print(const struct tl_demo_report *report)
 {
-    static const struct tl_column stages[] = {{"name", "stage", TL_COLUMN_TEXT},
-                                              {"walked", "ever there", TL_COLUMN_NUMBER},
-                                              {"cases", "now", TL_COLUMN_NUMBER},
-                                              {"owed_minor", "owed", TL_COLUMN_MONEY},
-                                              TL_COLUMN_END};
-    static const struct tl_column holders[] = {{"name", "in custody of", TL_COLUMN_TEXT},
-                                               {"cases", "cases", TL_COLUMN_NUMBER},
-                                               {"owed_minor", "owed", TL_COLUMN_MONEY},
-                                               TL_COLUMN_END};
-    struct tl_out out = {.format = TL_OUT_TABLE, .money_exponent = 2};
+    static const struct tl_column stages[] = {
+        TL_COLUMN("name", "stage", TEXT), TL_COLUMN("walked", "ever there", NUMBER),
+        TL_COLUMN("cases", "now", NUMBER), TL_COLUMN("owed_minor", "owed", MONEY), TL_COLUMN_END};
+    static const struct tl_column holders[] = {
+        TL_COLUMN("name", "in custody of", TEXT), TL_COLUMN("cases", "cases", NUMBER),
+        TL_COLUMN("owed_minor", "owed", MONEY), TL_COLUMN_END};
+    struct tl_out out = {.format = TL_OUT_TABLE};
 
     tl_out_rows(&out, stages, report->stages);
     (void)putchar('\n');

@@ -10,14 +10,14 @@
 static const struct tl_opt options[] = {
     {"until", "DATE",
      "close every open day up to this one (default: the next day only, and none after today)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static enum tl_status close_days(struct tl_call *call, struct tl_client *client, bool given,
                                  int32_t until)
 {
-    static const struct tl_column columns[] = {{"days_closed", "days closed", TL_COLUMN_NUMBER},
-                                               {"business_date", "closed until", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("days_closed", "days closed", NUMBER),
+                                               TL_COLUMN("business_date", "closed until", TEXT),
                                                TL_COLUMN_END};
     struct tl_why why = {0};
     struct tl_json *row;

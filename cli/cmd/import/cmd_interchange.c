@@ -40,11 +40,11 @@ static size_t columns_of(const struct tl_interchange_field *first, struct tl_col
 {
     size_t count = 0;
 
-    columns[count++] = (struct tl_column){"line", "line", TL_COLUMN_NUMBER};
+    columns[count++] = (struct tl_column)TL_COLUMN("line", "line", NUMBER);
     for (const struct tl_interchange_field *field = first;
          field != NULL && tl_interchange_same(field, first);
          field = tl_interchange_at((size_t)(field - tl_interchange_at(0)) + 1u))
-        columns[count++] = (struct tl_column){field->name, field->name, TL_COLUMN_TEXT};
+        columns[count++] = (struct tl_column)TL_COLUMN(field->name, field->name, TEXT);
     columns[count] = (struct tl_column)TL_COLUMN_END;
     return count;
 }

@@ -1,8 +1,8 @@
 /* Teaches the book a member's own numbers from a file, without importing it. */
-#include "base/json.h"
 #include "base/mem.h"
 #include "call/connect.h"
 #include "commands.h"
+#include "tl/json.h"
 
 #include "import/batch.h"
 
@@ -15,11 +15,9 @@ static const struct tl_opt options[] = {
     TL_OPT_END};
 
 static const struct tl_column columns[] = {
-    {"rows", "rows read", TL_COLUMN_NUMBER},
-    {"rejected", "  rejected", TL_COLUMN_NUMBER},
-    {"learnt", "numbers learnt", TL_COLUMN_NUMBER},
-    {"without_case", "numbers without a case", TL_COLUMN_NUMBER},
-    TL_COLUMN_END};
+    TL_COLUMN("rows", "rows read", NUMBER), TL_COLUMN("rejected", "  rejected", NUMBER),
+    TL_COLUMN("learnt", "numbers learnt", NUMBER),
+    TL_COLUMN("without_case", "numbers without a case", NUMBER), TL_COLUMN_END};
 
 static enum tl_status learn(struct tl_call *call, struct tl_map *map,
                             const struct tl_connection *connection, uint64_t *rejected,

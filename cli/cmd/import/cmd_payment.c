@@ -6,10 +6,10 @@
 #include "base/mem.h"
 #include "base/personal_lint.h"
 #include "call/connect.h"
+#include "call/old.h"
 #include "client/faults.h"
 #include "client/repeats.h"
 #include "commands.h"
-#include "names/own_case.h"
 
 #include "tl/allocation.h"
 #include "tl/case.h"
@@ -24,7 +24,7 @@ static const struct tl_opt options[] = {
     {"direct", "CASE[=CENTS]", "the consumer's word: this debt first (may be given several times)"},
     {"map", "FILE", "a mapping that says how a case's id is made of its number"},
     {"dry-run", NULL, "print the split, record nothing"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 #define DEBTS_MAX TL_ARGS_MAX
@@ -265,9 +265,9 @@ static enum tl_status allocate(struct split *s)
 static void print(struct tl_call *call, const struct split *s)
 {
     static const struct tl_column columns[] = {
-        {"case", "case", TL_COLUMN_TEXT},          {"owed_minor", "owed", TL_COLUMN_MONEY},
-        {"disputed", "disputed", TL_COLUMN_TEXT},  {"directed", "directed", TL_COLUMN_TEXT},
-        {"share_minor", "share", TL_COLUMN_MONEY}, TL_COLUMN_END};
+        TL_COLUMN("case", "case", TEXT),          TL_COLUMN("owed_minor", "owed", MONEY),
+        TL_COLUMN("disputed", "disputed", TEXT),  TL_COLUMN("directed", "directed", TEXT),
+        TL_COLUMN("share_minor", "share", MONEY), TL_COLUMN_END};
     struct tl_json *rows = tl_json_array();
 
     for (uint32_t i = 0; i < s->debts; i++) {

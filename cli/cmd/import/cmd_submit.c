@@ -3,11 +3,11 @@
 #include "base/moment.h"
 #include "base/personal_lint.h"
 #include "call/connect.h"
+#include "call/old.h"
 #include "client/names.h"
 #include "client/submit.h"
 #include "commands.h"
 #include "mapping/entry_needs.h"
-#include "names/own_case.h"
 #include "show/case_law.h"
 #include "show/entry_text.h"
 #include "show/show.h"
@@ -27,7 +27,7 @@ static const struct tl_opt options[] = {
     {"not-personal", NULL, "its words look like a person's data, and are nobody's"},
     {"promises", "DIR", "keep the member's signed promise of inclusion there"},
     {"file", "JSON", "{type, case, date, at, ref, body: {...}} instead of flags"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 struct head {
@@ -338,11 +338,9 @@ static enum tl_status zones_known(struct tl_client *client, struct tl_bytes byte
 
 static int send(struct tl_call *call, struct tl_bytes entry)
 {
-    static const struct tl_column columns[] = {{"leaf", "leaf", TL_COLUMN_NUMBER},
-                                               {"height", "final at height", TL_COLUMN_NUMBER},
-                                               {"did", "decisions", TL_COLUMN_TEXT},
-                                               {"leaves", "leaves", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("leaf", "leaf", NUMBER), TL_COLUMN("height", "final at height", NUMBER),
+        TL_COLUMN("did", "decisions", TEXT), TL_COLUMN("leaves", "leaves", NUMBER), TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_submitted_counts done;
     struct tl_why why = {0};

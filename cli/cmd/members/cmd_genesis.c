@@ -6,6 +6,7 @@
 #include "tl/memberdir.h"
 
 #include "base/date_read.h"
+#include "call/old.h"
 
 static const struct tl_opt create_options[] = {
     {"out", "FILE", "genesis file to write (never overwritten)"},
@@ -89,13 +90,13 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
 static int show(const struct tl_call *call, const char *path)
 {
     static const struct tl_column facts[] = {
-        {"name", "ledger", TL_COLUMN_TEXT},    {"chain_id", "chain id", TL_COLUMN_TEXT},
-        {"time", "time from", TL_COLUMN_TEXT}, {"first_date", "first date", TL_COLUMN_TEXT},
-        {"rules", "rules", TL_COLUMN_NUMBER},  TL_COLUMN_END};
+        TL_COLUMN("name", "ledger", TEXT),    TL_COLUMN("chain_id", "chain id", TEXT),
+        TL_COLUMN("time", "time from", TEXT), TL_COLUMN("first_date", "first date", TEXT),
+        TL_COLUMN("rules", "rules", NUMBER),  TL_COLUMN_END};
     static const struct tl_column members[] = {
-        {"index", "#", TL_COLUMN_NUMBER},   {"id", "member", TL_COLUMN_TEXT},
-        {"roles", "roles", TL_COLUMN_TEXT}, {"address", "address", TL_COLUMN_TEXT},
-        {"keys", "keys", TL_COLUMN_NUMBER}, TL_COLUMN_END};
+        TL_COLUMN("index", "#", NUMBER),   TL_COLUMN("id", "member", TEXT),
+        TL_COLUMN("roles", "roles", TEXT), TL_COLUMN("address", "address", TEXT),
+        TL_COLUMN("keys", "keys", NUMBER), TL_COLUMN_END};
     struct tl_genesis_file file;
     struct tl_json *all;
     enum tl_status status = tl_genesis_file_load(&file, path);

@@ -20,17 +20,17 @@ static const struct tl_opt grant_options[] = {
      "that asks)"},
     {"rights", "LIST", "read,operate,vault,audit,health,readers (default: read)"},
     {"expires", "DATE", "the first day on which the key is refused (default: never)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt revoke_options[] = {
     {"dir", "DIR", "the member's directory (default: that of the key that asks)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static void answer(const struct tl_call *call, const char *word, const struct tl_pubkey *key)
 {
-    static const struct tl_column columns[] = {
-        {"did", "did", TL_COLUMN_TEXT}, {"key", "key", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    static const struct tl_column columns[] = {TL_COLUMN("did", "did", TEXT),
+                                               TL_COLUMN("key", "key", TEXT), TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "did", word);

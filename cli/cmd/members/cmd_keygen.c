@@ -84,10 +84,9 @@ static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_
 
 static void answer(const struct tl_call *call, const struct tl_memberdir_plan *plan)
 {
-    static const struct tl_column columns[] = {{"directory", "directory", TL_COLUMN_TEXT},
-                                               {"public", "show others", TL_COLUMN_TEXT},
-                                               {"key", "writing key", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("public", "show others", TEXT),
+        TL_COLUMN("key", "writing key", TEXT), TL_COLUMN_END};
     char path[TL_PATH_MAX];
     struct tl_json *row = tl_json_object();
 

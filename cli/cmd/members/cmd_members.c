@@ -25,27 +25,26 @@ static const struct tl_opt propose_options[] = {
     {"out", "FILE", "also keep the plan: a newcomer's node finds the others by it"},
     {"dry-run", NULL, "make the plan and propose nothing"},
     {"force", NULL, "raise the rules also while members do not know them or do not answer"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt approve_options[] = {
     {"force", NULL, "raise the rules also while members do not know them or do not answer"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt history_options[] = {
     {"out", "FILE", "keep the epoch file: what an outsider needs beside the genesis file"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt verify_options[] = {
     {"checkpoint", "FILE", "a signed note: must bear a quorum of the newest epoch's members"},
     TL_OPT_END};
 
 static const struct tl_column epoch_columns[] = {
-    {"epoch", "epoch", TL_COLUMN_NUMBER},   {"from", "from height", TL_COLUMN_NUMBER},
-    {"voters", "voters", TL_COLUMN_NUMBER}, {"quorum", "quorum", TL_COLUMN_NUMBER},
-    {"rules", "rules", TL_COLUMN_NUMBER},   {"members", "members", TL_COLUMN_TEXT},
-    {"plan", "plan", TL_COLUMN_TEXT},       TL_COLUMN_END};
+    TL_COLUMN("epoch", "epoch", NUMBER),   TL_COLUMN("from", "from height", NUMBER),
+    TL_COLUMN("voters", "voters", NUMBER), TL_COLUMN("quorum", "quorum", NUMBER),
+    TL_COLUMN("rules", "rules", NUMBER),   TL_COLUMN("members", "members", TEXT),
+    TL_COLUMN("plan", "plan", TEXT),       TL_COLUMN_END};
 
 /* ---- epochs as rows ---- */
 
@@ -319,13 +318,13 @@ static void add_motion(struct tl_json *rows, const struct tl_pair *pair)
 
 static int run_changes(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"epoch", "epoch", TL_COLUMN_NUMBER},
-                                               {"from", "from height", TL_COLUMN_NUMBER},
-                                               {"approvals", "approvals", TL_COLUMN_NUMBER},
-                                               {"quorum", "quorum", TL_COLUMN_NUMBER},
-                                               {"rules", "rules", TL_COLUMN_NUMBER},
-                                               {"members", "members", TL_COLUMN_TEXT},
-                                               {"plan", "plan", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("epoch", "epoch", NUMBER),
+                                               TL_COLUMN("from", "from height", NUMBER),
+                                               TL_COLUMN("approvals", "approvals", NUMBER),
+                                               TL_COLUMN("quorum", "quorum", NUMBER),
+                                               TL_COLUMN("rules", "rules", NUMBER),
+                                               TL_COLUMN("members", "members", TEXT),
+                                               TL_COLUMN("plan", "plan", TEXT),
                                                TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_pair_list list;

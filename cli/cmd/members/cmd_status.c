@@ -13,27 +13,26 @@
 #include <stdio.h>
 #include <string.h>
 
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static const struct tl_column member_columns[] = {
-    {"id", "member", TL_COLUMN_TEXT},       {"roles", "roles", TL_COLUMN_TEXT},
-    {"address", "address", TL_COLUMN_TEXT}, {"up", "up", TL_COLUMN_TEXT},
-    {"height", "height", TL_COLUMN_NUMBER}, {"dropped", "dropped", TL_COLUMN_NUMBER},
-    {"faults", "faults", TL_COLUMN_NUMBER}, TL_COLUMN_END};
+    TL_COLUMN("id", "member", TEXT),       TL_COLUMN("roles", "roles", TEXT),
+    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", TEXT),
+    TL_COLUMN("height", "height", NUMBER), TL_COLUMN("dropped", "dropped", NUMBER),
+    TL_COLUMN("faults", "faults", NUMBER), TL_COLUMN_END};
 
 static const struct tl_column program_columns[] = {
-    {"id", "member", TL_COLUMN_TEXT},
-    {"roles", "roles", TL_COLUMN_TEXT},
-    {"address", "address", TL_COLUMN_TEXT},
-    {"up", "up", TL_COLUMN_TEXT},
-    {"height", "height", TL_COLUMN_NUMBER},
-    {"dropped", "dropped", TL_COLUMN_NUMBER},
-    {"faults", "faults", TL_COLUMN_NUMBER},
-    {"program", "program", TL_COLUMN_TEXT},
-    {"wire", "wire", TL_COLUMN_NUMBER},
-    {"rules", "rules", TL_COLUMN_TEXT},
-    {"heard_age_ms", "heard, ms ago", TL_COLUMN_NUMBER},
+    TL_COLUMN("id", "member", TEXT),
+    TL_COLUMN("roles", "roles", TEXT),
+    TL_COLUMN("address", "address", TEXT),
+    TL_COLUMN("up", "up", TEXT),
+    TL_COLUMN("height", "height", NUMBER),
+    TL_COLUMN("dropped", "dropped", NUMBER),
+    TL_COLUMN("faults", "faults", NUMBER),
+    TL_COLUMN("program", "program", TEXT),
+    TL_COLUMN("wire", "wire", NUMBER),
+    TL_COLUMN("rules", "rules", TEXT),
+    TL_COLUMN("heard_age_ms", "heard, ms ago", NUMBER),
     TL_COLUMN_END};
 
 /* `programs` may be NULL. */
@@ -153,25 +152,25 @@ static void last_backup(struct tl_json *row)
 static int run_status(struct tl_call *call)
 {
     static const struct tl_column columns[] = {
-        {"ledger", "ledger", TL_COLUMN_TEXT},
-        {"member", "member", TL_COLUMN_TEXT},
-        {"version", "version", TL_COLUMN_TEXT},
-        {"height", "height", TL_COLUMN_NUMBER},
-        {"view", "view", TL_COLUMN_NUMBER},
-        {"log_size", "leaves", TL_COLUMN_NUMBER},
-        {"log_root", "log root", TL_COLUMN_TEXT},
-        {"state_root", "state root", TL_COLUMN_TEXT},
-        {"business_date", "days are closed until", TL_COLUMN_TEXT},
-        {"final_age_ms", "last block, ms ago", TL_COLUMN_NUMBER},
-        {"uptime_ms", "up for, ms", TL_COLUMN_NUMBER},
-        {"waiting_for", "waiting for", TL_COLUMN_TEXT},
-        {"withstands", "withstands", TL_COLUMN_TEXT},
-        {"last_backup", "last backup", TL_COLUMN_TEXT},
-        {"room_left", "room left on disk", TL_COLUMN_TEXT},
-        {"blocks_from", "keeps blocks from", TL_COLUMN_NUMBER},
-        {"leaves_from", "keeps leaves from", TL_COLUMN_NUMBER},
-        {"elsewhere", "older ones", TL_COLUMN_TEXT},
-        {"if_a_member_fails", "if a member fails", TL_COLUMN_TEXT},
+        TL_COLUMN("ledger", "ledger", TEXT),
+        TL_COLUMN("member", "member", TEXT),
+        TL_COLUMN("version", "version", TEXT),
+        TL_COLUMN("height", "height", NUMBER),
+        TL_COLUMN("view", "view", NUMBER),
+        TL_COLUMN("log_size", "leaves", NUMBER),
+        TL_COLUMN("log_root", "log root", TEXT),
+        TL_COLUMN("state_root", "state root", TEXT),
+        TL_COLUMN("business_date", "days are closed until", TEXT),
+        TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
+        TL_COLUMN("uptime_ms", "up for, ms", NUMBER),
+        TL_COLUMN("waiting_for", "waiting for", TEXT),
+        TL_COLUMN("withstands", "withstands", TEXT),
+        TL_COLUMN("last_backup", "last backup", TEXT),
+        TL_COLUMN("room_left", "room left on disk", TEXT),
+        TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
+        TL_COLUMN("leaves_from", "keeps leaves from", NUMBER),
+        TL_COLUMN("elsewhere", "older ones", TEXT),
+        TL_COLUMN("if_a_member_fails", "if a member fails", TEXT),
         TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_node_status status;

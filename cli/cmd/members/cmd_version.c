@@ -5,11 +5,10 @@
 
 static int run(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"tally", "tally", TL_COLUMN_TEXT},
-                                               {"rules_oldest", "rules from", TL_COLUMN_NUMBER},
-                                               {"rules", "to", TL_COLUMN_NUMBER},
-                                               {"rules_preview", "preview", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("tally", "tally", TEXT), TL_COLUMN("rules_oldest", "rules from", NUMBER),
+        TL_COLUMN("rules", "to", NUMBER), TL_COLUMN("rules_preview", "preview", NUMBER),
+        TL_COLUMN_END};
     struct tl_json *answer = tl_json_object();
 
     tl_json_set_str(answer, "tally", TL_VERSION);

@@ -19,7 +19,7 @@ void tl_genesis_plan_init(struct tl_genesis_plan *plan)
 {
     *plan = (struct tl_genesis_plan){.name = "ledger",
                                      .time_source = TL_TIME_CALENDAR,
-                                     .first_date = (int32_t)(tl_unix_ms() / 86400000u),
+                                     .first_date = (int32_t)(tl_clock_wall_ms() / 86400000u),
                                      .state_bits = 16,
                                      .block_bytes = TL_BLOCK_BYTES_MAX,
                                      .delta_ms = 500,
@@ -172,7 +172,7 @@ enum tl_status tl_genesis_make(const struct tl_genesis_plan *plan, const char *c
     enum tl_status status;
     struct tl_genesis genesis = {.format = 1,
                                  .name = tl_bytes_str(plan->name),
-                                 .created_ms = tl_unix_ms(),
+                                 .created_ms = tl_clock_wall_ms(),
                                  .accept_weak_quorum = plan->accept_weak_quorum,
                                  .time_source = plan->time_source,
                                  .first_date = plan->first_date,

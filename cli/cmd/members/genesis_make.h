@@ -5,7 +5,7 @@
 #include "tl/genesis.h"
 #include "tl/why.h"
 
-#include "base/json.h"
+#include "tl/json.h"
 
 struct tl_genesis_plan {
     const char *name;

@@ -6,8 +6,8 @@
 #ifndef TL_PROGRAMS_H
 #define TL_PROGRAMS_H
 
-#include "base/json.h"
 #include "client/client.h"
+#include "tl/json.h"
 
 #include "tl/epoch.h"
 

@@ -17,10 +17,10 @@ static const struct tl_opt check_options[] = {
     TL_OPT_END};
 
 static const struct tl_column check_columns[] = {
-    {"line", "line", TL_COLUMN_NUMBER},  {"segment", "segment", TL_COLUMN_TEXT},
-    {"field", "field", TL_COLUMN_TEXT},  {"position", "position", TL_COLUMN_NUMBER},
-    {"found", "found", TL_COLUMN_TEXT},  {"rule", "rule", TL_COLUMN_TEXT},
-    {"text", "meaning", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    TL_COLUMN("line", "line", NUMBER),  TL_COLUMN("segment", "segment", TEXT),
+    TL_COLUMN("field", "field", TEXT),  TL_COLUMN("position", "position", NUMBER),
+    TL_COLUMN("found", "found", TEXT),  TL_COLUMN("rule", "rule", TEXT),
+    TL_COLUMN("text", "meaning", TEXT), TL_COLUMN_END};
 
 struct checking {
     struct tl_metro2_check check;
@@ -164,9 +164,9 @@ static const struct tl_opt show_options[] = {
     TL_OPT_END};
 
 static const struct tl_column show_columns[] = {
-    {"line", "line", TL_COLUMN_NUMBER},         {"segment", "segment", TL_COLUMN_TEXT},
-    {"position", "position", TL_COLUMN_NUMBER}, {"field", "field", TL_COLUMN_TEXT},
-    {"value", "value", TL_COLUMN_TEXT},         TL_COLUMN_END};
+    TL_COLUMN("line", "line", NUMBER),         TL_COLUMN("segment", "segment", TEXT),
+    TL_COLUMN("position", "position", NUMBER), TL_COLUMN("field", "field", TEXT),
+    TL_COLUMN("value", "value", TEXT),         TL_COLUMN_END};
 
 struct showing {
     struct tl_json *rows;

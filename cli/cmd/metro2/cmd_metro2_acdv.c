@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "base/spool.h"
 #include "call/connect.h"
+#include "call/old.h"
 #include "client/faults.h"
 #include "client/outcome.h"
 #include "commands.h"
@@ -9,7 +10,6 @@
 #include "intake/table.h"
 #include "mapping/case_name.h"
 #include "mapping/map.h"
-#include "names/own_case.h"
 #include "replay/past.h"
 #include "show/entry_text.h"
 #include "show/show.h"
@@ -29,14 +29,14 @@ static void copy_text(char *out, size_t cap, struct tl_bytes text)
 
 /* ---- open requests ----------------------------------------------------- */
 
-static const struct tl_column open_columns[] = {{"control", "control", TL_COLUMN_TEXT},
-                                                {"case", "case", TL_COLUMN_TEXT},
-                                                {"reason", "reason", TL_COLUMN_TEXT},
-                                                {"bureau", "bureau", TL_COLUMN_TEXT},
-                                                {"received_on", "received", TL_COLUMN_TEXT},
-                                                {"due_on", "answer by", TL_COLUMN_TEXT},
-                                                {"days_left", "days left", TL_COLUMN_NUMBER},
-                                                {"leaf", "leaf", TL_COLUMN_NUMBER},
+static const struct tl_column open_columns[] = {TL_COLUMN("control", "control", TEXT),
+                                                TL_COLUMN("case", "case", TEXT),
+                                                TL_COLUMN("reason", "reason", TEXT),
+                                                TL_COLUMN("bureau", "bureau", TEXT),
+                                                TL_COLUMN("received_on", "received", TEXT),
+                                                TL_COLUMN("due_on", "answer by", TEXT),
+                                                TL_COLUMN("days_left", "days left", NUMBER),
+                                                TL_COLUMN("leaf", "leaf", NUMBER),
                                                 TL_COLUMN_END};
 
 struct request {
@@ -151,7 +151,7 @@ static int run_list(const struct tl_call *call)
     struct requests all = {0};
     const struct tl_past_visitor visitor = {list_begin, list_leaf, list_arrive, &all, NULL};
     struct tl_json *rows = tl_json_array();
-    enum tl_status status = tl_past_walk(&call->args, &visitor);
+    enum tl_status status = tl_past_walk_args(&call->args, &visitor);
 
     for (size_t i = 0; i < all.count; i++) {
         if (!all.item[i].answered)
@@ -173,7 +173,7 @@ static const struct tl_opt acdv_options[] = {
     {"outcome", "WORD", "answer: verified, modified, delete or delete_fraud"},
     {"corrected", "MINOR", "answer modified: how much less is owed, in minor units"},
     {"date", "DATE", "the day it was received or sent"},
-    {"map", "FILE", "derive the case's id from the source's own number with this mapping"},
+    TL_OPT_MAP,
     TL_PAST_OPTIONS,
     TL_OPT_END};
 
@@ -217,8 +217,8 @@ static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_cal
 
 static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes entry)
 {
-    static const struct tl_column columns[] = {{"leaf", "leaf", TL_COLUMN_NUMBER},
-                                               {"height", "final at height", TL_COLUMN_NUMBER},
+    static const struct tl_column columns[] = {TL_COLUMN("leaf", "leaf", NUMBER),
+                                               TL_COLUMN("height", "final at height", NUMBER),
                                                TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_submitted_counts done = {0};
@@ -282,7 +282,7 @@ static int run_acdv(struct tl_call *call)
 static const struct tl_opt answers_options[] = {
     {"date", "DATE", "the day of the answers"},
     {"map", "FILE", "the file names cases by the source's number, as this mapping does"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 struct answers {
@@ -415,7 +415,7 @@ static enum tl_status answers_run(struct tl_call *call, struct answers *a)
     if (status != TL_OK)
         return status;
     a->map = map != NULL ? &mapping : NULL;
-    status = tl_spool_open(&spool, call->args.word[0], a->why);
+    status = tl_spool_open(&spool, call->args.word[0], tl_temp_dir(), a->why);
     /* The first pass records nothing, so a refused file leaves the ledger unchanged. */
     if (status == TL_OK)
         status = answers_read(a, spool.path);
@@ -430,8 +430,8 @@ static enum tl_status answers_run(struct tl_call *call, struct answers *a)
 
 static int run_answers(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"accepted", "acknowledged", TL_COLUMN_NUMBER},
-                                               {"rejected", "rejected", TL_COLUMN_NUMBER},
+    static const struct tl_column columns[] = {TL_COLUMN("accepted", "acknowledged", NUMBER),
+                                               TL_COLUMN("rejected", "rejected", NUMBER),
                                                TL_COLUMN_END};
     struct tl_why why = {0};
     struct answers a = {.why = &why};

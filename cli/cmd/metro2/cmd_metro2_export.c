@@ -2,11 +2,11 @@
 #include "base/csv_rows.h"
 #include "base/mem.h"
 #include "call/connect.h"
+#include "call/old.h"
 #include "client/faults.h"
 #include "commands.h"
 #include "mapping/case_name.h"
 #include "metro2_people.h"
-#include "names/own_case.h"
 
 #include "tl/file.h"
 #include "tl/file_stream.h"
@@ -32,16 +32,16 @@ static const struct tl_opt options[] = {
     TL_OPT_END};
 
 static const struct tl_column columns[] = {
-    {"record", "record", TL_COLUMN_NUMBER},
-    {"case", "case", TL_COLUMN_TEXT},
-    {"account", "account", TL_COLUMN_TEXT},
-    {"status", "status", TL_COLUMN_TEXT},
-    {"balance", "balance", TL_COLUMN_NUMBER},
-    {"first_delinquency", "first delinquency", TL_COLUMN_TEXT},
-    {"history", "history", TL_COLUMN_TEXT},
-    {"leaves", "leaves", TL_COLUMN_NUMBER},
-    {"left_out", "left out because", TL_COLUMN_TEXT},
-    {"changed", "written otherwise", TL_COLUMN_TEXT},
+    TL_COLUMN("record", "record", NUMBER),
+    TL_COLUMN("case", "case", TEXT),
+    TL_COLUMN("account", "account", TEXT),
+    TL_COLUMN("status", "status", TEXT),
+    TL_COLUMN("balance", "balance", NUMBER),
+    TL_COLUMN("first_delinquency", "first delinquency", TEXT),
+    TL_COLUMN("history", "history", TEXT),
+    TL_COLUMN("leaves", "leaves", NUMBER),
+    TL_COLUMN("left_out", "left out because", TEXT),
+    TL_COLUMN("changed", "written otherwise", TEXT),
     TL_COLUMN_END};
 
 /* ---- what was said last ------------------------------------------------ */

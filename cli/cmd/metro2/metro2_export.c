@@ -7,6 +7,7 @@
 #include "tl/merkle.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 
 #include <stdarg.h>
@@ -252,7 +253,7 @@ enum tl_status tl_metro2_export_walk(struct tl_metro2_export *export, const stru
 {
     const struct tl_past_visitor visitor = {NULL, see, arrive, export, NULL};
 
-    return tl_past_walk(args, &visitor);
+    return tl_past_walk_args(args, &visitor);
 }
 
 /* ---- what is told of a line -------------------------------------------- */

@@ -16,10 +16,11 @@
 #ifndef TL_METRO2_EXPORT_H
 #define TL_METRO2_EXPORT_H
 
-#include "base/json.h"
+#include "call/old.h"
 #include "metro2_file.h"
 #include "metro2_side.h"
 #include "replay/past.h"
+#include "tl/json.h"
 
 struct tl_metro2_leaf {
     struct tl_id case_id;

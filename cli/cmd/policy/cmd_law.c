@@ -11,28 +11,26 @@
 
 #include <string.h>
 
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt propose_options[] = {
     {"accept-unreviewed", NULL, "rows that nobody reviewed count; without it they deny"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
-static const struct tl_column columns[] = {{"place", "place", TL_COLUMN_TEXT},
-                                           {"version", "version", TL_COLUMN_NUMBER},
-                                           {"title", "title", TL_COLUMN_TEXT},
-                                           {"rows", "rows", TL_COLUMN_NUMBER},
-                                           {"unreviewed", "not reviewed", TL_COLUMN_NUMBER},
-                                           {"state", "state", TL_COLUMN_TEXT},
-                                           {"since", "since", TL_COLUMN_TEXT},
-                                           {"hash", "hash", TL_COLUMN_TEXT},
+static const struct tl_column columns[] = {TL_COLUMN("place", "place", TEXT),
+                                           TL_COLUMN("version", "version", NUMBER),
+                                           TL_COLUMN("title", "title", TEXT),
+                                           TL_COLUMN("rows", "rows", NUMBER),
+                                           TL_COLUMN("unreviewed", "not reviewed", NUMBER),
+                                           TL_COLUMN("state", "state", TEXT),
+                                           TL_COLUMN("since", "since", TEXT),
+                                           TL_COLUMN("hash", "hash", TEXT),
                                            TL_COLUMN_END};
 
-static const struct tl_column change_columns[] = {{"tables", "tables", TL_COLUMN_NUMBER},
-                                                  {"unreviewed", "unreviewed rows", TL_COLUMN_TEXT},
-                                                  {"approvals", "approvals", TL_COLUMN_NUMBER},
-                                                  {"change", "change", TL_COLUMN_TEXT},
-                                                  TL_COLUMN_END};
+static const struct tl_column change_columns[] = {
+    TL_COLUMN("tables", "tables", NUMBER), TL_COLUMN("unreviewed", "unreviewed rows", TEXT),
+    TL_COLUMN("approvals", "approvals", NUMBER), TL_COLUMN("change", "change", TEXT),
+    TL_COLUMN_END};
 
 /* ---- one table ------------------------------------------------------------ */
 

@@ -8,24 +8,23 @@
 
 #include <stdio.h>
 
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
-static const struct tl_column columns[] = {{"name", "policy", TL_COLUMN_TEXT},
-                                           {"version", "version", TL_COLUMN_NUMBER},
-                                           {"title", "title", TL_COLUMN_TEXT},
-                                           {"rules", "rules", TL_COLUMN_NUMBER},
-                                           {"law_rows", "rows of law", TL_COLUMN_NUMBER},
-                                           {"unreviewed", "not reviewed", TL_COLUMN_NUMBER},
-                                           {"hash", "hash", TL_COLUMN_TEXT},
+static const struct tl_column columns[] = {TL_COLUMN("name", "policy", TEXT),
+                                           TL_COLUMN("version", "version", NUMBER),
+                                           TL_COLUMN("title", "title", TEXT),
+                                           TL_COLUMN("rules", "rules", NUMBER),
+                                           TL_COLUMN("law_rows", "rows of law", NUMBER),
+                                           TL_COLUMN("unreviewed", "not reviewed", NUMBER),
+                                           TL_COLUMN("hash", "hash", TEXT),
                                            TL_COLUMN_END};
 
-static const struct tl_column rule_columns[] = {{"id", "rule", TL_COLUMN_TEXT},
-                                                {"action", "does", TL_COLUMN_TEXT},
-                                                {"anchor", "counted from", TL_COLUMN_TEXT},
-                                                {"days", "days", TL_COLUMN_NUMBER},
-                                                {"if", "if", TL_COLUMN_TEXT},
-                                                {"citation", "because of", TL_COLUMN_TEXT},
+static const struct tl_column rule_columns[] = {TL_COLUMN("id", "rule", TEXT),
+                                                TL_COLUMN("action", "does", TEXT),
+                                                TL_COLUMN("anchor", "counted from", TEXT),
+                                                TL_COLUMN("days", "days", NUMBER),
+                                                TL_COLUMN("if", "if", TEXT),
+                                                TL_COLUMN("citation", "because of", TEXT),
                                                 TL_COLUMN_END};
 
 /* One side of a comparison as a policy writes it: "balance + balance". */
@@ -195,10 +194,9 @@ static int run_show(struct tl_call *call)
 
 static int run_publish(struct tl_call *call)
 {
-    static const struct tl_column done_columns[] = {{"file", "published", TL_COLUMN_TEXT},
-                                                    {"leaf", "leaf", TL_COLUMN_NUMBER},
-                                                    {"height", "final at height", TL_COLUMN_NUMBER},
-                                                    TL_COLUMN_END};
+    static const struct tl_column done_columns[] = {
+        TL_COLUMN("file", "published", TEXT), TL_COLUMN("leaf", "leaf", NUMBER),
+        TL_COLUMN("height", "final at height", NUMBER), TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_submitted_counts done = {0};
     struct tl_why why = {0};

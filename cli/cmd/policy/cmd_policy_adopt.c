@@ -10,15 +10,14 @@
 
 static const struct tl_opt propose_options[] = {
     {"from-height", "H", "in force for blocks from that height on (default: the next)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
-static const struct tl_opt options[] = {
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"}, TL_OPT_END};
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
 static const struct tl_column columns[] = {
-    {"policy", "policy", TL_COLUMN_TEXT},      {"version", "version", TL_COLUMN_NUMBER},
-    {"from", "from height", TL_COLUMN_NUMBER}, {"approvals", "approvals", TL_COLUMN_NUMBER},
-    {"change", "change", TL_COLUMN_TEXT},      TL_COLUMN_END};
+    TL_COLUMN("policy", "policy", TEXT),      TL_COLUMN("version", "version", NUMBER),
+    TL_COLUMN("from", "from height", NUMBER), TL_COLUMN("approvals", "approvals", NUMBER),
+    TL_COLUMN("change", "change", TEXT),      TL_COLUMN_END};
 
 /* ---- what is proposed, as a row ---- */
 

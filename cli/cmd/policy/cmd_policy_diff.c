@@ -129,14 +129,14 @@ static enum tl_status aspect_read(const struct tl_args *args, enum tl_diff_aspec
 static void print(const struct tl_call *call, struct tl_policy_diff *diff,
                   enum tl_diff_aspect aspect)
 {
-    static const struct tl_column columns[] = {{"case", "case", TL_COLUMN_TEXT},
-                                               {"under_a", "under A", TL_COLUMN_TEXT},
-                                               {"under_b", "under B", TL_COLUMN_TEXT},
-                                               {"only", "only", TL_COLUMN_TEXT},
-                                               {"date", "date", TL_COLUMN_TEXT},
-                                               {"type", "type", TL_COLUMN_TEXT},
-                                               {"what", "what", TL_COLUMN_TEXT},
-                                               {"citation", "because of", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
+                                               TL_COLUMN("under_a", "under A", TEXT),
+                                               TL_COLUMN("under_b", "under B", TEXT),
+                                               TL_COLUMN("only", "only", TEXT),
+                                               TL_COLUMN("date", "date", TEXT),
+                                               TL_COLUMN("type", "type", TEXT),
+                                               TL_COLUMN("what", "what", TEXT),
+                                               TL_COLUMN("citation", "because of", TEXT),
                                                TL_COLUMN_END};
     struct tl_json *rows = tl_json_array();
 

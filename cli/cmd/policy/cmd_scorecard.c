@@ -14,22 +14,21 @@
 static const struct tl_opt options[] = {
     {"policy", "NAME", "the policy whose cases it is for"},
     {"shadow", NULL, "score beside the card in force; nothing follows from it"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
-static const struct tl_column columns[] = {{"name", "scorecard", TL_COLUMN_TEXT},
-                                           {"version", "version", TL_COLUMN_NUMBER},
-                                           {"base", "base", TL_COLUMN_NUMBER},
-                                           {"features", "features", TL_COLUMN_NUMBER},
-                                           {"bands", "bands", TL_COLUMN_NUMBER},
-                                           {"hash", "hash", TL_COLUMN_TEXT},
-                                           {"leaf", "leaf", TL_COLUMN_NUMBER},
-                                           {"height", "final at height", TL_COLUMN_NUMBER},
+static const struct tl_column columns[] = {TL_COLUMN("name", "scorecard", TEXT),
+                                           TL_COLUMN("version", "version", NUMBER),
+                                           TL_COLUMN("base", "base", NUMBER),
+                                           TL_COLUMN("features", "features", NUMBER),
+                                           TL_COLUMN("bands", "bands", NUMBER),
+                                           TL_COLUMN("hash", "hash", TEXT),
+                                           TL_COLUMN("leaf", "leaf", NUMBER),
+                                           TL_COLUMN("height", "final at height", NUMBER),
                                            TL_COLUMN_END};
-static const struct tl_column points[] = {{"feature", "feature", TL_COLUMN_TEXT},
-                                          {"up_to", "up to", TL_COLUMN_NUMBER},
-                                          {"points", "points", TL_COLUMN_NUMBER},
-                                          TL_COLUMN_END};
+static const struct tl_column points[] = {TL_COLUMN("feature", "feature", TEXT),
+                                          TL_COLUMN("up_to", "up to", NUMBER),
+                                          TL_COLUMN("points", "points", NUMBER), TL_COLUMN_END};
 
 static struct tl_json *card_json(const struct tl_scorecard *card, struct tl_bytes bytes)
 {

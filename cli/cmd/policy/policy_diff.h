@@ -9,8 +9,8 @@
 #ifndef TL_POLICY_DIFF_H
 #define TL_POLICY_DIFF_H
 
-#include "base/json.h"
 #include "replay/shadow.h"
+#include "tl/json.h"
 
 enum tl_diff_aspect {
     TL_DIFF_PLACEMENT, /* not placed, offered, placed */

@@ -2,10 +2,10 @@
  * with neither. */
 #include "base/mem.h"
 #include "call/connect.h"
+#include "call/old.h"
 #include "client/epoch_policy.h"
 #include "client/names.h"
 #include "commands.h"
-#include "names/own_case.h"
 #include "receipt/receipt_check.h"
 #include "replay/rewind.h"
 
@@ -27,10 +27,10 @@ static const struct tl_opt get_options[] = {
     {"height", "N", "with --case: as of this block (default: the last; else blocks are replayed)"},
     {"ledger", "FILE", "with --case: make it from an export, without a node"},
     {"memory", "MIB", "room for the replayed state (default: 512)"},
-    {"map", "FILE", "derive the case's id from the source's own number with this mapping"},
+    TL_OPT_MAP,
     {"out", "FILE", "where to write the receipt (default: LEAF.receipt, CASE.receipt)"},
     {"tlog-proof", "FILE", "also write a C2SP tlog-proof there, and the leaf to FILE.leaf"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static const struct tl_opt verify_options[] = {

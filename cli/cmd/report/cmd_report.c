@@ -1,6 +1,6 @@
 /* Reports, counted from a ledger at any height. */
 #include "book/made.h"
-#include "book/open.h"
+#include "call/old_book.h"
 #include "commands.h"
 #include "report/report.h"
 

@@ -12,7 +12,7 @@
 
 static const struct tl_opt add_options[] = {
     {"dir", "DIR", "a member's directory on this machine: its socket, genesis file and main key"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     {"book", "FILE", "where your own cases are kept: see tally book (default: a file of its own)"},
     {"machine", NULL, "for everybody on this machine: below /etc/tallystick"},
     TL_OPT_END};
@@ -143,15 +143,15 @@ static struct tl_json *context_row(const struct tl_context *context, enum tl_con
 static void context_print(const struct tl_call *call, const struct tl_context *context,
                           enum tl_context_whose whose, bool used)
 {
-    static const struct tl_column columns[] = {{"name", "context", TL_COLUMN_TEXT},
-                                               {"node", "node", TL_COLUMN_TEXT},
-                                               {"genesis", "genesis file", TL_COLUMN_TEXT},
-                                               {"key", "key", TL_COLUMN_TEXT},
-                                               {"epochs", "epoch file", TL_COLUMN_TEXT},
-                                               {"to", "asks member", TL_COLUMN_TEXT},
-                                               {"book", "book", TL_COLUMN_TEXT},
-                                               {"whose", "whose", TL_COLUMN_TEXT},
-                                               {"in_use", "in use", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("name", "context", TEXT),
+                                               TL_COLUMN("node", "node", TEXT),
+                                               TL_COLUMN("genesis", "genesis file", TEXT),
+                                               TL_COLUMN("key", "key", TEXT),
+                                               TL_COLUMN("epochs", "epoch file", TEXT),
+                                               TL_COLUMN("to", "asks member", TEXT),
+                                               TL_COLUMN("book", "book", TEXT),
+                                               TL_COLUMN("whose", "whose", TEXT),
+                                               TL_COLUMN("in_use", "in use", TEXT),
                                                TL_COLUMN_END};
     struct tl_json *row = context_row(context, whose, used);
 
@@ -311,11 +311,9 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
 
 static int run_list(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"name", "context", TL_COLUMN_TEXT},
-                                               {"in_use", "in use", TL_COLUMN_TEXT},
-                                               {"node", "node", TL_COLUMN_TEXT},
-                                               {"whose", "whose", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("name", "context", TEXT), TL_COLUMN("in_use", "in use", TEXT),
+        TL_COLUMN("node", "node", TEXT), TL_COLUMN("whose", "whose", TEXT), TL_COLUMN_END};
     struct tl_context_places places;
     char now[TL_CONTEXT_NAME_MAX + 1];
     struct tl_why why = {0};

@@ -347,9 +347,9 @@ static void next_steps(const struct making *m, const char *start)
 static void tell(const struct making *m)
 {
     static const struct tl_column columns[] = {
-        {"member", "member", TL_COLUMN_TEXT},       {"ledger", "ledger", TL_COLUMN_TEXT},
-        {"directory", "directory", TL_COLUMN_TEXT}, {"address", "address", TL_COLUMN_TEXT},
-        {"first_day", "first day", TL_COLUMN_TEXT}, TL_COLUMN_END};
+        TL_COLUMN("member", "member", TEXT),       TL_COLUMN("ledger", "ledger", TEXT),
+        TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("address", "address", TEXT),
+        TL_COLUMN("first_day", "first day", TEXT), TL_COLUMN_END};
     struct tl_json *row = told(m);
 
     tl_out_one(&m->call->out, columns, row);

@@ -112,12 +112,12 @@ static void last_words(const char *dir, char out[512])
 enum tl_status tl_node_child_wait(struct tl_node_child *child,
                                   const struct tl_genesis_file *genesis, struct tl_why *why)
 {
-    uint64_t end_ms = tl_monotonic_ms() + START_MS;
+    uint64_t end_ms = tl_clock_mono_ms() + START_MS;
     struct tl_connection connection;
     char words[512];
     int code = 0;
 
-    while (tl_monotonic_ms() < end_ms) {
+    while (tl_clock_mono_ms() < end_ms) {
         if (tl_connect_dir(&connection, child->dir, genesis, why) == TL_OK) {
             tl_disconnect_dir(&connection);
             return TL_OK;

@@ -17,17 +17,17 @@
 static const struct tl_opt request_options[] = {
     {"ground", "WORD", "not_needed, consent, objection, unlawful, obligation or expired"},
     {"map", "FILE", "a mapping that says how the case's id is made of its number"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt attest_options[] = {
     {"all", NULL, "every case an attestation of this member is wanting for"},
     {"map", "FILE", "a mapping that says how the case's id is made of its number"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt receipt_options[] = {
     {"out", "FILE", "where to write the receipt (default: CASE.erased.receipt)"},
     {"map", "FILE", "a mapping that says how the case's id is made of its number"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 /* ---- what stands ------------------------------------------------------- */
@@ -119,8 +119,8 @@ static enum tl_status each_vault(struct tl_client *client, const struct tl_id *o
 
 static int run_request(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {
-        {"case", "case", TL_COLUMN_TEXT}, {"stage", "erasure", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
+                                               TL_COLUMN("stage", "erasure", TEXT), TL_COLUMN_END};
     const char *word = tl_opt_value(&call->args, "ground");
     struct tl_body_erasure body = {TL_ERASURE_NOT_NEEDED};
     struct tl_connection connection;
@@ -210,8 +210,8 @@ static uint32_t member_of(const struct tl_connection *connection)
 
 static int run_attest(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"case", "attested", TL_COLUMN_TEXT},
-                                               {"copies", "copies of the key", TL_COLUMN_NUMBER},
+    static const struct tl_column columns[] = {TL_COLUMN("case", "attested", TEXT),
+                                               TL_COLUMN("copies", "copies of the key", NUMBER),
                                                TL_COLUMN_END};
     bool all = tl_opt_given(&call->args, "all");
     struct tl_connection connection;
@@ -249,11 +249,11 @@ static enum tl_status list_one(void *context, const struct tl_vault *vault)
 
 static int run_list(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"case", "case", TL_COLUMN_TEXT},
-                                               {"stage", "erasure", TL_COLUMN_TEXT},
-                                               {"ordered_on", "ordered on", TL_COLUMN_TEXT},
-                                               {"missing_words", "missing", TL_COLUMN_TEXT},
-                                               {"removed_words", "not waited for", TL_COLUMN_TEXT},
+    static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
+                                               TL_COLUMN("stage", "erasure", TEXT),
+                                               TL_COLUMN("ordered_on", "ordered on", TEXT),
+                                               TL_COLUMN("missing_words", "missing", TEXT),
+                                               TL_COLUMN("removed_words", "not waited for", TEXT),
                                                TL_COLUMN_END};
     struct tl_connection connection;
     struct listing listing;

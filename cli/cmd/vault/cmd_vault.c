@@ -22,16 +22,16 @@ static const struct tl_opt put_options[] = {
     {"file", "JSON", "an object of fields instead: {\"name\": \"...\", \"phone\": \"...\"}"},
     {"add", NULL, "keep the fields that are there and are not named now"},
     {"map", "FILE", "a mapping that says how the case's id is made of its number"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt get_options[] = {
     {"purpose", "WORD", "what it is read for: a word of a-z 0-9 - _, kept in the read log"},
     {"map", "FILE", "a mapping that says how the case's id is made of its number"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt log_options[] = {
     {"map", "FILE", "a mapping that says how the case's id is made of its number"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static enum tl_status open_case(struct tl_call *call, struct tl_connection *connection,
@@ -176,10 +176,9 @@ static enum tl_status put(struct tl_connection *connection, const struct tl_id *
 
 static int run_put(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {{"fields", "fields", TL_COLUMN_NUMBER},
-                                               {"leaf", "leaf", TL_COLUMN_NUMBER},
-                                               {"height", "final at height", TL_COLUMN_NUMBER},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("fields", "fields", NUMBER), TL_COLUMN("leaf", "leaf", NUMBER),
+        TL_COLUMN("height", "final at height", NUMBER), TL_COLUMN_END};
     const char *file = tl_opt_value(&call->args, "file");
     struct tl_connection connection;
     struct tl_why why = {0};
@@ -225,8 +224,8 @@ static int run_put(struct tl_call *call)
 
 static int run_get(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {
-        {"name", "field", TL_COLUMN_TEXT}, {"value", "value", TL_COLUMN_TEXT}, TL_COLUMN_END};
+    static const struct tl_column columns[] = {TL_COLUMN("name", "field", TEXT),
+                                               TL_COLUMN("value", "value", TEXT), TL_COLUMN_END};
     const char *purpose = tl_opt_value(&call->args, "purpose");
     struct tl_connection connection;
     struct tl_personal_field field;
@@ -312,14 +311,13 @@ static enum tl_status read_log(struct tl_connection *connection, const struct tl
 
 static int run_log(struct tl_call *call)
 {
-    static const struct tl_column columns[] = {
-        {"time", "time", TL_COLUMN_TEXT},
-        {"member", "member", TL_COLUMN_TEXT},
-        {"method", "asked", TL_COLUMN_TEXT},
-        {"case", "case", TL_COLUMN_TEXT},
-        {"purpose", "purpose", TL_COLUMN_TEXT},
-        {"outcome", "outcome", TL_COLUMN_TEXT},
-        TL_COLUMN_END_KEEP("time outcome member case method purpose")};
+    static const struct tl_column columns[] = {TL_COLUMN("time", "time", TEXT, .rank = 1),
+                                               TL_COLUMN("member", "member", TEXT, .rank = 3),
+                                               TL_COLUMN("method", "asked", TEXT, .rank = 5),
+                                               TL_COLUMN("case", "case", TEXT, .rank = 4),
+                                               TL_COLUMN("purpose", "purpose", TEXT, .rank = 6),
+                                               TL_COLUMN("outcome", "outcome", TEXT, .rank = 2),
+                                               TL_COLUMN_END};
     struct tl_connection connection;
     struct tl_id id = {{0}};
     struct tl_json *rows;

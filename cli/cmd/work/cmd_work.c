@@ -2,12 +2,13 @@
 #include "work/outgoing.h"
 #include "work/work_words.h"
 
-#include "base/json.h"
 #include "base/spool.h"
 #include "base/today.h"
-#include "book/open.h"
+#include "call/old_book.h"
 #include "commands.h"
+#include "tl/json.h"
 
+#include "call/old.h"
 #include "tl/entry.h"
 
 #include <errno.h>
@@ -28,26 +29,24 @@ static const struct tl_opt options[] = {
 
 /* What programs get: all there is. */
 static const struct tl_column all[] = {
-    {"kind", "kind", TL_COLUMN_TEXT},         {"due_on", "due on", TL_COLUMN_TEXT},
-    {"case", "case", TL_COLUMN_TEXT},         {"number", "number", TL_COLUMN_TEXT},
-    {"customer", "customer", TL_COLUMN_TEXT}, {"currency", "currency", TL_COLUMN_TEXT},
-    {"owed_minor", "owed", TL_COLUMN_MONEY},  {"days_past_due", "days past due", TL_COLUMN_NUMBER},
-    {"stage", "stage", TL_COLUMN_TEXT},       {"rule", "rule", TL_COLUMN_TEXT},
-    {"leaf", "leaf", TL_COLUMN_NUMBER},       TL_COLUMN_END};
+    TL_COLUMN("kind", "kind", TEXT),         TL_COLUMN("due_on", "due on", TEXT),
+    TL_COLUMN("case", "case", TEXT),         TL_COLUMN("number", "number", TEXT),
+    TL_COLUMN("customer", "customer", TEXT), TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("owed_minor", "owed", MONEY),  TL_COLUMN("days_past_due", "days past due", NUMBER),
+    TL_COLUMN("stage", "stage", TEXT),       TL_COLUMN("rule", "rule", TEXT),
+    TL_COLUMN("leaf", "leaf", NUMBER),       TL_COLUMN_END};
 
 /* What fits a line of 80 columns; with customers a case has to be shorter. */
 #define CASE_WIDTH     32u
 #define NUMBER_WIDTH   18u
 #define CUSTOMER_WIDTH 14u
-static const struct tl_column plain[] = {{"kind", "what", TL_COLUMN_TEXT},
-                                         {"due_on", "due on", TL_COLUMN_TEXT},
-                                         {"shown_case", "case", TL_COLUMN_TEXT},
-                                         {"shown_owed", "owed", TL_COLUMN_NUMBER},
-                                         TL_COLUMN_END};
+static const struct tl_column plain[] = {
+    TL_COLUMN("kind", "what", TEXT), TL_COLUMN("due_on", "due on", TEXT),
+    TL_COLUMN("shown_case", "case", TEXT), TL_COLUMN("shown_owed", "owed", NUMBER), TL_COLUMN_END};
 static const struct tl_column customers[] = {
-    {"kind", "what", TL_COLUMN_TEXT},         {"due_on", "due on", TL_COLUMN_TEXT},
-    {"shown_case", "case", TL_COLUMN_TEXT},   {"shown_customer", "customer", TL_COLUMN_TEXT},
-    {"shown_owed", "owed", TL_COLUMN_NUMBER}, TL_COLUMN_END};
+    TL_COLUMN("kind", "what", TEXT),         TL_COLUMN("due_on", "due on", TEXT),
+    TL_COLUMN("shown_case", "case", TEXT),   TL_COLUMN("shown_customer", "customer", TEXT),
+    TL_COLUMN("shown_owed", "owed", NUMBER), TL_COLUMN_END};
 
 struct listing {
     struct tl_out_stream stream;
@@ -266,7 +265,7 @@ static enum tl_status list(struct listing *l, struct tl_casebook *book)
                       : l->named                  ? customers
                                                   : plain)) {
         (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room",
-                      "cannot keep the list in \"%s\": %s", tl_spool_folder(), strerror(errno));
+                      "cannot keep the list in \"%s\": %s", tl_temp_dir(), strerror(errno));
         return TL_ERR_IO;
     }
     tl_db_each(book->db,
@@ -276,7 +275,7 @@ static enum tl_status list(struct listing *l, struct tl_casebook *book)
                NULL, 0, &(struct tl_db_visitor){show_row, l});
     status = tl_db_status(book->db, &why);
     if (!tl_out_end(&l->stream) && status == TL_OK)
-        status = tl_why_errno(&why, TL_ERR_IO, "cannot keep the list in \"%s\"", tl_spool_folder());
+        status = tl_why_errno(&why, TL_ERR_IO, "cannot keep the list in \"%s\"", tl_temp_dir());
     if (status != TL_OK)
         (void)tl_fail(status, NULL, "cannot read the book: %s", why.text);
     return status;
@@ -297,9 +296,10 @@ static enum tl_status export_list(const struct tl_call *call, struct tl_outgoing
     if (status == TL_OK)
         tl_outgoing_print(list, &call->out);
     if (status == TL_OK && !wanted->preview)
-        status = tl_out_flush() ? tl_outgoing_confirm(list, &why)
-                                : tl_why_set(&why, TL_ERR_IO,
-                                             "standard output failed, so it is not given out");
+        status =
+            (tl_emit_flush(stdout, NULL) == TL_OK)
+                ? tl_outgoing_confirm(list, &why)
+                : tl_why_set(&why, TL_ERR_IO, "standard output failed, so it is not given out");
     tl_outgoing_free(list);
     if (status != TL_OK)
         (void)tl_fail(status, NULL, "cannot make the list of %s: %s", tl_way_names[wanted->way],

@@ -1,12 +1,12 @@
 /* What waits for somebody's word: proposals of the members, suits, offers. */
 #include "work/work_words.h"
 
-#include "base/json.h"
 #include "base/mem.h"
-#include "book/open.h"
 #include "book/table.h"
+#include "call/old_book.h"
 #include "client/names.h"
 #include "commands.h"
+#include "tl/json.h"
 
 #include "tl/case.h"
 #include "tl/epoch.h"
@@ -18,22 +18,21 @@
 
 static const struct tl_opt options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
 
-static const struct tl_column all[] = {{"what", "what", TL_COLUMN_TEXT},
-                                       {"about", "about", TL_COLUMN_TEXT},
-                                       {"since", "since", TL_COLUMN_TEXT},
-                                       {"currency", "currency", TL_COLUMN_TEXT},
-                                       {"owed_minor", "owed", TL_COLUMN_MONEY},
-                                       {"approvals", "approvals", TL_COLUMN_NUMBER},
-                                       {"quorum", "of", TL_COLUMN_NUMBER},
-                                       {"case", "case", TL_COLUMN_TEXT},
-                                       {"customer", "customer", TL_COLUMN_TEXT},
-                                       {"answer", "answer", TL_COLUMN_TEXT},
+static const struct tl_column all[] = {TL_COLUMN("what", "what", TEXT),
+                                       TL_COLUMN("about", "about", TEXT),
+                                       TL_COLUMN("since", "since", TEXT),
+                                       TL_COLUMN("currency", "currency", CURRENCY),
+                                       TL_COLUMN("owed_minor", "owed", MONEY),
+                                       TL_COLUMN("approvals", "approvals", NUMBER),
+                                       TL_COLUMN("quorum", "of", NUMBER),
+                                       TL_COLUMN("case", "case", TEXT),
+                                       TL_COLUMN("customer", "customer", TEXT),
+                                       TL_COLUMN("answer", "answer", TEXT),
                                        TL_COLUMN_END};
-static const struct tl_column plain[] = {{"what", "what", TL_COLUMN_TEXT},
-                                         {"shown_about", "about", TL_COLUMN_TEXT},
-                                         {"since", "since", TL_COLUMN_TEXT},
-                                         {"shown_owed", "owed, or approved by", TL_COLUMN_NUMBER},
-                                         TL_COLUMN_END};
+static const struct tl_column plain[] = {
+    TL_COLUMN("what", "what", TEXT), TL_COLUMN("shown_about", "about", TEXT),
+    TL_COLUMN("since", "since", TEXT), TL_COLUMN("shown_owed", "owed, or approved by", NUMBER),
+    TL_COLUMN_END};
 
 struct waiting {
     struct tl_own_book *own;

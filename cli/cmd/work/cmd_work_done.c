@@ -1,13 +1,13 @@
 /* What came of letters, mails and calls, onto the ledger. */
 #include "work/results.h"
 
-#include "base/json.h"
 #include "base/today.h"
 #include "call/connect.h"
 #include "client/names.h"
 #include "commands.h"
 #include "import/changes.h"
 #include "import/import.h"
+#include "tl/json.h"
 
 #include "tl/genesis_schema.h"
 
@@ -23,19 +23,19 @@ static const struct tl_opt options[] = {
     {"time-column", "NAME", "the column that has the time of day, or none"},
     {"date-order", "ORDER", "how to read 03/04/2026: dmy or mdy"},
     {"sheet", "NAME", "the sheet of a workbook (default: the one that has the columns)"},
-    {"to", "MEMBER", "the member whose node is asked (default: the key's own)"},
+    TL_OPT_TO,
     TL_OPT_END};
 
 static const struct tl_column columns[] = {
-    {"rows", "rows read", TL_COLUMN_NUMBER},
-    {"rejected", "  rejected", TL_COLUMN_NUMBER},
-    {"entries", "entries made", TL_COLUMN_NUMBER},
-    {"known", "  on the ledger before", TL_COLUMN_NUMBER},
-    {"repeated", "  repeated in the file", TL_COLUMN_NUMBER},
-    {"changed", "  known with other content", TL_COLUMN_NUMBER},
-    {"sent", "  recorded now", TL_COLUMN_NUMBER},
-    {"denied", "  denied by the contract", TL_COLUMN_NUMBER},
-    {"violations", "  found at fault", TL_COLUMN_NUMBER},
+    TL_COLUMN("rows", "rows read", NUMBER),
+    TL_COLUMN("rejected", "  rejected", NUMBER),
+    TL_COLUMN("entries", "entries made", NUMBER),
+    TL_COLUMN("known", "  on the ledger before", NUMBER),
+    TL_COLUMN("repeated", "  repeated in the file", NUMBER),
+    TL_COLUMN("changed", "  known with other content", NUMBER),
+    TL_COLUMN("sent", "  recorded now", NUMBER),
+    TL_COLUMN("denied", "  denied by the contract", NUMBER),
+    TL_COLUMN("violations", "  found at fault", NUMBER),
     TL_COLUMN_END};
 
 #define SAID_MAX 12u

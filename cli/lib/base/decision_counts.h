@@ -4,7 +4,7 @@
 
 #include "tl/entry.h"
 
-#include "json.h"
+#include "tl/json.h"
 
 /* One kind: type, rule, and for findings what they are about and why. */
 struct tl_decision_count {

@@ -1,5 +1,5 @@
 /* Wraps jansson: values are made, read, parsed and printed here and nowhere else. */
-#include "json.h"
+#include "tl/json.h"
 
 #include "mem.h"
 

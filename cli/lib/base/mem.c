@@ -1,36 +1,13 @@
-/* mem.c -- allocates or ends the program; calls nothing that might allocate to say so. */
+/* Allocates, or ends the program. */
 #define _DEFAULT_SOURCE /* madvise, MAP_ANONYMOUS, MAP_NORESERVE */
 #include "mem.h"
 
-#include "tl/status.h"
-
 #include <stdint.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 
 #define LARGE_PAGE ((uintptr_t)2 << 20)
-
-#define LAST_WORDS "cannot go on: out of memory"
-
-static bool as_json;
-
-void tl_mem_json(bool on)
-{
-    as_json = on;
-}
-
-void tl_mem_out(void)
-{
-    if (as_json)
-        (void)printf("{\n  \"error\": {\n    \"code\": \"%s\",\n    \"text\": \"" LAST_WORDS
-                     "\"\n  }\n}\n",
-                     tl_status_name(TL_ERR_NO_MEMORY));
-    else
-        (void)fputs("tally: " LAST_WORDS "\n", stderr);
-    exit(tl_status_exit(TL_ERR_NO_MEMORY));
-}
 
 /* A ledger that is executed again is read all over: with pages of 4 KiB a twentieth of the time
  * goes into finding them.  Only a wish, and no harm where the system knows no larger ones. */

@@ -1,8 +1,4 @@
-/* mem.h -- heap memory for a program that runs one command and ends.
- *
- * Running out is not a case a command can mend: it says so, in words that need no
- * memory, and ends with the exit code of TL_ERR_NO_MEMORY, so callers need no path
- * for it. */
+/* mem.h -- heap memory.  Running out of it ends the process, so callers need no path for that. */
 #ifndef TL_MEM_H
 #define TL_MEM_H
 
@@ -17,10 +13,8 @@ void *tl_mem_new(size_t count, size_t size);
 void *tl_mem_grow(void *memory, size_t *cap, size_t need, size_t size);
 char *tl_mem_copy(const char *text, size_t len); /* with a terminator */
 void tl_mem_free(void *memory);
-/* tl_mem_out tells that there is none left, and ends the program. */
+/* tl_mem_out ends the process.  A program may define its own, with its own last words. */
 TL_NORETURN void tl_mem_out(void);
-/* tl_mem_json has it tell so as an object on stdout, as say.h does with other errors. */
-void tl_mem_json(bool on);
 /* tl_mem_reserve: zeroed address space of which little will be used; it may be more than the
  * machine's memory.  It goes back by tl_mem_release, which takes NULL too. */
 void *tl_mem_reserve(size_t bytes);

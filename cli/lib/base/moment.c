@@ -3,7 +3,6 @@
 
 #include "tl/zones.h"
 
-#include "call/say.h"
 #include "date_read.h"
 
 #include <stdio.h>
@@ -140,21 +139,4 @@ enum tl_status tl_moment_set(struct tl_entry *entry, const struct tl_moment *mom
         return TL_OK;
     tl_date_text(day, entry->value_date);
     return tl_why_set(why, TL_ERR_USAGE, "the time that was given is not on its date, %s", day);
-}
-
-enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out)
-{
-    const char *at = tl_opt_value(args, "at");
-
-    *out = (struct tl_moment){.date = TL_DATE_NONE};
-    if (at == NULL)
-        return tl_opt_number(args, "time", 0, &out->time_s);
-    if (tl_opt_given(args, "time"))
-        return tl_fail(TL_ERR_USAGE, NULL, "--at and --time both say when: give one of them"),
-               TL_ERR_USAGE;
-    if (tl_moment_read(tl_bytes_str(at), out) == TL_OK)
-        return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, "the offset is the clock's distance from UTC: -05:00, or Z",
-                  "cannot read --at '%s': not a moment like 2026-09-01T10:00-05:00", at);
-    return TL_ERR_USAGE;
 }

@@ -8,8 +8,6 @@
 #include "tl/entry.h"
 #include "tl/why.h"
 
-#include "call/opt.h"
-
 struct tl_moment {
     int64_t time_s;     /* Unix time; 0: nobody said */
     int32_t offset_min; /* of the local clock from UTC */
@@ -34,8 +32,5 @@ TL_MUST_USE enum tl_status tl_moment_set(struct tl_entry *entry, const struct tl
 struct tl_clock_time;
 TL_MUST_USE bool tl_moment_local(struct tl_moment *out, int32_t date,
                                  const struct tl_clock_time *time, int16_t place);
-
-/* tl_opt_moment reads --at or --time; says why on failure. */
-TL_MUST_USE enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out);
 
 #endif

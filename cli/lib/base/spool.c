@@ -3,10 +3,12 @@
 
 #include "expansion.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -23,28 +25,21 @@ static bool write_all(int fd, const char *data, size_t len)
     return true;
 }
 
-const char *tl_spool_folder(void)
-{
-    const char *folder = getenv("TMPDIR");
-
-    return folder != NULL && folder[0] != '\0' ? folder : "/tmp";
-}
-
-static int nameless_file(void)
+static int nameless_file(const char *temp_dir)
 {
     char name[4096];
     int fd;
 
-    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", tl_spool_folder());
+    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", temp_dir);
     fd = mkstemp(name);
     if (fd >= 0)
         (void)unlink(name);
     return fd;
 }
 
-FILE *tl_spool_file(void)
+FILE *tl_spool_file(const char *temp_dir)
 {
-    int fd = nameless_file();
+    int fd = nameless_file(temp_dir);
     FILE *file = fd >= 0 ? fdopen(fd, "w+b") : NULL;
 
     if (file == NULL && fd >= 0)
@@ -52,7 +47,8 @@ FILE *tl_spool_file(void)
     return file;
 }
 
-static enum tl_status copy(int from, struct tl_spool *spool, struct tl_why *why)
+static enum tl_status copy(int from, const char *temp_dir, struct tl_spool *spool,
+                           struct tl_why *why)
 {
     char data[65536];
     ssize_t got = 0;
@@ -69,12 +65,13 @@ static enum tl_status copy(int from, struct tl_spool *spool, struct tl_why *why)
         kept = write_all(spool->fd, data, (size_t)got);
     }
     if (!kept)
-        return tl_why_errno(why, TL_ERR_IO, "cannot keep a copy of it in \"%s\" (TMPDIR)",
-                            tl_spool_folder());
+        return tl_why_field(why, TL_ERR_IO, "temp_dir", "cannot keep a copy of it in \"%s\": %s",
+                            temp_dir, strerror(errno));
     return got == 0 ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", spool->path);
 }
 
-enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, struct tl_why *why)
+enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, const char *temp_dir,
+                             struct tl_why *why)
 {
     struct stat about;
     enum tl_status status;
@@ -87,8 +84,8 @@ enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, struct tl
     from = open(path, O_RDONLY | O_CLOEXEC);
     if (from < 0)
         return TL_OK;
-    spool->fd = nameless_file();
-    status = copy(from, spool, why);
+    spool->fd = nameless_file(temp_dir);
+    status = copy(from, temp_dir, spool, why);
     (void)close(from);
     (void)snprintf(spool->kept, sizeof spool->kept, "/dev/fd/%d", spool->fd);
     spool->path = spool->kept;

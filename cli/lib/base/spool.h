@@ -18,13 +18,10 @@ struct tl_spool {
 /* `path` must live as long.  A file that is not there is told by whoever opens it.
  * TL_ERR_LIMIT: a pipe brings more than TL_STREAM_BYTES_MAX. */
 TL_MUST_USE enum tl_status tl_spool_open(struct tl_spool *spool, const char *path,
-                                         struct tl_why *why);
+                                         const char *temp_dir, struct tl_why *why);
 void tl_spool_close(struct tl_spool *spool);
 
-/* tl_spool_folder is where nameless files go: $TMPDIR, or /tmp. */
-const char *tl_spool_folder(void);
-/* tl_spool_file opens an empty nameless file there, for the caller to close; NULL with errno set.
- */
-FILE *tl_spool_file(void);
+/* tl_spool_file opens an empty nameless file, for the caller to close; NULL with errno set. */
+FILE *tl_spool_file(const char *temp_dir);
 
 #endif

@@ -9,16 +9,16 @@
 
 int32_t tl_today(void)
 {
-    time_t now = (time_t)(tl_unix_ms() / 1000u);
+    time_t now = (time_t)(tl_clock_wall_ms() / 1000u);
     struct tm here;
 
     if (localtime_r(&now, &here) == NULL)
-        return (int32_t)(tl_unix_ms() / 86400000u);
+        return (int32_t)(tl_clock_wall_ms() / 86400000u);
     return tl_date_from_civil(
         (struct tl_civil){here.tm_year + 1900, here.tm_mon + 1, here.tm_mday});
 }
 
 int32_t tl_today_anywhere(void)
 {
-    return (int32_t)((tl_unix_ms() + 14u * 3600000u) / 86400000u);
+    return (int32_t)((tl_clock_wall_ms() + 14u * 3600000u) / 86400000u);
 }

@@ -8,7 +8,7 @@
 #include "tl/bytes.h"
 #include "tl/record.h"
 
-#include "json.h"
+#include "tl/json.h"
 
 /* tl_field_is_zones: the field of a record holds places. */
 bool tl_field_is_zones(const struct tl_field *field);

@@ -137,7 +137,7 @@ static enum tl_status follow(struct tl_casebook *book, struct tl_progress *progr
         if (status != TL_OK)
             break;
         if (progress->total == 0)
-            tl_progress_start(progress, "leaves", page.log_size);
+            tl_progress_start(progress, &tl_say_listener, "leaves", page.log_size);
         if (page.log_size > book->next && page.log_size - book->next > MUCH)
             tl_book_much(book, true);
         /* A book without a mark gets one even so. */

@@ -6,6 +6,7 @@
 #include "schema.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 
 #include <errno.h>
@@ -204,7 +205,7 @@ enum tl_status tl_book_made(struct tl_casebook *book, const struct tl_args *args
     made->bytes = tl_buf(tl_mem_new(PAGE_BYTES, 1), PAGE_BYTES);
     status = nameless(&book->db);
     if (status == TL_OK)
-        status = tl_past_walk(args, &visitor);
+        status = tl_past_walk_args(args, &visitor);
     tl_mem_free(made->bytes.ptr);
     tl_mem_free(made);
     book->names = NULL; /* they were the walk's */

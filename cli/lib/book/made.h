@@ -7,6 +7,7 @@
 #ifndef TL_BOOK_MADE_H
 #define TL_BOOK_MADE_H
 
+#include "call/old.h"
 #include "replay/past.h"
 
 #include "casebook.h"

@@ -10,7 +10,7 @@
 
 #include "tl/case.h"
 
-#include "base/json.h"
+#include "tl/json.h"
 
 #include "casebook.h"
 

@@ -3,6 +3,7 @@
 #include "case_statement.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 #include "show/show.h"
 
@@ -216,7 +217,7 @@ enum tl_status tl_case_statement_make(struct tl_case_statement *statement, const
     enum tl_status status;
 
     *statement = (struct tl_case_statement){.id = *id};
-    status = tl_past_walk(args, &visitor);
+    status = tl_past_walk_args(args, &visitor);
     statement->genesis = NULL;
     if (status == TL_OK && !statement->found) {
         status = TL_ERR_NOT_FOUND;

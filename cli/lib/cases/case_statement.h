@@ -10,8 +10,9 @@
 #ifndef TL_CASE_STATEMENT_H
 #define TL_CASE_STATEMENT_H
 
-#include "base/json.h"
+#include "call/old.h"
 #include "replay/past.h"
+#include "tl/json.h"
 
 #define TL_STATEMENT_SUMS 6u /* the five buckets, then what is unapplied */
 

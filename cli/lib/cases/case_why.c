@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/shown.h"
 #include "call/grid.h"
+#include "call/old.h"
 #include "replay/past.h"
 #include "show/case_law.h"
 #include "show/plain.h"
@@ -336,7 +337,7 @@ static enum tl_status leaf_read(const char *word, uint64_t *leaf)
 
 enum tl_status tl_case_why(const struct tl_call *call, const struct tl_id *id, const char *leaf)
 {
-    struct asking asking = {.id = *id, .exponent = call->out.money_exponent};
+    struct asking asking = {.id = *id, .exponent = 2};
     const struct tl_contract_watch watch = {on_rule, NULL, &asking};
     const struct tl_past_visitor visitor = {on_begin, on_leaf, on_arrive, &asking, &watch};
     enum tl_status status = leaf_read(leaf, &asking.leaf);
@@ -344,7 +345,7 @@ enum tl_status tl_case_why(const struct tl_call *call, const struct tl_id *id, c
     if (status != TL_OK)
         return status;
     asking.facts = tl_json_array();
-    status = tl_past_walk(&call->args, &visitor);
+    status = tl_past_walk_args(&call->args, &visitor);
     if (status == TL_OK && !asking.found) {
         status = TL_ERR_NOT_FOUND;
         (void)tl_fail(status, "see: tally case history", "leaf %s is not of this case", leaf);

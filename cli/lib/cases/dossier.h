@@ -15,8 +15,8 @@
 #include "tl/case_receipt.h"
 #include "tl/why.h"
 
-#include "base/json.h"
 #include "client/genesis_file.h"
+#include "tl/json.h"
 
 /* How a dossier was written; what was handed over goes on verifying. */
 enum tl_edition {

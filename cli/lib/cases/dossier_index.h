@@ -5,7 +5,7 @@
 #ifndef TL_DOSSIER_INDEX_H
 #define TL_DOSSIER_INDEX_H
 
-#include "base/json.h"
+#include "tl/json.h"
 
 struct tl_dossier_key {
     int64_t leaf;

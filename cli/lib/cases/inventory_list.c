@@ -8,6 +8,7 @@
 #include "base/decimal.h"
 #include "base/mem.h"
 #include "base/spool.h"
+#include "call/say.h"
 #include "intake/column.h"
 #include "intake/table.h"
 #include "mapping/case_name.h"
@@ -212,7 +213,7 @@ static enum tl_status rows_read(struct reading *r, const char *path)
     const struct tl_csv_sink first = {look_row, look_bad, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
     struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, r->why);
+    enum tl_status status = tl_spool_open(&spool, path, tl_temp_dir(), r->why);
 
     if (status != TL_OK)
         return status;

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "book/table.h"
+#include "call/old.h"
 #include "call/say.h"
 #include "show/show.h"
 

@@ -2,6 +2,7 @@
 #ifndef TL_QUERY_BOOK_H
 #define TL_QUERY_BOOK_H
 
+#include "call/old.h"
 #include "tl/api.h"
 
 #include "book/casebook.h"

@@ -431,6 +431,11 @@ enum tl_status tl_client_open(struct tl_client **out, const struct tl_client_con
     return TL_OK;
 }
 
+const struct tl_listener *tl_client_listener(const struct tl_client *client)
+{
+    return client->config.listener;
+}
+
 enum tl_status tl_client_place(struct tl_client *client, uint32_t *place, struct tl_why *why)
 {
     const struct tl_client_config *config = &client->config;
@@ -476,7 +481,7 @@ static enum tl_status request_write(struct tl_client *client, struct slot *slot,
     struct tl_request request = {.chain_id = client->config.genesis->chain_id,
                                  .to = tl_bytes_str(client->member),
                                  .key = client->config.key->pub,
-                                 .time_ms = tl_unix_ms(),
+                                 .time_ms = tl_clock_wall_ms(),
                                  .method = (uint8_t)method,
                                  .body = body};
 
@@ -571,7 +576,7 @@ static void pause_ms(uint32_t time_ms)
 static enum tl_status ask(struct tl_client *client, enum tl_method method, struct tl_bytes body,
                           struct tl_answer *answer, struct tl_why *why)
 {
-    uint64_t end_ms = tl_monotonic_ms() + client->config.timeout_ms;
+    uint64_t end_ms = tl_clock_mono_ms() + client->config.timeout_ms;
 
     for (;;) {
         *answer = (struct tl_answer){.status = tl_client_start(client, 0, method, body)};
@@ -580,7 +585,7 @@ static enum tl_status ask(struct tl_client *client, enum tl_method method, struc
         else
             (void)tl_why_set(why, answer->status, "cannot reach the node at \"%s\"",
                              client->config.address);
-        if (!worth_repeating(answer->status) || tl_monotonic_ms() >= end_ms)
+        if (!worth_repeating(answer->status) || tl_clock_mono_ms() >= end_ms)
             return answer->status;
         pause_ms(answer->retry_ms > 0 && answer->retry_ms < 1000u ? answer->retry_ms : 100u);
     }

@@ -22,6 +22,7 @@
 
 #include "tl/api.h"
 #include "tl/keyfile.h"
+#include "tl/listener.h"
 #include "tl/why.h"
 
 #include "genesis_file.h"
@@ -38,6 +39,7 @@ struct tl_client_config {
     const char *key_path; /* locked while the key writes (key_turn.h); NULL: no lock */
     const char *epochs;   /* an epoch file that says who the members are now; NULL: none */
     uint32_t timeout_ms;
+    const struct tl_listener *listener; /* hears warnings and progress; may be NULL */
 };
 
 /* What is passed in must outlive the client. */
@@ -50,6 +52,7 @@ TL_MUST_USE enum tl_status tl_client_place(struct tl_client *client, uint32_t *p
                                            struct tl_why *why);
 void tl_client_close(struct tl_client *client);
 const struct tl_client_config *tl_client_config(const struct tl_client *client);
+const struct tl_listener *tl_client_listener(const struct tl_client *client);
 /* tl_client_member is the id of the member whose node is asked. */
 const char *tl_client_member(const struct tl_client *client);
 /* Where names.h keeps what it was told; freed with the client. */

@@ -66,7 +66,7 @@ static enum tl_status wait_for(struct tl_client *client, uint64_t height, uint64
 {
     const struct timespec moment = {0, 5000000L};
 
-    if (tl_monotonic_ms() - since_ms > tl_client_config(client)->timeout_ms)
+    if (tl_clock_mono_ms() - since_ms > tl_client_config(client)->timeout_ms)
         return tl_why_set(why, TL_ERR_TIMEOUT, "the node does not show block %" PRIu64, height);
     (void)nanosleep(&moment, NULL);
     return TL_OK;
@@ -78,10 +78,10 @@ static enum tl_status walk_until(struct walk *walk, struct tl_client *client, ui
     bool to_tip = walk->last == UINT64_MAX;
     struct tl_progress progress;
     uint64_t tip = walk->last;
-    uint64_t since_ms = tl_monotonic_ms();
+    uint64_t since_ms = tl_clock_mono_ms();
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, "reading decisions", 0);
+    tl_progress_start(&progress, &tl_say_listener, "reading decisions", 0);
     while (status == TL_OK && !walk->over && next <= (to_tip ? tip : walk->last)) {
         uint64_t before = next;
 
@@ -89,7 +89,7 @@ static enum tl_status walk_until(struct walk *walk, struct tl_client *client, ui
         progress.total = tip < walk->last ? tip : walk->last;
         tl_progress_step(&progress, next);
         if (next > before)
-            since_ms = tl_monotonic_ms();
+            since_ms = tl_clock_mono_ms();
         else if (status == TL_OK && !to_tip)
             status = wait_for(client, next, since_ms, why);
     }

@@ -1,8 +1,6 @@
 /* Reads and checks a genesis file, and finds members in it. */
 #include "genesis_file.h"
 
-#include "call/say.h"
-
 #include "tl/config.h"
 
 enum tl_status tl_genesis_file_read(struct tl_genesis_file *file, const char *path,
@@ -37,25 +35,6 @@ enum tl_status tl_genesis_file_in(struct tl_genesis_file *file, const char *dir,
         return status;
     status = tl_genesis_file_read(file, path, &reason);
     return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s: %s", path, reason.text);
-}
-
-enum tl_status tl_genesis_file_load(struct tl_genesis_file *file, const char *path)
-{
-    struct tl_why why = {0};
-    enum tl_status status;
-
-    if (path == NULL) {
-        *file = (struct tl_genesis_file){0};
-        (void)tl_fail(
-            TL_ERR_USAGE,
-            "give --genesis FILE or set TALLY_GENESIS; or name it once: tally context add",
-            "a genesis file is needed");
-        return TL_ERR_USAGE;
-    }
-    status = tl_genesis_file_read(file, path, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot use genesis file '%s': %s", path, why.text);
-    return status;
 }
 
 void tl_genesis_file_free(struct tl_genesis_file *file)

@@ -12,14 +12,12 @@ struct tl_genesis_file {
 };
 
 /* tl_genesis_file_read reads and checks the file; statuses of tl_file_read and
- * tl_genesis_decode.  tl_genesis_file_load also tells the user, and a path of NULL
- * is the user's mistake. */
+ * tl_genesis_decode. */
 TL_MUST_USE enum tl_status tl_genesis_file_read(struct tl_genesis_file *file, const char *path,
                                                 struct tl_why *why);
 /* tl_genesis_file_in reads that of a member's directory. */
 TL_MUST_USE enum tl_status tl_genesis_file_in(struct tl_genesis_file *file, const char *dir,
                                               struct tl_why *why);
-TL_MUST_USE enum tl_status tl_genesis_file_load(struct tl_genesis_file *file, const char *path);
 void tl_genesis_file_free(struct tl_genesis_file *file);
 /* tl_genesis_find gives the index of a member by its id, or -1. */
 int tl_genesis_find(const struct tl_genesis *genesis, struct tl_bytes id, struct tl_member *out);

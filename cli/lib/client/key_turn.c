@@ -32,7 +32,7 @@ static enum tl_status wait_for_turn(const struct tl_key_turn *turn, struct tl_cl
                                     uint64_t *recorded, struct tl_why *why)
 {
     const struct timespec pause = {0, 50000000L};
-    uint64_t moved_ms = tl_monotonic_ms();
+    uint64_t moved_ms = tl_clock_mono_ms();
 
     for (*recorded = 0;; (void)nanosleep(&pause, NULL)) {
         bool ours = lock(turn);
@@ -43,9 +43,9 @@ static enum tl_status wait_for_turn(const struct tl_key_turn *turn, struct tl_cl
         if (status != TL_OK)
             return status;
         if (reply.recorded != *recorded)
-            moved_ms = tl_monotonic_ms();
+            moved_ms = tl_clock_mono_ms();
         *recorded = reply.recorded;
-        still_ms = tl_monotonic_ms() - moved_ms;
+        still_ms = tl_clock_mono_ms() - moved_ms;
         if (reply.pending <= reply.recorded && ours)
             return TL_OK;
         if (reply.pending <= reply.recorded && still_ms > IDLE_MS)

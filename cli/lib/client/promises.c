@@ -73,7 +73,7 @@ enum tl_status tl_promise_keep(const char *dir, const struct tl_promise_wish *wi
         return status;
     if (!is_wished(&facts, wish))
         return tl_why_set(why, TL_ERR_PROOF, "the node promised something else than was asked");
-    if (!tl_promise_fair(&facts.promise, tl_unix_ms()))
+    if (!tl_promise_fair(&facts.promise, tl_clock_wall_ms()))
         return tl_why_set(why, TL_ERR_RANGE,
                           "the node's promise is worth nothing: made at another time, or due "
                           "more than an hour from now");

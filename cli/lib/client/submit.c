@@ -305,7 +305,7 @@ static enum tl_status flight_renumber(struct tl_submitter *s, struct flight *fli
     struct tl_envelope envelope;
     enum tl_status status;
 
-    if (!may_renumber(s, flight) || tl_monotonic_ms() > end_ms)
+    if (!may_renumber(s, flight) || tl_clock_mono_ms() > end_ms)
         return tl_why_set(why, TL_ERR_SEQUENCE,
                           TL_KEY_IN_USE ": sequence %llu is taken; check what is recorded before "
                                         "you try again, and give each program its own key",
@@ -342,7 +342,7 @@ static struct tl_answer flight_answer(struct tl_submitter *s, struct flight *fli
 static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
 {
     struct flight *flight = &s->flight[s->first];
-    uint64_t end_ms = tl_monotonic_ms() + 2u * patience_ms(s);
+    uint64_t end_ms = tl_clock_mono_ms() + 2u * patience_ms(s);
 
     for (;;) {
         struct tl_answer answer = flight_answer(s, flight, why);
@@ -354,7 +354,7 @@ static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
             status = flight_promised(s, flight, answer.body, why);
         else if (number_is_lost(s, flight, answer.status))
             status = flight_renumber(s, flight, end_ms, why);
-        else if (!try_again(answer.status) || tl_monotonic_ms() > end_ms)
+        else if (!try_again(answer.status) || tl_clock_mono_ms() > end_ms)
             status = answer.status;
         else
             pause_ms(answer.retry_ms > 0 && answer.retry_ms < 1000u ? answer.retry_ms : 20u);

@@ -265,11 +265,9 @@ void tl_ahead_note(const struct tl_json *rows)
 
 void tl_ahead_print(const struct tl_out *out, const struct tl_json *rows)
 {
-    static const struct tl_column columns[] = {{"date", "what comes next", TL_COLUMN_TEXT},
-                                               {"what", "what", TL_COLUMN_TEXT},
-                                               {"cases", "debts", TL_COLUMN_NUMBER},
-                                               {"rule", "rule", TL_COLUMN_TEXT},
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("date", "what comes next", TEXT), TL_COLUMN("what", "what", TEXT),
+        TL_COLUMN("cases", "debts", NUMBER), TL_COLUMN("rule", "rule", TEXT), TL_COLUMN_END};
 
     if (rows != NULL && out->format == TL_OUT_TABLE)
         tl_out_rows(out, columns, rows);

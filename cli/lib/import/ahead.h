@@ -6,10 +6,10 @@
 #ifndef TL_AHEAD_H
 #define TL_AHEAD_H
 
-#include "base/json.h"
 #include "batch.h"
 #include "call/opt.h"
 #include "call/out.h"
+#include "tl/json.h"
 
 /* tl_ahead gives rows of date, what, rule and cases (how many of the batch's) for seven days
  * from `from_on` on; NULL where nothing can be said: no node is named, or days end by the clock.

@@ -304,7 +304,7 @@ static enum tl_status read_all(struct reading *r, const char *path)
     const struct tl_csv_sink first = {look_row, look_bad, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
     struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, r->why);
+    enum tl_status status = tl_spool_open(&spool, path, tl_temp_dir(), r->why);
 
     if (status != TL_OK)
         return status;
@@ -331,7 +331,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map, const c
     r->why = why;
     r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);
     r->result.text = tl_buf(r->text, TL_MAP_TEXT_BYTES);
-    tl_progress_start(&r->progress, "reading rows", 0);
+    tl_progress_start(&r->progress, &tl_say_listener, "reading rows", 0);
     status = read_all(r, path);
     tl_progress_end(&r->progress);
     status = tl_file_writer_end(&r->quarantine, status, why);

@@ -2,8 +2,8 @@
 #ifndef TL_CHANGES_H
 #define TL_CHANGES_H
 
-#include "base/json.h"
 #include "batch.h"
+#include "tl/json.h"
 
 /* tl_changes_report adds "changed" and "differences" to a command's answer and prints the first
  * differences as notes.  It does nothing for a batch without any. */

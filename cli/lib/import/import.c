@@ -53,7 +53,7 @@ static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *ba
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, "sending entries", batch->count);
+    tl_progress_start(&progress, &tl_say_listener, "sending entries", batch->count);
     for (size_t i = 0; i < batch->count && status == TL_OK; i++) {
         if (batch->item[i].known != 0)
             continue;
@@ -220,7 +220,7 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
                              const struct tl_import_plan *plan, struct tl_why *why)
 {
     struct tl_submitter *s = NULL;
-    uint64_t start_ms = tl_monotonic_ms();
+    uint64_t start_ms = tl_clock_mono_ms();
     uint64_t known = 0;
     bool again = true;
     enum tl_status status;
@@ -245,7 +245,7 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
         status = people_send(result, batch, plan, why);
     if (s != NULL)
         result->submitted = *tl_submitter_counts(s);
-    result->time_ms = tl_monotonic_ms() - start_ms;
+    result->time_ms = tl_clock_mono_ms() - start_ms;
     tl_submitter_close(s);
     return status;
 }

@@ -30,7 +30,7 @@ enum tl_status tl_scan_each(struct tl_connection *connection, struct tl_scan_que
         (void)tl_fail(status, NULL, "cannot ask for the business date: %s", why.text);
         return status;
     }
-    tl_progress_start(&progress, "reading cases", 0);
+    tl_progress_start(&progress, &tl_say_listener, "reading cases", 0);
     while (page.more && status == TL_OK) {
         status = scan_page(connection, filter, &page);
         while (status == TL_OK && tl_list_next(&page.cases, &tl_case_item_record, &item)) {

@@ -2,9 +2,9 @@
 #ifndef TL_SCAN_H
 #define TL_SCAN_H
 
-#include "base/json.h"
 #include "call/connect.h"
 #include "client/any_case.h"
+#include "tl/json.h"
 
 /* A case as the node gave it, and what tl_show_case needs beside it.  `value` lives until
  * the visitor returns, `names` as long as the connection. */

@@ -195,15 +195,13 @@ void tl_understood(struct tl_json *answer, const struct tl_batch *batch)
 
 void tl_understood_print(const struct tl_out *out, const struct tl_json *answer)
 {
-    static const struct tl_column sums[] = {{"entry", "would be recorded", TL_COLUMN_TEXT},
-                                            {"entries", "entries", TL_COLUMN_NUMBER},
-                                            {"sum", "sum", TL_COLUMN_NUMBER},
-                                            {"code", "currency", TL_COLUMN_TEXT},
-                                            TL_COLUMN_END};
+    static const struct tl_column sums[] = {
+        TL_COLUMN("entry", "would be recorded", TEXT), TL_COLUMN("entries", "entries", NUMBER),
+        TL_COLUMN("sum", "sum", NUMBER), TL_COLUMN("code", "currency", TEXT), TL_COLUMN_END};
     static const struct tl_column examples[] = {
-        {"line", "line", TL_COLUMN_NUMBER}, {"type", "for example", TL_COLUMN_TEXT},
-        {"date", "day", TL_COLUMN_TEXT},    {"ref", "reference", TL_COLUMN_TEXT},
-        {"what", "what", TL_COLUMN_TEXT},   TL_COLUMN_END};
+        TL_COLUMN("line", "line", NUMBER), TL_COLUMN("type", "for example", TEXT),
+        TL_COLUMN("date", "day", TEXT),    TL_COLUMN("ref", "reference", TEXT),
+        TL_COLUMN("what", "what", TEXT),   TL_COLUMN_END};
 
     if (out->format != TL_OUT_TABLE)
         return;

@@ -2,9 +2,9 @@
 #ifndef TL_UNDERSTOOD_H
 #define TL_UNDERSTOOD_H
 
-#include "base/json.h"
 #include "batch.h"
 #include "call/out.h"
+#include "tl/json.h"
 
 /* tl_understood sets in `answer` what would be recorded: first_day and last_day, "sums" for
  * each type of entry and currency, and "examples", three entries in words. */

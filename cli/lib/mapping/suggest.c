@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
+#include "call/say.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -358,7 +359,7 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, struct 
 enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, struct tl_why *why)
 {
     struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, why);
+    enum tl_status status = tl_spool_open(&spool, path, tl_temp_dir(), why);
 
     *suggest = (struct tl_suggest){0};
     for (size_t role = 0; role < TL_LIST_ROLES; role++)

@@ -1,7 +1,7 @@
 /* Asks a node for its blocks, page by page, and feeds them to a replica. */
 #include "fetch.h"
 
-#include "call/say.h"
+#include "base/tell.h"
 
 #include <inttypes.h>
 
@@ -34,7 +34,7 @@ enum tl_status tl_fetch_all(struct tl_replica *replica, struct tl_client *client
     uint64_t tip = UINT64_MAX;
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, "fetching blocks", 0);
+    tl_progress_start(&progress, tl_client_listener(client), "fetching blocks", 0);
     while (status == TL_OK && next <= tip) {
         status = feed_page(replica, client, &next, &tip, why);
         progress.total = tip;

@@ -9,7 +9,6 @@
 #include "tl/vault.h"
 
 #include "base/mem.h"
-#include "call/connect.h"
 #include "call/say.h"
 #include "export_file.h"
 #include "fetch.h"
@@ -34,6 +33,7 @@ struct walk {
     uint32_t *written; /* the block's envelopes: by which member */
     size_t written_cap;
     size_t envelope;
+    const struct tl_listener *listener;
     size_t memory_bytes;
     uint64_t height; /* where to arrive; 0: at the end */
     bool arrived;
@@ -251,7 +251,7 @@ static enum tl_status audited(struct walk *walk, const struct tl_audit_source *s
     walk->rules = tl_contract_executor(tl_contract_init(contract, &rules));
     config.executor.contract_hash = walk->rules.contract_hash;
     memory = tl_mem_new(1, tl_audit_bytes(&config));
-    tl_progress_start(&walk->progress, "walking blocks", 0);
+    tl_progress_start(&walk->progress, walk->listener, "walking blocks", 0);
     status = tl_audit_run(&config, source, memory, &walk->report);
     tl_progress_end(&walk->progress);
     if (status != TL_OK)
@@ -299,27 +299,20 @@ static enum tl_status walk_store(struct walk *walk, const struct tl_genesis_file
     return status;
 }
 
-static enum tl_status walk_node(struct walk *walk, const struct tl_args *args, struct tl_why *why)
+static enum tl_status walk_node(struct walk *walk, struct tl_client *client, struct tl_why *why)
 {
-    struct tl_connection connection;
+    const struct tl_genesis_file *genesis = tl_client_config(client)->genesis;
     struct tl_replica replica = {0};
-    void *memory;
-    enum tl_status status = tl_connect(&connection, args);
+    void *memory = tl_mem_new(walk->memory_bytes, 1);
+    enum tl_status status =
+        tl_replica_open(&replica, genesis, tl_store_mem_init(memory, walk->memory_bytes), why);
 
-    if (status != TL_OK) {
-        walk->said = true;
-        return status;
-    }
-    memory = tl_mem_new(walk->memory_bytes, 1);
-    status = tl_replica_open(&replica, &connection.genesis,
-                             tl_store_mem_init(memory, walk->memory_bytes), why);
     if (status == TL_OK)
-        status = tl_fetch_all(&replica, connection.client, why);
+        status = tl_fetch_all(&replica, client, why);
     if (status == TL_OK)
-        status = walk_store(walk, &connection.genesis, replica.chain, why);
+        status = walk_store(walk, genesis, replica.chain, why);
     tl_replica_close(&replica);
     tl_mem_free(memory);
-    tl_disconnect(&connection);
     return status;
 }
 
@@ -360,31 +353,25 @@ static enum tl_status walk_path(struct walk *walk, const char *path, struct tl_w
     return S_ISDIR(info.st_mode) ? walk_dir(walk, path, why) : walk_file(walk, path, why);
 }
 
-enum tl_status tl_past_walk(const struct tl_args *args, const struct tl_past_visitor *visitor)
+enum tl_status tl_past_walk(const struct tl_past_source *source,
+                            const struct tl_past_visitor *visitor, struct tl_why *why)
 {
-    const char *path = tl_opt_value(args, "ledger");
-    struct walk walk = {.visitor = visitor};
-    struct tl_why why = {0};
-    int64_t memory_mib = 2048;
-    int64_t height = 0;
-    enum tl_status status =
-        tl_opt_between(args, "memory", (struct tl_bounds){1, 1 << 20}, 2048, &memory_mib);
+    struct walk walk = {.visitor = visitor,
+                        .listener = source->listener,
+                        .memory_bytes = source->memory_bytes,
+                        .height = source->height};
+    struct tl_why cause = {0};
+    enum tl_status status = source->path != NULL ? walk_path(&walk, source->path, &cause)
+                                                 : walk_node(&walk, source->client, &cause);
 
-    if (status == TL_OK && tl_opt_value(args, "height") != NULL)
-        status = tl_opt_between(args, "height", (struct tl_bounds){1, INT64_MAX}, 1, &height);
-    if (status != TL_OK)
-        return status;
-    walk.memory_bytes = (size_t)memory_mib << 20;
-    walk.height = (uint64_t)height;
-    status = path != NULL ? walk_path(&walk, path, &why) : walk_node(&walk, args, &why);
     tl_mem_free(walk.written);
     tl_mem_free(walk.memory);
-    if (status != TL_OK && !walk.said)
-        (void)tl_fail(status, NULL, "cannot read all of %s%s%s: %s",
-                      path != NULL ? "ledger '" : "the node's ledger", path != NULL ? path : "",
-                      path != NULL ? "'" : "",
-                      why.text[0] != '\0' ? why.text : tl_status_text(status));
-    return status;
+    if (status == TL_OK || walk.said)
+        return status;
+    *why = cause;
+    if (source->path == NULL)
+        return tl_why_wrap(why, status, "cannot read all of the node's ledger");
+    return tl_why_wrap(why, status, "cannot read all of ledger '%s'", source->path);
 }
 
 enum tl_status tl_past_names(struct tl_genesis *names, char **plan,

@@ -9,23 +9,22 @@
  * walk has ended with TL_OK, and worth nothing before.
  *
  * Leaves come decoded, with the author that an entry's envelope names; all views
- * live until the visitor returns.  One thread.  A failed walk has said why. */
+ * live until the visitor returns.  One thread. */
 #ifndef TL_PAST_H
 #define TL_PAST_H
 
 #include "tl/contract.h"
 
-#include "call/opt.h"
-#include "client/genesis_file.h"
+#include "client/client.h"
 
-/* The options of a command that walks: --ledger, --height, --memory, --to. */
-#define TL_PAST_OPTIONS                                                                            \
-    {"ledger", "PATH", "an export or a stopped node's directory, instead of asking a node"},       \
-        {"height", "N", "as of this block (default: the last one)"},                               \
-        {"memory", "MIB", "room for the ledger while it is read (default: 2048)"},                 \
-    {                                                                                              \
-        "to", "MEMBER", "the member whose node is asked (default: the key's own)"                  \
-    }
+/* What to walk: an export file or a stopped node's directory, or else the client's node. */
+struct tl_past_source {
+    const char *path;
+    struct tl_client *client;
+    uint64_t height; /* where to arrive; 0: at the end */
+    size_t memory_bytes;
+    const struct tl_listener *listener;
+};
 
 struct tl_past_leaf {
     uint64_t height;
@@ -55,8 +54,8 @@ struct tl_past_point {
     struct tl_hash state_root;
 };
 
-/* Each may be NULL.  Anything but TL_OK ends the walk; a visitor that fails has
- * said why.  The genesis given to `begin` lives until the walk returns; its members
+/* Each may be NULL.  Anything but TL_OK ends the walk; a visitor that fails fills in
+ * the walk's tl_why itself.  The genesis given to `begin` lives until the walk returns; its members
  * are those of the epoch walked through, each in the place it has for ever. */
 struct tl_past_visitor {
     enum tl_status (*begin)(void *host, const struct tl_genesis_file *genesis);
@@ -67,9 +66,8 @@ struct tl_past_visitor {
     const struct tl_contract_watch *watch; /* sees the rules at work, or NULL */
 };
 
-/* tl_past_walk walks the ledger that the options name. */
-TL_MUST_USE enum tl_status tl_past_walk(const struct tl_args *args,
-                                        const struct tl_past_visitor *visitor);
+TL_MUST_USE enum tl_status tl_past_walk(const struct tl_past_source *source,
+                                        const struct tl_past_visitor *visitor, struct tl_why *why);
 
 /* tl_past_names copies what members are called at a point, everybody who ever was
  * one in his place.  `first`: the genesis file's, where there was no other epoch;

@@ -6,6 +6,7 @@
 #include "tl/store_mem.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 
 #include <stdlib.h>
@@ -135,7 +136,7 @@ enum tl_status tl_shadow_gather(struct tl_shadow_history *history, const struct 
 
     *history = (struct tl_shadow_history){.memory_bytes = (size_t)memory_mib << 20};
     if (status == TL_OK)
-        status = tl_past_walk(args, &visitor);
+        status = tl_past_walk_args(args, &visitor);
     if (status != TL_OK)
         tl_shadow_history_free(history);
     return status;
@@ -514,7 +515,7 @@ static enum tl_status play_all(struct player *player)
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, "playing entries", history->count);
+    tl_progress_start(&progress, &tl_say_listener, "playing entries", history->count);
     for (size_t i = 0, end; i < history->count && status == TL_OK;) {
         const struct tl_shadow_item *first = &history->item[i];
         struct tl_list list = {TL_BYTES_NONE, 0};

@@ -20,6 +20,7 @@
 #ifndef TL_SHADOW_H
 #define TL_SHADOW_H
 
+#include "call/old.h"
 #include "tl/policy.h"
 #include "tl/why.h"
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/spool.h"
 #include "book/schema.h"
+#include "call/old.h"
 #include "call/say.h"
 
 #include <errno.h>
@@ -168,7 +169,7 @@ static enum tl_status end(struct answer *answer, struct tl_casebook *book)
     if (!answer->failed && tl_out_end(&answer->stream))
         return TL_OK;
     (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room", "cannot keep the rows in \"%s\": %s",
-                  tl_spool_folder(), strerror(errno));
+                  tl_temp_dir(), strerror(errno));
     return TL_ERR_IO;
 }
 

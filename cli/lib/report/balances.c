@@ -2,6 +2,7 @@
 #include "balances.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 
 #include <stdio.h>
@@ -109,7 +110,7 @@ enum tl_status tl_balances_read(struct tl_balances *balances, const struct tl_ar
     enum tl_status status;
 
     *balances = (struct tl_balances){0};
-    status = tl_past_walk(args, &visitor);
+    status = tl_past_walk_args(args, &visitor);
     if (status != TL_OK)
         tl_balances_free(balances);
     return status;

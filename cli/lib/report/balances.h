@@ -5,6 +5,7 @@
 #ifndef TL_BALANCES_H
 #define TL_BALANCES_H
 
+#include "call/old.h"
 #include "tl/books.h"
 
 #include "replay/past.h"

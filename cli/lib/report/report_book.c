@@ -4,13 +4,13 @@
 #include "report.h"
 
 static const struct tl_column ageing_columns[] = {
-    {"currency", "currency", TL_COLUMN_TEXT},
-    {"band", "days past due", TL_COLUMN_TEXT},
-    {"cases", "cases", TL_COLUMN_NUMBER},
-    {"owed_minor", "owed", TL_COLUMN_MONEY},
-    {"principal_minor", "principal", TL_COLUMN_MONEY},
-    {"charged_off", "charged off", TL_COLUMN_NUMBER},
-    {"charged_off_minor", "owed of these", TL_COLUMN_MONEY},
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("band", "days past due", TEXT),
+    TL_COLUMN("cases", "cases", NUMBER),
+    TL_COLUMN("owed_minor", "owed", MONEY),
+    TL_COLUMN("principal_minor", "principal", MONEY),
+    TL_COLUMN("charged_off", "charged off", NUMBER),
+    TL_COLUMN("charged_off_minor", "owed of these", MONEY),
     TL_COLUMN_END};
 
 static const struct tl_question ageing_questions[] = {{NULL, "SELECT * FROM ageing", false},
@@ -20,20 +20,20 @@ const struct tl_report tl_report_ageing = {"ageing", "what is owed, by days past
                                            ageing_columns, ageing_questions, NULL};
 
 static const struct tl_column vintage_columns[] = {
-    {"month", "placed in", TL_COLUMN_TEXT},
-    {"agency", "agency", TL_COLUMN_TEXT},
-    {"currency", "currency", TL_COLUMN_TEXT},
-    {"cases", "cases", TL_COLUMN_NUMBER},
-    {"paying", "that paid", TL_COLUMN_NUMBER},
-    {"recalled", "recalled", TL_COLUMN_NUMBER},
-    {"placed_minor", "placed", TL_COLUMN_MONEY},
-    {"within_30_minor", "in 30 days", TL_COLUMN_MONEY},
-    {"within_60_minor", "in 60", TL_COLUMN_MONEY},
-    {"within_90_minor", "in 90", TL_COLUMN_MONEY},
-    {"within_180_minor", "in 180", TL_COLUMN_MONEY},
-    {"collected_minor", "collected", TL_COLUMN_MONEY},
-    {"recovery_bp", "recovery, bp", TL_COLUMN_NUMBER},
-    TL_COLUMN_END_KEEP("month agency collected_minor recovery_bp placed_minor cases")};
+    TL_COLUMN("month", "placed in", TEXT, .rank = 1),
+    TL_COLUMN("agency", "agency", TEXT, .rank = 2),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("cases", "cases", NUMBER, .rank = 6),
+    TL_COLUMN("paying", "that paid", NUMBER),
+    TL_COLUMN("recalled", "recalled", NUMBER),
+    TL_COLUMN("placed_minor", "placed", MONEY, .rank = 5),
+    TL_COLUMN("within_30_minor", "in 30 days", MONEY),
+    TL_COLUMN("within_60_minor", "in 60", MONEY),
+    TL_COLUMN("within_90_minor", "in 90", MONEY),
+    TL_COLUMN("within_180_minor", "in 180", MONEY),
+    TL_COLUMN("collected_minor", "collected", MONEY, .rank = 3),
+    TL_COLUMN("recovery_bp", "recovery, bp", NUMBER, .rank = 4),
+    TL_COLUMN_END};
 
 static const struct tl_question vintage_questions[] = {{NULL, "SELECT * FROM vintage", false},
                                                        {NULL, NULL, false}};
@@ -43,14 +43,14 @@ const struct tl_report tl_report_vintage = {"vintage",
                                             vintage_columns, vintage_questions, NULL};
 
 static const struct tl_column times_columns[] = {
-    {"debt_class", "debt class", TL_COLUMN_TEXT},
-    {"product", "product", TL_COLUMN_TEXT},
-    {"currency", "currency", TL_COLUMN_TEXT},
-    {"payments", "payments", TL_COLUMN_NUMBER},
-    {"collected_minor", "collected", TL_COLUMN_MONEY},
-    {"average_days", "days after due, by amount", TL_COLUMN_NUMBER},
-    {"paying_cases", "paying cases", TL_COLUMN_NUMBER},
-    {"first_payment_days", "days to first payment", TL_COLUMN_NUMBER},
+    TL_COLUMN("debt_class", "debt class", TEXT),
+    TL_COLUMN("product", "product", TEXT),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("payments", "payments", NUMBER),
+    TL_COLUMN("collected_minor", "collected", MONEY),
+    TL_COLUMN("average_days", "days after due, by amount", NUMBER),
+    TL_COLUMN("paying_cases", "paying cases", NUMBER),
+    TL_COLUMN("first_payment_days", "days to first payment", NUMBER),
     TL_COLUMN_END};
 
 static const struct tl_question collection_time_questions[] = {
@@ -61,16 +61,16 @@ const struct tl_report tl_report_collection_time = {"collection-time",
                                                     times_columns, collection_time_questions, NULL};
 
 static const struct tl_column promises_columns[] = {
-    {"kind", "kind", TL_COLUMN_TEXT},
-    {"party", "taken or offered by", TL_COLUMN_TEXT},
-    {"made", "made", TL_COLUMN_NUMBER},
-    {"accepted", "accepted", TL_COLUMN_NUMBER},
-    {"kept", "kept", TL_COLUMN_NUMBER},
-    {"broken", "broken", TL_COLUMN_NUMBER},
-    {"open", "open", TL_COLUMN_NUMBER},
-    {"kept_bp", "kept, bp", TL_COLUMN_NUMBER},
-    {"amount_minor", "amount", TL_COLUMN_MONEY},
-    TL_COLUMN_END_KEEP("kind party made kept broken amount_minor kept_bp")};
+    TL_COLUMN("kind", "kind", TEXT, .rank = 1),
+    TL_COLUMN("party", "taken or offered by", TEXT, .rank = 2),
+    TL_COLUMN("made", "made", NUMBER, .rank = 3),
+    TL_COLUMN("accepted", "accepted", NUMBER),
+    TL_COLUMN("kept", "kept", NUMBER, .rank = 4),
+    TL_COLUMN("broken", "broken", NUMBER, .rank = 5),
+    TL_COLUMN("open", "open", NUMBER),
+    TL_COLUMN("kept_bp", "kept, bp", NUMBER, .rank = 7),
+    TL_COLUMN("amount_minor", "amount", MONEY, .rank = 6),
+    TL_COLUMN_END};
 
 static const struct tl_question promises_questions[] = {{NULL, "SELECT * FROM promises", false},
                                                         {NULL, NULL, false}};
@@ -80,21 +80,21 @@ const struct tl_report tl_report_promises = {"promises",
                                              promises_columns, promises_questions, NULL};
 
 static const struct tl_column disputes_columns[] = {
-    {"regime", "regime", TL_COLUMN_TEXT},
-    {"reason", "reason", TL_COLUMN_TEXT},
-    {"opened", "opened", TL_COLUMN_NUMBER},
-    {"open", "open", TL_COLUMN_NUMBER},
-    {"open_7", "to 7 days", TL_COLUMN_NUMBER},
-    {"open_30", "to 30", TL_COLUMN_NUMBER},
-    {"open_over_30", "over 30", TL_COLUMN_NUMBER},
-    {"oldest_days", "oldest, days", TL_COLUMN_NUMBER},
-    {"answered", "answered", TL_COLUMN_NUMBER},
-    {"rejected", "rejected", TL_COLUMN_NUMBER},
-    {"upheld_part", "in part", TL_COLUMN_NUMBER},
-    {"upheld_full", "upheld", TL_COLUMN_NUMBER},
-    {"withdrawn", "withdrawn", TL_COLUMN_NUMBER},
-    {"average_days", "days to answer", TL_COLUMN_NUMBER},
-    TL_COLUMN_END_KEEP("reason opened open oldest_days answered average_days")};
+    TL_COLUMN("regime", "regime", TEXT),
+    TL_COLUMN("reason", "reason", TEXT, .rank = 1),
+    TL_COLUMN("opened", "opened", NUMBER, .rank = 2),
+    TL_COLUMN("open", "open", NUMBER, .rank = 3),
+    TL_COLUMN("open_7", "to 7 days", NUMBER),
+    TL_COLUMN("open_30", "to 30", NUMBER),
+    TL_COLUMN("open_over_30", "over 30", NUMBER),
+    TL_COLUMN("oldest_days", "oldest, days", NUMBER, .rank = 4),
+    TL_COLUMN("answered", "answered", NUMBER, .rank = 5),
+    TL_COLUMN("rejected", "rejected", NUMBER),
+    TL_COLUMN("upheld_part", "in part", NUMBER),
+    TL_COLUMN("upheld_full", "upheld", NUMBER),
+    TL_COLUMN("withdrawn", "withdrawn", NUMBER),
+    TL_COLUMN("average_days", "days to answer", NUMBER, .rank = 6),
+    TL_COLUMN_END};
 
 static const struct tl_question disputes_questions[] = {{NULL, "SELECT * FROM disputes", false},
                                                         {NULL, NULL, false}};
@@ -104,16 +104,16 @@ const struct tl_report tl_report_disputes = {"disputes",
                                              disputes_columns, disputes_questions, NULL};
 
 static const struct tl_column violations_columns[] = {
-    {"rule", "rule", TL_COLUMN_TEXT},
-    {"party", "party", TL_COLUMN_TEXT},
-    {"about", "by an entry", TL_COLUMN_TEXT},
-    {"violations", "violations", TL_COLUMN_NUMBER},
-    {"contacts", "its contacts", TL_COLUMN_NUMBER},
-    {"per_10000_contacts", "per 10,000", TL_COLUMN_NUMBER},
-    {"first_on", "first", TL_COLUMN_TEXT},
-    {"last_on", "last", TL_COLUMN_TEXT},
-    {"why", "why", TL_COLUMN_TEXT},
-    TL_COLUMN_END_KEEP("rule party violations why")};
+    TL_COLUMN("rule", "rule", TEXT, .rank = 1),
+    TL_COLUMN("party", "party", TEXT, .rank = 2),
+    TL_COLUMN("about", "by an entry", TEXT),
+    TL_COLUMN("violations", "violations", NUMBER, .rank = 3),
+    TL_COLUMN("contacts", "its contacts", NUMBER),
+    TL_COLUMN("per_10000_contacts", "per 10,000", NUMBER),
+    TL_COLUMN("first_on", "first", TEXT),
+    TL_COLUMN("last_on", "last", TEXT),
+    TL_COLUMN("why", "why", TEXT, .rank = 4),
+    TL_COLUMN_END};
 
 static const struct tl_question violations_questions[] = {{NULL, "SELECT * FROM violations", false},
                                                           {NULL, NULL, false}};
@@ -122,28 +122,28 @@ const struct tl_report tl_report_violations = {"violations", "violations by rule
                                                violations_columns, violations_questions, NULL};
 
 static const struct tl_column productivity_columns[] = {
-    {"actor", "actor", TL_COLUMN_TEXT},
-    {"agency", "agency", TL_COLUMN_TEXT},
-    {"strategy", "strategy", TL_COLUMN_TEXT},
-    {"segment", "segment", TL_COLUMN_TEXT},
-    {"currency", "currency", TL_COLUMN_TEXT},
-    {"entries", "entries", TL_COLUMN_NUMBER},
-    {"contacts", "contacts", TL_COLUMN_NUMBER},
-    {"conversations", "right person", TL_COLUMN_NUMBER},
-    {"inbound", "inbound", TL_COLUMN_NUMBER},
-    {"promises", "promises", TL_COLUMN_NUMBER},
-    {"payments", "payments", TL_COLUMN_NUMBER},
-    {"received_minor", "received", TL_COLUMN_MONEY},
-    {"cases", "cases", TL_COLUMN_NUMBER},
-    {"charged_minor", "charged", TL_COLUMN_MONEY},
-    {"paid_minor", "paid", TL_COLUMN_MONEY},
-    {"liquidation_bp", "paid, bp", TL_COLUMN_NUMBER},
-    {"owed_minor", "owed", TL_COLUMN_MONEY},
-    {"paid_cases", "paid up", TL_COLUMN_NUMBER},
-    {"settled", "settled", TL_COLUMN_NUMBER},
-    {"charged_off", "charged off", TL_COLUMN_NUMBER},
-    {"disputed_bp", "disputed, bp", TL_COLUMN_NUMBER},
-    {"violations", "violations", TL_COLUMN_NUMBER},
+    TL_COLUMN("actor", "actor", TEXT),
+    TL_COLUMN("agency", "agency", TEXT),
+    TL_COLUMN("strategy", "strategy", TEXT),
+    TL_COLUMN("segment", "segment", TEXT),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("entries", "entries", NUMBER),
+    TL_COLUMN("contacts", "contacts", NUMBER),
+    TL_COLUMN("conversations", "right person", NUMBER),
+    TL_COLUMN("inbound", "inbound", NUMBER),
+    TL_COLUMN("promises", "promises", NUMBER),
+    TL_COLUMN("payments", "payments", NUMBER),
+    TL_COLUMN("received_minor", "received", MONEY),
+    TL_COLUMN("cases", "cases", NUMBER),
+    TL_COLUMN("charged_minor", "charged", MONEY),
+    TL_COLUMN("paid_minor", "paid", MONEY),
+    TL_COLUMN("liquidation_bp", "paid, bp", NUMBER),
+    TL_COLUMN("owed_minor", "owed", MONEY),
+    TL_COLUMN("paid_cases", "paid up", NUMBER),
+    TL_COLUMN("settled", "settled", NUMBER),
+    TL_COLUMN("charged_off", "charged off", NUMBER),
+    TL_COLUMN("disputed_bp", "disputed, bp", NUMBER),
+    TL_COLUMN("violations", "violations", NUMBER),
     TL_COLUMN_END};
 
 static const struct tl_question productivity_questions[] = {
@@ -158,9 +158,9 @@ const struct tl_report tl_report_productivity = {
     productivity_columns, productivity_questions, NULL};
 
 static const struct tl_column timers_columns[] = {
-    {"due_on", "due on", TL_COLUMN_TEXT},       {"in_days", "in days", TL_COLUMN_NUMBER},
-    {"case", "case", TL_COLUMN_TEXT},           {"what", "what", TL_COLUMN_TEXT},
-    {"citation", "because of", TL_COLUMN_TEXT}, TL_COLUMN_END_KEEP("due_on case what")};
+    TL_COLUMN("due_on", "due on", TEXT, .rank = 1), TL_COLUMN("in_days", "in days", NUMBER),
+    TL_COLUMN("case", "case", TEXT, .rank = 2),     TL_COLUMN("what", "what", TEXT, .rank = 3),
+    TL_COLUMN("citation", "because of", TEXT),      TL_COLUMN_END};
 
 static const struct tl_question timers_questions[] = {
     {NULL,
@@ -172,12 +172,15 @@ const struct tl_report tl_report_timers = {"timers",
                                            "what falls due in the next days, case by case",
                                            timers_columns, timers_questions, NULL};
 
-static const struct tl_column held_columns[] = {
-    {"since", "since", TL_COLUMN_TEXT},       {"case", "case", TL_COLUMN_TEXT},
-    {"place", "place", TL_COLUMN_TEXT},       {"what", "held back", TL_COLUMN_TEXT},
-    {"law", "law", TL_COLUMN_TEXT},           {"why", "why", TL_COLUMN_TEXT},
-    {"tried", "last tried", TL_COLUMN_TEXT},  {"state", "state", TL_COLUMN_TEXT},
-    TL_COLUMN_END_KEEP("case why what since")};
+static const struct tl_column held_columns[] = {TL_COLUMN("since", "since", TEXT, .rank = 4),
+                                                TL_COLUMN("case", "case", TEXT, .rank = 1),
+                                                TL_COLUMN("place", "place", TEXT),
+                                                TL_COLUMN("what", "held back", TEXT, .rank = 3),
+                                                TL_COLUMN("law", "law", TEXT),
+                                                TL_COLUMN("why", "why", TEXT, .rank = 2),
+                                                TL_COLUMN("tried", "last tried", TEXT),
+                                                TL_COLUMN("state", "state", TEXT),
+                                                TL_COLUMN_END};
 
 static const struct tl_question held_questions[] = {
     {NULL, "SELECT since, case_id AS \"case\", place, what, law, why, tried, state FROM held",

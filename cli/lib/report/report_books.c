@@ -67,9 +67,9 @@ static enum tl_status trial_balance(struct tl_report_call *call)
 }
 
 static const struct tl_column columns[] = {
-    {"currency", "currency", TL_COLUMN_TEXT},    {"account", "account", TL_COLUMN_TEXT},
-    {"member", "member", TL_COLUMN_TEXT},        {"debit_minor", "debit", TL_COLUMN_MONEY},
-    {"credit_minor", "credit", TL_COLUMN_MONEY}, TL_COLUMN_END};
+    TL_COLUMN("currency", "currency", CURRENCY), TL_COLUMN("account", "account", TEXT),
+    TL_COLUMN("member", "member", TEXT),         TL_COLUMN("debit_minor", "debit", MONEY),
+    TL_COLUMN("credit_minor", "credit", MONEY),  TL_COLUMN_END};
 
 static const struct tl_question questions[] = {{NULL, "SELECT * FROM trial_balance", false},
                                                {NULL, NULL, false}};

@@ -184,15 +184,15 @@ static enum tl_status roll_rates(struct tl_report_call *call)
     return status;
 }
 
-static const struct tl_column roll_columns[] = {{"since", "on", TL_COLUMN_TEXT},
-                                                {"until", "then on", TL_COLUMN_TEXT},
-                                                {"currency", "currency", TL_COLUMN_TEXT},
-                                                {"from", "from", TL_COLUMN_TEXT},
-                                                {"to", "to", TL_COLUMN_TEXT},
-                                                {"cases", "cases", TL_COLUMN_NUMBER},
-                                                {"cases_bp", "of from, bp", TL_COLUMN_NUMBER},
-                                                {"owed_minor", "owed then", TL_COLUMN_MONEY},
-                                                {"owed_bp", "of from, bp", TL_COLUMN_NUMBER},
+static const struct tl_column roll_columns[] = {TL_COLUMN("since", "on", TEXT),
+                                                TL_COLUMN("until", "then on", TEXT),
+                                                TL_COLUMN("currency", "currency", CURRENCY),
+                                                TL_COLUMN("from", "from", TEXT),
+                                                TL_COLUMN("to", "to", TEXT),
+                                                TL_COLUMN("cases", "cases", NUMBER),
+                                                TL_COLUMN("cases_bp", "of from, bp", NUMBER),
+                                                TL_COLUMN("owed_minor", "owed then", MONEY),
+                                                TL_COLUMN("owed_bp", "of from, bp", NUMBER),
                                                 TL_COLUMN_END};
 
 const struct tl_report tl_report_roll_rates = {
@@ -263,20 +263,20 @@ static enum tl_status cure(struct tl_report_call *call)
 }
 
 static const struct tl_column cure_columns[] = {
-    {"since", "on", TL_COLUMN_TEXT},
-    {"until", "then on", TL_COLUMN_TEXT},
-    {"currency", "currency", TL_COLUMN_TEXT},
-    {"from", "late by", TL_COLUMN_TEXT},
-    {"cases", "cases", TL_COLUMN_NUMBER},
-    {"current", "current", TL_COLUMN_NUMBER},
-    {"paid", "paid", TL_COLUMN_NUMBER},
-    {"better", "better", TL_COLUMN_NUMBER},
-    {"same", "same", TL_COLUMN_NUMBER},
-    {"worse", "worse", TL_COLUMN_NUMBER},
-    {"cure_bp", "cured, bp", TL_COLUMN_NUMBER},
-    {"owed_minor", "owed then", TL_COLUMN_MONEY},
-    {"left_minor", "owed now", TL_COLUMN_MONEY},
-    TL_COLUMN_END_KEEP("from cases cure_bp owed_minor left_minor")};
+    TL_COLUMN("since", "on", TEXT),
+    TL_COLUMN("until", "then on", TEXT),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("from", "late by", TEXT, .rank = 1),
+    TL_COLUMN("cases", "cases", NUMBER, .rank = 2),
+    TL_COLUMN("current", "current", NUMBER),
+    TL_COLUMN("paid", "paid", NUMBER),
+    TL_COLUMN("better", "better", NUMBER),
+    TL_COLUMN("same", "same", NUMBER),
+    TL_COLUMN("worse", "worse", NUMBER),
+    TL_COLUMN("cure_bp", "cured, bp", NUMBER, .rank = 3),
+    TL_COLUMN("owed_minor", "owed then", MONEY, .rank = 4),
+    TL_COLUMN("left_minor", "owed now", MONEY, .rank = 5),
+    TL_COLUMN_END};
 
 const struct tl_report tl_report_cure = {
     "cure", "late cases of one day that are current or paid on another", cure_columns, NULL, cure};

@@ -67,21 +67,21 @@ static enum tl_status remittances(struct tl_report_call *call)
 }
 
 static const struct tl_column columns[] = {
-    {"currency", "currency", TL_COLUMN_TEXT},
-    {"month", "month", TL_COLUMN_NUMBER},
-    {"agency", "received by", TL_COLUMN_TEXT},
-    {"creditor", "owner", TL_COLUMN_TEXT},
-    {"mode", "mode", TL_COLUMN_TEXT},
-    {"payments", "payments", TL_COLUMN_NUMBER},
-    {"collected_minor", "collected", TL_COLUMN_MONEY},
-    {"direct_minor", "paid to owner", TL_COLUMN_MONEY},
-    {"commission_minor", "commission", TL_COLUMN_MONEY},
-    {"costs_minor", "costs", TL_COLUMN_MONEY},
-    {"remitted_minor", "to remit", TL_COLUMN_MONEY},
-    {"invoice_minor", "invoice", TL_COLUMN_MONEY},
-    {"open_minor", "open", TL_COLUMN_MONEY},
-    {"state", "state", TL_COLUMN_TEXT},
-    TL_COLUMN_END_KEEP("month agency remitted_minor state collected_minor open_minor")};
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("month", "month", NUMBER, .rank = 1),
+    TL_COLUMN("agency", "received by", TEXT, .rank = 2),
+    TL_COLUMN("creditor", "owner", TEXT),
+    TL_COLUMN("mode", "mode", TEXT),
+    TL_COLUMN("payments", "payments", NUMBER),
+    TL_COLUMN("collected_minor", "collected", MONEY, .rank = 5),
+    TL_COLUMN("direct_minor", "paid to owner", MONEY),
+    TL_COLUMN("commission_minor", "commission", MONEY),
+    TL_COLUMN("costs_minor", "costs", MONEY),
+    TL_COLUMN("remitted_minor", "to remit", MONEY, .rank = 3),
+    TL_COLUMN("invoice_minor", "invoice", MONEY),
+    TL_COLUMN("open_minor", "open", MONEY, .rank = 6),
+    TL_COLUMN("state", "state", TEXT, .rank = 4),
+    TL_COLUMN_END};
 
 const struct tl_report tl_report_remittances = {
     "remittances", "months between agencies and owners: due, remitted, invoiced, open", columns,

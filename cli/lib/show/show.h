@@ -9,7 +9,7 @@
 #include "tl/case.h"
 #include "tl/replay.h"
 
-#include "base/json.h"
+#include "tl/json.h"
 
 /* tl_show_record makes an object of a decoded record's fields. */
 struct tl_json *tl_show_record(const struct tl_record *record, const void *data);

@@ -8,6 +8,7 @@
 #include "same_person.h"
 #include "work_words.h"
 
+#include "call/say.h"
 #include "tl/check.h"
 
 #include <inttypes.h>
@@ -15,10 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define COLUMN(key)                                                                                \
-    {                                                                                              \
-        key, key, TL_COLUMN_TEXT                                                                   \
-    }
+#define COLUMN(key) TL_COLUMN(key, key, TEXT)
 static const struct tl_column letters[] = {
     COLUMN("reference"), COLUMN("kind"),     COLUMN("number"),      COLUMN("customer"),
     COLUMN("name"),      COLUMN("street"),   COLUMN("postcode"),    COLUMN("city"),
@@ -37,9 +35,9 @@ static const struct tl_column mails[] = {COLUMN("reference"), COLUMN("kind"),   
                                          COLUMN("others"),    COLUMN("together"), TL_COLUMN_END};
 static const struct tl_column *const columns_of[TL_WAYS] = {letters, calls, mails};
 static const struct tl_column plain[] = {
-    {"reference", "reference", TL_COLUMN_TEXT},   {"kind", "what", TL_COLUMN_TEXT},
-    {"shown_number", "case", TL_COLUMN_TEXT},     {"shown_name", "name", TL_COLUMN_TEXT},
-    {"shown_owed", "together", TL_COLUMN_NUMBER}, TL_COLUMN_END};
+    TL_COLUMN("reference", "reference", TEXT),   TL_COLUMN("kind", "what", TEXT),
+    TL_COLUMN("shown_number", "case", TEXT),     TL_COLUMN("shown_name", "name", TEXT),
+    TL_COLUMN("shown_owed", "together", NUMBER), TL_COLUMN_END};
 
 const struct tl_column *tl_outgoing_columns(enum tl_way way)
 {
@@ -234,7 +232,7 @@ static enum tl_status read_persons(struct tl_outgoing_list *o, struct tl_why *wh
     int64_t count = 0;
 
     find_persons(o, false);
-    tl_progress_start(&progress, "asking whether and where", o->due.count);
+    tl_progress_start(&progress, &tl_say_listener, "asking whether and where", o->due.count);
     for (size_t i = 0; i < o->due.count && status == TL_OK; i++) {
         bool *customer = &served[o->first[i]];
 

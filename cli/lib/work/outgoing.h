@@ -2,8 +2,8 @@
 #ifndef TL_WORK_OUTGOING_H
 #define TL_WORK_OUTGOING_H
 
-#include "book/open.h"
 #include "call/cmd.h"
+#include "call/old_book.h"
 
 #include "due.h"
 

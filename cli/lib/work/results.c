@@ -2,12 +2,12 @@
 #include "results.h"
 
 #include "base/date_read.h"
-#include "base/json.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "base/words.h"
 #include "intake/table.h"
+#include "tl/json.h"
 
 #include "tl/check.h"
 

@@ -1,5 +1,5 @@
 /* Finds the book a command is to read, opens it and brings it up to date. */
-#include "open.h"
+#include "old_book.h"
 
 #include "call/say.h"
 #include "names/folder.h"

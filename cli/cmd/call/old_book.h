@@ -8,15 +8,7 @@
 
 #include "call/connect.h"
 
-#include "casebook.h"
-
-/* What a command that reads the book takes. */
-#define TL_BOOK_OPTIONS                                                                            \
-    {"book", "FILE",                                                                               \
-     "the book, a file or postgresql://... (TALLY_BOOK; default: a file of its own)"},             \
-    {                                                                                              \
-        "to", "MEMBER", "the member whose node is asked (default: the key's own)"                  \
-    }
+#include "book/casebook.h"
 
 struct tl_own_book {
     struct tl_connection connection;

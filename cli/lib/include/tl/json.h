@@ -1,7 +1,7 @@
-/* json.h -- one tree of values for everything tally prints or reads as JSON.
+/* tl/json.h -- the tree of values that a result row is, and that JSON input becomes.
  *
- * The only door to jansson.  A command builds its answer once as such a tree;
- * out.h renders it as a table, CSV or JSON, so the three never disagree.
+ * The only adapter for jansson.  An operation builds each row once as such a tree, and the writers
+ * of tl/result.h give it a format.
  * tl_json_set and tl_json_add take what they are given; other values are
  * copied.  Running out of memory ends the program.  One thread per tree. */
 #ifndef TL_JSON_H

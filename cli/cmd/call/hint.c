@@ -1,0 +1,33 @@
+/* The hints that all commands share. */
+#include "hint.h"
+
+#include <string.h>
+
+static const struct tl_hint shared[] = {
+    {"book", "name another database with --book FILE"},
+    {"context", "see: tally context list"},
+    {"context_owner", "only root can use this machine's member: put sudo before the command"},
+    {"data_dir", "set HOME or XDG_DATA_HOME"},
+    {"genesis", "give --genesis FILE or set TALLY_GENESIS; or name it once: tally context add"},
+    {"key", "give --key FILE or set TALLY_KEY; or name it once: tally context add"},
+    {"map", "give the mapping with --map FILE"},
+    {"member", "try another member's node with --to MEMBER"},
+    {"node", "give --node ADDRESS or set TALLY_NODE; or name it once: tally context add"},
+    {"personal_data", "personal data belongs in the vault: tally vault put"},
+    {"temp_dir", "set TMPDIR to a folder with free space"},
+    {NULL, NULL}};
+
+static const char *find(const struct tl_hint *hints, const char *field)
+{
+    for (; hints != NULL && hints->field != NULL; hints++)
+        if (strcmp(hints->field, field) == 0)
+            return hints->text;
+    return NULL;
+}
+
+const char *tl_hint_for(const struct tl_hint *own, const char *field)
+{
+    if (field == NULL)
+        return NULL;
+    return find(own, field) != NULL ? find(own, field) : find(shared, field);
+}

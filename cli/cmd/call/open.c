@@ -1,0 +1,78 @@
+/* Makes a command's workspace from its options, variables and context. */
+#include "cmd.h"
+#include "context.h"
+
+#include "base/mem.h"
+#include "say.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* By the XDG base directories, which ignore a relative path. */
+static const char *data_dir(char out[TL_PATH_MAX])
+{
+    const char *data = getenv("XDG_DATA_HOME");
+    const char *home = getenv("HOME");
+    int len = -1;
+
+    if (data != NULL && data[0] == '/')
+        len = snprintf(out, TL_PATH_MAX, "%s/tallystick", data);
+    else if (home != NULL && home[0] == '/')
+        len = snprintf(out, TL_PATH_MAX, "%s/.local/share/tallystick", home);
+    return len > 0 && len < (int)TL_PATH_MAX ? out : NULL;
+}
+
+/* A context that cannot be read matters only if a value from it is needed.  So its failure waits in
+ * the call, and is reported in place of "a key is needed". */
+static void resolve(struct tl_call *call, struct tl_told *told, struct tl_workspace_config *config)
+{
+    const struct {
+        enum tl_context_value which;
+        const char **value;
+    } values[] = {{TL_CONTEXT_GENESIS, &config->genesis}, {TL_CONTEXT_KEY, &config->key},
+                  {TL_CONTEXT_NODE, &config->node},       {TL_CONTEXT_TO, &config->member},
+                  {TL_CONTEXT_EPOCHS, &config->epochs},   {TL_CONTEXT_BOOK, &config->book}};
+
+    for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
+        struct tl_why why = {0};
+        enum tl_status status = tl_context_value(told, values[i].which, values[i].value, &why);
+
+        if (status == TL_OK)
+            continue;
+        *values[i].value = NULL;
+        if (call->context_status == TL_OK) {
+            call->context_status = status;
+            call->context_why = why;
+        }
+    }
+}
+
+enum tl_status tl_call_open(struct tl_call *call)
+{
+    char folder[TL_PATH_MAX];
+    struct tl_workspace_config config = {
+        .data_dir = data_dir(folder), .temp_dir = tl_temp_dir(), .listener = tl_say_listener};
+    struct tl_told *told;
+    int64_t timeout_s;
+    enum tl_status status =
+        tl_opt_between(&call->args, "timeout", (struct tl_bounds){1, 86400}, 30, &timeout_s);
+
+    if (status != TL_OK)
+        return status;
+    config.timeout_ms = (uint32_t)timeout_s * 1000u;
+    told = tl_mem_new(1, sizeof *told);
+    told->args = &call->args;
+    resolve(call, told, &config);
+    call->ws = tl_workspace_new(&config);
+    call->sink = tl_out_sink(&call->out);
+    tl_mem_free(told);
+    return TL_OK;
+}
+
+void tl_call_close(struct tl_call *call)
+{
+    tl_sink_free(call->sink);
+    tl_workspace_free(call->ws);
+    call->sink = NULL;
+    call->ws = NULL;
+}

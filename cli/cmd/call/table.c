@@ -1,0 +1,284 @@
+/* Prints the sections of a result as tables and pairs. */
+#include "table.h"
+
+#include "grid.h"
+
+#include "base/mem.h"
+#include "base/shown.h"
+#include "base/spool.h"
+#include "result/emit.h"
+
+#include "tl/file_stream.h"
+
+#include <errno.h>
+#include <string.h>
+
+#define IN_MEMORY_BYTES (1u << 20)
+
+struct table {
+    struct tl_sink sink;
+    const char *temp_dir;
+    size_t section; /* the one being filled; those before it are printed */
+    bool printed;   /* anything at all */
+    struct tl_grid grid;
+    size_t rows;
+    /* The cells of a list, each with its terminator: first those in the file, then those here. */
+    FILE *file;
+    char *cells;
+    size_t len;
+    size_t cap;
+};
+
+static const struct tl_section *current(const struct table *table)
+{
+    return &table->sink.shape->section[table->section];
+}
+
+/* The caller frees it. */
+static char *cell_of(const struct tl_section *section, const struct tl_column *column,
+                     const struct tl_json *row)
+{
+    char room[TL_CELL_WORDS];
+
+    return tl_shown(tl_cell_words(room, section, column, row), false);
+}
+
+static void print_title(struct table *table)
+{
+    if (table->printed)
+        (void)putchar('\n');
+    if (current(table)->title != NULL)
+        tl_grid_flow(current(table)->title);
+    table->printed = true;
+}
+
+static void print_record(struct table *table, const struct tl_json *row)
+{
+    const struct tl_section *section = current(table);
+    size_t width = 0;
+
+    print_title(table);
+    for (const struct tl_column *c = section->columns; c->key != NULL; c++)
+        if (tl_column_in(c, TL_IN_TABLE) && tl_grid_width(c->title) > width)
+            width = tl_grid_width(c->title);
+    for (const struct tl_column *c = section->columns; c->key != NULL; c++) {
+        char *text = tl_column_in(c, TL_IN_TABLE) ? cell_of(section, c, row) : NULL;
+
+        if (text != NULL && text[0] != '\0')
+            tl_grid_pair(c->title, width, text);
+        tl_mem_free(text);
+    }
+}
+
+/* ---- a list ---- */
+
+static bool names_cases(const struct tl_column *column)
+{
+    return column->kind == TL_COLUMN_CASE || strcmp(column->key, "case") == 0 ||
+           strcmp(column->key, "case_id") == 0 || strcmp(column->key, "number") == 0;
+}
+
+static void list_begin(struct table *table)
+{
+    struct tl_grid *grid = &table->grid;
+
+    *grid = (struct tl_grid){.columns = 0};
+    for (const struct tl_column *c = current(table)->columns; c->key != NULL; c++) {
+        size_t at = grid->columns;
+
+        if (!tl_column_in(c, TL_IN_TABLE))
+            continue;
+        tl_grid_column(grid, c->title, tl_column_is_figure(c));
+        grid->column[at].rank = c->rank;
+        grid->column[at].unit = c->kind == TL_COLUMN_CURRENCY;
+        grid->column[at].cases = names_cases(c);
+    }
+}
+
+static enum tl_status no_room(const struct table *table, struct tl_why *why)
+{
+    return tl_why_field(why, TL_ERR_IO, "temp_dir", "cannot keep the table in \"%s\": %s",
+                        table->temp_dir, strerror(errno));
+}
+
+static enum tl_status spill(struct table *table, struct tl_why *why)
+{
+    if (table->file == NULL)
+        table->file = tl_spool_file(table->temp_dir);
+    if (table->file == NULL || fwrite(table->cells, 1, table->len, table->file) != table->len)
+        return no_room(table, why);
+    table->len = 0;
+    return TL_OK;
+}
+
+static enum tl_status list_add(struct table *table, const struct tl_json *row, struct tl_why *why)
+{
+    const struct tl_section *section = current(table);
+    size_t at = 0;
+
+    if (table->rows++ == 0)
+        list_begin(table);
+    for (const struct tl_column *c = section->columns; c->key != NULL; c++) {
+        char *text;
+        size_t size;
+
+        if (!tl_column_in(c, TL_IN_TABLE))
+            continue;
+        text = cell_of(section, c, row);
+        size = strlen(text) + 1u;
+        tl_grid_measure(&table->grid, at++, text);
+        table->cells = tl_mem_grow(table->cells, &table->cap, table->len + size, 1);
+        (void)memcpy(table->cells + table->len, text, size);
+        table->len += size;
+        tl_mem_free(text);
+    }
+    return table->len > IN_MEMORY_BYTES && table->temp_dir != NULL ? spill(table, why) : TL_OK;
+}
+
+/* Prints the row that begins there, and returns where the next one does. */
+static const char *print_row(const struct table *table, const char *at)
+{
+    const char *cell[TL_GRID_COLUMNS_MAX];
+
+    for (size_t c = 0; c < table->grid.columns; c++) {
+        cell[c] = at;
+        at += strlen(at) + 1u;
+    }
+    tl_grid_row(&table->grid, cell);
+    return at;
+}
+
+static bool read_row(struct table *table)
+{
+    table->len = 0;
+    for (size_t ends = 0; ends < table->grid.columns;) {
+        int byte = getc(table->file);
+
+        if (byte == EOF)
+            return false;
+        table->cells = tl_mem_grow(table->cells, &table->cap, table->len + 1u, 1);
+        table->cells[table->len++] = (char)byte;
+        ends += byte == '\0';
+    }
+    return true;
+}
+
+static enum tl_status print_spilled(struct table *table, struct tl_why *why)
+{
+    enum tl_status status = spill(table, why);
+
+    if (status != TL_OK)
+        return status;
+    errno = tl_stream_flush(table->file);
+    if (errno != 0 || fseek(table->file, 0, SEEK_SET) != 0)
+        return no_room(table, why);
+    print_title(table);
+    tl_grid_heading(&table->grid);
+    for (size_t i = 0; i < table->rows; i++) {
+        if (!read_row(table))
+            return no_room(table, why);
+        (void)print_row(table, table->cells);
+    }
+    return TL_OK;
+}
+
+/* A result that is only a list shows its headings, so that no rows does not look like a fault. */
+static void print_empty(struct table *table)
+{
+    if (current(table)->empty != NULL) {
+        print_title(table);
+        tl_grid_flow(current(table)->empty);
+    } else if (tl_shape_sections(table->sink.shape) == 1) {
+        list_begin(table);
+        tl_grid_heading(&table->grid);
+    }
+}
+
+static enum tl_status print_list(struct table *table, struct tl_why *why)
+{
+    const char *at = table->cells;
+
+    if (table->file != NULL)
+        return print_spilled(table, why);
+    if (table->rows == 0) {
+        print_empty(table);
+        return TL_OK;
+    }
+    print_title(table);
+    tl_grid_heading(&table->grid);
+    for (size_t i = 0; i < table->rows; i++)
+        at = print_row(table, at);
+    return TL_OK;
+}
+
+static void list_clear(struct table *table)
+{
+    if (table->file != NULL)
+        (void)fclose(table->file);
+    table->file = NULL;
+    table->rows = 0;
+    table->len = 0;
+}
+
+/* ---- the sink ---- */
+
+static enum tl_status advance(struct table *table, size_t section, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (; status == TL_OK && table->section < section; table->section++) {
+        if (current(table)->list && tl_section_in(current(table), TL_IN_TABLE))
+            status = print_list(table, why);
+        list_clear(table);
+    }
+    return status;
+}
+
+static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
+{
+    struct table *table = (struct table *)sink;
+
+    (void)why;
+    list_clear(table);
+    table->section = 0;
+    return TL_OK;
+}
+
+static enum tl_status put_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                              struct tl_why *why)
+{
+    struct table *table = (struct table *)sink;
+    enum tl_status status = advance(table, section, why);
+
+    if (status != TL_OK || !tl_section_in(current(table), TL_IN_TABLE))
+        return status;
+    if (current(table)->list)
+        return list_add(table, row, why);
+    print_record(table, row);
+    return TL_OK;
+}
+
+static enum tl_status end(struct tl_sink *sink, struct tl_why *why)
+{
+    enum tl_status status = advance((struct table *)sink, tl_shape_sections(sink->shape), why);
+
+    return status == TL_OK ? tl_emit_flush(stdout, why) : status;
+}
+
+static void release(struct tl_sink *sink)
+{
+    struct table *table = (struct table *)sink;
+
+    list_clear(table);
+    tl_mem_free(table->cells);
+    tl_mem_free(table);
+}
+
+struct tl_sink *tl_sink_table(const char *temp_dir)
+{
+    struct table *table = tl_mem_new(1, sizeof *table);
+
+    table->sink = (struct tl_sink){begin, put_row, end, release, NULL};
+    table->temp_dir = temp_dir;
+    return &table->sink;
+}

@@ -1,0 +1,145 @@
+/* A result as one JSON value: kept in memory, or written to a stream. */
+#include "emit.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+
+struct json {
+    struct tl_sink sink;
+    FILE *to; /* NULL: the value is only kept */
+    struct tl_json *value;
+    size_t streamed; /* rows */
+    bool ended;
+};
+
+/* The list that is the whole value, or NULL: the value is an object. */
+static const struct tl_section *bare_list(const struct tl_shape *shape)
+{
+    for (const struct tl_section *s = shape->section; s->columns != NULL; s++)
+        if (tl_section_in(s, TL_IN_JSON) && s->list && s->key == NULL)
+            return s;
+    return NULL;
+}
+
+struct copying {
+    const struct tl_column *columns;
+    struct tl_json *to;
+};
+
+static void copy_member(void *context, const char *key, const struct tl_json *value)
+{
+    const struct copying *copying = context;
+
+    for (const struct tl_column *c = copying->columns; c->key != NULL; c++)
+        if (!tl_column_in(c, TL_IN_JSON) && strcmp(c->key, key) == 0)
+            return;
+    tl_json_set(copying->to, key, tl_json_keep(value));
+}
+
+/* The row without its columns for other formats; the caller frees it. */
+static struct tl_json *json_part(const struct tl_section *section, const struct tl_json *row)
+{
+    struct copying copying = {section->columns, NULL};
+    const struct tl_column *c = section->columns;
+
+    while (c->key != NULL && tl_column_in(c, TL_IN_JSON))
+        c++;
+    if (c->key == NULL)
+        return tl_json_keep(row);
+    copying.to = tl_json_object();
+    tl_json_each(row, copy_member, &copying);
+    return copying.to;
+}
+
+static void append(const struct tl_json *list, struct tl_json *take)
+{
+    struct tl_json *shared = tl_json_keep(list);
+
+    tl_json_add(shared, take);
+    tl_json_free(shared);
+}
+
+static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
+{
+    struct json *json = (struct json *)sink;
+
+    (void)why;
+    tl_json_free(json->value);
+    json->value = bare_list(sink->shape) != NULL ? tl_json_array() : tl_json_object();
+    json->streamed = 0;
+    json->ended = false;
+    for (const struct tl_section *s = sink->shape->section; s->columns != NULL; s++)
+        if (tl_section_in(s, TL_IN_JSON) && s->list && s->key != NULL)
+            tl_json_set(json->value, s->key, tl_json_array());
+    return TL_OK;
+}
+
+/* A bare list can be of any length, so it is not kept. */
+static enum tl_status stream_row(struct json *json, struct tl_json *take, struct tl_why *why)
+{
+    (void)fputs(json->streamed++ == 0 ? "[\n" : ",\n", json->to);
+    tl_json_print_inner(take, json->to);
+    tl_json_free(take);
+    return ferror(json->to) == 0 ? TL_OK : tl_emit_flush(json->to, why);
+}
+
+static enum tl_status put_row(struct tl_sink *sink, size_t index, const struct tl_json *row,
+                              struct tl_why *why)
+{
+    struct json *json = (struct json *)sink;
+    const struct tl_section *section = &sink->shape->section[index];
+
+    if (!tl_section_in(section, TL_IN_JSON))
+        return TL_OK;
+    if (section->list && section->key == NULL && json->to != NULL)
+        return stream_row(json, json_part(section, row), why);
+    if (section->list)
+        append(section->key != NULL ? tl_json_get(json->value, section->key) : json->value,
+               json_part(section, row));
+    else if (section->key != NULL)
+        tl_json_set(json->value, section->key, json_part(section, row));
+    else
+        tl_json_each(row, copy_member, &(struct copying){section->columns, json->value});
+    return TL_OK;
+}
+
+static enum tl_status end(struct tl_sink *sink, struct tl_why *why)
+{
+    struct json *json = (struct json *)sink;
+
+    json->ended = true;
+    if (json->to == NULL)
+        return TL_OK;
+    if (json->streamed > 0)
+        (void)fputs("\n]\n", json->to);
+    else
+        tl_json_print(json->value, json->to);
+    return tl_emit_flush(json->to, why);
+}
+
+static void release(struct tl_sink *sink)
+{
+    tl_json_free(((struct json *)sink)->value);
+    tl_mem_free(sink);
+}
+
+struct tl_sink *tl_sink_json(FILE *to)
+{
+    struct json *json = tl_mem_new(1, sizeof *json);
+
+    *json = (struct json){.sink = {begin, put_row, end, release, NULL}, .to = to};
+    return &json->sink;
+}
+
+struct tl_sink *tl_sink_tree(void)
+{
+    return tl_sink_json(NULL);
+}
+
+const struct tl_json *tl_sink_tree_value(const struct tl_sink *tree)
+{
+    const struct json *json = (const struct json *)tree;
+
+    return json->ended ? json->value : NULL;
+}

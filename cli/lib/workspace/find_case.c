@@ -1,0 +1,166 @@
+/* Finds a case by what the member calls it. */
+#include "find_case.h"
+
+#include "inside.h"
+
+#include "base/tell.h"
+#include "mapping/case_name.h"
+#include "names/on_ledger.h"
+#include "names/own_names.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Two are enough to say that there are several. */
+struct found {
+    char id[2][2u * TL_ID_BYTES + 1u];
+    size_t count;
+    struct tl_client *client; /* asked which of them are cases; NULL: all count */
+};
+
+static bool take(void *host, const struct tl_db_row *row)
+{
+    struct found *found = host;
+    struct tl_bytes id = row->cell[0].bytes;
+    struct tl_id asked;
+
+    (void)snprintf(found->id[found->count], sizeof found->id[0], "%.*s", (int)id.len,
+                   (const char *)id.ptr);
+    if (found->client != NULL && tl_unhex(asked.b, TL_ID_BYTES, found->id[found->count]) &&
+        tl_on_ledger_lacks(found->client, &asked))
+        return true;
+    return ++found->count < 2;
+}
+
+static enum tl_status search(struct found *found, const char *word, const struct tl_hash *ledger,
+                             struct tl_why *why)
+{
+    struct tl_cell number = tl_cell_text(word);
+    struct tl_db *names;
+    enum tl_status status = tl_own_file_open(&names, ledger, false, why);
+
+    if (status != TL_OK || names == NULL)
+        return status;
+    tl_db_each(names, "SELECT case_id FROM name WHERE number = ? ORDER BY case_id", &number, 1,
+               &(struct tl_db_visitor){take, found});
+    status = tl_db_status(names, why);
+    tl_db_close(names);
+    return status;
+}
+
+/* A mapping with another salt gives the same numbers to ids that are not cases. */
+static enum tl_status search_ledger(struct found *found, struct tl_workspace *ws, const char *word,
+                                    struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    if (status != TL_OK)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "account number \"%s\" has several ids, such as %s and %s, and no node "
+                          "is available to say which is a case",
+                          word, found->id[0], found->id[1]);
+    *found = (struct found){.client = ws->client};
+    status = search(found, word, &ws->genesis.chain_id, why);
+    if (status == TL_OK && found->count == 0)
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "the ledger has no case \"%s\"", word);
+    return status;
+}
+
+/* An id as a narrow table shows it, with or without the mark. */
+static enum tl_status search_short(struct found *found, struct tl_workspace *ws, const char *word,
+                                   struct tl_why *why)
+{
+    char digits[TL_SHORT_ID_DIGITS + 1u];
+    uint8_t begin[TL_SHORT_ID_DIGITS / 2u];
+    struct tl_id id[2];
+    enum tl_status status;
+
+    (void)snprintf(digits, sizeof digits, "%.*s", (int)TL_SHORT_ID_DIGITS, word);
+    word += strlen(digits);
+    if ((*word != '\0' && strcmp(word, TL_SHORT_ID_MARK) != 0) ||
+        !tl_unhex(begin, sizeof begin, digits))
+        return TL_OK;
+    if (tl_workspace_connect(ws, why) != TL_OK)
+        return tl_why_set(
+            why, TL_ERR_USAGE,
+            "no node is available to say which id begins with \"%s\"; give all 32 hex digits",
+            digits);
+    status = tl_on_ledger_begun(ws->client, tl_bytes(begin, sizeof begin), id, &found->count, why);
+    for (size_t i = 0; i < found->count; i++)
+        tl_hex(found->id[i], tl_bytes(id[i].b, TL_ID_BYTES));
+    return status;
+}
+
+static enum tl_status by_number(struct tl_workspace *ws, const char *word, struct tl_id *id,
+                                struct tl_why *why)
+{
+    struct found found = {.count = 0};
+    const struct tl_genesis_file *genesis;
+    enum tl_status status = tl_workspace_genesis(ws, &genesis, why);
+
+    if (status == TL_OK)
+        status = search(&found, word, &genesis->chain_id, why);
+    if (status == TL_OK && found.count > 1)
+        status = search_ledger(&found, ws, word, why);
+    else if (status == TL_OK && found.count == 0)
+        status = search_short(&found, ws, word, why);
+    if (status != TL_OK)
+        return status;
+    if (found.count > 1)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "\"%s\" is the number of several cases, such as %s and %s", word,
+                          found.id[0], found.id[1]);
+    if (found.count == 1)
+        return tl_case_named(id, found.id[0], NULL, why);
+    return tl_why_field(why, TL_ERR_USAGE, "map",
+                        "\"%s\" is neither 32 hex digits nor an account number that was imported",
+                        word);
+}
+
+enum tl_status tl_workspace_case(struct tl_workspace *ws, const struct tl_case_name *name,
+                                 struct tl_id *id, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (name->name == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "case", "no case is named");
+    if (name->map != NULL)
+        status = tl_case_named(id, name->name, name->map, why);
+    else if (tl_case_named(id, name->name, NULL, NULL) == TL_OK)
+        status = TL_OK;
+    else
+        status = by_number(ws, name->name, id, why);
+    return tl_why_wrap(why, status, "cannot tell which case is meant");
+}
+
+static bool add(void *host, const struct tl_db_row *row)
+{
+    for (size_t i = 0; i < row->count; i++)
+        if (row->cell[i].kind == TL_CELL_TEXT)
+            tl_json_set(host, row->name[i], tl_json_text(row->cell[i].bytes));
+    return false;
+}
+
+void tl_workspace_add_numbers(struct tl_workspace *ws, const struct tl_id *id, struct tl_json *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cell;
+    struct tl_why why = {0};
+    const struct tl_genesis_file *genesis;
+    struct tl_db *names = NULL;
+    enum tl_status status = tl_workspace_genesis(ws, &genesis, &why);
+
+    if (status == TL_OK)
+        status = tl_own_file_open(&names, &genesis->chain_id, false, &why);
+    if (status == TL_OK && names != NULL) {
+        tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
+        cell = tl_cell_text(hex);
+        tl_db_each(names, "SELECT number, customer FROM name WHERE case_id = ?", &cell, 1,
+                   &(struct tl_db_visitor){add, row});
+        status = tl_db_status(names, &why);
+        tl_db_close(names);
+    }
+    if (status != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL, "cannot read the client account numbers: %s",
+                why.text);
+}

@@ -1,0 +1,53 @@
+/* inside.h -- what operations take from a workspace (tl/workspace.h).
+ *
+ * Each part is opened when it is first asked for, and is lent until the workspace is freed. */
+#ifndef TL_WORKSPACE_INSIDE_H
+#define TL_WORKSPACE_INSIDE_H
+
+#include "book/casebook.h"
+#include "client/client.h"
+#include "replay/past.h"
+
+#include "tl/workspace.h"
+
+struct tl_workspace {
+    struct tl_workspace_config
+        config; /* its texts are the workspace's, and its defaults filled in */
+    struct tl_genesis_file genesis;
+    struct tl_keyfile key;
+    struct tl_client *client;
+    struct tl_casebook book;
+    char book_path[TL_PATH_MAX];
+};
+
+const struct tl_listener *tl_workspace_listener(const struct tl_workspace *ws);
+TL_MUST_USE enum tl_status tl_workspace_genesis(struct tl_workspace *ws,
+                                                const struct tl_genesis_file **genesis,
+                                                struct tl_why *why);
+TL_MUST_USE enum tl_status tl_workspace_client(struct tl_workspace *ws, struct tl_client **client,
+                                               struct tl_why *why);
+
+/* tl_workspace_book brings the reporting database up to date, and warns of what it finds.  Call it
+ * once in each operation. */
+TL_MUST_USE enum tl_status tl_workspace_book(struct tl_workspace *ws, struct tl_casebook **book,
+                                             struct tl_why *why);
+/* tl_workspace_book_if_any is for an operation that has another way.  Where the default database
+ * cannot be had (no space, or the node lacks the ledger's beginning), it returns TL_OK with *book
+ * NULL and the cause in `absent`. */
+TL_MUST_USE enum tl_status tl_workspace_book_if_any(struct tl_workspace *ws,
+                                                    struct tl_casebook **book,
+                                                    struct tl_why *absent, struct tl_why *why);
+/* tl_workspace_book_as_is does not update it; after an update of its own, the caller calls
+ * tl_workspace_book_warn. */
+TL_MUST_USE enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws,
+                                                   struct tl_casebook **book, struct tl_why *why);
+void tl_workspace_book_warn(const struct tl_workspace *ws);
+void tl_workspace_book_close(struct tl_workspace *ws);
+
+/* tl_workspace_past prepares a walk (replay/past.h), and connects only if it reads from the node.
+ */
+TL_MUST_USE enum tl_status tl_workspace_past(struct tl_workspace *ws,
+                                             const struct tl_ledger_source *source,
+                                             struct tl_past_source *past, struct tl_why *why);
+
+#endif

@@ -1,0 +1,138 @@
+/* Holds a configuration, and opens the genesis file, the key and the connection on demand. */
+#include "inside.h"
+
+#include "base/mem.h"
+
+#include <stdint.h>
+#include <string.h>
+
+#define TIMEOUT_MS 30000u
+#define MEMORY_MIB 2048u
+
+static const char *copy(const char *text)
+{
+    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
+}
+
+static const char *drop(const char *text)
+{
+    tl_mem_free((void *)(uintptr_t)text);
+    return NULL;
+}
+
+static void each_text(struct tl_workspace_config *config, const char *(*change)(const char *))
+{
+    const char **texts[] = {&config->node,     &config->genesis, &config->key,
+                            &config->epochs,   &config->member,  &config->book,
+                            &config->data_dir, &config->temp_dir};
+
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        *texts[i] = change(*texts[i]);
+}
+
+struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config)
+{
+    struct tl_workspace *ws = tl_mem_new(1, sizeof *ws);
+
+    ws->config = *config;
+    if (config->temp_dir == NULL)
+        ws->config.temp_dir = "/tmp";
+    if (config->timeout_ms == 0)
+        ws->config.timeout_ms = TIMEOUT_MS;
+    each_text(&ws->config, copy);
+    return ws;
+}
+
+void tl_workspace_free(struct tl_workspace *ws)
+{
+    if (ws == NULL)
+        return;
+    tl_workspace_book_close(ws);
+    tl_client_close(ws->client);
+    tl_keyfile_wipe(&ws->key);
+    tl_genesis_file_free(&ws->genesis);
+    each_text(&ws->config, drop);
+    tl_mem_free(ws);
+}
+
+const struct tl_listener *tl_workspace_listener(const struct tl_workspace *ws)
+{
+    return &ws->config.listener;
+}
+
+enum tl_status tl_workspace_genesis(struct tl_workspace *ws, const struct tl_genesis_file **genesis,
+                                    struct tl_why *why)
+{
+    const char *path = ws->config.genesis;
+
+    *genesis = &ws->genesis;
+    if (ws->genesis.bytes.text != NULL)
+        return TL_OK;
+    if (path == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "genesis", "a genesis file is needed");
+    return tl_why_wrap(why, tl_genesis_file_read(&ws->genesis, path, why),
+                       "cannot use genesis file '%s'", path);
+}
+
+static enum tl_status key_load(struct tl_workspace *ws, struct tl_why *why)
+{
+    const char *path = ws->config.key;
+
+    if (path == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "key", "a key is needed");
+    return tl_why_wrap(why, tl_keyfile_load(&ws->key, path, TL_KEY_AUTHOR, why),
+                       "cannot use key '%s'", path);
+}
+
+static enum tl_status client_open(struct tl_workspace *ws, struct tl_why *why)
+{
+    const struct tl_client_config config = {.address = ws->config.node,
+                                            .member = ws->config.member,
+                                            .genesis = &ws->genesis,
+                                            .key = &ws->key,
+                                            .key_path = ws->config.key,
+                                            .epochs = ws->config.epochs,
+                                            .timeout_ms = ws->config.timeout_ms,
+                                            .listener = &ws->config.listener};
+    enum tl_status status;
+
+    if (config.address == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "node", "a node is needed");
+    status = tl_why_wrap(why, tl_client_open(&ws->client, &config, why), "cannot reach the node");
+    if (status == TL_ERR_UNREACHABLE)
+        why->field = "node";
+    return status;
+}
+
+enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
+{
+    const struct tl_genesis_file *genesis;
+    enum tl_status status;
+
+    if (ws->client != NULL)
+        return TL_OK;
+    status = tl_workspace_genesis(ws, &genesis, why);
+    if (status == TL_OK)
+        status = key_load(ws, why);
+    return status == TL_OK ? client_open(ws, why) : status;
+}
+
+enum tl_status tl_workspace_client(struct tl_workspace *ws, struct tl_client **client,
+                                   struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    *client = ws->client;
+    return status;
+}
+
+enum tl_status tl_workspace_past(struct tl_workspace *ws, const struct tl_ledger_source *source,
+                                 struct tl_past_source *past, struct tl_why *why)
+{
+    *past = (struct tl_past_source){
+        .path = source->ledger,
+        .height = source->height,
+        .memory_bytes = (size_t)(source->memory_mib != 0 ? source->memory_mib : MEMORY_MIB) << 20,
+        .listener = &ws->config.listener};
+    return source->ledger != NULL ? TL_OK : tl_workspace_client(ws, &past->client, why);
+}

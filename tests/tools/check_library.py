@@ -1,0 +1,86 @@
+#!/usr/bin/env python3
+"""Proves that the library is free of the command line.
+
+Usage: check_library.py BUILD_DIR     (built; what the linker sees is what is checked)
+
+An object file of cli/lib may not use a standard stream, the environment or anything of cli/cmd, and
+may not have a writable global.  Its string literals may not name an option or a command.
+Prints each breach with its file, and exits with status 1 if there is one.
+"""
+import pathlib
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+FORBIDDEN = re.compile(r"(__)?(stdin|stdout|stderr|v?printf|puts|putchar|perror|getchar|isatty|(secure_)?getenv|environ"
+                       r"|setenv|exit|chdir|umask|signal|setlocale|strtok|localtime|gmtime)(_chk)?")
+# What sanitizers and coverage add.
+INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*sancov")
+# The functions of libpq, which is loaded once for the process.
+MAY_KEEP_STATE = {"cli/lib/db/libpq.c"}
+LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.S)
+COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
+# Text that is not a message: frozen in dossiers, or a comment in a file that a person edits.
+MAY_NAME_COMMANDS = re.compile(r"cli/lib/(cases/dossier_\w+|mapping/suggest_write)\.c")
+
+
+def objects(build: pathlib.Path, folder: str) -> dict[str, str]:
+    """Object file -> its source, for the sources that still exist."""
+    found = {}
+    for path in (build / folder).rglob("*.c.o"):
+        source = re.sub(r"CMakeFiles/[^/]+\.dir/", "", str(path.relative_to(build))).removesuffix(".o")
+        if (ROOT / source).exists():
+            found[str(path)] = source
+    return found
+
+
+def symbols(files: dict[str, str]) -> Iterator[tuple[str, str, str, str]]:
+    """Source, name, class and section of each symbol."""
+    said = subprocess.run(["nm", "-A", "-f", "sysv", *files], capture_output=True, text=True, check=True).stdout
+    for line in said.splitlines():
+        cells = [cell.strip() for cell in line.split("|")]
+        if len(cells) == 7:
+            path, name = cells[0].rsplit(":", 1)
+            yield files[path], name, cells[2], cells[6]
+
+
+def symbol_breaches(library: dict[str, str], commands: dict[str, str]) -> Iterator[str]:
+    own = list(symbols(library))
+    defined = {name for _, name, kind, _ in own if kind != "U"}
+    above = {name for _, name, kind, _ in symbols(commands) if kind in "TDRB"} - defined
+    for source, name, kind, section in own:
+        writable = section.startswith((".bss", ".data", ".tbss", ".tdata")) and not section.startswith(".data.rel.ro")
+        if kind == "U" and (name in above or FORBIDDEN.fullmatch(name)):
+            yield f"{source}: uses {name}"
+        elif writable and source not in MAY_KEEP_STATE and not INSTRUMENTED.match(name):
+            yield f"{source}: {name} is a writable global"
+
+
+def text_breaches() -> Iterator[str]:
+    for path in sorted((ROOT / "cli/lib").rglob("*.c")):
+        source, text = str(path.relative_to(ROOT)), path.read_text(encoding="utf-8")
+        if MAY_NAME_COMMANDS.fullmatch(source):
+            continue
+        for literal in LITERAL.finditer(text):
+            found = COMMAND_LINE.search(literal[1] or "")
+            if found:
+                line = text.count("\n", 0, literal.start()) + 1
+                yield f"{source}:{line}: a message names the command line ({found[0]}): set the field of tl_why"
+
+
+def main() -> int:
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    build = pathlib.Path(sys.argv[1]).resolve()
+    library, commands = objects(build, "cli/lib"), objects(build, "cli/cmd")
+    if not library or not commands:
+        sys.exit(f"check_library: {build} has no built library")
+    breaches = sorted([*symbol_breaches(library, commands), *text_breaches()])
+    print("\n".join([*breaches, f"check_library: {len(library)} files, {len(breaches)} breaches"]))
+    return 1 if breaches else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
