@@ -55,6 +55,9 @@ static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
 
     if (status == TL_OK && cmd->act != NULL)
         status = cmd->act(call, &why);
+    /* Too late to refuse it, but an option is never dropped without a word. */
+    if (status == TL_OK && cmd->act != NULL)
+        status = tl_opt_all_read(&call->args);
     code = status == TL_OK && cmd->act == NULL ? cmd->run(call) : tl_call_ended(call, status, &why);
     tl_call_close(call);
     return code;

@@ -97,7 +97,7 @@ static void people_see_currencies_and_programs_see_minor_units(void **state)
                                                        "a1     -1.500 KWD  12.50%  late\n");
     expect(printed(tl_sink_csv(stdout, false), two_debts, 0),
            "case,number,currency,owed_minor,paid_bp\r\n"
-           "a1,'=1+1,392,150000,1250\r\na1,,414,-1500,1250\r\n");
+           "a1,\"'=1+1\",392,150000,1250\r\na1,,414,-1500,1250\r\n");
 }
 
 static void json_has_each_section_and_no_column_for_people(void **state)

@@ -106,16 +106,35 @@ enum tl_status tl_opt_parse(struct tl_args *args, const struct tl_opt *own, int 
     return TL_OK;
 }
 
+enum tl_status tl_opt_all_read(const struct tl_args *args)
+{
+    for (size_t i = 0; i < args->count; i++) {
+        const char *name = args->opt[i]->name;
+
+        if (!args->read[i] && find_in(args->own, name, strlen(name)) != NULL) {
+            (void)tl_fail(TL_ERR_USAGE, "leave it out; see the command's --help",
+                          "--%s has no effect with these arguments", name);
+            return TL_ERR_USAGE;
+        }
+    }
+    return TL_OK;
+}
+
 bool tl_opt_given(const struct tl_args *args, const char *name)
 {
+    bool *read = (bool *)(uintptr_t)args->read;
+    bool given = false;
+
     for (size_t i = 0; i < args->count; i++)
         if (strcmp(args->opt[i]->name, name) == 0)
-            return true;
-    return false;
+            given = read[i] = true;
+    return given;
 }
 
 const char *tl_opt_nth(const struct tl_args *args, const char *name, size_t n)
 {
+    if (!tl_opt_given(args, name))
+        return NULL;
     for (size_t i = 0; i < args->count; i++)
         if (strcmp(args->opt[i]->name, name) == 0 && n-- == 0)
             return args->value[i];
@@ -142,10 +161,13 @@ static const char *from_environment(const char *option)
 
 const char *tl_opt_value(const struct tl_args *args, const char *name)
 {
-    for (size_t i = args->count; i-- > 0;)
-        if (strcmp(args->opt[i]->name, name) == 0)
-            return args->value[i];
-    return from_environment(name);
+    size_t last = args->count;
+
+    if (!tl_opt_given(args, name))
+        return from_environment(name);
+    while (strcmp(args->opt[--last]->name, name) != 0)
+        continue;
+    return args->value[last];
 }
 
 enum tl_status tl_opt_number(const struct tl_args *args, const char *name, int64_t unless,

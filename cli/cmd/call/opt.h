@@ -29,6 +29,7 @@ struct tl_args {
     size_t count;
     const struct tl_opt *opt[TL_ARGS_MAX];
     const char *value[TL_ARGS_MAX];
+    bool read[TL_ARGS_MAX]; /* the readers below set it, also through a const pointer */
     size_t words;
     const char *word[TL_ARGS_MAX];
 };
@@ -39,6 +40,9 @@ extern const struct tl_opt tl_opt_common[];
 /* tl_opt_parse reads argv; on failure it has said why. */
 TL_MUST_USE enum tl_status tl_opt_parse(struct tl_args *args, const struct tl_opt *own, int argc,
                                         char *const *argv);
+/* tl_opt_all_read refuses a command's own option that was given and that no reader has asked for.
+ * A command reads an option only where it applies, and calls this before it acts. */
+TL_MUST_USE enum tl_status tl_opt_all_read(const struct tl_args *args);
 bool tl_opt_given(const struct tl_args *args, const char *name);
 /* The last value given, else the option's environment variable (few have one), else NULL. */
 const char *tl_opt_value(const struct tl_args *args, const char *name);
