@@ -70,6 +70,16 @@ static void print_record(struct table *table, const struct tl_json *row)
     }
 }
 
+static void print_prose(struct table *table, const struct tl_json *row)
+{
+    const char *text = tl_json_chars(tl_json_get(row, current(table)->columns[0].key));
+    char *shown = tl_shown(text != NULL ? text : "", true);
+
+    print_title(table);
+    tl_grid_lines(shown);
+    tl_mem_free(shown);
+}
+
 /* ---- a list ---- */
 
 static bool names_cases(const struct tl_column *column)
@@ -252,9 +262,12 @@ static enum tl_status put_row(struct tl_sink *sink, size_t section, const struct
 
     if (status != TL_OK || !tl_section_in(current(table), TL_IN_TABLE))
         return status;
-    if (current(table)->list)
+    if (current(table)->columns[0].kind == TL_COLUMN_PROSE)
+        print_prose(table, row);
+    else if (current(table)->list)
         return list_add(table, row, why);
-    print_record(table, row);
+    else
+        print_record(table, row);
     return TL_OK;
 }
 

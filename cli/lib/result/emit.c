@@ -3,6 +3,7 @@
 
 #include "tl/check.h"
 #include "tl/file_stream.h"
+#include "tl/record.h"
 
 #include <errno.h>
 #include <string.h>
@@ -36,25 +37,27 @@ bool tl_column_is_figure(const struct tl_column *column)
 }
 
 struct lacking {
-    const struct tl_column *columns;
+    const struct tl_section *section;
     const char *key;
 };
 
 static void look_up(void *context, const char *key, const struct tl_json *value)
 {
     struct lacking *lacking = context;
-    const struct tl_column *column = lacking->columns;
+    const struct tl_column *column = lacking->section->columns;
+    const struct tl_record *record = lacking->section->record;
 
     (void)value;
     while (column->key != NULL && strcmp(column->key, key) != 0)
         column++;
-    if (column->key == NULL)
+    if (column->key == NULL &&
+        (record == NULL || tl_record_field(record, tl_bytes_str(key)) == NULL))
         lacking->key = key;
 }
 
 const char *tl_section_lacks(const struct tl_section *section, const struct tl_json *row)
 {
-    struct lacking lacking = {section->columns, NULL};
+    struct lacking lacking = {section, NULL};
 
     tl_json_each(row, look_up, &lacking);
     return lacking.key;

@@ -29,7 +29,8 @@ enum tl_column_kind {
     TL_COLUMN_LEAF, /* the number of a record on the ledger */
     TL_COLUMN_WORD, /* one of a fixed set */
     TL_COLUMN_FLAG,
-    TL_COLUMN_TREE /* an object or array; JSON only */
+    TL_COLUMN_PROSE, /* lines of text; a section that begins with it shows people nothing else */
+    TL_COLUMN_TREE   /* an object or array; JSON only */
 };
 
 /* The formats that show a column or section.  0: all. */
@@ -54,6 +55,7 @@ struct tl_column {
         .key = NULL                                                                                \
     }
 
+struct tl_record;
 struct tl_section {
     /* Its member in the JSON object.  NULL: a record's members stand at the top level, and a list
      * is the whole of the JSON. */
@@ -63,6 +65,8 @@ struct tl_section {
     bool list;         /* false: one record, or none */
     unsigned in;       /* CSV holds one section: the first that it may show */
     const struct tl_column *columns;
+    /* JSON also has the fields of this ledger record (docs/reference/RECORDS.md); optional. */
+    const struct tl_record *record;
 };
 
 #define TL_SHAPE_SECTIONS_MAX 6u
