@@ -1,0 +1,65 @@
+/* Converts rows from the database to result rows. */
+#include "db_json.h"
+
+#include "result/emit.h"
+
+struct tl_json *tl_db_json(const struct tl_db_row *row)
+{
+    struct tl_json *object = tl_json_object();
+
+    for (size_t i = 0; i < row->count; i++) {
+        const struct tl_cell *cell = &row->cell[i];
+
+        if (cell->kind == TL_CELL_INT)
+            tl_json_set_int(object, row->name[i], cell->number);
+        else if (cell->kind == TL_CELL_TEXT)
+            tl_json_set(object, row->name[i], tl_json_text(cell->bytes));
+        else if (cell->kind == TL_CELL_BLOB)
+            tl_json_set(object, row->name[i], tl_json_hex(cell->bytes));
+    }
+    return object;
+}
+
+static bool add_row(void *host, const struct tl_db_row *row)
+{
+    tl_json_add(host, tl_db_json(row));
+    return true;
+}
+
+struct tl_json *tl_db_json_rows(struct tl_db *db, const char *sql, const struct tl_cell *cells,
+                                size_t count)
+{
+    struct tl_json *rows = tl_json_array();
+
+    tl_db_each(db, sql, cells, count, &(struct tl_db_visitor){add_row, rows});
+    return rows;
+}
+
+struct sending {
+    const struct tl_db_emit *emit;
+    enum tl_status status;
+    struct tl_why *why;
+};
+
+static bool send_row(void *host, const struct tl_db_row *row)
+{
+    struct sending *sending = host;
+    const struct tl_db_emit *emit = sending->emit;
+    struct tl_json *object = tl_db_json(row);
+
+    if (emit->amend != NULL)
+        emit->amend(emit->host, object);
+    sending->status = tl_emit_row(emit->sink, emit->section, object, sending->why);
+    return sending->status == TL_OK;
+}
+
+enum tl_status tl_db_emit(struct tl_db *db, const struct tl_db_emit *emit, struct tl_why *why)
+{
+    struct sending sending = {emit, TL_OK, why};
+
+    tl_db_each(db, emit->sql, emit->cells, emit->count,
+               &(struct tl_db_visitor){send_row, &sending});
+    if (sending.status != TL_OK)
+        return sending.status;
+    return tl_why_wrap(why, tl_db_status(db, why), "cannot read the reporting database");
+}
