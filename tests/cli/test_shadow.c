@@ -127,26 +127,22 @@ static enum tl_status put(void *host, struct tl_bytes bytes)
 /* The day ends, and the ledger is gathered out of an export of it. */
 static void gather(void)
 {
-    static const struct tl_opt options[] = {TL_PAST_OPTIONS, TL_OPT_END};
     const struct tl_body_day day = {DAY};
-    char ledger[64] = "--ledger=/tmp/tally-shadow-";
-    char memory[] = "--memory=64";
-    char *const argv[] = {ledger, memory};
-    const char *path = strchr(ledger, '/');
+    char path[64];
+    const struct tl_past_source source = {.path = path, .memory_bytes = 64u << 20};
     struct tl_buf scratch = tl_buf(tl_mem_new(TL_EXPORT_FRAME_MAX, 1), TL_EXPORT_FRAME_MAX);
     struct tl_export_sink sink = {put, NULL};
-    struct tl_args args;
+    struct tl_why why = {0};
     FILE *file;
 
     write_one(CW_CREDITOR, TL_ENTRY_DAY_CLOSE, 0, &day);
-    (void)snprintf(ledger + strlen(ledger), 16, "%d", (int)getpid());
+    (void)snprintf(path, sizeof path, "/tmp/tally-shadow-%d", (int)getpid());
     file = fopen(path, "wb");
     assert_non_null(file);
     sink.host = file;
     assert_int_equal(tl_export_write(world.chain, world.consortium.file, &sink, &scratch), TL_OK);
     assert_int_equal(fclose(file), 0);
-    assert_int_equal(tl_opt_parse(&args, options, 2, argv), TL_OK);
-    assert_int_equal(tl_shadow_gather(&history, &args), TL_OK);
+    assert_int_equal(tl_shadow_gather(&history, &source, &why), TL_OK);
     (void)unlink(path);
     tl_mem_free(scratch.ptr);
 }

@@ -3,6 +3,7 @@
 
 #include "cmd.h"
 
+#include "replay/shadow.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -33,6 +34,26 @@ enum tl_status tl_past_walk_args(const struct tl_args *args, const struct tl_pas
         status = tl_workspace_past(call.ws, &source, &past, &why);
     if (status == TL_OK)
         status = tl_past_walk(&past, visitor, &why);
+    (void)tl_call_ended(&call, status, &why);
+    tl_call_close(&call);
+    return status;
+}
+
+enum tl_status tl_shadow_gather_args(struct tl_shadow_history *history, const struct tl_args *args)
+{
+    struct tl_call call = {.args = *args};
+    struct tl_ledger_source source;
+    struct tl_past_source past;
+    struct tl_why why = {0};
+    enum tl_status status = tl_call_open(&call);
+
+    if (status == TL_OK)
+        status = tl_call_ledger_source(&call, &source);
+    if (status == TL_OK)
+        status = tl_workspace_past(call.ws, &source, &past, &why);
+    if (status == TL_OK)
+        status = tl_shadow_gather(history, &past, &why);
+    history->listener = NULL;
     (void)tl_call_ended(&call, status, &why);
     tl_call_close(&call);
     return status;

@@ -13,6 +13,10 @@ TL_MUST_USE enum tl_status tl_own_case(struct tl_id *id, const char *word,
 /* Use tl_workspace_past and tl_past_walk. */
 TL_MUST_USE enum tl_status tl_past_walk_args(const struct tl_args *args,
                                              const struct tl_past_visitor *visitor);
+/* Use tl_workspace_past and tl_shadow_gather.  The history has no listener. */
+struct tl_shadow_history;
+TL_MUST_USE enum tl_status tl_shadow_gather_args(struct tl_shadow_history *history,
+                                                 const struct tl_args *args);
 /* Use tl_workspace_genesis, or tl_genesis_file_read. */
 TL_MUST_USE enum tl_status tl_genesis_file_load(struct tl_genesis_file *file, const char *path);
 

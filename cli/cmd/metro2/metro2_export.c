@@ -232,6 +232,7 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
     struct tl_bytes reporter = export->profile->reporter;
     struct tl_member found;
     int member = tl_genesis_find(point->genesis, reporter, &found);
+    struct tl_why why = {0};
     enum tl_status status;
 
     if (member < 0) {
@@ -244,7 +245,9 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
     export->member = (uint32_t)member;
     if (export->leaves > 1)
         qsort(export->leaf, export->leaves, sizeof *export->leaf, by_case);
-    status = tl_past_cases(state, make_line, export);
+    status = tl_past_cases(state, make_line, export, &why);
+    if (status != TL_OK)
+        (void)tl_fail(status, NULL, "%s", why.text);
     export->point.genesis = NULL; /* ends with the walk */
     return status;
 }

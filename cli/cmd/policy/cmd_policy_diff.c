@@ -1,6 +1,7 @@
 /* What another policy would have decided: a shadow run beside a shadow run. */
 #include "base/mem.h"
 #include "call/examples.h"
+#include "call/old.h"
 #include "commands.h"
 #include "policy_diff.h"
 #include "policy_send.h"
@@ -157,7 +158,7 @@ static enum tl_status compare(struct side side[2], const struct tl_call *call,
 {
     struct tl_shadow_history history;
     char name[TL_POLICY_NAME_MAX + 1];
-    enum tl_status status = tl_shadow_gather(&history, &call->args);
+    enum tl_status status = tl_shadow_gather_args(&history, &call->args);
 
     if (status != TL_OK)
         return status;

@@ -4,7 +4,7 @@
 #include "schema.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "client/business_date.h"
 
 /* ---- a page ---- */
@@ -137,7 +137,8 @@ static enum tl_status follow(struct tl_casebook *book, struct tl_progress *progr
         if (status != TL_OK)
             break;
         if (progress->total == 0)
-            tl_progress_start(progress, &tl_say_listener, "leaves", page.log_size);
+            tl_progress_start(progress, tl_client_listener(book->client), "reading records",
+                              page.log_size);
         if (page.log_size > book->next && page.log_size - book->next > MUCH)
             tl_book_much(book, true);
         /* A book without a mark gets one even so. */

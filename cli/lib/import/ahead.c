@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "call/connect.h"
+#include "call/old.h"
 #include "call/say.h"
 #include "replay/shadow.h"
 
@@ -240,7 +241,7 @@ enum tl_status tl_ahead(struct tl_json **rows, const struct tl_args *args,
         return status;
     author = connection.key.pub;
     tl_disconnect(&connection);
-    status = tl_shadow_gather(&history, args);
+    status = tl_shadow_gather_args(&history, args);
     if (status != TL_OK)
         return status;
     *rows = play(&history, batch, &author, from_on);

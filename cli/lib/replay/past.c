@@ -9,7 +9,7 @@
 #include "tl/vault.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "export_file.h"
 #include "fetch.h"
 #include "replica.h"
@@ -251,7 +251,7 @@ static enum tl_status audited(struct walk *walk, const struct tl_audit_source *s
     walk->rules = tl_contract_executor(tl_contract_init(contract, &rules));
     config.executor.contract_hash = walk->rules.contract_hash;
     memory = tl_mem_new(1, tl_audit_bytes(&config));
-    tl_progress_start(&walk->progress, walk->listener, "walking blocks", 0);
+    tl_progress_start(&walk->progress, walk->listener, "auditing blocks", 0);
     status = tl_audit_run(&config, source, memory, &walk->report);
     tl_progress_end(&walk->progress);
     if (status != TL_OK)
@@ -410,7 +410,8 @@ static bool scan_one(void *context, struct tl_bytes key, struct tl_bytes value)
     return !scan->broken && scan->visit(scan->host, &c);
 }
 
-enum tl_status tl_past_cases(struct tl_overlay *state, tl_past_case_visit *visit, void *host)
+enum tl_status tl_past_cases(struct tl_overlay *state, tl_past_case_visit *visit, void *host,
+                             struct tl_why *why)
 {
     const uint8_t from = TL_STATE_CASE;
     const uint8_t to = TL_STATE_CASE + 1;
@@ -421,6 +422,6 @@ enum tl_status tl_past_cases(struct tl_overlay *state, tl_past_case_visit *visit
     if (status == TL_OK && scan.broken)
         status = TL_ERR_CORRUPT;
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read the cases: %s", tl_status_text(status));
-    return status;
+        return tl_why_set(why, status, "cannot read the cases: %s", tl_status_text(status));
+    return TL_OK;
 }

@@ -76,10 +76,10 @@ TL_MUST_USE enum tl_status tl_past_names(struct tl_genesis *names, char **plan,
                                          const struct tl_past_point *point,
                                          const struct tl_genesis *first);
 
-/* tl_past_cases shows every case of a state, in order of id, to `visit`; it says
- * why on failure.  A case lives until `visit` returns; false ends the scan. */
+/* tl_past_cases shows every case of a state, in order of id, to `visit`.
+ * A case lives until `visit` returns; false ends the scan. */
 typedef bool tl_past_case_visit(void *host, const struct tl_case *c);
 TL_MUST_USE enum tl_status tl_past_cases(struct tl_overlay *state, tl_past_case_visit *visit,
-                                         void *host);
+                                         void *host, struct tl_why *why);
 
 #endif

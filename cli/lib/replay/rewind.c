@@ -6,7 +6,7 @@
 #include "tl/store_mem.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -122,7 +122,7 @@ enum tl_status tl_rewind_node(struct tl_rewind *rewind, struct tl_client *client
     uint64_t tip = UINT64_MAX;
     enum tl_status status = begin(rewind, tl_client_config(client)->genesis, height, memory, why);
 
-    tl_progress_start(&progress, &tl_say_listener, "replaying blocks", height);
+    tl_progress_start(&progress, tl_client_listener(client), "replaying blocks", height);
     while (status == TL_OK && !rewind->done && next <= tip) {
         status = take_page(rewind, client, &next, &tip, why);
         tl_progress_step(&progress, next);

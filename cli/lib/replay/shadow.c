@@ -6,8 +6,7 @@
 #include "tl/store_mem.h"
 
 #include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
+#include "base/tell.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,10 +17,15 @@
 
 /* ---- what people wrote ------------------------------------------------- */
 
+struct gathering {
+    struct tl_shadow_history *history;
+    struct tl_why *why;
+};
+
 static enum tl_status gather_begin(void *host, const struct tl_genesis_file *genesis)
 {
-    struct tl_shadow_history *history = host;
-    struct tl_genesis_file *own = &history->genesis;
+    const struct gathering *gathering = host;
+    struct tl_genesis_file *own = &gathering->history->genesis;
     const char *rule = "";
     enum tl_status status;
 
@@ -30,8 +34,8 @@ static enum tl_status gather_begin(void *host, const struct tl_genesis_file *gen
     own->chain_id = genesis->chain_id;
     status = tl_genesis_decode(&own->genesis, tl_bytes(own->bytes.text, own->bytes.len), &rule);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot use the genesis of the ledger: %s", rule);
-    return status;
+        return tl_why_set(gathering->why, status, "cannot use the ledger's genesis: %s", rule);
+    return TL_OK;
 }
 
 static void gather_entry(struct tl_shadow_history *history, const struct tl_past_leaf *leaf)
@@ -105,38 +109,40 @@ static void gather_decision(struct tl_shadow_history *history, const struct tl_p
 
 static enum tl_status gather_leaf(void *host, const struct tl_past_leaf *leaf)
 {
+    const struct gathering *gathering = host;
+
     if (leaf->leaf.kind == TL_LEAF_ENTRY)
-        gather_entry(host, leaf);
+        gather_entry(gathering->history, leaf);
     else
-        gather_decision(host, leaf);
+        gather_decision(gathering->history, leaf);
     return TL_OK;
 }
 
 static enum tl_status gather_end(void *host, const struct tl_past_point *point,
                                  struct tl_overlay *state)
 {
-    struct tl_shadow_history *history = host;
+    const struct gathering *gathering = host;
+    struct tl_shadow_history *history = gathering->history;
     enum tl_status status =
         tl_past_names(&history->names, &history->plan, point, &history->genesis.genesis);
 
     (void)state;
     history->height = point->height;
     history->closed_on = point->closed_on;
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read the members of the ledger");
-    return status;
+    return tl_why_wrap(gathering->why, status, "cannot read the ledger's members");
 }
 
-enum tl_status tl_shadow_gather(struct tl_shadow_history *history, const struct tl_args *args)
+enum tl_status tl_shadow_gather(struct tl_shadow_history *history,
+                                const struct tl_past_source *source, struct tl_why *why)
 {
-    const struct tl_past_visitor visitor = {gather_begin, gather_leaf, gather_end, history, NULL};
-    int64_t memory_mib = 2048;
-    enum tl_status status =
-        tl_opt_between(args, "memory", (struct tl_bounds){1, 1 << 20}, 2048, &memory_mib);
+    struct gathering gathering = {history, why};
+    const struct tl_past_visitor visitor = {gather_begin, gather_leaf, gather_end, &gathering,
+                                            NULL};
+    enum tl_status status;
 
-    *history = (struct tl_shadow_history){.memory_bytes = (size_t)memory_mib << 20};
-    if (status == TL_OK)
-        status = tl_past_walk_args(args, &visitor);
+    *history = (struct tl_shadow_history){.memory_bytes = source->memory_bytes,
+                                          .listener = source->listener};
+    status = tl_past_walk(source, &visitor, why);
     if (status != TL_OK)
         tl_shadow_history_free(history);
     return status;
@@ -515,7 +521,7 @@ static enum tl_status play_all(struct player *player)
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, &tl_say_listener, "playing entries", history->count);
+    tl_progress_start(&progress, history->listener, "replaying entries", history->count);
     for (size_t i = 0, end; i < history->count && status == TL_OK;) {
         const struct tl_shadow_item *first = &history->item[i];
         struct tl_list list = {TL_BYTES_NONE, 0};
@@ -596,7 +602,7 @@ static enum tl_status outcomes(struct player *player)
     if (run->decisions > 1)
         qsort(run->decision, run->decisions, sizeof *run->decision, by_case);
     state = state_of(player);
-    return state == NULL ? TL_ERR_NO_MEMORY : tl_past_cases(state, keep_outcome, player);
+    return state == NULL ? TL_ERR_NO_MEMORY : tl_past_cases(state, keep_outcome, player, NULL);
 }
 
 static enum tl_status play(struct player *player)

@@ -20,7 +20,6 @@
 #ifndef TL_SHADOW_H
 #define TL_SHADOW_H
 
-#include "call/old.h"
 #include "tl/policy.h"
 #include "tl/why.h"
 
@@ -48,14 +47,15 @@ struct tl_shadow_history {
     size_t room;
     uint64_t last_leaf; /* of the last entry */
     uint64_t height;
-    int32_t closed_on;   /* the last day that was over */
-    size_t memory_bytes; /* for a run */
+    int32_t closed_on;                  /* the last day that was over */
+    size_t memory_bytes;                /* for a run */
+    const struct tl_listener *listener; /* the source's: hears a run's progress */
 };
 
-/* tl_shadow_gather walks the ledger that the options name (past.h); it has said
- * why when it fails. */
+/* tl_shadow_gather walks a ledger (tl_workspace_past).  On failure there is nothing to free. */
 TL_MUST_USE enum tl_status tl_shadow_gather(struct tl_shadow_history *history,
-                                            const struct tl_args *args);
+                                            const struct tl_past_source *source,
+                                            struct tl_why *why);
 void tl_shadow_history_free(struct tl_shadow_history *history);
 /* tl_shadow_add puts an entry behind the history, as if it came in the next block: what would
  * follow from it is played like the rest. */
@@ -117,7 +117,7 @@ struct tl_shadow_plan {
 };
 
 /* tl_shadow_play runs the history as the plan says.  TL_ERR_NOT_FOUND: it ends
- * before a day that is watched.  A watcher that fails has said why. */
+ * before a day that is watched. */
 TL_MUST_USE enum tl_status tl_shadow_play(struct tl_shadow_run *run,
                                           const struct tl_shadow_history *history,
                                           const struct tl_shadow_plan *plan, struct tl_why *why);

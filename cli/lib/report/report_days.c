@@ -2,6 +2,7 @@
 #include "report.h"
 
 #include "base/mem.h"
+#include "call/old.h"
 #include "call/say.h"
 #include "replay/shadow.h"
 
@@ -49,7 +50,7 @@ static bool snapshot_case(void *host, const struct tl_case *c)
 static enum tl_status snapshot_see(void *host, int32_t on, struct tl_overlay *state)
 {
     ((struct snapshot *)host)->on = on;
-    return tl_past_cases(state, snapshot_case, host);
+    return tl_past_cases(state, snapshot_case, host, NULL);
 }
 
 /* The same day of the month before, or its last. */
@@ -72,7 +73,7 @@ static enum tl_status play(struct tl_report_call *call, struct snapshot stood[2]
     struct tl_shadow_history history;
     struct tl_shadow_run run = {0};
     struct tl_why why = {0};
-    enum tl_status status = tl_shadow_gather(&history, call->args);
+    enum tl_status status = tl_shadow_gather_args(&history, call->args);
 
     if (status != TL_OK)
         return status;
