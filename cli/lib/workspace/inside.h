@@ -6,6 +6,7 @@
 
 #include "book/casebook.h"
 #include "client/client.h"
+#include "records/records.h"
 #include "replay/past.h"
 
 #include "tl/workspace.h"
@@ -16,6 +17,7 @@ struct tl_workspace {
     struct tl_genesis_file genesis;
     struct tl_keyfile key;
     struct tl_client *client;
+    struct tl_records records;
     struct tl_casebook book;
     char book_path[TL_PATH_MAX];
 };
@@ -26,6 +28,11 @@ TL_MUST_USE enum tl_status tl_workspace_genesis(struct tl_workspace *ws,
                                                 struct tl_why *why);
 TL_MUST_USE enum tl_status tl_workspace_client(struct tl_workspace *ws, struct tl_client **client,
                                                struct tl_why *why);
+
+/* tl_workspace_records starts an operation on the member's records: it rolls back an open
+ * transaction and forgets the last failure.  The caller does not close records->db. */
+TL_MUST_USE enum tl_status tl_workspace_records(struct tl_workspace *ws,
+                                                struct tl_records **records, struct tl_why *why);
 
 /* tl_workspace_book brings the reporting database up to date, and warns of what it finds.  Call it
  * once in each operation. */

@@ -48,6 +48,7 @@ void tl_workspace_free(struct tl_workspace *ws)
     if (ws == NULL)
         return;
     tl_workspace_book_close(ws);
+    tl_db_close(ws->records.db);
     tl_client_close(ws->client);
     tl_keyfile_wipe(&ws->key);
     tl_genesis_file_free(&ws->genesis);
