@@ -68,7 +68,10 @@ static void batch_of(struct tl_batch *batch, struct tl_map *map, const char *csv
 
     assert_int_equal(tl_map_load(map, file_of("map.yaml", good), &why), TL_OK);
     assert_int_equal(
-        tl_batch_read(batch, map, file_of("rows.csv", csv), path_of("quarantine.csv"), &why),
+        tl_batch_read(batch, map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", csv),
+                                                .quarantine = path_of("quarantine.csv")},
+                      &why),
         TL_OK);
     assert_true(batch->rows == batch->mapped + batch->skipped + batch->rejected);
 }
@@ -124,12 +127,14 @@ static void numbers_are_written_as_words(void **state)
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("words.yaml", mapping), &why), TL_OK);
     assert_int_equal(tl_batch_read(&batch, &map,
-                                   file_of("rows.csv", "id,n,day,what,cur\n"
-                                                       "A,1,02/01/2020,row,eur\n"
-                                                       "A,2,03/01/2020,call,\n"
-                                                       "B,1,04/01/2020,row,840\n"
-                                                       "C,1,05/01/2020,row,Taler\n"),
-                                   path_of("quarantine.csv"), &why),
+                                   &(struct tl_batch_source){
+                                       .path = file_of("rows.csv", "id,n,day,what,cur\n"
+                                                                   "A,1,02/01/2020,row,eur\n"
+                                                                   "A,2,03/01/2020,call,\n"
+                                                                   "B,1,04/01/2020,row,840\n"
+                                                                   "C,1,05/01/2020,row,Taler\n"),
+                                       .quarantine = path_of("quarantine.csv")},
+                                   &why),
                      TL_OK);
     assert_int_equal(batch.mapped, 3);
     assert_int_equal(batch.rejected, 1);
@@ -177,9 +182,12 @@ static void above_reads_numbers_as_they_are_written(void **state)
                        rows[i].money);
         (void)snprintf(csv, sizeof csv, "id,day,sum\nA,2010-01-02,%s\n", rows[i].sum);
         assert_int_equal(tl_map_load(&map, file_of("above.yaml", text), &why), TL_OK);
-        assert_int_equal(tl_batch_read(&batch, &map, file_of("above.csv", csv),
-                                       path_of("above-quarantine.csv"), &why),
-                         TL_OK);
+        assert_int_equal(
+            tl_batch_read(&batch, &map,
+                          &(struct tl_batch_source){.path = file_of("above.csv", csv),
+                                                    .quarantine = path_of("above-quarantine.csv")},
+                          &why),
+            TL_OK);
         if (batch.mapped != rows[i].mapped || batch.rejected != rows[i].rejected)
             fail_msg("%s: %zu mapped, %zu refused", rows[i].sum, (size_t)batch.mapped,
                      (size_t)batch.rejected);
@@ -283,13 +291,15 @@ static void a_declared_date_format_is_the_only_one(void **state)
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", swapped), &why), TL_OK);
-    assert_int_equal(tl_batch_read(&batch, &map,
-                                   file_of("rows.csv", "id,what,day\n"
-                                                       "A,noted,2013-31-31\n"
-                                                       "B,noted,2013-05-06\n"
-                                                       "C,fixed,\n"),
-                                   path_of("quarantine.csv"), &why),
-                     TL_OK);
+    assert_int_equal(
+        tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", "id,what,day\n"
+                                                                            "A,noted,2013-31-31\n"
+                                                                            "B,noted,2013-05-06\n"
+                                                                            "C,fixed,\n"),
+                                                .quarantine = path_of("quarantine.csv")},
+                      &why),
+        TL_OK);
     assert_true(batch.rows == 3 && batch.rejected == 1 && batch.count == 2);
     assert_int_equal(batch.item[0].date, tl_date_from_civil((struct tl_civil){2013, 6, 5}));
     assert_int_equal(batch.item[1].date, tl_date_from_civil((struct tl_civil){2013, 12, 31}));
@@ -317,7 +327,10 @@ static int64_t called_at(const char *how, const char *time)
     (void)snprintf(rows, sizeof rows, "id,n,day,what,at,where\n7,1,01/09/2026,called,%s\n", time);
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", mapping), &why), TL_OK);
     assert_int_equal(
-        tl_batch_read(&batch, &map, file_of("rows.csv", rows), path_of("quarantine.csv"), &why),
+        tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", rows),
+                                                .quarantine = path_of("quarantine.csv")},
+                      &why),
         TL_OK);
     assert_int_equal(batch.mapped + batch.rejected, 1);
     if (batch.mapped == 1)
@@ -367,8 +380,10 @@ static size_t mapped_of(const char *money, const char *format, const char *rows,
                    format, money);
     why->text[0] = '\0';
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", text), why), TL_OK);
-    if (tl_batch_read(&batch, &map, file_of("rows.csv", rows), path_of("quarantine.csv"), why) ==
-        TL_OK) {
+    if (tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", rows),
+                                                .quarantine = path_of("quarantine.csv")},
+                      why) == TL_OK) {
         mapped = batch.mapped;
         tl_batch_free(&batch);
     }
@@ -482,10 +497,13 @@ static void a_column_that_is_not_there_is_said(void **state)
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", good), &why), TL_OK);
-    assert_int_not_equal(tl_batch_read(&batch, &map,
-                                       file_of("rows.csv", "id,n,what,day,how\nA,1,paid,x,y\n"),
-                                       path_of("quarantine.csv"), &why),
-                         TL_OK);
+    assert_int_not_equal(
+        tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){
+                          .path = file_of("rows.csv", "id,n,what,day,how\nA,1,paid,x,y\n"),
+                          .quarantine = path_of("quarantine.csv")},
+                      &why),
+        TL_OK);
     assert_non_null(strstr(why.text, "no column \"sum\""));
     tl_map_free(&map);
 }
@@ -539,7 +557,11 @@ static void the_shipped_files_give_the_same_entries_for_ever(void **state)
         (void)snprintf(path, sizeof path, "%s/docs/examples/maps/%s.yaml", source, shipped[i].map);
         assert_int_equal(tl_map_load(&map, path, &why), TL_OK);
         (void)snprintf(path, sizeof path, "%s/docs/examples/%s", source, shipped[i].file);
-        assert_int_equal(tl_batch_read(&batch, &map, path, path_of("quarantine.csv"), &why), TL_OK);
+        assert_int_equal(tl_batch_read(&batch, &map,
+                                       &(struct tl_batch_source){
+                                           .path = path, .quarantine = path_of("quarantine.csv")},
+                                       &why),
+                         TL_OK);
         assert_true(batch.mapped == batch.rows && batch.repeated == 0);
         assert_int_equal(batch.rows, shipped[i].rows);
         tl_hasher_init(&hasher);

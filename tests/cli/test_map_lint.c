@@ -187,13 +187,16 @@ static void rows_are_split(void **state)
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", split), &why), TL_OK);
     assert_int_equal(
-        tl_batch_read(&batch, &map,
-                      file_of("rows.csv", "id,n,what,day,first,last,phone,said,pay\n"
-                                          "A,1,row,2020-01-02,Maria,Rossi,202 555 0147,she moved "
-                                          "in with Ugo,p-1\n"
-                                          "A,2,row,2020-01-03,Maria,Bianchi,,,p-2\n"
-                                          "B,1,row,2020-01-03,Ugo,Verdi,,,ugo@example.org\n"),
-                      file_of("quarantine.csv", ""), &why),
+        tl_batch_read(
+            &batch, &map,
+            &(struct tl_batch_source){
+                .path = file_of("rows.csv", "id,n,what,day,first,last,phone,said,pay\n"
+                                            "A,1,row,2020-01-02,Maria,Rossi,202 555 0147,she moved "
+                                            "in with Ugo,p-1\n"
+                                            "A,2,row,2020-01-03,Maria,Bianchi,,,p-2\n"
+                                            "B,1,row,2020-01-03,Ugo,Verdi,,,ugo@example.org\n"),
+                .quarantine = file_of("quarantine.csv", "")},
+            &why),
         TL_OK);
     assert_int_equal(batch.rows, 3);
     assert_int_equal(batch.rejected, 1); /* a payment's name that is an e-mail address */
@@ -224,12 +227,14 @@ static void what_a_spreadsheet_cut_is_refused(void **state)
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", mapping), &why), TL_OK);
     assert_int_equal(tl_batch_read(&batch, &map,
-                                   file_of("rows.csv", "id,what,day,zip\n"
-                                                       "A,row,2020-01-02,02139\n"
-                                                       "B,row,2020-01-02,2139\n"
-                                                       "4.92E+15,row,2020-01-02,10001\n"
-                                                       "D,row,2020-01-02,CH-8001\n"),
-                                   file_of("quarantine.csv", ""), &why),
+                                   &(struct tl_batch_source){
+                                       .path = file_of("rows.csv", "id,what,day,zip\n"
+                                                                   "A,row,2020-01-02,02139\n"
+                                                                   "B,row,2020-01-02,2139\n"
+                                                                   "4.92E+15,row,2020-01-02,10001\n"
+                                                                   "D,row,2020-01-02,CH-8001\n"),
+                                       .quarantine = file_of("quarantine.csv", "")},
+                                   &why),
                      TL_OK);
     assert_int_equal(batch.mapped, 2);
     assert_int_equal(batch.rejected, 2);

@@ -182,12 +182,14 @@ static enum tl_status state_rows(struct tl_client *client, const struct tl_entry
 {
     struct tl_submitted_counts done;
     union tl_body answer;
+    uint16_t type = 0;
     enum tl_status status = tl_submit_entry(client, entry, body, &done, why);
 
+    if (status == TL_OK)
+        status = tl_outcome_at(client, done.first_leaf + done.leaves - 1u, &type, &answer, why);
     if (status != TL_OK)
         return status;
-    if (tl_outcome_at(client, done.first_leaf + done.leaves - 1u, &answer) !=
-        TL_DECISION_INVENTORY_COMPARED)
+    if (type != TL_DECISION_INVENTORY_COMPARED)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "the node does not show what came of it");
     sum->compared += answer.compared.compared;
     sum->different += answer.compared.different;

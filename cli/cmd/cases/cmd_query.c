@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
+#include "call/connect.h"
 #include "call/old_book.h"
 #include "client/names.h"
 #include "commands.h"
@@ -312,7 +313,8 @@ static enum tl_status from_node(const struct tl_call *call, struct tl_connection
         !tl_out_begin(&l.stream, &call->out, columns_of(call, NULL)))
         status = no_room();
     if (status == TL_OK)
-        status = tl_scan_each(connection, &filter, on_case, &l);
+        status = tl_said(tl_scan_each(connection->client, &filter, on_case, &l, &connection->why),
+                         &connection->why);
     if (status == TL_OK && l.unreadable) {
         status = TL_ERR_ENCODING;
         (void)tl_fail(status, NULL, "a case from the node does not decode");

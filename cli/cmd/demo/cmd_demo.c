@@ -268,7 +268,12 @@ static enum tl_status steps(struct run *run, struct tl_connection *connection)
 static enum tl_status rows_read(struct run *run, const char *quarantine)
 {
     struct tl_why why = {0};
-    enum tl_status status = tl_batch_read(&run->batch, &run->mapping, run->data, quarantine, &why);
+    enum tl_status status = tl_batch_read(&run->batch, &run->mapping,
+                                          &(struct tl_batch_source){.path = run->data,
+                                                                    .quarantine = quarantine,
+                                                                    .temp_dir = tl_temp_dir(),
+                                                                    .listener = &tl_say_listener},
+                                          &why);
 
     return status == TL_OK
                ? TL_OK

@@ -2,6 +2,7 @@
 #include "demo.h"
 
 #include "base/mem.h"
+#include "call/connect.h"
 #include "call/out.h"
 #include "import/scan.h"
 
@@ -214,7 +215,8 @@ enum tl_status tl_demo_look(struct tl_demo_report *report, struct tl_connection 
         .stages = tl_json_array(), .holders = tl_json_array(), .receipt_leaf = -1};
     recorded_gather(&looking, batch);
     tl_scan_any(&filter);
-    status = tl_scan_cases(connection, &filter, see, &looking);
+    status = tl_said(tl_scan_cases(connection->client, &filter, see, &looking, &connection->why),
+                     &connection->why);
     if (status == TL_OK)
         status = tl_demo_walk(report, connection->client, why);
     report->has_matrix = looking.count > 0;

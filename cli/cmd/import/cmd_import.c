@@ -227,7 +227,7 @@ static uint64_t add_changed(struct tl_json *answer, const struct tl_batch *batch
         tl_json_add(rows, row);
     }
     tl_json_set(answer, "changes", rows);
-    tl_changes_report(answer, batch);
+    tl_changes_report(answer, batch, &tl_say_listener);
     return batch->changes;
 }
 
@@ -440,7 +440,13 @@ static int run_mapped(struct tl_call *call, struct tl_map *map, const struct tl_
     enum tl_status status;
 
     quarantine_name(name, sizeof name, file);
-    status = tl_batch_read(&batch, map, file, quarantine != NULL ? quarantine : name, &why);
+    status = tl_batch_read(
+        &batch, map,
+        &(struct tl_batch_source){.path = file,
+                                  .quarantine = quarantine != NULL ? quarantine : name,
+                                  .temp_dir = tl_temp_dir(),
+                                  .listener = &tl_say_listener},
+        &why);
     if (status != TL_OK)
         return tl_fail(status, NULL, "cannot import '%s': %s", file, why.text);
     if (map->takes_over && !check && batch.damaged == 0)

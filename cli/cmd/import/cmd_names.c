@@ -29,8 +29,13 @@ static enum tl_status learn(struct tl_call *call, struct tl_map *map,
     uint64_t fresh = 0;
     uint64_t missing = 0;
     enum tl_status status =
-        tl_batch_read(&batch, map, call->args.word[0],
-                      quarantine != NULL ? quarantine : "names.quarantine.csv", why);
+        tl_batch_read(&batch, map,
+                      &(struct tl_batch_source){
+                          .path = call->args.word[0],
+                          .quarantine = quarantine != NULL ? quarantine : "names.quarantine.csv",
+                          .temp_dir = tl_temp_dir(),
+                          .listener = &tl_say_listener},
+                      why);
 
     if (status != TL_OK)
         return status;

@@ -162,7 +162,7 @@ int tl_import_suggest(struct tl_call *call)
     if (currency != NULL && (told.currency = tl_currency_find(tl_bytes_str(currency))) == NULL)
         return tl_fail(TL_ERR_USAGE, "give its code, as EUR or USD", "no such currency: '%s'",
                        currency);
-    status = tl_suggest_read(&suggest, file, &why);
+    status = tl_suggest_read(&suggest, file, tl_temp_dir(), &why);
     if (status != TL_OK)
         return tl_fail(status, NULL, "cannot look at '%s': %s", file, why.text);
     tl_random(random, sizeof random);

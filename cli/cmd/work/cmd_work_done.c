@@ -95,7 +95,7 @@ static void show(const struct tl_call *call, const struct tl_results *results,
                         (int64_t)tl_faults_of(&done->faults, TL_DECISION_VIOLATION));
         tl_json_set(row, "faults", faults_of(&done->faults));
     }
-    tl_changes_report(row, &results->batch);
+    tl_changes_report(row, &results->batch, &tl_say_listener);
     if (results->rejected > 0)
         tl_json_set(row, "rejects", tl_json_keep(results->rejects));
     tl_out_one(&call->out, columns, row);

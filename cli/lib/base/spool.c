@@ -30,7 +30,7 @@ static int nameless_file(const char *temp_dir)
     char name[4096];
     int fd;
 
-    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", temp_dir);
+    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", temp_dir != NULL ? temp_dir : "/tmp");
     fd = mkstemp(name);
     if (fd >= 0)
         (void)unlink(name);
@@ -66,7 +66,7 @@ static enum tl_status copy(int from, const char *temp_dir, struct tl_spool *spoo
     }
     if (!kept)
         return tl_why_field(why, TL_ERR_IO, "temp_dir", "cannot keep a copy of it in \"%s\": %s",
-                            temp_dir, strerror(errno));
+                            temp_dir != NULL ? temp_dir : "/tmp", strerror(errno));
     return got == 0 ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", spool->path);
 }
 

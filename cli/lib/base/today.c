@@ -1,7 +1,7 @@
 /* Reads the machine's clock for the calendar's day, here and where it is latest. */
 #include "today.h"
 
-#include "call/say.h"
+#include "tl/clock.h"
 
 #include "tl/entry.h"
 

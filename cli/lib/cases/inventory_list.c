@@ -188,8 +188,11 @@ static enum tl_status pass(struct reading *r, const char *path, const struct tl_
                            bool quiet)
 {
     const char *names[] = {"case", "balance", "owed_minor", NULL};
-    const struct tl_table_wants wants = {
-        .sheet = r->sheet, .quiet = quiet, .names = tl_table_names_any, .context = names};
+    const struct tl_table_wants wants = {.listener = &tl_say_listener,
+                                         .sheet = r->sheet,
+                                         .quiet = quiet,
+                                         .names = tl_table_names_any,
+                                         .context = names};
     enum tl_status status;
 
     r->columns = 0;

@@ -7,15 +7,14 @@
 
 #include "base/mem.h"
 #include "base/url.h"
-#include "call/say.h"
 #include "epoch_walk.h"
+#include "tl/clock.h"
 
 #include <nng/nng.h>
 #include <nng/protocol/reqrep0/req.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 struct slot {
     nng_ctx ctx;
@@ -103,10 +102,10 @@ static enum tl_status dial_failed(const struct tl_client *client, int error, str
     if (error == NNG_EADDRINVAL)
         return no_address(address, why);
     if (error == NNG_ECRYPTO || error == NNG_EPEERAUTH)
-        return tl_why_set(
-            why, TL_ERR_CERTIFICATE,
-            "who answers at \"%s\" does not show the certificate of \"%s\" in the genesis or "
-            "epoch file; check the address, or name the member with --to",
+        return tl_why_field(
+            why, TL_ERR_CERTIFICATE, "member",
+            "the node at \"%s\" does not show the certificate of \"%s\" in the genesis or "
+            "epoch file; check the address and the member",
             address, client->member);
     return tl_why_set(why, error == NNG_ETIMEDOUT ? TL_ERR_TIMEOUT : TL_ERR_UNREACHABLE,
                       "nobody answers at \"%s\": %s", address, nng_strerror(error));
@@ -405,8 +404,9 @@ static enum tl_status reach(struct tl_client *client, struct tl_why *why)
     if (status != TL_OK && known) {
         struct tl_why second = *why;
 
-        return tl_why_set(why, TL_ERR_UNREACHABLE, "%s; asked for the epochs since: %s", first.text,
-                          second.text);
+        return tl_why_field(why, TL_ERR_UNREACHABLE, first.field,
+                            "%s; the request for newer epochs also failed: %s", first.text,
+                            second.text);
     }
     return status == TL_ERR_CERTIFICATE ? TL_ERR_UNREACHABLE : status;
 }
@@ -522,14 +522,21 @@ enum tl_status tl_client_start(struct tl_client *client, uint32_t slot_number,
     return TL_OK;
 }
 
+enum tl_status tl_undecodable(const char *request, struct tl_why *why)
+{
+    return tl_why_set(
+        why, TL_ERR_ENCODING,
+        "cannot decode the node's reply%s%s: check that client and node versions match",
+        request != NULL ? " to " : "", request != NULL ? request : "");
+}
+
 static struct tl_answer answer_read(struct slot *slot, struct tl_why *why)
 {
     struct tl_reply reply;
     struct tl_bytes bytes = tl_bytes(nng_msg_body(slot->reply), nng_msg_len(slot->reply));
 
     if (tl_record_decode(&tl_reply_record, &reply, bytes) != TL_OK)
-        return (struct tl_answer){
-            .status = tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense")};
+        return (struct tl_answer){.status = tl_undecodable(NULL, why)};
     if (reply.nonce != slot->nonce && reply.nonce != 0)
         return (struct tl_answer){
             .status = tl_why_set(why, TL_ERR_ENCODING, "the node answered another question")};
@@ -566,13 +573,6 @@ static bool worth_repeating(enum tl_status status)
     return status == TL_ERR_FULL || status == TL_ERR_UNREACHABLE;
 }
 
-static void pause_ms(uint32_t time_ms)
-{
-    struct timespec wait = {time_ms / 1000u, (long)(time_ms % 1000u) * 1000000L};
-
-    (void)nanosleep(&wait, NULL);
-}
-
 static enum tl_status ask(struct tl_client *client, enum tl_method method, struct tl_bytes body,
                           struct tl_answer *answer, struct tl_why *why)
 {
@@ -587,7 +587,8 @@ static enum tl_status ask(struct tl_client *client, enum tl_method method, struc
                              client->config.address);
         if (!worth_repeating(answer->status) || tl_clock_mono_ms() >= end_ms)
             return answer->status;
-        pause_ms(answer->retry_ms > 0 && answer->retry_ms < 1000u ? answer->retry_ms : 100u);
+        tl_clock_sleep_ms(answer->retry_ms > 0 && answer->retry_ms < 1000u ? answer->retry_ms
+                                                                           : 100u);
     }
 }
 
@@ -614,7 +615,7 @@ static enum tl_status answer_decode(const struct tl_exchange *exchange, struct t
 {
     if (exchange->gives != NULL &&
         tl_record_decode(exchange->gives, exchange->answer, body) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+        return tl_undecodable(NULL, why);
     return TL_OK;
 }
 

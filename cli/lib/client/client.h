@@ -75,7 +75,8 @@ TL_MUST_USE enum tl_status tl_client_start(struct tl_client *client, uint32_t sl
 struct tl_answer tl_client_finish(struct tl_client *client, uint32_t slot, struct tl_why *why);
 
 /* tl_client_call asks and waits: `question` is a struct of `asks` (NULL: no
- * body), `answer` one of `gives` (NULL: no body).  Uses slot 0. */
+ * body), `answer` one of `gives` (NULL: no body).  Uses slot 0.  requests.h has a typed function
+ * for each request: use those. */
 struct tl_exchange {
     enum tl_method method;
     const struct tl_record *asks;
@@ -85,6 +86,8 @@ struct tl_exchange {
 };
 TL_MUST_USE enum tl_status tl_client_call(struct tl_client *client,
                                           const struct tl_exchange *exchange, struct tl_why *why);
+/* tl_undecodable is TL_ERR_ENCODING with its sentence.  `request`, such as "CASE", may be NULL. */
+enum tl_status tl_undecodable(const char *request, struct tl_why *why);
 /* A call in two halves, so that the node works while the caller does: tl_client_ask_ahead sends the
  * question, and tl_client_take, with the same exchange, ends as tl_client_call would.  The question
  * may be asked twice, so it must change nothing.  One at a time, on the last slot; the answer lives

@@ -1,10 +1,11 @@
 /* Asks a node for decisions block by block, and hands each to a visitor. */
 #include "decisions.h"
 
-#include "call/say.h"
+#include "base/tell.h"
+
+#include "tl/clock.h"
 
 #include <inttypes.h>
-#include <time.h>
 
 #define BLOCKS_PER_PAGE 64u
 
@@ -57,18 +58,16 @@ static enum tl_status page_walk(struct walk *walk, struct tl_client *client, uin
         status = block_walk(walk, item.height, item.decisions);
         *next = item.height + 1u;
     }
-    return status == TL_OK ? TL_OK : tl_why_set(why, status, "the node's answer makes no sense");
+    return status == TL_OK ? TL_OK : tl_undecodable(NULL, why);
 }
 
 /* A node answers that a block is final a moment before it shows it. */
 static enum tl_status wait_for(struct tl_client *client, uint64_t height, uint64_t since_ms,
                                struct tl_why *why)
 {
-    const struct timespec moment = {0, 5000000L};
-
     if (tl_clock_mono_ms() - since_ms > tl_client_config(client)->timeout_ms)
         return tl_why_set(why, TL_ERR_TIMEOUT, "the node does not show block %" PRIu64, height);
-    (void)nanosleep(&moment, NULL);
+    tl_clock_sleep_ms(5);
     return TL_OK;
 }
 
@@ -81,7 +80,7 @@ static enum tl_status walk_until(struct walk *walk, struct tl_client *client, ui
     uint64_t since_ms = tl_clock_mono_ms();
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, &tl_say_listener, "reading decisions", 0);
+    tl_progress_start(&progress, tl_client_listener(client), "reading decisions", 0);
     while (status == TL_OK && !walk->over && next <= (to_tip ? tip : walk->last)) {
         uint64_t before = next;
 

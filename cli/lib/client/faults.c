@@ -3,7 +3,7 @@
 #include "faults.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "decisions.h"
 #include "outcome.h"
 #include "repeats.h"
@@ -16,6 +16,7 @@ struct search {
     struct tl_faults *faults;
     const struct tl_submitted_span *span; /* by leaf */
     size_t spans;
+    bool undecodable; /* a record that may have been a denial */
 };
 
 static int by_leaf(const void *a, const void *b)
@@ -65,9 +66,13 @@ static void see(struct search *search, const struct tl_decision *decision)
 
     if ((decision->type != TL_DECISION_DENIED && decision->type != TL_DECISION_VIOLATION &&
          decision->type != TL_DECISION_DUPLICATE) ||
-        !tl_list_next(&inputs, &tl_input_record, &cause) || !is_ours(search, cause.leaf) ||
-        tl_record_decode(&tl_body_finding_record, &finding, decision->body) != TL_OK ||
-        finding.about == 0) /* what a day's end found, about no entry */
+        !tl_list_next(&inputs, &tl_input_record, &cause) || !is_ours(search, cause.leaf))
+        return;
+    if (tl_record_decode(&tl_body_finding_record, &finding, decision->body) != TL_OK) {
+        search->undecodable = true;
+        return;
+    }
+    if (finding.about == 0) /* what a day's end found, about no entry */
         return;
     fault.leaf = cause.leaf;
     fault.about = finding.about;
@@ -90,8 +95,11 @@ static void see_leaf(struct search *search, struct tl_bytes bytes)
     struct tl_decision decision;
     struct tl_leaf leaf;
 
-    if (tl_record_decode(&tl_leaf_record, &leaf, bytes) == TL_OK && leaf.kind == TL_LEAF_DECISION &&
-        tl_record_decode(&tl_decision_record, &decision, leaf.bytes) == TL_OK)
+    if (tl_record_decode(&tl_leaf_record, &leaf, bytes) != TL_OK ||
+        (leaf.kind == TL_LEAF_DECISION &&
+         tl_record_decode(&tl_decision_record, &decision, leaf.bytes) != TL_OK))
+        search->undecodable = true;
+    else if (leaf.kind == TL_LEAF_DECISION)
         see(search, &decision);
 }
 
@@ -175,8 +183,10 @@ static enum tl_status drop_true_repeats(struct tl_faults *faults, struct tl_clie
 
         if (status == TL_OK && faults->item[i].type == TL_DECISION_DUPLICATE)
             status = judge_repeat(client, &faults->item[i], &same, why);
-        if (status == TL_ERR_DENIED) /* the case is not the member's any more */
+        if (status == TL_ERR_DENIED) { /* the case is not the member's any more */
+            why->text[0] = '\0';
             status = TL_OK;
+        }
         if (same)
             faults->repeats++;
         else
@@ -225,6 +235,8 @@ enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitte
         why->text[0] = '\0';
         status = TL_OK;
     }
+    if (status == TL_OK && search.undecodable)
+        status = tl_undecodable(NULL, why);
     if (status == TL_OK)
         status = drop_true_repeats(faults, client, why);
     keep_one_each(faults);
@@ -251,22 +263,28 @@ const char *tl_faults_word(const struct tl_entry_fault *fault)
     return fault->type == TL_DECISION_DENIED ? "denied" : "found at fault";
 }
 
+const char *tl_faults_prose(const struct tl_entry_fault *fault)
+{
+    return fault->type == TL_DECISION_DENIED ? "denied" : "flagged as a violation";
+}
+
 void tl_faults_free(struct tl_faults *faults)
 {
     tl_mem_free(faults->item);
     *faults = (struct tl_faults){0};
 }
 
-static void say_duplicate(const struct tl_entry_fault *fault, const char *about)
+static void say_duplicate(const struct tl_entry_fault *fault, const char *about,
+                          const struct tl_listener *listener)
 {
     char id[2u * TL_ID_BYTES + 1u];
 
     tl_hex(id, tl_bytes(fault->case_id.b, TL_ID_BYTES));
-    tl_note("case %s: %s is not recorded, its reference or payment id is known: %s", id, about,
-            fault->why);
+    tl_warn(listener, NULL, "case %s: %s is not recorded, its reference or payment id is known: %s",
+            id, about, fault->why);
 }
 
-static void say_each_reason(const struct tl_faults *faults)
+static void say_each_reason(const struct tl_faults *faults, const struct tl_listener *listener)
 {
     for (size_t i = 0; i < faults->count; i++) {
         const struct tl_entry_fault *fault = &faults->item[i];
@@ -275,7 +293,7 @@ static void say_each_reason(const struct tl_faults *faults)
         size_t before = 0;
 
         if (fault->type == TL_DECISION_DUPLICATE) {
-            say_duplicate(fault, info != NULL ? info->name : "?");
+            say_duplicate(fault, info != NULL ? info->name : "?", listener);
             continue;
         }
         while (before < i && !tl_faults_alike(&faults->item[before], fault))
@@ -284,21 +302,23 @@ static void say_each_reason(const struct tl_faults *faults)
             continue;
         for (size_t k = i + 1u; k < faults->count; k++)
             alike += tl_faults_alike(&faults->item[k], fault);
-        tl_note("%" PRIu64 " %s %s: %s", alike, info != NULL ? info->name : "?",
-                tl_faults_word(fault), fault->why);
+        tl_warn(listener, NULL, "%" PRIu64 " %s %s: %s", alike, info != NULL ? info->name : "?",
+                tl_faults_prose(fault), fault->why);
     }
 }
 
 enum tl_status tl_submitter_verdict(const struct tl_submitter *submitter, struct tl_why *why)
 {
+    const struct tl_listener *listener = tl_client_listener(tl_submitter_client(submitter));
     uint64_t deferred = tl_submitter_counts(submitter)->deferred;
     struct tl_faults faults;
     enum tl_status status = tl_faults_find(&faults, submitter, why);
 
     if (status == TL_OK) {
-        say_each_reason(&faults);
+        say_each_reason(&faults, listener);
         if (deferred > 0)
-            tl_note("%" PRIu64 " deferred: without effect, and to be sent again", deferred);
+            tl_warn(listener, NULL,
+                    "%" PRIu64 " deferred: they had no effect and must be sent again", deferred);
         if (faults.count > 0 || deferred > 0)
             status = TL_ERR_PARTIAL;
     }

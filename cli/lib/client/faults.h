@@ -36,11 +36,13 @@ TL_MUST_USE enum tl_status tl_faults_find(struct tl_faults *faults,
 uint64_t tl_faults_of(const struct tl_faults *faults, uint16_t type);
 /* tl_faults_alike: one reason, said once. */
 bool tl_faults_alike(const struct tl_entry_fault *a, const struct tl_entry_fault *b);
-/* tl_faults_word: "denied" or "found at fault". */
+/* For people: "denied" or "flagged as a violation". */
+const char *tl_faults_prose(const struct tl_entry_fault *fault);
+/* The released JSON value: "denied" or "found at fault". */
 const char *tl_faults_word(const struct tl_entry_fault *fault);
 void tl_faults_free(struct tl_faults *faults);
 
-/* tl_submitter_verdict finds the faults of what was submitted and says each reason with
+/* tl_submitter_verdict finds the faults of what was submitted and warns of each reason with
  * how many entries it was; TL_ERR_PARTIAL when there is one or something was deferred. */
 TL_MUST_USE enum tl_status tl_submitter_verdict(const struct tl_submitter *submitter,
                                                 struct tl_why *why);

@@ -1,7 +1,7 @@
 /* Locks the key file, and waits until nothing of the key is under way. */
 #include "key_turn.h"
 
-#include "call/say.h"
+#include "tl/clock.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -13,52 +13,60 @@ enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct 
     enum tl_status status = tl_client_call(client, &exchange, why);
 
     if (status == TL_OK && tl_record_decode(&tl_leaf_record, leaf, item.leaf) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+        return tl_undecodable(NULL, why);
     return status;
 }
 
-uint16_t tl_outcome_at(struct tl_client *client, uint64_t index, union tl_body *body)
+enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t *type,
+                             union tl_body *body, struct tl_why *why)
 {
-    struct tl_why why = {0};
+    struct tl_why cause = {0};
     struct tl_leaf leaf;
     struct tl_decision decision;
+    enum tl_status status = tl_outcome_leaf(client, index, &leaf, &cause);
 
-    if (tl_outcome_leaf(client, index, &leaf, &why) != TL_OK || leaf.kind != TL_LEAF_DECISION ||
-        tl_decision_decode(&decision, body, NULL, leaf.bytes) != TL_OK)
-        return 0;
-    return decision.type;
+    *type = 0;
+    if (status == TL_ERR_DENIED || (status == TL_OK && leaf.kind != TL_LEAF_DECISION))
+        return TL_OK;
+    if (status != TL_OK)
+        return tl_why_set(why, status, "%s", cause.text);
+    /* A newer node may decide what this program has no body for. */
+    if (tl_record_decode(&tl_decision_record, &decision, leaf.bytes) != TL_OK ||
+        (tl_type_find(decision.type) != NULL &&
+         tl_decision_decode(&decision, body, NULL, leaf.bytes) != TL_OK))
+        return tl_undecodable("LEAF", why);
+    *type = decision.type;
+    return TL_OK;
+}
+
+/* Finds the first decision of a type in the last envelope. */
+static enum tl_status find(struct tl_client *client, const struct tl_submitted_counts *done,
+                           uint16_t wanted, union tl_body *body, bool *found, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    *found = false;
+    for (uint64_t i = 1; i < done->leaves && !*found && status == TL_OK; i++) {
+        uint16_t type;
+
+        status = tl_outcome_at(client, done->first_leaf + i, &type, body, why);
+        *found = type == wanted;
+    }
+    return status;
 }
 
 enum tl_status tl_outcome_denied(struct tl_client *client, const struct tl_submitted_counts *done,
                                  struct tl_why *why)
 {
-    for (uint64_t i = 1; i < done->leaves; i++) {
-        union tl_body body;
+    union tl_body body;
+    bool denied;
+    enum tl_status status = find(client, done, TL_DECISION_DENIED, &body, &denied, why);
 
-        if (tl_outcome_at(client, done->first_leaf + i, &body) == TL_DECISION_DENIED)
-            return tl_why_set(why, TL_ERR_REFUSED, "%.*s", (int)body.finding.why.len,
-                              (const char *)body.finding.why.ptr);
-    }
-    return TL_OK;
-}
-
-static enum tl_status find_duplicate(struct tl_client *client,
-                                     const struct tl_submitted_counts *done, bool *found,
-                                     struct tl_why *why)
-{
-    *found = false;
-    for (uint64_t i = 1; i < done->leaves && !*found; i++) {
-        struct tl_leaf leaf;
-        struct tl_decision decision;
-        enum tl_status status = tl_outcome_leaf(client, done->first_leaf + i, &leaf, why);
-
-        if (status != TL_OK)
-            return status == TL_ERR_DENIED ? TL_OK : status;
-        *found = leaf.kind == TL_LEAF_DECISION &&
-                 tl_record_decode(&tl_decision_record, &decision, leaf.bytes) == TL_OK &&
-                 decision.type == TL_DECISION_DUPLICATE;
-    }
-    return TL_OK;
+    if (!denied)
+        return tl_why_wrap(why, status, "it is final as record %llu, but its effect is not known",
+                           (unsigned long long)done->first_leaf);
+    return tl_why_set(why, TL_ERR_REFUSED, "%.*s", (int)body.finding.why.len,
+                      (const char *)body.finding.why.ptr);
 }
 
 enum tl_status tl_outcome_repeated(struct tl_client *client, const struct tl_submitted_counts *done,
@@ -67,11 +75,12 @@ enum tl_status tl_outcome_repeated(struct tl_client *client, const struct tl_sub
     struct tl_repeat repeat = {.entry = entry, .verdict = TL_REPEAT_SAME};
     struct tl_why cause = {0};
     struct tl_entry head;
+    union tl_body body;
     bool dropped = false;
     enum tl_status status = TL_OK;
 
     if (tl_record_decode(&tl_entry_record, &head, entry) == TL_OK && !tl_id_is_zero(&head.case_id))
-        status = find_duplicate(client, done, &dropped, &cause);
+        status = find(client, done, TL_DECISION_DUPLICATE, &body, &dropped, &cause);
     if (status == TL_OK && dropped)
         status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_STATED, &cause);
     if (status != TL_OK)
@@ -88,8 +97,8 @@ enum tl_status tl_outcome_repeated(struct tl_client *client, const struct tl_sub
 
 /* Deferred entries are the last of their envelope, each followed at once by its
  * decision, so how many there are is found by halving. */
-uint64_t tl_outcome_deferred(struct tl_client *client, const struct tl_submitted *done,
-                             uint32_t entries)
+enum tl_status tl_outcome_deferred(struct tl_client *client, const struct tl_submitted *done,
+                                   uint32_t entries, uint64_t *deferred, struct tl_why *why)
 {
     uint64_t few = 0;
     uint64_t many = done->leaves / 2u < entries ? done->leaves / 2u : entries;
@@ -98,11 +107,16 @@ uint64_t tl_outcome_deferred(struct tl_client *client, const struct tl_submitted
     while (few < many) {
         uint64_t middle = few + (many - few + 1u) / 2u;
         union tl_body body;
+        uint16_t type;
+        enum tl_status status = tl_outcome_at(client, last - 2u * (middle - 1u), &type, &body, why);
 
-        if (tl_outcome_at(client, last - 2u * (middle - 1u), &body) == TL_DECISION_DEFERRED)
+        if (status != TL_OK)
+            return status;
+        if (type == TL_DECISION_DEFERRED)
             few = middle;
         else
             many = middle - 1u;
     }
-    return few;
+    *deferred = few;
+    return TL_OK;
 }

@@ -14,9 +14,10 @@
 
 /* tl_outcome_at reads the decision that a leaf is: its type, or 0 for none, and its body,
  * which lives until the client's next question. */
-uint16_t tl_outcome_at(struct tl_client *client, uint64_t index, union tl_body *body);
+TL_MUST_USE enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t *type,
+                                         union tl_body *body, struct tl_why *why);
 /* tl_outcome_denied: TL_ERR_REFUSED and the contract's reason when an entry of
- * the last envelope was denied, else TL_OK. */
+ * the last envelope was denied.  Another error: its records cannot be read. */
 TL_MUST_USE enum tl_status tl_outcome_denied(struct tl_client *client,
                                              const struct tl_submitted_counts *done,
                                              struct tl_why *why);
@@ -30,7 +31,8 @@ TL_MUST_USE enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t in
                                            struct tl_leaf *leaf, struct tl_why *why);
 /* tl_outcome_deferred counts the entries at the end of an envelope of `entries`
  * that were deferred. */
-uint64_t tl_outcome_deferred(struct tl_client *client, const struct tl_submitted *done,
-                             uint32_t entries);
+TL_MUST_USE enum tl_status tl_outcome_deferred(struct tl_client *client,
+                                               const struct tl_submitted *done, uint32_t entries,
+                                               uint64_t *deferred, struct tl_why *why);
 
 #endif

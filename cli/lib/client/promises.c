@@ -2,7 +2,7 @@
 #include "promises.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "tl/clock.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -275,7 +275,7 @@ static enum tl_status see_leaf(struct walk *w, const struct tl_leaf_item *item, 
 
     if (tl_record_decode(&tl_leaf_record, &leaf, item->leaf) != TL_OK ||
         (leaf.kind == TL_LEAF_DECISION && !see_decision(w, leaf.bytes)))
-        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+        return tl_undecodable(NULL, why);
     /* A type that only a later release knows is not the type of any entry of ours. */
     if (leaf.kind == TL_LEAF_ENTRY && item->index != w->dropped && decode(&entry, leaf.bytes))
         see_entry(w, &entry, item->index == w->denied);

@@ -5,14 +5,14 @@
 #include "tl/envelope.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "entry_guard.h"
 #include "key_turn.h"
 #include "outcome.h"
 #include "promises.h"
+#include "tl/clock.h"
 
 #include <string.h>
-#include <time.h>
 
 #define WINDOW         12u            /* envelopes under way; slot 0 stays free for questions */
 #define ENVELOPE_BYTES (384u * 1024u) /* leaves room for others in a block */
@@ -59,13 +59,6 @@ struct tl_submitter {
     size_t spans;
     size_t span_cap;
 };
-
-static void pause_ms(uint32_t time_ms)
-{
-    struct timespec wait = {time_ms / 1000u, (long)(time_ms % 1000u) * 1000000L};
-
-    (void)nanosleep(&wait, NULL);
-}
 
 static uint64_t patience_ms(const struct tl_submitter *s)
 {
@@ -206,14 +199,15 @@ static enum tl_status flight_promised(struct tl_submitter *s, struct flight *fli
     enum tl_status status = TL_OK;
 
     if (tl_record_decode(&tl_submitted_record, &reply, body) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+        return tl_undecodable(NULL, why);
     flight->asked++;
     if (reply.promise.len != 0) {
         status = tl_promise_keep(s->promises, &wish, reply.promise, &s->epochs, why);
         s->done.promises += status == TL_OK;
         flight->asked = PROMISE_ASKS;
     } else if (!reply.final && flight->asked == PROMISE_ASKS) {
-        tl_note("the node gave no promise for envelope %llu; another member may",
+        tl_warn(tl_client_listener(s->client), NULL,
+                "the node gave no inclusion commitment for batch %llu; another member may",
                 (unsigned long long)flight->sequence);
     }
     if (reply.final)
@@ -229,7 +223,7 @@ static enum tl_status flight_note(struct tl_submitter *s, struct flight *flight,
     struct tl_submitted reply;
 
     if (tl_record_decode(&tl_submitted_record, &reply, body) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+        return tl_undecodable(NULL, why);
     s->done.envelopes++;
     s->done.entries += flight->entries;
     s->done.height = reply.height;
@@ -237,7 +231,13 @@ static enum tl_status flight_note(struct tl_submitter *s, struct flight *flight,
     s->done.leaves = reply.leaves;
     /* Decisions, so perhaps deferrals: asked of slot 0, the answer's bytes are read. */
     if (reply.leaves > flight->entries) {
-        s->done.deferred += tl_outcome_deferred(s->client, &reply, flight->entries);
+        uint64_t deferred = 0;
+        enum tl_status status =
+            tl_outcome_deferred(s->client, &reply, flight->entries, &deferred, why);
+
+        if (status != TL_OK)
+            return tl_why_wrap(why, status, "the batch is final, but its effect is not known");
+        s->done.deferred += deferred;
         span_add(s, &reply);
     }
     s->first = (s->first + 1u) % WINDOW;
@@ -357,7 +357,8 @@ static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
         else if (!try_again(answer.status) || tl_clock_mono_ms() > end_ms)
             status = answer.status;
         else
-            pause_ms(answer.retry_ms > 0 && answer.retry_ms < 1000u ? answer.retry_ms : 20u);
+            tl_clock_sleep_ms(answer.retry_ms > 0 && answer.retry_ms < 1000u ? answer.retry_ms
+                                                                             : 20u);
         if (status != TL_OK)
             return status;
         flight_send(s, flight);

@@ -8,7 +8,7 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "intake/table.h"
 
 #include <stdlib.h>
@@ -19,6 +19,7 @@
 struct reading {
     struct tl_batch *batch;
     struct tl_map *map;
+    const struct tl_batch_source *source;
     struct tl_map_result result;
     uint8_t *text;
     bool bound;
@@ -162,8 +163,10 @@ static enum tl_status look_row(void *context, const struct tl_csv_row *row)
     bool header;
     enum tl_status status = bind(r, row, &header);
 
-    if (status == TL_OK && r->columns.column == NULL)
+    if (status == TL_OK && r->columns.column == NULL) {
         tl_columns_init(&r->columns, r->map->column_count);
+        r->columns.listener = r->source->listener;
+    }
     if (status != TL_OK || header)
         return status;
     r->result.columns = &r->columns;
@@ -231,6 +234,7 @@ static enum tl_status read_rows(struct reading *r, const char *path, const struc
                                          .delimiter = r->map->delimiter,
                                          .headless = !r->map->header,
                                          .quiet = quiet,
+                                         .listener = r->source->listener,
                                          .names = tl_map_names,
                                          .context = r->map};
     enum tl_status status;
@@ -299,12 +303,12 @@ void tl_batch_order(struct tl_batch *batch)
     qsort(batch->item, batch->count, sizeof *batch->item, by_date);
 }
 
-static enum tl_status read_all(struct reading *r, const char *path)
+static enum tl_status read_all(struct reading *r)
 {
     const struct tl_csv_sink first = {look_row, look_bad, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
     struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, tl_temp_dir(), r->why);
+    enum tl_status status = tl_spool_open(&spool, r->source->path, r->source->temp_dir, r->why);
 
     if (status != TL_OK)
         return status;
@@ -319,27 +323,28 @@ static enum tl_status read_all(struct reading *r, const char *path)
     return status;
 }
 
-enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map, const char *path,
-                             const char *quarantine_path, struct tl_why *why)
+enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
+                             const struct tl_batch_source *source, struct tl_why *why)
 {
     struct reading *r = tl_mem_new(1, sizeof *r);
     enum tl_status status;
 
-    *batch = (struct tl_batch){.quarantine_path = quarantine_path};
+    *batch = (struct tl_batch){.quarantine_path = source->quarantine};
     r->batch = batch;
     r->map = map;
+    r->source = source;
     r->why = why;
     r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);
     r->result.text = tl_buf(r->text, TL_MAP_TEXT_BYTES);
-    tl_progress_start(&r->progress, &tl_say_listener, "reading rows", 0);
-    status = read_all(r, path);
+    tl_progress_start(&r->progress, source->listener, "reading rows", 0);
+    status = read_all(r);
     tl_progress_end(&r->progress);
     status = tl_file_writer_end(&r->quarantine, status, why);
     tl_wipe(r->text, TL_MAP_TEXT_BYTES);
     tl_mem_free(r->text);
     tl_mem_free(r);
     if (status == TL_OK && batch->rejected == 0)
-        forget_old(quarantine_path);
+        forget_old(source->quarantine);
     if (status == TL_OK)
         tl_batch_order(batch);
     else

@@ -60,11 +60,17 @@ struct tl_batch {
     const char *quarantine_path;
 };
 
+struct tl_batch_source {
+    const char *path;
+    const char *quarantine; /* must outlive the batch */
+    const char *temp_dir;   /* for the copy of a pipe; NULL: /tmp */
+    const struct tl_listener *listener;
+};
+
 /* tl_batch_read maps a file.  A row's troubles go to the quarantine; an error
  * is one of the file or the mapping as a whole. */
 TL_MUST_USE enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
-                                         const char *path, const char *quarantine,
-                                         struct tl_why *why);
+                                         const struct tl_batch_source *source, struct tl_why *why);
 void tl_batch_free(struct tl_batch *batch);
 
 /* For readers that make entries without a mapping: tl_batch_add takes each with its line, into a

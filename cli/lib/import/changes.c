@@ -1,11 +1,12 @@
 /* Lists by line what differs in the entries of a batch that were not recorded. */
 #include "changes.h"
 
-#include "call/say.h"
+#include "base/tell.h"
 
 #define SAID_MAX 12u
 
-void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch)
+void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch,
+                       const struct tl_listener *listener)
 {
     struct tl_json *rows;
 
@@ -22,11 +23,13 @@ void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch)
         tl_json_set_str(row, "what", change->what);
         tl_json_add(rows, row);
         if (i < SAID_MAX)
-            tl_note("line %u: %s is not recorded, its reference or payment id is known: %s",
+            tl_warn(listener, NULL,
+                    "line %u: %s is not recorded, its reference or payment id is known: %s",
                     (unsigned)change->line, about, change->what);
     }
     if (batch->changes > SAID_MAX)
-        tl_note("and %zu more: see --json", batch->changes - SAID_MAX);
+        tl_warn(listener, NULL, "and %zu more, listed under \"differences\" in the JSON result",
+                batch->changes - SAID_MAX);
     tl_json_set_int(answer, "changed", (int64_t)batch->changes);
     tl_json_set(answer, "differences", rows);
 }

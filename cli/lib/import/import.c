@@ -3,10 +3,12 @@
 #include "import.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "known.h"
+
+#include "tl/clock.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -53,7 +55,7 @@ static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *ba
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, &tl_say_listener, "sending entries", batch->count);
+    tl_progress_start(&progress, tl_client_listener(plan->client), "sending entries", batch->count);
     for (size_t i = 0; i < batch->count && status == TL_OK; i++) {
         if (batch->item[i].known != 0)
             continue;
@@ -109,9 +111,11 @@ static enum tl_status days_finish(struct tl_submitter *s, struct tl_why *why)
     }
     if (status != TL_ERR_REFUSED && status != TL_ERR_DENIED)
         return status;
-    tl_note("some of what falls due on the closed days is not done yet (%s): it will be with the "
-            "next entries",
+    tl_warn(tl_client_listener(tl_submitter_client(s)), NULL,
+            "some work that is due on the closed days is still pending (%s); the next entries "
+            "will trigger it",
             why->text);
+    *why = (struct tl_why){0};
     return TL_OK;
 }
 
@@ -126,7 +130,7 @@ static enum tl_status ref_of(struct tl_client *client, uint64_t index, struct tl
     enum tl_status status = tl_outcome_leaf(client, index, &leaf, why);
 
     if (status == TL_OK && tl_record_decode(&tl_entry_record, &entry, leaf.bytes) != TL_OK)
-        status = tl_why_set(why, TL_ERR_ENCODING, "the node's answer makes no sense");
+        status = tl_undecodable(NULL, why);
     if (status == TL_OK)
         tl_batch_ref(ref, entry.type, &entry.case_id, entry.ext_ref);
     return status;
@@ -212,7 +216,8 @@ static enum tl_status people_send(struct tl_import_result *result, struct tl_bat
 
     if (status != TL_ERR_REFUSED || result->faults.count == 0)
         return status;
-    tl_note("%s", why->text);
+    tl_warn(tl_client_listener(plan->client), NULL, "%s", why->text);
+    *why = (struct tl_why){0};
     return TL_OK;
 }
 

@@ -4,7 +4,7 @@
 #include "tl/case.h"
 
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -168,7 +168,8 @@ static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *clie
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    tl_progress_start(&progress, &tl_say_listener, "comparing with what is recorded", batch->count);
+    tl_progress_start(&progress, tl_client_listener(client), "comparing with what is recorded",
+                      batch->count);
     for (size_t from = 0, to; from < batch->count && status == TL_OK; from = to) {
         to = case_end(all, from);
         if (any_known(batch, all, from, to))
@@ -187,7 +188,8 @@ enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client, b
     enum tl_status status = TL_OK;
 
     sort_by_case(&all);
-    tl_progress_start(&progress, &tl_say_listener, "asking what is recorded", batch->count);
+    tl_progress_start(&progress, tl_client_listener(client), "asking what is recorded",
+                      batch->count);
     for (size_t from = 0; from < batch->count && status == TL_OK;) {
         status = ask_refs(client, batch, &all, &from, why);
         tl_progress_step(&progress, from);

@@ -1,38 +1,27 @@
 /* Asks a node for the cases a filter takes, a page at a time. */
 #include "scan.h"
 
-#include "call/say.h"
+#include "base/tell.h"
 #include "client/business_date.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "show/show.h"
 
-static enum tl_status scan_page(struct tl_connection *connection, struct tl_scan_query *filter,
-                                struct tl_case_page *page)
+enum tl_status tl_scan_each(struct tl_client *client, struct tl_scan_query *filter,
+                            tl_scan_each_visit *visit, void *context, struct tl_why *why)
 {
-    struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, filter,
-                                   &tl_case_page_record, page};
-
-    return tl_ask(connection->client, "ask for cases", &exchange);
-}
-
-enum tl_status tl_scan_each(struct tl_connection *connection, struct tl_scan_query *filter,
-                            tl_scan_each_visit *visit, void *context)
-{
-    struct tl_scanned found = {.names = tl_names(connection->client)};
+    struct tl_scanned found = {.names = tl_names(client)};
     struct tl_progress progress;
     struct tl_case_page page = {.more = true};
     struct tl_case_item item;
-    struct tl_why why = {0};
     uint64_t seen = 0;
-    enum tl_status status = tl_business_date(connection->client, &found.today, &why);
+    enum tl_status status = tl_business_date(client, &found.today, why);
 
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot ask for the business date: %s", why.text);
-        return status;
-    }
-    tl_progress_start(&progress, &tl_say_listener, "reading cases", 0);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read the business date");
+    tl_progress_start(&progress, tl_client_listener(client), "reading cases", 0);
     while (page.more && status == TL_OK) {
-        status = scan_page(connection, filter, &page);
+        status = tl_ask_scan(client, filter, &page, why);
         while (status == TL_OK && tl_list_next(&page.cases, &tl_case_item_record, &item)) {
             found.value = item.value;
             visit(context, &found);
@@ -41,27 +30,31 @@ enum tl_status tl_scan_each(struct tl_connection *connection, struct tl_scan_que
         filter->after = page.next;
     }
     tl_progress_end(&progress);
-    return status;
+    return tl_why_wrap(why, status, "cannot list the cases");
 }
 
 struct showing {
     tl_scan_visit *visit;
     void *context;
+    bool failed;
 };
 
 static void show_one(void *context, const struct tl_scanned *found)
 {
-    const struct showing *showing = context;
+    struct showing *showing = context;
     struct tl_json *row = tl_show_case(found->names, found->value, found->today);
 
     if (row != NULL)
         showing->visit(showing->context, row);
+    else
+        showing->failed = true;
 }
 
-enum tl_status tl_scan_cases(struct tl_connection *connection, struct tl_scan_query *filter,
-                             tl_scan_visit *visit, void *context)
+enum tl_status tl_scan_cases(struct tl_client *client, struct tl_scan_query *filter,
+                             tl_scan_visit *visit, void *context, struct tl_why *why)
 {
-    struct showing showing = {visit, context};
+    struct showing showing = {visit, context, false};
+    enum tl_status status = tl_scan_each(client, filter, show_one, &showing, why);
 
-    return tl_scan_each(connection, filter, show_one, &showing);
+    return status == TL_OK && showing.failed ? tl_undecodable("SCAN", why) : status;
 }

@@ -1,33 +1,35 @@
 /* The one way in for tables: text or workbook, and what is said about it. */
 #include "table.h"
 
-#include "call/say.h"
+#include "base/tell.h"
 #include "table_parts.h"
 
 /* ---- what was decided ---- */
 
 static const char *delimiter_word(char delimiter)
 {
-    return delimiter == ';' ? "semicolons" : delimiter == '\t' ? "tabs" : "bars";
+    return delimiter == ';' ? "semicolons" : delimiter == '\t' ? "tabs" : "pipes";
 }
 
 static void say(const char *path, const struct tl_table_wants *wants,
                 const struct tl_table_found *found)
 {
+    const struct tl_listener *listener = wants->listener;
     char likely = wants->delimiter != '\0' ? wants->delimiter : ',';
 
     if (found->encoding == TL_ENCODING_WINDOWS)
-        tl_note("'%s' is not UTF-8: read as Windows-1252", path);
-    if (found->sheet[0] != '\0')
-        tl_note("'%s': the table is on sheet \"%s\"", path, found->sheet);
-    else if (found->delimiter != likely)
-        tl_note("'%s' has %s between its cells", path,
+        tl_warn(listener, NULL, "'%s' is not UTF-8: read as Windows-1252", path);
+    if (found->sheet[0] != '\0' && wants->sheet == NULL)
+        tl_warn(listener, NULL, "'%s': the table is on sheet \"%s\"", path, found->sheet);
+    else if (found->sheet[0] == '\0' && found->delimiter != likely)
+        tl_warn(listener, NULL, "'%s' has %s between its cells", path,
                 found->delimiter == ',' ? "commas" : delimiter_word(found->delimiter));
     if (found->header_line > 1 && !wants->headless)
-        tl_note("'%s' names its columns on line %zu; what stands above is passed over", path,
-                found->header_line);
+        tl_warn(listener, NULL, "'%s' names its columns on line %zu; the lines above are skipped",
+                path, found->header_line);
     if (found->passed > 0)
-        tl_note("'%s' has %zu row%s of totals or notes, the first on line %zu: passed over", path,
+        tl_warn(listener, NULL,
+                "'%s' has %zu row%s of totals or notes, the first on line %zu: skipped", path,
                 found->passed, found->passed > 1 ? "s" : "", found->passed_line);
 }
 

@@ -10,7 +10,7 @@
  * - a workbook (book.h) is read like text: the sheet that has the table, or the one named;
  * - rows of blanks and separators are none, and neither are totals and notes below or
  *   between: "Total", "Summe", "Saldo" with cells left empty, a single cell in a wide table.
- * What was not plain is said on stderr in one line; `found` has it for programs.
+ * The listener gets a warning for each of these choices; `found` has it for programs.
  *
  * A file past a limit (tl/input_limits.h) ends with TL_ERR_LIMIT.  A text file is measured first,
  * so the sink gets no row of it; a pipe or a workbook is measured as it is read.
@@ -23,13 +23,16 @@
 #include "book.h"
 #include "text.h"
 
+#include "tl/listener.h"
+
 struct tl_table_wants {
-    const char *sheet;          /* of a workbook; NULL: the one that has the table */
-    struct tl_book_style style; /* how its dates and numbers are to come */
-    char delimiter;             /* the likely one, tried first; 0: a comma */
-    size_t lines_max;           /* 0: TL_TABLE_LINES_MAX */
-    bool headless;              /* no row names the columns: all are handed over */
-    bool quiet;                 /* says nothing: the file is read once more */
+    const char *sheet;                  /* of a workbook; NULL: the one that has the table */
+    struct tl_book_style style;         /* how its dates and numbers are to come */
+    char delimiter;                     /* the likely one, tried first; 0: a comma */
+    size_t lines_max;                   /* 0: TL_TABLE_LINES_MAX */
+    bool headless;                      /* no row names the columns: all are handed over */
+    bool quiet;                         /* no warnings: the file is read once more */
+    const struct tl_listener *listener; /* may be NULL */
     /* How many of the wanted columns a row names; of a headless file: 1 when a row has as many
      * cells as it should, else 0.  The row with the most is the header, the first of several. */
     size_t (*names)(void *context, const struct tl_csv_row *row);

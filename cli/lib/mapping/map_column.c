@@ -3,7 +3,7 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
-#include "call/say.h"
+#include "base/tell.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -161,7 +161,8 @@ static enum tl_status days_settle(const struct tl_map_columns *columns, size_t i
     enum tl_status status = tl_day_form_settle(&form, name, out, why);
 
     if (status == TL_OK && out[0] != '\0' && strcmp(out, form.loose) != 0)
-        tl_note("column \"%.*s\" has days like \"%s\": read by \"%s\", which is not the mapping's "
+        tl_warn(columns->listener, NULL,
+                "column \"%.*s\" has dates like \"%s\": read as \"%s\", which is not the mapping's "
                 "format but fits all of them",
                 (int)name.len, (const char *)name.ptr, form.first, out);
     return status;

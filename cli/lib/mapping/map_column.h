@@ -16,11 +16,13 @@
 
 #include "base/decimal.h"
 #include "day_form.h"
+#include "tl/listener.h"
 #include "tl/why.h"
 
 struct tl_map_column;
 
 struct tl_map_columns {
+    const struct tl_listener *listener; /* set it after tl_columns_init; may be NULL */
     struct tl_map_column *column;
     size_t count;
     struct tl_why why; /* set: this ends the import */

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
-#include "call/say.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -356,10 +355,11 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, struct 
     return tl_suggest_events(suggest, path, &wants, why);
 }
 
-enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, struct tl_why *why)
+enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *temp_dir,
+                               struct tl_why *why)
 {
     struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, tl_temp_dir(), why);
+    enum tl_status status = tl_spool_open(&spool, path, temp_dir, why);
 
     *suggest = (struct tl_suggest){0};
     for (size_t role = 0; role < TL_LIST_ROLES; role++)

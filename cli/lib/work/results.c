@@ -6,6 +6,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "base/words.h"
+#include "call/say.h"
 #include "intake/table.h"
 #include "tl/json.h"
 
@@ -469,7 +470,8 @@ static enum tl_status take_bad(void *context, const struct tl_csv_row *row, cons
 enum tl_status tl_results_read(struct tl_results *results, const char *path, struct tl_why *why)
 {
     struct reading *r = tl_mem_new(1, sizeof *r);
-    const struct tl_table_wants wants = {.sheet = results->sheet,
+    const struct tl_table_wants wants = {.listener = &tl_say_listener,
+                                         .sheet = results->sheet,
                                          .style = {NULL, '.'},
                                          .lines_max = TL_RESULTS_LINES_MAX,
                                          .names = names,

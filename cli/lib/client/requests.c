@@ -1,0 +1,258 @@
+/* Pairs each request with its method and records. */
+#include "requests.h"
+
+enum tl_status tl_ask_status(struct tl_client *client, struct tl_node_status *reply,
+                             struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_members(struct tl_client *client, struct tl_member_list *reply,
+                              struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_sequence(struct tl_client *client, const struct tl_sequence_query *query,
+                               struct tl_sequence_reply *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_SEQUENCE, &tl_sequence_query_record,
+                                                query, &tl_sequence_reply_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_case(struct tl_client *client, const struct tl_case_query *query,
+                           struct tl_case_reply *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_CASE, &tl_case_query_record, query,
+                                                &tl_case_reply_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_history(struct tl_client *client, const struct tl_history_query *query,
+                              struct tl_leaf_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_HISTORY, &tl_history_query_record, query,
+                                                &tl_leaf_page_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_scan(struct tl_client *client, const struct tl_scan_query *query,
+                           struct tl_case_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_SCAN, &tl_scan_query_record, query,
+                                                &tl_case_page_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_refs(struct tl_client *client, const struct tl_refs_query *query,
+                           struct tl_refs_reply *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_REFS, &tl_refs_query_record, query,
+                                                &tl_refs_reply_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_leaf(struct tl_client *client, const struct tl_leaf_query *query,
+                           struct tl_leaf_item *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_LEAF, &tl_leaf_query_record, query,
+                                                &tl_leaf_item_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_receipt(struct tl_client *client, const struct tl_leaf_query *query,
+                              struct tl_blob *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_RECEIPT, &tl_leaf_query_record, query,
+                                                &tl_blob_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_proof(struct tl_client *client, const struct tl_leaf_query *query,
+                            struct tl_blob *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_PROOF, &tl_leaf_query_record, query,
+                                                &tl_blob_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_checkpoint(struct tl_client *client, struct tl_blob *reply,
+                                 struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_CHECKPOINT, NULL, NULL, &tl_blob_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_growth(struct tl_client *client, const struct tl_growth_query *query,
+                             struct tl_blob *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_CHECKPOINT, &tl_growth_query_record,
+                                                query, &tl_blob_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_block(struct tl_client *client, const struct tl_block_query *query,
+                            struct tl_block_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_BLOCK, &tl_block_query_record, query,
+                                                &tl_block_page_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_header(struct tl_client *client, const struct tl_block_query *query,
+                             struct tl_block_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_HEADER, &tl_block_query_record, query,
+                                                &tl_block_page_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_totals(struct tl_client *client, struct tl_pair_list *reply,
+                             struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_TOTALS, NULL, NULL, &tl_pair_list_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_policies(struct tl_client *client, struct tl_pair_list *reply,
+                               struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_permit(struct tl_client *client, const struct tl_permit_query *query,
+                             struct tl_permit_reply *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_PERMIT, &tl_permit_query_record, query,
+                                                &tl_permit_reply_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_stop(struct tl_client *client, struct tl_why *why)
+{
+    return tl_client_call(client, &(struct tl_exchange){TL_METHOD_STOP, NULL, NULL, NULL, NULL},
+                          why);
+}
+
+enum tl_status tl_ask_epochs(struct tl_client *client, struct tl_blob *reply, struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, reply}, why);
+}
+
+enum tl_status tl_ask_motions(struct tl_client *client, struct tl_pair_list *reply,
+                              struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_case_receipt(struct tl_client *client,
+                                   const struct tl_case_claim_query *query, struct tl_blob *reply,
+                                   struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_CASE_RECEIPT, &tl_case_claim_query_record,
+                                                query, &tl_blob_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_vault_put(struct tl_client *client, const struct tl_vault_put *query,
+                                struct tl_vault_kept_list *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_VAULT_PUT, &tl_vault_put_record, query,
+                                                &tl_vault_kept_list_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_vault_get(struct tl_client *client, const struct tl_vault_query *query,
+                                struct tl_personal *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_VAULT_GET, &tl_vault_query_record, query,
+                                                &tl_personal_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_vault_log(struct tl_client *client, const struct tl_vault_log_query *query,
+                                struct tl_vault_log_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_VAULT_LOG, &tl_vault_log_query_record,
+                                                query, &tl_vault_log_page_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_vault_destroyed(struct tl_client *client, const struct tl_case_id *query,
+                                      struct tl_vault_destroyed *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_VAULT_DESTROYED, &tl_case_id_record,
+                                                query, &tl_vault_destroyed_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_erasures(struct tl_client *client, const struct tl_erasure_query *query,
+                               struct tl_case_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_ERASURES, &tl_erasure_query_record, query,
+                                                &tl_case_page_record, reply},
+                          why);
+}
+
+enum tl_status tl_ask_evidence(struct tl_client *client, struct tl_pair_list *reply,
+                               struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_EVIDENCE, NULL, NULL, &tl_pair_list_record, reply},
+        why);
+}
+
+enum tl_status tl_ask_programs(struct tl_client *client, struct tl_program_list *reply,
+                               struct tl_why *why)
+{
+    return tl_client_call(
+        client,
+        &(struct tl_exchange){TL_METHOD_PROGRAMS, NULL, NULL, &tl_program_list_record, reply}, why);
+}
+
+enum tl_status tl_ask_backup(struct tl_client *client, const struct tl_backup_query *query,
+                             struct tl_why *why)
+{
+    return tl_client_call(
+        client, &(struct tl_exchange){TL_METHOD_BACKUP, &tl_backup_query_record, query, NULL, NULL},
+        why);
+}
+
+enum tl_status tl_ask_feed(struct tl_client *client, const struct tl_feed_query *query,
+                           struct tl_feed_page *reply, struct tl_why *why)
+{
+    return tl_client_call(client,
+                          &(struct tl_exchange){TL_METHOD_FEED, &tl_feed_query_record, query,
+                                                &tl_feed_page_record, reply},
+                          why);
+}
