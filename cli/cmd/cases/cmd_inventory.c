@@ -75,7 +75,10 @@ static enum tl_status placed_read(struct between *between, struct tl_connection 
         status =
             tl_opt_between(args, "currency", (struct tl_bounds){1, 999}, 1, &between->currency);
     tl_scan_any(&any);
-    return status == TL_OK ? tl_scan_cases(connection, &any, keep_placed, between) : status;
+    return status == TL_OK ? tl_said(tl_scan_cases(connection->client, &any, keep_placed, between,
+                                                   &connection->why),
+                                     &connection->why)
+                           : status;
 }
 
 /* ---- show -------------------------------------------------------------- */
