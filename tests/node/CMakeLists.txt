@@ -14,9 +14,6 @@ tl_test(test_vault_parts SOURCES test_vault_parts.c LINK tl_host tl_test_scratch
 tl_test(test_backup_file SOURCES test_backup_file.c LINK tl_host tl_test_scratch LABELS node)
 tl_test(test_host_tls SOURCES test_host_tls.c LINK tl_host tl_test_scratch nng::nng LABELS node)
 
-# A load to aim at running nodes.
-add_executable(node_load $<TARGET_OBJECTS:tl_panic> node_load.c)
-target_link_libraries(node_load PRIVATE tl_flags tl_commands)
 # What a store holds, for the scan for personal data.
 add_executable(store_dump $<TARGET_OBJECTS:tl_panic> store_dump.c)
 target_link_libraries(store_dump PRIVATE tl_flags tl_host)
