@@ -225,9 +225,11 @@ int main(int argc, char **argv)
 
     contacts = argc == 9 && strcmp(argv[8], "contacts") == 0;
     if (argc != 8 && !contacts)
-        fail("usage",
-             &(struct tl_why){
-                 "load NODE GENESIS KEY_PREFIX CLIENTS PER_ENVELOPE SECONDS POLICY [contacts]"});
+        fail(
+            "usage",
+            &(struct tl_why){
+                .text =
+                    "load NODE GENESIS KEY_PREFIX CLIENTS PER_ENVELOPE SECONDS POLICY [contacts]"});
     node = argv[1];
     clients = strtoul(argv[4], NULL, 10);
     per_envelope = (uint32_t)strtoul(argv[5], NULL, 10);
