@@ -58,7 +58,7 @@ static enum tl_status load_peers(struct tl_node *node, struct tl_why *why)
         tl_epoch_decode(&node->peers, tl_bytes(node->peers_file.text, node->peers_file.len), &rule);
     if (st == TL_OK && !tl_bytes_eq(node->peers.genesis.name, node->genesis.name)) {
         st = TL_ERR_WRONG_CHAIN;
-        rule = "it is of another ledger";
+        rule = "it belongs to another ledger";
     }
     if (st != TL_OK)
         return tl_why_set(why, st, "peers file \"%s\" is not usable: %s", path, rule);
@@ -88,13 +88,13 @@ enum tl_status tl_era_open(struct tl_node *node, struct tl_why *why)
                           rule);
     if (!tl_rules_known(node->epoch.genesis.rules))
         return tl_why_set(why, TL_ERR_REFUSED,
-                          "\"%s\" goes on by rules %u, this program knows %u to %u: install one "
-                          "that knows them",
+                          "\"%s\" uses rules %u, but this program supports rules %u to %u; install "
+                          "a version that supports them",
                           node->config.data.text, (unsigned)node->epoch.genesis.rules,
                           TL_RULES_OLDEST, TL_RULES_NEWEST);
     st = know_authors(node);
     if (st != TL_OK)
-        return tl_why_set(why, st, "no memory for the members' keys");
+        return tl_why_set(why, st, "not enough memory for the members' keys");
     return load_peers(node, why);
 }
 
@@ -187,7 +187,7 @@ static void forget_class(struct tl_node *node, uint8_t class_byte)
             st = tl_store_commit(node->store, false);
     } while (st == TL_OK && first.len != 0);
     if (st != TL_OK)
-        tl_node_fail(node, st, "deleting what the last epoch kept");
+        tl_node_fail(node, st, "deleting the previous epoch's consensus data");
 }
 
 /* The certificate that ended an epoch, in node->scratch; empty: it is not here. */
@@ -286,7 +286,8 @@ static void begin(struct tl_node *node)
     if (!tl_rules_known(node->epoch.genesis.rules)) {
         tl_log(TL_LOG_BROKEN, "rules-unknown", tl_log_uint("rules", node->epoch.genesis.rules),
                tl_log_uint("newest", TL_RULES_NEWEST));
-        tl_node_fail(node, TL_ERR_REFUSED, "executing blocks by rules this program does not know");
+        tl_node_fail(node, TL_ERR_REFUSED,
+                     "executing blocks under a rules version that this program does not support");
         return;
     }
     /* Threads of the network sign hellos, so it is closed before keys change. */
@@ -307,7 +308,7 @@ static void begin(struct tl_node *node)
     free(node->core_memory);
     node->core = NULL;
     if (tl_core_open(node, &why) != TL_OK || tl_agree_restore(node, &why) != TL_OK)
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "beginning a new epoch");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "starting a new epoch");
 }
 
 void tl_era_turn(struct tl_node *node)
@@ -364,6 +365,6 @@ enum tl_status tl_core_open(struct tl_node *node, struct tl_why *why)
     if (node->core_memory != NULL)
         node->core = tl_bft_init(node->core_memory, &config);
     if (node->core == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for consensus");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for consensus");
     return TL_OK;
 }

@@ -22,7 +22,7 @@ static void answer_block(struct tl_node *node, uint32_t from, struct tl_bytes bo
     struct tl_bytes bytes;
 
     if (tl_record_decode(&tl_ask_block_record, &ask, body) != TL_OK)
-        tl_net_fault(node->net, from, 25, "malformed question for a block");
+        tl_net_fault(node->net, from, 25, "malformed block request");
     else if (tl_body_bytes(node, &ask.hash, &bytes) == TL_OK)
         tl_net_send(node->net, from, TL_MSG_BLOCK, bytes);
 }
@@ -34,7 +34,7 @@ static void answer_view(struct tl_node *node, uint32_t from, struct tl_bytes bod
     struct tl_ask_view ask;
 
     if (tl_record_decode(&tl_ask_view_record, &ask, body) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed question");
+        tl_net_fault(node->net, from, 25, "malformed request");
         return;
     }
     /* Old certificates stay served: one ends each epoch, and leads to the next. */
@@ -88,7 +88,7 @@ static void on_question(struct tl_node *node, const struct tl_mail *mail)
 
     if (!tl_time_is_left(&node->answer_times, mail->from, began_us)) {
         node->count.frames_refused++;
-        tl_net_fault(node->net, mail->from, 1, "asks more than its part");
+        tl_net_fault(node->net, mail->from, 1, "too many requests from this member");
         return;
     }
     answers[mail->number](node, mail->from, tl_bytes(mail->bytes, mail->len));

@@ -110,7 +110,7 @@ static enum tl_status open_memory(struct tl_node *node, struct tl_why *why)
     node->proven = (struct tl_proven){node->known, is_proven, add_proven};
     node->mempool = tl_mempool_new(&limits);
     if (st != TL_OK || node->mailbox == NULL || node->known == NULL || node->mempool == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to start with");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to start");
     return TL_OK;
 }
 

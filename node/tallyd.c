@@ -14,17 +14,14 @@
 #define FILES_MAX 16384u
 
 static const char usage[] =
-    "usage: tallyd [options] [DIR]\n"
-    "\n"
-    "Runs the node of the member whose directory is DIR (default: the current one).\n"
-    "\n"
+    "usage: tallyd [options] [DIR]\n\n"
+    "Runs the node of the member whose directory is DIR (default: the current one).\n\n"
     "  -c, --config FILE   read this configuration instead of DIR/tallyd.conf\n"
     "      --check-config  print every effective value and where it came from, then exit\n"
-    "  -h, --help          print this\n"
-    "  -V, --version       print the version\n"
-    "\n"
+    "  -h, --help          print this help\n"
+    "  -V, --version       print the version\n\n"
     "SIGTERM and SIGINT stop the node after its writes are on disk.\n"
-    "Exit codes: 0 stopped as asked, 2 wrong usage, others as in docs/operating/clients.md.\n";
+    "Exit codes: 0 clean stop, 2 usage error; for the others run: tally help exit-codes\n";
 
 struct arguments {
     const char *dir;
@@ -132,7 +129,7 @@ static enum tl_status serve(struct tl_node *node, struct signals *signals, struc
     st = tl_node_run(node);
     stop_signals(signals);
     if (st != TL_OK)
-        (void)tl_why_set(why, st, "the node stopped: %s; see the log line before",
+        (void)tl_why_set(why, st, "the node stopped: %s; see the previous log line",
                          tl_status_text(st));
     return st;
 }
@@ -210,8 +207,8 @@ int main(int argc, char **argv)
     /* Which odd signatures are valid is part of consensus: a library that
      * disagrees must not take part in it. */
     if (!tl_sign_selftest()) {
-        (void)fputs("tallyd: the signature library fails its self test; install libsodium 1.0.18 "
-                    "or later from the distribution\n",
+        (void)fputs("tallyd: the signature library failed its self-test; install your "
+                    "distribution's libsodium 1.0.18 or later\n",
                     stderr);
         return tl_status_exit(TL_ERR_SIGNATURE);
     }

@@ -76,7 +76,7 @@ static struct view map_file(const char *path, int code)
     (void)snprintf(run.path, sizeof run.path, "%s", path);
     *file = (struct view){(const uint8_t *)"", 0};
     if (fd < 0 || run.files == FILES_MAX || fstat(fd, &about) != 0 || !S_ISREG(about.st_mode))
-        refuse(code, "%s", fd < 0 ? strerror(errno) : "it is no file");
+        refuse(code, "%s", fd < 0 ? strerror(errno) : "not a file");
     if (about.st_size > 0) {
         void *at = mmap(NULL, (size_t)about.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
         (void)close(fd);
@@ -135,7 +135,7 @@ static struct {
 
 static void tell(const void *bytes, size_t len)
 {
-    hold(len <= sizeof told.at - told.len, "there is too much of something");
+    hold(len <= sizeof told.at - told.len, "the input exceeds a size limit");
     if (len != 0)
         memcpy(told.at + told.len, bytes, len);
     told.len += len;
@@ -263,7 +263,7 @@ static size_t take_words(struct view line, struct view *word, size_t max)
     for (; line.len != 0; line = after(line, len < line.len ? len + 1 : len)) {
         for (len = 0; len < line.len && line.at[len] != ' ' && line.at[len] != '\t';)
             len++;
-        hold(len == 0 || count < max, "there are too many words");
+        hold(len == 0 || count < max, "a line has too many words");
         if (len != 0)
             word[count++] = (struct view){line.at, len};
     }
@@ -273,10 +273,10 @@ static size_t take_words(struct view line, struct view *word, size_t max)
 static uint64_t read_decimal(struct view text, const char *what)
 {
     uint64_t value = 0;
-    hold(text.len > 0 && (text.len == 1 || text.at[0] != '0'), "%s is no number", what);
+    hold(text.len > 0 && (text.len == 1 || text.at[0] != '0'), "%s is not a number", what);
     for (size_t i = 0; i < text.len; i++) {
         uint8_t digit = (uint8_t)(text.at[i] - '0');
-        hold(digit <= 9 && value <= (UINT64_MAX - digit) / 10, "%s is no number", what);
+        hold(digit <= 9 && value <= (UINT64_MAX - digit) / 10, "%s is not a number", what);
         value = value * 10 + digit;
     }
     return value;
@@ -287,11 +287,11 @@ static size_t read_base64(uint8_t *out, size_t cap, struct view text, const char
 {
     size_t len = 0;
     for (size_t i = 0; i < text.len; i++) /* libsodium takes AF for 2F, which is '/' */
-        hold(text.at[i] < 0x80, "%s is not base64 as it must be", what);
+        hold(text.at[i] < 0x80, "%s is not valid base64", what);
     hold(text.len > 0 && text.len % 4 == 0 &&
              sodium_base642bin(out, cap, (const char *)text.at, text.len, NULL, &len, NULL,
                                sodium_base64_VARIANT_ORIGINAL) == 0,
-         "%s is not base64 as it must be", what);
+         "%s is not valid base64", what);
     return len;
 }
 
@@ -333,31 +333,32 @@ static void add_key(struct policy *p, struct name *n, struct view text)
     hold(take_until(&text, '+', &n->key_name) && take_until(&text, '+', &hex) &&
              n->key_name.len != 0 &&
              read_base64(bytes, sizeof bytes, text, "the verifier key") == sizeof bytes,
-         "this is no verifier key");
-    hold(bytes[0] == n->type, "the verifier key is of another type than belongs here");
+         "the verifier key is not valid");
+    hold(bytes[0] == n->type, "the verifier key has the wrong type");
     memcpy(n->key.b, bytes + 1, sizeof n->key.b);
-    hold(crypto_core_ed25519_is_valid_point(n->key.b) == 1, "the verifier key is no good point");
+    hold(crypto_core_ed25519_is_valid_point(n->key.b) == 1, "the verifier key is not Ed25519");
     struct b32 sum = hash(join("vs1h", n->key_name, "\n", (unsigned)n->type, &n->key));
     memcpy(n->id, sum.b, sizeof n->id);
     hold(is(hex, sodium_bin2hex(id, sizeof id, n->id, sizeof n->id)),
-         "the verifier key's id is not the one of name and key");
+         "the verifier key's id does not match its name and key");
     for (size_t i = 1; i < p->names; i++)
-        hold(p->name[i].type != n->type || !equal(p->name[i].key, &n->key), "a key is there twice");
+        hold(p->name[i].type != n->type || !equal(p->name[i].key, &n->key),
+             "a key is listed twice");
 }
 
 static void add_group(struct policy *p, struct name *n, const struct view *word, size_t words)
 {
     for (size_t i = 1; i < words; i++) {
         size_t member = find_name(p, word[i]);
-        hold(member != 0, "a group names what no line above defines");
-        hold(p->name[member].group == 0, "a name is in a group already");
+        hold(member != 0, "a group names a witness or group that is not defined above it");
+        hold(p->name[member].group == 0, "a name is already in a group");
         p->name[member].group = p->names;
     }
     if (is(word[0], "all"))
         n->needed = words - 1;
     else
-        n->needed = is(word[0], "any") ? 1 : read_decimal(word[0], "a group's share");
-    hold(n->needed >= 1 && n->needed < words, "a group needs none, or more than it has");
+        n->needed = is(word[0], "any") ? 1 : read_decimal(word[0], "a group's threshold");
+    hold(n->needed >= 1 && n->needed < words, "a group's threshold is out of range");
 }
 
 static void read_policy_line(struct policy *p, struct view line)
@@ -368,19 +369,19 @@ static void read_policy_line(struct policy *p, struct view line)
     if (words == 0 || word[0].at[0] == '#')
         return;
     if (is(word[0], "quorum")) {
-        hold(!p->has_quorum && words == 2, "one quorum line of one name is needed");
+        hold(!p->has_quorum && words == 2, "the policy must have one quorum line with one name");
         p->has_quorum = true;
         p->quorum = find_name(p, word[1]);
         hold(p->quorum != 0 || is(word[1], "none"), "the quorum is not defined above");
         return;
     }
     n->type = is(word[0], "log") ? LOG_KEY : is(word[0], "group") ? GROUP : WITNESS_KEY;
-    hold(n->type != WITNESS_KEY || is(word[0], "witness"), "a line is of no known kind");
+    hold(n->type != WITNESS_KEY || is(word[0], "witness"), "a line is not recognized");
     size_t at = n->type == LOG_KEY ? 1 : 2;
-    hold(words > at && p->names + 1 < NAMES_MAX, "words are missing, or names are too many");
+    hold(words > at && p->names + 1 < NAMES_MAX, "too few words, or too many names");
     n->name = at == 1 ? (struct view){NULL, 0} : word[1];
-    hold(at == 1 || (!is(n->name, "none") && find_name(p, n->name) == 0), "a name is taken");
-    hold(n->type == GROUP || words == at + 1, "there are too many words");
+    hold(at == 1 || (!is(n->name, "none") && find_name(p, n->name) == 0), "a name is in use");
+    hold(n->type == GROUP || words == at + 1, "a line has too many words");
     if (n->type == GROUP)
         add_group(p, n, word + at, words - at);
     else
@@ -394,7 +395,7 @@ static void read_policy(struct policy *p, struct view text)
     *p = (struct policy){.names = 1};
     while (take_until(&text, '\n', &line))
         read_policy_line(p, line);
-    hold(text.len == 0, "the policy's last line has no end");
+    hold(text.len == 0, "the policy's last line does not end with a newline");
     hold(p->has_quorum, "the policy has no quorum line");
 }
 
@@ -459,10 +460,10 @@ static struct view read_text(struct checkpoint *c, struct view note)
         hold(text.at[i] >= 0x20 || text.at[i] == '\n', "the checkpoint has control characters");
     hold(take_until(&text, '\n', &c->origin) && c->origin.len != 0 &&
              take_until(&text, '\n', &size) && take_until(&text, '\n', &root) && text.len == 0,
-         "the checkpoint is not origin, size and root");
+         "the checkpoint must consist of origin, size and root");
     c->size = read_decimal(size, "the checkpoint's size");
     hold(read_base64(c->root.b, sizeof c->root.b, root, "the checkpoint's root") == 32,
-         "the checkpoint's root is no hash");
+         "the checkpoint's root is not a valid hash");
     return after(note, split);
 }
 
@@ -476,7 +477,7 @@ static void read_checkpoint(struct checkpoint *c, struct view note, const struct
         hold(count < NOTE_LINES_MAX, "the checkpoint has too many signatures");
         read_signature(c, p, line);
     }
-    hold(lines.len == 0, "the checkpoint's last line has no end");
+    hold(lines.len == 0, "the checkpoint's last line does not end with a newline");
     hold(c->log_signed, "no log key of the policy signed the checkpoint");
     c->found[0] = true;
     for (size_t i = 1; i < p->names; i++) { /* a group stands behind its members */
@@ -485,7 +486,8 @@ static void read_checkpoint(struct checkpoint *c, struct view note, const struct
         votes[p->name[i].group] += c->found[i];
     }
     hold(c->found[p->quorum], "the policy's quorum did not cosign the checkpoint");
-    hold(!call.strict || c->unknown == 0, "%" PRIu64 " lines are by keys nobody knows", c->unknown);
+    hold(!call.strict || c->unknown == 0, "%" PRIu64 " signature lines use unknown keys",
+         c->unknown);
 }
 
 /* By the policy asked for; without one only what it says is read. */
@@ -528,7 +530,7 @@ static void say_checkpoint(const struct checkpoint *c)
     if (call.policy != NULL)
         say_number("unknown", c->unknown);
     else
-        (void)puts("trust        who signed the checkpoint was not asked: give --policy");
+        (void)puts("trust        the checkpoint's signatures were not checked: use --policy");
 }
 
 static void verify_checkpoint(void)
@@ -546,16 +548,16 @@ static struct b32 leaf_of(struct view *proof)
     static uint8_t bytes[LEAF_MAX];
     struct view text = {NULL, 0}, leaf = {bytes, 0};
     bool carried = take_prefix(proof, "extra ");
-    hold(!carried || take_until(proof, '\n', &text), "its leaf has no end");
+    hold(!carried || take_until(proof, '\n', &text), "its leaf line does not end with a newline");
     if (carried)
         leaf.len = read_base64(bytes, sizeof bytes, text, "the leaf");
     if (call.leaf != NULL) {
         struct view given = map_file(call.leaf, EXIT_FILE);
-        hold(!carried || same(given, leaf), "the leaf is another than the one in the proof");
+        hold(!carried || same(given, leaf), "the leaf differs from the one in the proof");
         (void)snprintf(run.path, sizeof run.path, "%s", call.file);
         leaf = given;
     }
-    hold(carried || call.leaf != NULL, "it does not carry its leaf: give --leaf");
+    hold(carried || call.leaf != NULL, "it does not include its leaf: use --leaf");
     return tree_leaf(leaf);
 }
 
@@ -564,7 +566,7 @@ static void verify_proof(void)
     uint8_t path[64 * 32 + 32];
     struct checkpoint c = {.size = 0};
     struct view line, proof = map_file(call.file, EXIT_FILE), hashes = {path, 0};
-    hold(take_prefix(&proof, "c2sp.org/tlog-proof@v1\n"), "it is no tlog-proof");
+    hold(take_prefix(&proof, "c2sp.org/tlog-proof@v1\n"), "it is not a tlog-proof");
     struct b32 leaf = leaf_of(&proof);
     hold(take_prefix(&proof, "index ") && take_until(&proof, '\n', &line), "it has no index");
     uint64_t index = read_decimal(line, "the index");
@@ -572,7 +574,7 @@ static void verify_proof(void)
     for (; more && line.len != 0; more = take_until(&proof, '\n', &line)) {
         hold(hashes.len < 64 * 32 &&
                  read_base64(path + hashes.len, 32, line, "a hash of the path") == 32,
-             "the path is no list of hashes");
+             "the path is not a list of hashes");
         hashes.len += 32;
     }
     hold(more, "it ends before its checkpoint");
@@ -605,7 +607,8 @@ static struct view map_named(struct view name)
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-/";
     char path[PATH];
     for (size_t i = 0; i < name.len; i++)
-        hold(name.at[i] != '\0' && strchr(letters, name.at[i]) != NULL, "a name has odd letters");
+        hold(name.at[i] != '\0' && strchr(letters, name.at[i]) != NULL,
+             "a name contains characters that are not allowed");
     int len =
         snprintf(path, sizeof path, "%s/%.*s", call.file, (int)name.len, (const char *)name.at);
     hold(len > 0 && (size_t)len < sizeof path, "a name is too long");
@@ -626,11 +629,11 @@ static void check_sums(struct log *l)
              "a line is malformed");
         struct b32 sum = hash(map_named(line));
         hold(is(digits, sodium_bin2hex(hex, sizeof hex, sum.b, sizeof sum.b)),
-             "its hash is not that of SHA256SUMS");
+             "its hash does not match SHA256SUMS");
         drop_file();
         l->files++;
     }
-    hold(lines.len == 0 && l->files != 0, "SHA256SUMS lists nothing, or has no end");
+    hold(lines.len == 0 && l->files != 0, "SHA256SUMS is empty or does not end with a newline");
     drop_file();
 }
 
@@ -661,7 +664,7 @@ static void check_tile(struct log *l, unsigned at)
     char digits[8];
     (void)snprintf(digits, sizeof digits, "%u", at);
     struct view made = {level->tile[0].b, width * sizeof level->tile[0]};
-    hold(same(map_tile(digits, level->number, width), made), "it is not what the leaves make");
+    hold(same(map_tile(digits, level->number, width), made), "it does not match the leaves");
     drop_file();
     l->tiles++;
 }
@@ -693,7 +696,7 @@ static void read_bundle(struct log *l, uint64_t number, unsigned width)
         push(l, leaf);
         file = after(file, 2 + len);
     }
-    hold(file.len == 0, "it has more leaves than belong there");
+    hold(file.len == 0, "it has too many leaves");
     drop_file();
     l->tiles++;
 }
@@ -714,7 +717,7 @@ static void verify_directory(void)
         if (l.level[at].tree.size != 0)
             check_tile(&l, at);
     (void)snprintf(run.path, sizeof run.path, "%s", call.file);
-    hold(equal(tree_root(&l.tree), &c.root), "its leaves are not those of the checkpoint");
+    hold(equal(tree_root(&l.tree), &c.root), "its leaves do not match the checkpoint");
     (void)puts("tiles        valid");
     say_number("files", l.files);
     say_number("tiles", l.tiles);
@@ -727,9 +730,9 @@ static const char usage[] =
     "usage: tally-verify-tiles DIR [--policy FILE] [--strict]\n"
     "       tally-verify-tiles checkpoint FILE --policy FILE [--strict]\n"
     "       tally-verify-tiles proof FILE --policy FILE [--leaf FILE] [--strict]\n"
-    "DIR holds tiles or an archive.  --strict also refuses signatures by keys that the\n"
+    "DIR holds tiles or an archive.  --strict also rejects signatures by keys that the\n"
     "policy does not name.\n"
-    "exit codes: 0 valid; 2 wrong usage; 4 it does not hold; 13 a file cannot be read\n";
+    "exit codes: 0 valid; 2 usage error; 4 not valid; 13 a file cannot be read\n";
 
 static bool parse_call(int argc, char **argv)
 {
@@ -771,7 +774,7 @@ static int verdict(void)
 {
     if (setjmp(run.back) != 0) {
         (void)fprintf(stderr, "tally-verify-tiles: '%s' %s: %s\n", run.path,
-                      run.code == EXIT_FILE ? "cannot be read" : "does not hold", run.text);
+                      run.code == EXIT_FILE ? "cannot be read" : "is not valid", run.text);
         return run.code;
     }
     if (perform())

@@ -77,7 +77,7 @@ static struct view map_file(const char *path)
     struct stat about = {0};
     void *at = (void *)(uintptr_t) "";
     if (fd < 0 || fstat(fd, &about) != 0 || !S_ISREG(about.st_mode))
-        refuse(EXIT_FILE, "cannot read '%s': %s", path, fd < 0 ? strerror(errno) : "it is no file");
+        refuse(EXIT_FILE, "cannot read '%s': %s", path, fd < 0 ? strerror(errno) : "not a file");
     if (about.st_size > 0)
         at = mmap(NULL, (size_t)about.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
     if (close(fd) != 0 || at == MAP_FAILED)
@@ -122,7 +122,7 @@ static struct {
 
 static void tell(const void *bytes, size_t len)
 {
-    hold(len <= sizeof told.at - told.len, "there is too much of something");
+    hold(len <= sizeof told.at - told.len, "the input exceeds a size limit");
     if (len != 0)
         memcpy(told.at + told.len, bytes, len);
     told.len += len;
@@ -370,7 +370,7 @@ static void expect(struct reader *r, const struct b32 *bytes)
 {
     struct b32 found;
     read_field(r, 'h', &found);
-    hold(equal(found, bytes), "%s is of another ledger or epoch", r->what);
+    hold(equal(found, bytes), "%s belongs to another ledger or epoch", r->what);
 }
 
 /* A record: an array of its fields, all of them.  For each a letter and a place:
@@ -390,7 +390,7 @@ static bool read_fields(struct reader *r, const char *kinds, ...)
         if (*kinds == '-')
             (void)read_value(r);
         else if (*kinds == '1' || *kinds == '2')
-            hold(*take(r, 1) == *kinds - '0', "%s is of an unknown format", r->what);
+            hold(*take(r, 1) == *kinds - '0', "%s has an unknown format", r->what);
         else if (*kinds == 'x')
             expect(r, va_arg(places, const struct b32 *));
         else if (*kinds == 'v')
@@ -441,7 +441,7 @@ static void take_key(struct genesis *g, const struct b32 *key)
 {
     hold(crypto_core_ed25519_is_valid_point(key->b) == 1, "the genesis file has a bad key");
     for (uint32_t i = 0; i < g->keys; i++)
-        hold(!equal(g->key[i], key), "the genesis file has one key twice");
+        hold(!equal(g->key[i], key), "the genesis file lists a key twice");
     g->key[g->keys++] = *key;
 }
 
@@ -484,9 +484,9 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     bool more =
         read_fields(&r, "utuubvvu----ua+", &format, &g->name, &g->created_ms, &g->quorum, &weak,
                     &g->time_source, &g->first_date, &g->state_bits, &g->rules, &count);
-    hold(format == 1 && g->rules != 0, "the genesis file is of an unknown format");
+    hold(format == 1 && g->rules != 0, "the genesis file has an unknown format");
     hold(count > 0 && count <= MEMBERS_MAX, "the genesis file has no members, or too many");
-    hold(g->state_bits >= 4 && g->state_bits <= 20, "the genesis file's state tree is no such");
+    hold(g->state_bits >= 4 && g->state_bits <= 20, "genesis state_bits is out of range");
     for (members = r.at; g->count < count;)
         read_member(&r, g);
     struct view listed = {members, (size_t)(r.at - members)};
@@ -495,7 +495,7 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     read_end(&r);
     g->voters = count - (uint64_t)__builtin_popcountll(silent);
     hold(silent >> count == 0 && g->quorum <= g->voters && 2 * g->quorum > g->voters,
-         "the genesis file's quorum is no majority");
+         "the genesis file's quorum is not a majority");
     hold(weak == 1 || g->quorum >= 2 * g->voters / 3 + 1, "the genesis file's quorum is weak");
     g->members_hash = hash(join("z8v", "tallystick/members/v1", g->quorum, listed));
     g->chain_id = hash_of("tallystick/genesis/v1", file);
@@ -523,7 +523,7 @@ static struct cert read_cert(struct reader *r)
 {
     struct cert c;
     read_fields(r, "uuuhuy", &c.kind, &c.epoch, &c.view, &c.hash, &c.signers, &c.sigs);
-    hold(c.kind >= NOTARIZE && c.kind <= FINALIZE, "a certificate is of no known kind");
+    hold(c.kind >= NOTARIZE && c.kind <= FINALIZE, "a certificate has an unknown type");
     return c;
 }
 
@@ -533,13 +533,13 @@ static void check_cert(const struct genesis *g, const struct cert *cert, const c
 {
     const uint8_t *sig = cert->sigs.at;
     size_t signers = (size_t)__builtin_popcountll(cert->signers);
-    hold(cert->epoch == g->epoch, "%s is of another epoch", what);
-    hold((cert->kind == NULLIFY) == is_zero(&cert->hash), "%s is about the wrong thing", what);
+    hold(cert->epoch == g->epoch, "%s belongs to another epoch", what);
+    hold((cert->kind == NULLIFY) == is_zero(&cert->hash), "%s has the wrong kind of hash", what);
     hold(cert->signers >> g->count == 0 && (cert->signers & g->silent) == 0,
-         "%s names signers who are no members", what);
+         "%s names signers who are not members", what);
     hold(signers >= g->quorum, "%s has %zu signers where %" PRIu64 " are needed", what, signers,
          g->quorum);
-    hold(cert->sigs.len == signers * 64, "%s has not one signature for each signer", what);
+    hold(cert->sigs.len == signers * 64, "%s does not have one signature for each signer", what);
     for (uint32_t i = 0; i < g->count; i++) {
         if ((cert->signers >> i & 1) == 0)
             continue;
@@ -567,7 +567,7 @@ static struct header read_header(const struct genesis *g, struct view bytes)
                 &h.height, &h.repeats, &h.leader, &h.parent_hash, &h.parent_view, &h.time_ms,
                 &h.log_size, &h.log_root, &h.state_root, &h.body_root, &h.just_root,
                 &g->members_hash, &h.next, &h.contract);
-    hold(epoch == g->epoch, "the block header is of another epoch");
+    hold(epoch == g->epoch, "the block header belongs to another epoch");
     h.hash = hash_of("tallystick/hdr/v1", bytes);
     return h;
 }
@@ -578,7 +578,7 @@ static void check_leader(const struct genesis *g, const struct header *h, const 
     uint64_t nth = (h->view + g->leader_seed) % g->voters, leader = 0;
     while ((g->silent >> leader & 1) != 0 || nth-- != 0)
         leader++;
-    hold(h->leader == leader, "the leader is not that of its view");
+    hold(h->leader == leader, "the block's leader is not the leader of its view");
     hold(
         signed_by(&g->member[h->leader].consensus, sig, join("zh", "tallystick/prop/v1", &h->hash)),
         "the leader's signature does not verify");
@@ -591,7 +591,7 @@ static uint64_t read_final(const struct genesis *g, const struct header *h, stru
     struct cert cert = read_cert(&r);
     read_end(&r);
     hold(cert.kind == FINALIZE && equal(cert.hash, &h->hash) && cert.view == h->view,
-         "the certificate is for something else");
+         "the certificate is for another block or kind of vote");
     check_cert(g, &cert, "the certificate");
     return cert.signers;
 }
@@ -626,7 +626,7 @@ static struct leaf read_leaf(struct view bytes)
 {
     struct leaf leaf;
     read_record(bytes, "the leaf", "uhuy", &leaf.kind, &leaf.envelope, &leaf.position, &leaf.bytes);
-    hold(leaf.kind == LEAF_ENTRY || leaf.kind == LEAF_DECISION, "the leaf is of no known kind");
+    hold(leaf.kind == LEAF_ENTRY || leaf.kind == LEAF_DECISION, "the leaf has an unknown type");
     hold(leaf.kind == LEAF_ENTRY || is_zero(&leaf.envelope), "a decision names an envelope");
     return leaf;
 }
@@ -737,7 +737,7 @@ static const struct author *check_leaf(struct genesis *g, const struct header *h
          "the leaf is not in the log of that block");
     if (leaf.kind == LEAF_ENTRY)
         return check_author(g, &leaf, s->authorship);
-    hold(same(s->authorship, no_elements), "a decision has no author");
+    hold(same(s->authorship, no_elements), "a decision must not have an author");
     return NULL;
 }
 
@@ -749,7 +749,7 @@ static void enter_epoch(struct genesis *g, const struct header *end, struct view
     struct view config;
     uint64_t number, suspended, removed;
     hold(equal(hash_of("tallystick/epoch/v1", plan), &end->next),
-         "the plan is not the one the epoch's end names");
+         "the plan does not match the hash in the epoch's last block");
     read_record(plan, "the plan", "u-uuy", &number, &suspended, &removed, &config);
     old = *g;
     read_genesis(g, config, suspended | removed);
@@ -757,9 +757,9 @@ static void enter_epoch(struct genesis *g, const struct header *end, struct view
              same(g->time_source, old.time_source) && same(g->first_date, old.first_date) &&
              g->created_ms == old.created_ms && g->state_bits == old.state_bits &&
              g->rules >= old.rules && (old.removed & ~removed) == 0,
-         "the plan changes what never changes");
+         "the plan changes a setting that cannot change");
     for (uint32_t i = 0; i < old.count; i++)
-        hold(same(g->member[i].id, old.member[i].id), "the plan moves a member");
+        hold(same(g->member[i].id, old.member[i].id), "the plan changes the order of members");
     for (uint32_t i = 0; i < old.authors; i++) {
         struct author *author = find_author(g, &old.author[i].key);
         hold(author != NULL || g->authors < AUTHORS_MAX, "there are too many keys");
@@ -942,7 +942,7 @@ static void read_case(struct claim *c, struct view value)
             field[i] = read_item(&one);
     }
     read_end(&r);
-    hold(same(field[CASE_id].bytes, c->id), "the record is another case's");
+    hold(same(field[CASE_id].bytes, c->id), "the record belongs to another case");
     canonical(&r, field[CASE_history].kind == BINARY && field[CASE_history].n == 32);
     memcpy(c->history.b, field[CASE_history].bytes.at, 32);
     for (size_t i = CASE_principal_minor; i <= CASE_tax_minor; i++)
@@ -968,7 +968,7 @@ static void check_leaves(struct genesis *g, const struct header *h, const struct
     struct reader r = read_from(leaves, "the receipt");
     uint64_t left = read_count(&r, UINT32_MAX);
     struct b32 history = {{0}};
-    hold(left == (c->found && c->kind >= ABSENCE ? c->leaves : 0), "these are not all leaves");
+    hold(left == (c->found && c->kind >= ABSENCE ? c->leaves : 0), "some leaves are missing");
     for (; left != 0; left--) {
         struct shown s;
         struct view about;
@@ -981,15 +981,15 @@ static void check_leaves(struct genesis *g, const struct header *h, const struct
         history = hash(join("zh8h", "tallystick/history/v1", &history, s.index, &leaf_hash));
         read_record(leaf.bytes, "the leaf", "uy------", &type, &about); /* as decisions, too */
         hold(same(about, c->id), "a leaf is not about this case");
-        hold(type != c->absent, "the entry said to be absent is there");
+        hold(type != c->absent, "the case has an entry of the type claimed absent");
         if (c->kind == DOSSIER)
             keep_event(check_leaf(g, h, &s), &s, &leaf_hash);
         else
-            hold(s.path.len == 0 && same(s.authorship, no_elements), "a leaf has a proof too many");
+            hold(s.path.len == 0 && same(s.authorship, no_elements), "a leaf has an extra proof");
     }
     read_end(&r);
     hold(!c->found || c->kind < ABSENCE || equal(history, &c->history),
-         "the leaves do not lead to its history");
+         "the leaves do not match the case's history hash");
 }
 
 /* Days since 1970 as 2024-01-31; its length. */
@@ -1039,16 +1039,16 @@ static struct header check_case(struct view file, struct genesis *g, struct clai
                 &leaves, &check);
     hold(format == 2 && c->kind >= STATE && c->kind <= DOSSIER && c->id.len == 16 &&
              (c->absent != 0) == (c->kind == ABSENCE),
-         "the receipt is of an unknown format");
+         "the receipt has an unknown format");
     hold(equal(hash_of("tallystick/casereceipt/v1", (struct view){file.at, file.len - 32}), &check),
-         "the receipt was changed since it was written: its check does not match its bytes");
+         "the receipt was changed since it was written: its checksum does not match");
     struct header h = check_state(&s, receipt, g);
     hold(s.key.len == 17 && s.key.at[0] == 'c' && same(after(s.key, 1), c->id),
-         "the record proven is not this case's");
+         "the proven record belongs to another case");
     if (s.value.len != 0)
         read_case(c, s.value);
     hold(c->found || (c->kind != CUSTODY && c->kind != DOSSIER), "there is no such case");
-    hold(c->holder < g->count, "the holder is no member");
+    hold(c->holder < g->count, "the holder is not a member");
     page.events = 0;
     check_leaves(g, &h, c, leaves);
     return h;
@@ -1094,25 +1094,25 @@ struct promise {
 
 static void read_promise(struct promise *p, const struct genesis *g, struct view bytes)
 {
-    read_record(bytes, "the promise", "2xuhhuhuuus", &g->chain_id, &p->epoch, &p->member,
+    read_record(bytes, "the commitment", "2xuhhuhuuus", &g->chain_id, &p->epoch, &p->member,
                 &p->author, &p->sequence, &p->envelope, &p->made_ms, &p->by_ms, &p->blocks,
                 &p->sig);
     hold(p->sequence != 0 && p->by_ms >= p->made_ms,
-         "the promise is for no envelope, or was due when made");
+         "the inclusion commitment names no envelope, or was already due when it was made");
 }
 
 /* Holds it to the log keys of its epoch, which `g` must be at. */
 static void say_promise(const struct genesis *g, const struct promise *p, const char *verdict)
 {
     uint32_t i = 0;
-    hold(g->epoch == p->epoch, "no chain of epochs leads to that of the promise");
+    hold(g->epoch == p->epoch, "the epochs do not reach the commitment's epoch");
     while (i < g->count && !equal(g->member[i].log, &p->member))
         i++;
-    hold(i < g->count, "who promised is no member of the promise's epoch");
+    hold(i < g->count, "the signer was not a member in the inclusion commitment's epoch");
     hold(signed_by(&p->member, p->sig,
                    join("zh8hh8h884", "tallystick/promise/v2", &g->chain_id, p->epoch, &p->member,
                         &p->author, p->sequence, &p->envelope, p->made_ms, p->by_ms, p->blocks)),
-         "the promise's signature does not verify");
+         "the inclusion commitment's signature does not verify");
     say("promise", "%s", verdict);
     say_view("promised by", g->member[i].id);
     say_b32("author", &p->author);
@@ -1147,10 +1147,10 @@ static void verify_breach(struct view file, struct genesis *g)
     struct header h = check_state(&s, receipt, g);
     hold(s.key.len == 33 && s.key.at[0] == 'a' && memcmp(s.key.at + 1, p.author.b, 32) == 0 &&
              (s.value.len == 0 || s.value.len == 8),
-         "the state is not that of the promise's author");
+         "the proven state is not that of the envelope's author");
     uint64_t recorded = get_be(s.value.at, s.value.len);
-    hold(recorded < p.sequence, "the promise was kept");
-    hold(recorded == p.sequence - 1, "an envelope of the author before this one is missing");
+    hold(recorded < p.sequence, "the inclusion commitment was kept");
+    hold(recorded == p.sequence - 1, "an earlier envelope from the same author is missing");
     hold(l.time_ms >= p.by_ms, "the late block was made before the deadline");
     hold(l.height <= h.height && h.height - l.height >= p.blocks,
          "too few blocks are final after the deadline");
@@ -1183,10 +1183,10 @@ static bool take_until(struct view *rest, char mark, struct view *part)
 static uint64_t read_decimal(struct view text, const char *what)
 {
     uint64_t value = 0;
-    hold(text.len > 0 && (text.len == 1 || text.at[0] != '0'), "%s is no number", what);
+    hold(text.len > 0 && (text.len == 1 || text.at[0] != '0'), "%s is not a number", what);
     for (size_t i = 0; i < text.len; i++) {
         uint8_t digit = (uint8_t)(text.at[i] - '0');
-        hold(digit <= 9 && value <= (UINT64_MAX - digit) / 10, "%s is no number", what);
+        hold(digit <= 9 && value <= (UINT64_MAX - digit) / 10, "%s is not a number", what);
         value = value * 10 + digit;
     }
     return value;
@@ -1197,11 +1197,11 @@ static size_t read_base64(uint8_t *out, size_t cap, struct view text, const char
 {
     size_t len = 0;
     for (size_t i = 0; i < text.len; i++) /* libsodium takes AF for 2F, which is '/' */
-        hold(text.at[i] < 0x80, "%s is not base64 as it must be", what);
+        hold(text.at[i] < 0x80, "%s is not valid base64", what);
     hold(text.len > 0 && text.len % 4 == 0 &&
              sodium_base642bin(out, cap, (const char *)text.at, text.len, NULL, &len, NULL,
                                sodium_base64_VARIANT_ORIGINAL) == 0,
-         "%s is not base64 as it must be", what);
+         "%s is not valid base64", what);
     return len;
 }
 
@@ -1225,7 +1225,7 @@ static bool signs(const struct checkpoint *c, struct view name, uint64_t type,
     struct b32 id = hash(join("vs1h", name, "\n", type, key));
     if (line.len < 4 || memcmp(id.b, line.at, 4) != 0)
         return false;
-    hold(line.len == at + 64, "a signature is of another length");
+    hold(line.len == at + 64, "a signature has the wrong length");
     if (type != LOG_KEY)
         (void)snprintf(head, sizeof head, "cosignature/v1\ntime %" PRIu64 "\n",
                        get_be(line.at + 4, 8));
@@ -1273,24 +1273,24 @@ static void verify_checkpoint(struct view file, struct genesis *g)
     c.text = text = (struct view){file.at, split - 1};
     hold(take_until(&text, '\n', &c.origin) && take_until(&text, '\n', &size) &&
              take_until(&text, '\n', &base64) && text.len == 0,
-         "the checkpoint is not origin, size and root");
-    hold(same(c.origin, g->name), "the checkpoint is of another ledger");
+         "the checkpoint must consist of origin, size and root");
+    hold(same(c.origin, g->name), "the checkpoint belongs to another ledger");
     uint64_t leaves = read_decimal(size, "the checkpoint's size");
     hold(read_base64(root.b, sizeof root.b, base64, "the checkpoint's root") == sizeof root.b,
-         "the checkpoint's root is no hash");
+         "the checkpoint's root is not a valid hash");
     for (lines = after(file, split); take_until(&lines, '\n', &line);)
         read_signature(&c, g, line);
-    hold(lines.len == 0, "the checkpoint's last line has no end");
+    hold(lines.len == 0, "the checkpoint's last line does not end with a newline");
     hold(c.log_signed, "no member signed the checkpoint with its log key");
     hold((uint64_t)__builtin_popcountll(c.cosigned & ~g->silent) >= g->quorum,
          "no quorum of the members cosigned the checkpoint");
-    hold(!call.strict || c.unknown == 0, "%" PRIu64 " lines are by keys nobody knows", c.unknown);
+    hold(!call.strict || c.unknown == 0, "%" PRIu64 " signature lines use unknown keys", c.unknown);
     say("checkpoint", "valid");
     say_view("origin", c.origin);
     say("size", "%" PRIu64, leaves);
     say_b32("root", &root);
     say_members("cosigned by", g, c.cosigned);
-    say("others", "%" PRIu64 " lines by keys of no member", c.unknown);
+    say("others", "%" PRIu64 " signature lines by non-member keys", c.unknown);
 }
 
 /* ---- what a dossier's page says ---- */
@@ -1786,7 +1786,7 @@ static void says(const char *form, ...)
 /* ---- its leaves ---- */
 static _Noreturn void unknown(uint64_t leaf)
 {
-    refuse(EXIT_FILE, "leaf %" PRIu64 " is of later rules than this program knows", leaf);
+    refuse(EXIT_FILE, "leaf %" PRIu64 " needs a later release of this program", leaf);
 }
 
 static int64_t signed_of(struct view value)
@@ -2465,7 +2465,7 @@ static void is_style(void)
     (void)sodium_bin2hex(hex, sizeof hex, sum.b, sizeof sum.b);
     while (i < count && strcmp(hex, styles[i].sum) != 0)
         i++;
-    hold(i < count, "the page's style is none that dossiers are given");
+    hold(i < count, "the page's style sheet does not match any dossier edition");
     page.first = styles[i].first;
 }
 
@@ -2489,7 +2489,7 @@ static void check_page(const struct genesis *g, const struct header *h, const st
 {
     char hex[33];
     (void)sodium_bin2hex(hex, sizeof hex, c->id.at, c->id.len);
-    hold(c->field[CASE_owner].n < g->count, "the owner is no member");
+    hold(c->field[CASE_owner].n < g->count, "the owner is not a member");
     page.g = g;
     set_currency(c->field[CASE_currency].n);
     says("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
@@ -2507,7 +2507,7 @@ static void check_page(const struct genesis *g, const struct header *h, const st
     is_timeline();
     is_proof(g, h, c, base64);
     says("</main></body></html>\n");
-    hold(page.left.len == 0, "the page says more than the evidence");
+    hold(page.left.len == 0, "the page has content that is not in the evidence");
 }
 
 /* The last line holds the hash of what stands before it, against damage; whoever forges
@@ -2525,14 +2525,14 @@ static void verify_dossier(struct view file, struct genesis *g)
     (void)sodium_bin2hex(hex, sizeof hex, sum.b, sizeof sum.b);
     (void)snprintf(line, sizeof line, "<!-- sha256 %s -->\n", hex);
     hold(take_prefix(&last, line) && last.len == 0,
-         "the page was changed since it was written: see its last line");
+         "the page was changed since it was written: the checksum on its last line does not match");
     while (rest.len != 0 && !take_prefix(&rest, "href=\"data:application/octet-stream;base64,"))
         rest = after(rest, 1);
     hold(take_until(&rest, '"', &text), "the page carries no evidence");
     struct view bytes = {evidence, read_base64(evidence, sizeof evidence, text, "the evidence")};
     claim = (struct claim){.found = false};
     struct header h = check_case(bytes, g, &claim);
-    hold(claim.kind == DOSSIER, "the evidence is no dossier");
+    hold(claim.kind == DOSSIER, "the evidence is not a dossier receipt");
     check_page(g, &h, &claim, text);
     say_case(g, &h, &claim);
     say("page", "says what the evidence says, and nothing else");
@@ -2572,7 +2572,7 @@ static void end_epoch(struct ledger *l)
     size_t i = 0;
     while (i < l->plans && !equal(hash_of("tallystick/epoch/v1", l->plan[i]), &l->tip.next))
         i++;
-    hold(i < l->plans, "nobody proposed the plan that the epoch's end names");
+    hold(i < l->plans, "no member proposed the plan that the epoch's last block names");
     enter_epoch(l->g, &l->sealed, l->plan[i]);
     l->plans = 0;
     l->tip.view = 0; /* views begin anew */
@@ -2585,7 +2585,7 @@ static uint8_t read_frame(struct ledger *l, struct view *file, struct view *payl
     hold(file->len >= 5 + len + 32, "the export ends before its closing frame");
     struct view frame = {file->at, (size_t)(5 + len)};
     l->check = hash(join("zhv", "tallystick/export/v1", &l->check, frame));
-    hold(memcmp(frame.at + frame.len, l->check.b, 32) == 0, "a frame is damaged: see its check");
+    hold(memcmp(frame.at + frame.len, l->check.b, 32) == 0, "a frame's checksum is wrong");
     *payload = after(frame, 5);
     *file = after(*file, frame.len + 32);
     return frame.at[0];
@@ -2598,14 +2598,14 @@ static void read_envelope(struct ledger *l, struct view bytes)
     struct envelope e;
     read_fields(&r, "huhsa", &e.author, &e.sequence, &e.root, &e.sig, &e.count);
     struct author *author = find_author(l->g, &e.author);
-    hold(author != NULL && author->writes, "an envelope's author is no member's key");
+    hold(author != NULL && author->writes, "an envelope's key is not a member's");
     hold(e.sequence == author->sequence + 1, "an envelope is out of its author's sequence");
     author->sequence = e.sequence;
     struct b32 id = check_envelope(l->g, &e);
     for (uint32_t i = 0; i < e.count; i++) {
         struct view entry;
         read_fields(&r, "y", &entry);
-        hold(entry.len <= ENTRY_MAX && l->entries < BLOCK_ENTRIES_MAX, "an entry is too much");
+        hold(entry.len <= ENTRY_MAX && l->entries < BLOCK_ENTRIES_MAX, "entries exceed the limit");
         tree_add(&tree, tree_leaf(entry));
         l->entry[l->entries++] = entry_leaf(&id, i, entry);
         keep_plan(l, entry);
@@ -2620,9 +2620,9 @@ static void check_justification(const struct genesis *g, struct view bytes, cons
     struct reader r = read_from(bytes, "the justification");
     struct cert cert;
     hold(equal(hash_of("tallystick/just/v1", bytes), &h->just_root),
-         "the justification is not the header's");
+         "the justification does not match the header");
     canonical(&r, read_count(&r, 2) == 2);
-    hold(read_count(&r, 1) == (h->parent_view != 0), "the parent's certificate is not there");
+    hold(read_count(&r, 1) == (h->parent_view != 0), "the parent's certificate is missing");
     if (h->parent_view != 0) {
         cert = read_cert(&r);
         hold(cert.kind != NULLIFY && cert.view == h->parent_view &&
@@ -2647,7 +2647,7 @@ static void close_block(struct ledger *l)
         tree_add(&l->log, l->entry[l->placed++]);
     hold(l->tip.height == 0 ||
              (l->log.size == l->tip.log_size && equal(tree_root(&l->log), &l->tip.log_root)),
-         "the leaves do not make the log the header commits to");
+         "the leaves do not match the header's log root");
 }
 
 static void read_block(struct ledger *l, struct view bytes)
@@ -2664,8 +2664,8 @@ static void read_block(struct ledger *l, struct view bytes)
     hold(h.height == l->tip.height + 1 && equal(h.parent_hash, &l->tip.hash) &&
              h.parent_view == l->tip.view && h.repeats == 0,
          "the block does not extend the one before it");
-    hold(l->tip.height == 0 || equal(l->tip.next, &l->g->members_hash), "its epoch is over");
-    hold(h.view > l->tip.view && h.time_ms > l->tip.time_ms, "the block is not later");
+    hold(l->tip.height == 0 || equal(l->tip.next, &l->g->members_hash), "its epoch has ended");
+    hold(h.view > l->tip.view && h.time_ms > l->tip.time_ms, "the block is out of order");
     check_leader(l->g, &h, leader_sig);
     check_justification(l->g, justification, &h);
     for (l->entries = l->placed = 0; envelopes != 0; envelopes--) {
@@ -2675,7 +2675,7 @@ static void read_block(struct ledger *l, struct view bytes)
         read_envelope(l, envelope);
     }
     read_end(&r);
-    hold(equal(tree_root(&body), &h.body_root), "the envelopes are not the header's");
+    hold(equal(tree_root(&body), &h.body_root), "the envelopes do not match the header");
     l->tip = l->sealed = h;
 }
 
@@ -2685,13 +2685,13 @@ static void read_seal(struct ledger *l, struct view bytes)
     struct header *h = &l->sealed;
     struct view header;
     const uint8_t *leader_sig;
-    read_record(bytes, "the repetition", "ys", &header, &leader_sig);
+    read_record(bytes, "the repeated proposal", "ys", &header, &leader_sig);
     *h = read_header(l->g, header);
     check_leader(l->g, h, leader_sig);
     hold(h->repeats == 1 && equal(h->body_root, &l->tip.hash) && h->height == l->tip.height &&
              h->log_size == l->tip.log_size && equal(h->log_root, &l->tip.log_root) &&
              equal(h->state_root, &l->tip.state_root) && equal(h->next, &l->tip.next),
-         "this does not repeat the block");
+         "the proposal does not repeat the block");
 }
 
 /* Entries fill the places the decisions leave. */
@@ -2702,7 +2702,7 @@ static void read_decisions(struct ledger *l, struct view bytes)
         uint64_t index = bytes.len < 12 ? 0 : get_be(bytes.at, 8);
         struct view leaf = {bytes.at + 12, bytes.len < 12 ? SIZE_MAX : get_be(bytes.at + 8, 4)};
         hold(leaf.len <= LEAF_MAX && leaf.len <= bytes.len - 12, "a frame is malformed");
-        hold(read_leaf(leaf).kind == LEAF_DECISION, "an entry stands among the decisions");
+        hold(read_leaf(leaf).kind == LEAF_DECISION, "an entry appears among the decisions");
         while (l->log.size < index && l->placed < l->entries)
             tree_add(&l->log, l->entry[l->placed++]);
         hold(l->log.size == index, "a decision is out of place");
@@ -2721,7 +2721,7 @@ static void read_totals(struct ledger *l, struct view bytes)
                 &l->tip.log_root, &l->tip.state_root, &frames, &decisions);
     hold(height == l->tip.height && log_size == l->tip.log_size,
          "the closing totals differ from the last block");
-    hold(frames == l->frames && decisions == l->decisions, "the closing frame counts other frames");
+    hold(frames == l->frames && decisions == l->decisions, "the closing counts are wrong");
 }
 
 static void take_frame(struct ledger *l, uint8_t kind, struct view payload)
@@ -2733,7 +2733,7 @@ static void take_frame(struct ledger *l, uint8_t kind, struct view payload)
                        [SEAL_FRAME] = in_block,
                        [CERT_FRAME] = in_block || l->last == SEAL_FRAME,
                        [END_FRAME] = l->last == CERT_FRAME};
-    hold(kind < sizeof in_place && in_place[kind], "a frame is out of order, or of no known kind");
+    hold(kind < sizeof in_place && in_place[kind], "a frame is out of order or of unknown type");
     if (kind == GENESIS_FRAME) {
         read_genesis(l->g, payload, 0);
         l->tip = (struct header){.hash = l->g->chain_id, .time_ms = l->g->created_ms};
@@ -2763,14 +2763,14 @@ static void verify_export(struct view file, struct genesis *g)
     bool trusted = g->count != 0;
     memset(&ledger, 0, sizeof ledger);
     ledger.g = g;
-    hold(take_prefix(&file, "TALLYEX1"), "this is not an export of a ledger");
+    hold(take_prefix(&file, "TALLYEX1"), "this is not a ledger export");
     while (ledger.last != END_FRAME) {
         uint8_t kind = read_frame(&ledger, &file, &payload);
         take_frame(&ledger, kind, payload);
         hold(!trusted || equal(chain_id, &g->chain_id),
-             "the export is of another ledger than the genesis file");
+             "the export and the genesis file belong to different ledgers");
     }
-    hold(file.len == 0, "bytes follow the closing frame");
+    hold(file.len == 0, "there is extra data after the closing frame");
     say("export", "valid");
     say("blocks", "%" PRIu64, ledger.tip.height);
     say("epochs", "%" PRIu64, g->epoch + 1);
@@ -2780,7 +2780,7 @@ static void verify_export(struct view file, struct genesis *g)
     say_b32("contract", &ledger.tip.contract);
     say_final(g, &ledger.tip);
     if (!trusted)
-        say("trust", "by the export's own genesis file: compare the chain id, or give --genesis");
+        say("trust", "used the export's own genesis file: compare the chain id, or use --genesis");
 }
 
 /* ---- the command line ---- */
@@ -2788,9 +2788,9 @@ static const char usage[] =
     "usage: tally-verify receipt|dossier|promise|breach FILE --genesis FILE\n"
     "       tally-verify checkpoint FILE --genesis FILE [--epochs FILE] [--strict]\n"
     "       tally-verify export FILE [--genesis FILE]\n"
-    "--strict also refuses signatures on checkpoints by keys of no member.\n"
-    "exit codes: 0 valid; 2 wrong usage; 4 it does not hold; 13 a file cannot be read\n"
-    "or judged, being of later rules than this program knows\n";
+    "--strict also rejects checkpoint signatures by keys that belong to no member.\n"
+    "exit codes: 0 valid; 2 usage error; 4 not valid; 13 a file cannot be read, or uses\n"
+    "a later rules version than this program supports\n";
 
 static bool parse_call(int argc, char **argv)
 {
@@ -2837,7 +2837,7 @@ int main(int argc, char **argv)
         return fputs(usage, stdout) == EOF || fflush(stdout) != 0 ? EXIT_FILE : 0;
     if (setjmp(run.back) != 0) {
         (void)fprintf(stderr, "tally-verify: %s '%s' %s: %s\n", call.command, call.file,
-                      run.code == EXIT_FILE ? "cannot be checked" : "does not hold", run.text);
+                      run.code == EXIT_FILE ? "cannot be checked" : "is not valid", run.text);
         return run.code;
     }
     if (sodium_init() < 0 || !parse_call(argc, argv) || !perform()) {

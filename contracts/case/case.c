@@ -86,19 +86,19 @@ const char *tl_case_fault_with(const struct tl_case *c, uint32_t disputed)
     bool placed = c->placement == TL_PLACEMENT_PLACED;
 
     if (c->holder != (placed ? c->agency : c->owner) || (placed && c->agency == c->owner))
-        return "custody of a case is not with exactly one party";
+        return "a case is not in the custody of exactly one party";
     if (!amounts_ok(c) || !sums_ok(c))
-        return "a case's balance is not what was charged less what was paid";
+        return "a case's balance does not equal its charges minus its payments";
     if (!terms_ok(c))
-        return "a case's instalments, interest or commission contradict themselves";
+        return "a case's installments, interest or commission are inconsistent";
     if (c->holds != (c->manual_holds | c->fact_holds | disputed))
-        return "the holds of a case are not the union of their causes";
+        return "a case's holds do not match their causes";
     if (tl_case_ended(c) && (c->placement != TL_PLACEMENT_NONE || c->deal != TL_DEAL_NONE))
-        return "a case that has ended is still placed or in a deal";
+        return "a closed case is still placed or in a payment arrangement";
     if (c->stage == TL_STAGE_RESOLUTION && c->disputes.count == 0 && c->deal < TL_DEAL_SETTLEMENT)
         return "a case is in resolution with nothing to resolve";
     if (c->stage == TL_STAGE_PAID && tl_case_balance(c) != 0)
-        return "a paid case owes something";
+        return "a paid case has a balance";
     return NULL;
 }
 

@@ -86,11 +86,11 @@ static const char *divide(struct tl_metro2_record *record, const uint8_t *at, si
 
     while (!all_blank(at, len)) {
         if (record->kind != TL_METRO2_BASE)
-            return "something follows a header or trailer in its record";
+            return "a header or trailer record has extra data at its end";
         if (!behind_kind(at, len, &kind))
-            return "what follows the last segment is none";
+            return "the data after the last segment is not a valid segment";
         if (!tl_metro2_append(record, kind, at))
-            return "more segments than a record may have";
+            return "the record has too many segments";
         at += tl_metro2_length(kind);
         len -= tl_metro2_length(kind);
     }
@@ -114,7 +114,7 @@ static const char *take_first(struct tl_metro2_record *record, struct tl_bytes b
         return "the record is shorter than its first segment";
     if (packed)
         return tl_metro2_unpack(record, bytes.ptr) ? NULL
-                                                   : "a packed field holds no number or date";
+                                                   : "a packed field is not a valid number or date";
     memset(record->first, ' ', sizeof record->first);
     memcpy(record->first, bytes.ptr, len);
     return NULL;
@@ -129,7 +129,7 @@ static const char *parse(struct tl_metro2_record *record, struct tl_bytes bytes,
     record->count = 0;
     record->length = (uint32_t)bytes.len;
     if (bytes.len < WORD_BYTES || !word_of(bytes.ptr, packed, &record->word))
-        return "no record descriptor word";
+        return "the record descriptor word is missing";
     (void)named_at(bytes, WORD_BYTES, &record->kind);
     why = take_first(record, bytes, packed);
     if (why == NULL && bytes.len > first)
@@ -191,7 +191,7 @@ static enum tl_status parse_line(struct tl_metro2_reader *reader, struct tl_byte
     record->has_block = has_block(line);
     if (record->has_block) {
         if (!block_word_ok(line.ptr))
-            why = "no block descriptor word";
+            why = "the block descriptor word is missing";
         memcpy(record->block, line.ptr, WORD_BYTES);
         line = tl_bytes(line.ptr + WORD_BYTES, line.len - WORD_BYTES);
     }
@@ -220,13 +220,13 @@ static enum tl_status read_line(struct tl_metro2_reader *reader, struct tl_bytes
 
     *used = 0;
     if (end == NULL && window.len > TL_METRO2_RECORD_MAX)
-        return refuse(reader, TL_ERR_ENCODING, "a line is longer than any record");
+        return refuse(reader, TL_ERR_ENCODING, "a line exceeds the maximum record length");
     if (end == NULL && !last)
         return TL_ERR_EARLY;
     if (end != NULL)
         line.len = (size_t)(end - window.ptr);
     if (line.len > TL_METRO2_RECORD_MAX)
-        return refuse(reader, TL_ERR_ENCODING, "a line is longer than any record");
+        return refuse(reader, TL_ERR_ENCODING, "a line exceeds the maximum record length");
     *used = line.len + (end != NULL);
     record->number = ++reader->number;
     record->ending = end != NULL ? TL_METRO2_END_LF : TL_METRO2_END_NONE;
@@ -269,7 +269,7 @@ static enum tl_status read_block(struct tl_metro2_reader *reader, struct tl_byte
     if (!reader->blocked || reader->block_left > 0 || named_at(window, WORD_BYTES, &kind))
         return TL_OK;
     if (!word_of(window.ptr, packed, &block) || block <= WORD_BYTES)
-        return refuse(reader, TL_ERR_ENCODING, "no block descriptor word");
+        return refuse(reader, TL_ERR_ENCODING, "the block descriptor word is missing");
     record->has_block = true;
     memcpy(record->block, window.ptr, WORD_BYTES);
     reader->block_left = block - WORD_BYTES;
@@ -287,9 +287,9 @@ static enum tl_status frame(struct tl_metro2_reader *reader, struct tl_bytes win
     if (window.len < at + WORD_BYTES)
         return refuse(reader, TL_ERR_ENCODING, "the file ends inside a record");
     if (!word_of(window.ptr + at, reader->form == TL_METRO2_PACKED, &word) || word <= WORD_BYTES)
-        return refuse(reader, TL_ERR_ENCODING, "no record descriptor word");
+        return refuse(reader, TL_ERR_ENCODING, "the record descriptor word is missing");
     if (word > TL_METRO2_RECORD_MAX)
-        return refuse(reader, TL_ERR_ENCODING, "a record is longer than any may be");
+        return refuse(reader, TL_ERR_ENCODING, "a record exceeds the maximum length");
     if (reader->block_left > 0 && word > reader->block_left)
         return refuse(reader, TL_ERR_ENCODING, "a record does not fit into its block");
     if (window.len - at < word)

@@ -90,11 +90,11 @@ static void put_when(struct tl_buf *out, const struct tl_policy *policy, uint32_
     int64_t anchor;
 
     if (rule->trigger == TL_TRIGGER_ASKED) {
-        put(out, "  looked at when somebody asks leave\n");
+        put(out, "  checked when a member requests permission\n");
         return;
     }
     if (rule->trigger == TL_TRIGGER_FACTS) {
-        put(out, "  looked at whenever a fact is recorded\n");
+        put(out, "  checked whenever a fact is recorded\n");
         return;
     }
     put(out, "  counted from ");
@@ -153,8 +153,8 @@ static void put_held(struct tl_buf *out, uint32_t rule, const struct tl_case *c)
     while (tl_list_next(&list, &tl_held_back_record, &held)) {
         if (held.rule != rule)
             continue;
-        put(out, held.why > TL_BROKEN_UNREVIEWED ? "  no   held back since "
-                                                 : "  no   held back by the law since ");
+        put(out, held.why > TL_BROKEN_UNREVIEWED ? "  no   blocked since "
+                                                 : "  no   blocked by a compliance rule since ");
         put_date(out, held.since_on);
         put(out, ": ");
         tl_held_reason(out, held.law, held.why, c->jurisdiction);
@@ -171,7 +171,7 @@ static void put_holds(struct tl_buf *out, const struct tl_policy *policy,
         if ((c->holds >> hold & 1u) == 0 || rule->action_class == TL_CLASS_NONE ||
             (policy->hold_masks[hold] >> rule->action_class & 1u) == 0)
             continue;
-        put(out, "  no   held back by ");
+        put(out, "  no   blocked by ");
         put(out, tl_name_of(&tl_hold_names, hold));
         put(out, "\n");
     }
@@ -201,7 +201,9 @@ void tl_explain(struct tl_buf *out, const struct tl_policy *policy, uint32_t rul
     put_held(out, rule, c);
     put(out, "  fired ");
     put_int(out, use.fires);
-    put(out, r->times == 0 ? " times" : tl_rule_spent(r, &use) ? " times, spent" : " times");
+    put(out, r->times == 0            ? " times"
+             : tl_rule_spent(r, &use) ? " times, limit reached"
+                                      : " times");
     if (use.fires != 0) {
         put(out, ", last on ");
         put_date(out, use.fired_on);

@@ -50,16 +50,16 @@ static const char *row_fault(const struct tl_law_table *table, uint32_t at)
     const struct tl_table_row *row = &table->row[at];
 
     if (strcmp(row->law.area, table->area) != 0 || !tl_law_row_ok(&row->law))
-        return "a row needs a rule, days in order, and the numbers its rule names";
+        return "a row needs a rule, dates in order, and the numbers that its rule requires";
     if ((tl_law_rule((enum tl_law)row->law.rule)->modes & TL_LAW_OWN) != 0)
-        return "that rule is the engine's own and has no rows";
+        return "that rule is built into the engine and takes no rows";
     if (row->source[0] == '\0')
-        return "a row needs its source, the statute";
+        return "a row must cite its source statute";
     if (row->opened_on != TL_DATE_NONE &&
         (row->opened_on < TL_DATE_MIN || row->opened_on > TL_DATE_MAX))
-        return "the day the source was opened is no date";
+        return "the date on which the source was checked is not a valid date";
     if (at > 0 && !row_before(&table->row[at - 1], row))
-        return "rows of one rule, and product, must not begin on one day";
+        return "two rows for the same rule and product must not start on the same date";
     return NULL;
 }
 
@@ -80,9 +80,9 @@ const char *tl_law_table_check(const struct tl_law_table *table, uint32_t *row)
 {
     *row = UINT32_MAX;
     if (table->area[0] == '\0' || table->title[0] == '\0' || table->version == 0)
-        return "a table needs a place, a title, and a version from 1 on";
+        return "a table needs a jurisdiction, a title, and a version of 1 or higher";
     if (!is_place(table->area))
-        return "a table's place is written as US or US-TX";
+        return "write the table's jurisdiction like US or US-TX";
     if (table->rows > TL_TABLE_ROWS_MAX)
         return "too many rows";
     for (uint32_t i = 0; i < table->rows; i++) {

@@ -131,24 +131,24 @@ static bool when_ok(const struct tl_rule *rule, struct tl_policy_fault *fault)
     if (!text_ok(rule->id, sizeof rule->id))
         return wrong(fault, "id", "a rule needs a name");
     if (!text_ok(rule->citation, sizeof rule->citation))
-        return wrong(fault, "citation", "a rule needs the clause it carries out");
+        return wrong(fault, "citation", "a rule must cite the clause that it implements");
     if (rule->from_stages == 0 || rule->from_stages > TL_STAGES_ALL)
-        return wrong(fault, "from_stages", "a rule needs stages to start from");
+        return wrong(fault, "from_stages", "a rule must list the stages that it applies in");
     if (rule->trigger > TL_TRIGGER_ASKED || !anchor_ok(rule))
-        return wrong(fault, "anchor", "a timer counts from a date, other rules from none");
+        return wrong(fault, "anchor", "a timer must count from a date, and other rules must not");
     if (rule->days < -36500 || rule->days > 36500)
-        return wrong(fault, "days", "more than a hundred years");
+        return wrong(fault, "days", "the period is longer than 100 years");
     if (is_timer(rule) && rule->times > TL_RULE_FIRES_MAX)
-        return wrong(fault, "times", "a timer fires at most 100 times");
+        return wrong(fault, "times", "a timer can fire at most 100 times");
     if (rule->every_days != 0 && rule->times == 0)
-        return wrong(fault, "times", "a rule that repeats needs a bound of at most 100");
+        return wrong(fault, "times", "a repeating rule needs a limit of at most 100 times");
     if (rule->action_class > TL_CLASS_ERASE)
-        return wrong(fault, "action_class", "no such kind of action");
+        return wrong(fault, "action_class", "unknown kind of action");
     if (rule->guard_count > TL_CLAUSES_MAX)
-        return wrong(fault, "guard", "too many clauses");
+        return wrong(fault, "guard", "too many conditions");
     for (uint32_t i = 0; i < rule->guard_count; i++) {
         if (!clause_ok(&rule->guard[i]))
-            return wrong(fault, "guard", "a clause compares something that does not exist");
+            return wrong(fault, "guard", "a condition compares an unknown value");
     }
     return true;
 }
@@ -191,19 +191,21 @@ static bool what_ok(const struct tl_policy *policy, const struct tl_rule *rule,
     bool asked = rule->action >= TL_ACTION_PERMIT_SUIT && rule->action <= TL_ACTION_PERMIT_ERASURE;
 
     if (rule->action > TL_ACTION_ANNOUNCE_RECALL)
-        return wrong(fault, "action", "no such action");
+        return wrong(fault, "action", "unknown action");
     if ((rule->trigger == TL_TRIGGER_ASKED) != asked)
-        return wrong(fault, "when", "leave is given when asked for, and nothing else is");
+        return wrong(fault, "when",
+                     "permit actions must use 'when: asked', and other actions must not");
     if (rule->action == TL_ACTION_PERMIT_SUIT && !suit_stages_ok(rule))
-        return wrong(fault, "stages", "a suit starts from internal, placed, charged off or later");
+        return wrong(fault, "stages",
+                     "a suit can start only from internal, placed, charged off or a later stage");
     if (rule->action == TL_ACTION_SET_STAGE && !stage_action_ok(rule))
-        return wrong(fault, "stage", "a rule may not make this change of stage");
+        return wrong(fault, "stage", "a rule cannot make this stage change");
     if (rule->action == TL_ACTION_ASSESS_FEE && !fee_action_ok(policy, rule))
-        return wrong(fault, "fee", "the fee cannot be worked out from what is given");
+        return wrong(fault, "fee", "the fee cannot be calculated from these settings");
     if (rule->action == TL_ACTION_ACTION_DUE && rule->kind > TL_DUE_DISPUTE_ANSWER)
-        return wrong(fault, "kind", "no such action due");
+        return wrong(fault, "kind", "unknown kind of action due");
     if (rule->action == TL_ACTION_OFFER_PLACEMENT && policy->agency_count == 0)
-        return wrong(fault, "agencies", "nobody to offer to");
+        return wrong(fault, "agencies", "the policy lists no agencies to offer the placement to");
     return true;
 }
 
@@ -382,27 +384,30 @@ static bool head_ok(const struct tl_policy *policy, struct tl_policy_fault *faul
     if (!text_ok(policy->title, sizeof policy->title))
         return wrong(fault, "title", "a policy needs a title");
     if (policy->version == 0)
-        return wrong(fault, "version", "versions count from 1");
+        return wrong(fault, "version", "the version must be 1 or higher");
     if (!allocation_ok(policy))
-        return wrong(fault, "allocation", "every bucket must be named once");
+        return wrong(fault, "allocation", "every bucket must be listed exactly once");
     if (!holds_ok(policy))
-        return wrong(
-            fault, "holds",
-            "no such hold or kind of action, or a block of stolen identity that lets through");
+        return wrong(fault, "holds",
+                     "unknown hold or kind of action, or an identity theft hold that allows an "
+                     "action it must block");
     if (!agencies_ok(policy))
         return wrong(fault, "agencies", "an agency needs a name and a weight of 1 to 10000");
     if (!commissions_ok(policy))
         return wrong(fault, "commissions",
-                     "terms need a name, rates up to 10000, steps that rise and a last one "
-                     "without end; agencies name terms that are there");
+                     "commission terms need a name, rates up to 10000, and ascending steps of "
+                     "which the last is open-ended; agencies must name terms that exist");
     if (!tariffs_ok(policy))
-        return wrong(fault, "tariffs", "rows must rise, totals not fall below their basis");
+        return wrong(
+            fault, "tariffs",
+            "rows must be in ascending order, and a total must not be less than its basis");
     if (policy->rule_count > TL_RULES_MAX)
         return wrong(fault, "rules", "too many rules");
     if (!law_ok(policy))
-        return wrong(fault, "law",
-                     "a row needs a place, days in order, numbers its rule names, and rows of a "
-                     "rule and place must not begin on one day");
+        return wrong(
+            fault, "law",
+            "a row needs a jurisdiction, dates in order and the numbers that its rule requires; "
+            "two rows for the same rule and jurisdiction must not start on the same date");
     return true;
 }
 
@@ -420,6 +425,6 @@ bool tl_policy_check(const struct tl_policy *policy, struct tl_policy_fault *fau
     }
     fault->rule = UINT32_MAX;
     if (!fires_ok(policy))
-        return wrong(fault, "times", "the timers together fire more than 512 times");
+        return wrong(fault, "times", "the timers together can fire more than 512 times");
     return true;
 }

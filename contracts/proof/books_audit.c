@@ -26,7 +26,7 @@ static struct tl_books_currency *currency_at(struct tl_books *books, uint16_t cu
             return &books->at[i];
     }
     if (books->count == TL_AUDIT_CURRENCIES_MAX) {
-        spoil(books, TL_ERR_LIMIT, "more currencies than an audit can follow");
+        spoil(books, TL_ERR_LIMIT, "the ledger has more currencies than an audit supports");
         return &books->at[0];
     }
     books->at[books->count].currency = currency;
@@ -106,11 +106,11 @@ static const char *currency_fault(const struct tl_books_currency *at)
     if (tl_u128_cmp(at->debit, at->credit) != 0)
         return "debits and credits of a currency differ";
     if (!net_is(at->receivable_dr, at->receivable_cr, at->owed))
-        return "receivables are not what the cases owe";
+        return "receivables do not equal the cases' balances";
     if (!net_is(at->memo_dr, at->memo_cr, at->owed_charged_off))
-        return "the memo account is not what charged-off cases owe";
+        return "the memo account does not equal the charged-off cases' balances";
     if (!net_is(at->unapplied_cr, at->unapplied_dr, at->over))
-        return "unapplied money is not what the cases hold";
+        return "unapplied funds do not equal the cases' unapplied amounts";
     return NULL;
 }
 

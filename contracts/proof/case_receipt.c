@@ -214,7 +214,7 @@ static enum tl_status verify_record(const struct verifier *v, const struct tl_ca
     if (status != TL_OK)
         return refuse(v, status, *v->why);
     if (!tl_bytes_eq(facts->state.key, tl_state_key_bytes(&key)))
-        return refuse(v, TL_ERR_PROOF, "the record proven is not this case's");
+        return refuse(v, TL_ERR_PROOF, "the proven record belongs to another case");
     facts->found = facts->state.value.len != 0;
     if (facts->found && (tl_case_decode(&facts->c, facts->state.value) != TL_OK ||
                          memcmp(facts->c.id.b, claim->case_id.b, TL_ID_BYTES) != 0))
@@ -241,9 +241,11 @@ static enum tl_status verify_leaf(const struct verifier *v, const struct tl_leaf
     if (v->facts->claim == TL_CLAIM_DOSSIER)
         status = tl_leaf_proof_verify(&at, leaf, v->genesis, v->chain_id, v->why);
     else if (leaf->path.len != 0 || leaf->authorship.count != 0)
-        return refuse(v, TL_ERR_ENCODING, "an absence shows leaves without proofs of their own");
+        return refuse(v, TL_ERR_ENCODING,
+                      "a proof of absence must not include proofs for individual leaves");
     else if (type == v->facts->absent)
-        return refuse(v, TL_ERR_PROOF, "an entry of the type said to be absent is there");
+        return refuse(v, TL_ERR_PROOF,
+                      "the case has an entry of the type that the receipt says is absent");
     return status == TL_OK ? TL_OK : refuse(v, status, *v->why);
 }
 
@@ -255,7 +257,7 @@ static enum tl_status verify_leaves(const struct verifier *v)
     uint32_t expected = v->facts->found && shows_leaves(v->facts->claim) ? v->facts->c.leaves : 0;
 
     if (leaves.count != expected)
-        return refuse(v, TL_ERR_PROOF, "these are not all leaves of the case");
+        return refuse(v, TL_ERR_PROOF, "some of the case's leaves are missing");
     while (tl_list_next(&leaves, &tl_leaf_proof_record, &leaf)) {
         enum tl_status status = verify_leaf(v, &leaf, &history);
 
@@ -263,7 +265,8 @@ static enum tl_status verify_leaves(const struct verifier *v)
             return status;
     }
     if (expected != 0 && !tl_hash_eq(&history, &v->facts->c.history))
-        return refuse(v, TL_ERR_PROOF, "the leaves do not lead to the history in the record");
+        return refuse(v, TL_ERR_PROOF,
+                      "the leaves do not match the history hash in the case's record");
     return TL_OK;
 }
 
@@ -284,9 +287,8 @@ enum tl_status tl_case_receipt_verify(struct tl_case_facts *facts, struct tl_byt
         return refuse(&v, TL_ERR_ENCODING, "the receipt is malformed");
     check_of(&check, receipt);
     if (!tl_hash_eq(&check, &claim.check))
-        return refuse(
-            &v, TL_ERR_PROOF,
-            "the receipt was changed since it was written: its check does not match its bytes");
+        return refuse(&v, TL_ERR_PROOF,
+                      "the receipt was changed since it was written: its checksum does not match");
     facts->claim = (enum tl_claim)claim.claim;
     facts->absent = claim.absent;
     facts->case_id = claim.case_id;

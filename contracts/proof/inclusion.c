@@ -77,9 +77,12 @@ static enum tl_status check_words(const struct tl_inclusion_promise *p,
                                   const struct tl_hash *chain_id, const char **why)
 {
     if (!tl_hash_eq(&p->chain_id, chain_id))
-        return refuse(why, TL_ERR_WRONG_CHAIN, "the promise belongs to another ledger");
+        return refuse(why, TL_ERR_WRONG_CHAIN,
+                      "the inclusion commitment belongs to another ledger");
     if (p->sequence == 0 || p->by_ms < p->made_ms)
-        return refuse(why, TL_ERR_RANGE, "the promise is for no envelope, or was due when made");
+        return refuse(
+            why, TL_ERR_RANGE,
+            "the inclusion commitment names no envelope, or was already due when it was made");
     return TL_OK;
 }
 
@@ -90,10 +93,12 @@ static enum tl_status check_word_of(struct tl_promise_facts *facts, const char *
 
     TL_CHECK(facts->epoch.number == p->epoch);
     if (!find_member(&facts->epoch.genesis, &p->member, &facts->member))
-        return refuse(why, TL_ERR_SIGNATURE, "who promised is no member of the promise's epoch");
+        return refuse(why, TL_ERR_SIGNATURE,
+                      "the signer was not a member in the inclusion commitment's epoch");
     signing_bytes(message, p);
     if (tl_sig_verify(&p->sig, tl_bytes(message, sizeof message), &p->member) != TL_OK)
-        return refuse(why, TL_ERR_SIGNATURE, "the promise's signature does not verify");
+        return refuse(why, TL_ERR_SIGNATURE,
+                      "the inclusion commitment's signature does not verify");
     return TL_OK;
 }
 
@@ -104,7 +109,7 @@ enum tl_status tl_promise_verify(struct tl_promise_facts *facts, struct tl_bytes
     struct tl_inclusion_promise *promise = &facts->promise;
     enum tl_status status = TL_ERR_ENCODING;
 
-    *why = "the promise is malformed";
+    *why = "the inclusion commitment is malformed";
     memset(facts, 0, sizeof *facts);
     if (bytes.len <= TL_PROMISE_BYTES_MAX &&
         tl_record_decode(&tl_inclusion_promise_record, promise, bytes) == TL_OK &&
@@ -174,14 +179,14 @@ static enum tl_status check_state(struct tl_breach_facts *facts,
     const struct tl_inclusion_promise *promise = &facts->word.promise;
 
     if (!read_sequence(state, promise, &facts->recorded))
-        return refuse(why, TL_ERR_PROOF, "the state is not that of the promise's author");
+        return refuse(why, TL_ERR_PROOF, "the proven state is not that of the envelope's author");
     if (facts->late.time_ms < promise->by_ms)
         return refuse(why, TL_ERR_PROOF, "the late block was made before the deadline");
     switch (tl_promise_judge(promise, facts->recorded, facts->header.height, facts->late.height)) {
     case TL_PROMISE_KEPT:
-        return refuse(why, TL_ERR_PROOF, "the promise was kept");
+        return refuse(why, TL_ERR_PROOF, "the inclusion commitment was kept");
     case TL_PROMISE_WAITING:
-        return refuse(why, TL_ERR_PROOF, "an envelope of the author before this one is missing");
+        return refuse(why, TL_ERR_PROOF, "an earlier envelope from the same author is missing");
     case TL_PROMISE_OPEN:
         return refuse(why, TL_ERR_PROOF, "too few blocks are final after the deadline");
     case TL_PROMISE_BROKEN:
@@ -206,7 +211,8 @@ static enum tl_status check_word(struct tl_breach_facts *facts,
         return status;
     status = tl_promise_verify(&facts->word, breach->promise, final.epochs, genesis, chain_id, why);
     return status == TL_ERR_NOT_FOUND
-               ? refuse(why, TL_ERR_PROOF, "the breach is of an epoch before the promise's")
+               ? refuse(why, TL_ERR_PROOF,
+                        "the breach is from an epoch before the inclusion commitment's")
                : status;
 }
 
@@ -240,7 +246,7 @@ enum tl_status tl_breach_verify(struct tl_breach_facts *facts, struct tl_bytes b
     struct tl_inclusion_breach breach;
     enum tl_status status = TL_ERR_ENCODING;
 
-    *why = "the breach is malformed";
+    *why = "the proof of breach is malformed";
     memset(facts, 0, sizeof *facts);
     if (tl_record_decode(&tl_inclusion_breach_record, &breach, bytes) == TL_OK &&
         breach.format == TL_PROMISE_FORMAT)

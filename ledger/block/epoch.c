@@ -1,4 +1,7 @@
-/* Epochs: their plans, what a plan may change, and the chain of their ends. */
+/* Epochs: their plans, what a plan may change, and the chain of their ends.
+ *
+ * Never reword the reasons of tl_epoch_decode_by and tl_epoch_follows: the contract copies them
+ * into the DENIED leaf of a bad plan, so replay depends on them. */
 #include "tl/epoch.h"
 
 #include "genesis_decode.h"
@@ -176,10 +179,10 @@ enum tl_status tl_epoch_plan_put(struct tl_overlay *state, uint64_t number, stru
 static enum tl_status header_ends(const struct tl_header *header, const struct tl_epoch *epoch,
                                   const struct tl_hash *chain_id, const char **why)
 {
-    *why = "the header is of another ledger or epoch";
+    *why = "the header belongs to another ledger or epoch";
     if (!tl_hash_eq(&header->chain_id, chain_id) || header->epoch != epoch->number)
         return TL_ERR_WRONG_CHAIN;
-    *why = "the header is of other members";
+    *why = "the header names a different set of members";
     if (!tl_hash_eq(&header->members_hash, &epoch->members_hash))
         return TL_ERR_BROKEN_LINK;
     *why = "the header does not end its epoch";
@@ -195,7 +198,7 @@ static enum tl_status cert_holds(const struct tl_epoch_link *link, const struct 
     struct tl_cert cert;
     struct tl_hash hash;
 
-    *why = "the certificate of the epoch's end is malformed";
+    *why = "the certificate that ends the epoch is malformed";
     if (tl_record_decode(&tl_cert_record, &cert, link->cert) != TL_OK)
         return TL_ERR_ENCODING;
     tl_header_hash(&hash, link->header);
@@ -217,7 +220,7 @@ enum tl_status tl_epoch_step(struct tl_epoch *epoch, const struct tl_epoch_link 
     struct tl_header header;
     enum tl_status status = tl_header_decode(&header, link->header);
 
-    *why = "the header of an epoch's end is malformed";
+    *why = "the header that ends the epoch is malformed";
     if (status == TL_OK)
         status = header_ends(&header, epoch, chain_id, why);
     if (status == TL_OK)
@@ -226,7 +229,7 @@ enum tl_status tl_epoch_step(struct tl_epoch *epoch, const struct tl_epoch_link 
         status = tl_epoch_decode(&next, link->plan, why);
     if (status != TL_OK)
         return status;
-    *why = "the plan is not the one the epoch's end names";
+    *why = "the plan does not match the hash in the epoch's last block";
     if (!tl_hash_eq(&next.members_hash, &header.next_members_hash))
         return TL_ERR_BROKEN_LINK;
     *why = tl_epoch_follows(&next, epoch);
@@ -243,7 +246,7 @@ enum tl_status tl_epoch_reach(struct tl_epoch *epoch, uint64_t number, struct tl
     struct tl_epoch_link link;
     enum tl_status status = TL_OK;
 
-    *why = "the epochs that are known do not lead so far";
+    *why = "the known epochs do not reach that epoch";
     tl_epoch_first(epoch, genesis);
     while (status == TL_OK && epoch->number < number) {
         if (!tl_list_next(&links, &tl_epoch_link_record, &link))

@@ -434,7 +434,7 @@ static const char *header_fault(const struct tl_chain *chain, const struct tl_he
         header->epoch != base->mark.number - repeats)
         return "the block belongs to another ledger or epoch";
     if (repeats != (base->ends && !base->final))
-        return "only the block that ends an epoch is proposed again";
+        return "only the block that ends an epoch can be proposed again";
     if (header->height != base->height + !repeats)
         return "the height does not follow the parent's";
     if (header->parent_view != base->view || header->view <= base->view)
@@ -445,14 +445,14 @@ static const char *header_fault(const struct tl_chain *chain, const struct tl_he
         return "the members are not those of this epoch";
     tl_rules_hash(&rules, &chain->config.executor, base->mark.rules);
     if (!repeats && !tl_hash_eq(&header->contract_hash, &rules))
-        return "the contract is of another version";
+        return "the block uses a different rules version";
     return NULL;
 }
 
 const char *tl_chain_result_fault(const struct tl_header *header, const struct tl_applied *applied)
 {
     if (header->log_size != applied->frontier.size)
-        return "the number of leaves differs from what the block causes";
+        return "the number of leaves differs from the replayed block's";
     if (!tl_hash_eq(&header->log_root, &applied->log_root))
         return "the log root differs from that of the leaves";
     if (!tl_hash_eq(&header->state_root, &applied->state_root))
@@ -472,11 +472,11 @@ static enum tl_status check_in_slot(struct tl_chain *chain, struct tl_chain_slot
 
     if (status == TL_ERR_NO_MEMORY) {
         /* Else a leader could stop every node with one greedy block. */
-        *why = "the block writes more than one block may";
+        *why = "the block exceeds the write limit for one block";
         return TL_ERR_LIMIT;
     }
     if (status != TL_OK) {
-        *why = "an envelope cannot be executed here";
+        *why = "this node cannot execute one of the envelopes";
         return status;
     }
     status = next_members_of(slot, base, &next);
@@ -489,7 +489,7 @@ static enum tl_status check_in_slot(struct tl_chain *chain, struct tl_chain_slot
         return TL_ERR_DIVERGED;
     hold(slot, base, &parts->hash, &parts->header, &applied);
     status = tl_chain_put_notes(chain, slot);
-    *why = status == TL_OK ? NULL : "there is no room for notes on its leaves";
+    *why = status == TL_OK ? NULL : "there is not enough space for the notes on its leaves";
     return status;
 }
 
@@ -504,12 +504,12 @@ static enum tl_status check_repeat(struct tl_chain *chain, struct tl_chain_slot 
 
     *why = tl_chain_result_fault(&parts->header, &applied);
     if (*why == NULL && !tl_hash_eq(&parts->header.body_root, &target))
-        *why = "the proposal repeats another block than the one below it";
+        *why = "the proposal repeats a block other than its parent";
     if (*why == NULL && (!tl_hash_eq(&parts->header.members_hash, &below->members_hash) ||
                          !tl_hash_eq(&parts->header.next_members_hash, &below->next_members_hash)))
-        *why = "the proposal repeats the block below it with other members";
+        *why = "the proposal repeats its parent with different members";
     if (*why == NULL && !tl_hash_eq(&parts->header.contract_hash, &below->contract_hash))
-        *why = "the proposal repeats the block below it by other rules";
+        *why = "the proposal repeats its parent under different rules";
     if (*why != NULL)
         return TL_ERR_DIVERGED;
     slot->state = fresh_state(chain, slot, base);
@@ -533,11 +533,11 @@ static enum tl_status check_on_base(struct tl_chain *chain, const struct base *b
         *why = "the block is larger than genesis allows";
         return TL_ERR_LIMIT;
     }
-    *why = "all places for blocks are in use";
+    *why = "all slots for pending blocks are in use";
     slot = tl_chain_slot_take(chain, base->slot, true);
     if (slot == NULL)
         return TL_ERR_FULL;
-    *why = "the block does not fit its place";
+    *why = "the block does not fit its slot";
     if (tl_arena_copy(&slot->arena, bytes, &slot->block))
         status = parts->header.kind == TL_BLOCK_REPROPOSE
                      ? check_repeat(chain, slot, base, parts, why)
@@ -565,10 +565,10 @@ enum tl_status tl_chain_check(struct tl_chain *chain, struct tl_bytes bytes, con
         return TL_ERR_STALE;
     }
     status = find_base(chain, &parts.header.parent_hash, &base);
-    *why = "the parent is not held";
+    *why = "this node does not have the parent block";
     if (status != TL_OK)
         return status;
-    *why = "the epoch before is not known to have ended";
+    *why = "this node has not seen the end of the previous epoch";
     if (base.ends && !base.final && parts.header.kind == TL_BLOCK_NORMAL &&
         parts.header.epoch == base.mark.number)
         return TL_ERR_NOT_FOUND;

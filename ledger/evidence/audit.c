@@ -245,7 +245,7 @@ static enum tl_status take_genesis(struct audit *audit, struct tl_bytes bytes)
     enum tl_status status;
 
     if (audit->chain != NULL)
-        return fail(audit, TL_ERR_ENCODING, "a second genesis");
+        return fail(audit, TL_ERR_ENCODING, "the source contains a second genesis record");
     if (bytes.len > TL_GENESIS_BYTES_MAX || !tl_arena_copy(&audit->all, bytes, &copy))
         return fail(audit, TL_ERR_RANGE, "the genesis file is too long");
     status = tl_genesis_decode(&audit->genesis, copy, &why);
@@ -253,7 +253,8 @@ static enum tl_status take_genesis(struct audit *audit, struct tl_bytes bytes)
         return fail(audit, status, why);
     tl_genesis_chain_id(chain_id, copy);
     if (audit->config->chain_id != NULL && !tl_hash_eq(chain_id, audit->config->chain_id))
-        return fail(audit, TL_ERR_WRONG_CHAIN, "this is not the genesis the auditor trusts");
+        return fail(audit, TL_ERR_WRONG_CHAIN,
+                    "the ledger does not match the trusted genesis file");
     audit->plan = tl_arena_take(&audit->all, TL_EPOCH_PLAN_MAX);
     TL_CHECK(audit->plan != NULL);
     tl_epoch_first(&audit->epoch, &audit->genesis);
@@ -313,9 +314,9 @@ static enum tl_status check_proposal(struct audit *audit, const struct tl_block_
         audit->leader_known ? tl_nth_voter(audit->voters.silent, nth) : header->leader;
 
     if (header->epoch != audit->voters.epoch)
-        return fail(audit, TL_ERR_BROKEN_LINK, "the block is not of the epoch at hand");
+        return fail(audit, TL_ERR_BROKEN_LINK, "the block does not belong to the current epoch");
     if (header->leader != leader || leader >= audit->voters.count)
-        return fail(audit, TL_ERR_BROKEN_LINK, "the leader is not that of its view");
+        return fail(audit, TL_ERR_BROKEN_LINK, "the block's leader is not the leader of its view");
     if (tl_proposal_verify(&parts->block.leader_sig, &parts->hash, &audit->voters.key[leader]) !=
         TL_OK)
         return fail(audit, TL_ERR_SIGNATURE, "the leader's signature does not verify");
@@ -353,7 +354,7 @@ static enum tl_status skip_block(struct audit *audit, const struct tl_block_part
 
     audit->skipped = true;
     if (parts->header.height == began->height && !tl_hash_eq(&parts->hash, &began->hash))
-        return fail(audit, TL_ERR_BROKEN_LINK, "the block is not the one the audit begins at");
+        return fail(audit, TL_ERR_BROKEN_LINK, "the block is not the audit's starting block");
     return TL_OK;
 }
 
@@ -371,7 +372,7 @@ static enum tl_status take_block(struct audit *audit, struct tl_bytes bytes)
     audit->refused = TL_OK;
     status = tl_block_decode(&parts, bytes);
     if (status != TL_OK)
-        return fail(audit, status, "the block is not what its header commits to");
+        return fail(audit, status, "the block's contents do not match its header");
     audit->hash = parts.hash;
     audit->header = parts.header;
     audit->seal_len = 0;
@@ -402,7 +403,7 @@ static enum tl_status compare_leaf(struct audit *audit, const struct derived *de
     audit->report->derived = derived->bytes;
     audit->report->recorded = bytes;
     if (derived->is_decision)
-        return differs(audit, derived->index, "the recorded decision differs from the one derived",
+        return differs(audit, derived->index, "the recorded decision differs from the replayed one",
                        "the decision was changed after the members signed its block");
     return differs(audit, derived->index, "the recorded entry differs from the one in its envelope",
                    "the entry was changed after the members signed its block");
@@ -413,7 +414,7 @@ static enum tl_status take_leaf(struct audit *audit, const struct tl_audit_item 
     struct derived *derived = audit->cursor;
 
     if (!audit->open)
-        return fail(audit, TL_ERR_ENCODING, "a leaf before any block");
+        return fail(audit, TL_ERR_ENCODING, "a leaf comes before the first block");
     if (audit->skipped)
         return TL_OK;
     audit->compared = true;
@@ -421,7 +422,7 @@ static enum tl_status take_leaf(struct audit *audit, const struct tl_audit_item 
         derived = derived->next;
     if (derived == NULL) {
         audit->report->recorded = item->bytes;
-        return differs(audit, item->index, "a recorded leaf that nothing causes",
+        return differs(audit, item->index, "replay does not produce a recorded leaf",
                        "a leaf was added after the members signed its block");
     }
     audit->cursor = derived->next;
@@ -439,7 +440,7 @@ static enum tl_status no_leaf_missing(struct audit *audit)
         if (!at->is_decision)
             continue;
         audit->report->derived = at->bytes;
-        return differs(audit, at->index, "a decision is not recorded",
+        return differs(audit, at->index, "replay produces a decision that is not recorded",
                        "a decision was left out after the members signed its block");
     }
     return TL_OK;
@@ -501,7 +502,7 @@ static enum tl_status adopt(struct audit *audit, struct tl_bytes cert)
 static enum tl_status hold(struct audit *audit)
 {
     if (audit->held == TL_CHAIN_SLOTS_MAX - 1)
-        return fail(audit, TL_ERR_LIMIT, "no certificate covers any of 63 blocks");
+        return fail(audit, TL_ERR_LIMIT, "63 blocks in a row have no certificate");
     audit->held_hash[audit->held++] = audit->hash;
     return TL_OK;
 }
@@ -548,7 +549,7 @@ static enum tl_status check_cert(struct audit *audit, struct tl_bytes bytes)
     struct tl_cert cert;
 
     if (!audit->open || audit->certified)
-        return fail(audit, TL_ERR_ENCODING, "a certificate that belongs to no block");
+        return fail(audit, TL_ERR_ENCODING, "a certificate does not belong to any block");
     /* Before a state that is believed, the keys of epochs that are over are not at hand;
      * nothing rests on their certificates. */
     if (audit->skipped && audit->header.epoch != audit->voters.epoch) {
@@ -562,9 +563,10 @@ static enum tl_status check_cert(struct audit *audit, struct tl_bytes bytes)
         return fail(audit, TL_ERR_CERTIFICATE, "the seal does not repeat the block");
     if (cert.kind != TL_VOTE_FINALIZE ||
         (audit->seal_len == 0 && !tl_hash_eq(&cert.hash, &audit->hash)))
-        return fail(audit, TL_ERR_CERTIFICATE, "the certificate is for something else");
+        return fail(audit, TL_ERR_CERTIFICATE,
+                    "the certificate is for another block or kind of vote");
     if (tl_cert_verify(&cert, &audit->voters) != TL_OK)
-        return fail(audit, TL_ERR_CERTIFICATE, "the certificate has no quorum of signatures");
+        return fail(audit, TL_ERR_CERTIFICATE, "the certificate lacks a quorum of signatures");
     audit->report->counts.certificates++;
     audit->report->counts.signatures += tl_popcount32(cert.signers);
     audit->certified = true;
@@ -574,7 +576,7 @@ static enum tl_status check_cert(struct audit *audit, struct tl_bytes bytes)
 static enum tl_status take_seal(struct audit *audit, struct tl_bytes bytes)
 {
     if (!audit->open || audit->certified || bytes.len > sizeof audit->seal)
-        return fail(audit, TL_ERR_ENCODING, "a seal that belongs to no certificate");
+        return fail(audit, TL_ERR_ENCODING, "a seal does not belong to any certificate");
     memcpy(audit->seal, bytes.ptr, bytes.len);
     audit->seal_len = bytes.len;
     return TL_OK;
@@ -620,7 +622,7 @@ static enum tl_status take_end(struct audit *audit, const struct tl_audit_totals
     if (tip->height != 0 && !audit->certified)
         return fail(audit, TL_ERR_CERTIFICATE, "no certificate makes the last block final");
     if (totals->height != tip->height || !tl_hash_eq(&totals->hash, &tip->hash))
-        return fail(audit, TL_ERR_DIVERGED, "the closing totals name another last block");
+        return fail(audit, TL_ERR_DIVERGED, "the closing totals name a different last block");
     if (totals->log_size != tip->log_size || !tl_hash_eq(&totals->log_root, &tip->log_root) ||
         !tl_hash_eq(&totals->state_root, &tip->state_root))
         return fail(audit, TL_ERR_DIVERGED, "the closing totals differ from the last block");
@@ -653,7 +655,7 @@ static enum tl_status take_item(struct audit *audit, const struct tl_audit_item 
     case TL_AUDIT_END:
         return take_end(audit, &item->totals);
     }
-    return fail(audit, TL_ERR_ENCODING, "the source gives something unknown");
+    return fail(audit, TL_ERR_ENCODING, "the source contains an unknown kind of item");
 }
 
 enum tl_status tl_audit_run(const struct tl_audit_config *config,

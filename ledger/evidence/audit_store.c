@@ -36,7 +36,7 @@ static enum tl_status next_block(struct tl_audit_store *store, struct tl_audit_i
     item->kind = TL_AUDIT_BLOCK;
     status = tl_chain_block(store->chain, store->header.height + 1, &item->bytes);
     if (status == TL_ERR_PRUNED)
-        *why = "blocks before were pruned here; audit an archive or another member's ledger";
+        *why = "this node pruned its earlier blocks; audit an archive or another member's ledger";
     if (status == TL_OK)
         status = tl_block_decode(&parts, item->bytes);
     if (status != TL_OK)

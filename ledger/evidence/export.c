@@ -244,7 +244,7 @@ static enum tl_status read_magic(struct tl_export_reader *reader, const char **w
         return status;
     return memcmp(magic, TL_EXPORT_MAGIC, sizeof magic) == 0
                ? TL_OK
-               : refuse(why, "this is not an export of a ledger");
+               : refuse(why, "this is not a ledger export");
 }
 
 /* One frame into memory, its check verified before anything is interpreted. */
@@ -262,7 +262,7 @@ static enum tl_status read_frame(struct tl_export_reader *reader, enum tl_export
         return status;
     len = tl_get_u32be(head + 1);
     if (len > reader->memory_bytes || len > TL_EXPORT_FRAME_MAX)
-        return refuse(why, "a frame is longer than any frame can be");
+        return refuse(why, "a frame exceeds the maximum length");
     status = read_exactly(reader, reader->memory, len, why);
     if (status == TL_OK)
         status = read_exactly(reader, check.b, sizeof check.b, why);
@@ -271,9 +271,9 @@ static enum tl_status read_frame(struct tl_export_reader *reader, enum tl_export
     *payload = tl_bytes(reader->memory, len);
     next_check(&reader->check, head, *payload);
     if (!tl_hash_eq(&check, &reader->check))
-        return refuse(why, "a frame is damaged: its check does not match its bytes");
+        return refuse(why, "a frame is damaged: its checksum does not match");
     if (tl_name_of(&tl_export_kind_names, head[0]) == NULL)
-        return refuse(why, "a frame is of no known kind");
+        return refuse(why, "a frame has an unknown type");
     *kind = (enum tl_export_kind)head[0];
     return TL_OK;
 }
@@ -324,12 +324,12 @@ static enum tl_status give_end(struct tl_export_reader *reader, struct tl_bytes 
     if (status != TL_OK)
         return refuse(why, "the closing frame is malformed");
     if (end.frames != reader->frames - 1 || end.decisions != reader->decisions)
-        return refuse(why, "the closing frame counts other frames");
+        return refuse(why, "the frame count in the closing frame is wrong");
     status = read_fully(reader, &beyond, 1, &short_by);
     if (status != TL_OK)
         return status;
     if (short_by == 0)
-        return refuse(why, "bytes follow the closing frame");
+        return refuse(why, "there is extra data after the closing frame");
     reader->ended = true;
     item->kind = TL_AUDIT_END;
     item->totals =

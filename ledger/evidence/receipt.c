@@ -211,7 +211,7 @@ static enum tl_status verify_authorship(const struct tl_verifier *v, struct tl_l
 
     if (list.count != (v->facts->leaf.kind == TL_LEAF_ENTRY ? 1u : 0u))
         return tl_verifier_refuse(v, TL_ERR_PROOF,
-                                  "an entry needs an author and a decision has none");
+                                  "an entry must have an author, and a decision must not");
     if (!tl_list_next(&list, &tl_authorship_record, &claim))
         return TL_OK;
     return verify_author(v, &claim);

@@ -103,7 +103,7 @@ static enum tl_status verify_header(const struct tl_verifier *v, const struct tl
                                   "the block header belongs to another ledger");
     if (facts->header.epoch != voters->epoch)
         return tl_verifier_refuse(v, TL_ERR_WRONG_CHAIN,
-                                  "the epochs do not lead to that of the block header");
+                                  "the chain of epochs does not reach the block header's epoch");
     if (facts->header.leader >= voters->count)
         return tl_verifier_refuse(v, TL_ERR_RANGE, "the leader is not a member");
     if (tl_proposal_verify(&final->leader_sig, &facts->header_hash,
@@ -141,10 +141,11 @@ static enum tl_status verify_cert(const struct tl_verifier *v, struct tl_bytes b
     if (tl_record_decode(&tl_cert_record, &cert, bytes) != TL_OK)
         return tl_verifier_refuse(v, TL_ERR_ENCODING, "the certificate is malformed");
     if (cert.kind != TL_VOTE_FINALIZE || cert.view != header->view || !tl_hash_eq(&cert.hash, hash))
-        return tl_verifier_refuse(v, TL_ERR_CERTIFICATE, "the certificate is for something else");
+        return tl_verifier_refuse(v, TL_ERR_CERTIFICATE,
+                                  "the certificate is for another block or kind of vote");
     if (tl_cert_verify(&cert, voters) != TL_OK)
         return tl_verifier_refuse(v, TL_ERR_CERTIFICATE,
-                                  "the certificate has no quorum of valid signatures");
+                                  "the certificate lacks a quorum of valid signatures");
     v->facts->signers = cert.signers;
     return TL_OK;
 }
@@ -177,7 +178,7 @@ enum tl_status tl_final_verify(const struct tl_verifier *v, struct tl_list list,
     enum tl_status status;
 
     if (!tl_list_next(&list, &tl_final_record, &final))
-        return tl_verifier_refuse(v, TL_ERR_CERTIFICATE, "the receipt holds no block header");
+        return tl_verifier_refuse(v, TL_ERR_CERTIFICATE, "the receipt has no block header");
     status = walk_epochs(v, final.epochs, &epoch);
     if (status != TL_OK)
         return status;

@@ -134,7 +134,7 @@ static bool url_end(struct parser *p, struct tl_bytes line)
     struct tl_bytes word;
 
     (void)word_take(&line, &word);
-    return !word_take(&line, &word) || refuse(p, "too many words");
+    return !word_take(&line, &word) || refuse(p, "the line has too many words");
 }
 
 static bool key_parse(struct parser *p, struct tl_bytes *line, enum tl_note_type type,
@@ -143,7 +143,7 @@ static bool key_parse(struct parser *p, struct tl_bytes *line, enum tl_note_type
     struct tl_bytes word;
 
     if (!word_take(line, &word) || tl_vkey_parse(key, word) != TL_OK || key->type != type)
-        return refuse(p, "this is no verifier key of the kind that belongs here");
+        return refuse(p, "the verifier key is not valid or has the wrong type");
     return true;
 }
 
@@ -161,7 +161,7 @@ static bool parse_log(struct parser *p, struct tl_bytes line)
         return false;
     for (uint32_t i = 0; i < policy->logs; i++) {
         if (same_key(&policy->log[i], &key))
-            return refuse(p, "this log's key is there already");
+            return refuse(p, "this log key is listed twice");
     }
     if (policy->logs == TL_TLOG_LOGS_MAX)
         return refuse(p, "there are too many logs");
@@ -189,7 +189,7 @@ static struct tl_tlog_name *name_define(struct parser *p, struct tl_bytes *line)
     if (!word_take(line, &name))
         (void)refuse(p, "a name is missing");
     else if (is(name, "none") || name_find(policy, name, &number))
-        (void)refuse(p, "this name is taken");
+        (void)refuse(p, "this name is already in use");
     else if (policy->names == TL_TLOG_NAMES_MAX)
         (void)refuse(p, "there are too many witnesses and groups");
     else
@@ -207,7 +207,7 @@ static bool parse_witness(struct parser *p, struct tl_bytes line)
         return false;
     for (uint32_t i = 0; i < p->policy->names; i++) {
         if (!p->policy->name[i].is_group && same_key(&p->policy->name[i].key, &slot->key))
-            return refuse(p, "this witness's key is there already");
+            return refuse(p, "this witness key is listed twice");
     }
     p->policy->names++;
     return true;
@@ -219,10 +219,10 @@ static bool member_add(struct parser *p, struct tl_tlog_name *group, struct tl_b
     uint32_t number;
 
     if (!name_find(p->policy, word, &number))
-        return refuse(p, "a group names what no line above defines");
+        return refuse(p, "a group names a witness or group that is not defined above it");
     bit = (uint64_t)1 << number;
     if ((p->grouped & bit) != 0)
-        return refuse(p, "a name is in a group already");
+        return refuse(p, "a name is already in a group");
     p->grouped |= bit;
     group->members |= bit;
     return true;
@@ -239,7 +239,7 @@ static bool parse_group(struct parser *p, struct tl_bytes line)
     if (group == NULL)
         return false;
     if (!word_take(&line, &share))
-        return refuse(p, "a group says any, all or how many");
+        return refuse(p, "a group's threshold must be any, all or a number");
     for (; word_take(&line, &word); count++) {
         if (!member_add(p, group, word))
             return false;
@@ -247,9 +247,9 @@ static bool parse_group(struct parser *p, struct tl_bytes line)
     if (is(share, "all"))
         threshold = count;
     else if (!is(share, "any") && !tl_line_u64(share, &threshold))
-        return refuse(p, "a group says any, all or how many");
+        return refuse(p, "a group's threshold must be any, all or a number");
     if (threshold == 0 || threshold > count)
-        return refuse(p, "a group's number lies between one and its members");
+        return refuse(p, "a group's threshold must be between one and its number of members");
     group->is_group = true;
     group->threshold = (uint32_t)threshold;
     p->policy->names++;
@@ -262,13 +262,13 @@ static bool parse_quorum(struct parser *p, struct tl_bytes line)
     struct tl_bytes more;
 
     if (p->quorum_seen)
-        return refuse(p, "there is a quorum already");
+        return refuse(p, "there is more than one quorum line");
     if (!word_take(&line, &word) || word_take(&line, &more))
-        return refuse(p, "a quorum is one name");
+        return refuse(p, "the quorum line must have exactly one name");
     p->quorum_seen = true;
     p->policy->needs_quorum = !is(word, "none");
     if (p->policy->needs_quorum && !name_find(p->policy, word, &p->policy->quorum))
-        return refuse(p, "the quorum names what no line above defines");
+        return refuse(p, "the quorum names a witness or group that is not defined above it");
     return true;
 }
 
@@ -278,7 +278,7 @@ static bool parse_line(struct parser *p, struct tl_bytes line)
 
     for (size_t i = 0; i < line.len; i++) {
         if ((line.ptr[i] < 0x20 && line.ptr[i] != '\t') || line.ptr[i] == 0x7f)
-            return refuse(p, "a control character");
+            return refuse(p, "the line contains a control character");
     }
     if (!word_take(&line, &word) || word.ptr[0] == '#')
         return true;
@@ -290,7 +290,7 @@ static bool parse_line(struct parser *p, struct tl_bytes line)
         return parse_group(p, line);
     if (is(word, "quorum"))
         return parse_quorum(p, line);
-    return refuse(p, "a line begins with log, witness, group, quorum or #");
+    return refuse(p, "a line must begin with log, witness, group, quorum or #");
 }
 
 enum tl_status tl_tlog_policy_parse(struct tl_tlog_policy *out, struct tl_bytes text,
@@ -308,7 +308,7 @@ enum tl_status tl_tlog_policy_parse(struct tl_tlog_policy *out, struct tl_bytes 
         (void)parse_line(&p, one);
     }
     if (text.len != 0)
-        (void)refuse(&p, "the last line has no end");
+        (void)refuse(&p, "the last line does not end with a newline");
     if (!p.quorum_seen)
         (void)refuse(&p, "there is no quorum line");
     *why = p.why;

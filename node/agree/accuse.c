@@ -136,7 +136,7 @@ static void forget(struct tl_node *node, uint32_t at)
     uint8_t key[TL_EVIDENCE_KEY_BYTES];
 
     if (tl_store_del(node->store, tl_evidence_key(key, a->epoch, a->view, a->member)) != TL_OK)
-        tl_node_fail(node, TL_ERR_STORE, "deleting evidence that is on record");
+        tl_node_fail(node, TL_ERR_STORE, "deleting evidence that is already recorded");
     tl_durable_store(node);
     *a = all->held[--all->count];
 }
@@ -152,8 +152,9 @@ static void put_on_record(struct tl_node *node, struct accused *a, uint64_t now_
         tl_keyfile_wipe(&key);
     } else if (!node->accusing->without_key) {
         node->accusing->without_key = true;
-        tl_log(TL_LOG_ODD, "evidence-not-submitted",
-               tl_log_str("reason", "the epoch names no key author-node.key for this member"));
+        tl_log(
+            TL_LOG_ODD, "evidence-not-submitted",
+            tl_log_str("reason", "the current epoch does not list this member's author-node.key"));
     }
 }
 

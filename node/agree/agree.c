@@ -44,7 +44,7 @@ static void store_cert(struct tl_node *node, const struct tl_cert *cert, bool be
     key[10] = 1;
     if (tl_store_put(node->store, tl_bytes(key, beside ? 11 : 10),
                      encode(node, &tl_cert_record, cert)) != TL_OK)
-        tl_node_fail(node, TL_ERR_STORE, "keeping a certificate");
+        tl_node_fail(node, TL_ERR_STORE, "storing a certificate");
     tl_durable_store(node);
 }
 
@@ -155,13 +155,15 @@ static const char *alarm_text(enum tl_bft_alarm alarm)
 {
     switch (alarm) {
     case TL_BFT_ALARM_DIVERGED:
-        return "a quorum certified a block that our execution refutes; read divergence.txt";
+        return "a quorum certified a block that gives a different result on this node; read "
+               "divergence.txt";
     case TL_BFT_ALARM_FORK:
-        return "two certificates exclude each other; keep this node's data as evidence";
+        return "two certificates conflict; keep this node's data as evidence";
     case TL_BFT_ALARM_WINDOW:
-        return "no finality for a whole window of views; check the other members";
+        return "no block became final for a whole window of views; check the other members";
     case TL_BFT_ALARM_JOURNAL:
-        return "the signer's journal knows of votes the core does not; do not restore old data";
+        return "the signer journal has votes that the consensus state lacks; do not restore old "
+               "data";
     }
     return "unknown alarm";
 }
@@ -367,7 +369,7 @@ void tl_agree_block(struct tl_node *node, const struct tl_verify_job *check)
     if (!tl_bft_wants_block(node->core, &block))
         return;
     if (tl_body_add(node, &block, tl_bytes(check->mail->bytes, check->mail->len), true) == NULL) {
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "keeping a block");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "storing a block");
         return;
     }
     event.block = &block;
@@ -520,7 +522,7 @@ enum tl_status tl_agree_restore(struct tl_node *node, struct tl_why *why)
     if (st == TL_OK)
         st = tl_evidence_restore(node);
     if (st != TL_OK)
-        return tl_why_set(why, st, "cannot restore the state of consensus from \"%s\": %s",
+        return tl_why_set(why, st, "cannot restore the consensus state from \"%s\": %s",
                           node->config.data.text, tl_status_text(st));
     tl_agree(node, &start);
     return node->failed;

@@ -126,7 +126,7 @@ void tl_evidence_found(struct tl_node *node, const struct tl_evidence *evidence)
         return;
     if (tl_store_put(node->store, tl_evidence_key(key, a->epoch, a->view, a->member),
                      tl_bytes(a->body, a->len)) != TL_OK)
-        tl_node_fail(node, TL_ERR_STORE, "keeping evidence");
+        tl_node_fail(node, TL_ERR_STORE, "storing evidence");
     tl_durable_store(node);
     all->count++;
 }

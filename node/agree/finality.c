@@ -44,7 +44,7 @@ static void settle_through(struct tl_node *node, uint64_t from, uint64_t to)
 
         if (tl_chain_block(node->chain, height, &bytes) != TL_OK ||
             tl_block_decode(&parts, bytes) != TL_OK) {
-            tl_node_fail(node, TL_ERR_CORRUPT, "reading a block that is final");
+            tl_node_fail(node, TL_ERR_CORRUPT, "reading a final block");
             return;
         }
         settle_envelopes(node, &parts);
@@ -212,8 +212,8 @@ void tl_waiters_expire(struct tl_node *node, uint64_t now_ms)
         w = stop_waiting(node, i - 1);
         reply.nonce = w.nonce;
         reply.reason =
-            tl_bytes_str("the entry is not final yet, and may still be recorded; see why with "
-                         "tally status, and send it again only with the same reference");
+            tl_bytes_str("the entry is not final yet and may still be recorded; run tally status "
+                         "to see why, and resend it only with the same reference");
         tl_answer(node, w.conversation, &reply);
     }
 }

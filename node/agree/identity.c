@@ -376,9 +376,9 @@ static bool is_first_start(const struct tl_node *node)
 static enum tl_status refuse_stranger(const struct tl_node *node, struct tl_why *why)
 {
     return tl_why_set(why, TL_ERR_DENIED,
-                      "the consensus key in \"%s\" belongs to no member of genesis \"%s\"; use "
-                      "the keys genesis was made with, or give \"peers\" if a later epoch "
-                      "has it",
+                      "the consensus key in \"%s\" does not belong to any member in genesis file "
+                      "\"%s\"; use the keys that the genesis file was made with, or set \"peers\" "
+                      "in tallyd.conf if the key was added in a later epoch",
                       node->config.keys.text, node->config.genesis.text);
 }
 
@@ -400,9 +400,9 @@ enum tl_status tl_identity_open(struct tl_node *node, struct tl_keyfile *consens
     if (!whole && is_first_start(node))
         return tl_why_set(
             why, TL_ERR_DENIED,
-            "log key, cosign key, vault key or TLS certificate in \"%s\" is not the one genesis "
-            "has for member \"%s\"; use the keys genesis was made with, or give \"peers\" if a "
-            "later epoch has them",
+            "the log key, cosign key, vault key or TLS certificate in \"%s\" does not match the "
+            "genesis file's for member \"%s\"; use the keys that the genesis file was made with, "
+            "or set \"peers\" in tallyd.conf if they changed in a later epoch",
             node->config.keys.text, node->id);
     take_place(node, consensus, whole);
     return TL_OK;

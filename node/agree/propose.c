@@ -121,7 +121,7 @@ static void built(struct tl_node *node, const struct tl_built *result, struct tl
     tl_bft_block_of(&block, &result->hash, header, &unsigned_yet);
     bytes = encode_unsigned(node, header, just, first_of(envelopes, result->taken));
     if (tl_body_add(node, &block, bytes, false) == NULL) {
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "keeping a block");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "storing a block");
         return;
     }
     node->count.blocks_proposed++;

@@ -211,11 +211,12 @@ enum tl_status tl_access_own(enum tl_method method, bool own, const char **why)
     if (own)
         return TL_OK;
     if (method == TL_METHOD_STOP)
-        *why = "a node is stopped by its member's own keys only; ask your own node";
+        *why = "only this member's own keys can stop its node; connect to your own node";
     else if (method == TL_METHOD_BACKUP)
-        *why = "a node is backed up by its member's own keys only; ask your own node";
+        *why = "only this member's own keys can back up its node; connect to your own node";
     else if (tl_vault_method(method))
-        *why = "personal data is given to the member's own keys only; ask your own node";
+        *why = "only this member's own keys can read personal data from its node; connect to your "
+               "own node";
     else
         return TL_OK;
     return TL_ERR_DENIED;
@@ -250,8 +251,9 @@ enum tl_status tl_access_ask(struct tl_node *node, const struct tl_request *requ
     *why = tl_status_text(st);
     if (st == TL_OK) {
         st = may_ask(node, request, author, &id);
-        *why = st == TL_ERR_DENIED ? "the key's member is no party to this; the attempt is logged"
-                                   : tl_status_text(st);
+        *why = st == TL_ERR_DENIED
+                   ? "the key's member is not a party to what was requested; the attempt is logged"
+                   : tl_status_text(st);
     }
     tl_access_note(node, request, author, &id, st);
     return st;

@@ -242,7 +242,8 @@ bool tl_feed_answer(struct tl_node *node, struct tl_verify_job *check)
         return false;
     }
     if (!has_seat(node, &check->request.key)) {
-        refuse(node, check, TL_ERR_FULL, "too many clients wait for leaves; ask again shortly");
+        refuse(node, check, TL_ERR_FULL,
+               "too many clients are waiting for new records; try again shortly");
         return false;
     }
     node->follower[node->followers++] = check;
@@ -262,7 +263,7 @@ void tl_feed_wake(struct tl_node *node)
         node->follower[i] = node->follower[--node->followers];
         if (tl_turns_add(&node->turns, &check->request.key, check->author.member, check))
             continue;
-        refuse(node, check, TL_ERR_FULL, "too many questions wait; ask again shortly");
+        refuse(node, check, TL_ERR_FULL, "too many requests are queued; try again shortly");
         tl_verify_free(check);
     }
     node->fed_size = size;

@@ -102,9 +102,10 @@ static void add_rule(struct tl_list *list, struct tl_buf *buf, enum tl_law rule,
 /* What forbids it; or what lets it pass although nobody reviewed the row. */
 static struct tl_list judged_rules(const struct tl_judgment *judgment, struct tl_buf *buf)
 {
-    const struct tl_broken_rule stranger = {tl_bytes_str(TL_STRANGER_RULE), TL_BROKEN,
-                                            tl_bytes_str("who holds a case acts on it"),
-                                            tl_bytes_str(TL_STRANGER_SAYS)};
+    const struct tl_broken_rule stranger = {
+        tl_bytes_str(TL_STRANGER_RULE), TL_BROKEN,
+        tl_bytes_str("only the member that has custody of the case can act on it"),
+        tl_bytes_str(TL_STRANGER_SAYS)};
     struct tl_list list = {TL_BYTES_NONE, 0};
 
     if (judgment->stranger)
@@ -752,7 +753,7 @@ enum tl_status tl_query(struct tl_node *node, const struct tl_asking *asking, st
 
     *why = st == TL_OK ? "" : tl_status_text(st);
     if (st == TL_OK && out->full) {
-        *why = "the answer is longer than a reply may be; ask for less";
+        *why = "the result is too large for one reply; request less data";
         return TL_ERR_LIMIT;
     }
     return st;

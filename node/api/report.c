@@ -140,8 +140,9 @@ static void waiting_for_members(struct tl_node *node, uint32_t here, char *text,
 
     if (refuse != 0 && len > 0 && (size_t)len < cap)
         (void)snprintf(text + len, cap - (size_t)len,
-                       "; %u hang up on this one: they may have removed it, or know other keys of "
-                       "it; ask one of them for the newest plan (\"peers\")",
+                       "; %u refuse this node's connections: they may have removed this member, or "
+                       "have different keys for it; get the newest plan from one of them and set "
+                       "\"peers\" in tallyd.conf",
                        (unsigned)refuse);
 }
 
@@ -152,12 +153,12 @@ static void waiting_for_answers(const struct tl_node *node, char *text, size_t c
     if (node->catchup.told && node->peers.number > node->epoch.number)
         (void)snprintf(text, cap,
                        "blocks that lead to the plan in \"peers\", which the other members do not "
-                       "offer; if this lasts, the backup is of a history that an earlier restore "
-                       "abandoned: see docs/operating/backup.md");
+                       "offer; if this continues, the backup belongs to a history that an earlier "
+                       "restore abandoned: see docs/operating/backup.md");
     else
         (void)snprintf(text, cap,
                        "answers from the other members (%u of %u so far); this member votes again "
-                       "when they have said how far the ledger is",
+                       "once they have reported the ledger's height",
                        (unsigned)tl_rejoin_answers(node), (unsigned)tl_rejoin_answers_needed(node));
 }
 
@@ -169,15 +170,15 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
     text[0] = '\0';
     if (tl_era_removed(node, node->self))
         (void)snprintf(text, cap,
-                       "nothing: the members have removed this one; its node keeps what it has and "
-                       "is sent no more");
+                       "nothing: the consortium removed this member; its node keeps its data but "
+                       "receives no new blocks");
     else if (node->tripwire.tripped)
         (void)snprintf(text, cap,
                        "its state differs from what was certified at height %llu, so it has "
-                       "stopped voting; read divergence.txt in its directory",
+                       "stopped voting; read divergence.txt in the member directory",
                        (unsigned long long)node->tripwire.found.height);
     else if (bft->halted)
-        (void)snprintf(text, cap, "an alarm stopped this member's voting; read its log");
+        (void)snprintf(text, cap, "an alarm stopped this member from voting; read the node's log");
     else if (here < node->voters.quorum)
         waiting_for_members(node, here, text, cap);
     else if (node->catchup.active)
@@ -187,7 +188,7 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
     else if (tl_clock_guard_trouble(node, text, cap))
         return;
     else if (tl_mempool_ready(node->mempool) && tl_clock_mono_ms() - node->final_ms > HEARD_MS)
-        (void)snprintf(text, cap, "%u envelopes wait; the leader of view %llu is member %u",
+        (void)snprintf(text, cap, "%u batches are queued; the leader of view %llu is member %u",
                        (unsigned)tl_mempool_count(node->mempool), (unsigned long long)bft->view,
                        (unsigned)bft->leader);
 }
@@ -210,13 +211,14 @@ const char *tl_report_pruned(struct tl_node *node, char text[TL_API_REASON_MAX])
     struct tl_bytes where = tl_chain_elsewhere(node->chain);
 
     if (where.len == 0)
-        where = tl_bytes_str("another member, or an archive");
+        where = tl_bytes_str("another member or an archive");
     if (where.len > TL_API_REASON_MAX / 2)
         where.len = TL_API_REASON_MAX / 2;
-    (void)snprintf(text, TL_API_REASON_MAX,
-                   "%s keeps blocks from %llu and leaves from %llu on; ask for older ones: %.*s",
-                   node->id, (unsigned long long)kept->height, (unsigned long long)kept->leaf,
-                   (int)where.len, (const char *)where.ptr);
+    (void)snprintf(
+        text, TL_API_REASON_MAX,
+        "%s has only blocks from %llu and records from %llu onward; get older ones from: %.*s",
+        node->id, (unsigned long long)kept->height, (unsigned long long)kept->leaf, (int)where.len,
+        (const char *)where.ptr);
     return text;
 }
 

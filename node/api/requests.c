@@ -39,7 +39,7 @@ static enum tl_status admit(struct tl_node *node, struct tl_verify_job *check,
     if (st == TL_OK)
         st = tl_access_admit(node, &check->request, &check->author, why);
     if (st == TL_OK && is_replay(node, &check->request)) {
-        *why = "this very request was made before; use a new nonce";
+        *why = "the node already received this request; use a new nonce";
         st = TL_ERR_DUPLICATE;
     }
     return st;
@@ -61,7 +61,8 @@ void tl_request_later(struct tl_node *node, uint64_t conversation, uint64_t nonc
     struct tl_reply reply = {
         .nonce = nonce, .status = TL_ERR_FULL, .retry_ms = 10 * TL_API_RETRY_MS};
 
-    reply.reason = tl_bytes_str("a snapshot is taking the ledger's place; ask again shortly");
+    reply.reason =
+        tl_bytes_str("the node is replacing its ledger with a snapshot; try again shortly");
     tl_answer(node, conversation, &reply);
 }
 
@@ -98,7 +99,8 @@ static void submit(struct tl_node *node, struct tl_verify_job *check)
 
     if (node->tripwire.tripped)
         refuse(node, check, TL_ERR_DIVERGED,
-               "this member has stopped: its state differs from the certified one; ask another");
+               "this node has stopped because its state differs from the certified state; use "
+               "another member's node");
     else
         tl_submit_request(node, check, &reply);
 }
@@ -125,7 +127,7 @@ static bool take(struct tl_node *node, struct tl_verify_job *check, enum tl_stat
              tl_turns_add(&node->turns, &check->request.key, check->author.member, check))
         return true;
     else
-        refuse(node, check, TL_ERR_FULL, "too many questions wait; ask again shortly");
+        refuse(node, check, TL_ERR_FULL, "too many requests are queued; try again shortly");
     return false;
 }
 

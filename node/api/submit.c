@@ -87,7 +87,7 @@ void tl_submit_tick(struct tl_node *node, uint64_t now_ms)
     tl_mempool_day(node->mempool, tl_clock_wall_ms() / DAY_MS);
     if (dropped > 0)
         tl_log(TL_LOG_INFO, "envelopes-given-up", tl_log_uint("count", dropped),
-               tl_log_str("reason", "the one before them never came"));
+               tl_log_str("reason", "an earlier batch of the same key never arrived"));
 }
 
 static struct tl_bytes reason(char *text, size_t cap, struct tl_node *node,
@@ -99,36 +99,35 @@ static struct tl_bytes reason(char *text, size_t cap, struct tl_node *node,
 
     if (st == TL_ERR_SEQUENCE && sequence <= recorded)
         len = snprintf(text, cap,
-                       "sequence %llu of this key is recorded already; the next one is %llu",
+                       "sequence %llu of this key is already recorded; the next one is %llu",
                        (unsigned long long)sequence, (unsigned long long)recorded + 1);
     else if (st == TL_ERR_SEQUENCE)
         len = snprintf(text, cap, "sequence %llu is too far ahead; the last one recorded is %llu",
                        (unsigned long long)sequence, (unsigned long long)recorded);
     else if (st == TL_ERR_CONFLICT)
-        len = snprintf(text, cap, "another envelope with sequence %llu of this key waits already",
+        len = snprintf(text, cap, "another batch with sequence %llu of this key is already queued",
                        (unsigned long long)sequence);
     else if (st == TL_ERR_FULL)
-        len = snprintf(text, cap, "%u envelopes wait for a block; try again shortly",
+        len = snprintf(text, cap, "the node's queue is full (%u batches); try again shortly",
                        (unsigned)tl_mempool_count(node->mempool));
     else if (st == TL_ERR_LIMIT && day_room(node, check) == TL_ERR_LIMIT)
-        len = snprintf(
-            text, cap,
-            "its member has added the %u MiB that the consortium lets each add in a "
-            "day; go on after midnight UTC, or see: tally members propose --member-day-mib",
-            (unsigned)node->epoch.genesis.member_day_mib);
+        len = snprintf(text, cap,
+                       "this member has reached the consortium's daily limit of %u MiB; continue "
+                       "after midnight UTC, or see: tally members propose --member-day-mib",
+                       (unsigned)node->epoch.genesis.member_day_mib);
     else if (st == TL_ERR_LIMIT && fits_block(node, check->envelope_bytes.len))
         len = snprintf(text, cap,
-                       "its member has added the %u MiB of a day that this node takes; go on after "
-                       "midnight UTC, or raise \"member-mib-a-day\"",
+                       "this member has reached this node's daily limit of %u MiB; continue after "
+                       "midnight UTC, or raise \"member-mib-a-day\" in tallyd.conf",
                        (unsigned)node->config.member_day_mib);
     else if (st == TL_ERR_LIMIT)
-        len = snprintf(text, cap, "envelope of %zu bytes does not fit into a block of %u",
+        len = snprintf(text, cap, "a batch of %zu bytes does not fit in a block of %u bytes",
                        check->envelope_bytes.len, (unsigned)node->epoch.genesis.block_bytes);
     else if (st == TL_ERR_DENIED || st == TL_ERR_REFUSED || st == TL_ERR_RANGE)
-        len = snprintf(text, cap, "entry %u of the envelope: %s", (unsigned)check->position,
+        len = snprintf(text, cap, "entry %u of the batch: %s", (unsigned)check->position,
                        tl_status_text(st));
     else
-        len = snprintf(text, cap, "envelope refused: %s", tl_status_text(st));
+        len = snprintf(text, cap, "the node refused the batch: %s", tl_status_text(st));
     return tl_bytes(text, len > 0 && (size_t)len < cap ? (size_t)len : 0);
 }
 
@@ -205,7 +204,8 @@ static void answer_admitted(struct tl_node *node, struct tl_verify_job *check,
         /* The envelope is taken; who asks again with it may find a seat, or the place. */
         reply->status = TL_ERR_FULL;
         reply->retry_ms = 10 * TL_API_RETRY_MS;
-        reply->reason = tl_bytes_str("too many clients wait for finality; ask again shortly");
+        reply->reason = tl_bytes_str(
+            "too many clients are waiting for entries to become final; try again shortly");
         tl_answer(node, check->mail->number, reply);
         return;
     }

@@ -47,19 +47,24 @@ static const char *host_fault(const char *host, bool brackets)
     struct in_addr short_one;
 
     if (brackets && inet_pton(AF_INET6, host, &long_one) != 1)
-        return "what is in brackets is no IPv6 address";
+        return "the text in brackets is not an IPv6 address";
     if (brackets)
-        return IN6_IS_ADDR_UNSPECIFIED(&long_one) ? "it names every machine, not this one" : NULL;
+        return IN6_IS_ADDR_UNSPECIFIED(&long_one)
+                   ? "it is a wildcard address, which does not identify a machine"
+                   : NULL;
     if (strchr(host, ':') != NULL && inet_pton(AF_INET6, host, &long_one) == 1)
-        return "an IPv6 address stands in brackets";
+        return "an IPv6 address must be in brackets";
     if (host[strspn(host, LETTERS DIGITS ".-_")] != '\0')
-        return strcmp(host, "*") == 0 ? "it names every machine, not this one"
-                                      : "its host is neither a name nor an IP address";
+        return strcmp(host, "*") == 0
+                   ? "it is a wildcard address, which does not identify a machine"
+                   : "its host is neither a name nor an IP address";
     if (host[strspn(host, DIGITS ".")] != '\0')
         return NULL;
     if (inet_aton(host, &short_one) == 0)
         return "its host is neither a name nor an IP address";
-    return short_one.s_addr == INADDR_ANY ? "it names every machine, not this one" : NULL;
+    return short_one.s_addr == INADDR_ANY
+               ? "it is a wildcard address, which does not identify a machine"
+               : NULL;
 }
 
 enum tl_status tl_address_check(struct tl_bytes text, struct tl_why *why)
@@ -73,10 +78,9 @@ enum tl_status tl_address_check(struct tl_bytes text, struct tl_why *why)
         if (fault == NULL)
             fault = port_fault(address.port);
     }
-    return fault == NULL
-               ? TL_OK
-               : tl_why_set(why, TL_ERR_USAGE,
-                            "no node can listen at \"%.*s\": %s; write host.example:7001, "
-                            "192.0.2.1:7001 or [2001:db8::1]:7001",
-                            (int)text.len, (const char *)text.ptr, fault);
+    return fault == NULL ? TL_OK
+                         : tl_why_set(why, TL_ERR_USAGE,
+                                      "\"%.*s\" is not a valid node address: %s; write "
+                                      "host.example:7001, 192.0.2.1:7001 or [2001:db8::1]:7001",
+                                      (int)text.len, (const char *)text.ptr, fault);
 }

@@ -78,6 +78,6 @@ void tl_reply_write(struct tl_buf *out, const struct tl_reply *reply)
         return;
     out->full = false;
     out->len = start;
-    small.reason = tl_bytes_str("the answer is longer than a reply may be; ask for less");
+    small.reason = tl_bytes_str("the result is too large for one reply; request less data");
     tl_record_write(&tl_reply_record, &small, out);
 }

@@ -116,30 +116,30 @@ static const char *lacking(uint16_t rights)
         uint16_t right;
         const char *why;
     } lacks[] = {
-        {TL_RIGHT_HEALTH, "key lacks the right health or read; use another key of the member"},
-        {TL_RIGHT_READERS, "key lacks the right readers; use another key of the member"},
-        {TL_RIGHT_READ, "key lacks the right read; use another key of the member"},
-        {TL_RIGHT_SUBMIT, "key lacks the right submit; use another key of the member"},
-        {TL_RIGHT_AUDIT, "key lacks the right audit, needed to read all of the ledger; make one "
+        {TL_RIGHT_HEALTH, "key lacks the right health or read; use another of the member's keys"},
+        {TL_RIGHT_READERS, "key lacks the right readers; use another of the member's keys"},
+        {TL_RIGHT_READ, "key lacks the right read; use another of the member's keys"},
+        {TL_RIGHT_SUBMIT, "key lacks the right submit; use another of the member's keys"},
+        {TL_RIGHT_AUDIT, "key lacks the right audit, needed to read the whole ledger; create a key "
                          "that has it: tally key grant NAME --rights read,audit"},
-        {TL_RIGHT_OPERATE, "key lacks the right operate; use another key of the member"},
-        {TL_RIGHT_VAULT, "key lacks the right vault; use another key of the member"},
+        {TL_RIGHT_OPERATE, "key lacks the right operate; use another of the member's keys"},
+        {TL_RIGHT_VAULT, "key lacks the right vault; use another of the member's keys"},
     };
 
     for (size_t i = 0; i < sizeof lacks / sizeof lacks[0]; i++)
         if ((rights & lacks[i].right) != 0)
             return lacks[i].why;
-    return "key does not have the right for this method; use another key of the member";
+    return "key does not have the right for this method; use another of the member's keys";
 }
 
 static enum tl_status check_time(uint64_t time_ms, uint64_t now_ms, const char **why)
 {
     if (time_ms + TL_API_WINDOW_MS < now_ms) {
-        *why = "request is older than a minute; set the clocks of client and node";
+        *why = "request is older than a minute; synchronize the client's and the node's clocks";
         return TL_ERR_STALE;
     }
     if (time_ms > now_ms + TL_API_WINDOW_MS) {
-        *why = "request is from the future; set the clocks of client and node";
+        *why = "request is from the future; synchronize the client's and the node's clocks";
         return TL_ERR_EARLY;
     }
     return TL_OK;
@@ -156,9 +156,9 @@ static enum tl_status key_standing(const struct tl_asked *asked, const struct tl
         st = TL_ERR_DENIED;
     else if (author->expires_ms != 0 && asked->now_ms >= author->expires_ms)
         st = TL_ERR_EXPIRED;
-    *why = st == TL_ERR_DENIED    ? "key is not in the genesis file; ask with a member's key"
-           : st == TL_ERR_REVOKED ? "key was revoked; ask with another key of the member"
-           : st == TL_ERR_EXPIRED ? "key has expired; have the member grant a new one"
+    *why = st == TL_ERR_DENIED    ? "key is not in the genesis file; use a member's key"
+           : st == TL_ERR_REVOKED ? "key was revoked; use another of the member's keys"
+           : st == TL_ERR_EXPIRED ? "key has expired; ask the member to grant a new one"
                                   : tl_status_text(st);
     return st;
 }
@@ -172,11 +172,11 @@ enum tl_status tl_request_admit(const struct tl_request *request, const struct t
     *why = "request is for another ledger; use this node's genesis file";
     if (!tl_hash_eq(&request->chain_id, asked->chain_id))
         return TL_ERR_WRONG_CHAIN;
-    *why = "request is for another member; give the address of the member named";
+    *why = "request is for another member; use that member's node address";
     if (!tl_bytes_eq(request->to, asked->member))
         return TL_ERR_USAGE;
     /* An absurd time must not wrap around into the window. */
-    *why = "request has no usable time";
+    *why = "request has no valid timestamp";
     if (request->time_ms > UINT64_MAX / 2)
         return TL_ERR_EARLY;
     st = check_time(request->time_ms, asked->now_ms, why);

@@ -32,8 +32,8 @@ enum tl_status tl_clock_mark_read(const char *dir, uint64_t *time_ms, struct tl_
     digits = strspn(file.text, "0123456789");
     if (digits == 0 || digits > DIGITS_MAX || strcmp(file.text + digits, "\n") != 0)
         status = tl_why_set(why, TL_ERR_CORRUPT,
-                            "\"%s\" holds no time; check the machine's clock, then run: tally "
-                            "clock accept '%s'",
+                            "\"%s\" does not contain a valid time; check the machine's clock, then "
+                            "run: tally clock accept '%s'",
                             path, dir);
     else
         *time_ms = strtoull(file.text, NULL, 10);

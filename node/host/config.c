@@ -112,7 +112,7 @@ static enum tl_status number(const struct tl_config_value *value, const char *ke
     long n = strtol(value->text, &end, 10);
 
     if (end == value->text || *end != '\0' || n < 1 || n > max)
-        return tl_why_set(why, TL_ERR_RANGE, "%s: \"%s\" is \"%s\"; give a number from 1 to %ld",
+        return tl_why_set(why, TL_ERR_RANGE, "%s: \"%s\" is \"%s\"; use a number from 1 to %ld",
                           value->source, key, value->text, max);
     *out = (uint32_t)n;
     return TL_OK;
@@ -145,7 +145,7 @@ static enum tl_status check(struct tl_config *config, struct tl_why *why)
         return st;
     if (!tl_log_level_find(config->log_level.text, &config->level))
         return tl_why_set(why, TL_ERR_RANGE,
-                          "%s: \"log-level\" is \"%s\"; give trace, debug, info, odd or broken",
+                          "%s: \"log-level\" is \"%s\"; use trace, debug, info, odd or broken",
                           config->log_level.source, config->log_level.text);
     st = number(&config->mempool_mib, "mempool-mib", 256, &mib, why);
     if (st == TL_OK) {

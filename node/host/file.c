@@ -76,7 +76,7 @@ static enum tl_status read_all(int fd, const char *path, size_t max, struct tl_f
             const size_t more = cap == 0 ? 4096 : cap * 2;
             char *grown = realloc(out->text, more + 1);
             if (grown == NULL)
-                return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to read \"%s\"", path);
+                return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to read \"%s\"", path);
             out->text = grown;
             cap = more;
         }
@@ -121,8 +121,8 @@ static enum tl_status check_private(int fd, const char *path, struct tl_why *why
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0 && !is_credential(&info, path))
         return tl_why_set(why, TL_ERR_DENIED,
-                          "\"%s\" can be read by others; run: chmod 600 '%s', and if others use "
-                          "this machine, make a new key",
+                          "\"%s\" can be read by others; run: chmod 600 '%s', and replace the key "
+                          "if other people use this machine",
                           path, path);
     return TL_OK;
 }
@@ -190,7 +190,7 @@ enum tl_status tl_dir_sync(const char *path, struct tl_why *why)
     if (fd < 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot open directory \"%s\"", path);
     if (fsync(fd) != 0)
-        status = tl_why_errno(why, TL_ERR_IO, "cannot make directory \"%s\" durable", path);
+        status = tl_why_errno(why, TL_ERR_IO, "cannot sync directory \"%s\" to disk", path);
     (void)close(fd);
     return status;
 }

@@ -117,7 +117,7 @@ static enum tl_status take_new_name(const char *temp, const char *path, struct t
         error = EEXIST;
     }
     if (error == EEXIST)
-        return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" is there already and is not overwritten",
+        return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" already exists and will not be overwritten",
                           path);
     return error == 0 ? tl_file_remove(temp, why) : failed("create", path, error, why);
 }

@@ -56,9 +56,10 @@ static enum tl_status check_word(const char *what, const char *word, struct tl_w
 {
     if (tl_key_word_ok(word))
         return TL_OK;
-    return tl_why_set(why, TL_ERR_USAGE,
-                      "%s \"%s\" must be 1 to %u of a-z 0-9 - . _ and begin with a letter or digit",
-                      what, word, TL_MEMBER_ID_MAX);
+    return tl_why_set(
+        why, TL_ERR_USAGE,
+        "%s \"%s\" must be 1 to %u characters from a-z 0-9 - . _ and begin with a letter or digit",
+        what, word, TL_MEMBER_ID_MAX);
 }
 
 enum tl_status tl_keyfile_generate(struct tl_keyfile *key, enum tl_key_role role,
@@ -140,25 +141,25 @@ static enum tl_status parse_key(struct tl_keyfile *key, bool secret, char *text,
         return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is not a %s key file", path,
                           secret ? "secret" : "public");
     if (role == NULL || !tl_name_find(&tl_key_role_names, tl_bytes_str(role), &index))
-        return damaged(path, "no known role", why);
+        return damaged(path, "the role is missing or unknown", why);
     if (member == NULL || name == NULL || !tl_key_word_ok(member) || !tl_key_word_ok(name))
-        return damaged(path, "no member or name", why);
+        return damaged(path, "the member or name is missing", why);
     key->role = (enum tl_key_role)index;
     if (pub == NULL || !tl_unhex(key->pub.b, TL_PUBKEY_BYTES, pub) ||
         (!opens(key->role) && !tl_pubkey_valid(&key->pub)))
-        return damaged(path, "no valid public key", why);
+        return damaged(path, "the public key is missing or not valid", why);
     (void)snprintf(key->member, sizeof key->member, "%s", member);
     (void)snprintf(key->name, sizeof key->name, "%s", name);
     if (secret) {
         const char *hex = tl_text_field(&text, "seed");
         if (hex == NULL || !tl_unhex(seed, sizeof seed, hex))
-            return damaged(path, "no seed", why);
+            return damaged(path, "the seed is missing", why);
         derive(key->role, &derived, &key->sec, seed);
         tl_wipe(seed, sizeof seed);
         if (memcmp(derived.b, key->pub.b, sizeof derived.b) != 0)
-            return damaged(path, "seed and public key do not belong together", why);
+            return damaged(path, "the seed does not match the public key", why);
     }
-    return *text == '\0' ? TL_OK : damaged(path, "something follows the last line", why);
+    return *text == '\0' ? TL_OK : damaged(path, "there is extra text after the last line", why);
 }
 
 static enum tl_status load(struct tl_keyfile *key, const char *path, bool secret,

@@ -106,8 +106,8 @@ enum tl_status tl_memberdir_make_author(const char *dir, const char *member, con
 
     if (!tl_key_word_ok(name))
         return tl_why_set(why, TL_ERR_USAGE,
-                          "key name \"%s\" must be 1 to %u of a-z 0-9 - . _ and begin with a "
-                          "letter or digit",
+                          "key name \"%s\" must be 1 to %u characters from a-z 0-9 - . _ and begin "
+                          "with a letter or digit",
                           name, TL_MEMBER_ID_MAX);
     if (!tl_memberdir_author_path(path, sizeof path, dir, name))
         return too_long(dir, why);
@@ -199,8 +199,8 @@ enum tl_status tl_memberdir_create(const struct tl_memberdir_plan *plan, struct 
 
     if (!tl_key_word_ok(plan->member))
         return tl_why_set(why, TL_ERR_USAGE,
-                          "member id \"%s\" must be 1 to %u of a-z 0-9 - . _ and begin with a "
-                          "letter or digit",
+                          "member id \"%s\" must be 1 to %u characters from a-z 0-9 - . _ and "
+                          "begin with a letter or digit",
                           plan->member, TL_MEMBER_ID_MAX);
     status = tl_address_check(member.address, why);
     if (status != TL_OK)

@@ -143,8 +143,8 @@ struct reading {
 
 static enum tl_status wrong(const struct reading *in, const char *what)
 {
-    return tl_why_set(in->why, TL_ERR_ENCODING, "member file \"%s\": %s; ask for it again",
-                      in->path, what);
+    return tl_why_set(in->why, TL_ERR_ENCODING,
+                      "member file \"%s\": %s; get a new copy from that member", in->path, what);
 }
 
 static enum tl_status read_text(struct reading *in, const char *word, size_t max,
@@ -166,7 +166,7 @@ static enum tl_status read_key(struct reading *in, const char *word, struct tl_p
     const char *hex = tl_text_field(&in->at, word);
     char what[64];
 
-    (void)snprintf(what, sizeof what, "line \"%s\" holds no valid key", word);
+    (void)snprintf(what, sizeof what, "line \"%s\" has no valid key", word);
     if (hex == NULL || !tl_unhex(out->b, sizeof out->b, hex) ||
         (strcmp(word, "vault") != 0 && !tl_pubkey_valid(out)))
         return wrong(in, what);
@@ -201,10 +201,10 @@ static enum tl_status read_author(struct reading *in, char *line, struct tl_memb
     if (!tl_words_parse(&tl_right_words, rights, &key->rights))
         return wrong(in, "an \"author\" line has an unknown right");
     if (!tl_unhex(key->key.b, sizeof key->key.b, hex) || !tl_pubkey_valid(&key->key))
-        return wrong(in, "an \"author\" line holds no valid key");
+        return wrong(in, "an \"author\" line has no valid key");
     key->expires_ms = 0;
     if (until != NULL && !tl_key_expiry_parse(until, &key->expires_ms))
-        return wrong(in, "an \"author\" line has no valid day of expiry");
+        return wrong(in, "an \"author\" line has no valid expiration date");
     key->name = tl_bytes_str(line);
     return TL_OK;
 }
@@ -246,9 +246,10 @@ static enum tl_status read_no_more(const struct reading *in)
 {
     if (strncmp(in->at, "-----BEGIN ", 11) == 0 || in->at[0] == '\0')
         return TL_OK;
-    return tl_why_set(in->why, TL_ERR_ENCODING,
-                      "member file \"%s\": line %zu is none that is known; ask for it again",
-                      in->path, in->lines - count_lines(in->at) + 1);
+    return tl_why_set(
+        in->why, TL_ERR_ENCODING,
+        "member file \"%s\": line %zu is not recognized; get a new copy from that member", in->path,
+        in->lines - count_lines(in->at) + 1);
 }
 
 /* The certificate must name the member: TLS checks that name. */

@@ -17,7 +17,8 @@ static enum tl_status accept(nng_tls_config *config, const struct tl_member *mem
     char pem[TL_TLS_PEM_MAX];
 
     if (tl_tls_cert_to_pem(member->tls_cert, pem, sizeof pem) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "the genesis file's certificate of \"%.*s\" is bad",
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "the certificate of \"%.*s\" in the genesis file is not valid",
                           (int)member->id.len, (const char *)member->id.ptr);
     return refused(why, nng_tls_config_ca_chain(config, pem, NULL));
 }

@@ -68,11 +68,11 @@ static enum tl_status read_all(struct tl_watchers *out, char *at, const char *pa
                               TL_WATCHERS_MAX);
         if (!read_line(line, &out->at[out->count++]))
             return tl_why_set(why, TL_ERR_ENCODING,
-                              "\"%s\": line %u is not: watcher NAME RIGHTS KEY [UNTIL]", path,
+                              "\"%s\": line %u must be: watcher NAME RIGHTS KEY [UNTIL]", path,
                               out->count + 1);
     }
     return at[0] == '\0' ? TL_OK
-                         : tl_why_set(why, TL_ERR_ENCODING, "\"%s\": line %u is none that is known",
+                         : tl_why_set(why, TL_ERR_ENCODING, "\"%s\": line %u is not recognized",
                                       path, out->count + 2);
 }
 
@@ -158,7 +158,7 @@ enum tl_status tl_watchers_put(const char *dir, const struct tl_watcher *watcher
     if (watcher->rights == 0 && i == all.count)
         return TL_ERR_NOT_FOUND;
     if (i == TL_WATCHERS_MAX)
-        return tl_why_set(why, TL_ERR_LIMIT, "%u keys watch this node already; revoke one",
+        return tl_why_set(why, TL_ERR_LIMIT, "this node already has %u watcher keys; revoke one",
                           TL_WATCHERS_MAX);
     if (watcher->rights == 0)
         all.at[i] = all.at[--all.count];

@@ -109,7 +109,7 @@ static enum tl_status add_key(struct builder *b, struct frame *frame, const yaml
     for (child = frame->node->first; child != NULL; child = child->next) {
         if (tl_bytes_eq(child->key, frame->key))
             return tl_why_set(b->why, TL_ERR_ENCODING,
-                              "%s:%zu:%zu: key \"%s\" is there twice, first on line %u; keep one",
+                              "%s:%zu:%zu: key \"%s\" appears twice, first on line %u; keep one",
                               b->doc->name, event->start_mark.line + 1,
                               event->start_mark.column + 1, (const char *)frame->key.ptr,
                               child->key_line);
@@ -181,10 +181,10 @@ static enum tl_status on_value(struct builder *b, const yaml_event_t *event, enu
 
     if (anchor != NULL)
         return fail_at(b, event->start_mark, TL_ERR_ENCODING,
-                       "anchors (&name) are not read here; write the value out");
+                       "anchors (&name) are not supported; write the value out");
     if (tag != NULL)
         return fail_at(b, event->start_mark, TL_ERR_ENCODING,
-                       "tags (!name) are not read here; write the value alone");
+                       "tags (!name) are not supported; write the value alone");
     if (top != NULL && top->node->kind == TL_YAML_MAP && !top->has_key)
         return add_key(b, top, event);
     return add_node(b, event, kind);
@@ -208,11 +208,12 @@ static enum tl_status on_event(struct builder *b, const yaml_event_t *event)
         return TL_OK;
     case YAML_ALIAS_EVENT:
         return fail_at(b, event->start_mark, TL_ERR_ENCODING,
-                       "aliases (*name) are not read here; write the value out");
+                       "aliases (*name) are not supported; write the value out");
     case YAML_DOCUMENT_START_EVENT:
-        return b->doc->root == NULL ? TL_OK
-                                    : fail_at(b, event->start_mark, TL_ERR_ENCODING,
-                                              "a second document begins here; a file holds one");
+        return b->doc->root == NULL
+                   ? TL_OK
+                   : fail_at(b, event->start_mark, TL_ERR_ENCODING,
+                             "a second YAML document begins here; a file can have only one");
     case YAML_NO_EVENT:
     case YAML_STREAM_START_EVENT:
     case YAML_STREAM_END_EVENT:
@@ -231,7 +232,7 @@ static enum tl_status parse_events(struct builder *b, yaml_parser_t *parser)
         if (!yaml_parser_parse(parser, &event))
             return fail_at(b, parser->problem_mark,
                            parser->error == YAML_MEMORY_ERROR ? TL_ERR_NO_MEMORY : TL_ERR_ENCODING,
-                           parser->problem == NULL ? "not YAML" : parser->problem);
+                           parser->problem == NULL ? "not valid YAML" : parser->problem);
         end = event.type == YAML_STREAM_END_EVENT;
         status = on_event(b, &event);
         yaml_event_delete(&event);
@@ -252,7 +253,7 @@ static enum tl_status build(struct builder *b, struct tl_bytes text)
     status = parse_events(b, &parser);
     yaml_parser_delete(&parser);
     if (status == TL_OK && b->doc->root == NULL)
-        return tl_why_set(b->why, TL_ERR_ENCODING, "%s:1:1: nothing is in this file", b->doc->name);
+        return tl_why_set(b->why, TL_ERR_ENCODING, "%s:1:1: the file is empty", b->doc->name);
     return status;
 }
 

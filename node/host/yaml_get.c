@@ -91,8 +91,8 @@ enum tl_status tl_yaml_only(const struct tl_yaml *doc, const struct tl_yaml_node
         list_keys(keys, allowed, sizeof allowed);
         status = tl_why_set(
             why, TL_ERR_ENCODING,
-            "%s:%" PRIu32 ":%" PRIu32 ": key \"%.64s\" means nothing here; known: %s", doc->name,
-            child->key_line, child->key_column, (const char *)child->key.ptr, allowed);
+            "%s:%" PRIu32 ":%" PRIu32 ": key \"%.64s\" is not recognized here; known: %s",
+            doc->name, child->key_line, child->key_column, (const char *)child->key.ptr, allowed);
     }
     return status;
 }
@@ -110,7 +110,7 @@ enum tl_status tl_yaml_str(const struct tl_yaml *doc, const struct tl_yaml_node 
                             label(node));
     if (node->text.len > max)
         return tl_yaml_fail(doc, node, TL_ERR_RANGE, why,
-                            "\"%s\" is %zu bytes long, at most %zu are allowed", label(node),
+                            "\"%s\" is %zu bytes long; at most %zu are allowed", label(node),
                             node->text.len, max);
     *out = node->text;
     return TL_OK;
@@ -174,7 +174,7 @@ enum tl_status tl_yaml_int(const struct tl_yaml *doc, const struct tl_yaml_node 
                             (const char *)text.ptr);
     if (value < min || value > max)
         return tl_yaml_fail(doc, node, TL_ERR_RANGE, why,
-                            "\"%s\" is %" PRId64 ", it must be from %" PRId64 " to %" PRId64,
+                            "\"%s\" is %" PRId64 "; it must be from %" PRId64 " to %" PRId64,
                             label(node), value, min, max);
     *out = value;
     return TL_OK;

@@ -131,7 +131,7 @@ static void answer_full(struct talk *talk)
     uint8_t bytes[TL_API_REASON_MAX];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
 
-    reply.reason = tl_bytes_str("the node has more requests waiting than it can hold; try again");
+    reply.reason = tl_bytes_str("the node's request queue is full; try again");
     tl_reply_write(&buf, &reply);
     note_answer(talk, false);
     answer(talk, tl_buf_bytes(&buf));
@@ -357,7 +357,8 @@ static enum tl_status open_all(struct tl_api_socket *api, const struct tl_api_so
     rv = listen_local(api);
     if (rv != 0)
         return tl_why_set(why, TL_ERR_IO,
-                          "cannot listen for clients on \"%s\": %s; a path may have 100 characters",
+                          "cannot listen for clients on \"%s\": %s; a socket path can have at most "
+                          "100 characters",
                           plan->local, nng_strerror(rv));
     rv = plan->remote == NULL ? 0 : listen_remote(api);
     if (rv != 0)
@@ -374,7 +375,7 @@ enum tl_status tl_api_socket_open(struct tl_api_socket **out, const struct tl_ap
 
     *out = NULL;
     if (api == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the API");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the API");
     tl_earshot_begin(&api->earshot);
     tl_guests_open(&api->near, TL_API_NEAR_MAX, TL_API_IDLE_MS);
     tl_guests_open(&api->far, TL_API_FAR_MAX, TL_API_IDLE_MS);

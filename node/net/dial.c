@@ -200,7 +200,7 @@ enum tl_status tl_dial_new(struct dial **out, const struct dial_plan *plan, stru
     enum tl_status st;
 
     if (d == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for a connection");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a connection");
     d->plan = *plan;
     init_locks(d);
     st = tl_stream_dialer_new(&d->dialer, plan->address, plan->tls, why);

@@ -263,7 +263,7 @@ enum tl_status tl_listen_new(struct listen **out, const struct listen_plan *plan
     enum tl_status st;
 
     if (l == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for a listener");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a listener");
     l->plan = *plan;
     init_locks(l);
     tl_guests_open(&l->guests, GUESTS_MAX, SILENCE_MS);

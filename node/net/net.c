@@ -322,11 +322,12 @@ static enum tl_status listen_where(struct tl_net *net, const struct resolved *ow
         if (st != TL_OK && st != TL_ERR_NOT_FOUND)
             return st;
     }
-    return net->listens != 0 ? TL_OK
-                             : tl_why_set(why, TL_ERR_IO,
-                                          "this machine has no address that \"%.*s\" leads to; "
-                                          "give \"listen\" in tallyd.conf, as \"0.0.0.0:PORT\"",
-                                          (int)address.len, (const char *)address.ptr);
+    return net->listens != 0
+               ? TL_OK
+               : tl_why_set(why, TL_ERR_IO,
+                            "\"%.*s\" does not resolve to an address of this machine; set "
+                            "\"listen\" in tallyd.conf, for example to \"0.0.0.0:PORT\"",
+                            (int)address.len, (const char *)address.ptr);
 }
 
 static enum tl_status listen_to_all(struct tl_net *net, struct tl_why *why)
@@ -350,10 +351,10 @@ static enum tl_status listen_to_all(struct tl_net *net, struct tl_why *why)
     /* "*:7001" is for nng to read. */
     return given[0] != '\0'
                ? listen_at(net, given, why)
-               : tl_why_set(why, TL_ERR_IO,
-                            "this member's address \"%.*s\" leads nowhere from here; give "
-                            "\"listen\" in tallyd.conf",
-                            (int)self.address.len, (const char *)self.address.ptr);
+               : tl_why_set(
+                     why, TL_ERR_IO,
+                     "cannot resolve this member's address \"%.*s\"; set \"listen\" in tallyd.conf",
+                     (int)self.address.len, (const char *)self.address.ptr);
 }
 
 static enum tl_status dial_one(struct tl_net *net, const struct tl_member *member,
@@ -391,7 +392,7 @@ enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan, 
 
     *out = NULL;
     if (net == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the network");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the network");
     net->plan = *plan;
     net->members = plan->genesis->members.count;
     net->ping_len = tl_ping_write(net->ping);

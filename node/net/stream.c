@@ -127,7 +127,7 @@ enum tl_status tl_stream_dialer_new(struct stream_dialer **out, struct tl_bytes 
 
     if (d == NULL || nng_aio_alloc(&d->dialing, NULL, NULL) != 0) {
         free(d);
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for a connection");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a connection");
     }
     d->address = address;
     d->tls = tls;
@@ -196,12 +196,12 @@ enum tl_status tl_stream_listener_new(struct stream_listener **out, const char *
     int rv;
 
     if (l == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for a listener");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a listener");
     (void)snprintf(url, sizeof url, "tls+tcp://%s", address);
     rv = set_up_listener(l, url, tls);
     if (rv != 0) {
         tl_stream_listener_free(l);
-        return refuse(why, "listen at", url, rv);
+        return refuse(why, "listen on", url, rv);
     }
     *out = l;
     return TL_OK;

@@ -26,7 +26,9 @@ static enum tl_status set_aside(const char *dir, struct tl_why *why)
             return tl_why_errno(why, TL_ERR_IO, "cannot rename \"%s\"", path);
         return tl_dir_sync(dir, why);
     }
-    return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is full of doubtful journals", dir);
+    return tl_why_set(why, TL_ERR_LIMIT,
+                      "\"%s\" holds too many journals that were set aside; move some elsewhere",
+                      dir);
 }
 
 enum tl_status tl_signer_set_aside(const char *dir_a, const char *dir_b, struct tl_why *why)

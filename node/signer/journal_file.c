@@ -166,10 +166,10 @@ enum tl_status tl_journal_create(const char *dir_a, const char *dir_b,
     enum tl_status status;
 
     if (tl_signer_exists(dir_a, dir_b))
-        return tl_why_set(why, TL_ERR_CONFLICT,
-                          "there is a signer journal in \"%s\" or \"%s\" already; it is never "
-                          "replaced",
-                          dir_a, dir_b);
+        return tl_why_set(
+            why, TL_ERR_CONFLICT,
+            "a signer journal already exists in \"%s\" or \"%s\"; it is never replaced", dir_a,
+            dir_b);
     start_record(bytes, chain_id, &own);
     if (fence != NULL)
         records.len = fence_records(bytes, fence, &own) * REC;
@@ -276,7 +276,7 @@ static enum tl_status corrupt(const struct replay *r, const char *what)
 {
     return tl_why_set(r->why, TL_ERR_CORRUPT,
                       "signer journal (\"%s\", \"%s\"): %s after record %llu; this member must not "
-                      "vote with this key, rejoin as docs/operating/repair.md says",
+                      "vote with this key until it rejoins: see docs/operating/repair.md",
                       r->copy[0]->dir, r->copy[1]->dir, what, (unsigned long long)r->end->seq);
 }
 
@@ -286,10 +286,10 @@ static enum tl_status take_record(struct replay *r, const struct journal_record 
     const bool first = r->end->seq == 0;
 
     if (first && record->kind != JOURNAL_START)
-        return corrupt(r, "no start");
+        return corrupt(r, "no start record");
     if (first && !tl_hash_eq(&record->hash, r->chain_id))
         return tl_why_set(r->why, TL_ERR_WRONG_CHAIN,
-                          "signer journal \"%s\" is of another ledger; check the paths",
+                          "signer journal \"%s\" belongs to another ledger; check the paths",
                           r->copy[0]->dir);
     /* A rotated journal begins where the one before it ended. */
     if (first) {
@@ -297,11 +297,11 @@ static enum tl_status take_record(struct replay *r, const struct journal_record 
         r->end->last = record->prev;
     }
     if (record->seq != r->end->seq + 1 || !tl_hash_eq(&record->prev, &r->end->last))
-        return corrupt(r, "a break in the chain");
+        return corrupt(r, "a break in the hash chain");
     if (!first && record->kind == JOURNAL_START)
-        return corrupt(r, "a second start");
+        return corrupt(r, "a second start record");
     if (!r->visit(r->context, record))
-        return corrupt(r, "two votes that exclude each other");
+        return corrupt(r, "two conflicting votes");
     r->end->seq = record->seq;
     r->end->last = *own;
     r->end->offset += REC;
@@ -378,7 +378,7 @@ static enum tl_status open_copy(const char *dir, int *fd, struct tl_why *why)
     if (errno == ENOENT)
         return tl_why_set(why, TL_ERR_CORRUPT,
                           "signer journal \"%s\" is missing; this member must not vote with this "
-                          "key, rejoin as docs/operating/repair.md says",
+                          "key until it rejoins: see docs/operating/repair.md",
                           path);
     return tl_why_errno(why, TL_ERR_IO, "cannot open \"%s\"", path);
 }
@@ -422,7 +422,7 @@ static enum tl_status open_both(struct journal *journal, const struct tl_signer_
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", plan->dir_a);
     if (a.st_dev == b.st_dev && a.st_ino == b.st_ino)
         return tl_why_set(why, TL_ERR_USAGE,
-                          "\"%s\" and \"%s\" are one directory; the journal needs two copies",
+                          "\"%s\" and \"%s\" are the same directory; the journal needs two copies",
                           plan->dir_a, plan->dir_b);
     return TL_OK;
 }
@@ -521,7 +521,7 @@ static enum tl_status replay_both(struct journal *journal, struct replay *r)
         return status;
     for (size_t i = 0; i < 2; i++) {
         if (!mend(r, i))
-            return tl_why_errno(r->why, TL_ERR_IO, "cannot mend the journal in \"%s\"",
+            return tl_why_errno(r->why, TL_ERR_IO, "cannot repair the journal in \"%s\"",
                                 r->copy[i]->dir);
         journal->room[i] = r->end->offset;
     }

@@ -56,7 +56,7 @@ enum tl_status tl_signer_open_mute(struct tl_signer **out, const struct tl_signe
 
     *out = NULL;
     if (s == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the signer");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the signer");
     s->journal.fd[0] = s->journal.fd[1] = -1;
     s->chain_id = *plan->chain_id;
     s->key = *plan->key;
@@ -194,7 +194,7 @@ static enum tl_status rotate(struct tl_signer *s, const struct tl_signer_plan *p
     enum tl_status status = TL_OK;
 
     if (memory == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to rotate the journal");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to rotate the journal");
     rotate_all(s, plan, *end, &out);
     TL_CHECK(!out.full);
     tl_journal_close(&s->journal);
@@ -215,7 +215,7 @@ enum tl_status tl_signer_open(struct tl_signer **out, const struct tl_signer_pla
 
     *out = NULL;
     if (s == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the signer");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the signer");
     status = tl_journal_open(&s->journal, plan, on_record, s, &end, why);
     if (status == TL_OK && end.offset > TL_SIGNER_ROTATE_BYTES)
         status = rotate(s, plan, &end, why);

@@ -67,7 +67,7 @@ void tl_body_store(struct tl_node *node, const struct tl_held *body)
     uint8_t key[HELD_KEY_BYTES];
 
     if (tl_store_put(node->store, held_key(key, &body->block), body->bytes) != TL_OK)
-        tl_node_fail(node, TL_ERR_STORE, "keeping a block");
+        tl_node_fail(node, TL_ERR_STORE, "storing a block");
     tl_durable_store(node);
 }
 

@@ -108,8 +108,8 @@ bool tl_clock_guard_trouble(const struct tl_node *node, char *text, size_t cap)
     if (!tl_clock_guard_believes(node, wall_ms)) {
         span_text(span, sizeof span, wall_ms - believed_ms(node));
         (void)snprintf(text, cap,
-                       "the clock: it has jumped %s ahead, so this node proposes no blocks; set "
-                       "the clock or, if it is right, run: tally clock accept DIR",
+                       "the clock: it has jumped %s ahead, so this node proposes no blocks; "
+                       "correct the clock or, if it is right, run: tally clock accept DIR",
                        span);
         return true;
     }
@@ -118,7 +118,7 @@ bool tl_clock_guard_trouble(const struct tl_node *node, char *text, size_t cap)
     span_text(span, sizeof span, tip_ms - wall_ms);
     (void)snprintf(text, cap,
                    "the clock: the ledger's time is %s ahead of it, so %s; check the clock", span,
-                   node->voters.quorum == 1 ? "new blocks bear the later time"
-                                            : "this node votes for no other member's block");
+                   node->voters.quorum == 1 ? "new blocks use the ledger's later time"
+                                            : "this node does not vote for other members' blocks");
     return true;
 }

@@ -64,7 +64,7 @@ static struct kept_state *kept_now(struct tl_node *node)
     if (kept->map != NULL) {
         tl_statemap_copy(tl_statemap_init(kept->map, bits), tl_chain_map(node->chain));
         if (tl_store_commit(node->store, false) != TL_OK)
-            tl_node_fail(node, TL_ERR_STORE, "writing before a state is kept");
+            tl_node_fail(node, TL_ERR_STORE, "writing before a state is saved for comparison");
         else if (tl_store_rocksdb_view(&kept->view, node->store) == TL_OK)
             return kept;
     }
@@ -101,7 +101,7 @@ void tl_compare_doubted(struct tl_node *node, uint32_t from, struct tl_bytes bod
     struct tl_doubt doubt;
 
     if (tl_record_decode(&tl_doubt_record, &doubt, body) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed doubt");
+        tl_net_fault(node->net, from, 25, "malformed divergence notice");
         return;
     }
     if (c == NULL || from >= TL_MEMBERS_MAX)
@@ -163,7 +163,7 @@ void tl_compare_asked(struct tl_node *node, uint32_t to, struct tl_bytes body)
     struct tl_tree answer;
 
     if (tl_record_decode(&tl_ask_tree_record, &ask, body) != TL_OK) {
-        tl_net_fault(node->net, to, 25, "malformed question for a state");
+        tl_net_fault(node->net, to, 25, "malformed state request");
         return;
     }
     answer = (struct tl_tree){.block = ask.block, .depth = ask.depth, .index = ask.index};

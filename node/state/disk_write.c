@@ -133,12 +133,12 @@ void tl_durable_flush(struct tl_node *node)
     if (!node->gathering.dirty || node->writing || node->failed != TL_OK || may_wait(node))
         return;
     if (node->gathering.stored && tl_store_commit(node->store, false) != TL_OK) {
-        tl_node_fail(node, TL_ERR_STORE, "writing a group");
+        tl_node_fail(node, TL_ERR_STORE, "writing a group of changes");
         return;
     }
     w = calloc(1, sizeof *w);
     if (w == NULL) {
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "writing a group");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "writing a group of changes");
         return;
     }
     w->job.run = run;
@@ -150,7 +150,7 @@ void tl_durable_flush(struct tl_node *node)
     node->writing = tl_workers_give(node->disk, &w->job);
     if (!node->writing) {
         free(w);
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "writing a group");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "writing a group of changes");
     }
 }
 

@@ -192,7 +192,7 @@ static void slice_done(struct tl_node *node, struct tl_task *task, enum tl_statu
     bool done = status == TL_OK && is_done(n);
 
     if (put_found(node, n) != TL_OK) {
-        tl_node_fail(node, TL_ERR_STORE, "writing notes on leaves");
+        tl_node_fail(node, TL_ERR_STORE, "writing the index of who may see each record");
         return;
     }
     if (status == TL_OK && !done && tl_workers_give(node->tasks, &n->task.job))
@@ -236,8 +236,8 @@ enum tl_status tl_notes_past_want(struct tl_node *node, uint64_t leaf, uint64_t 
 
     if (tl_chain_kept(node->chain)->height > 1) {
         (void)snprintf(text, TL_API_REASON_MAX,
-                       "who may see leaf %llu is not known at %s, which has not the ledger's "
-                       "beginning; ask another member, or begin with leaf %llu",
+                       "cannot tell who may see record %llu: %s does not have the ledger's early "
+                       "blocks; use another member's node, or start at record %llu",
                        (unsigned long long)leaf, node->id, (unsigned long long)next);
         return TL_ERR_PRUNED;
     }
@@ -245,13 +245,13 @@ enum tl_status tl_notes_past_want(struct tl_node *node, uint64_t leaf, uint64_t 
         st = begin(node, next);
     if (st != TL_OK) {
         (void)snprintf(text, TL_API_REASON_MAX,
-                       "%s cannot work out who may see leaf %llu: %s; its log says more", node->id,
-                       (unsigned long long)leaf, tl_status_text(st));
+                       "%s cannot determine who may see record %llu: %s; see the node's log",
+                       node->id, (unsigned long long)leaf, tl_status_text(st));
         return st;
     }
     (void)snprintf(text, TL_API_REASON_MAX,
-                   "%s works out once who may see the first %llu leaves, which an older program "
-                   "wrote; ask again in a while",
+                   "%s is indexing who may see the first %llu records, which an older release "
+                   "wrote; this happens once, so try again later",
                    node->id, (unsigned long long)node->noting->end);
     return TL_ERR_FULL;
 }

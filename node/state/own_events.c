@@ -8,7 +8,7 @@ static struct tl_own_event *append(struct tl_node *node, const struct tl_bft_eve
     struct tl_own_event *own = calloc(1, sizeof *own);
 
     if (own == NULL) {
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "telling the consensus core");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "queueing an event for consensus");
         return NULL;
     }
     own->event = *event;

@@ -287,7 +287,7 @@ void tl_serve_head(struct tl_node *node, uint32_t to, struct tl_bytes body)
     uint64_t at;
 
     if (tl_record_decode(&tl_ask_blocks_record, &ask, body) != TL_OK) {
-        tl_net_fault(node->net, to, 25, "malformed question for a snapshot");
+        tl_net_fault(node->net, to, 25, "malformed snapshot request");
         return;
     }
     if (!is_given(node, ask.height) || tl_chain_block(node->chain, ask.height, &block) != TL_OK)
@@ -340,7 +340,7 @@ void tl_serve_chunks(struct tl_node *node, uint32_t to, struct tl_bytes body)
 
     if (tl_record_decode(&tl_ask_chunks_record, &ask, body) != TL_OK || ask.first >= all ||
         ask.count == 0 || ask.count > all - ask.first) {
-        tl_net_fault(node->net, to, 25, "malformed question for chunks");
+        tl_net_fault(node->net, to, 25, "malformed chunk request");
         return;
     }
     answer.height = ask.height;

@@ -104,15 +104,17 @@ static const char *conclusion(const struct tl_node *node)
     const struct tl_divergence *d = &node->tripwire.found;
 
     if (node->tripwire.comparing)
-        return "being compared with the others";
+        return "still comparing with the other members";
     if (d->executed != TL_OK)
-        return "the block cannot be executed here at all: compare programs and versions";
+        return "this node cannot execute the block: compare the members' programs and versions";
     if (d->leaves_only)
-        return "the states agree, the leaves do not: compare programs and versions";
+        return "the states match but the leaves differ: compare the members' programs and versions";
     if (!d->found && !d->damaged)
-        return "no other member has the state of that block any more; try tally audit on both";
-    return d->damaged ? "the disk of this member gave back another value than was written"
-                      : "this program or machine computes what the others do not";
+        return "no other member still has the state of that block; run tally audit on this member "
+               "and on another";
+    return d->damaged
+               ? "this member's disk returned a different value than was written"
+               : "this program or machine computes a different result than the other members";
 }
 
 static void write_report(struct tl_node *node)
@@ -307,7 +309,7 @@ void tl_tripwire_tree(struct tl_node *node, uint32_t from, struct tl_bytes body)
     enum tl_status st;
 
     if (tl_record_decode(&tl_tree_record, &tree, body) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed answer about a state");
+        tl_net_fault(node->net, from, 25, "malformed state reply");
         return;
     }
     /* Who does not hold it may do so soon: the next is asked in a moment. */
@@ -317,7 +319,7 @@ void tl_tripwire_tree(struct tl_node *node, uint32_t from, struct tl_bytes body)
         return;
     st = descend(node, tree.bytes);
     if (st == TL_ERR_PROOF) {
-        tl_net_fault(node->net, from, 50, "its state is not the certified one");
+        tl_net_fault(node->net, from, 50, "its state does not match the certified state");
         return;
     }
     t->found.with = from;

@@ -85,7 +85,7 @@ void tl_catchup_answer(struct tl_node *node, uint32_t to, struct tl_bytes body)
     struct tl_ask_blocks question;
 
     if (tl_record_decode(&tl_ask_blocks_record, &question, body) != TL_OK || question.height == 0) {
-        tl_net_fault(node->net, to, 25, "malformed question for blocks");
+        tl_net_fault(node->net, to, 25, "malformed request for blocks");
         return;
     }
     page.height = question.height;
@@ -120,7 +120,7 @@ static enum tl_status finalize(struct tl_node *node, const struct tl_block_parts
         return st;
     tl_final_block(node, &parts->hash, &cert, final->seal);
     if (node->failed == TL_OK && tl_store_commit(node->store, false) != TL_OK)
-        tl_node_fail(node, TL_ERR_STORE, "writing a block that was caught up");
+        tl_node_fail(node, TL_ERR_STORE, "writing a block fetched during catch-up");
     tl_chain_durable(node->chain, parts->header.height);
     *progress = (struct progress){true, *parts, cert};
     return node->failed;
@@ -136,7 +136,7 @@ static void settle(struct tl_node *node, const struct progress *progress)
     if (!progress->any || node->failed != TL_OK)
         return;
     if (tl_store_commit(node->store, true) != TL_OK) {
-        tl_node_fail(node, TL_ERR_STORE, "writing blocks that were caught up");
+        tl_node_fail(node, TL_ERR_STORE, "writing blocks fetched during catch-up");
         return;
     }
     tl_bft_block_of(&block, &parts->hash, &parts->header, &parts->block.leader_sig);
@@ -205,7 +205,7 @@ static void halt(struct tl_node *node, struct tl_bytes bytes)
         return;
     tl_bft_block_of(&block, &parts.hash, &parts.header, &parts.block.leader_sig);
     if (tl_body_add(node, &block, bytes, true) == NULL) {
-        tl_node_fail(node, TL_ERR_NO_MEMORY, "keeping a block");
+        tl_node_fail(node, TL_ERR_NO_MEMORY, "storing a block");
         return;
     }
     event.hash = parts.hash;

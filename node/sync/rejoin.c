@@ -67,10 +67,11 @@ static enum tl_status path_of(const struct tl_node *node, enum tl_memberdir_item
 
 static enum tl_status no_journal(const struct tl_node *node, struct tl_why *why)
 {
-    return tl_why_set(why, TL_ERR_CORRUPT,
-                      "the signer journal is missing from \"%s\" and \"%s\" and this member may "
-                      "have voted before; if no other copy of it runs, run: tally rejoin '%s'",
-                      node->config.journal_a.text, node->config.journal_b.text, node->config.dir);
+    return tl_why_set(
+        why, TL_ERR_CORRUPT,
+        "the signer journal is missing from \"%s\" and \"%s\" and this member may have voted "
+        "before; make sure that no other copy of this node is running, then run: tally rejoin '%s'",
+        node->config.journal_a.text, node->config.journal_b.text, node->config.dir);
 }
 
 /* The mark goes when the journal is there: after a crash in between it is both. */
@@ -144,14 +145,14 @@ static enum tl_status take_votes(struct tl_node *node, struct tl_why *why)
     enum tl_status st;
 
     if (s == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for a journal");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a journal");
     s->node = node;
     st = tl_store_scan(node->store, tl_bytes(&from, 1), tl_bytes(&to, 1), take_vote, s);
     if (st == TL_OK)
         st = s->status == TL_OK ? write_group(s) : s->status;
     free(s);
     return st == TL_OK ? TL_OK
-                       : tl_why_set(why, st, "cannot begin a journal with the votes of \"%s\": %s",
+                       : tl_why_set(why, st, "cannot start a journal with the votes in \"%s\": %s",
                                     node->config.data.text, tl_status_text(st));
 }
 
@@ -189,9 +190,9 @@ static enum tl_status check_alone(struct tl_node *node, const char *mark, struct
     return st != TL_OK
                ? st
                : tl_why_set(why, TL_ERR_CONFLICT,
-                            "a member that joined after this backup is calling, so going on "
-                            "alone would start a second history; get the current plan from "
-                            "it and give it as \"peers\" in tallyd.conf");
+                            "a member that joined after this backup is connecting, so continuing "
+                            "alone would start a second history; get the current plan from that "
+                            "member and set it as \"peers\" in tallyd.conf");
 }
 
 static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_plan *plan,
@@ -205,11 +206,12 @@ static enum tl_status go_on_alone(struct tl_node *node, const struct tl_signer_p
     enum tl_status st;
 
     if (!is_said_alone(mark))
-        return tl_why_set(why, TL_ERR_NO_QUORUM,
-                          "by this ledger no other member has a vote, so nobody can be asked where "
-                          "this one stood; if that is still so, run: tally rejoin '%s' --alone; if "
-                          "others have joined since, give their plan as \"peers\" in tallyd.conf",
-                          node->config.dir);
+        return tl_why_set(
+            why, TL_ERR_NO_QUORUM,
+            "this copy of the ledger lists no other voting member, so the node cannot find out how "
+            "it last voted; if no member has joined since, run: tally rejoin '%s' --alone; "
+            "otherwise set the current plan as \"peers\" in tallyd.conf",
+            node->config.dir);
     st = check_alone(node, mark, why);
     if (st == TL_OK)
         st = tl_signer_create_fenced(plan->dir_a, plan->dir_b, plan->chain_id, &fence, why);
@@ -334,7 +336,7 @@ void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body)
     uint64_t view;
 
     if (tl_record_decode(&tl_ask_status_record, &ask, body) != TL_OK) {
-        tl_net_fault(node->net, to, 25, "malformed question for our status");
+        tl_net_fault(node->net, to, 25, "malformed status request");
         return;
     }
     cert = tl_bft_top_cert(node->core, &view);
@@ -387,7 +389,7 @@ static void finish(struct tl_node *node, const struct tl_sign_fence *fence)
         st = tl_file_remove(mark, &why);
     if (st != TL_OK) {
         tl_log(TL_LOG_BROKEN, "rejoin-failed", tl_log_str("reason", why.text));
-        tl_node_fail(node, st, "beginning a fenced journal");
+        tl_node_fail(node, st, "starting a new journal for a rejoin");
         return;
     }
     tl_log(TL_LOG_INFO, "rejoined", tl_log_uint("floor", fence->floor.view),
@@ -466,7 +468,7 @@ void tl_rejoin_heard(struct tl_node *node, uint32_t from, struct tl_bytes body)
     if (st == TL_OK)
         st = check_answer(node, from, &answer, &cert);
     if (st != TL_OK) {
-        tl_net_fault(node->net, from, 50, "its status does not prove");
+        tl_net_fault(node->net, from, 50, "its status reply does not verify");
         return;
     }
     forget_last_epoch(r, answer.epoch);

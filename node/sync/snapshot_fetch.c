@@ -213,7 +213,7 @@ void tl_join_offer(struct tl_node *node, uint32_t from, struct tl_bytes body)
     struct tl_offer offer;
 
     if (tl_record_decode(&tl_offer_record, &offer, body) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed offer of a snapshot");
+        tl_net_fault(node->net, from, 25, "malformed snapshot offer");
         return;
     }
     if (!tl_join_active(node))
@@ -253,7 +253,7 @@ static void ask_head(struct tl_node *node, uint64_t now_ms)
         tl_net_send(node->net, i, TL_MSG_ASK_HEAD, tl_buf_bytes(&buf));
         return;
     }
-    rest(node, "nobody gives its head");
+    rest(node, "no member sends the snapshot's head");
 }
 
 static enum tl_status open_staging(struct tl_node *node)
@@ -308,7 +308,7 @@ void tl_join_head(struct tl_node *node, uint32_t from, struct tl_bytes body)
         bar(node, from, 50, tl_status_text(st));
         ask_head(node, tl_clock_mono_ms());
     } else if (open_staging(node) != TL_OK) {
-        rest(node, "no store to put it into");
+        rest(node, "cannot create a store for the snapshot");
     } else {
         begin_chunks(node);
     }
@@ -388,7 +388,7 @@ static void ask_sources(struct tl_node *node, uint64_t now_ms)
             ask_chunks(node, i, now_ms);
     }
     if (sources(node) == 0 && j->tasks == 0)
-        rest(node, "nobody is left who gives it");
+        rest(node, "no remaining member serves the snapshot");
 }
 
 /* ---- chunks: taking, beside the loop ---- */
@@ -492,7 +492,7 @@ static void take_done(struct tl_node *node, struct tl_task *task, enum tl_status
         count_taken(node, t);
         need_again(j, t->chunks.first, t->chunks.count);
         if (tl_status_fault(status) == TL_FAULT_PEER)
-            bar(node, t->mail->from, 50, "a chunk of its snapshot does not prove");
+            bar(node, t->mail->from, 50, "a chunk of its snapshot does not verify");
         else if (status != TL_OK)
             rest(node, tl_status_text(status));
         if (j->stage == CHUNKS && j->left == 0 && j->tasks == 0)
@@ -555,7 +555,7 @@ void tl_join_chunks(struct tl_node *node, struct tl_mail *mail)
         bar(node, mail->from, 50, "malformed chunks");
     } else if (chunks.count == 0) {
         need_again(j, source->first, source->count);
-        bar(node, mail->from, 0, "the snapshot is not held any more");
+        bar(node, mail->from, 0, "the snapshot is no longer available");
     } else {
         need_again(j, chunks.first + chunks.count, source->count - chunks.count);
         taken = give_to_take(node, mail, &chunks);
@@ -631,7 +631,7 @@ static void settle_done(struct tl_node *node, struct tl_task *task, enum tl_stat
     /* Renamed, and the disk does not say that it will stay so: a ledger that went on would be
      * thrown away later, with what was promised on it. */
     if (status != TL_OK && tl_replace_is_ready(node)) {
-        tl_node_fail(node, status, "putting a new ledger in the old one's place");
+        tl_node_fail(node, status, "replacing the ledger with a snapshot");
         return;
     }
     if (status != TL_OK) {
@@ -659,11 +659,11 @@ static void settle_begin(struct tl_node *node)
 
     /* Votes and blocks went on meanwhile: what is final here stays. */
     if (tl_chain_tip(node->chain)->height >= j->chosen.height) {
-        rest(node, "our own ledger is as far");
+        rest(node, "this node has already reached the snapshot's height");
         return;
     }
     if (tl_agree_is_forked(node)) {
-        rest(node, "certificates exclude each other");
+        rest(node, "certificates conflict");
         return;
     }
     s = calloc(1, sizeof *s);
@@ -678,7 +678,7 @@ static void settle_begin(struct tl_node *node)
         }
     }
     free(s);
-    rest(node, "it cannot be made durable");
+    rest(node, "cannot sync the snapshot to disk");
 }
 
 /* ---- time ---- */
@@ -694,7 +694,7 @@ static void tick_asking(struct tl_node *node, uint64_t now_ms)
         node->catchup.active = false;
         ask_head(node, now_ms);
     } else if (now_ms > j->began_ms + GIVE_UP_MS) {
-        rest(node, "nobody offers one");
+        rest(node, "no member offers a snapshot");
     } else if (j->offered_ms == 0 && !tl_join_begun(node)) {
         tl_catchup_start(node, TL_BFT_NOBODY);
         if (now_ms > j->asked_ms + ASK_AGAIN_MS)

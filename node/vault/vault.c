@@ -70,7 +70,7 @@ enum tl_status tl_vaults_open(struct tl_node *node, struct tl_why *why)
         return TL_OK;
     v = calloc(1, sizeof *v);
     if (v == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the vault");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault");
     node->vaults = v;
     st = open_store(node, plan, why);
     if (st == TL_OK)
@@ -80,7 +80,7 @@ enum tl_status tl_vaults_open(struct tl_node *node, struct tl_why *why)
     thread.host = v->store;
     v->thread = tl_workers_new(&thread);
     if (v->thread == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no thread for the vault");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "cannot start the vault's thread");
     v->sweeping = true;
     v->followed = tl_chain_tip(node->chain)->log_size;
     tl_log(TL_LOG_INFO, "vault-open",
@@ -195,8 +195,9 @@ static void ask_put(const struct ask *a)
     }
     tl_vault_job_free(job);
     refuse(a, st,
-           st == TL_ERR_DENIED ? "this member is not entitled to the data of one of the cases"
-                               : tl_status_text(st));
+           st == TL_ERR_DENIED
+               ? "this member is not entitled to the personal data of one of the cases"
+               : tl_status_text(st));
 }
 
 static void ask_get(const struct ask *a)
@@ -207,7 +208,8 @@ static void ask_get(const struct ask *a)
     enum tl_status st = tl_record_decode(&tl_vault_query_record, &q, a->request->body);
 
     if (st != TL_OK || !tl_access_purpose_ok(q.purpose)) {
-        refuse(a, TL_ERR_USAGE, "a read needs a case and a purpose: a word of a-z 0-9 - _");
+        refuse(a, TL_ERR_USAGE,
+               "a read needs a case and a purpose; the purpose is one word of a-z 0-9 - _");
         return;
     }
     job = tl_vault_job_new(a->node->vaults->store, TL_VAULT_TASK_READ);
@@ -259,14 +261,14 @@ static void ask_destroyed(const struct ask *a)
         st = TL_ERR_REFUSED;
     if (st != TL_OK) {
         refuse(a, st,
-               st == TL_ERR_REFUSED ? "no attestation of this member is wanting for the case"
+               st == TL_ERR_REFUSED ? "this member has no erasure to attest for the case"
                                     : tl_status_text(st));
         return;
     }
     if (tl_vault_parts_doubtful(&p)) {
         refuse(a, TL_ERR_CONFLICT,
-               "this vault was begun anew, and a key may lie on a disk it had before; if that is "
-               "lost for good, stop the node and run: tally vault heal DIR");
+               "this vault was re-created, and a key may remain on a disk that it used before; if "
+               "that disk is permanently lost, stop the node and run: tally vault heal DIR");
         return;
     }
     job = tl_vault_job_new(a->node->vaults->store, TL_VAULT_TASK_DESTROYED);
@@ -283,7 +285,7 @@ void tl_vaults_request(struct tl_node *node, const struct tl_verify_job *check,
     struct ask a = {node, &check->request, author, check->mail->number};
 
     if (node->vaults == NULL)
-        refuse(&a, TL_ERR_REFUSED, "this node keeps no vault");
+        refuse(&a, TL_ERR_REFUSED, "this node has no vault");
     else if (check->request.method == TL_METHOD_VAULT_PUT)
         ask_put(&a);
     else if (check->request.method == TL_METHOD_VAULT_GET)
@@ -336,14 +338,14 @@ void tl_vaults_note(struct tl_node *node, const struct tl_access *access)
 static const char *why_of(const struct tl_vault_job *job, enum tl_status st)
 {
     if (st == TL_ERR_DENIED)
-        return "this member has no custody of the case; the attempt is logged";
+        return "this member does not have custody of the case; the attempt is logged";
     if (st == TL_ERR_NOT_FOUND && job->verdict != TL_OK)
         return "the case has no personal data";
     if (st == TL_ERR_NOT_FOUND)
-        return "this member does not have the data: it was not delivered yet, or was lost; if it "
-               "was lost, import it again or run tally vault put without --add";
+        return "this member does not have the data: it has not been delivered yet, or was lost; if "
+               "it was lost, import it again or run tally vault put without --add";
     if (st == TL_ERR_CONFLICT)
-        return "a key of the case is still there; try again";
+        return "a key of the case has not been destroyed yet; try again";
     return job->job.why.text[0] != '\0' ? job->job.why.text : tl_status_text(st);
 }
 

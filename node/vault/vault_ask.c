@@ -277,7 +277,7 @@ void tl_vaults_asked(struct tl_node *node, uint32_t from, struct tl_bytes bytes)
     struct tl_vault_ack want;
 
     if (tl_record_decode(&tl_ask_vault_record, &body, bytes) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed question for personal data");
+        tl_net_fault(node->net, from, 25, "malformed request for personal data");
         return;
     }
     if (node->vaults == NULL || !tl_level(node))

@@ -144,7 +144,7 @@ static enum tl_status begin(struct tl_node *node, struct tl_staging *s, struct t
         return TL_OK;
     }
     if (node->staged.busy)
-        return tl_why_set(&s->why, TL_ERR_FULL, "a backup is being begun; ask again shortly");
+        return tl_why_set(&s->why, TL_ERR_FULL, "another backup is starting; try again shortly");
     memcpy(s->to.b, q.to.b, sizeof s->to.b);
     s->id = q.id;
     *given = give_task(node, s, false);

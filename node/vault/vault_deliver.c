@@ -176,7 +176,7 @@ void tl_vaults_acked(struct tl_node *node, uint32_t from, struct tl_bytes bytes)
     struct tl_delivery **at;
 
     if (tl_record_decode(&tl_vault_ack_record, &ack, bytes) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed acknowledgement");
+        tl_net_fault(node->net, from, 25, "malformed acknowledgment");
         return;
     }
     if (node->vaults == NULL)

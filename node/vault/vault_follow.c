@@ -180,7 +180,7 @@ void tl_vaults_parcel(struct tl_node *node, uint32_t from, struct tl_bytes bytes
     struct tl_vault_job *job;
 
     if (tl_record_decode(&tl_vault_delivery_record, &body, bytes) != TL_OK) {
-        tl_net_fault(node->net, from, 25, "malformed parcel");
+        tl_net_fault(node->net, from, 25, "malformed delivery of personal data");
         return;
     }
     if (node->vaults == NULL || !is_for_us(node, from, &body))
@@ -211,7 +211,7 @@ static void parcel_taken(struct tl_node *node, const struct tl_vault_job *job,
         if (!tl_level(node) || !follow(node, &job->case_id))
             sweep_from_start(node->vaults);
     } else if (tl_status_fault(status) == TL_FAULT_PEER) {
-        tl_net_fault(node->net, job->member, 25, "a parcel that is not what it says");
+        tl_net_fault(node->net, job->member, 25, "delivered personal data does not verify");
     }
 }
 

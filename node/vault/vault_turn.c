@@ -51,8 +51,8 @@ static enum tl_status load_former(void *host, const char *path)
 
     if (f->count == TL_VAULT_FORMER_MAX)
         return tl_why_set(f->why, TL_ERR_LIMIT,
-                          "more than %u former vault keys lie beside \"%s\"; remove those whose "
-                          "data keys were sealed anew",
+                          "more than %u former vault keys are stored next to \"%s\"; remove those "
+                          "whose data keys have been re-encrypted",
                           TL_VAULT_FORMER_MAX, path);
     return tl_keyfile_load(&f->key[f->count++], path, TL_KEY_VAULT, f->why);
 }

@@ -149,7 +149,7 @@ static void wrong_documents_are_refused_with_their_place(void **state)
         const char *word;
     } wrong[] = {
         {"policy: p\nversion: 1\nrules: []\n", "p.yaml:1:1: ", "\"title\" is missing"},
-        {HEAD "rules: []\npolcy: x\n", "p.yaml:5:1: ", "\"polcy\" means nothing here"},
+        {HEAD "rules: []\npolcy: x\n", "p.yaml:5:1: ", "\"polcy\" is not recognized here"},
         {HEAD "version: 2\nrules: []\n", "p.yaml:4:1: ", "twice, first on line 3"},
         {"policy: p\ntitle: t\nversion: one\nrules: []\n", "p.yaml:3:10: ", "whole number"},
         {"policy: p\ntitle: t\nversion: 0\nrules: []\n", "p.yaml:3:10: ", "from 1 to"},
@@ -163,7 +163,7 @@ static void wrong_documents_are_refused_with_their_place(void **state)
         {HEAD "commissions: [{name: a}]\nrules: []\n", "p.yaml:4:15: ", "one of \"rate_bp\""},
         {HEAD "commissions: [{name: a, tiers: {9: 1}}]\nrules: []\n", "p.yaml:4:", "\"rest\""},
         {HEAD "commissions: [{name: a, tiers: {9: 1, 8: 1, rest: 1}}]\nrules: []\n",
-         "p.yaml:4:14: ", "steps that rise"},
+         "p.yaml:4:14: ", "ascending steps"},
         {HEAD "commissions: [{name: a, rate_bp: 10001}]\nrules: []\n", "p.yaml:4:", "to 10000"},
         {HEAD "commissions: [{name: a, rate_bp: 1, remit: never}]\nrules: []\n",
          "p.yaml:4:", "\"never\" is not one of"},
@@ -171,7 +171,8 @@ static void wrong_documents_are_refused_with_their_place(void **state)
          "p.yaml:4:", "\"b\" is not the name"},
         {HEAD "agencies: {x: {commission: b}}\nrules: []\n", "p.yaml:4:", "\"weight\" is missing"},
         {HEAD RULE "    do: sing\n", "p.yaml:8:9: ", "\"sing\" is not one of"},
-        {HEAD RULE "    do: offer_placement\n", "p.yaml:", "nobody to offer to"},
+        {HEAD RULE "    do: offer_placement\n",
+         "p.yaml:", "the policy lists no agencies to offer the placement to"},
         {HEAD RULE "    do: {action_due: reminder, set_stage: paid}\n",
          "p.yaml:8:9: ", "one thing"},
         {HEAD RULE "    do: alert\n    if: [payed > 0]\n", "p.yaml:9:10: ", "no feature \"payed\""},
@@ -189,7 +190,7 @@ static void wrong_documents_are_refused_with_their_place(void **state)
          "p.yaml:7:11: ", "\"since\""},
         {HEAD "rules:\n  - id: r\n    citation: c\n    when: {since: paid, days: 3}\n"
               "    do: alert\n",
-         "p.yaml:5:", "a timer counts from a date"},
+         "p.yaml:5:", "a timer must count from a date"},
         {HEAD "tariffs:\n  - name: t\n    default_bp: 1\n    totals: {10: 20, 5: 20}\n"
               "rules: []\n",
          "p.yaml:7:", "must rise"},

@@ -204,7 +204,7 @@ static void a_dossier_is_complete(void **state)
             assert_int_equal(verify(&facts, &why), TL_ERR_PROOF);
         }
     }
-    assert_string_equal(why, "the leaves do not lead to the history in the record");
+    assert_string_equal(why, "the leaves do not match the history hash in the case's record");
 }
 
 /* What is resealed is still held to the proofs: another claim over the same
@@ -222,14 +222,14 @@ static void a_resealed_claim_is_held_to_the_record(void **state)
     receipt.absent = TL_ENTRY_PAYMENT;
     write_again(&receipt);
     assert_int_equal(verify(&facts, &why), TL_ERR_PROOF);
-    assert_string_equal(why, "an entry of the type said to be absent is there");
+    assert_string_equal(why, "the case has an entry of the type that the receipt says is absent");
     assert_int_equal(ask(TL_CLAIM_STATE, 0, 7), TL_OK);
     assert_int_equal(tl_record_decode(&tl_case_receipt_record, &receipt, tl_buf_bytes(&out)),
                      TL_OK);
     receipt.case_id = case_world_id(8);
     write_again(&receipt);
     assert_int_equal(verify(&facts, &why), TL_ERR_PROOF);
-    assert_string_equal(why, "the record proven is not this case's");
+    assert_string_equal(why, "the proven record belongs to another case");
 }
 
 /* A replica that has replayed up to a height proves the state there, through the

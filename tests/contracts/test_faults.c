@@ -59,10 +59,12 @@ static void books_that_are_wrong_are_found(void **state)
         enum tl_account_no debit, credit;
         const char *text;
     } wrong[] = {
-        {TL_ACCOUNT_RECEIVABLE, TL_ACCOUNT_PRINCIPAL, "receivables are not what the cases owe"},
+        {TL_ACCOUNT_RECEIVABLE, TL_ACCOUNT_PRINCIPAL,
+         "receivables do not equal the cases' balances"},
         {TL_ACCOUNT_MEMO, TL_ACCOUNT_MEMO_CONTRA,
-         "the memo account is not what charged-off cases owe"},
-        {TL_ACCOUNT_CASH, TL_ACCOUNT_UNAPPLIED, "unapplied money is not what the cases hold"},
+         "the memo account does not equal the charged-off cases' balances"},
+        {TL_ACCOUNT_CASH, TL_ACCOUNT_UNAPPLIED,
+         "unapplied funds do not equal the cases' unapplied amounts"},
     };
 
     (void)state;
@@ -101,7 +103,7 @@ static void garbage_in_the_books_is_found(void **state)
     open_case(&rig);
     for (uint16_t currency = 1; currency <= TL_AUDIT_CURRENCIES_MAX; currency++)
         put_account(&rig, currency, TL_ACCOUNT_CASH, 0, 0);
-    verdict_is(&rig, TL_ERR_LIMIT, "more currencies than an audit can follow");
+    verdict_is(&rig, TL_ERR_LIMIT, "the ledger has more currencies than an audit supports");
     rig_close(&rig);
 }
 
@@ -118,11 +120,11 @@ static void put_case(struct rig *rig, const struct tl_case *c)
 
 static void a_case_that_contradicts_itself_is_found(void **state)
 {
-    const char *custody = "custody of a case is not with exactly one party";
-    const char *sums = "a case's balance is not what was charged less what was paid";
-    const char *terms = "a case's instalments, interest or commission contradict themselves";
-    const char *holds = "the holds of a case are not the union of their causes";
-    const char *ended = "a case that has ended is still placed or in a deal";
+    const char *custody = "a case is not in the custody of exactly one party";
+    const char *sums = "a case's balance does not equal its charges minus its payments";
+    const char *terms = "a case's installments, interest or commission are inconsistent";
+    const char *holds = "a case's holds do not match their causes";
+    const char *ended = "a closed case is still placed or in a payment arrangement";
     struct tl_case good;
     struct tl_case c;
     struct rig rig;
@@ -156,7 +158,7 @@ static void a_case_that_contradicts_itself_is_found(void **state)
     IS(ended, (c.stage = TL_STAGE_CANCELLED, c.placement = TL_PLACEMENT_OFFERED));
     IS(ended, (c.stage = TL_STAGE_CANCELLED, c.deal = TL_DEAL_PLAN_OFFERED));
     IS("a case is in resolution with nothing to resolve", c.stage = TL_STAGE_RESOLUTION);
-    IS("a paid case owes something", c.stage = TL_STAGE_PAID);
+    IS("a paid case has a balance", c.stage = TL_STAGE_PAID);
 #undef IS
     c = good;
     c.principal_minor++;

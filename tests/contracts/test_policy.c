@@ -152,7 +152,7 @@ static void an_explanation_reads(void **state)
     assert_non_null(strstr((char *)text, "yes  the case is in stage current"));
     assert_non_null(strstr((char *)text, "counted from due_on (1997-05-19), 15 days: 1997-06-03"));
     assert_non_null(strstr((char *)text, "yes  balance (500) >= paid (0) + 100"));
-    assert_non_null(strstr((char *)text, "held back by hardship"));
+    assert_non_null(strstr((char *)text, "blocked by hardship"));
     assert_non_null(strstr((char *)text, "fired 0 times"));
     free(p);
 }

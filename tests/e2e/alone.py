@@ -62,15 +62,16 @@ def spoilt(consortium, backup, key):
         good = f.read()
     other = os.path.join(consortium.base, "other.key")
     consortium.tool("backup", "keygen", other)
-    for name, bytes_now, said in (("cut", good[:-1000], "cut short"), ("none", b"something else", "no backup"),
+    for name, bytes_now, said in (("cut", good[:-1000], "is truncated"),
+                                  ("none", b"something else", "not a backup file"),
                                   ("changed", good[:5000] + bytes([good[5000] ^ 1]) + good[5001:], "was changed")):
         bad = os.path.join(consortium.base, name)
         with open(bad, "wb") as f:
             f.write(bytes_now)
         refused(consortium, ("backup", "verify", bad), 4, said)
         refused(consortium, ("restore", bad, there, "--secret", key), 4, said)
-    refused(consortium, ("restore", backup, there, "--secret", other), 5, "is for another key")
-    refused(consortium, ("backup", "verify", backup, "--secret", other), 5, "is for another key")
+    refused(consortium, ("restore", backup, there, "--secret", other), 5, "encrypted for another key")
+    refused(consortium, ("backup", "verify", backup, "--secret", other), 5, "encrypted for another key")
     refused(consortium, ("restore", backup, there), 2, "--secret")
     expect(not os.path.exists(there), "a refused backup left something behind")
 

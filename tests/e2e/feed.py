@@ -202,9 +202,9 @@ def lacks(node, start, word, **options):
 
 def without_a_beginning(consortium, late, size):
     """An older program took a snapshot, and later blocks: who saw those cannot be worked out there."""
-    lacks(late, 0, "leaves from")
-    said = lacks(late, size - 1, "begin with leaf")
-    start = int(said.split("begin with leaf ")[1].split()[0])
+    lacks(late, 0, "records from")
+    said = lacks(late, size - 1, "start at record")
+    start = int(said.split("start at record ")[1].split()[0])
     becomes_final(consortium["creditor"])
     consortium.agree()
     mine, _ = follow(late, privacy.clerk(late), start=start)

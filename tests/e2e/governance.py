@@ -158,7 +158,7 @@ def remove_one(consortium, load):
     # Had it been away at the turn, or lost its ledger, nobody would tell it; that they hang up tells enough.
     shutil.rmtree(bureau.dir + "/data")
     bureau.start()
-    wait_until(lambda: "may have removed it" in (bureau.status() or {}).get("waiting_for", ""), 60,
+    wait_until(lambda: "may have removed this member" in (bureau.status() or {}).get("waiting_for", ""), 60,
                f"a member that is refused everywhere to say so: {bureau.status()}")
     expect(bureau.status()["height"] == 0, "a member that was removed gets the ledger again")
     bureau.stop()

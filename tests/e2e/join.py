@@ -372,7 +372,7 @@ def newkeys(build, rng):
         log_key = os.path.join(bureau.dir, "keys", "log.key")
         shutil.copy(log_key, log_key + ".kept")
         shutil.copy(os.path.join(agency.dir, "keys", "log.key"), log_key)
-        refuses(bureau, "is not the one genesis has")
+        refuses(bureau, "does not match the genesis file's")
         os.replace(log_key + ".kept", log_key)
         consortium.start()
         small.fill(consortium, 20, rng)

@@ -120,10 +120,10 @@ def custody(consortium):
     put(creditor, CASE, PERSON)
     expect(person_at(creditor, CASE) == PERSON, "the owner does not read what it put")
     consortium.agree()
-    refused(get(a, CASE), "no custody", "a read by an agency before custody")
+    refused(get(a, CASE), "does not have custody", "a read by an agency before custody")
     place(consortium, CASE, "agency-a")
     gets(a, CASE, PERSON)
-    refused(get(b, CASE), "no custody", "a read by the other agency")
+    refused(get(b, CASE), "does not have custody", "a read by the other agency")
     refused(get(creditor, CASE, key=a.key, to="creditor"), "own keys", "a read at the owner's node with an agency's key")
     return creditor, a, b
 
@@ -150,7 +150,7 @@ def recall(consortium, creditor, a, found):
     a.stop()
     a.start()
     wait_until(a.status, 30, "the agency to be back")
-    refused(get(a, CASE), "no custody", "a read after recall and restart")
+    refused(get(a, CASE), "does not have custody", "a read after recall and restart")
 
 
 def blobs(node):
@@ -166,7 +166,7 @@ def cases_are_restricted(consortium, a, b):
     expect(b.run("case", "show", CASE, key=b_clerk).returncode == 0, "the holder cannot see its case")
     for words in (("case", "show", CASE), ("case", "history", CASE), ("receipt", "get", "--case", CASE),
                   ("receipt", "get", leaf)):
-        refused(a.run(*words, check=False, key=a_clerk), "no party", f"tally {' '.join(words[:2])} after recall")
+        refused(a.run(*words, check=False, key=a_clerk), "not a party", f"tally {' '.join(words[:2])} after recall")
     expect(a.ask("case", "list", key=a_clerk) == [], "a list shows an agency cases it has no part in")
     expect(len(b.ask("case", "list", key=b_clerk)) == 1, "a list does not show an agency its case")
     refused(a.run("export", os.path.join(consortium.base, "no.export"), check=False, key=a_clerk), "right",

@@ -18,7 +18,7 @@ def report(node):
         return None
     with open(path, encoding="utf-8") as f:
         lines = dict(line.rstrip("\n").split(" ", 1) for line in f)
-    return None if "being compared" in lines["conclusion"] else lines
+    return None if "still comparing" in lines["conclusion"] else lines
 
 
 def stopped(node, make_entries):

@@ -362,7 +362,7 @@ static void a_wrong_block_is_refused(void **state)
     node_init(&liar, &other);
     block = next_block(&liar, 1, "aa", &hash);
     assert_int_equal(tl_chain_check(honest.chain, block, &why), TL_ERR_BROKEN_LINK);
-    assert_string_equal(why, "the contract is of another version");
+    assert_string_equal(why, "the block uses a different rules version");
     assert_true(block.len < sizeof copy);
     memcpy(copy, block.ptr, block.len);
     copy[block.len - 1] ^= 1;
@@ -417,7 +417,7 @@ static void a_greedy_block_is_invalid(void **state)
     node_init(&small, &other);
     assert_int_equal(tl_chain_check(small.chain, next_block(&honest, 1, "aa", &hash), &why),
                      TL_ERR_LIMIT);
-    assert_string_equal(why, "the block writes more than one block may");
+    assert_string_equal(why, "the block exceeds the write limit for one block");
     node_fini(&small);
     node_fini(&honest);
 }

@@ -351,7 +351,7 @@ static void a_damaged_member_file_is_refused_or_read(void **state)
             assert_true(tl_pubkey_valid(&member.consensus_key));
             assert_true(member.tls_cert.len > 0);
         } else {
-            assert_non_null(strstr(why.text, "ask for it again"));
+            assert_non_null(strstr(why.text, "get a new copy"));
             assert_int_equal(member.id.len, 0);
             refused++;
         }

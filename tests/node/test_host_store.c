@@ -259,7 +259,7 @@ static void a_stopped_store_can_be_looked_at(void **state)
     assert_true(holds(store, "k", "v"));
     assert_int_equal(tl_store_put(store, tl_bytes_str("x"), tl_bytes_str("y")), TL_ERR_STORE);
     assert_int_equal(tl_store_commit(store, true), TL_ERR_STORE);
-    assert_non_null(strstr(tl_store_rocksdb_fault(store), "read only"));
+    assert_non_null(strstr(tl_store_rocksdb_fault(store), "read-only"));
     tl_store_rocksdb_close(store);
 }
 
@@ -343,7 +343,7 @@ static void a_store_bears_its_format(void **state)
                                                (enum tl_store_mode)mode, &why),
                          TL_ERR_STORE);
         assert_null(store);
-        assert_non_null(strstr(why.text, "has format 2, of a later program"));
+        assert_non_null(strstr(why.text, "has format 2, from a later release"));
     }
 }
 

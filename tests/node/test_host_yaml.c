@@ -51,13 +51,13 @@ static void surprises_are_refused(void **state)
         const char *text;
         const char *says;
     } bad[] = {
-        {"", "f:1:1: nothing"},
+        {"", "f:1:1: the file is empty"},
         {"a: &x 1\n", "f:1:4: anchors"},
         {"a: 1\nb: *a\n", "f:2:4: aliases"},
         {"a: !!int 1\n", "f:1:4: tags"},
-        {"a: 1\nb: 2\na: 3\n", "f:3:1: key \"a\" is there twice, first on line 1"},
+        {"a: 1\nb: 2\na: 3\n", "f:3:1: key \"a\" appears twice, first on line 1"},
         {"[a]: 1\n", "a key must be"},
-        {"a: 1\n---\nb: 2\n", "a second document"},
+        {"a: 1\n---\nb: 2\n", "a second YAML document"},
         {"a: [1\n", "f:2:1: "},
         {"a: \"\xff\"\n", "f:"},
         {"\ta: 1\n", "f:1:1: "},
@@ -126,7 +126,7 @@ static void numbers_are_read_strictly(void **state)
         assert_true(flag);
     }
     assert_int_equal(tl_yaml_int(&doc, doc.root->first, 1, 9, &value, &why), TL_ERR_RANGE);
-    assert_string_equal(why.text, "f:1:2: \"list element\" is 0, it must be from 1 to 9");
+    assert_string_equal(why.text, "f:1:2: \"list element\" is 0; it must be from 1 to 9");
     tl_yaml_free(&doc);
 }
 
@@ -140,7 +140,7 @@ static void missing_and_unknown_keys_are_named(void **state)
     (void)state;
     assert_int_equal(parse(&doc, "port: 1\nhots: x\n", &why), TL_OK);
     assert_int_equal(tl_yaml_only(&doc, doc.root, keys, &why), TL_ERR_ENCODING);
-    assert_string_equal(why.text, "f:2:1: key \"hots\" means nothing here; known: port, host");
+    assert_string_equal(why.text, "f:2:1: key \"hots\" is not recognized here; known: port, host");
     assert_int_equal(tl_yaml_need(&doc, doc.root, "host", &node, &why), TL_ERR_ENCODING);
     assert_string_equal(why.text, "f:1:1: key \"host\" is missing here; add it");
     assert_int_equal(tl_yaml_need(&doc, doc.root, "port", &node, &why), TL_OK);

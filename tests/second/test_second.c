@@ -401,7 +401,8 @@ static void what_the_contract_decided_is_not_absent(void **state)
     memcpy(made.ptr + 21, forged, sizeof forged);
     tl_hash_domain(&check, "tallystick/casereceipt/v1", tl_bytes(made.ptr, made.len - 32));
     memcpy(made.ptr + made.len - 32, check.b, 32);
-    assert_refused(A_CASE_RECEIPT, made.ptr, made.len, "the entry said to be absent is there");
+    assert_refused(A_CASE_RECEIPT, made.ptr, made.len,
+                   "the case has an entry of the type claimed absent");
 }
 
 /* Case 20 has an entry whose reference looks like the beginning of the evidence. */
@@ -681,8 +682,9 @@ static void no_byte_of_a_dossier_is_free(void **state)
     assert_no_byte_is_free(A_DOSSIER, (uint8_t *)dossier.page.text, dossier.page.len);
     tl_dossier_free(&dossier);
     made = claim_made(TL_CLAIM_STATE, 0, 7);
-    assert_refused(A_DOSSIER, made.ptr, made.len,
-                   "the page was changed since it was written: see its last line");
+    assert_refused(
+        A_DOSSIER, made.ptr, made.len,
+        "the page was changed since it was written: the checksum on its last line does not match");
 }
 
 /* ---- checkpoints ---- */
@@ -742,7 +744,7 @@ static void strict_is_about_strangers(void **state)
 
     (void)state;
     assert_valid(A_CHECKPOINT, note.ptr, note.len);
-    assert_refused(A_STRICT_CHECKPOINT, note.ptr, note.len, "1 lines are by keys nobody knows");
+    assert_refused(A_STRICT_CHECKPOINT, note.ptr, note.len, "1 signature lines use unknown keys");
 }
 
 /* ---- promises ---- */
@@ -831,7 +833,8 @@ static void no_byte_of_an_export_is_free(void **state)
     (void)state;
     assert_no_byte_is_free(AN_EXPORT, export_bytes, export_len);
     export_bytes[export_len] = 0;
-    assert_refused(AN_EXPORT, export_bytes, export_len + 1, "bytes follow the closing frame");
+    assert_refused(AN_EXPORT, export_bytes, export_len + 1,
+                   "there is extra data after the closing frame");
 }
 
 /* Makes every check right again, as a forger would. */
@@ -882,7 +885,7 @@ static void another_genesis_is_not_trusted(void **state)
 {
     (void)state;
     assert_refused(A_FOREIGN_EXPORT, export_bytes, export_len,
-                   "the export is of another ledger than the genesis file");
+                   "the export and the genesis file belong to different ledgers");
 }
 
 /* ---- epochs ---- */
@@ -940,7 +943,7 @@ static void forged_epochs_are_found(void **state)
     memcpy(copy + seal, eras_export + seal + seal_len, eras_export_len - seal - seal_len);
     reframe(copy, eras_export_len - seal_len);
     assert_refused(AN_EXPORT_OF_ERAS, copy, eras_export_len - seal_len,
-                   "block 11: the certificate is for something else");
+                   "block 11: the certificate is for another block or kind of vote");
     free(copy);
 }
 

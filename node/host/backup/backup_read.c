@@ -30,8 +30,9 @@ static enum tl_status read_head(FILE *file, const char *path, uint8_t head[BACKU
 
     if (ferror(file) && errno != EISDIR)
         return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", path);
-    return len != 0 && got >= len ? TL_OK
-                                  : tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is no backup", path);
+    return len != 0 && got >= len
+               ? TL_OK
+               : tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is not a backup file", path);
 }
 
 /* A file that is longer or shorter than its own last words say is none, or was cut. */
@@ -50,7 +51,7 @@ static enum tl_status look(FILE *file, const char *path, uint8_t head[BACKUP_HEA
         fseeko(file, end - (off_t)BACKUP_END_BYTES, SEEK_SET) == 0)
         (void)!fread(said, 1, sizeof said, file);
     if (tl_get_u64be(said) != (uint64_t)end)
-        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is cut short: its end is not there", path);
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is truncated", path);
     *len = (uint64_t)end;
     return fseeko(file, 0, SEEK_SET) == 0
                ? TL_OK
@@ -79,7 +80,8 @@ static enum tl_status sum_of(FILE *file, const char *path, uint64_t len, struct 
     return tl_hash_eq(&is, &said)
                ? TL_OK
                : tl_why_set(why, TL_ERR_PROOF,
-                            "\"%s\" was changed since it was written: its sum differs", path);
+                            "\"%s\" was changed since it was written: its checksum does not match",
+                            path);
 }
 
 static enum tl_status file_open(FILE **out, const char *path, struct tl_why *why)
@@ -144,12 +146,13 @@ static enum tl_status unlock(struct tl_backup_reader *r, const struct tl_keyfile
     if (memcmp(r->box.head + BACKUP_TO_AT, key->pub.b, sizeof key->pub.b) != 0) {
         tl_hex(hex, tl_bytes(r->box.head + BACKUP_TO_AT, TL_PUBKEY_BYTES));
         return tl_why_set(why, TL_ERR_DENIED,
-                          "\"%s\" is for another key: the one with the public half %s", r->path,
+                          "\"%s\" was encrypted for another key, whose public key is %s", r->path,
                           hex);
     }
     if (tl_backup_box_take(&r->box, key) == TL_OK)
         return TL_OK;
-    return tl_why_set(why, TL_ERR_SIGNATURE, "\"%s\" was changed: its key does not open", r->path);
+    return tl_why_set(why, TL_ERR_SIGNATURE,
+                      "\"%s\" was changed: its encryption key cannot be decrypted", r->path);
 }
 
 enum tl_status tl_backup_open(struct tl_backup_reader **out, const char *path,
@@ -161,7 +164,7 @@ enum tl_status tl_backup_open(struct tl_backup_reader **out, const char *path,
 
     *out = NULL;
     if (r == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to read \"%s\"", path);
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to read \"%s\"", path);
     (void)snprintf(r->path, sizeof r->path, "%s", path);
     status = file_open(&r->file, path, why);
     if (status == TL_OK)
@@ -185,7 +188,7 @@ enum tl_status tl_backup_open(struct tl_backup_reader **out, const char *path,
 static enum tl_status changed(const struct tl_backup_reader *r, struct tl_why *why)
 {
     return tl_why_set(why, TL_ERR_SIGNATURE,
-                      "\"%s\" was changed since it was written: it does not open at byte %llu",
+                      "\"%s\" was changed since it was written: decryption fails at byte %llu",
                       r->path, (unsigned long long)ftello(r->file));
 }
 
@@ -292,7 +295,7 @@ enum tl_status tl_backup_read(struct tl_backup_reader *r, size_t max, struct tl_
         return tl_why_set(why, TL_ERR_LIMIT, "an entry of \"%s\" is too long", r->path);
     out->text = calloc(1, len + 1);
     if (out->text == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to read \"%s\"", r->path);
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to read \"%s\"", r->path);
     out->len = len;
     r->entry = 0;
     status = exactly(r, (uint8_t *)out->text, len, why);

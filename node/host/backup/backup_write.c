@@ -109,12 +109,12 @@ enum tl_status tl_backup_create(struct tl_backup_writer **out, const char *path,
 
     *out = NULL;
     if (w == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to write \"%s\"", path);
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to write \"%s\"", path);
     (void)snprintf(w->path, sizeof w->path, "%s", path);
     tl_hasher_init(&w->sum);
     status = tl_backup_box_make(&w->box, to, label);
     if (status != TL_OK)
-        status = tl_why_set(why, status, "nobody can have the key that the backup is for");
+        status = tl_why_set(why, status, "the backup's public key is not valid");
     else
         status = open_part(w, why);
     if (status == TL_OK)
@@ -162,7 +162,8 @@ static enum tl_status copy_in(struct tl_backup_writer *w, FILE *from, uint64_t l
         errno = 0;
         if (fread(some, 1, want, from) != want)
             return errno != 0 ? tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", path)
-                              : tl_why_set(why, TL_ERR_IO, "\"%s\" became shorter", path);
+                              : tl_why_set(why, TL_ERR_IO,
+                                           "\"%s\" became shorter during the backup", path);
         status = take(w, tl_bytes(some, want), why);
         len -= want;
     }

@@ -191,7 +191,7 @@ static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, s
 
 static enum tl_status refuse_write(struct rocks *r)
 {
-    (void)snprintf(r->fault, sizeof r->fault, "the store was opened to read only");
+    (void)snprintf(r->fault, sizeof r->fault, "the store is open read-only");
     return TL_ERR_STORE;
 }
 
@@ -299,12 +299,12 @@ enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why)
     /* Only the database handle is touched: it is what RocksDB lets two threads
      * share, and the owner may be gathering its next batch meanwhile. */
     if (atomic_load(&r->wounded))
-        return tl_why_set(why, TL_ERR_STORE, "the store failed before");
+        return tl_why_set(why, TL_ERR_STORE, "the store is unusable after an earlier failure");
     rocksdb.flush_wal(r->db, 1, &error);
     if (error == NULL)
         return TL_OK;
     atomic_store(&r->wounded, true);
-    status = tl_why_set(why, TL_ERR_STORE, "cannot make the store durable: %s", error);
+    status = tl_why_set(why, TL_ERR_STORE, "cannot sync the store to disk: %s", error);
     rocksdb.free(error);
     return status;
 }
@@ -320,7 +320,7 @@ enum tl_status tl_store_rocksdb_copy(struct tl_store *store, const char *to, str
     enum tl_status status;
 
     if (atomic_load(&r->wounded))
-        return tl_why_set(why, TL_ERR_STORE, "the store failed before");
+        return tl_why_set(why, TL_ERR_STORE, "the store is unusable after an earlier failure");
     copy = rocksdb.checkpoint_object_create(r->db, &error);
     if (error == NULL)
         rocksdb.checkpoint_create(copy, to, 0, &error);
@@ -352,7 +352,7 @@ enum tl_status tl_store_rocksdb_drop(struct tl_store *store, const struct tl_sto
     if (r->read_only)
         return refuse_write(r);
     if (atomic_load(&r->wounded))
-        return tl_why_set(why, TL_ERR_STORE, "the store failed before");
+        return tl_why_set(why, TL_ERR_STORE, "the store is unusable after an earlier failure");
     drop_pinned(r);
     tl_warm_clear(r->warm);
     for (size_t i = 0; i < count; i++)
@@ -361,7 +361,7 @@ enum tl_status tl_store_rocksdb_drop(struct tl_store *store, const struct tl_sto
                                         ranges[i].to.len);
     rocksdb.write(r->db, r->write_sync, r->batch, &error);
     rocksdb.writebatch_clear(r->batch);
-    return error == NULL ? TL_OK : wounded(r, error, "drop keys of", why);
+    return error == NULL ? TL_OK : wounded(r, error, "delete keys from", why);
 }
 
 enum tl_status tl_store_rocksdb_shrink(struct tl_store *store, const struct tl_store_range *range,
@@ -373,7 +373,7 @@ enum tl_status tl_store_rocksdb_shrink(struct tl_store *store, const struct tl_s
     if (r->read_only)
         return refuse_write(r);
     if (atomic_load(&r->wounded))
-        return tl_why_set(why, TL_ERR_STORE, "the store failed before");
+        return tl_why_set(why, TL_ERR_STORE, "the store is unusable after an earlier failure");
     drop_pinned(r);
     make_files(r, &error);
     if (error == NULL)
@@ -584,9 +584,9 @@ static enum tl_status open_failed(char *error, const char *path, struct tl_why *
     if (strstr(error, "lock file") != NULL || strstr(error, "lock hold") != NULL)
         status = in_use(path, why);
     else if (is_corruption(error))
-        status = tl_why_set(why, TL_ERR_CORRUPT,
-                            "store \"%s\" is damaged: %s; restore this member from its peers", path,
-                            error);
+        status = tl_why_set(
+            why, TL_ERR_CORRUPT,
+            "store \"%s\" is damaged: %s; restore this member from the other members", path, error);
     else
         status = tl_why_set(why, TL_ERR_STORE, "cannot open store \"%s\": %s", path, error);
     rocksdb.free(error);
@@ -645,9 +645,9 @@ static enum tl_status check_format(struct rocks *r, const char *path, enum tl_st
         return format_failed(r, status, "read", path, why);
     if (format > TL_STORE_FORMAT)
         return tl_why_set(why, TL_ERR_STORE,
-                          "store \"%s\" has format %u, of a later program, and this one knows %u: "
-                          "run that program again, or move the store away and let the node fetch "
-                          "the ledger from the others",
+                          "store \"%s\" has format %u, from a later release, and this program "
+                          "supports format %u: run the later release, or move the store away and "
+                          "let the node fetch the ledger from the other members",
                           path, (unsigned)format, TL_STORE_FORMAT);
     return TL_OK;
 }
@@ -677,11 +677,11 @@ enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
         return status;
     r = calloc(1, sizeof *r);
     if (r == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to open store \"%s\"", path);
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to open store \"%s\"", path);
     r->warm = tl_warm_new(WARM_BYTES);
     if (r->warm == NULL) {
         free(r);
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to open store \"%s\"", path);
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to open store \"%s\"", path);
     }
     r->store.ops = &rocks_ops;
     r->read_only = mode == TL_STORE_READ_ONLY;

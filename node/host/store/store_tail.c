@@ -176,7 +176,7 @@ static enum tl_status mend(const char *path, bool *cut, struct tl_why *why)
     enum tl_status status = TL_OK;
 
     if (log == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory to read \"%s\"", path);
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to read \"%s\"", path);
     log->fd = open(path, O_RDWR | O_CLOEXEC);
     size = log->fd >= 0 ? lseek(log->fd, 0, SEEK_END) : -1;
     if (size < 0)
@@ -185,7 +185,7 @@ static enum tl_status mend(const char *path, bool *cut, struct tl_why *why)
         status = find_cut(log, (uint64_t)size, &keep, why);
     if (status == TL_OK && keep < (uint64_t)size) {
         if (ftruncate(log->fd, (off_t)keep) != 0 || fsync(log->fd) != 0)
-            status = tl_why_errno(why, TL_ERR_IO, "cannot cut the end off \"%s\"", path);
+            status = tl_why_errno(why, TL_ERR_IO, "cannot truncate \"%s\"", path);
         *cut = status == TL_OK;
     }
     if (*cut)

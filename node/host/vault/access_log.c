@@ -268,7 +268,7 @@ static enum tl_status open_now(struct tl_access_log *log, struct tl_why *why)
     if (walk(&log->now) != TL_OK)
         return set_aside(log, why);
     if (ftruncate(log->now.fd, (off_t)log->now.end) != 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot cut the read log \"%s\"", log->path);
+        return tl_why_errno(why, TL_ERR_IO, "cannot truncate the read log \"%s\"", log->path);
     return begin(log, why);
 }
 
@@ -279,7 +279,7 @@ enum tl_status tl_access_log_open(struct tl_access_log **out, const char *path, 
     enum tl_status st = TL_OK;
 
     if (log == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the read log");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the read log");
     log->now.fd = log->old_fd = -1;
     log->most = most;
     if (snprintf(log->path, sizeof log->path, "%s", path) >= (int)sizeof log->path)

@@ -184,8 +184,8 @@ static enum tl_status open_copy(int *fd, const char *dir, struct tl_why *why)
     *fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (*fd < 0)
         return tl_why_set(why, TL_ERR_IO,
-                          "cannot open the vault's keys \"%s\": %s; is its disk there?", path,
-                          strerror(errno));
+                          "cannot open the vault's keys \"%s\": %s; check that the disk is mounted",
+                          path, strerror(errno));
     return tl_dir_sync(dir, why);
 }
 
@@ -246,7 +246,7 @@ enum tl_status tl_vault_keys_open(struct tl_vault_keys **out, const char *dir_a,
     enum tl_status st;
 
     if (k == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the vault's keys");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault's keys");
     k->fd[0] = k->fd[1] = -1;
     k->free = NO_SLOT;
     TL_CHECK(pthread_mutex_init(&k->lock, NULL) == 0);

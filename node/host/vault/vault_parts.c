@@ -50,7 +50,9 @@ static enum tl_status name_read(struct name *out, const char *dir, struct tl_why
     tl_file_bytes_free(&file);
     if (!tl_unhex(bytes, sizeof bytes, out->text))
         return tl_why_set(why, TL_ERR_CORRUPT,
-                          "\"%s\" does not hold a vault's name; the others of its kind do", path);
+                          "\"%s\" does not contain a valid vault name; copy the file of the same "
+                          "name from another of the vault's directories",
+                          path);
     return TL_OK;
 }
 
@@ -167,12 +169,11 @@ static enum tl_status missing(const struct tl_vault_places *p, const struct part
     }
     if (count == 0)
         return TL_OK;
-    return tl_why_set(
-        why, TL_ERR_IO,
-        "part of the vault is not there: \"%s\"%s%s%s%s; mount the disk it is on, or, "
-        "if it is lost for good, run: tally vault heal '%s'",
-        dirs[0], count > 1 ? ", " : "", count > 1 ? dirs[1] : "", count > 2 ? ", " : "",
-        count > 2 ? dirs[2] : "", p->home);
+    return tl_why_set(why, TL_ERR_IO,
+                      "part of the vault is missing: \"%s\"%s%s%s%s; mount its disk or, if it is "
+                      "permanently lost, run: tally vault heal '%s'",
+                      dirs[0], count > 1 ? ", " : "", count > 1 ? dirs[1] : "",
+                      count > 2 ? ", " : "", count > 2 ? dirs[2] : "", p->home);
 }
 
 enum tl_status tl_vault_parts_present(const struct tl_vault_places *p, struct tl_why *why)
@@ -256,8 +257,8 @@ static enum tl_status choose_name(const struct tl_vault_places *p, const struct 
             continue;
         if (out->text[0] != '\0' && !is_same(all[i], out))
             return tl_why_set(why, TL_ERR_CONFLICT,
-                              "\"%s\" is part of another vault; put what belongs there in its "
-                              "place, or move it away",
+                              "\"%s\" is part of another vault; replace it with this vault's "
+                              "directory, or move it away",
                               i == 0 ? p->dir : copy_of(p, (uint32_t)i - 1));
         *out = *all[i];
     }

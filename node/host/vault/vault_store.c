@@ -91,7 +91,7 @@ enum tl_status tl_vault_store_open(struct tl_vault_store **out,
 
     TL_CHECK(plan->key->role == TL_KEY_VAULT && plan->former_count <= TL_VAULT_FORMER_MAX);
     if (s == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "no memory for the vault");
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault");
     s->key = *plan->key;
     s->former_count = plan->former_count;
     if (s->former_count != 0)

@@ -17,27 +17,30 @@
 
 /* X(name, key in the file, what it is) */
 #define TL_CONFIG_TABLE(X)                                                                         \
-    X(genesis, "genesis", "genesis file all members share")                                        \
+    X(genesis, "genesis", "genesis file that all members share")                                   \
     X(keys, "keys", "directory of consensus.key, log.key, cosign.key, tls.key")                    \
     X(tls_cert, "tls-cert", "TLS certificate, PEM")                                                \
-    X(peers, "peers", "plan of a later epoch, to find its members by; empty: none")                \
+    X(peers, "peers", "plan of a later epoch, used to find its members; empty: none")              \
     X(data, "data", "directory of the ledger")                                                     \
     X(journal_a, "journal-a", "signer journal, first copy")                                        \
     X(journal_b, "journal-b", "signer journal, second copy; best on another disk")                 \
     X(vault, "vault", "personal data, encrypted, and the read log")                                \
-    X(vault_keys_a, "vault-keys-a", "its keys, first copy")                                        \
-    X(vault_keys_b, "vault-keys-b", "its keys, second copy; best on another disk, in no backup")   \
-    X(listen, "listen", "host:port other members dial; default: the address in genesis")           \
+    X(vault_keys_a, "vault-keys-a", "vault keys, first copy")                                      \
+    X(vault_keys_b, "vault-keys-b",                                                                \
+      "vault keys, second copy; best on another disk, never backed up")                            \
+    X(listen, "listen",                                                                            \
+      "host:port to listen on for other members; default: the address in genesis")                 \
     X(api_socket, "api-socket", "control socket for clients on this machine")                      \
-    X(api_listen, "api-listen", "host:port for clients elsewhere; empty: none")                    \
+    X(api_listen, "api-listen", "host:port to listen on for remote clients; empty: none")          \
     X(log_level, "log-level", "trace, debug, info, odd or broken")                                 \
-    X(mempool_mib, "mempool-mib", "envelopes that wait for a block, 1 to 256 MiB")                 \
+    X(mempool_mib, "mempool-mib",                                                                  \
+      "size of the queue of batches waiting for a block, 1 to 256 MiB")                            \
     X(member_mib_a_day, "member-mib-a-day",                                                        \
-      "entries of one member that this node takes in a day, 1 to 1,048,576 MiB")                   \
+      "most that this node accepts from one member in a day, 1 to 1,048,576 MiB")                  \
     X(signature_threads, "signature-threads", "threads that check signatures, 1 to 16")            \
-    X(promise_ms, "promise-ms", "how soon an envelope taken over will be final, to 3,600,000")     \
+    X(promise_ms, "promise-ms", "deadline of an inclusion commitment, up to 3,600,000 ms")         \
     X(snapshot_after, "snapshot-after",                                                            \
-      "blocks behind from which on a snapshot is taken instead of blocks; never: not at all")
+      "catch up by snapshot when more than this many blocks behind; never: always by blocks")
 
 #define TL_CONFIG_PROMISE_MS_MAX 3600000u
 
