@@ -2,7 +2,7 @@ tally-verify(1)
 
 # NAME
 
-tally-verify, tally-verify-tiles - a second opinion on a Tallystick ledger's evidence
+tally-verify, tally-verify-tiles - independently verify evidence from a Tallystick ledger
 
 # SYNOPSIS
 
@@ -26,76 +26,77 @@ tally-verify, tally-verify-tiles - a second opinion on a Tallystick ledger's evi
 
 # DESCRIPTION
 
-*tally-verify* checks files that a ledger's members hand out, with nothing but the files and the genesis file.
-*tally-verify-tiles* checks what is written in published formats (C2SP), by a policy file. Each is one C file
-that shares no code with the other, *tally*(1) or *tallyd*(8), so an error of theirs is not an error of its own;
-they need libsodium.
+*tally-verify* checks files that a ledger's members provide, using only those files and the genesis file.
+*tally-verify-tiles* checks files in the published C2SP formats against a policy file. Each program is one C
+file that needs only libsodium. Neither shares code with the other, with *tally*(1) or with *tallyd*(8), so a
+bug in one does not carry over.
 
-They run no contract: they show what a quorum of members signed for, not that their decisions follow from the
-rules. *tally audit* shows that.
+They do not run the contract. They show what a quorum of members signed, not that the decisions follow from
+the rules; *tally audit* checks that.
 
 *receipt*
-	The leaf is in the log of a final block: inclusion proof, leader's signature, a quorum's FINALIZE votes;
-	of an entry, its author's signature too. Or a claim about a case: the case's record is in the state of a
-	final block and, of an absence or a dossier, every leaf that the record's history covers is there.
+	For a leaf, check that it is in the log of a final block: the inclusion proof, the leader's signature, a
+	quorum of FINALIZE votes and, for an entry, its author's signature. For a claim about a case, check that the
+	case's record is in the state of a final block and, for an absence or a dossier, that the receipt includes
+	every leaf in the case's history.
 
 *dossier*
-	A page as *tally case dossier* writes it: the receipt it carries holds, and the page says what the receipt
-	says, to the last figure and word.
+	Check a page written by *tally case dossier*: the embedded receipt is valid, and every figure and word on
+	the page matches it.
 
 *promise*
-	A member that the genesis file names signed the promise of inclusion.
+	Check that a member in the genesis file signed the inclusion commitment.
 
 *breach*
-	A promise, of any epoch, is proven broken: a final block after its deadline, and enough blocks later the
-	author's sequence still one short.
+	Check the proof that an inclusion commitment from any epoch was broken: a block is final after the deadline,
+	and the required number of blocks later the author's sequence is still one short.
 
 *checkpoint*
-	A member signed the log's size and root with its log key, and a quorum cosigned them: the members and
-	quorum of the genesis file, or of the last epoch of *--epochs*. By a policy: a log key and the quorum of
-	witnesses that it names.
+	Check that a member signed the log's size and root with its log key, and that a quorum cosigned them. The
+	members and quorum come from the genesis file, or from the last epoch in *--epochs*. *tally-verify-tiles*
+	uses the log keys and the witness quorum of the policy instead.
 
 *export*
-	Every block of a ledger, through every epoch: frames, genesis rules, links, leaders, justifications,
-	certificates, envelopes and their authors' sequences, the plan that each epoch's end names, and the log
-	root of each header built from all leaves.
+	Check every block of a ledger, across all epochs: frames, genesis rules, links, leaders, justifications,
+	certificates, envelopes and their authors' sequences, the plan named at the end of each epoch, and each
+	header's log root, rebuilt from all leaves.
 
 *tally-verify-tiles* _DIR_
-	Tiles or an archive: every file is as SHA256SUMS says, the leaves make every tile of hashes, and their
-	tree has the size and root of the checkpoint.
+	Check tiles or an archive: every file matches SHA256SUMS, every hash tile matches the leaves, and their
+	tree has the checkpoint's size and root.
 
 *proof*
-	A tlog-proof: its leaf, or that of *--leaf*, is in the log of its checkpoint.
+	Check a tlog-proof: its leaf, or the one in *--leaf*, is in the log of its checkpoint.
 
 # OPTIONS
 
 *--genesis* _FILE_
-	The genesis file the reader trusts. Without it an export is held to its own, and the chain id printed
-	is to be compared by hand.
+	The genesis file that you trust. Without it, an export is checked against its own genesis file, and you
+	must compare the printed chain id yourself.
 
 *--epochs* _FILE_
-	The ends of the epochs so far, as *tally members history --out* and every archive have them.
+	The epoch history, from *tally members history --out* or from an archive.
 
 *--policy* _FILE_
 	A tlog-policy file, as *tally tiles* writes it.
 
 *--strict*
-	Also refuse signature lines by keys that are no member's, or that the policy does not name; they are passed
-	over otherwise.
+	Also reject signature lines from keys that belong to no member or that the policy does not name. By default
+	they are ignored.
 
 # EXIT STATUS
 
 *0*
-	All of it holds; what was found is on standard output.
+	Every check passed. The results are on standard output.
 
 *2*
-	The command line makes no sense.
+	Usage error.
 
 *4*
-	Something does not hold; the first such thing is named on standard error.
+	A check failed. The first failure is on standard error.
 
 *13*
-	A file cannot be read, or is of later rules than the program knows: take that of a later release.
+	A file cannot be read, or uses a later rules version than the program supports. In that case, use a later release.
 
 # SEE ALSO
 

@@ -10,10 +10,10 @@ tallyd - one member's node of a Tallystick ledger
 
 # DESCRIPTION
 
-*tallyd* runs the node of the member whose directory is _DIR_ (made by *tally keygen*; by default the
-current directory). It talks to the nodes of the other members over mutually authenticated TLS, agrees
-with them on blocks, executes the contract, and keeps the ledger below _DIR_. Clients reach it at the
-control socket _DIR_/api.sock.
+*tallyd* runs the node of the member whose directory is _DIR_ (created by *tally keygen*; the default is
+the current directory). It connects to the other members' nodes over mutually authenticated TLS, agrees
+with them on blocks, executes the contract, and stores the ledger under _DIR_. Local clients connect to
+the control socket _DIR_/api.sock.
 
 # OPTIONS
 
@@ -29,7 +29,7 @@ control socket _DIR_/api.sock.
 # FILES
 
 _DIR_/genesis.tally
-	What all members share.
+	The genesis file, which all members share.
 
 _DIR_/keys
 	The member's keys, readable by their owner only.
@@ -38,7 +38,7 @@ _DIR_/data
 	The ledger. An audit may read it while the node is stopped.
 
 _DIR_/journal-a, _DIR_/journal-b
-	Two copies of the signer's journal; best on two disks.
+	Two copies of the signer journal. Put them on separate disks if you can.
 
 _/var/lib/tallystick/NAME_
 	The directory of a member that systemd runs: *systemctl enable --now tallyd@NAME*.

@@ -1,4 +1,4 @@
-"""The page "Questions people ask": every statement runs as it stands there, and gives the answer that stands below it.
+"""The page docs/QUESTIONS.md: every statement runs as it stands there, and gives the answer that stands below it.
 
 hold    the page against a creditor's SQLite book of the shipped portfolio, and against what the CSV and the node say.
 With `run.py --large book`, TALLY_BLESS=1 writes today's answers into the page.
@@ -133,10 +133,10 @@ def came_back(rows):
 def counted(node, today, imported):
     rows = [row for row in imported if row["date"] <= today]
     debts = owing(node)
-    return {"Who owes most?": owes_most(debts),
-            "Who has not heard from us for 60 days?": silent(debts, rows, today),
+    return {"Who owes the most?": owes_most(debts),
+            "Who has not been contacted in 60 days?": silent(debts, rows, today),
             "Which disputes are older than 30 days?": disputed(rows, today),
-            "Which payments came back?": came_back(rows)}
+            "Which payments were returned?": came_back(rows)}
 
 
 def hold(node, path, today, imported):

@@ -18,7 +18,7 @@
     X(JOURNAL_UNSYNCED, "a vote leaves before its record is safe", "aptos-core 18298")             \
     X(JOURNAL_FORGOTTEN, "a crash empties the journal", "ava-labs/Simplex 566")                    \
     X(STORE_UNSYNCED, "blocks and certificates are never synced", "cometbft 6031")                 \
-    X(NO_FENCE, "a lost journal begins anew as if nothing was signed", "PROTOCOL A.8")             \
+    X(NO_FENCE, "a lost journal starts over as if nothing was signed", "PROTOCOL A.8")             \
     X(NULLIFY_FORGOTTEN, "a restart forgets its own NULLIFY", "commonware PR 4275")                \
     X(DUPLICATE_COUNTED, "a vote said twice counts twice", "commonware 2043, 2050")                \
     X(SYNC_FORGETS, "who catches up forgets what it signed", "SmartBFT 663")                       \
@@ -26,7 +26,7 @@
     X(EPOCH_IGNORED, "a vote holds in every epoch", "ava-labs/Simplex 551")                        \
     X(REPEAT_HEIGHT, "the repeat of an epoch's last block has a height", "ava-labs/Simplex 545")   \
     X(SUSPENDED_COUNT, "members without a vote are counted", "PROTOCOL A.10")                      \
-    X(TIMER_RESET, "every view's timer begins anew", "TON 4.2")                                    \
+    X(TIMER_RESET, "every view's timer starts over", "TON 4.2")                                    \
     X(STORM, "everything is said again without pause", "TON 4.3")                                  \
     X(EVIDENCE_REPEATED, "evidence without a mark that it was reported", "cometbft 6030")          \
     X(TIME_UNBOUNDED, "a block may be of any time", "cometbft 5901")                               \

@@ -245,7 +245,7 @@ remove() {
     records >"$work/records"
     holds "apt purges the packages" on apt purge tallystick tallystick-node
     cp "$work/said" "$work/purged"
-    holds "and says what stays" grep -q "kept: the ledgers and keys" "$work/purged"
+    holds "and says what stays" grep -q "keeping the ledgers and keys" "$work/purged"
     holds "ledgers and keys are there still" unchanged
     holds "nothing else is" says "" sh -c 'ls -d /etc/tallystick /usr/bin/tally* /usr/share/tallystick \
         /etc/systemd/system/*/tallyd@* 2>/dev/null'

@@ -16,7 +16,7 @@ WALK = "test_transitions.c:"
 TRANSITIONS = (
     ("00, a day past due", "10", "engine/timers.c:act_stage", "consumer.overdue", [WALK + "current_to_overdue"]),
     ("00, seven days before", "05", "engine/timers.c:act_stage", "consumer.predue-stage", [WALK + "current_to_predue"]),
-    ("05, payment covers", "T1: all there is is paid", "lifecycle/endings.c:tl_case_settle", "engine", [WALK + "predue_to_paid"]),
+    ("05, payment covers", "T1: nothing is left to pay", "lifecycle/endings.c:tl_case_settle", "engine", [WALK + "predue_to_paid"]),
     ("10, reminder k", "20", "engine/timers.c:act_stage", "consumer.remind", [WALK + "overdue_to_reminding"]),
     ("20, all reminders sent", "30", "engine/timers.c:act_stage", "consumer.contact", [WALK + "reminding_to_contact"]),
     ("30, formal demand", "40", "engine/timers.c:act_stage", "consumer.demand", [WALK + "contact_to_demand"]),
@@ -25,7 +25,7 @@ TRANSITIONS = (
     ("50, upheld in part", "as before", "entries/disputes.c:tl_dispute_resolve", "engine", [WALK + "resolution_upheld_part"]),
     ("50, rejected, verified", "as before", "lifecycle/stages.c:tl_stage_resume", "engine", [WALK + "resolution_rejected"]),
     ("any, offer accepted", "50", "lifecycle/deals.c:accept", "engine", [WALK + "offer_accepted"]),
-    ("50, INSTALMENT_MISSED", "as before, and on", "lifecycle/deals.c:part_judge", "engine", [WALK + "instalment_missed"]),
+    ("50, INSTALMENT_MISSED", "as before, then continues", "lifecycle/deals.c:part_judge", "engine", [WALK + "instalment_missed"]),
     ("50, settlement paid by its day", "T2", "lifecycle/endings.c:settlement_complete", "engine", [WALK + "settlement_paid"]),
     ("40, deadline", "60", "engine/timers.c:act_stage", "consumer.deadline", [WALK + "demand_to_internal"]),
     ("60, placement", "70 pending", "lifecycle/placement.c:tl_placement_offer", "consumer.place", [WALK + "internal_to_placed"]),
@@ -71,7 +71,7 @@ TIMERS = (
     ("DOFD to bureau", "FC-05", [LAW]),
     ("obsolescence", "FC-10", [LAW, "test_law_calendar.c:obsolescence_rows"]),
     ("charge-off", "US-01", [LAW, WALK + "any_to_charged_off", WALK + "charged_off_after_bankruptcy",
-                             WALK + "charged_off_after_fraud"], "120 days, for credit in instalments, are US-14; bankruptcy and fraud are US-18"),
+                             WALK + "charged_off_after_fraud"], "120 days, for installment credit, are US-14; bankruptcy and fraud are US-18"),
     ("re-age open-end", "US-01", [LAW]),
     ("partial payment counts as full", "US-15", [LAW]),
     ("identity-theft block (CRA)", "FC-12", [LAW]),
@@ -174,10 +174,10 @@ def named(text):
 
 def page():
     yield "# Life cycle\n"
-    yield ("How a case moves from stage to stage, and the terms that are counted: the function that does it, the rule of\n"
-           "`us-consumer.yaml` or of [RULES](RULES.md) that times it, and its tests. *engine* means that no rule is needed.\n"
+    yield ("How a case moves from stage to stage, and the deadlines that apply. Each row has the function, the rule in\n"
+           "`us-consumer.yaml` or [RULES](RULES.md) that sets the timing, and the tests. *engine* means that no rule is needed.\n"
            "[CONTRACTS](../CONTRACTS.md) explains stages and holds.\n\n"
-           "`tests/tools/make_lifecycle.py` makes this page; a test compares it with the program, policies and tests.\n")
+           "`tests/tools/make_lifecycle.py` generates this page; a test compares it with the program, policies and tests.\n")
     yield "## Transitions\n\n| from, event | to | done by | rule | tests |\n|---|---|---|---|---|"
     for event, to, where, rule, tests in TRANSITIONS:
         yield f"| {named(event)} | {named(to)} | `{where}` | {rule} | {', '.join(f'`{t}`' for t in tests)} |"
@@ -189,8 +189,8 @@ def page():
         yield f"| {row[0]} | {row[1]} | {cell} |"
     yield "\n## Holds\n"
     yield ("The policy says which hold blocks what (`hold_masks`; `tl_policy_init` has the defaults), and `tl_policy_blocked`\n"
-           "judges each action. Tests: `test_transitions.c:holds_have_masks`, and `test_properties.c`, which has a table of\n"
-           "its own of what no decision may do.")
+           "checks each action. Tests: `test_transitions.c:holds_have_masks`, and `test_properties.c`, which has its own\n"
+           "table of what a decision must never do.")
 
 
 def main():

@@ -1,5 +1,5 @@
-# Debts of the shipped portfolio that are sold when it ends: the seller imports the rows
-# "offered" with its key, the buyer, a member "buyer", the rows "bought" with its own.
+# Sells debts from the sample portfolio after its last day.  The seller imports the "offered"
+# rows with its key.  The buyer, a member named "buyer", imports the "bought" rows with its key.
 format: 1
 name: portfolio-sales
 

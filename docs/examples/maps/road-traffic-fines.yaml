@@ -1,6 +1,6 @@
 # The road-traffic-fines log of an Italian municipality (de Leoni and Mannhardt,
 # 4TU.ResearchData, doi 10.4121/uuid:270fd440-1057-4fb9-89a9-b699b47990f5),
-# flattened to one row per event.  Amounts are cents of a euro.
+# flattened to one row per event.  Amounts are euro cents.
 format: 1
 name: road-traffic-fines
 
@@ -17,7 +17,7 @@ calendar: close
 until: 2013-12-31
 
 events:
-  # The fine is owed from the day of the offence; it is due 60 days after it was
+  # The fine is owed from the day of the offense; it is due 60 days after it was
   # served, which the policy counts from the notice.
   Create Fine:
     - entry: AGREEMENT
@@ -31,14 +31,14 @@ events:
         due_on: {column: date, plus_days: 60}
         principal_minor: {column: amount_cents}
         subject: {column: case_id}
-    # A letter other than NIL says that the fine was dismissed.
+    # A dismissal code other than NIL means that the fine was dismissed.
     - entry: CANCEL_DEBT
       when: {dismissal: {not: [NIL, ""]}}
       ref: "{case_id}/{seq}/dismissed"
       body: {reason: court}
 
-  # Postage is charged to the debtor; where none is recorded the letter is still
-  # a fact.
+  # Postage is charged to the debtor; the notice is recorded even if the row has
+  # no postage.
   Send Fine:
     - entry: NOTICE
       body: {kind: sent, channel: post, template: fine}
@@ -56,7 +56,7 @@ events:
     - entry: NOTICE
       body: {kind: served, channel: post, template: fine}
 
-  # The ledger derives the penalty itself; the town's own is evidence to compare.
+  # The ledger derives the penalty itself; the town's figure is recorded for comparison.
   Add penalty:
     - entry: RECORD
       body: {act: penalty, amount_minor: {column: amount_cents}, note: new total}
@@ -68,8 +68,8 @@ events:
         amount_minor: {column: payment_cents}
         method: other
 
-  # One appeal to the prefect has up to four rows and some cases lack the first:
-  # whichever comes first opens the dispute, the others have the same reference.
+  # One appeal to the prefect has up to four rows, and some cases lack the first.
+  # The earliest row opens the dispute; the others share its reference, so they are repeats.
   Insert Date Appeal to Prefecture:
     - entry: DISPUTE_OPENED
       ref: "{case_id}/prefecture"
