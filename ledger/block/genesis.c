@@ -93,7 +93,7 @@ static const char *numbers_fault(const struct tl_genesis *g)
     if (g->format != 1)
         return "format must be 1";
     if (!is_origin(g->name))
-        return "name must be visible ASCII without spaces or '+'";
+        return "name must be visible ASCII without spaces and '+'";
     if (g->state_bits < TL_STATE_BITS_MIN)
         return "state_bits must be at least 4";
     if (g->block_bytes < BLOCK_BYTES_MIN)
@@ -103,9 +103,9 @@ static const char *numbers_fault(const struct tl_genesis *g)
     if (g->drift_ms == 0)
         return "drift_ms must not be zero";
     if (g->rules == 0)
-        return "rules must not be 0: it is the contract's first rules version";
+        return "rules must not be 0: the version the contract begins by";
     if (g->first_date < TL_DATE_MIN || g->first_date > TL_DATE_MAX)
-        return "first_date must be between 1900-01-01 and 2199-12-31";
+        return "first_date must lie between 1900-01-01 and 2199-12-31";
     return NULL;
 }
 
@@ -130,7 +130,7 @@ static const char *quorum_fault(const struct tl_genesis *g, uint32_t silent)
 static const char *member_fault(const struct tl_member *m)
 {
     if (!is_label(m->id))
-        return "member id must be lowercase letters, digits and '-', with no '-' at either end";
+        return "member id must be lower-case letters, digits and inner '-'";
     if (m->roles == 0)
         return "member must have a role";
     if (!is_host_port(m->address))
@@ -143,11 +143,11 @@ static const char *member_fault(const struct tl_member *m)
 static const char *twins_fault(const struct tl_member *a, const struct tl_member *b)
 {
     if (tl_bytes_eq(a->id, b->id))
-        return "member ids must be unique";
+        return "member ids must differ";
     if (tl_bytes_eq(a->address, b->address))
-        return "member addresses must be unique";
+        return "member addresses must differ";
     if (tl_bytes_eq(a->tls_cert, b->tls_cert))
-        return "TLS certificates must be unique";
+        return "TLS certificates must differ";
     return NULL;
 }
 
@@ -176,12 +176,12 @@ static const char *key_names_fault(struct tl_list keys)
         struct tl_list rest = keys;
 
         if (!is_label(key.name))
-            return "key name must be lowercase letters, digits and '-', with no '-' at either end";
+            return "key name must be lower-case letters, digits and inner '-'";
         if (key.rights == 0)
-            return "key must have at least one right";
+            return "key must have a right";
         while (tl_list_next(&rest, &tl_member_key_record, &other)) {
             if (tl_bytes_eq(key.name, other.name))
-                return "a member's key names must be unique";
+                return "key names of one member must differ";
         }
     }
     return NULL;
@@ -198,7 +198,7 @@ static const char *key_set_add(struct key_set *set, const struct tl_pubkey *key)
     TL_CHECK(set->count < KEYS_MAX);
     for (uint32_t i = 0; i < set->count; i++) {
         if (memcmp(set->key[i].b, key->b, sizeof key->b) == 0)
-            return "keys must be unique; one key cannot serve two purposes";
+            return "keys must differ, also between purposes";
     }
     set->key[set->count++] = *key;
     return NULL;
@@ -278,7 +278,7 @@ enum tl_status tl_genesis_decode_with(struct tl_genesis *genesis, struct tl_byte
 {
     enum tl_status status = TL_ERR_ENCODING;
 
-    *why = "the file is not a valid genesis file";
+    *why = "file is not one canonical genesis record";
     if (bytes.len <= TL_GENESIS_BYTES_MAX)
         status = tl_record_decode(&tl_genesis_record, genesis, bytes);
     if (status == TL_OK && !tl_genesis_known_by(bytes, genesis->rules))
@@ -301,7 +301,7 @@ enum tl_status tl_genesis_decode(struct tl_genesis *genesis, struct tl_bytes byt
     if (status != TL_OK || fields_of(bytes) == tl_record_count(&tl_genesis_record, genesis->rules))
         return status;
     memset(genesis, 0, sizeof *genesis);
-    *why = "the file is not a valid genesis file";
+    *why = "file is not one canonical genesis record";
     return TL_ERR_ENCODING;
 }
 

@@ -282,7 +282,7 @@ static void test_members(void **state)
     assert_int_equal(send(t, 2, TL_ENTRY_CHANGE_APPROVE, &body), TL_ERR_DENIED);
     draw_up(t, (struct tl_epoch_plan){.number = 3});
     propose(t, 0);
-    assert_string_equal(t->why, "a removed member cannot be added back");
+    assert_string_equal(t->why, "a member that was removed never comes back");
 }
 
 static void test_refused(void **state)
@@ -293,24 +293,24 @@ static void test_refused(void **state)
     denied(t, (struct tl_epoch_plan){.number = 0}, "an epoch's number must not be 0");
     denied(t, (struct tl_epoch_plan){.number = 2}, "the plan is not for the next epoch");
     denied(t, (struct tl_epoch_plan){.number = 1, .suspended = 1, .removed = 1},
-           "a member cannot be both suspended and removed");
+           "a member is suspended or removed, not both");
     denied(t, (struct tl_epoch_plan){.number = 1, .suspended = 1u << 9},
            "only members can be suspended or removed");
     denied(t, (struct tl_epoch_plan){.number = 1, .removed = 3},
            "quorum must not exceed the number of members");
     t->next.genesis.state_bits = 9;
-    denied(t, plan, "a ledger's state_bits cannot change");
+    denied(t, plan, "the size of the state never changes");
     t->next.genesis.state_bits = 8;
     t->next.genesis.name = tl_bytes_str("ledger.example/other");
-    denied(t, plan, "a ledger's name and creation time cannot change");
+    denied(t, plan, "a ledger's name and creation never change");
     t->next.genesis.name = tl_bytes_str("ledger.example/test");
     t->next.genesis.time_source = TL_TIME_BLOCK;
-    denied(t, plan, "a ledger's business calendar cannot change");
+    denied(t, plan, "a ledger's business calendar never changes");
     t->next.genesis.time_source = TL_TIME_CALENDAR;
     t->next.member[1].id = tl_bytes_str("else");
-    denied(t, plan, "members must keep their ids and order; add new members at the end");
+    denied(t, plan, "members keep their ids and places; new ones come last");
     t->next.member[1].consensus_key = t->next.member[0].consensus_key;
-    denied(t, plan, "keys must be unique; one key cannot serve two purposes");
+    denied(t, plan, "keys must differ, also between purposes");
 }
 
 /* A version of the rules begins with an epoch; one the program does not know is not
@@ -322,11 +322,10 @@ static void test_rules(void **state)
     struct tl_epoch_mark mark;
 
     t->next.genesis.rules = TL_RULES_NEWEST - 1;
-    denied(t, (struct tl_epoch_plan){.number = 1},
-           "a ledger cannot go back to an earlier rules version");
+    denied(t, (struct tl_epoch_plan){.number = 1}, "the contract never goes back to earlier rules");
     t->next.genesis.rules = 0;
     denied(t, (struct tl_epoch_plan){.number = 1},
-           "rules must not be 0: it is the contract's first rules version");
+           "rules must not be 0: the version the contract begins by");
     t->next.genesis.rules = TL_RULES_NEWEST + 1;
     draw_up(t, (struct tl_epoch_plan){.number = 1, .from_height = 6});
     propose(t, 0);
@@ -852,7 +851,7 @@ static void test_the_limit_waits_for_its_rules(void **state)
     t->contract = tl_contract_init(t->memory, &config);
     t->next.genesis.member_day_mib = 1;
     t->next.genesis.quorum = 1; /* another fault, which 0.1.0 does not come to */
-    denied(t, (struct tl_epoch_plan){.number = 1}, "the file is not a valid genesis file");
+    denied(t, (struct tl_epoch_plan){.number = 1}, "file is not one canonical genesis record");
     for (uint32_t i = 0; i < 20; i++)
         assert_int_equal(add_bytes(t, 1), TL_OK);
     t->next.genesis.quorum = 3;

@@ -69,50 +69,45 @@ static const struct {
     const char *why;
 } rules[] = {
     {break_format, "format must be 1"},
-    {break_name_empty, "name must be visible ASCII without spaces or '+'"},
-    {break_name_space, "name must be visible ASCII without spaces or '+'"},
-    {break_name_plus, "name must be visible ASCII without spaces or '+'"},
-    {break_name_wide, "name must be visible ASCII without spaces or '+'"},
+    {break_name_empty, "name must be visible ASCII without spaces and '+'"},
+    {break_name_space, "name must be visible ASCII without spaces and '+'"},
+    {break_name_plus, "name must be visible ASCII without spaces and '+'"},
+    {break_name_wide, "name must be visible ASCII without spaces and '+'"},
     {break_bits, "state_bits must be at least 4"},
     {break_block_bytes, "block_bytes must be at least 131072"},
     {break_delta, "delta_ms must not be zero"},
     {break_drift, "drift_ms must not be zero"},
-    {break_rules, "rules must not be 0: it is the contract's first rules version"},
-    {break_early_date, "first_date must be between 1900-01-01 and 2199-12-31"},
-    {break_late_date, "first_date must be between 1900-01-01 and 2199-12-31"},
+    {break_rules, "rules must not be 0: the version the contract begins by"},
+    {break_early_date, "first_date must lie between 1900-01-01 and 2199-12-31"},
+    {break_late_date, "first_date must lie between 1900-01-01 and 2199-12-31"},
     {break_members, "members must not be empty"},
     {break_quorum_high, "quorum must not exceed the number of members"},
     {break_quorum_half, "quorum must be more than half of the members"},
     {break_quorum_weak, "quorum below two thirds of the members needs accept_weak_quorum"},
-    {break_id_empty,
-     "member id must be lowercase letters, digits and '-', with no '-' at either end"},
-    {break_id_capital,
-     "member id must be lowercase letters, digits and '-', with no '-' at either end"},
-    {break_id_dash,
-     "member id must be lowercase letters, digits and '-', with no '-' at either end"},
-    {break_id_tail,
-     "member id must be lowercase letters, digits and '-', with no '-' at either end"},
-    {break_id_twice, "member ids must be unique"},
+    {break_id_empty, "member id must be lower-case letters, digits and inner '-'"},
+    {break_id_capital, "member id must be lower-case letters, digits and inner '-'"},
+    {break_id_dash, "member id must be lower-case letters, digits and inner '-'"},
+    {break_id_tail, "member id must be lower-case letters, digits and inner '-'"},
+    {break_id_twice, "member ids must differ"},
     {break_roles, "member must have a role"},
     {break_address_port, "member address must be host:port"},
     {break_address_zero, "member address must be host:port"},
     {break_address_big, "member address must be host:port"},
     {break_address_host, "member address must be host:port"},
     {break_address_word, "member address must be host:port"},
-    {break_address_twice, "member addresses must be unique"},
+    {break_address_twice, "member addresses must differ"},
     {break_cert, "member must have a TLS certificate"},
-    {break_cert_twice, "TLS certificates must be unique"},
+    {break_cert_twice, "TLS certificates must differ"},
     {break_key_zero, "key is not a valid Ed25519 public key"},
-    {break_key_reused, "keys must be unique; one key cannot serve two purposes"},
-    {break_key_shared, "keys must be unique; one key cannot serve two purposes"},
+    {break_key_reused, "keys must differ, also between purposes"},
+    {break_key_shared, "keys must differ, also between purposes"},
     {break_vault_none, "member must have a vault key"},
-    {break_vault_shared, "keys must be unique; one key cannot serve two purposes"},
-    {break_author_reused, "keys must be unique; one key cannot serve two purposes"},
-    {break_author_shared, "keys must be unique; one key cannot serve two purposes"},
+    {break_vault_shared, "keys must differ, also between purposes"},
+    {break_author_reused, "keys must differ, also between purposes"},
+    {break_author_shared, "keys must differ, also between purposes"},
     {break_author_point, "key is not a valid Ed25519 public key"},
-    {break_rights, "key must have at least one right"},
-    {break_key_name,
-     "key name must be lowercase letters, digits and '-', with no '-' at either end"},
+    {break_rights, "key must have a right"},
+    {break_key_name, "key name must be lower-case letters, digits and inner '-'"},
 };
 
 static void test_every_rule_is_named(void **state)
@@ -146,7 +141,7 @@ static void test_two_keys_of_one_name(void **state)
     tl_list_add(&draft.member[0].keys, &buf, &tl_member_key_record, &draft.key[0]);
     assert_int_equal(tl_genesis_decode(&genesis, consortium_write(&draft, file, sizeof file), &why),
                      TL_ERR_RANGE);
-    assert_string_equal(why, "a member's key names must be unique");
+    assert_string_equal(why, "key names of one member must differ");
 }
 
 static void test_other_bytes_are_no_genesis(void **state)
@@ -160,7 +155,7 @@ static void test_other_bytes_are_no_genesis(void **state)
     bytes = consortium_write(&draft, file, sizeof file);
     for (size_t len = 0; len < bytes.len; len += 7) {
         assert_int_equal(tl_genesis_decode(&genesis, tl_bytes(file, len), &why), TL_ERR_ENCODING);
-        assert_string_equal(why, "the file is not a valid genesis file");
+        assert_string_equal(why, "file is not one canonical genesis record");
     }
 }
 
