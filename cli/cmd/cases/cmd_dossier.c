@@ -1,8 +1,8 @@
 /* A case's dossier: fetched, written, verified. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "cases/dossier.h"
 #include "commands.h"
+#include "workspace/inside.h"
 
 #include "tl/file_stream.h"
 #include "tl/input_limits.h"
@@ -42,20 +42,23 @@ static void parts_of(struct part parts[PARTS], const struct tl_dossier *d, struc
 
 static void say(const struct tl_call *call, const struct tl_dossier *d, const char *path)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("verdict", "dossier", TEXT),
-                                               TL_COLUMN("case", "case", TEXT),
-                                               TL_COLUMN("leaves", "leaves", NUMBER),
-                                               TL_COLUMN("owed_minor", "owed", MONEY),
-                                               TL_COLUMN("interest_until", "  as of", TEXT),
-                                               TL_COLUMN("height", "as of height", NUMBER),
-                                               TL_COLUMN("block", "block", TEXT),
-                                               TL_COLUMN("signed_by", "signed by", TEXT),
-                                               TL_COLUMN("chain_id", "chain id", TEXT),
-                                               TL_COLUMN("file", "file", TEXT),
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("verdict", "dossier", TEXT),
+        TL_COLUMN("case", "case", TEXT),
+        TL_COLUMN("leaves", "records", NUMBER),
+        TL_COLUMN("owed_minor", "owed", MONEY),
+        TL_COLUMN("interest_until", "  as of", TEXT),
+        TL_COLUMN("height", "as of height", NUMBER),
+        TL_COLUMN("block", "block", TEXT),
+        TL_COLUMN("signed_by", "signed by", TEXT),
+        TL_COLUMN("chain_id", "chain id", TEXT),
+        TL_COLUMN("file", "file", TEXT),
+        TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE),
+        TL_COLUMN_END};
     const struct tl_json *proof = tl_json_get(d->model, "proof");
     const struct tl_json *signers = tl_json_get(proof, "signers");
     const struct tl_json *booked = tl_json_get(tl_json_get(d->model, "record"), "accrued_on");
+    const struct tl_json *currency = tl_json_get(tl_json_get(d->model, "record"), "currency");
     struct tl_json *row = tl_json_object();
     char words[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 1u) + 1u] = "";
     size_t at = 0;
@@ -68,6 +71,8 @@ static void say(const struct tl_call *call, const struct tl_dossier *d, const ch
     tl_json_set_int(row, "leaves", (int64_t)tl_json_count(tl_json_get(d->model, "leaves")));
     tl_json_set(row, "owed_minor",
                 tl_json_keep(tl_json_get(tl_json_get(d->model, "statement"), "owed_minor")));
+    if (currency != NULL)
+        tl_json_set(row, "currency", tl_json_keep(currency));
     if (booked != NULL)
         tl_json_set(row, "interest_until", tl_json_keep(booked));
     tl_json_set(row, "height", tl_json_keep(tl_json_get(proof, "height")));
@@ -81,83 +86,65 @@ static void say(const struct tl_call *call, const struct tl_dossier *d, const ch
 
 /* ---- writing ---- */
 
-static enum tl_status write_part(const char *path, struct tl_bytes bytes)
-{
-    struct tl_why why = {0};
-    enum tl_status status = tl_file_write(path, bytes, TL_FILE_SECRET, &why);
-
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "the dossier is not written: %s", why.text);
-    return status;
-}
-
 static enum tl_status write_dir(const struct tl_dossier *d, struct tl_bytes evidence,
-                                const struct tl_genesis_file *genesis, const char *dir)
+                                const struct tl_genesis_file *genesis, const char *dir,
+                                struct tl_why *why)
 {
     struct part parts[PARTS];
     struct tl_file_part files[PARTS];
     char path[PARTS][TL_PATH_MAX];
-    struct tl_why why = {0};
-    enum tl_status status = tl_dir_make(dir, TL_FILE_SECRET, &why);
+    enum tl_status status = tl_dir_make(dir, TL_FILE_SECRET, why);
 
     parts_of(parts, d, evidence, genesis);
     for (size_t i = 0; i < PARTS && status == TL_OK; i++) {
         files[i] = (struct tl_file_part){path[i], parts[i].bytes};
         if (!tl_path_join(path[i], sizeof path[i], dir, parts[i].name))
-            status = tl_why_set(&why, TL_ERR_LIMIT, "the path is too long");
+            status = tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     }
-    if (status == TL_OK)
-        status = tl_files_write(files, PARTS, TL_FILE_SECRET, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "the dossier is not written: %s", why.text);
-    return status;
+    return status == TL_OK ? tl_files_write(files, PARTS, TL_FILE_SECRET, why) : status;
 }
 
-static enum tl_status get(const struct tl_call *call, struct tl_connection *connection,
-                          const struct tl_id *id, const char *path)
+static enum tl_status get(const struct tl_call *call, const struct tl_id *id, const char *path,
+                          struct tl_why *why)
 {
+    const struct tl_genesis_file *genesis = &call->ws->genesis;
     struct tl_case_claim_query query = {*id, TL_CLAIM_DOSSIER, 0};
     struct tl_blob blob;
     struct tl_exchange exchange = {TL_METHOD_CASE_RECEIPT, &tl_case_claim_query_record, &query,
                                    &tl_blob_record, &blob};
     struct tl_dossier d;
-    const char *why = "";
-    enum tl_status status = tl_ask(connection->client, "get the dossier", &exchange);
+    const char *fault = "";
+    enum tl_status status = tl_client_call(call->ws->client, &exchange, why);
 
     if (status != TL_OK)
-        return status;
-    status = tl_dossier_make(&d, blob.bytes, &connection->genesis, TL_EDITION_NOW, &why);
+        return tl_why_wrap(why, status, "cannot get the dossier");
+    status = tl_dossier_make(&d, blob.bytes, genesis, TL_EDITION_NOW, &fault);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "the node's evidence is not valid: %s", why);
+        (void)tl_why_set(why, status, "the node's evidence is not valid: %s", fault);
     else if (is_page_name(path))
-        status = write_part(path, tl_bytes(d.page.text, d.page.len));
+        status = tl_file_write(path, tl_bytes(d.page.text, d.page.len), TL_FILE_SECRET, why);
     else
-        status = write_dir(&d, blob.bytes, &connection->genesis, path);
+        status = write_dir(&d, blob.bytes, genesis, path, why);
     if (status == TL_OK)
         say(call, &d, path);
     tl_dossier_free(&d);
-    return status;
+    return tl_why_wrap(why, status, "the dossier is not written");
 }
 
-static int run_get(struct tl_call *call)
+static enum tl_status act_get(struct tl_call *call, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "out");
-    struct tl_connection connection;
     struct tl_id id;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
 
     if (status == TL_OK && path == NULL)
-        return tl_fail(TL_ERR_USAGE, "a file that ends in .html, or a directory",
-                       "say with --out where the dossier is to be written");
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "missing: --out, a file that ends in .html or a directory");
     if (status == TL_OK)
         status = tl_cmd_case_named(call, &id);
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
-    if (status != TL_OK)
-        return tl_status_exit(status);
-    status = get(call, &connection, &id, path);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        status = tl_workspace_connect(call->ws, why);
+    return status == TL_OK ? get(call, &id, path, why) : status;
 }
 
 /* ---- verifying ---- */
@@ -253,7 +240,7 @@ static bool verify_as(const struct tl_call *call, const char *dir, struct tl_byt
     tl_dossier_free(&d);
     if (odd != NULL && edition + 1 == TL_EDITIONS && tl_path_join(path, sizeof path, dir, odd))
         *status = invalid(TL_ERR_PROOF, path,
-                          "it was changed since it was written: it is not what the evidence makes");
+                          "it was changed since it was written: it does not match the evidence");
     return *status != TL_OK || odd == NULL;
 }
 
@@ -277,38 +264,38 @@ static enum tl_status verify_dir(const struct tl_call *call, const char *dir,
     return status;
 }
 
-static int run_verify(struct tl_call *call)
+static enum tl_status act_verify(struct tl_call *call, const char *path, struct tl_why *why)
 {
-    const char *path = tl_opt_value(&call->args, "verify");
-    struct tl_genesis_file genesis;
+    const struct tl_genesis_file *genesis;
     struct stat about;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_genesis_told(&genesis, &call->args);
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK)
+        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
-        status = verify_dir(call, path, &genesis);
-    else
-        status = verify_page(call, path, &genesis);
-    tl_genesis_file_free(&genesis);
-    return tl_status_exit(status);
+        return verify_dir(call, path, genesis);
+    return verify_page(call, path, genesis);
 }
 
-static int run(struct tl_call *call)
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    return tl_opt_given(&call->args, "verify") ? run_verify(call) : run_get(call);
+    const char *verify = tl_opt_value(&call->args, "verify");
+
+    return verify != NULL ? act_verify(call, verify, why) : act_get(call, why);
 }
 
 const struct tl_cmd tl_cmd_case_dossier = {
     .name = "case dossier",
     .usage = "CASE --out PATH | --verify PATH --genesis FILE",
-    .summary = "write what a court or a debtor needs of a case, or check it",
+    .summary = "write or check a case's file for a court or a consumer",
     .more =
-        "A page that reads and prints well, with statement, timeline and proof; the evidence is "
-        "inside.  It holds every leaf of the case and nothing about any other.",
+        "A dossier is a printable page with the statement, the timeline and the proof.  It holds "
+        "its own evidence: every record of the case, and nothing about any other case.",
     .example = "tally case dossier 4711 --map portfolio.yaml --out 4711.html\n"
                "tally case dossier --verify 4711.html --genesis genesis.tally",
     .options = options,
-    .run = run};
+    .act = act};

@@ -3,8 +3,6 @@
 #include "case_statement.h"
 
 #include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
 #include "show/show.h"
 
 #include <stdio.h>
@@ -184,10 +182,9 @@ static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
 
     if (status == TL_ERR_NOT_FOUND)
         return TL_OK;
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot read the case: %s", tl_status_text(status));
-        return status;
-    }
+    if (status != TL_OK)
+        return tl_why_wrap(statement->why, status, "cannot read the case");
+    statement->currency = c.currency;
     statement->found = true;
     statement->head = tl_json_object();
     statement->as_of = point->closed_on;
@@ -202,30 +199,31 @@ static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
                        statement->sum[TL_BUCKET_TAX] != c.tax_minor ||
                        statement->sum[TL_BUCKETS] != c.unapplied_minor ||
                        statement->settled != statement->lines;
-    for (size_t i = 0; i < statement->lines; i++)
+    for (size_t i = 0; i < statement->lines; i++) {
+        tl_show_words(statement->line[i].row, c.currency);
         if (!statement->line[i].decided)
             tl_json_set(statement->line[i].row, "author",
                         tl_show_member(statement->genesis, statement->line[i].member));
+    }
     return TL_OK;
 }
 
 enum tl_status tl_case_statement_make(struct tl_case_statement *statement, const struct tl_id *id,
-                                      const struct tl_args *args)
+                                      const struct tl_past_source *past, struct tl_why *why)
 {
     const struct tl_contract_watch watch = {NULL, on_stored, statement};
     const struct tl_past_visitor visitor = {on_begin, on_leaf, on_arrive, statement, &watch};
     enum tl_status status;
 
-    *statement = (struct tl_case_statement){.id = *id};
-    status = tl_past_walk_args(args, &visitor);
+    *statement = (struct tl_case_statement){.id = *id, .why = why};
+    status = tl_past_walk(past, &visitor, why);
     statement->genesis = NULL;
-    if (status == TL_OK && !statement->found) {
-        status = TL_ERR_NOT_FOUND;
-        (void)tl_fail(status, NULL, "the case was not on this ledger at that height");
-    } else if (status == TL_OK && statement->wrong) {
-        status = TL_ERR_DIVERGED;
-        (void)tl_fail(status, NULL, "the postings do not add up to the balances of the case");
-    }
+    if (status == TL_OK && !statement->found)
+        status =
+            tl_why_set(why, TL_ERR_NOT_FOUND, "the case was not on this ledger at that height");
+    else if (status == TL_OK && statement->wrong)
+        status = tl_why_set(why, TL_ERR_DIVERGED,
+                            "the postings do not add up to the balances of the case");
     if (status != TL_OK)
         tl_case_statement_free(statement);
     return status;
@@ -280,6 +278,7 @@ static struct tl_json *row_of(const struct tl_case_statement_line *line)
     copy(row, "by", line->row, line->decided ? "rule" : "author");
     copy(row, "reference", line->row, "ref");
     copy(row, "what", line->row, "what");
+    copy(row, "words", line->row, "words");
     copy(row, "citation", line->row, "citation");
     return row;
 }

@@ -10,7 +10,6 @@
 #ifndef TL_CASE_STATEMENT_H
 #define TL_CASE_STATEMENT_H
 
-#include "call/old.h"
 #include "replay/past.h"
 #include "tl/json.h"
 
@@ -39,13 +38,15 @@ struct tl_case_statement {
     struct tl_past_point point;
     const struct tl_genesis *genesis;
     bool found;
+    int64_t currency;
+    struct tl_why *why;   /* during the walk */
     struct tl_json *head; /* who, what, as of when */
 };
 
-/* tl_case_statement_make walks the ledger the options name; says why on failure. */
 TL_MUST_USE enum tl_status tl_case_statement_make(struct tl_case_statement *statement,
                                                   const struct tl_id *id,
-                                                  const struct tl_args *args);
+                                                  const struct tl_past_source *past,
+                                                  struct tl_why *why);
 void tl_case_statement_free(struct tl_case_statement *statement);
 
 /* tl_case_statement_rows adds the postings from a day on (TL_DATE_MIN: all), first the

@@ -123,7 +123,7 @@ enum tl_status tl_dossier_make(struct tl_dossier *dossier, struct tl_bytes evide
 
     *dossier = (struct tl_dossier){0};
     if (status == TL_OK && facts->claim != TL_CLAIM_DOSSIER) {
-        *why = "the evidence is no dossier: it does not show every leaf";
+        *why = "the evidence is not a dossier: it does not show every record";
         status = TL_ERR_PROOF;
     }
     if (status == TL_OK) {
@@ -200,7 +200,7 @@ static enum tl_status find_edition(struct tl_dossier *dossier, struct tl_bytes p
             return status;
         tl_dossier_free(dossier);
     }
-    *why = "the page is not the one that its evidence makes";
+    *why = "the page does not match its evidence";
     return TL_ERR_PROOF;
 }
 

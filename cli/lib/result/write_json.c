@@ -30,11 +30,12 @@ struct copying {
 static void copy_member(void *context, const char *key, const struct tl_json *value)
 {
     const struct copying *copying = context;
+    const struct tl_column *column = copying->columns;
 
-    for (const struct tl_column *c = copying->columns; c->key != NULL; c++)
-        if (!tl_column_in(c, TL_IN_JSON) && strcmp(c->key, key) == 0)
-            return;
-    tl_json_set(copying->to, key, tl_json_keep(value));
+    while (column->key != NULL && strcmp(column->key, key) != 0)
+        column++;
+    if (column->key == NULL || tl_column_in(column, TL_IN_JSON))
+        tl_json_set(copying->to, key, tl_json_keep(value));
 }
 
 /* The row without its columns for other formats; the caller frees it. */

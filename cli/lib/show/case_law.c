@@ -2,7 +2,6 @@
 #include "case_law.h"
 
 #include "base/mem.h"
-#include "call/say.h"
 #include "client/names.h"
 
 #include <stdio.h>
@@ -29,14 +28,9 @@ static enum tl_status policy_of(struct tl_client *client, const struct tl_hash *
 }
 
 enum tl_status tl_case_policy(struct tl_client *client, const struct tl_hash *hash,
-                              struct tl_policy *policy)
+                              struct tl_policy *policy, struct tl_why *why)
 {
-    struct tl_why why = {0};
-    enum tl_status status = policy_of(client, hash, policy, &why);
-
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read the case's policy: %s", why.text);
-    return status;
+    return tl_why_wrap(why, policy_of(client, hash, policy, why), "cannot read the case's policy");
 }
 
 struct tl_case_law *tl_case_law_ask(struct tl_client *client, const struct tl_id *id)

@@ -16,9 +16,9 @@ struct tl_case_law {
     uint32_t member; /* who asks */
 };
 
-/* tl_case_policy finds the policy of a hash; says why not. */
+/* tl_case_policy finds the policy of a hash. */
 TL_MUST_USE enum tl_status tl_case_policy(struct tl_client *client, const struct tl_hash *hash,
-                                          struct tl_policy *policy);
+                                          struct tl_policy *policy, struct tl_why *why);
 /* tl_case_law_ask gets what the rules look at; NULL: the node does not tell, or the case is
  * unknown, which is not said. */
 struct tl_case_law *tl_case_law_ask(struct tl_client *client, const struct tl_id *id);

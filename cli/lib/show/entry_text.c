@@ -211,12 +211,13 @@ enum tl_status tl_entry_text_set(struct tl_entry_text *text, struct tl_bytes nam
         return tl_why_set(why, TL_ERR_USAGE, "%s has no field \"%.*s\"", text->type->name,
                           (int)name.len, (const char *)name.ptr);
     if (!set(text, field, &text->body, value))
-        return tl_why_set(why, TL_ERR_USAGE, "\"%.*s\" is no value for field \"%s\"%s",
-                          (int)value.len, value.len > 0 ? (const char *)value.ptr : "", field->name,
-                          field->kind == TL_FIELD_I64 ? ", which has whole cents: 1250 is 12.50"
-                          : tl_field_is_zones(field)
-                              ? ", which has up to four places like America/Chicago or -05:00"
-                              : tl_number_hint(field));
+        return tl_why_set(
+            why, TL_ERR_USAGE, "\"%.*s\" is not a valid value for field \"%s\"%s", (int)value.len,
+            value.len > 0 ? (const char *)value.ptr : "", field->name,
+            field->kind == TL_FIELD_I64 ? ", which takes whole cents: 1250 is 12.50"
+            : tl_field_is_zones(field)
+                ? ", which takes up to four time zones, such as America/Chicago or -05:00"
+                : tl_number_hint(field));
     text->given |= tl_entry_bit(text->type, field);
     return TL_OK;
 }

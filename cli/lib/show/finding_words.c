@@ -59,13 +59,13 @@ static void clocks(char out[TL_FINDING_WORDS], const struct tl_clocks *where, in
     size_t at;
 
     if (time_s == 0) {
-        (void)snprintf(out, TL_FINDING_WORDS, "nobody said at what time: state it with --at");
+        (void)snprintf(out, TL_FINDING_WORDS, "the time of the contact is missing");
         return;
     }
     if (where->count == 0 || where->unknown) {
         (void)snprintf(out, TL_FINDING_WORDS,
-                       "nobody knows what the clock shows where the person is: note it with "
-                       "PREFERENCES, zones=America/Chicago");
+                       "the consumer's time zone is unknown: record it with PREFERENCES, "
+                       "zones=America/Chicago");
         return;
     }
     at = (size_t)snprintf(out, TL_FINDING_WORDS, "where the person may be it is ");

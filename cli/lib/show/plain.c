@@ -168,7 +168,7 @@ void tl_plain_rule(char out[TL_PLAIN_MAX], const struct tl_rule *rule, const str
     out[0] = '\0';
     if (rule->trigger == TL_TRIGGER_FACTS || rule->trigger == TL_TRIGGER_ASKED) {
         add(out, rule->trigger == TL_TRIGGER_FACTS ? "looked at whenever a fact is recorded"
-                                                   : "looked at when somebody asks leave");
+                                                   : "looked at when a member asks for permission");
         return;
     }
     (void)snprintf(text, sizeof text, "%d days after ", (int)rule->days);

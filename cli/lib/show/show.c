@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/money_text.h"
 #include "base/number_words.h"
 #include "base/zone_names.h"
 
@@ -290,9 +291,31 @@ static void summary_add(char text[SUMMARY_BYTES], const char *key, const char *w
     memcpy(text + cut, more, sizeof more);
 }
 
+struct summary {
+    char text[SUMMARY_BYTES];
+    int64_t currency; /* 0: amounts stay in minor units */
+};
+
+/* "amount_minor" 3500 becomes "amount 35.00 USD".  False: it is not an amount. */
+static bool amount_add(struct summary *summary, const char *key, int64_t minor)
+{
+    static const char unit[] = "_minor";
+    size_t len = strlen(key);
+    char name[64];
+    char amount[TL_MONEY_TEXT];
+
+    if (summary->currency == 0 || len < sizeof unit || strcmp(key + len - strlen(unit), unit) != 0)
+        return false;
+    (void)snprintf(name, sizeof name, "%.*s", (int)(len - strlen(unit)), key);
+    summary_add(summary->text, name,
+                tl_money_text(amount, minor, summary->currency, TL_MONEY_FULL));
+    return true;
+}
+
 static void summary_part(void *context, const char *key, const struct tl_json *value)
 {
-    char *text = context;
+    struct summary *summary = context;
+    char *text = summary->text;
     char words[TL_MARKS_TEXT];
     int64_t number;
     const char *chars = tl_json_chars(value);
@@ -304,25 +327,38 @@ static void summary_part(void *context, const char *key, const struct tl_json *v
         summary_add(text, key, words);
     } else if (chars != NULL) {
         summary_add(text, key, chars);
-    } else if (tl_json_number(value, &number) && number_text(words, key, number)) {
+    } else if (summary->currency != 0 && strcmp(key, "currency") == 0) {
+        return; /* each amount names it */
+    } else if (tl_json_number(value, &number) && !amount_add(summary, key, number) &&
+               number_text(words, key, number)) {
         summary_add(text, key, words);
     }
 }
 
-void tl_show_summary(struct tl_json *row)
+static void summary_set(struct tl_json *row, const char *key, int64_t currency)
 {
-    char text[SUMMARY_BYTES] = "";
+    struct summary summary = {.currency = currency};
     const struct tl_json *body = tl_json_get(row, "body");
     const char *rule = tl_json_chars(tl_json_get(row, "rule"));
     const char *at = tl_json_chars(tl_json_get(row, "at"));
     char full[400];
 
     if (body != NULL)
-        tl_json_each(body, summary_part, text);
-    (void)snprintf(full, sizeof full, "%s%s%s%s%s%s", text, at != NULL ? ", at " : "",
+        tl_json_each(body, summary_part, &summary);
+    (void)snprintf(full, sizeof full, "%s%s%s%s%s%s", summary.text, at != NULL ? ", at " : "",
                    at != NULL ? at : "", rule != NULL ? " (" : "", rule != NULL ? rule : "",
                    rule != NULL ? ")" : "");
-    tl_json_set_str(row, "what", full);
+    tl_json_set_str(row, key, full);
+}
+
+void tl_show_summary(struct tl_json *row)
+{
+    summary_set(row, "what", 0);
+}
+
+void tl_show_words(struct tl_json *row, int64_t currency)
+{
+    summary_set(row, "words", currency);
 }
 
 struct tl_json *tl_show_decision(const struct tl_genesis *genesis, uint64_t height,

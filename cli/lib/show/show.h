@@ -37,5 +37,7 @@ struct tl_json *tl_show_body(const struct tl_genesis *genesis, const struct tl_t
                              struct tl_bytes bytes);
 /* tl_show_summary sets "what": a line for people about the body and the rule. */
 void tl_show_summary(struct tl_json *row);
+/* tl_show_words sets "words": the same line with its amounts in this currency (ISO 4217). */
+void tl_show_words(struct tl_json *row, int64_t currency);
 
 #endif

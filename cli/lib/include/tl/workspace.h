@@ -54,6 +54,12 @@ struct tl_case_name {
     const char *map; /* a mapping file whose salt turns the number into the id; optional */
 };
 
+/* A day that a request may leave out. */
+struct tl_day {
+    bool given;
+    int32_t days; /* since 1970-01-01 */
+};
+
 /* The past of a whole ledger, for operations that replay it.  All zero: the node's, to its end. */
 struct tl_ledger_source {
     const char *ledger;  /* an export, or a stopped node's directory */

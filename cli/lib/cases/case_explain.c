@@ -1,24 +1,46 @@
 /* Walks a ledger up to one decision, keeps what the rule saw there, and puts it into words. */
-#include "case_why.h"
+#include "columns.h"
 
+#include "base/currency.h"
 #include "base/mem.h"
-#include "base/shown.h"
-#include "call/grid.h"
-#include "call/old.h"
-#include "replay/past.h"
+#include "result/emit.h"
 #include "show/case_law.h"
 #include "show/plain.h"
 #include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
 
-#include <errno.h>
+#include "tl/cases.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+static const struct tl_column answer_columns[] = {
+    TL_COLUMN("words", "explanation", PROSE, .in = TL_IN_TABLE),
+    TL_COLUMN("decision", "decision", TREE),
+    TL_COLUMN("policy", "policy", TREE),
+    TL_COLUMN("found", "the rule found", TREE),
+    TL_COLUMN("otherwise", "it would not have been decided", TREE),
+    TL_COLUMN("height", "as of height", NUMBER),
+    TL_COLUMN_END};
+static const struct tl_column fact_columns[] = {TL_COLUMN("leaf", "record", LEAF),
+                                                TL_COLUMN("date", "date", DATE),
+                                                TL_COLUMN("type", "type", WORD),
+                                                TL_COLUMN("author", "by", MEMBER),
+                                                TL_WHAT_COLUMNS(0),
+                                                TL_LEAF_COLUMNS,
+                                                TL_COLUMN_END};
+const struct tl_shape tl_case_explain_shape = {
+    "case.explain",
+    "One decision, explained",
+    {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = answer_columns},
+     {.key = "facts", .list = true, .in = TL_IN_DATA, .columns = fact_columns}}};
+
 struct asking {
     struct tl_id id;
     uint64_t leaf;
-    uint32_t exponent;
+    int64_t currency;
     const struct tl_genesis *genesis;
     struct tl_json *facts; /* rows of every leaf a decision may follow from */
     /* the case's last entry, where it is a contact: its findings follow it */
@@ -69,6 +91,9 @@ static void keep_fact(struct asking *asking, const struct tl_past_leaf *leaf)
     if (leaf->leaf.kind == TL_LEAF_ENTRY)
         tl_json_set(row, "author", tl_show_member(asking->genesis, leaf->member));
     tl_show_summary(row);
+    if (leaf->leaf.kind == TL_LEAF_ENTRY && leaf->entry.type == TL_ENTRY_AGREEMENT &&
+        asking->currency == 0)
+        asking->currency = leaf->body.agreement.currency;
     tl_json_add(asking->facts, row);
 }
 
@@ -154,6 +179,8 @@ static void rule_lines(const struct asking *asking, const struct tl_policy *poli
     const struct tl_case *c = &asking->before;
     char text[TL_PLAIN_MAX];
     char line[TL_PLAIN_MAX + 160u];
+    const struct tl_currency *currency = tl_currency_numbered(c->currency);
+    uint32_t decimals = currency != NULL ? currency->decimals : 0;
 
     tl_plain_stages(text, rule->from_stages);
     (void)snprintf(line, sizeof line, "the case is in stage %s, one of: %s",
@@ -162,9 +189,9 @@ static void rule_lines(const struct asking *asking, const struct tl_policy *poli
     tl_plain_rule(line, rule, c);
     add_line(found, line);
     for (uint32_t i = 0; i < rule->guard_count; i++) {
-        tl_plain_holds(text, &rule->guard[i], c, asking->on, asking->exponent);
+        tl_plain_holds(text, &rule->guard[i], c, asking->on, decimals);
         add_line(found, text);
-        tl_plain_otherwise(text, &rule->guard[i], c, asking->on, asking->exponent);
+        tl_plain_otherwise(text, &rule->guard[i], c, asking->on, decimals);
         add_line(otherwise, text);
     }
     if (rule->from_stages != TL_STAGES_ALL)
@@ -199,7 +226,6 @@ static void answer_make(struct asking *asking, const struct tl_policy *policy)
 
     asking->answer = tl_json_object();
     tl_json_set(asking->answer, "decision", tl_json_keep(asking->row));
-    tl_json_set(asking->answer, "facts", facts_of(asking));
     if (policy != NULL)
         policy_set(asking->answer, policy, &asking->policy);
     if (of_policy)
@@ -274,14 +300,30 @@ static void print_list(FILE *to, const char *heading, const struct tl_json *line
         (void)fprintf(to, "  - %s\n", tl_json_chars(tl_json_at(lines, i)));
 }
 
-static void write_words(FILE *to, const struct tl_json *answer)
+/* The row itself goes into the JSON as it is, so the line is made on a copy. */
+static void write_details(FILE *to, const char *before, const struct tl_json *row, int64_t currency)
 {
+    static const char *const keys[] = {"body", "rule", "at"};
+    struct tl_json *copy = tl_json_object();
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (tl_json_get(row, keys[i]) != NULL)
+            tl_json_set(copy, keys[i], tl_json_keep(tl_json_get(row, keys[i])));
+    tl_show_words(copy, currency);
+    (void)fprintf(to, "%s%s\n", chars(copy, "words")[0] != '\0' ? before : "",
+                  chars(copy, "words"));
+    tl_json_free(copy);
+}
+
+static void write_words(FILE *to, const struct asking *asking, const struct tl_json *facts)
+{
+    const struct tl_json *answer = asking->answer;
     const struct tl_json *row = tl_json_get(answer, "decision");
     const struct tl_json *policy = tl_json_get(answer, "policy");
-    const struct tl_json *facts = tl_json_get(answer, "facts");
     int64_t number = 0;
 
-    (void)fprintf(to, "%s on %s: %s\n", chars(row, "type"), chars(row, "date"), chars(row, "what"));
+    (void)fprintf(to, "%s on %s", chars(row, "type"), chars(row, "date"));
+    write_details(to, ": ", row, asking->currency);
     if (chars(row, "citation")[0] != '\0')
         (void)fprintf(to, "because of: %s\n", chars(row, "citation"));
     if (chars(row, "rule")[0] != '\0')
@@ -296,63 +338,50 @@ static void write_words(FILE *to, const struct tl_json *answer)
         const char *author = chars(fact, "author");
 
         (void)tl_json_number(tl_json_get(fact, "leaf"), &number);
-        (void)fprintf(to, "  - leaf %" PRId64 ", %s: %s%s%s%s%s\n", number, chars(fact, "date"),
-                      chars(fact, "type"), author[0] != '\0' ? " by " : "", author,
-                      chars(fact, "what")[0] != '\0' ? ", " : "", chars(fact, "what"));
+        (void)fprintf(to, "  - record %" PRId64 ", %s: %s%s%s", number, chars(fact, "date"),
+                      chars(fact, "type"), author[0] != '\0' ? " by " : "", author);
+        write_details(to, ", ", fact, asking->currency);
     }
     print_list(to, "The rule found", tl_json_get(answer, "found"));
     print_list(to, "It would not have been decided", tl_json_get(answer, "otherwise"));
 }
 
-static void print_words(const struct tl_json *answer)
+static void words_set(const struct asking *asking, const struct tl_json *facts)
 {
     char *text = NULL;
-    char *shown;
     size_t len = 0;
     FILE *to = open_memstream(&text, &len);
 
     if (to == NULL)
         tl_mem_out();
-    write_words(to, answer);
+    write_words(to, asking, facts);
     if (fclose(to) != 0)
         tl_mem_out();
-    shown = tl_shown(text, true);
-    tl_grid_lines(shown);
-    tl_mem_free(shown);
+    tl_json_set_str(asking->answer, "words", text);
     free(text);
 }
 
-static enum tl_status leaf_read(const char *word, uint64_t *leaf)
+enum tl_status tl_cases_explain(struct tl_workspace *ws, const struct tl_explain_request *request,
+                                struct tl_sink *sink, struct tl_why *why)
 {
-    char *end;
-
-    errno = 0;
-    *leaf = strtoull(word, &end, 10);
-    if (word[0] >= '0' && word[0] <= '9' && *end == '\0' && errno == 0)
-        return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, "it stands first in each row of: tally case history",
-                  "a decision is named by its leaf, a whole number, not '%s'", word);
-    return TL_ERR_USAGE;
-}
-
-enum tl_status tl_case_why(const struct tl_call *call, const struct tl_id *id, const char *leaf)
-{
-    struct asking asking = {.id = *id, .exponent = 2};
+    struct asking asking = {.leaf = request->leaf, .facts = tl_json_array()};
     const struct tl_contract_watch watch = {on_rule, NULL, &asking};
     const struct tl_past_visitor visitor = {on_begin, on_leaf, on_arrive, &asking, &watch};
-    enum tl_status status = leaf_read(leaf, &asking.leaf);
+    struct tl_past_source past;
+    enum tl_status status = tl_workspace_case(ws, &request->name, &asking.id, why);
 
-    if (status != TL_OK)
-        return status;
-    asking.facts = tl_json_array();
-    status = tl_past_walk_args(&call->args, &visitor);
-    if (status == TL_OK && !asking.found) {
-        status = TL_ERR_NOT_FOUND;
-        (void)tl_fail(status, "see: tally case history", "leaf %s is not of this case", leaf);
-    } else if (status == TL_OK && call->out.format == TL_OUT_TABLE) {
-        print_words(asking.answer);
-    } else if (status == TL_OK) {
-        tl_json_print(asking.answer, stdout);
+    if (status == TL_OK)
+        status = tl_workspace_past(ws, &request->source, &past, why);
+    if (status == TL_OK)
+        status = tl_past_walk(&past, &visitor, why);
+    if (status == TL_OK && !asking.found)
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "leaf",
+                              "record %" PRIu64 " is not of this case", request->leaf);
+    if (status == TL_OK) {
+        struct tl_json *const sections[] = {tl_json_keep(asking.answer), facts_of(&asking)};
+
+        words_set(&asking, sections[1]);
+        status = tl_emit(sink, &tl_case_explain_shape, sections, why);
     }
     tl_json_free(asking.answer);
     tl_json_free(asking.row);
