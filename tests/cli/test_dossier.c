@@ -223,7 +223,7 @@ static void a_forged_page_is_found(void **state)
         tl_hash_plain(&hash, tl_bytes(page, body));
         tl_dossier_seal(page + body, &hash);
         assert_int_not_equal(check(page, dossier.page.len, &why), TL_OK);
-        forged += strcmp(why, "the page is not the one that its evidence makes") == 0;
+        forged += strcmp(why, "the page does not match its evidence") == 0;
     }
     assert_true(forged > 20);
     free(page);

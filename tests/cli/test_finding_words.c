@@ -88,10 +88,10 @@ static void clocks_show_their_time(void **state)
     struct tl_act act = {.member = 1, .on = september(1), .kind = TL_ACT_CONTACT};
 
     (void)state;
-    says(TL_LAW_RF_06, &act, "nobody said at what time: state it with --at");
+    says(TL_LAW_RF_06, &act, "the time of the contact is missing");
     act.time_s = (int64_t)september(1) * 86400 + 45000;
     says(TL_LAW_RF_06, &act,
-         "nobody knows what the clock shows where the person is: note it with PREFERENCES, "
+         "the consumer's time zone is unknown: record it with PREFERENCES, "
          "zones=America/Chicago");
     facets.debtor[0].d.zones = tl_bytes(both, sizeof both);
     says(TL_LAW_RF_06, &act, "where the person may be it is 08:30 or 07:30");

@@ -110,7 +110,7 @@ static void what_has_no_room_is_said(void **state)
          "2025-06-01  0123456789abcdef01\n"
          "            23456789abcdef\n",
          "in every row: currency 840\n"
-         "no room here; with --csv and --json:\ndays to answer, owed\n");
+         "not shown here (see --csv or --json):\ndays to answer, owed\n");
 }
 
 /* One column stays however narrow it is. */

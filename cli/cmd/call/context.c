@@ -331,7 +331,7 @@ void tl_context_variables_note(void)
 
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (getenv(names[i]) != NULL)
-            tl_note("%s is set and counts before the context chosen: unset %s", names[i], names[i]);
+            tl_note("%s is set and overrides the chosen context: unset %s", names[i], names[i]);
 }
 
 enum tl_status tl_genesis_told(struct tl_genesis_file *file, const struct tl_args *args)

@@ -178,7 +178,7 @@ static void say_out(const struct tl_grid *grid, size_t room, bool same)
     char text[1024];
     const char *rest = text;
     size_t len = (size_t)snprintf(text, sizeof text, "%s",
-                                  same ? "in every row:" : "no room here; with --csv and --json:");
+                                  same ? "in every row:" : "not shown here (see --csv or --json):");
     size_t before = len;
 
     for (size_t c = 0; c < grid->columns; c++) {

@@ -12,15 +12,15 @@
 #include <string.h>
 
 const struct tl_opt tl_opt_common[] = {
-    {"help", NULL, "say what the command does and end"},
-    {"json", NULL, "answer in JSON, errors too"},
-    {"csv", NULL, "answer tables in CSV"},
-    {"quiet", NULL, "no notes, no progress"},
-    {"node", "ADDRESS", "node to ask: ipc:///path or tls+tcp://host:port (TALLY_NODE)"},
+    {"help", NULL, "show this help and exit"},
+    {"json", NULL, "print JSON, also for errors"},
+    {"csv", NULL, "print tables as CSV"},
+    {"quiet", NULL, "print no notes, warnings or progress"},
+    {"node", "ADDRESS", "the node: ipc:///path or tls+tcp://host:port (TALLY_NODE)"},
     {"genesis", "FILE", "genesis file of the ledger (TALLY_GENESIS)"},
-    {"epochs", "FILE", "epoch file: who the members are since genesis (TALLY_EPOCHS)"},
+    {"epochs", "FILE", "epoch file that lists the current members (TALLY_EPOCHS)"},
     {"key", "FILE", "key file that signs requests and entries (TALLY_KEY)"},
-    {"context", "NAME", "where they are named together: tally context (TALLY_CONTEXT)"},
+    {"context", "NAME", "a saved node, ledger and key: tally context (TALLY_CONTEXT)"},
     {"timeout", "SECONDS", "how long to wait for an answer (TALLY_TIMEOUT, default 30)"},
     TL_OPT_END};
 
@@ -72,7 +72,7 @@ static int take(struct tl_args *args, int argc, char *const *argv, int at)
         args->value[args->count] = argv[at + 1];
         used = 2;
     } else if (opt->value == NULL && equals != NULL) {
-        (void)usage("no value belongs to the switch", argv[at]);
+        (void)usage("no value is allowed for", argv[at]);
         return 0;
     }
     args->count++;
@@ -96,7 +96,7 @@ enum tl_status tl_opt_parse(struct tl_args *args, const struct tl_opt *own, int 
                 return TL_ERR_USAGE;
             i += used;
         } else if (!only_words && argv[i][0] == '-' && argv[i][1] != '\0') {
-            return usage("options begin with two dashes, unlike", argv[i]);
+            return usage("options begin with two dashes, but got", argv[i]);
         } else if (args->words == TL_ARGS_MAX) {
             return usage("too many arguments at", argv[i]);
         } else {
@@ -223,11 +223,10 @@ enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out)
     if (at == NULL)
         return tl_opt_number(args, "time", 0, &out->time_s);
     if (tl_opt_given(args, "time"))
-        return tl_fail(TL_ERR_USAGE, NULL, "--at and --time both say when: give one of them"),
-               TL_ERR_USAGE;
+        return tl_fail(TL_ERR_USAGE, NULL, "give either --at or --time, not both"), TL_ERR_USAGE;
     if (tl_moment_read(tl_bytes_str(at), out) == TL_OK)
         return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, "the offset is the clock's distance from UTC: -05:00, or Z",
-                  "cannot read --at '%s': not a moment like 2026-09-01T10:00-05:00", at);
+    (void)tl_fail(TL_ERR_USAGE, "end it with the local offset from UTC, such as -05:00, or with Z",
+                  "cannot read --at '%s': not a time like 2026-09-01T10:00-05:00", at);
     return TL_ERR_USAGE;
 }

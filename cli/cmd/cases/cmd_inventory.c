@@ -1,7 +1,6 @@
 /* What is placed between two members: shown as the ledger has it, stated as one of them has. */
+#include "base/currency.h"
 #include "base/mem.h"
-#include "call/connect.h"
-#include "cases/dossier.h"
 #include "cases/inventory_list.h"
 #include "client/business_date.h"
 #include "client/names.h"
@@ -9,6 +8,7 @@
 #include "client/submit_today.h"
 #include "commands.h"
 #include "import/scan.h"
+#include "workspace/inside.h"
 
 #include <stdio.h>
 
@@ -47,69 +47,76 @@ static void keep_placed(void *context, struct tl_json *take)
         tl_json_free(take);
 }
 
-static enum tl_status members_find(struct between *between, struct tl_connection *connection,
-                                   const char *with)
+static enum tl_status members_find(struct between *between, struct tl_client *client,
+                                   const char *with, struct tl_why *why)
 {
-    const struct tl_genesis *names = tl_names(connection->client);
-    struct tl_why why = {0};
+    const struct tl_genesis *names = tl_names(client);
     uint32_t place = 0;
-    enum tl_status status = tl_client_place(connection->client, &place, &why);
+    enum tl_status status = tl_client_place(client, &place, why);
 
     if (status == TL_OK && !tl_genesis_member(names, place, &between->self))
-        status = tl_why_set(&why, TL_ERR_NOT_FOUND, "no member has that key");
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "with", "no member has this key");
     if (status == TL_OK && with != NULL &&
         tl_genesis_find(names, tl_bytes_str(with), &between->other) < 0)
-        status = tl_why_set(&why, TL_ERR_USAGE, "there is no member '%s'", with);
-    if (status != TL_OK)
-        (void)tl_fail(status, "see: tally members", "cannot tell between whom: %s", why.text);
+        return tl_why_field(why, TL_ERR_USAGE, "with", "there is no member '%s'", with);
     return status;
 }
 
-static enum tl_status placed_read(struct between *between, struct tl_connection *connection,
-                                  const struct tl_args *args)
+/* A code, or any number that the ledger can hold. */
+static enum tl_status currency_read(const struct tl_args *args, int64_t *number)
 {
-    struct tl_scan_query any;
-    enum tl_status status = members_find(between, connection, tl_opt_value(args, "with"));
+    const char *text = tl_opt_value(args, "currency");
+    const struct tl_currency *known = text != NULL ? tl_currency_find(tl_bytes_str(text)) : NULL;
 
-    if (status == TL_OK && tl_opt_value(args, "currency") != NULL)
-        status =
-            tl_opt_between(args, "currency", (struct tl_bounds){1, 999}, 1, &between->currency);
+    if (known != NULL)
+        *number = known->number;
+    if (text == NULL || known != NULL)
+        return TL_OK;
+    return tl_opt_between(args, "currency", (struct tl_bounds){1, 999}, 1, number);
+}
+
+static enum tl_status placed_read(struct between *between, struct tl_call *call, struct tl_why *why)
+{
+    struct tl_client *client;
+    struct tl_scan_query any;
+    enum tl_status status = currency_read(&call->args, &between->currency);
+
+    if (status == TL_OK)
+        status = tl_workspace_client(call->ws, &client, why);
+    if (status == TL_OK)
+        status = members_find(between, client, tl_opt_value(&call->args, "with"), why);
     tl_scan_any(&any);
-    return status == TL_OK ? tl_said(tl_scan_cases(connection->client, &any, keep_placed, between,
-                                                   &connection->why),
-                                     &connection->why)
-                           : status;
+    return status == TL_OK ? tl_scan_cases(client, &any, keep_placed, between, why) : status;
 }
 
 /* ---- show -------------------------------------------------------------- */
 
-static int run_show(struct tl_call *call)
+static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {
-        TL_COLUMN("case", "case", TEXT),          TL_COLUMN("owner", "owner", TEXT),
-        TL_COLUMN("holder", "placed with", TEXT), TL_COLUMN("placed_on", "since", TEXT),
-        TL_COLUMN("stage", "stage", TEXT),        TL_COLUMN("currency", "currency", CURRENCY),
-        TL_COLUMN("owed_minor", "owed", MONEY),   TL_COLUMN_END};
-    struct tl_connection connection;
+    static const struct tl_column columns[] = {TL_COLUMN("case", "case", CASE),
+                                               TL_COLUMN("owner", "owner", MEMBER),
+                                               TL_COLUMN("holder", "placed with", MEMBER),
+                                               TL_COLUMN("placed_on", "since", DATE),
+                                               TL_COLUMN("stage", "stage", WORD),
+                                               TL_COLUMN("currency", "currency", CURRENCY),
+                                               TL_COLUMN("owed_minor", "owed", MONEY),
+                                               TL_COLUMN_END};
     struct between between = {.rows = tl_json_array()};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
-    if (status == TL_OK) {
-        status = placed_read(&between, &connection, &call->args);
-        if (status == TL_OK)
-            tl_out_rows(&call->out, columns, between.rows);
-        tl_disconnect(&connection);
-    }
+        status = placed_read(&between, call, why);
+    if (status == TL_OK)
+        tl_out_rows(&call->out, columns, between.rows);
     tl_json_free(between.rows);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- two lists --------------------------------------------------------- */
 
 /* The ledger's, out of the rows it is shown in. */
-static enum tl_status ledger_list(struct tl_inventory_list *list, const struct tl_json *rows)
+static enum tl_status ledger_list(struct tl_inventory_list *list, const struct tl_json *rows,
+                                  struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -123,9 +130,7 @@ static enum tl_status ledger_list(struct tl_inventory_list *list, const struct t
                      ? tl_inventory_list_add(list, &item)
                      : TL_ERR_ENCODING;
     }
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "the node's answer makes no sense");
-    return status;
+    return tl_why_wrap(why, status, "cannot add up the placed cases that the node listed");
 }
 
 /* Without --currency it is that of the cases, if all are of one. */
@@ -142,12 +147,12 @@ static enum tl_status currency_find(struct between *between)
     }
     if (one && first != 0)
         return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, "a list is of one currency, 978 for euros", "missing: --currency");
+    (void)tl_fail(TL_ERR_USAGE, "a list has one currency, such as USD", "missing: --currency");
     return TL_ERR_USAGE;
 }
 
 static struct tl_json *differences(const struct tl_inventory_list *own,
-                                   const struct tl_inventory_list *ledger)
+                                   const struct tl_inventory_list *ledger, int64_t currency)
 {
     struct tl_inventory_pair pair = {.a = own, .b = ledger};
     struct tl_json *rows = tl_json_array();
@@ -161,6 +166,7 @@ static struct tl_json *differences(const struct tl_inventory_list *own,
             continue;
         row = tl_json_object();
         tl_json_set(row, "case", tl_json_hex(tl_bytes(any->row.case_id.b, TL_ID_BYTES)));
+        tl_json_set_int(row, "currency", currency);
         tl_json_set_str(row, "what",
                         pair.in_b == NULL   ? "not placed between you"
                         : pair.in_a == NULL ? "not in the file"
@@ -193,7 +199,8 @@ static enum tl_status state_rows(struct tl_client *client, const struct tl_entry
     if (status != TL_OK)
         return status;
     if (type != TL_DECISION_INVENTORY_COMPARED)
-        return tl_why_set(why, TL_ERR_NOT_FOUND, "the node does not show what came of it");
+        return tl_why_set(why, TL_ERR_NOT_FOUND,
+                          "the node does not show the result of the comparison");
     sum->compared += answer.compared.compared;
     sum->different += answer.compared.different;
     sum->peer = answer.compared.peer;
@@ -222,74 +229,67 @@ static enum tl_status state_list(struct tl_client *client, const struct tl_inven
     return status;
 }
 
-static enum tl_status state(const struct tl_call *call, struct tl_client *client,
-                            const struct between *between, const struct tl_inventory_list *own,
-                            struct tl_json *answer)
+static enum tl_status state(struct tl_client *client, const struct between *between,
+                            const struct tl_inventory_list *own, struct tl_json *answer,
+                            struct tl_why *why)
 {
     struct tl_body_inventory body = {.counterpart = between->other.id,
                                      .currency = (uint16_t)between->currency};
     struct tl_body_compared sum = {0};
-    struct tl_why why = {0};
-    enum tl_status status = state_list(client, own, &body, &sum, &why);
+    enum tl_status status = state_list(client, own, &body, &sum, why);
 
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot state '%s': %s", call->args.word[0], why.text);
-        return status;
-    }
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot record the inventory");
     tl_json_set(answer, "root", tl_json_hex(tl_bytes(body.root.b, TL_HASH_BYTES)));
     tl_json_set_int(answer, "different", sum.different);
     tl_json_set_str(answer, "peer", tl_name_of(&tl_inventory_peer_names, sum.peer));
     return sum.peer == TL_PEER_DIFFERS ? TL_ERR_PARTIAL : TL_OK;
 }
 
-static void print(const struct tl_call *call, const struct tl_json *answer)
-{
-    static const struct tl_column whole[] = {
-        TL_COLUMN("with", "with", TEXT),
-        TL_COLUMN("currency", "currency", CURRENCY),
-        TL_COLUMN("cases", "cases in the file", NUMBER),
-        TL_COLUMN("total_minor", "owed on them", MONEY),
-        TL_COLUMN("root", "root", TEXT),
-        TL_COLUMN("different", "not as the ledger has them", NUMBER),
-        TL_COLUMN("peer", "stated by the other today", TEXT),
-        TL_COLUMN_END};
-    static const struct tl_column each[] = {TL_COLUMN("case", "case", TEXT),
-                                            TL_COLUMN("line", "line", NUMBER),
-                                            TL_COLUMN("stated_minor", "stated", MONEY),
-                                            TL_COLUMN("ledger_minor", "ledger", MONEY),
-                                            TL_COLUMN("what", "difference", TEXT),
-                                            TL_COLUMN_END};
-    const struct tl_json *rows = tl_json_get(answer, "differences");
+static const struct tl_column whole_columns[] = {
+    TL_COLUMN("with", "with", MEMBER),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("cases", "cases in the file", NUMBER),
+    TL_COLUMN("total_minor", "owed on them", MONEY),
+    TL_COLUMN("root", "root", TEXT),
+    TL_COLUMN("different", "differ from the ledger", NUMBER),
+    TL_COLUMN("peer", "their inventory today", WORD),
+    TL_COLUMN_END};
+static const struct tl_column difference_columns[] = {
+    TL_COLUMN("case", "case", CASE),
+    TL_COLUMN("line", "line", NUMBER),
+    TL_COLUMN("stated_minor", "file", MONEY),
+    TL_COLUMN("ledger_minor", "ledger", MONEY),
+    TL_COLUMN("what", "difference", TEXT),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE),
+    TL_COLUMN_END};
+static const struct tl_shape state_shape = {
+    "inventory.state",
+    "An inventory, compared with the ledger",
+    {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = whole_columns},
+     {.key = "differences", .list = true, .columns = difference_columns}}};
 
-    if (call->out.format != TL_OUT_CSV)
-        tl_out_one(&call->out, whole, answer);
-    if (call->out.format == TL_OUT_TABLE && tl_json_count(rows) > 0)
-        (void)putchar('\n');
-    if (call->out.format == TL_OUT_CSV ||
-        (call->out.format == TL_OUT_TABLE && tl_json_count(rows) > 0))
-        tl_out_rows(&call->out, each, rows);
-}
-
-/* TL_ERR_PARTIAL: there is a difference, and it was said. */
-static enum tl_status compare(struct tl_call *call, struct tl_client *client,
-                              const struct between *between, const struct tl_inventory_list *own)
+/* TL_ERR_PARTIAL: the result shows a difference. */
+static enum tl_status compare(struct tl_call *call, const struct between *between,
+                              const struct tl_inventory_list *own, struct tl_why *why)
 {
     struct tl_inventory_list ledger = {0};
     struct tl_json *answer = tl_json_object();
-    struct tl_json *rows;
-    enum tl_status status = ledger_list(&ledger, between->rows);
+    enum tl_status status = ledger_list(&ledger, between->rows, why);
 
     tl_json_set_str(answer, "with", tl_opt_value(&call->args, "with"));
     tl_json_set_int(answer, "currency", between->currency);
     tl_json_set_int(answer, "cases", (int64_t)own->count);
     tl_json_set_int(answer, "total_minor", own->total_minor);
     if (status == TL_OK && !tl_opt_given(&call->args, "dry-run"))
-        status = state(call, client, between, own, answer);
+        status = state(call->ws->client, between, own, answer, why);
     if (status == TL_OK || status == TL_ERR_PARTIAL) {
-        rows = differences(own, &ledger);
-        status = tl_json_count(rows) > 0 ? TL_ERR_PARTIAL : status;
-        tl_json_set(answer, "differences", rows);
-        print(call, answer);
+        struct tl_json *const sections[] = {tl_json_keep(answer),
+                                            differences(own, &ledger, between->currency)};
+        enum tl_status verdict = tl_json_count(sections[1]) > 0 ? TL_ERR_PARTIAL : status;
+
+        status = tl_emit(call->sink, &state_shape, sections, why);
+        status = status == TL_OK ? verdict : status;
     }
     tl_json_free(answer);
     tl_inventory_list_free(&ledger);
@@ -297,59 +297,53 @@ static enum tl_status compare(struct tl_call *call, struct tl_client *client,
 }
 
 static enum tl_status own_list(struct tl_call *call, const struct between *between,
-                               struct tl_inventory_list *list)
+                               struct tl_inventory_list *list, struct tl_why *why)
 {
-    struct tl_inventory_file file = {.path = call->args.word[0],
-                                     .sheet = tl_opt_value(&call->args, "sheet"),
-                                     .map = tl_opt_value(&call->args, "map")};
-    struct tl_why why = {0};
-    enum tl_status status;
+    const struct tl_currency *currency = tl_currency_numbered(between->currency);
+    const struct tl_inventory_file file = {.path = call->args.word[0],
+                                           .sheet = tl_opt_value(&call->args, "sheet"),
+                                           .map = tl_opt_value(&call->args, "map"),
+                                           .decimals = currency != NULL ? currency->decimals : 0,
+                                           .temp_dir = tl_temp_dir(),
+                                           .listener = &tl_say_listener};
 
-    (void)tl_dossier_currency(between->currency, &file.decimals);
-    status = tl_inventory_list_read(list, &file, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read '%s': %s", file.path, why.text);
-    return status;
+    return tl_why_wrap(why, tl_inventory_list_read(list, &file, why), "cannot read '%s'",
+                       file.path);
 }
 
-static int run_state(struct tl_call *call)
+static enum tl_status act_state(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
-    struct between between = {0};
+    struct between between = {.rows = tl_json_array()};
     struct tl_inventory_list own = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file with your list");
 
     if (status == TL_OK && tl_opt_value(&call->args, "with") == NULL)
-        return tl_fail(TL_ERR_USAGE, "see: tally members", "missing: --with");
+        status = tl_why_field(why, TL_ERR_USAGE, "with", "missing: --with");
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
-    if (status != TL_OK)
-        return tl_status_exit(status);
-    between.rows = tl_json_array();
-    status = placed_read(&between, &connection, &call->args);
+        status = placed_read(&between, call, why);
     if (status == TL_OK)
         status = currency_find(&between);
     if (status == TL_OK)
-        status = own_list(call, &between, &own);
+        status = own_list(call, &between, &own, why);
     if (status == TL_OK)
-        status = compare(call, connection.client, &between, &own);
-    tl_disconnect(&connection);
+        status = compare(call, &between, &own, why);
     tl_inventory_list_free(&own);
     tl_json_free(between.rows);
-    return tl_status_exit(status);
+    return status;
 }
 
+static const struct tl_hint hints[] = {{"with", "see: tally members"}, {NULL, NULL}};
 static const struct tl_opt show_options[] = {
     {"with", "MEMBER", "only what is placed with this member, or by it"},
-    {"currency", "NUMBER", "only cases in this currency: its number in ISO 4217, as 978"},
+    {"currency", "CODE", "only cases in this currency, such as USD or 840"},
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt state_options[] = {
-    {"with", "MEMBER", "whose cases you hold, or who holds yours"},
-    {"map", "FILE", "the file names cases by the source's own numbers, as this mapping does"},
+    {"with", "MEMBER", "the member whose cases you hold, or that holds yours"},
+    {"map", "FILE", "the file has account numbers; this mapping turns them into case ids"},
     {"sheet", "NAME", "the sheet of a workbook (default: the one that has the columns)"},
-    {"currency", "NUMBER", "of the list, its number in ISO 4217 (default: that of the cases)"},
-    {"dry-run", NULL, "compare, but state nothing"},
+    {"currency", "CODE", "the file's currency, such as USD (default: that of the cases)"},
+    {"dry-run", NULL, "compare, but record nothing"},
     TL_OPT_TO,
     TL_OPT_END};
 
@@ -357,20 +351,24 @@ const struct tl_cmd tl_cmd_inventory_show = {
     .name = "inventory show",
     .usage = "[--with MEMBER]",
     .summary = "list what is placed between your member and others",
-    .more = "As the ledger has it now.  --csv writes a file that `tally inventory state` reads;\n"
-            "--json has every field of a case.",
+    .more =
+        "This is the ledger's inventory.  --csv writes a file that `tally inventory state` can\n"
+        "read; --json has every field of a case.",
     .options = show_options,
-    .run = run_show};
+    .hints = hints,
+    .act = act_show};
 
 const struct tl_cmd tl_cmd_inventory_state = {
     .name = "inventory state",
     .usage = "FILE.csv --with MEMBER [--map MAP]",
-    .summary = "put your own list of what is placed on record; compare it",
-    .more = "FILE is out of your own system: a first row with the columns `case` and `balance`,\n"
-            "others are left alone.  The ledger compares each case with its own, and the list\n"
-            "with what the other member stated on the same day.  A line for each case that\n"
-            "differs says what you have and what the ledger has, also for cases that your list\n"
-            "lacks.  If any does, or the other member's list is another, the exit code is 8.",
+    .summary = "record your own list of placed accounts, and compare it",
+    .more =
+        "FILE comes from your own system and has the columns `case` and `balance`; the command\n"
+        "ignores other columns.  The ledger compares each case with its own, and the whole\n"
+        "list with the one that the other member recorded on the same day.  The command lists\n"
+        "each case that differs or that your file lacks.  If there is one, or if the other\n"
+        "member's list differs, it exits with status 8.",
     .example = "tally inventory state placed.csv --with agency --map portfolio.yaml",
     .options = state_options,
-    .run = run_state};
+    .hints = hints,
+    .act = act_state};

@@ -8,7 +8,6 @@
 #include "base/decimal.h"
 #include "base/mem.h"
 #include "base/spool.h"
-#include "call/say.h"
 #include "intake/column.h"
 #include "intake/table.h"
 #include "mapping/case_name.h"
@@ -102,7 +101,7 @@ size_t tl_inventory_list_rows(const struct tl_inventory_list *list, size_t from,
 struct reading {
     struct tl_inventory_list *list;
     const struct tl_map *map; /* or NULL */
-    const char *sheet;        /* or NULL */
+    const struct tl_inventory_file *file;
     struct tl_decimal_style style;
     struct tl_map_columns amounts;
     size_t columns; /* 0: the first row is still to come */
@@ -123,7 +122,7 @@ static enum tl_status header_read(struct reading *r, const struct tl_csv_row *ro
     }
     if (r->case_at < 0 || r->balance_at < 0)
         return tl_why_set(r->why, TL_ERR_ENCODING,
-                          "no row of it names the columns case and balance");
+                          "no row has the column headings case and balance");
     return TL_OK;
 }
 
@@ -165,7 +164,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     if (r->columns == 0)
         return header_read(r, row);
     if (row->count != r->columns)
-        return tl_why_set(r->why, TL_ERR_ENCODING, "line %zu has %zu cells, the first row %zu",
+        return tl_why_set(r->why, TL_ERR_ENCODING, "line %zu has %zu cells, but the header has %zu",
                           row->line, row->count, r->columns);
     status = tl_case_cell(&item.row.case_id, row, (size_t)r->case_at, r->map, r->why);
     if (status != TL_OK)
@@ -173,7 +172,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     if (tl_decimal_parse(row->field[r->balance_at], &r->style, &item.row.balance_minor) != TL_OK ||
         tl_inventory_list_add(r->list, &item) != TL_OK)
         return tl_why_set(r->why, TL_ERR_RANGE,
-                          "line %zu: a balance is an amount of the currency, zero or more",
+                          "line %zu: the balance must be an amount in the currency, zero or more",
                           row->line);
     return TL_OK;
 }
@@ -188,8 +187,8 @@ static enum tl_status pass(struct reading *r, const char *path, const struct tl_
                            bool quiet)
 {
     const char *names[] = {"case", "balance", "owed_minor", NULL};
-    const struct tl_table_wants wants = {.listener = &tl_say_listener,
-                                         .sheet = r->sheet,
+    const struct tl_table_wants wants = {.listener = r->file->listener,
+                                         .sheet = r->file->sheet,
                                          .quiet = quiet,
                                          .names = tl_table_names_any,
                                          .context = names};
@@ -216,7 +215,7 @@ static enum tl_status rows_read(struct reading *r, const char *path)
     const struct tl_csv_sink first = {look_row, look_bad, r};
     const struct tl_csv_sink rows = {on_row, on_bad, r};
     struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, tl_temp_dir(), r->why);
+    enum tl_status status = tl_spool_open(&spool, path, r->file->temp_dir, r->why);
 
     if (status != TL_OK)
         return status;
@@ -236,7 +235,7 @@ static enum tl_status put_in_order(struct tl_inventory_list *list, struct tl_why
         qsort(list->item, list->count, sizeof *list->item, by_case);
     for (size_t i = 1; i < list->count; i++)
         if (by_case(&list->item[i - 1u], &list->item[i]) == 0)
-            return tl_why_set(why, TL_ERR_ENCODING, "lines %zu and %zu are about one case",
+            return tl_why_set(why, TL_ERR_ENCODING, "lines %zu and %zu name the same case",
                               list->item[i - 1u].line, list->item[i].line);
     return TL_OK;
 }
@@ -245,7 +244,7 @@ enum tl_status tl_inventory_list_read(struct tl_inventory_list *list,
                                       const struct tl_inventory_file *file, struct tl_why *why)
 {
     struct reading r = {.list = list,
-                        .sheet = file->sheet,
+                        .file = file,
                         .style = {.group = TL_GROUP_ANY, .exponent = file->decimals},
                         .why = why};
     struct tl_map *map = tl_mem_new(1, sizeof *map);

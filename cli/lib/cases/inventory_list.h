@@ -15,6 +15,7 @@
 #define TL_INVENTORY_LIST_H
 
 #include "tl/entry.h"
+#include "tl/listener.h"
 #include "tl/why.h"
 
 struct tl_inventory_item {
@@ -39,6 +40,8 @@ struct tl_inventory_file {
     const char *sheet; /* of a workbook, or NULL */
     const char *map;
     uint32_t decimals;
+    const char *temp_dir; /* for a file that comes through a pipe */
+    const struct tl_listener *listener;
 };
 TL_MUST_USE enum tl_status tl_inventory_list_read(struct tl_inventory_list *list,
                                                   const struct tl_inventory_file *file,
