@@ -14,6 +14,7 @@ static const struct tl_hint shared[] = {
     {"member", "try another member's node with --to MEMBER"},
     {"node", "give --node ADDRESS or set TALLY_NODE; or name it once: tally context add"},
     {"personal_data", "personal data belongs in the vault: tally vault put"},
+    {"sheet", "--sheet NAME chooses the sheet of a workbook"},
     {"temp_dir", "set TMPDIR to a folder with free space"},
     {NULL, NULL}};
 

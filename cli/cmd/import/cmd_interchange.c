@@ -11,11 +11,11 @@
 
 static const struct tl_opt options[] = {
     {"record", "KIND",
-     "records of this kind, e.g. CPAY or 30 (default: the first kind that is known)"},
+     "the record type, such as CPAY or 30 (default: the first known type in the file)"},
     TL_OPT_END};
 
 static enum tl_status row_add(struct tl_json *rows, const struct tl_interchange_field *first,
-                              struct tl_bytes line, uint64_t number)
+                              struct tl_bytes line, uint64_t number, struct tl_why *why)
 {
     struct tl_json *row = tl_json_object();
     enum tl_status status = TL_OK;
@@ -28,8 +28,7 @@ static enum tl_status row_add(struct tl_json *rows, const struct tl_interchange_
 
         status = tl_interchange_value(text, field, line);
         if (status != TL_OK)
-            (void)tl_fail(status, NULL, "line %" PRIu64 ": %s is not what it should be", number,
-                          field->name);
+            (void)tl_why_set(why, status, "line %" PRIu64 ": %s is not valid", number, field->name);
         tl_json_set_str(row, field->name, text);
     }
     tl_json_add(rows, row);
@@ -64,24 +63,23 @@ struct reading {
     uint64_t others;
 };
 
-static enum tl_status record_take(struct reading *r, struct tl_bytes line, uint64_t number)
+static enum tl_status record_take(struct reading *r, struct tl_bytes line, uint64_t number,
+                                  struct tl_why *why)
 {
     const struct tl_interchange_field *found = tl_interchange_record(line);
 
-    if (found == NULL && !tl_interchange_other(line)) {
-        (void)tl_fail(TL_ERR_ENCODING, NULL,
-                      "line %" PRIu64 " does not begin like a record of AIM or YGC", number);
-        return TL_ERR_ENCODING;
-    }
+    if (found == NULL && !tl_interchange_other(line))
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "line %" PRIu64 " does not begin like a record of AIM or YGC", number);
     if (found != NULL && r->kind == NULL)
         r->kind = found->record;
     if (found != NULL && strcmp(r->kind, found->record) == 0)
-        return row_add(r->rows, r->of = found, line, number);
+        return row_add(r->rows, r->of = found, line, number, why);
     r->others++;
     return TL_OK;
 }
 
-static enum tl_status records_read(struct reading *r, struct tl_bytes text)
+static enum tl_status records_read(struct reading *r, struct tl_bytes text, struct tl_why *why)
 {
     struct tl_interchange_rest rest;
     struct tl_bytes line;
@@ -89,15 +87,15 @@ static enum tl_status records_read(struct reading *r, struct tl_bytes text)
 
     tl_interchange_begin(&rest, text);
     if (rest.lineless)
-        tl_note("the file has no ends of lines: records are told apart by their length");
+        tl_warning("the file has no line breaks: records are split by their length");
     while (status == TL_OK && tl_interchange_next(&rest, &line))
         if (!is_blank(line))
-            status = record_take(r, line, rest.number);
+            status = record_take(r, line, rest.number, why);
     return status;
 }
 
 /* The file has none of the records that were asked for: which it could be asked for. */
-static void tell_kinds(const char *kind, const char *path)
+static enum tl_status none_found(const char *kind, const char *path, struct tl_why *why)
 {
     const struct tl_interchange_field *field = NULL;
     char kinds[256] = "";
@@ -115,52 +113,59 @@ static void tell_kinds(const char *kind, const char *path)
                                field->record);
     }
     if (known)
-        (void)tl_fail(TL_ERR_NOT_FOUND, NULL, "'%s' does not hold records of kind %s", path,
-                      kind != NULL ? kind : kinds);
-    else
-        (void)tl_fail(TL_ERR_NOT_FOUND, NULL, "--record takes %s, not '%s'", kinds, kind);
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "'%s' has no records of type %s", path,
+                          kind != NULL ? kind : kinds);
+    return tl_why_set(why, TL_ERR_NOT_FOUND, "--record takes %s, not '%s'", kinds, kind);
 }
 
-static int run(struct tl_call *call)
+/* The columns depend on the record type.  All are text, as the file has them, for a mapping. */
+static enum tl_status print(struct tl_call *call, const struct reading *r, struct tl_why *why)
+{
+    struct tl_column columns[64];
+    const struct tl_shape shape = {.name = "interchange",
+                                   .section = {{.list = true, .columns = columns}}};
+    struct tl_sink *sink = tl_out_sink(&(struct tl_out){call->out.format, .verbatim = true});
+    enum tl_status status;
+
+    (void)columns_of(r->of, columns);
+    status = tl_emit(sink, &shape, (struct tl_json *const[]){tl_json_keep(r->rows)}, why);
+    tl_sink_free(sink);
+    tl_note("%zu records of type %s, %" PRIu64 " of other types", tl_json_count(r->rows),
+            r->of->record, r->others);
+    return status;
+}
+
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct reading r = {.kind = tl_opt_value(&call->args, "record")};
-    struct tl_column columns[64];
-    struct tl_why why = {0};
     char *data = NULL;
     size_t len = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file");
 
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK)
+        status = tl_text_file(call->args.word[0], TL_INTERCHANGE_BYTES_MAX, &data, &len, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_text_file(call->args.word[0], TL_INTERCHANGE_BYTES_MAX, &data, &len, &why);
-    if (status != TL_OK)
-        return tl_fail(status, NULL, "%s", why.text);
+        return status;
     r.rows = tl_json_array();
-    status = records_read(&r, tl_bytes(data, len));
-    if (status == TL_OK && r.of != NULL) {
-        (void)columns_of(r.of, columns);
-        call->out.verbatim = true; /* a mapping reads it */
-        tl_out_rows(&call->out, columns, r.rows);
-        tl_note("%zu records %s, %" PRIu64 " of other kinds", tl_json_count(r.rows), r.of->record,
-                r.others);
-    } else if (status == TL_OK) {
-        status = TL_ERR_NOT_FOUND;
-        tell_kinds(r.kind, call->args.word[0]);
-    }
+    status = records_read(&r, tl_bytes(data, len), why);
+    if (status == TL_OK)
+        status = r.of != NULL ? print(call, &r, why) : none_found(r.kind, call->args.word[0], why);
     tl_json_free(r.rows);
     tl_mem_free(data);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_interchange = {
     .name = "interchange",
     .usage = "FILE [--record KIND] [--csv]",
-    .summary = "turn records of Latitude AIM or YGC into rows to import",
+    .summary = "turn Latitude AIM or YGC records into rows to import",
     .more =
-        "FILE has fixed records, one a line or one behind the other.  With --csv the rows go\n"
-        "into a file for `tally import`; days are YYYY-MM-DD, amounts as they stand.  Records of\n"
-        "other kinds are counted.  A line that is no record, or a field that is not what its\n"
-        "place wants, ends the reading with its line.",
+        "FILE holds fixed-width records, with or without line breaks.  With --csv the output is a\n"
+        "file for `tally import`: dates become YYYY-MM-DD and amounts are unchanged.  Records of\n"
+        "other types are only counted.  The command stops at the first line that is not a record\n"
+        "or has an invalid field, and names that line.",
     .example = "tally interchange payments.txt --record CPAY --csv >payments.csv",
     .options = options,
-    .run = run};
+    .act = act};

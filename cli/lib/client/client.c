@@ -258,12 +258,25 @@ static enum tl_status socket_open(struct tl_client *client, struct tl_why *why)
                : tl_why_set(why, status_of(error), "cannot open a socket: %s", nng_strerror(error));
 }
 
+/* An operation that failed may have left a request under way. */
+static void abandon(struct slot *slot)
+{
+    if (!slot->waiting)
+        return;
+    nng_aio_cancel(slot->aio);
+    nng_aio_wait(slot->aio);
+    if (nng_aio_result(slot->aio) == 0)
+        nng_msg_free(nng_aio_get_msg(slot->aio));
+    slot->waiting = false;
+}
+
 static void socket_close(struct tl_client *client)
 {
     redial_end(&client->redial);
     for (uint32_t i = 0; i < TL_CLIENT_SLOTS; i++) {
         struct slot *slot = &client->slot[i];
 
+        abandon(slot);
         if (slot->aio != NULL) {
             nng_aio_stop(slot->aio);
             nng_aio_free(slot->aio);
@@ -499,6 +512,7 @@ enum tl_status tl_client_start(struct tl_client *client, uint32_t slot_number,
     int error;
     enum tl_status status = request_write(client, slot, method, body, &frame);
 
+    abandon(slot);
     if (status != TL_OK)
         return status;
     error = nng_msg_alloc(&msg, 0);
@@ -579,14 +593,18 @@ static enum tl_status ask(struct tl_client *client, enum tl_method method, struc
     uint64_t end_ms = tl_clock_mono_ms() + client->config.timeout_ms;
 
     for (;;) {
+        struct tl_why cause = {0}; /* an attempt that is retried leaves no sentence behind */
+
         *answer = (struct tl_answer){.status = tl_client_start(client, 0, method, body)};
         if (answer->status == TL_OK)
-            *answer = tl_client_finish(client, 0, why);
+            *answer = tl_client_finish(client, 0, &cause);
         else
-            (void)tl_why_set(why, answer->status, "cannot reach the node at \"%s\"",
+            (void)tl_why_set(&cause, answer->status, "cannot reach the node at \"%s\"",
                              client->config.address);
+        if (answer->status == TL_OK)
+            return TL_OK;
         if (!worth_repeating(answer->status) || tl_clock_mono_ms() >= end_ms)
-            return answer->status;
+            return tl_why_set(why, answer->status, "%s", cause.text);
         tl_clock_sleep_ms(answer->retry_ms > 0 && answer->retry_ms < 1000u ? answer->retry_ms
                                                                            : 100u);
     }
@@ -636,7 +654,6 @@ void tl_client_ask_ahead(struct tl_client *client, const struct tl_exchange *exc
 {
     struct tl_bytes body = question_bytes(client, exchange);
 
-    TL_CHECK(!client->slot[AHEAD_SLOT].waiting);
     if (tl_client_start(client, AHEAD_SLOT, exchange->method, body) != TL_OK)
         return; /* tl_client_take finds nothing under way, and asks itself */
 }
@@ -647,8 +664,10 @@ enum tl_status tl_client_take(struct tl_client *client, const struct tl_exchange
 {
     struct tl_answer answer = tl_client_finish(client, AHEAD_SLOT, why);
 
-    if (worth_repeating(answer.status))
+    if (worth_repeating(answer.status)) {
+        (void)tl_why_set(why, TL_OK, "%s", "");
         return tl_client_call(client, exchange, why);
+    }
     return answer.status == TL_OK ? answer_decode(exchange, answer.body, why)
                                   : too_old(exchange, answer.status, why);
 }

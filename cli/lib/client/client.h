@@ -62,9 +62,9 @@ struct tl_client_names {
 };
 struct tl_client_names *tl_client_names(struct tl_client *client);
 
-/* tl_client_start sends a request on a free slot; tl_client_finish waits for its
- * answer and gives the reply's body.  `retry_ms` tells how long a busy node asks
- * to be left alone. */
+/* tl_client_start sends a request on a slot, and drops one that is under way there;
+ * tl_client_finish waits for its answer and gives the reply's body.  `retry_ms` tells how long a
+ * busy node asks to be left alone. */
 struct tl_answer {
     enum tl_status status;
     uint32_t retry_ms;

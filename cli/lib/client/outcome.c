@@ -3,6 +3,8 @@
 
 #include "repeats.h"
 
+#include "tl/clock.h"
+
 enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct tl_leaf *leaf,
                                struct tl_why *why)
 {
@@ -17,13 +19,28 @@ enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct 
     return status;
 }
 
+/* A node answers that a block is final a moment before it shows it. */
+static enum tl_status final_leaf(struct tl_client *client, uint64_t index, struct tl_leaf *leaf,
+                                 struct tl_why *why)
+{
+    uint64_t end_ms = tl_clock_mono_ms() + tl_client_config(client)->timeout_ms;
+
+    for (;;) {
+        enum tl_status status = tl_outcome_leaf(client, index, leaf, why);
+
+        if ((status != TL_ERR_NOT_FOUND && status != TL_ERR_RANGE) || tl_clock_mono_ms() > end_ms)
+            return status;
+        tl_clock_sleep_ms(5);
+    }
+}
+
 enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t *type,
                              union tl_body *body, struct tl_why *why)
 {
     struct tl_why cause = {0};
     struct tl_leaf leaf;
     struct tl_decision decision;
-    enum tl_status status = tl_outcome_leaf(client, index, &leaf, &cause);
+    enum tl_status status = final_leaf(client, index, &leaf, &cause);
 
     *type = 0;
     if (status == TL_ERR_DENIED || (status == TL_OK && leaf.kind != TL_LEAF_DECISION))

@@ -361,6 +361,7 @@ static enum tl_status oldest_finish(struct tl_submitter *s, struct tl_why *why)
                                                                              : 20u);
         if (status != TL_OK)
             return status;
+        (void)tl_why_set(why, TL_OK, "%s", ""); /* what is retried is no failure */
         flight_send(s, flight);
     }
 }

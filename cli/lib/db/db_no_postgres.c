@@ -23,10 +23,10 @@ void tl_db_open_postgres(struct tl_db **out, const char *connection)
     (void)connection;
     *out = tl_mem_new(1, sizeof **out);
     (*out)->library = &library;
-    (*out)->status =
-        tl_why_set(&(*out)->why, TL_ERR_USAGE,
-                   "this tally was built without PostgreSQL: install libpq-dev and build it again,"
-                   " or name a file");
+    (*out)->status = tl_why_set(
+        &(*out)->why, TL_ERR_USAGE,
+        "this program was built without PostgreSQL: install libpq-dev and build it again,"
+        " or name a file");
 }
 
 void tl_db_postgres_title(char *out, size_t cap, const char *connection)

@@ -4,10 +4,9 @@
 #include "tl/genesis.h"
 
 #include "base/mem.h"
-#include "call/connect.h"
-#include "call/old.h"
-#include "call/say.h"
+#include "base/tell.h"
 #include "replay/shadow.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -196,8 +195,9 @@ static struct tl_json *counted(const struct tl_shadow_run *run, const struct tl_
 /* ---- all together ---- */
 
 static struct tl_json *play(struct tl_shadow_history *history, const struct tl_batch *batch,
-                            const struct tl_pubkey *author, int32_t from_on)
+                            const struct tl_workspace *ws, int32_t from_on)
 {
+    const struct tl_listener *listener = tl_workspace_listener(ws);
     const struct tl_shadow_plan plan = {.name = TL_BYTES_NONE};
     struct tl_shadow_run run;
     struct tl_pubkey calendar;
@@ -206,12 +206,13 @@ static struct tl_json *play(struct tl_shadow_history *history, const struct tl_b
 
     if (history->genesis.genesis.time_source != TL_TIME_CALENDAR ||
         !calendar_key(&history->genesis.genesis, &calendar)) {
-        tl_note("what the policy does next is told only where entries close the days");
+        tl_inform(listener, NULL,
+                  "the policy's next steps are not shown: this ledger closes days by the clock");
         return NULL;
     }
-    days_add(history, batch, author, &calendar, from_on);
+    days_add(history, batch, &ws->key.pub, &calendar, from_on);
     if (tl_shadow_play(&run, history, &plan, &why) != TL_OK) {
-        tl_note("cannot tell what the policy does next: %s", why.text);
+        tl_warn(listener, NULL, "cannot predict the policy's next steps: %s", why.text);
         return NULL;
     }
     rows = counted(&run, batch, from_on);
@@ -219,57 +220,44 @@ static struct tl_json *play(struct tl_shadow_history *history, const struct tl_b
     return rows;
 }
 
-enum tl_status tl_ahead(struct tl_json **rows, const struct tl_args *args,
-                        const struct tl_batch *batch, int32_t from_on)
+enum tl_status tl_ahead(struct tl_json **rows, struct tl_workspace *ws,
+                        const struct tl_batch *batch, int32_t from_on, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_shadow_history history;
-    struct tl_pubkey author;
-    struct tl_told told = {.args = args};
-    const char *genesis = NULL;
-    enum tl_status status = tl_told(&told, TL_CONTEXT_GENESIS, &genesis);
+    struct tl_past_source past;
+    struct tl_client *client;
+    enum tl_status status;
 
     *rows = NULL;
-    if (status != TL_OK)
-        return status;
-    if (genesis == NULL) {
-        tl_note("with a ledger's --genesis, --node and --key it is told what the policy does next");
+    if (ws->config.genesis == NULL) {
+        tl_inform(tl_workspace_listener(ws), "genesis",
+                  "name a ledger to see what the policy does next");
         return TL_OK;
     }
-    status = tl_connect(&connection, args);
+    status = tl_workspace_client(ws, &client, why);
+    if (status == TL_OK)
+        status = tl_workspace_past(ws, &(struct tl_ledger_source){0}, &past, why);
+    if (status == TL_OK)
+        status = tl_shadow_gather(&history, &past, why);
     if (status != TL_OK)
         return status;
-    author = connection.key.pub;
-    tl_disconnect(&connection);
-    status = tl_shadow_gather_args(&history, args);
-    if (status != TL_OK)
-        return status;
-    *rows = play(&history, batch, &author, from_on);
+    *rows = play(&history, batch, ws, from_on);
     tl_shadow_history_free(&history);
     return TL_OK;
 }
 
-void tl_ahead_note(const struct tl_json *rows)
+void tl_ahead_note(const struct tl_json *rows, const struct tl_listener *listener)
 {
     if (tl_json_count(rows) == 0)
-        tl_note("the policy does nothing with these debts in the next %d days", DAYS);
+        tl_inform(listener, NULL, "the policy does nothing with these debts in the next %d days",
+                  DAYS);
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
         int64_t cases = 0;
 
         (void)tl_json_number(tl_json_get(row, "cases"), &cases);
-        tl_note("next, on %s: %s, %" PRId64 " debt%s (%s)", tl_json_chars(tl_json_get(row, "date")),
-                tl_json_chars(tl_json_get(row, "what")), cases, cases == 1 ? "" : "s",
-                tl_json_chars(tl_json_get(row, "rule")));
+        tl_inform(listener, NULL, "next, on %s: %s, %" PRId64 " debt%s (%s)",
+                  tl_json_chars(tl_json_get(row, "date")), tl_json_chars(tl_json_get(row, "what")),
+                  cases, cases == 1 ? "" : "s", tl_json_chars(tl_json_get(row, "rule")));
     }
-}
-
-void tl_ahead_print(const struct tl_out *out, const struct tl_json *rows)
-{
-    static const struct tl_column columns[] = {
-        TL_COLUMN("date", "what comes next", TEXT), TL_COLUMN("what", "what", TEXT),
-        TL_COLUMN("cases", "debts", NUMBER), TL_COLUMN("rule", "rule", TEXT), TL_COLUMN_END};
-
-    if (rows != NULL && out->format == TL_OUT_TABLE)
-        tl_out_rows(out, columns, rows);
 }

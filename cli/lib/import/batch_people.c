@@ -18,6 +18,10 @@
 #define PAUSE_FIRST_MS 250u
 #define PAUSE_LAST_MS  4000u
 
+/* The contract's reason when another writer was first (personal_data.c). */
+#define NOT_NEXT "the version is not the next one"
+#define ATTEMPTS 4u
+
 void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
                    const struct tl_vault_text *text)
 {
@@ -191,6 +195,7 @@ struct sending {
     const struct tl_people *people;
     struct person person;
     uint64_t put;
+    bool overtaken; /* another writer stored a version between our look and our entry */
     struct tl_holders holders;
     size_t *waiting; /* cases that another member may deliver, by their first item */
     size_t waiting_count;
@@ -297,62 +302,75 @@ static enum tl_status left_out(const struct sending *s, struct tl_why *why)
     char id[2 * TL_ID_BYTES + 1];
 
     tl_hex(id, tl_bytes(s->people->item[s->waiting[0]].case_id.b, TL_ID_BYTES));
-    return tl_why_set(why, TL_ERR_NOT_FOUND,
-                      "personal data of %zu cases, such as %s, is missing here, and a member that "
-                      "may have it is down or behind; import again when it is back, or replace "
-                      "the data with tally vault put",
-                      s->waiting_count, id);
+    return tl_why_field(
+        why, TL_ERR_NOT_FOUND, "vault",
+        "personal data of %zu cases, such as %s, is missing here, and a member that "
+        "may have it is down or behind; import again when it is back",
+        s->waiting_count, id);
 }
 
 /* A person whose VAULT_PUT was denied is in no vault. */
-static enum tl_status taken(const struct tl_submitter *submitter, uint64_t *put, struct tl_why *why)
+static enum tl_status taken(struct sending *s, struct tl_why *why)
 {
     struct tl_faults faults;
     size_t refused = 0;
     size_t first = 0;
-    enum tl_status status = tl_faults_find(&faults, submitter, why);
+    enum tl_status status = tl_faults_find(&faults, s->submitter, why);
 
     for (size_t i = faults.count; i-- > 0;)
         if (faults.item[i].about == TL_ENTRY_VAULT_PUT) {
             refused++;
             first = i;
+            s->overtaken |= strstr(faults.item[i].why, NOT_NEXT) != NULL;
         }
     if (status == TL_OK && refused > 0)
         status = tl_why_set(why, TL_ERR_REFUSED,
                             "personal data of %zu cases was not taken into the vault: %s", refused,
                             faults.item[first].why);
-    *put -= refused < *put ? refused : *put;
+    s->put -= refused < s->put ? refused : s->put;
     tl_faults_free(&faults);
     return status;
 }
 
+static enum tl_status attempt(struct sending *s, struct tl_why *why)
+{
+    enum tl_status status = tl_business_date(s->client, &s->date, why);
+
+    if (status == TL_OK)
+        status = tl_submitter_open(&s->submitter, s->client, 256, why);
+    if (status != TL_OK)
+        return status;
+    s->date++;
+    tl_vault_batch_init(&s->batch);
+    status = send_all(s, why);
+    if (status == TL_OK)
+        status = tl_submitter_flush(s->submitter, why);
+    if (status == TL_OK)
+        status = taken(s, why);
+    if (status == TL_OK && s->waiting_count > 0)
+        status = left_out(s, why);
+    tl_mem_free(s->waiting);
+    tl_vault_batch_free(&s->batch);
+    tl_submitter_close(s->submitter);
+    return status;
+}
+
+/* After another writer was first, the next attempt compares with what that one stored.  If it
+ * imported the same file, nothing is left to put. */
 enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client, uint64_t *put,
                               struct tl_why *why)
 {
-    struct sending s = {.client = client, .people = people};
-    enum tl_status status;
-
     *put = 0;
     if (people->count == 0)
         return TL_OK;
     qsort(people->item, people->count, sizeof *people->item, by_case);
-    status = tl_business_date(client, &s.date, why);
-    if (status == TL_OK)
-        status = tl_submitter_open(&s.submitter, client, 256, why);
-    if (status != TL_OK)
-        return status;
-    s.date++;
-    tl_vault_batch_init(&s.batch);
-    status = send_all(&s, why);
-    *put = s.put;
-    if (status == TL_OK)
-        status = tl_submitter_flush(s.submitter, why);
-    if (status == TL_OK)
-        status = taken(s.submitter, put, why);
-    if (status == TL_OK && s.waiting_count > 0)
-        status = left_out(&s, why);
-    tl_mem_free(s.waiting);
-    tl_vault_batch_free(&s.batch);
-    tl_submitter_close(s.submitter);
-    return status;
+    for (uint32_t tried = 1;; tried++) {
+        struct sending s = {.client = client, .people = people};
+        enum tl_status status = attempt(&s, why);
+
+        *put += s.put;
+        if (!s.overtaken || tried == ATTEMPTS)
+            return status;
+        *why = (struct tl_why){0};
+    }
 }

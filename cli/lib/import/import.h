@@ -11,8 +11,8 @@
  *
  * An envelope that causes too much has its last entries DEFERRED, which is no
  * effect: they are sent again, until none is left. */
-#ifndef TL_IMPORT_H
-#define TL_IMPORT_H
+#ifndef TL_IMPORT_IMPORT_H
+#define TL_IMPORT_IMPORT_H
 
 #include "batch.h"
 #include "client/faults.h"

@@ -3,11 +3,11 @@
 
 #include "tl/replay.h"
 
-#include "base/currency.h"
-#include "base/decimal.h"
 #include "base/mem.h"
+#include "base/money_text.h"
 #include "show/show.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -109,27 +109,44 @@ static void sum_add(struct sums *sums, struct tl_bytes bytes)
     sum->minor += minor;
 }
 
-static struct tl_json *sum_row(const struct sum *sum)
+static void set_total(struct tl_json *row, const struct sum *sum,
+                      const struct tl_decimal_style *money)
+{
+    const struct tl_currency *known = tl_currency_numbered(sum->currency);
+    /* "sum" always had decimals: two, where nothing says otherwise. */
+    const struct tl_currency assumed = {.decimals = money->minor ? 2u : money->exponent};
+    char digits[24];
+    char text[TL_MONEY_TEXT];
+
+    (void)snprintf(digits, sizeof digits, "%" PRId64, sum->minor);
+    tl_json_set_int(row, "sum_minor", sum->minor);
+    tl_money_digits(text, digits, known != NULL ? known : &assumed, TL_MONEY_PLAIN);
+    tl_json_set_str(row, "sum", text);
+    if (known != NULL || money->minor)
+        tl_money_digits(text, digits, known, TL_MONEY_FULL);
+    else
+        tl_money_digits(text, digits, &assumed, TL_MONEY_GROUPED);
+    tl_json_set_str(row, "total", text);
+}
+
+static struct tl_json *sum_row(const struct sum *sum, const struct tl_decimal_style *money)
 {
     struct tl_json *row = tl_json_object();
     const struct tl_type_info *info = tl_type_find(sum->type);
     const struct tl_currency *currency = tl_currency_numbered(sum->currency);
-    char text[TL_DECIMAL_TEXT];
 
     tl_json_set_str(row, "entry", info != NULL ? info->name : "?");
     tl_json_set_int(row, "entries", (int64_t)sum->entries);
     if (sum->currency != 0)
         tl_json_set_int(row, "currency", sum->currency);
     tl_json_set_str(row, "code", currency != NULL ? currency->code : "");
-    if (sum->amounts) {
-        tl_decimal_print(text, sum->minor, currency != NULL ? currency->decimals : 2);
-        tl_json_set_int(row, "sum_minor", sum->minor);
-        tl_json_set_str(row, "sum", text);
-    }
+    if (sum->amounts)
+        set_total(row, sum, money);
     return row;
 }
 
-static struct tl_json *sums_of(const struct tl_batch *batch)
+struct tl_json *tl_understood_sums(const struct tl_batch *batch,
+                                   const struct tl_decimal_style *money)
 {
     struct sums sums = {0};
     struct tl_json *rows = tl_json_array();
@@ -139,7 +156,7 @@ static struct tl_json *sums_of(const struct tl_batch *batch)
         if (batch->item[i].known == TL_BATCH_NEW)
             sum_add(&sums, tl_batch_entry(batch, i));
     for (size_t i = 0; i < sums.count; i++)
-        tl_json_add(rows, sum_row(&sums.item[i]));
+        tl_json_add(rows, sum_row(&sums.item[i], money));
     tl_mem_free(sums.cases);
     tl_mem_free(sums.item);
     return rows;
@@ -169,7 +186,7 @@ static struct tl_json *example(const struct tl_batch *batch, size_t i)
     return row;
 }
 
-static struct tl_json *examples_of(const struct tl_batch *batch)
+struct tl_json *tl_understood_examples(const struct tl_batch *batch)
 {
     struct tl_json *rows = tl_json_array();
 
@@ -179,32 +196,14 @@ static struct tl_json *examples_of(const struct tl_batch *batch)
     return rows;
 }
 
-void tl_understood(struct tl_json *answer, const struct tl_batch *batch)
+void tl_understood_dates(struct tl_json *row, const struct tl_batch *batch)
 {
     char date[11];
 
     if (batch->count > 0) { /* they are in order of their days */
         tl_date_text(date, batch->item[0].date);
-        tl_json_set_str(answer, "first_day", date);
+        tl_json_set_str(row, "first_day", date);
         tl_date_text(date, batch->item[batch->count - 1u].date);
-        tl_json_set_str(answer, "last_day", date);
+        tl_json_set_str(row, "last_day", date);
     }
-    tl_json_set(answer, "sums", sums_of(batch));
-    tl_json_set(answer, "examples", examples_of(batch));
-}
-
-void tl_understood_print(const struct tl_out *out, const struct tl_json *answer)
-{
-    static const struct tl_column sums[] = {
-        TL_COLUMN("entry", "would be recorded", TEXT), TL_COLUMN("entries", "entries", NUMBER),
-        TL_COLUMN("sum", "sum", NUMBER), TL_COLUMN("code", "currency", TEXT), TL_COLUMN_END};
-    static const struct tl_column examples[] = {
-        TL_COLUMN("line", "line", NUMBER), TL_COLUMN("type", "for example", TEXT),
-        TL_COLUMN("date", "day", TEXT),    TL_COLUMN("ref", "reference", TEXT),
-        TL_COLUMN("what", "what", TEXT),   TL_COLUMN_END};
-
-    if (out->format != TL_OUT_TABLE)
-        return;
-    tl_out_rows(out, sums, tl_json_get(answer, "sums"));
-    tl_out_rows(out, examples, tl_json_get(answer, "examples"));
 }

@@ -1,15 +1,17 @@
-/* understood.h -- what a file was taken to say, before anything is sent. */
+/* understood.h -- what a file would record, for a person to check before anything is sent. */
 #ifndef TL_UNDERSTOOD_H
 #define TL_UNDERSTOOD_H
 
 #include "batch.h"
-#include "call/out.h"
 #include "tl/json.h"
 
-/* tl_understood sets in `answer` what would be recorded: first_day and last_day, "sums" for
- * each type of entry and currency, and "examples", three entries in words. */
-void tl_understood(struct tl_json *answer, const struct tl_batch *batch);
-/* The tables of it, for people. */
-void tl_understood_print(const struct tl_out *out, const struct tl_json *answer);
+/* Sets first_day and last_day, if there are entries. */
+void tl_understood_dates(struct tl_json *row, const struct tl_batch *batch);
+/* A row for each type of entry and currency.  Where the file has no currency, as a list of payments
+ * has none, amounts have the decimals of the mapping's `money`. */
+struct tl_json *tl_understood_sums(const struct tl_batch *batch,
+                                   const struct tl_decimal_style *money);
+/* The first three entries, in words. */
+struct tl_json *tl_understood_examples(const struct tl_batch *batch);
 
 #endif

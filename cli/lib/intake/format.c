@@ -130,7 +130,7 @@ const char *tl_format_text(struct tl_bytes head)
     if (text.ptr[0] == '<')
         return of_markup(text);
     if (is_nacha(text))
-        return "a NACHA file (ACH payments), which tally does not read; ask the bank for CSV";
+        return "a NACHA file (ACH payments), which is not supported; ask the bank for CSV";
     if (is_json(text))
         return "JSON; ask for the list as CSV";
     return find(text, marks, sizeof marks / sizeof marks[0]);

@@ -57,10 +57,10 @@ static enum tl_status choose(struct tl_book *book, const struct tl_table_wants *
     if (status == TL_OK && best->sheet == SIZE_MAX)
         return tl_why_set(why, TL_ERR_ENCODING, "the workbook has no sheet with cells");
     if (status == TL_OK && best->rival != SIZE_MAX)
-        return tl_why_set(why, TL_ERR_ENCODING,
-                          "sheets \"%s\" and \"%s\" both have such a table: leave one in the "
-                          "workbook, or name it with --sheet",
-                          tl_book_name(book, best->sheet), tl_book_name(book, best->rival));
+        return tl_why_field(why, TL_ERR_ENCODING, "sheet",
+                            "sheets \"%s\" and \"%s\" both have such a table: leave one in the "
+                            "workbook, or name one",
+                            tl_book_name(book, best->sheet), tl_book_name(book, best->rival));
     return status;
 }
 

@@ -73,15 +73,15 @@ static enum tl_status total_add(struct tl_zip *zip, uint64_t bytes, struct tl_wh
 {
     zip->unpacked += bytes;
     if (zip->unpacked > TL_ZIP_TOTAL_MAX)
-        return tl_why_set(why, TL_ERR_LIMIT,
-                          "the sheets of the workbook unpack to more than the limit of %u GiB; "
-                          "name one with --sheet, or save it as CSV",
-                          (unsigned)(TL_ZIP_TOTAL_MAX >> 30));
+        return tl_why_field(why, TL_ERR_LIMIT, "sheet",
+                            "the sheets of the workbook unpack to more than the limit of %u GiB; "
+                            "name one sheet, or save it as CSV",
+                            (unsigned)(TL_ZIP_TOTAL_MAX >> 30));
     if (zip->unpacked > TL_EXPANSION_FROM && zip->unpacked / 2u / TL_ZIP_RATIO_MAX > zip->packed)
-        return tl_why_set(why, TL_ERR_LIMIT,
-                          "the sheets of the workbook unpack to more than the limit of %u times "
-                          "its size; name one with --sheet, or save it as CSV",
-                          TL_ZIP_RATIO_MAX);
+        return tl_why_field(why, TL_ERR_LIMIT, "sheet",
+                            "the sheets of the workbook unpack to more than the limit of %u times "
+                            "its size; name one sheet, or save it as CSV",
+                            TL_ZIP_RATIO_MAX);
     return TL_OK;
 }
 

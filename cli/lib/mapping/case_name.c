@@ -16,11 +16,10 @@ enum tl_status tl_case_named(struct tl_id *id, const char *word, const char *map
     if (map_path == NULL)
         return strlen(word) == 2u * TL_ID_BYTES && tl_unhex(id->b, TL_ID_BYTES, word)
                    ? TL_OK
-                   : tl_why_set(
-                         why, TL_ERR_USAGE,
-                         "a case is named by 32 hex digits, or with --map FILE by the source's "
-                         "number, not by \"%s\"",
-                         word);
+                   : tl_why_field(why, TL_ERR_USAGE, "map",
+                                  "\"%s\" is not a case id of 32 hex digits; an account number "
+                                  "needs its mapping",
+                                  word);
     map = tl_mem_new(1, sizeof *map);
     status = tl_map_load(map, map_path, why);
     if (status == TL_OK) {
@@ -45,8 +44,8 @@ enum tl_status tl_case_cell(struct tl_id *id, const struct tl_csv_row *row, size
         (void)snprintf(hex, sizeof hex, "%.*s", (int)text.len, (const char *)text.ptr);
     return tl_unhex(id->b, TL_ID_BYTES, hex)
                ? TL_OK
-               : tl_why_set(why, TL_ERR_USAGE,
-                            "line %zu names no case id; give 32 hex digits, or --map FILE and "
-                            "the source's numbers",
-                            row->line);
+               : tl_why_field(why, TL_ERR_USAGE, "map",
+                              "line %zu names no case id of 32 hex digits; account numbers need "
+                              "their mapping",
+                              row->line);
 }

@@ -527,8 +527,7 @@ static enum tl_status too_late(struct work *w, const struct tl_map_value *value,
 
     tl_date_text(day, date);
     tl_date_text(last, w->map->latest);
-    (void)snprintf(reason, sizeof reason, "after %s, the last day this import takes (--until)",
-                   last);
+    (void)snprintf(reason, sizeof reason, "after %s, the last date that this import accepts", last);
     return refuse(w, value, TL_ERR_RANGE, reason, tl_bytes_str(day));
 }
 

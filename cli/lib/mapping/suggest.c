@@ -334,9 +334,10 @@ bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column)
     return suggest->column[column].values.filled > 0 && suggest->event_column != (int)column;
 }
 
-static enum tl_status look(struct tl_suggest *suggest, const char *path, struct tl_why *why)
+static enum tl_status look(struct tl_suggest *suggest, const char *path, const char *sheet,
+                           struct tl_why *why)
 {
-    const struct tl_table_wants wants = {.names = header_names, .quiet = true};
+    const struct tl_table_wants wants = {.sheet = sheet, .names = header_names, .quiet = true};
     const struct tl_csv_sink sink = {on_row, on_bad, suggest};
     enum tl_status status = tl_table_read(path, &wants, &sink, &suggest->found, why);
 
@@ -355,8 +356,8 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, struct 
     return tl_suggest_events(suggest, path, &wants, why);
 }
 
-enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *temp_dir,
-                               struct tl_why *why)
+enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *sheet,
+                               const char *temp_dir, struct tl_why *why)
 {
     struct tl_spool spool;
     enum tl_status status = tl_spool_open(&spool, path, temp_dir, why);
@@ -366,7 +367,7 @@ enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, con
         suggest->of[role] = -1;
     if (status != TL_OK)
         return status;
-    status = look(suggest, spool.path, why);
+    status = look(suggest, spool.path, sheet, why);
     tl_spool_close(&spool);
     if (status != TL_OK)
         tl_suggest_free(suggest);

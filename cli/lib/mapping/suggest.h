@@ -44,7 +44,8 @@ struct tl_suggest {
 
 /* tl_suggest_read: errors are those of the file itself. */
 TL_MUST_USE enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path,
-                                           const char *temp_dir, struct tl_why *why);
+                                           const char *sheet, const char *temp_dir,
+                                           struct tl_why *why);
 /* tl_suggest_events looks for the words of such a list; it is a part of tl_suggest_read. */
 TL_MUST_USE enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
                                              const struct tl_table_wants *wants,

@@ -147,10 +147,14 @@ static void table(const struct writing *w)
     char delimiter = w->s->found.delimiter;
     bool workbook = delimiter == '\0';
 
-    if (workbook && !w->s->headless)
+    if (workbook && !w->s->headless && w->told->sheet == NULL)
         return;
     (void)fputs("csv: {delimiter: ", w->to);
     quoted(w, delimiter == '\t' ? "tab" : workbook ? "," : (const char[]){delimiter, '\0'});
+    if (w->told->sheet != NULL) {
+        (void)fputs(", sheet: ", w->to);
+        quoted(w, w->told->sheet);
+    }
     if (w->s->headless) {
         (void)fputs(", header: false, columns: [", w->to);
         for (size_t i = 0; i < w->s->columns; i++)

@@ -9,6 +9,7 @@
 /* What the person said. */
 struct tl_suggest_told {
     const char *file;                   /* that was looked at */
+    const char *sheet;                  /* that was named, or NULL */
     const char *policy;                 /* or NULL */
     const struct tl_currency *currency; /* or NULL */
     const char *salt;                   /* for case ids */

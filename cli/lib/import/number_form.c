@@ -1,9 +1,8 @@
 /* Compares the member's own numbers with each other. */
 #include "number_form.h"
 
-#include "base/mem.h"
-#include "call/context.h"
 #include "names/own_names.h"
+#include "workspace/inside.h"
 
 #include <string.h>
 
@@ -60,18 +59,12 @@ static void look(char out[TL_NUMBER_FORM], const struct tl_hash *ledger)
     tl_db_close(names);
 }
 
-void tl_number_form(char out[TL_NUMBER_FORM], const struct tl_args *args)
+void tl_number_form(char out[TL_NUMBER_FORM], struct tl_workspace *ws)
 {
-    struct tl_told *told = tl_mem_new(1, sizeof *told);
-    struct tl_genesis_file genesis = {0};
+    const struct tl_genesis_file *genesis;
     struct tl_why why = {0};
-    const char *path = NULL;
 
     out[0] = '\0';
-    told->args = args;
-    if (tl_told(told, TL_CONTEXT_GENESIS, &path) == TL_OK && path != NULL &&
-        tl_genesis_file_read(&genesis, path, &why) == TL_OK)
-        look(out, &genesis.chain_id);
-    tl_genesis_file_free(&genesis);
-    tl_mem_free(told);
+    if (tl_workspace_genesis(ws, &genesis, &why) == TL_OK)
+        look(out, &genesis->chain_id);
 }

@@ -1,0 +1,237 @@
+/* Checks an import request, reads its file by its mapping, and sends or previews the entries. */
+#include "tl/import.h"
+
+#include "ahead.h"
+#include "base/mem.h"
+#include "base/tell.h"
+#include "base/today.h"
+#include "import_result.h"
+#include "workspace/inside.h"
+
+#include <inttypes.h>
+
+#define BATCH_DEFAULT 1024u
+
+enum mode { SEND, DRY_RUN, CHECK };
+
+struct job {
+    struct tl_workspace *ws;
+    const struct tl_import_request *request;
+    enum mode mode;
+    struct tl_map map;
+    struct tl_batch batch;
+    struct tl_json *next;
+    char quarantine[TL_PATH_MAX];
+};
+
+static const char *field_for_rows(const struct tl_import_request *request)
+{
+    if (request->sheet != NULL)
+        return "sheet";
+    if (request->quarantine != NULL)
+        return "quarantine";
+    if (request->has_until)
+        return "until";
+    return request->has_take_over ? "take_over" : NULL;
+}
+
+static enum tl_status request_check(const struct tl_import_request *request, enum mode mode,
+                                    struct tl_why *why)
+{
+    if (request->map == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "map", "a mapping is needed");
+    if (request->file == NULL && mode != CHECK)
+        return tl_why_field(why, TL_ERR_USAGE, "file", "a file to import is needed");
+    if (request->file == NULL && field_for_rows(request) != NULL)
+        return tl_why_field(why, TL_ERR_USAGE, field_for_rows(request),
+                            "%s has no effect without a file", field_for_rows(request));
+    if (mode != SEND && (request->batch != 0 || request->promises != NULL))
+        return tl_why_field(why, TL_ERR_USAGE, request->batch != 0 ? "batch" : "promises",
+                            "a dry run sends no batches");
+    if (request->batch > TL_ENVELOPE_ENTRIES_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "batch", "a batch holds at most %u entries",
+                            (unsigned)TL_ENVELOPE_ENTRIES_MAX);
+    if (request->has_until && (request->until < TL_DATE_MIN || request->until > TL_DATE_MAX))
+        return tl_why_field(why, TL_ERR_USAGE, "until", "the last date is outside 1900 to 2199");
+    if (request->has_take_over &&
+        (request->take_over < TL_DATE_MIN || request->take_over > tl_today_anywhere()))
+        return tl_why_field(
+            why, TL_ERR_USAGE, "take_over",
+            "existing accounts are loaded as of today or a past date, not a future one");
+    return TL_OK;
+}
+
+/* A mapping that says how debts stand says it as of a day. */
+static bool has_past(const struct tl_map *map)
+{
+    for (uint32_t i = 0; i < map->event_count; i++)
+        for (uint32_t k = 0; k < map->events[i].entries; k++)
+            if (map->events[i].entry[k].type->code == TL_ENTRY_TAKEN_OVER)
+                return true;
+    return false;
+}
+
+/* No row is dated after today: a mistyped year would close every day before it, for good. */
+static void map_adjust(struct tl_map *map, const struct tl_import_request *request)
+{
+    if (request->sheet != NULL)
+        map->sheet = request->sheet;
+    map->latest = request->has_until ? request->until : tl_today_anywhere();
+    map->takes_over = request->has_take_over || has_past(map);
+    map->take_over_on = request->has_take_over ? request->take_over : tl_today();
+}
+
+static struct tl_import_plan plan_of(const struct job *job)
+{
+    const struct tl_import_request *request = job->request;
+    struct tl_import_plan plan = {.batch = request->batch != 0 ? request->batch : BATCH_DEFAULT,
+                                  .close_days = job->map.close_days,
+                                  .has_until = request->has_until || job->map.has_until,
+                                  .until = request->has_until ? request->until : job->map.until,
+                                  .last_close = tl_today() - 1,
+                                  .promises = request->promises};
+
+    if (request->has_until)
+        plan.last_close = request->until < tl_today() ? request->until : tl_today();
+    return plan;
+}
+
+static enum tl_status read_rows(struct job *job, struct tl_why *why)
+{
+    const struct tl_import_request *request = job->request;
+    struct tl_batch_source source = {.path = request->file,
+                                     .quarantine = request->quarantine != NULL ? request->quarantine
+                                                                               : job->quarantine,
+                                     .temp_dir = job->ws->config.temp_dir,
+                                     .listener = tl_workspace_listener(job->ws)};
+    enum tl_status status;
+
+    if (snprintf(job->quarantine, sizeof job->quarantine, "%s.quarantine.csv", request->file) >=
+        (int)sizeof job->quarantine)
+        return tl_why_field(why, TL_ERR_USAGE, "file", "the path is too long");
+    status = tl_batch_read(&job->batch, &job->map, &source, why);
+    if (status == TL_OK && request->sheet != NULL && job->batch.found.sheet[0] == '\0')
+        return tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
+    if (status == TL_OK && job->mode == SEND && job->batch.damaged != 0)
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "a spreadsheet has cut a number or its zeros in line %zu; save the file again "
+            "with that column as text; nothing was sent",
+            job->batch.damaged);
+    return status;
+}
+
+static enum tl_status emit(const struct job *job, const struct tl_import_result *sent,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_import_report report = {&job->batch, &job->map, sent, job->next,
+                                            tl_workspace_listener(job->ws)};
+
+    /* A verdict has no sentence, not even that of a request that was retried. */
+    *why = (struct tl_why){0};
+    return tl_import_emit(&report, sink, why);
+}
+
+/* The ledger does not need them: an import that cannot keep them has done its work. */
+static void keep_names(struct job *job)
+{
+    struct tl_why why = {0};
+    uint64_t fresh;
+
+    if (tl_batch_names_keep(&job->batch.names, &job->ws->genesis.chain_id, &fresh, &why) != TL_OK)
+        tl_warn(tl_workspace_listener(job->ws), NULL,
+                "the client account numbers were not saved: %s", why.text);
+}
+
+static enum tl_status stopped(enum tl_status status, const char *file, uint64_t final,
+                              struct tl_why *why)
+{
+    const struct tl_why cause = *why;
+
+    return tl_why_field(why, status, cause.field,
+                        "cannot import '%s': %s (%" PRIu64
+                        " entries are final); import the file again to continue",
+                        file, cause.text[0] != '\0' ? cause.text : tl_status_text(status), final);
+}
+
+static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_import_plan plan = plan_of(job);
+    struct tl_import_result result;
+    enum tl_status status = tl_workspace_client(job->ws, &plan.client, why);
+
+    if (status != TL_OK)
+        return status;
+    if (job->next != NULL)
+        tl_ahead_note(job->next, tl_workspace_listener(job->ws));
+    status = tl_import_run(&result, &job->batch, &plan, why);
+    if (status == TL_OK) {
+        keep_names(job);
+        status = emit(job, &result, sink, why);
+    } else {
+        status = stopped(status, job->request->file, result.submitted.entries, why);
+    }
+    tl_faults_free(&result.faults);
+    return status;
+}
+
+static enum tl_status run_mapped(struct job *job, struct tl_sink *sink, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (job->request->file == NULL) {
+        tl_inform(tl_workspace_listener(job->ws), NULL,
+                  "the mapping is valid; name a file to check its values too");
+        return TL_OK;
+    }
+    map_adjust(&job->map, job->request);
+    status = tl_why_wrap(why, read_rows(job, why), "cannot import '%s'", job->request->file);
+    if (status == TL_OK && job->map.takes_over && job->mode != CHECK && job->batch.damaged == 0)
+        status = tl_ahead(&job->next, job->ws, &job->batch, job->map.take_over_on, why);
+    if (status != TL_OK)
+        return status;
+    return job->mode == SEND ? send_batch(job, sink, why) : emit(job, NULL, sink, why);
+}
+
+static enum tl_status run(struct tl_workspace *ws, const struct tl_import_request *request,
+                          enum mode mode, struct tl_sink *sink, struct tl_why *why)
+{
+    struct job *job;
+    enum tl_status status = request_check(request, mode, why);
+
+    if (status != TL_OK)
+        return status;
+    job = tl_mem_new(1, sizeof *job);
+    job->ws = ws;
+    job->request = request;
+    job->mode = mode;
+    status = tl_why_wrap(why, tl_map_load(&job->map, request->map, why), "cannot use the mapping");
+    if (status == TL_OK) {
+        status = run_mapped(job, sink, why);
+        tl_json_free(job->next);
+        tl_batch_free(&job->batch);
+        tl_map_free(&job->map);
+    } else {
+        why->field = "map";
+    }
+    tl_mem_free(job);
+    return status;
+}
+
+enum tl_status tl_import(struct tl_workspace *ws, const struct tl_import_request *request,
+                         struct tl_sink *sink, struct tl_why *why)
+{
+    return run(ws, request, SEND, sink, why);
+}
+
+enum tl_status tl_import_dry_run(struct tl_workspace *ws, const struct tl_import_request *request,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    return run(ws, request, DRY_RUN, sink, why);
+}
+
+enum tl_status tl_import_check(struct tl_workspace *ws, const struct tl_import_request *request,
+                               struct tl_sink *sink, struct tl_why *why)
+{
+    return run(ws, request, CHECK, sink, why);
+}

@@ -1,0 +1,220 @@
+/* Drafts a mapping for a file, and reports what was found in it. */
+#include "tl/import.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "mapping/map.h"
+#include "mapping/suggest_write.h"
+#include "number_form.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct tl_column found[] = {TL_COLUMN("kind", "rows are", WORD),
+                                         TL_COLUMN("delimiter", "delimiter", WORD),
+                                         TL_COLUMN("header_line", "header line", NUMBER),
+                                         TL_COLUMN("rows", "rows", NUMBER),
+                                         TL_COLUMN("date_order", "date order", WORD),
+                                         TL_COLUMN("decimal", "decimal mark", WORD),
+                                         TL_COLUMN("columns", "columns, by role", TREE),
+                                         TL_COLUMN("to_fill_in", "lines to fill in", NUMBER),
+                                         TL_COLUMN("map", "mapping", TEXT),
+                                         TL_COLUMN_END};
+
+const struct tl_shape tl_import_suggest_shape = {
+    .name = "import.suggest", .title = "Suggested mapping", .section = {{.columns = found}}};
+
+static struct tl_json *columns_of(const struct tl_suggest *suggest)
+{
+    struct tl_json *columns = tl_json_object();
+
+    for (size_t role = 0; role < TL_LIST_ROLES; role++) {
+        const struct tl_list_column *c = tl_suggest_column(suggest, (enum tl_list_role)role);
+
+        if (c != NULL)
+            tl_json_set_str(columns, tl_role_key((enum tl_list_role)role), c->name);
+    }
+    return columns;
+}
+
+static const char *delimiter_word(char delimiter)
+{
+    return delimiter == ','    ? "comma"
+           : delimiter == ';'  ? "semicolon"
+           : delimiter == '\t' ? "tab"
+                               : "bar";
+}
+
+static struct tl_json *row_of(const struct tl_suggest *suggest, size_t open, const char *map)
+{
+    static const char *const orders[] = {NULL, "dmy", "mdy", "ymd"};
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "kind", suggest->bank ? "payments" : "debts");
+    if (suggest->found.delimiter != 0) /* a workbook has none */
+        tl_json_set_str(row, "delimiter", delimiter_word(suggest->found.delimiter));
+    tl_json_set_int(row, "header_line", (int64_t)suggest->found.header_line);
+    tl_json_set_int(row, "rows", (int64_t)suggest->rows);
+    if (suggest->order != TL_ORDER_UNKNOWN)
+        tl_json_set_str(row, "date_order", orders[suggest->order]);
+    if (suggest->point != 0)
+        tl_json_set_str(row, "decimal", suggest->point == ',' ? "comma" : "point");
+    tl_json_set(row, "columns", columns_of(suggest));
+    tl_json_set_int(row, "to_fill_in", (int64_t)open);
+    tl_json_set_str(row, "map", map);
+    return row;
+}
+
+/* An unused column may be the one that matters. */
+static void note_unused(const struct tl_suggest *suggest, const struct tl_listener *listener)
+{
+    char names[160] = "";
+    size_t len = 0;
+    size_t count = 0;
+
+    for (size_t i = 0; i < suggest->columns; i++) {
+        int wrote;
+
+        if (!tl_suggest_unused(suggest, i) || count++ >= 5)
+            continue;
+        wrote = snprintf(names + len, sizeof names - len, "%s%s", len > 0 ? ", " : "",
+                         suggest->column[i].name);
+        if (wrote < 0 || (size_t)wrote >= sizeof names - len)
+            names[len] = '\0'; /* a whole name or none */
+        else
+            len += (size_t)wrote;
+    }
+    if (count > 0)
+        tl_inform(listener, NULL, "columns that the mapping leaves out: %s%s", names,
+                  count > 5 ? " and more" : "");
+}
+
+/* A mapping is never overwritten: its salt would be lost. */
+static enum tl_status save(const char *path, struct tl_bytes text, struct tl_why *why)
+{
+    enum tl_status status = tl_file_create(path, text, TL_FILE_SECRET, why);
+
+    if (status != TL_OK)
+        why->field = "out";
+    return tl_why_wrap(why, status, "cannot write the mapping");
+}
+
+struct draft {
+    const struct tl_import_suggest_request *request;
+    const struct tl_listener *listener;
+    struct tl_suggest suggest;
+    struct tl_suggest_told told;
+};
+
+static enum tl_status write_map(const struct draft *draft, struct tl_sink *sink, struct tl_why *why)
+{
+    const char *out = draft->request->out;
+    char *text = NULL;
+    size_t len = 0;
+    size_t open;
+    enum tl_status status;
+    FILE *to = open_memstream(&text, &len);
+
+    if (to == NULL)
+        tl_mem_out();
+    open = tl_suggest_write(&draft->suggest, &draft->told, to);
+    if (fclose(to) != 0)
+        tl_mem_out();
+    status = out != NULL ? save(out, tl_bytes(text, len), why) : TL_OK;
+    if (status == TL_OK)
+        status = tl_emit(sink, &tl_import_suggest_shape,
+                         (struct tl_json *const[]){row_of(&draft->suggest, open, text)}, why);
+    if (status == TL_OK && open > 0)
+        tl_inform(draft->listener, NULL,
+                  "lines of the mapping that you have to fill in: %zu; look for ???", open);
+    if (status == TL_OK && out != NULL)
+        note_unused(&draft->suggest, draft->listener);
+    free(text);
+    return status;
+}
+
+/* With the salt of the invoices' mapping a payment finds the case of its invoice. */
+static enum tl_status salt_known(char *out, size_t cap, const char *path, struct tl_why *why)
+{
+    struct tl_map *map = tl_mem_new(1, sizeof *map);
+    enum tl_status status = tl_map_load(map, path, why);
+    bool is_word = status == TL_OK && map->salt_len > 0 && map->salt_len < cap;
+
+    for (size_t i = 0; is_word && i < map->salt_len; i++)
+        is_word = map->salt[i] > ' ' && map->salt[i] < 0x7f;
+    if (is_word)
+        (void)snprintf(out, cap, "%.*s", (int)map->salt_len, (const char *)map->salt);
+    if (status == TL_OK) {
+        tl_map_free(map);
+        if (!is_word)
+            status = tl_why_set(why, TL_ERR_USAGE, "it is not plain text; copy that line yourself");
+    }
+    tl_mem_free(map);
+    return status;
+}
+
+static enum tl_status look(struct draft *draft, const char *temp_dir, struct tl_why *why)
+{
+    const struct tl_import_suggest_request *request = draft->request;
+    enum tl_status status;
+
+    if (request->file == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "file", "a file is needed");
+    if (request->currency != NULL) {
+        draft->told.currency = tl_currency_find(tl_bytes_str(request->currency));
+        if (draft->told.currency == NULL)
+            return tl_why_field(why, TL_ERR_USAGE, "currency", "no such currency: '%s'",
+                                request->currency);
+    }
+    status = tl_suggest_read(&draft->suggest, request->file, request->sheet, temp_dir, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read '%s'", request->file);
+    if (request->sheet != NULL && draft->suggest.found.sheet[0] == '\0')
+        status = tl_why_field(why, TL_ERR_USAGE, "sheet",
+                              "'%s' is a text file, which has no sheets", request->file);
+    else if (request->policy != NULL && draft->suggest.bank)
+        status = tl_why_field(why, TL_ERR_USAGE, "policy",
+                              "'%s' lists payments, which have no policy", request->file);
+    if (status != TL_OK)
+        tl_suggest_free(&draft->suggest);
+    return status;
+}
+
+enum tl_status tl_import_suggest(struct tl_workspace *ws,
+                                 const struct tl_import_suggest_request *request,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    char find[TL_NUMBER_FORM] = "";
+    uint8_t random[16];
+    char salt[256];
+    struct draft draft = {.request = request,
+                          .listener = tl_workspace_listener(ws),
+                          .told = {.policy = request->policy,
+                                   .sheet = request->sheet,
+                                   .salt = salt,
+                                   .find = find,
+                                   .known = request->map != NULL}};
+    enum tl_status status = look(&draft, ws->config.temp_dir, why);
+    const char *slash;
+
+    if (status != TL_OK)
+        return status;
+    slash = strrchr(request->file, '/');
+    draft.told.file = slash != NULL ? slash + 1 : request->file;
+    tl_random(random, sizeof random);
+    tl_hex(salt, tl_bytes(random, sizeof random));
+    if (draft.suggest.bank)
+        tl_number_form(find, ws);
+    if (request->map != NULL)
+        status = tl_why_wrap(why, salt_known(salt, sizeof salt, request->map, why),
+                             "cannot take the salt of '%s'", request->map);
+    if (status == TL_OK)
+        status = write_map(&draft, sink, why);
+    tl_suggest_free(&draft.suggest);
+    return status;
+}
