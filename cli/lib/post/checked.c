@@ -1,0 +1,160 @@
+/* The checks that every posted entry passes before it is signed. */
+#include "checked.h"
+
+#include "verdict.h"
+
+#include "base/mem.h"
+#include "base/personal_lint.h"
+#include "client/names.h"
+#include "mapping/entry_needs.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/law.h"
+
+#include <string.h>
+
+static struct tl_bytes text_at(const struct tl_field *field, const void *body)
+{
+    struct tl_bytes text;
+
+    (void)memcpy(&text, (const uint8_t *)body + field->offset, sizeof text);
+    return text;
+}
+
+/* Only text and numbers can be required. */
+static bool has_value(const struct tl_field *field, const void *body)
+{
+    static const uint8_t zero[sizeof(int64_t)];
+    size_t size = field->kind == TL_FIELD_I64   ? sizeof(int64_t)
+                  : field->kind == TL_FIELD_U16 ? sizeof(uint16_t)
+                                                : 0;
+
+    if (field->kind == TL_FIELD_STR)
+        return text_at(field, body).len > 0;
+    return memcmp((const uint8_t *)body + field->offset, zero, size) != 0;
+}
+
+/* A forgotten field would be zero forever. */
+static enum tl_status check_required(const struct tl_typed_entry *typed,
+                                     const struct tl_type_info *type, struct tl_why *why)
+{
+    uint64_t given = typed->given;
+    const char *lacks;
+
+    for (size_t i = 0; i < type->body->count; i++)
+        if (has_value(&type->body->fields[i], typed->body))
+            given |= tl_entry_bit(type, &type->body->fields[i]);
+    lacks = tl_entry_lacks(type, given);
+    if (lacks == NULL)
+        return TL_OK;
+    return tl_why_field(why, TL_ERR_USAGE, "fields", "%s needs \"%s\"", type->name, lacks);
+}
+
+static enum tl_status check_text(const struct tl_field *field, struct tl_bytes text, bool declared,
+                                 struct tl_why *why)
+{
+    const char *what = tl_lint_typed(field, text, declared);
+
+    if (what == NULL)
+        return TL_OK;
+    return tl_why_field(why, TL_ERR_REFUSED,
+                        tl_lint_typed(field, text, true) == NULL ? "not_personal" : "personal_data",
+                        "%s is %s, and the ledger would keep it forever, unencrypted",
+                        field != NULL ? field->name : "ref", what);
+}
+
+static enum tl_status check_personal(const struct tl_typed_entry *typed,
+                                     const struct tl_record *record, struct tl_why *why)
+{
+    enum tl_status status = check_text(NULL, typed->entry.ext_ref, typed->not_personal, why);
+
+    for (size_t i = 0; status == TL_OK && i < record->count; i++)
+        if (record->fields[i].kind == TL_FIELD_STR)
+            status = check_text(&record->fields[i], text_at(&record->fields[i], typed->body),
+                                typed->not_personal, why);
+    return status;
+}
+
+/* Older rules would read a zone's name as an impossible offset, and permit no hour there. */
+static enum tl_status check_zones(struct tl_client *client, const struct tl_typed_entry *typed,
+                                  struct tl_why *why)
+{
+    const struct tl_body_preferences *body = typed->body;
+
+    for (uint32_t i = 0; typed->entry.type == TL_ENTRY_PREFERENCES && i < body->zones.len / 2; i++)
+        if (tl_zone_code(body->zones, i) >= TL_ZONE_CODE &&
+            (tl_law_fixes(tl_names(client)->rules) & TL_LAW_FIX_TIME) == 0)
+            return tl_why_set(why, TL_ERR_USAGE,
+                              "this ledger runs rules %u, which have no names of time zones: use "
+                              "an offset from UTC, like -05:00",
+                              (unsigned)tl_names(client)->rules);
+    return TL_OK;
+}
+
+/* The checks that need no node. */
+static enum tl_status encode(const struct tl_typed_entry *typed, struct tl_buf *out,
+                             struct tl_why *why)
+{
+    const struct tl_type_info *type = tl_type_find(typed->entry.type);
+    enum tl_status status;
+
+    if (type == NULL || type->derived)
+        return tl_why_field(why, TL_ERR_USAGE, "type", "%u is not a type of entry",
+                            (unsigned)typed->entry.type);
+    status = check_required(typed, type, why);
+    if (status == TL_OK)
+        status = check_personal(typed, type->body, why);
+    if (status != TL_OK)
+        return status;
+    if (!tl_entry_encode(out, &typed->entry, typed->body))
+        return tl_why_set(why, TL_ERR_LIMIT, "the entry is too long");
+    status = tl_entry_decode(&(struct tl_entry){0}, NULL, NULL, tl_buf_bytes(out));
+    if (status == TL_OK)
+        return TL_OK;
+    return tl_why_set(why, status == TL_ERR_RANGE ? TL_ERR_USAGE : status,
+                      "a date, amount, reference or case of the %s is missing or out of range",
+                      type->name);
+}
+
+enum tl_status tl_post_encode(struct tl_client *client, const struct tl_typed_entry *typed,
+                              struct tl_buf *out, struct tl_why *why)
+{
+    enum tl_status status = encode(typed, out, why);
+
+    return status == TL_OK ? check_zones(client, typed, why) : status;
+}
+
+static enum tl_status post(struct tl_client *client, const struct tl_typed_entry *typed,
+                           struct tl_bytes bytes, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_submitted_counts done;
+    struct tl_json *row;
+    enum tl_status verdict;
+    enum tl_status status = check_zones(client, typed, why);
+
+    if (status == TL_OK)
+        status = tl_submit_one(client, bytes, typed->promises, &done, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot submit the entry");
+    status = tl_post_verdict(client, bytes, &done, &row, &verdict, why);
+    if (status == TL_OK)
+        status = tl_emit(sink, &tl_post_shape, &row, why);
+    return status == TL_OK ? verdict : status;
+}
+
+enum tl_status tl_post_typed(struct tl_workspace *ws, const struct tl_typed_entry *typed,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    uint8_t *memory = tl_mem_new(TL_ENTRY_BYTES_MAX, 1);
+    struct tl_buf bytes = tl_buf(memory, TL_ENTRY_BYTES_MAX);
+    struct tl_client *client = NULL;
+    enum tl_status status = tl_why_wrap(why, encode(typed, &bytes, why), "cannot make the entry");
+
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &client, why);
+    if (status == TL_OK)
+        status = post(client, typed, tl_buf_bytes(&bytes), sink, why);
+    tl_mem_free(memory);
+    return status;
+}

@@ -1,0 +1,88 @@
+/* Reads an entry in JSON into a request. */
+#include "request.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+
+struct reading {
+    struct tl_post_request *request;
+    struct tl_why *why;
+    enum tl_status status;
+};
+
+static bool is_null(const struct tl_json *value)
+{
+    char *text = tl_json_is_object(value) ? NULL : tl_json_dump(value);
+    bool null = text != NULL && strcmp(text, "null") == 0;
+
+    tl_mem_free(text);
+    return null;
+}
+
+static enum tl_status read_date(struct tl_when *when, const char *text, struct tl_why *why)
+{
+    when->has_date = true;
+    if (tl_date_parse(tl_bytes_str(text), &when->date))
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_USAGE, "\"date\" must be a date like 2012-05-30, not \"%s\"",
+                      text);
+}
+
+static enum tl_status read_at(struct tl_when *when, const char *text, struct tl_why *why)
+{
+    struct tl_moment moment;
+
+    if (tl_moment_read(tl_bytes_str(text), &moment) != TL_OK)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "\"at\" must be a time like 2026-09-01T10:00-05:00, not \"%s\"", text);
+    tl_when_set_moment(when, &moment);
+    return TL_OK;
+}
+
+static enum tl_status read_key(struct tl_post_request *request, const char *key,
+                               const struct tl_json *value, struct tl_why *why)
+{
+    const char *text = tl_json_chars(value);
+    const char **plain = strcmp(key, "type") == 0   ? &request->type
+                         : strcmp(key, "case") == 0 ? &request->case_name.name
+                         : strcmp(key, "ref") == 0  ? &request->ref
+                                                    : NULL;
+    bool body = strcmp(key, "body") == 0;
+    bool date = strcmp(key, "date") == 0;
+
+    if (plain == NULL && !body && !date && strcmp(key, "at") != 0)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "unknown key \"%.60s\": an entry has type, case, date, at, ref and body",
+                          key);
+    if (is_null(value))
+        return TL_OK;
+    if (body)
+        request->body = value;
+    else if (text == NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "\"%s\" must be text, in quotes", key);
+    else if (plain != NULL)
+        *plain = text;
+    else
+        return date ? read_date(&request->when, text, why) : read_at(&request->when, text, why);
+    return TL_OK;
+}
+
+static void visit(void *context, const char *key, const struct tl_json *value)
+{
+    struct reading *r = context;
+
+    if (r->status == TL_OK)
+        r->status = read_key(r->request, key, value, r->why);
+}
+
+enum tl_status tl_post_request_read(struct tl_post_request *request, const struct tl_json *document,
+                                    struct tl_why *why)
+{
+    struct reading r = {request, why, TL_OK};
+
+    if (!tl_json_is_object(document))
+        return tl_why_set(why, TL_ERR_USAGE, "an entry must be a JSON object");
+    tl_json_each(document, visit, &r);
+    return r.status;
+}

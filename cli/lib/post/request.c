@@ -1,0 +1,244 @@
+/* Builds an entry from a request's text or JSON, and posts it. */
+#include "request.h"
+
+#include "checked.h"
+
+#include "base/mem.h"
+#include "workspace/find_case.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define DAY_S          86400
+#define OFFSET_MIN_MAX (15 * 60)
+
+enum tl_status tl_when_moment(const struct tl_when *when, struct tl_moment *moment,
+                              struct tl_why *why)
+{
+    int64_t local_s;
+
+    *moment = (struct tl_moment){.time_s = when->time_s, .date = TL_DATE_NONE};
+    if (when->has_date && (when->date < TL_DATE_MIN || when->date > TL_DATE_MAX))
+        return tl_why_field(why, TL_ERR_USAGE, "date", "the date is out of range");
+    if (!when->has_offset && when->offset_min == 0)
+        return TL_OK;
+    if (!when->has_offset || when->time_s <= 0 || when->time_s / DAY_S > TL_DATE_MAX ||
+        when->offset_min > OFFSET_MIN_MAX || when->offset_min < -OFFSET_MIN_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "when",
+                            "the time or its offset from UTC is missing or out of range");
+    local_s = when->time_s + (int64_t)when->offset_min * 60;
+    moment->offset_min = when->offset_min;
+    moment->date = (int32_t)((local_s + DAY_S) / DAY_S - 1);
+    return TL_OK;
+}
+
+void tl_when_set_moment(struct tl_when *when, const struct tl_moment *moment)
+{
+    when->time_s = moment->time_s;
+    when->has_offset = moment->date != TL_DATE_NONE;
+    when->offset_min = moment->offset_min;
+}
+
+/* ---- the body ---- */
+
+static enum tl_status set_field(struct tl_entry_text *text, const char *name, const char *value,
+                                struct tl_why *why)
+{
+    const struct tl_record *record = text->type->body;
+    enum tl_status status = tl_entry_text_set(text, tl_bytes_str(name), tl_bytes_str(value), why);
+
+    if (status == TL_OK)
+        return TL_OK;
+    why->field = "fields";
+    for (size_t i = 0; tl_record_field(record, tl_bytes_str(name)) == NULL && i < record->count;
+         i++) {
+        size_t len = strlen(why->text);
+
+        (void)snprintf(why->text + len, sizeof why->text - len, "%s%s",
+                       i == 0 ? "; its fields: " : ", ", record->fields[i].name);
+    }
+    return status;
+}
+
+enum tl_status tl_post_set_fields(struct tl_entry_text *text, const struct tl_named_value *fields,
+                                  size_t count, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; status == TL_OK && i < count; i++)
+        status = fields[i].name != NULL && fields[i].value != NULL
+                     ? set_field(text, fields[i].name, fields[i].value, why)
+                     : tl_why_field(why, TL_ERR_USAGE, "fields", "a field has no name or no value");
+    return status;
+}
+
+struct building {
+    struct tl_entry_text text;
+    struct tl_json *made; /* texts made of numbers and lists, which the entry borrows */
+    struct tl_why *why;
+    enum tl_status status;
+};
+
+static const char *keep(struct building *b, const char *text)
+{
+    struct tl_json *kept = tl_json_str(text);
+
+    tl_json_add(b->made, kept);
+    return tl_json_chars(kept);
+}
+
+#define NUMBER_TEXT 24u
+
+/* NULL: not text, a whole number or a boolean. */
+static const char *scalar_text(char room[NUMBER_TEXT], const struct tl_json *value)
+{
+    int64_t whole;
+    bool truth;
+
+    if (tl_json_truth(value, &truth))
+        return truth ? "true" : "false";
+    if (!tl_json_number(value, &whole))
+        return tl_json_chars(value);
+    (void)snprintf(room, NUMBER_TEXT, "%" PRId64, whole);
+    return room;
+}
+
+static void count_member(void *context, const char *key, const struct tl_json *value)
+{
+    (void)key;
+    (void)value;
+    ++*(size_t *)context;
+}
+
+/* NULL: an element lacks a field, has an unknown one, or has a separator in a value. */
+static const char *list_text(struct building *b, const struct tl_record *element,
+                             const struct tl_json *list)
+{
+    size_t cap = 1;
+    size_t len = 0;
+    char *text = tl_mem_new(cap, 1);
+    bool whole = true;
+    const char *kept;
+
+    for (size_t i = 0; whole && i < tl_json_count(list); i++) {
+        size_t members = 0;
+
+        if (tl_json_is_object(tl_json_at(list, i)))
+            tl_json_each(tl_json_at(list, i), count_member, &members);
+        whole = members == element->count;
+        for (size_t k = 0; whole && k < element->count; k++) {
+            char room[NUMBER_TEXT];
+            const char *value =
+                scalar_text(room, tl_json_get(tl_json_at(list, i), element->fields[k].name));
+            const char *before = k > 0 ? "," : i > 0 ? ";" : "";
+
+            whole = value != NULL && strpbrk(value, ",;") == NULL;
+            if (!whole)
+                break;
+            text = tl_mem_grow(text, &cap, len + strlen(value) + 2u, 1);
+            len += (size_t)snprintf(text + len, cap - len, "%s%s", before, value);
+        }
+    }
+    kept = whole ? keep(b, text) : NULL;
+    tl_mem_free(text);
+    return kept;
+}
+
+static void set_member(void *context, const char *key, const struct tl_json *value)
+{
+    struct building *b = context;
+    const struct tl_field *field = tl_record_field(b->text.type->body, tl_bytes_str(key));
+    char room[NUMBER_TEXT];
+    const char *text = scalar_text(room, value);
+
+    if (b->status != TL_OK)
+        return;
+    if (text == room)
+        text = keep(b, room);
+    if (tl_json_is_array(value) && field != NULL && field->kind == TL_FIELD_LIST)
+        text = list_text(b, field->aux, value);
+    b->status = text != NULL ? set_field(&b->text, key, text, b->why)
+                             : tl_why_field(b->why, TL_ERR_USAGE, "body",
+                                            "field \"%s\" must be text, a whole number, or a list "
+                                            "whose elements have exactly their fields",
+                                            key);
+}
+
+static enum tl_status set_body(struct building *b, const struct tl_post_request *request)
+{
+    if (request->body == NULL)
+        return tl_post_set_fields(&b->text, request->fields, request->field_count, b->why);
+    if (request->field_count > 0)
+        return tl_why_field(b->why, TL_ERR_USAGE, "fields", "give fields or a body, not both");
+    if (!tl_json_is_object(request->body))
+        return tl_why_field(b->why, TL_ERR_USAGE, "body", "\"body\" must be a JSON object");
+    tl_json_each(request->body, set_member, b);
+    return b->status;
+}
+
+/* ---- the head ---- */
+
+static enum tl_status set_case(struct tl_workspace *ws, struct tl_entry_text *text,
+                               const struct tl_case_name *name, struct tl_why *why)
+{
+    if (name->name != NULL)
+        return tl_workspace_case(ws, name, &text->entry.case_id, why);
+    if (text->type->about_case)
+        return tl_why_field(why, TL_ERR_USAGE, "case_name", "%s is about a case, and none is named",
+                            text->type->name);
+    if (name->map != NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "a mapping has no effect: %s is not about a case",
+                          text->type->name);
+    return TL_OK;
+}
+
+static enum tl_status set_when(struct tl_entry *entry, const struct tl_when *when,
+                               struct tl_why *why)
+{
+    struct tl_moment moment;
+    enum tl_status status = tl_when_moment(when, &moment, why);
+
+    if (status != TL_OK)
+        return status;
+    if (!when->has_date && moment.date == TL_DATE_NONE)
+        return tl_why_field(why, TL_ERR_USAGE, "date", "an entry needs a date like 2012-05-30");
+    entry->value_date = when->has_date ? when->date : TL_DATE_NONE;
+    return tl_moment_set(entry, &moment, why);
+}
+
+static enum tl_status build(struct tl_workspace *ws, struct building *b,
+                            const struct tl_post_request *request, struct tl_why *why)
+{
+    enum tl_status status =
+        tl_entry_text_init(&b->text, request->type != NULL ? request->type : "", why);
+
+    if (status != TL_OK) {
+        why->field = "type";
+        return status;
+    }
+    if (request->ref != NULL)
+        b->text.entry.ext_ref = tl_bytes_str(request->ref);
+    status = set_case(ws, &b->text, &request->case_name, why);
+    if (status == TL_OK)
+        status = set_when(&b->text.entry, &request->when, why);
+    return status == TL_OK ? set_body(b, request) : status;
+}
+
+enum tl_status tl_post(struct tl_workspace *ws, const struct tl_post_request *request,
+                       struct tl_sink *sink, struct tl_why *why)
+{
+    struct building *b = tl_mem_new(1, sizeof *b);
+    enum tl_status status;
+
+    b->made = tl_json_array();
+    b->why = why;
+    status = tl_why_wrap(why, build(ws, b, request, why), "cannot make the entry");
+    if (status == TL_OK)
+        status = tl_post_typed(ws,
+                               &(struct tl_typed_entry){b->text.entry, &b->text.body, b->text.given,
+                                                        request->not_personal, request->promises},
+                               sink, why);
+    tl_json_free(b->made);
+    tl_mem_free(b);
+    return status;
+}
