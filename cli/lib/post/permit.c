@@ -1,0 +1,170 @@
+/* Asks the node whether an action is permitted, and explains the rules that forbid it. */
+#include "tl/permit.h"
+
+#include "request.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "client/business_date.h"
+#include "result/emit.h"
+#include "show/case_law.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+#define SHOWN(text) (int)(text).len, (const char *)(text).ptr
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("answer", "answer", WORD),
+    TL_COLUMN("rules", "rules", TEXT),
+    TL_COLUMN("height", "as of height", NUMBER),
+    TL_COLUMN("state_root", "state root", TEXT),
+    TL_COLUMN("proof", "proof", TEXT),
+    TL_COLUMN("unreviewed", "unreviewed rules", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("findings", "findings", TREE),
+    TL_COLUMN_END};
+const struct tl_shape tl_permit_shape = {"permit", "Permission", {{.columns = columns}}};
+
+static enum tl_status set_when(struct tl_client *client, struct tl_entry *entry,
+                               const struct tl_when *when, struct tl_why *why)
+{
+    struct tl_moment moment;
+    enum tl_status status = tl_when_moment(when, &moment, why);
+
+    entry->value_date = when->has_date ? when->date : TL_DATE_NONE;
+    if (status != TL_OK)
+        return status;
+    if (moment.date != TL_DATE_NONE)
+        return tl_moment_set(entry, &moment, why);
+    entry->event_time_s = moment.time_s;
+    if (when->has_date)
+        return TL_OK;
+    status = tl_business_date(client, &entry->value_date, why);
+    entry->value_date++;
+    return status;
+}
+
+static enum tl_status plan(struct tl_entry_text *text, struct tl_client *client,
+                           const struct tl_permit_request *request, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (request->act == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "act", "no action is named");
+    status = tl_post_set_fields(text, &(struct tl_named_value){"act", request->act}, 1, why);
+    if (status != TL_OK) {
+        why->field = "act";
+        return status;
+    }
+    status = tl_post_set_fields(text, request->fields, request->field_count, why);
+    return status == TL_OK ? set_when(client, &text->entry, &request->when, why) : status;
+}
+
+static enum tl_status ask(struct tl_client *client, struct tl_entry_text *text,
+                          struct tl_permit_reply *reply, struct tl_why *why)
+{
+    uint8_t bytes[1024];
+    struct tl_buf entry = tl_buf(bytes, sizeof bytes);
+    struct tl_permit_query query;
+    struct tl_exchange exchange = {TL_METHOD_PERMIT, &tl_permit_query_record, &query,
+                                   &tl_permit_reply_record, reply};
+    enum tl_status status = tl_entry_text_write(text, &entry, why);
+
+    if (status != TL_OK)
+        return status == TL_ERR_RANGE ? TL_ERR_USAGE : status;
+    query.entry = tl_buf_bytes(&entry);
+    return tl_client_call(client, &exchange, why);
+}
+
+static struct tl_json *finding_of(const struct tl_listener *listener,
+                                  const struct tl_broken_rule *rule, const struct tl_case_law *law,
+                                  const struct tl_entry_text *text)
+{
+    struct tl_json *row = tl_json_object();
+    char words[TL_FINDING_WORDS] = "";
+
+    if (law != NULL)
+        tl_case_law_words(words, law, rule->rule, (enum tl_broken)rule->why, &text->entry,
+                          &text->body);
+    tl_inform(listener, NULL, "%.*s (%.*s), %s: %.*s%s%s", SHOWN(rule->rule), SHOWN(rule->citation),
+              tl_name_of(&tl_broken_names, rule->why), SHOWN(rule->says),
+              words[0] != '\0' ? "; " : "", words);
+    tl_json_set(row, "rule", tl_json_text(rule->rule));
+    tl_json_set(row, "citation", tl_json_text(rule->citation));
+    tl_json_set(row, "says", tl_json_text(rule->says));
+    tl_json_set_str(row, "found", words);
+    return row;
+}
+
+/* On ALLOW, the reply lists the rules whose state table row has not been reviewed. */
+static void set_rules(struct tl_json *row, struct tl_client *client,
+                      const struct tl_entry_text *text, const struct tl_permit_reply *reply)
+{
+    const struct tl_listener *listener = tl_client_listener(client);
+    struct tl_list rules = reply->rules;
+    /* The reply is valid only until the next request. */
+    char *copy = tl_mem_copy(rules.raw.len > 0 ? (const char *)rules.raw.ptr : "", rules.raw.len);
+    struct tl_case_law *law = reply->allowed ? NULL : tl_case_law_ask(client, &text->entry.case_id);
+    struct tl_json *findings = tl_json_array();
+    char *ids = tl_mem_new(rules.raw.len + 1u, 1);
+    size_t len = 0;
+    struct tl_broken_rule rule;
+
+    rules.raw.ptr = (const uint8_t *)copy;
+    while (tl_list_next(&rules, &tl_broken_rule_record, &rule)) {
+        len += (size_t)snprintf(ids + len, reply->rules.raw.len + 1u - len, "%s%.*s",
+                                len == 0 ? "" : " ", SHOWN(rule.rule));
+        if (reply->allowed)
+            tl_inform(listener, NULL,
+                      "%.*s (%.*s), allowed by a state rule that nobody reviewed: %.*s",
+                      SHOWN(rule.rule), SHOWN(rule.citation), SHOWN(rule.says));
+        else
+            tl_json_add(findings, finding_of(listener, &rule, law, text));
+    }
+    tl_json_set_str(row, "rules", reply->allowed ? "" : ids);
+    tl_json_set_str(row, "unreviewed", reply->allowed ? ids : "");
+    tl_json_set(row, "findings", findings);
+    tl_mem_free(ids);
+    tl_case_law_free(law);
+    tl_mem_free(copy);
+}
+
+static enum tl_status answer(struct tl_client *client, struct tl_entry_text *text,
+                             const struct tl_permit_request *request, struct tl_sink *sink,
+                             struct tl_why *why)
+{
+    struct tl_permit_reply reply = {0};
+    struct tl_json *row;
+    enum tl_status status = plan(text, client, request, why);
+
+    if (status == TL_OK)
+        status = ask(client, text, &reply, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot check permission");
+    row = tl_json_object();
+    tl_json_set_str(row, "answer", reply.allowed ? "ALLOW" : "DENY");
+    set_rules(row, client, text, &reply);
+    tl_json_set_int(row, "height", (int64_t)reply.height);
+    tl_json_set(row, "state_root", tl_json_hex(tl_bytes(reply.state_root.b, TL_HASH_BYTES)));
+    tl_json_set(row, "proof", tl_json_hex(tl_bytes(reply.proof.b, TL_HASH_BYTES)));
+    status = tl_emit(sink, &tl_permit_shape, &row, why);
+    return status == TL_OK && !reply.allowed ? TL_ERR_REFUSED : status;
+}
+
+enum tl_status tl_permit_check(struct tl_workspace *ws, const struct tl_permit_request *request,
+                               struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_entry_text *text = tl_mem_new(1, sizeof *text);
+    struct tl_client *client = NULL;
+    enum tl_status status = tl_entry_text_init(text, "PERMIT_REQUEST", why);
+
+    if (status == TL_OK)
+        status = tl_workspace_case(ws, &request->case_name, &text->entry.case_id, why);
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &client, why);
+    if (status == TL_OK)
+        status = answer(client, text, request, sink, why);
+    tl_mem_free(text);
+    return status;
+}
