@@ -1,0 +1,196 @@
+/* Stores and reads the personal data of a case. */
+#include "tl/personal.h"
+
+#include "base/mem.h"
+#include "client/business_date.h"
+#include "client/outcome.h"
+#include "client/vault_send.h"
+#include "result/emit.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/vault.h"
+
+static const struct tl_column put_columns[] = {
+    TL_COLUMN("fields", "fields", NUMBER), TL_COLUMN("leaf", "record", LEAF),
+    TL_COLUMN("height", "final at height", NUMBER), TL_COLUMN_END};
+const struct tl_shape tl_personal_put_shape = {
+    "personal.put", "Stored personal data", {{.columns = put_columns}}};
+
+static const struct tl_column get_columns[] = {
+    TL_COLUMN("name", "field", TEXT), TL_COLUMN("value", "value", TEXT, .personal = true),
+    TL_COLUMN("salt", "salt", TEXT, .in = TL_IN_JSON, .personal = true), TL_COLUMN_END};
+const struct tl_shape tl_personal_get_shape = {
+    "personal.get", "Personal data", {{.list = true, .columns = get_columns}}};
+
+static enum tl_status fetch(struct tl_client *client, const struct tl_id *id, const char *purpose,
+                            struct tl_personal *out, struct tl_why *why)
+{
+    struct tl_vault_query query = {*id, tl_bytes_str(purpose)};
+    struct tl_exchange exchange = {TL_METHOD_VAULT_GET, &tl_vault_query_record, &query,
+                                   &tl_personal_record, out};
+
+    return tl_client_call(client, &exchange, why);
+}
+
+/* ---- put ---- */
+
+struct putting {
+    struct tl_client *client;
+    struct tl_id id;
+    struct tl_list fields;
+    struct tl_buf buf; /* personal data: wipe it */
+    struct tl_submitted_counts counts;
+    struct tl_why *why;
+    enum tl_status status;
+};
+
+static void gather(struct putting *p, struct tl_bytes name, struct tl_bytes value)
+{
+    const struct tl_vault_text text = {name, value};
+
+    if (p->status != TL_OK)
+        return;
+    if (name.len == 0 || name.len > TL_VAULT_NAME_MAX || value.len > TL_VAULT_VALUE_MAX ||
+        !tl_utf8_ok(name) || !tl_utf8_ok(value) || p->fields.count == TL_VAULT_FIELDS_MAX)
+        p->status = tl_why_set(p->why, TL_ERR_USAGE,
+                               "a person has at most %u fields, each with a name of 1 to %u bytes "
+                               "and a value of up to %u, in printable UTF-8",
+                               TL_VAULT_FIELDS_MAX, TL_VAULT_NAME_MAX, TL_VAULT_VALUE_MAX);
+    else if (tl_vault_text_has(p->fields, name))
+        p->status = tl_why_set(p->why, TL_ERR_USAGE, "field \"%.*s\" is given twice", (int)name.len,
+                               (const char *)name.ptr);
+    else
+        tl_list_add(&p->fields, &p->buf, &tl_vault_text_record, &text);
+}
+
+static void gather_text(struct putting *p, const char *name, const char *value)
+{
+    if (name != NULL && value != NULL)
+        gather(p, tl_bytes_str(name), tl_bytes_str(value));
+    else if (p->status == TL_OK)
+        p->status = tl_why_set(p->why, TL_ERR_USAGE, "field \"%s\" must be text, in quotes",
+                               name != NULL ? name : "");
+}
+
+static void gather_member(void *context, const char *key, const struct tl_json *value)
+{
+    gather_text(context, key, tl_json_chars(value));
+}
+
+static void gather_stored(struct putting *p)
+{
+    struct tl_personal now;
+    struct tl_personal_field field;
+
+    p->status = fetch(p->client, &p->id, "update", &now, p->why);
+    while (p->status == TL_OK && tl_list_next(&now.fields, &tl_personal_field_record, &field))
+        if (!tl_vault_text_has(p->fields, field.name))
+            gather(p, field.name, field.value);
+}
+
+static enum tl_status gather_all(struct putting *p, const struct tl_personal_put_request *request)
+{
+    if (request->object != NULL && !tl_json_is_object(request->object))
+        return tl_why_set(p->why, TL_ERR_USAGE,
+                          "the fields must be a JSON object, like {\"name\": \"...\"}");
+    if (request->object != NULL)
+        tl_json_each(request->object, gather_member, p);
+    for (size_t i = 0; i < request->field_count; i++)
+        gather_text(p, request->fields[i].name, request->fields[i].value);
+    if (p->status == TL_OK && request->add)
+        gather_stored(p);
+    if (p->status == TL_OK && p->fields.count == 0)
+        return tl_why_field(p->why, TL_ERR_USAGE, "fields", "no field is given");
+    return p->status;
+}
+
+static enum tl_status submit_each(void *context, struct tl_bytes entry, struct tl_why *why)
+{
+    struct putting *p = context;
+    enum tl_status status = tl_submit_one(p->client, entry, NULL, &p->counts, why);
+
+    return status == TL_OK ? tl_outcome_denied(p->client, &p->counts, why) : status;
+}
+
+static enum tl_status store(struct putting *p, struct tl_why *why)
+{
+    const struct tl_vault_each each = {submit_each, p};
+    struct tl_vault_batch batch;
+    int32_t closed_on;
+    enum tl_status status = tl_business_date(p->client, &closed_on, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_vault_batch_init(&batch);
+    status = !p->buf.full && tl_vault_batch_add(&batch, &p->id, p->fields)
+                 ? tl_vault_batch_send(&batch, p->client, closed_on + 1, &each, why)
+                 : tl_why_set(why, TL_ERR_LIMIT, "the data is too long");
+    tl_vault_batch_free(&batch);
+    return status;
+}
+
+enum tl_status tl_personal_put(struct tl_workspace *ws,
+                               const struct tl_personal_put_request *request, struct tl_sink *sink,
+                               struct tl_why *why)
+{
+    struct putting p = {.why = why};
+    struct tl_json *row;
+    enum tl_status status = tl_workspace_case(ws, &request->case_name, &p.id, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &p.client, why);
+    if (status != TL_OK)
+        return status;
+    p.buf = tl_buf(tl_mem_new(TL_VAULT_RECORD_BYTES, 1), TL_VAULT_RECORD_BYTES);
+    status = gather_all(&p, request);
+    if (status == TL_OK)
+        status = store(&p, why);
+    tl_wipe(p.buf.ptr, p.buf.len);
+    tl_mem_free(p.buf.ptr);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot store the personal data of case '%s'",
+                           request->case_name.name);
+    row = tl_json_object();
+    tl_json_set_int(row, "fields", p.fields.count);
+    tl_json_set_int(row, "leaf", (int64_t)p.counts.first_leaf);
+    tl_json_set_int(row, "height", (int64_t)p.counts.height);
+    return tl_emit(sink, &tl_personal_put_shape, &row, why);
+}
+
+/* ---- get ---- */
+
+enum tl_status tl_personal_get(struct tl_workspace *ws,
+                               const struct tl_personal_get_request *request, struct tl_sink *sink,
+                               struct tl_why *why)
+{
+    struct tl_client *client;
+    struct tl_personal_field field;
+    struct tl_personal data;
+    struct tl_json *rows;
+    struct tl_id id;
+    enum tl_status status;
+
+    if (request->purpose == NULL || !tl_access_purpose_ok(tl_bytes_str(request->purpose)))
+        return tl_why_field(why, TL_ERR_USAGE, "purpose",
+                            "a read of personal data needs a purpose: one word of a-z 0-9 - _");
+    status = tl_workspace_case(ws, &request->case_name, &id, why);
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &client, why);
+    if (status != TL_OK)
+        return status;
+    status = fetch(client, &id, request->purpose, &data, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read the personal data of case '%s'",
+                           request->case_name.name);
+    rows = tl_json_array();
+    while (tl_list_next(&data.fields, &tl_personal_field_record, &field)) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set(row, "name", tl_json_text(field.name));
+        tl_json_set(row, "value", tl_json_text(field.value));
+        tl_json_set(row, "salt", tl_json_hex(tl_bytes(field.salt.b, TL_HASH_BYTES)));
+        tl_json_add(rows, row);
+    }
+    return tl_emit(sink, &tl_personal_get_shape, &rows, why);
+}

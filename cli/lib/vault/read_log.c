@@ -1,0 +1,91 @@
+/* Lists who read what from the node. */
+#include "tl/personal.h"
+
+#include "client/names.h"
+#include "result/emit.h"
+#include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/vault.h"
+
+#include <time.h>
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("time", "time", TIME, .rank = 1),
+    TL_COLUMN("member", "member", MEMBER, .rank = 3),
+    TL_COLUMN("method", "request", WORD, .rank = 5),
+    TL_COLUMN("case", "case", CASE, .rank = 4),
+    TL_COLUMN("purpose", "purpose", TEXT, .rank = 6),
+    TL_COLUMN("outcome", "outcome", TEXT, .rank = 2),
+    TL_COLUMN("time_ms", "time in milliseconds", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("key", "key", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("refused", "refused", FLAG, .in = TL_IN_JSON),
+    TL_COLUMN_END};
+const struct tl_shape tl_personal_log_shape = {
+    "personal.log", "Read log", {{.list = true, .columns = columns}}};
+
+static struct tl_json *read_json(const struct tl_genesis *genesis, const struct tl_access *access)
+{
+    struct tl_json *row = tl_json_object();
+    const char *method = tl_name_of(&tl_method_names, access->method);
+    time_t seconds = (time_t)(access->time_ms / 1000u);
+    struct tm parts;
+    char when[32] = "";
+
+    if (gmtime_r(&seconds, &parts) != NULL)
+        (void)strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &parts);
+    tl_json_set_str(row, "time", when);
+    tl_json_set_int(row, "time_ms", (int64_t)access->time_ms);
+    tl_json_set(row, "member",
+                access->member == TL_ACCESS_NOBODY ? tl_json_str("")
+                                                   : tl_show_member(genesis, access->member));
+    tl_json_set(row, "key", tl_json_hex(tl_bytes(access->key.b, TL_PUBKEY_BYTES)));
+    tl_json_set_str(row, "method", method != NULL ? method : "");
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(access->case_id.b, TL_ID_BYTES)));
+    tl_json_set(row, "purpose", tl_json_text(access->purpose));
+    tl_json_set_str(row, "outcome", tl_status_text((enum tl_status)access->status));
+    tl_json_set(row, "refused", tl_json_bool(access->status != TL_OK));
+    return row;
+}
+
+static enum tl_status read_pages(struct tl_client *client, const struct tl_id *id,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_genesis *names = tl_names(client);
+    struct tl_vault_log_query query = {.case_id = *id, .limit = 4096};
+    struct tl_vault_log_page page = {.more = true};
+    struct tl_exchange exchange = {TL_METHOD_VAULT_LOG, &tl_vault_log_query_record, &query,
+                                   &tl_vault_log_page_record, &page};
+    enum tl_status status = TL_OK;
+
+    for (bool first = true; status == TL_OK && page.more; first = false) {
+        struct tl_access access;
+
+        status =
+            tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot get the read log");
+        if (status == TL_OK && first)
+            status = tl_emit_begin(sink, &tl_personal_log_shape, why);
+        while (status == TL_OK && tl_list_next(&page.reads, &tl_access_record, &access))
+            status = tl_emit_row(sink, 0, read_json(names, &access), why);
+        query.from = page.next;
+    }
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
+}
+
+enum tl_status tl_personal_log(struct tl_workspace *ws,
+                               const struct tl_personal_log_request *request, struct tl_sink *sink,
+                               struct tl_why *why)
+{
+    struct tl_client *client;
+    struct tl_id id = {{0}};
+    enum tl_status status = TL_OK;
+
+    if (request->case_name.name != NULL)
+        status = tl_workspace_case(ws, &request->case_name, &id, why);
+    else if (request->case_name.map != NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "a mapping has no effect without a case");
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &client, why);
+    return status == TL_OK ? read_pages(client, &id, sink, why) : status;
+}
