@@ -12,7 +12,7 @@
 enum tl_status tl_opt_when(const struct tl_args *args, struct tl_when *when)
 {
     struct tl_moment moment;
-    enum tl_status status = tl_opt_date(args, "date", &when->has_date, &when->date);
+    enum tl_status status = tl_opt_date(args, "date", &when->date.given, &when->date.days);
 
     if (status == TL_OK)
         status = tl_opt_moment(args, &moment);

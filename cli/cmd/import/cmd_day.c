@@ -17,7 +17,7 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_opt_date(&call->args, "until", &request.has_until, &request.until);
+        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_day_close(call->ws, &request, call->sink, why) : status;

@@ -81,7 +81,7 @@ static enum tl_status arguments_read(const struct tl_call *call, struct argument
         status = tl_opt_between(args, "amount", (struct tl_bounds){1, TL_AMOUNT_MAX}, 0,
                                 &request->amount_minor);
     if (status == TL_OK)
-        status = tl_opt_date(args, "date", &request->has_date, &request->date);
+        status = tl_opt_date(args, "date", &request->date.given, &request->date.days);
     if (status == TL_OK)
         status = method_read(tl_opt_value(args, "method"), &request->method, why);
     for (size_t i = 0; status == TL_OK && (text = tl_opt_nth(args, "direct", i)) != NULL; i++)

@@ -20,18 +20,18 @@ static enum tl_status close_days(struct tl_client *client,
                                  const struct tl_day_close_request *request, int32_t *closed_on,
                                  uint64_t *days, struct tl_why *why)
 {
-    int32_t until = request->until;
+    int32_t until = request->until.days;
     bool left;
     enum tl_status status = tl_business_work(client, closed_on, &left, why);
 
     if (status != TL_OK)
         return status;
-    if (!request->has_until) /* never tomorrow: a close cannot be undone */
+    if (!request->until.given) /* never tomorrow: a close cannot be undone */
         until = *closed_on < tl_today() ? *closed_on + 1 : *closed_on;
     if (until <= *closed_on)
         tl_inform(tl_client_listener(client), NULL, "%s",
-                  request->has_until ? "that day is already closed"
-                                     : "every day that has begun is closed");
+                  request->until.given ? "that day is already closed"
+                                       : "every day that has begun is closed");
     if (until > *closed_on || left)
         status = tl_days_close(client, until, days, why);
     *closed_on += (int32_t)*days;
@@ -48,11 +48,12 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
     char date[TL_DATE_TEXT];
     enum tl_status status;
 
-    if (request->has_until ? request->until < TL_DATE_MIN || request->until > TL_DATE_MAX
-                           : request->until != 0)
+    if (request->until.given
+            ? request->until.days < TL_DATE_MIN || request->until.days > TL_DATE_MAX
+            : request->until.days != 0)
         return tl_why_set(why, TL_ERR_USAGE, "the last day to close is not a valid date");
-    tl_date_text(date, request->until);
-    if (request->until > tl_today_anywhere())
+    tl_date_text(date, request->until.days);
+    if (request->until.days > tl_today_anywhere())
         return tl_why_field(why, TL_ERR_USAGE, "until", "cannot close '%s': that day is not over",
                             date);
     status = tl_workspace_client(ws, &client, why);

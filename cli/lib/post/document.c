@@ -22,8 +22,8 @@ static bool is_null(const struct tl_json *value)
 
 static enum tl_status read_date(struct tl_when *when, const char *text, struct tl_why *why)
 {
-    when->has_date = true;
-    if (tl_date_parse(tl_bytes_str(text), &when->date))
+    when->date.given = true;
+    if (tl_date_parse(tl_bytes_str(text), &when->date.days))
         return TL_OK;
     return tl_why_set(why, TL_ERR_USAGE, "\"date\" must be a date like 2012-05-30, not \"%s\"",
                       text);

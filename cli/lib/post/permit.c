@@ -32,13 +32,13 @@ static enum tl_status set_when(struct tl_client *client, struct tl_entry *entry,
     struct tl_moment moment;
     enum tl_status status = tl_when_moment(when, &moment, why);
 
-    entry->value_date = when->has_date ? when->date : TL_DATE_NONE;
+    entry->value_date = when->date.given ? when->date.days : TL_DATE_NONE;
     if (status != TL_OK)
         return status;
     if (moment.date != TL_DATE_NONE)
         return tl_moment_set(entry, &moment, why);
     entry->event_time_s = moment.time_s;
-    if (when->has_date)
+    if (when->date.given)
         return TL_OK;
     status = tl_business_date(client, &entry->value_date, why);
     entry->value_date++;

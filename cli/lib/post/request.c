@@ -18,7 +18,7 @@ enum tl_status tl_when_moment(const struct tl_when *when, struct tl_moment *mome
     int64_t local_s;
 
     *moment = (struct tl_moment){.time_s = when->time_s, .date = TL_DATE_NONE};
-    if (when->has_date && (when->date < TL_DATE_MIN || when->date > TL_DATE_MAX))
+    if (when->date.given && (when->date.days < TL_DATE_MIN || when->date.days > TL_DATE_MAX))
         return tl_why_field(why, TL_ERR_USAGE, "date", "the date is out of range");
     if (!when->has_offset && when->offset_min == 0)
         return TL_OK;
@@ -200,9 +200,9 @@ static enum tl_status set_when(struct tl_entry *entry, const struct tl_when *whe
 
     if (status != TL_OK)
         return status;
-    if (!when->has_date && moment.date == TL_DATE_NONE)
+    if (!when->date.given && moment.date == TL_DATE_NONE)
         return tl_why_field(why, TL_ERR_USAGE, "date", "an entry needs a date like 2012-05-30");
-    entry->value_date = when->has_date ? when->date : TL_DATE_NONE;
+    entry->value_date = when->date.given ? when->date.days : TL_DATE_NONE;
     return tl_moment_set(entry, &moment, why);
 }
 

@@ -56,7 +56,8 @@ static enum tl_status check(const struct tl_split_request *request, struct tl_wh
     if (request->amount_minor <= 0 || request->amount_minor > TL_AMOUNT_MAX)
         return tl_why_field(why, TL_ERR_USAGE, "amount_minor",
                             "the amount is missing or out of range");
-    if (!request->has_date || request->date < TL_DATE_MIN || request->date > TL_DATE_MAX)
+    if (!request->date.given || request->date.days < TL_DATE_MIN ||
+        request->date.days > TL_DATE_MAX)
         return tl_why_field(why, TL_ERR_USAGE, "date", "the date is missing or out of range");
     if ((unsigned)request->method > TL_PAY_CHECK)
         return tl_why_field(why, TL_ERR_USAGE, "method", "unknown payment method");
@@ -143,7 +144,7 @@ static enum tl_status share_encode(const struct split *s, uint32_t at, int64_t s
                                        .directed = directed_to(s, at)};
     const struct tl_typed_entry typed = {.entry = {.type = TL_ENTRY_PAYMENT_SHARE,
                                                    .case_id = s->id[at],
-                                                   .value_date = s->request->date,
+                                                   .value_date = s->request->date.days,
                                                    .ext_ref = tl_bytes_str(s->request->ref)},
                                          .body = &body};
     enum tl_status status = tl_post_encode(s->client, &typed, out, why);
@@ -205,8 +206,9 @@ static enum tl_status debt_ask(struct split *s, uint32_t at, struct tl_why *why)
                           code_of(c.currency));
     s->currency = c.currency;
     s->share[at] = (struct tl_debt_share){
-        .balance_minor =
-            tl_case_ended(&c) ? 0 : tl_case_balance(&c) + tl_case_pending(&c, s->request->date),
+        .balance_minor = tl_case_ended(&c)
+                             ? 0
+                             : tl_case_balance(&c) + tl_case_pending(&c, s->request->date.days),
         .since_on = c.due_on == TL_DATE_NONE ? c.opened_on : c.due_on,
         .disputed = c.disputes.count != 0};
     return s->request->ref == NULL ? TL_OK : ref_is_new(s, at, tl_case_has_ref(&c, s->ref), why);

@@ -11,10 +11,9 @@
 #include "tl/result.h"
 #include "tl/workspace.h"
 
-/* When something happened.  Dates count days from 1970-01-01. */
+/* When something happened. */
 struct tl_when {
-    bool has_date;
-    int32_t date;
+    struct tl_day date;
     int64_t time_s;     /* Unix time; 0: not known */
     bool has_offset;    /* with it, `time_s` also gives the date */
     int32_t offset_min; /* of the local clock from UTC */
@@ -68,9 +67,8 @@ struct tl_split_request {
     const struct tl_case_name *cases;
     size_t case_count;
     int64_t amount_minor;
-    bool has_date; /* required */
-    int32_t date;
-    const char *ref; /* required, except in a dry run */
+    struct tl_day date; /* required */
+    const char *ref;    /* required, except in a dry run */
     enum tl_pay_method method;
     const struct tl_split_direction *directions;
     size_t direction_count;
@@ -87,8 +85,7 @@ TL_MUST_USE enum tl_status tl_payment_split(struct tl_workspace *ws,
 /* ---- the calendar ---- */
 
 struct tl_day_close_request {
-    bool has_until; /* false: the next open day, if it has begun */
-    int32_t until;
+    struct tl_day until; /* not given: the next open day, if it has begun */
 };
 
 /* Closes business days, which cannot be undone, and waits until their timers have run. */
