@@ -399,7 +399,7 @@ def newkeys(build, rng):
         os.rename(os.path.join(agency.dir, "tls.crt"), certificate)
         shutil.rmtree(agency.dir)
         done = consortium.tool("restore", backup, agency.dir, "--keys", keys, check=False)
-        expect(done.returncode != 0 and "tls.crt of today" in done.stderr, f"an old certificate: {done.stderr}")
+        expect(done.returncode != 0 and "current tls.crt" in done.stderr, f"an old certificate: {done.stderr}")
         shutil.rmtree(agency.dir)
         os.rename(certificate, os.path.join(keys, "tls.crt"))
         consortium.tool("restore", backup, agency.dir, "--keys", keys)

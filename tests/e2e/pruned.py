@@ -64,7 +64,7 @@ def check_refusals(consortium, bureau, rng, archive):
     refused(consortium, bureau, 2, "--where", "--without-archive")
     refused(consortium, bureau, 2, "archive", "--archive", archive, "--without-archive", "--where", "x")
     refused(consortium, bureau, 3, "not an archive", "--archive", consortium.base, "--keep", KEEP)
-    refused(consortium, bureau, 4, "ends at leaf", "--archive", archive, "--keep", "1")
+    refused(consortium, bureau, 4, "ends at record", "--archive", archive, "--keep", "1")
     broken = os.path.join(consortium.base, "broken")
     shutil.copytree(archive, broken)
     path = os.path.join(broken, "ledger.export")

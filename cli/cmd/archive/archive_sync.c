@@ -36,12 +36,12 @@ enum tl_status tl_archive_sync(const char *archive, struct tl_why *why)
     int error = nftw(archive, sync_one, OPEN_DIRS, FTW_DEPTH | FTW_PHYS);
 
     if (error != 0)
-        return tl_why_set(why, TL_ERR_IO, "cannot make \"%s\" durable: %s", archive,
+        return tl_why_set(why, TL_ERR_IO, "cannot flush \"%s\" to disk: %s", archive,
                           strerror(error > 0 ? error : errno));
     if (!tl_path_join(above, sizeof above, archive, ".."))
         return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     error = sync_one(above, NULL, FTW_D, NULL);
     return error == 0 ? TL_OK
-                      : tl_why_set(why, TL_ERR_IO, "cannot make \"%s\" durable: %s", above,
+                      : tl_why_set(why, TL_ERR_IO, "cannot flush \"%s\" to disk: %s", above,
                                    strerror(error));
 }

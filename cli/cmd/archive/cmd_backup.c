@@ -21,15 +21,17 @@
 #include <sys/stat.h>
 
 static const struct tl_opt backup_options[] = {
-    {"keys", NULL, "put the member's keys into the backup too; keep it as safe as the keys"},
-    TL_OPT_END};
+    {"keys", NULL, "include the member's keys; protect the backup as you do the keys"}, TL_OPT_END};
 static const struct tl_opt restore_options[] = {
     {"keys", "DIR", "take the keys from this directory instead of the backup"},
     {"secret", "FILE", "the key that opens an encrypted backup (tally backup keygen)"},
-    {"alone", NULL, "no other member has a vote, or has had one since the backup"},
+    {"alone", NULL, "this is the only voting member, and has been since the backup"},
     TL_OPT_END};
+static const struct tl_hint restore_hints[] = {
+    {"secret", "give --secret FILE (from tally backup keygen), and leave out --keys"},
+    {NULL, NULL}};
 static const struct tl_opt rejoin_options[] = {
-    {"alone", NULL, "no other member has a vote, or has had one since this one's journal"},
+    {"alone", NULL, "this is the only voting member, and has been since its last vote"},
     TL_OPT_END};
 
 static bool is_lock(const char *name)
@@ -145,7 +147,7 @@ static enum tl_status refuse_taken(const char *dir, struct tl_why *why)
 {
     if (!tl_file_exists(dir))
         return TL_OK;
-    return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" is there already; give another name", dir);
+    return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" already exists; choose another name", dir);
 }
 
 /* The ledger of a running node moves while it is copied. */
@@ -156,12 +158,6 @@ static enum tl_status lock_data(struct tl_dirlock *lock, const struct tl_config 
     if (!tl_file_exists(config->data.text))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no ledger in \"%s\"", config->data.text);
     return tl_dir_lock(lock, config->data.text, why);
-}
-
-static int failed(enum tl_status status, const char *what, const char *dir,
-                  const struct tl_why *why)
-{
-    return tl_fail(status, NULL, "cannot %s '%s': %s", what, dir, why->text);
 }
 
 /* That of the TLS key in use, and of one that an epoch is still to name. */
@@ -177,34 +173,33 @@ static enum tl_status copy_certificates(const struct trip *t, struct tl_why *why
                                                    : status;
 }
 
-static int backup(struct tl_call *call)
+static enum tl_status backup(struct tl_call *call, struct tl_why *why)
 {
     struct tl_dirlock lock = {-1};
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup's");
     const char *from = call->args.word[0];
     const char *to = call->args.word[1];
     struct trip t = {.backup = to};
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = refuse_taken(to, &why);
+        return status;
+    status = refuse_taken(to, why);
     if (status == TL_OK)
-        status = tl_config_load(&t.config, from, NULL, &why);
+        status = tl_config_load(&t.config, from, NULL, why);
     if (status == TL_OK)
-        status = lock_data(&lock, &t.config, &why);
+        status = lock_data(&lock, &t.config, why);
     if (status == TL_OK)
-        status = tl_dir_make(to, TL_FILE_SECRET, &why);
+        status = tl_dir_make(to, TL_FILE_SECRET, why);
     if (status == TL_OK)
-        status = copy_all(&t, &why);
+        status = copy_all(&t, why);
     if (status == TL_OK)
-        status = copy_certificates(&t, &why);
+        status = copy_certificates(&t, why);
     if (status == TL_OK && tl_opt_given(&call->args, "keys"))
-        status = copy_folder(&t, t.config.keys.text, TL_MEMBERDIR_KEYS, &why);
+        status = copy_folder(&t, t.config.keys.text, TL_MEMBERDIR_KEYS, why);
     if (status == TL_OK)
-        status = tl_dir_sync(to, &why);
+        status = tl_dir_sync(to, why);
     tl_dir_unlock(&lock);
-    return status == TL_OK ? 0 : failed(status, "back up", from, &why);
+    return tl_why_wrap(why, status, "cannot back up '%s'", from);
 }
 
 static enum tl_status restore_keys(const struct trip *t, const char *keys, struct tl_why *why)
@@ -217,7 +212,7 @@ static enum tl_status restore_keys(const struct trip *t, const char *keys, struc
         return TL_OK;
     if (keys == NULL && !tl_file_exists(source))
         return tl_why_set(why, TL_ERR_NOT_FOUND,
-                          "the backup has no keys; say where they are with --keys DIR");
+                          "the backup has no keys; give their directory with --keys DIR");
     return tl_copy_dir(keys != NULL ? keys : source, t->config.keys.text, NULL, why);
 }
 
@@ -273,8 +268,9 @@ static enum tl_status restore_next(const struct trip *t, const struct certificat
         return put_back(c->newer_next, place, why);
     if (is_pair(key, c->kept_next))
         return put_back(c->kept_next, place, why);
-    tl_note("'%s' has no certificate: put its tls.next.crt to '%s' before an epoch names it", key,
-            place);
+    tl_warning("'%s' has no certificate: copy its tls.next.crt to '%s' before a membership change "
+               "activates it",
+               key, place);
     return TL_OK;
 }
 
@@ -299,8 +295,8 @@ static enum tl_status restore_certificates(const struct trip *t, const char *key
     status = check_pair(c.key, place, &odd);
     if (status != TL_OK)
         return tl_why_set(why, status,
-                          "%s; if the TLS key was changed since the backup, put the tls.crt of "
-                          "today beside the keys",
+                          "%s; if the TLS key changed after the backup, put the current tls.crt in "
+                          "the keys directory",
                           odd.text);
     return restore_next(t, &c, why);
 }
@@ -318,11 +314,11 @@ static enum tl_status plan_restore(struct trip *t, const char *to, struct tl_why
     return status == TL_OK ? refuse_taken(t->config.data.text, why) : status;
 }
 
-static int restored(const struct tl_call *call, const struct tl_whole_restored *done)
+static void print_restored(const struct tl_call *call, const struct tl_whole_restored *done)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("member", "member", TEXT),
-                                               TL_COLUMN("made", "backup of", TEXT),
-                                               TL_COLUMN("height", "goes on after block", NUMBER),
+    static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),
+                                               TL_COLUMN("made", "backup made", TIME),
+                                               TL_COLUMN("height", "continues after block", NUMBER),
                                                TL_COLUMN("files", "files", NUMBER), TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
 
@@ -332,29 +328,27 @@ static int restored(const struct tl_call *call, const struct tl_whole_restored *
     tl_json_set_int(row, "files", (int64_t)done->files);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return 0;
 }
 
 /* An encrypted backup is one file, and has its keys inside. */
-static int restore_whole(struct tl_call *call)
+static enum tl_status restore_whole(struct tl_call *call, struct tl_why *why)
 {
     const char *secret = tl_opt_value(&call->args, "secret");
     struct tl_whole_restored done;
-    struct tl_why why = {0};
     struct tl_keyfile key = {0};
     const struct tl_whole_restore plan = {call->args.word[0], call->args.word[1], &key,
                                           tl_opt_given(&call->args, "alone")};
     enum tl_status status;
 
     if (secret == NULL || tl_opt_given(&call->args, "keys"))
-        return tl_fail(TL_ERR_USAGE,
-                       "give --secret FILE, made by tally backup keygen, and no --keys",
-                       "cannot restore '%s': it is an encrypted backup", plan.file);
-    status = tl_keyfile_load(&key, secret, TL_KEY_BACKUP, &why);
+        return tl_why_field(why, TL_ERR_USAGE, "secret", "it is an encrypted backup");
+    status = tl_keyfile_load(&key, secret, TL_KEY_BACKUP, why);
     if (status == TL_OK)
-        status = tl_whole_restore(&plan, &done, &why);
+        status = tl_whole_restore(&plan, &done, why);
     tl_keyfile_wipe(&key);
-    return status == TL_OK ? restored(call, &done) : failed(status, "restore", plan.file, &why);
+    if (status == TL_OK)
+        print_restored(call, &done);
+    return status;
 }
 
 static bool is_file(const char *path)
@@ -364,9 +358,8 @@ static bool is_file(const char *path)
     return stat(path, &info) == 0 && S_ISREG(info.st_mode);
 }
 
-static int restore_any(struct tl_call *call)
+static enum tl_status restore_any(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_why why = {0};
     enum tl_status status;
     const char *from = call->args.word[0];
     const char *to = call->args.word[1];
@@ -374,107 +367,104 @@ static int restore_any(struct tl_call *call)
     struct trip t = {.backup = from, .back = true};
 
     if (is_file(from))
-        return restore_whole(call);
-    status = plan_restore(&t, to, &why);
+        return restore_whole(call, why);
+    if (tl_opt_given(&call->args, "secret"))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "it is not an encrypted backup file, so --secret has no effect");
+    status = plan_restore(&t, to, why);
     /* The mark first: a restore that was cut off cannot vote either. */
     if (status == TL_OK)
-        status = tl_dir_make(to, TL_FILE_SECRET, &why);
+        status = tl_dir_make(to, TL_FILE_SECRET, why);
     if (status == TL_OK)
-        status = tl_afresh_mark(to, tl_opt_given(&call->args, "alone"), &why);
+        status = tl_afresh_mark(to, tl_opt_given(&call->args, "alone"), why);
     if (status == TL_OK)
-        status = copy_all(&t, &why);
+        status = copy_all(&t, why);
     if (status == TL_OK)
-        status = restore_keys(&t, keys, &why);
+        status = restore_keys(&t, keys, why);
     if (status == TL_OK)
-        status = restore_certificates(&t, keys, &why);
+        status = restore_certificates(&t, keys, why);
     if (status == TL_OK)
-        status = tl_afresh_folders(&t.config, &why);
+        status = tl_afresh_folders(&t.config, why);
     if (status == TL_OK)
-        status = tl_dir_sync(to, &why);
-    return status == TL_OK ? 0 : failed(status, "restore", from, &why);
+        status = tl_dir_sync(to, why);
+    return status;
 }
 
-static int restore(struct tl_call *call)
+static enum tl_status restore(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_why why = {0};
     struct tl_owner owner;
-    int code = 0;
-    enum tl_status status = tl_cmd_words(call, 2, 2, "the backup and the directory to make");
+    enum tl_status status = tl_cmd_words(call, 2, 2, "the backup and the directory to create");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     tl_owner_of_new(&owner, call->args.word[1]);
-    status = tl_owner_begin_making(&owner, &why);
+    status = tl_owner_begin_making(&owner, why);
     if (status == TL_OK)
-        code = restore_any(call);
+        status = restore_any(call, why);
     tl_owner_end(&owner);
-    if (status == TL_OK && code == 0)
-        status = tl_owner_give(call->args.word[1], &why);
-    return status == TL_OK ? code : failed(status, "restore", call->args.word[0], &why);
+    if (status == TL_OK)
+        status = tl_owner_give(call->args.word[1], why);
+    return tl_why_wrap(why, status, "cannot restore '%s'", call->args.word[0]);
 }
 
-static int rejoin(struct tl_call *call)
+static enum tl_status rejoin(struct tl_call *call, struct tl_why *why)
 {
     struct tl_dirlock lock = {-1};
-    struct tl_why why = {0};
     char fresh[TL_PATH_MAX];
     struct tl_config config;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
     const char *dir = call->args.word[0];
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (!path(fresh, dir, TL_MEMBERDIR_NEVER_VOTED))
-        return failed(too_long(dir, &why), "prepare", dir, &why);
-    status = tl_owner_follow(dir, &why);
+        return too_long(dir, why);
+    status = tl_owner_follow(dir, why);
     if (status == TL_OK)
-        status = tl_config_load(&config, dir, NULL, &why);
+        status = tl_config_load(&config, dir, NULL, why);
     if (status == TL_OK)
-        status = lock_data(&lock, &config, &why);
+        status = lock_data(&lock, &config, why);
     if (status == TL_OK)
-        status = tl_afresh_mark(dir, tl_opt_given(&call->args, "alone"), &why);
+        status = tl_afresh_mark(dir, tl_opt_given(&call->args, "alone"), why);
     if (status == TL_OK)
-        status = tl_file_remove(fresh, &why);
+        status = tl_file_remove(fresh, why);
     tl_dir_unlock(&lock);
-    return status == TL_OK ? 0 : failed(status, "prepare", dir, &why);
+    return tl_why_wrap(why, status, "cannot prepare '%s'", dir);
 }
 
 const struct tl_cmd tl_cmd_backup = {
     .name = "backup",
     .usage = "DIR BACKUP [--keys]",
-    .summary = "put a stopped member's directory away",
-    .more =
-        "Copies ledger, genesis file, configuration, certificates and the plan that `peers` names\n"
-        "of a stopped member to a new directory, from where its tallyd.conf has them.  The\n"
-        "signer's journal is never part of it, nor is the vault; keys only with --keys.",
+    .summary = "copy a stopped member's directory",
+    .more = "Copies a stopped member's ledger, genesis file, configuration, certificates and "
+            "`peers` plan to a new directory. The copy never includes the signer's journal or the "
+            "vault, and includes keys only with --keys. For a complete, encrypted backup, use "
+            "`tally backup make`.",
     .example = "tally backup bank /mnt/backup/bank",
     .options = backup_options,
-    .run = backup};
+    .act = backup};
 const struct tl_cmd tl_cmd_restore = {
     .name = "restore",
     .usage = "BACKUP DIR [--secret FILE | --keys DIR] [--alone]",
-    .summary = "make a member's directory from a backup",
-    .more =
-        "Puts everything where the member's tallyd.conf has it.  An encrypted backup (tally "
-        "backup\n"
-        "make) is checked before anything is written, and needs --secret.  For a copy that tally\n"
-        "backup made, --keys says where the keys are; a certificate tls.crt beside them is taken\n"
-        "before the copy's.\n"
-        "\n"
-        "The member votes again when a quorum of others has said where they stand; until then it\n"
-        "follows.  Where no other has a vote, say so with --alone: it goes on by itself, and what\n"
-        "it recorded after the backup is lost.  Run no other copy of this member.",
+    .summary = "restore a member's directory from a backup",
+    .more = "Restores each file to the location in the member's tallyd.conf. An encrypted backup "
+            "(tally backup make) needs --secret, and is verified before anything is written. For a "
+            "copy made with `tally backup`, --keys gives the directory of the keys; a tls.crt in "
+            "that directory replaces the one in the copy.\n\nThe member follows the ledger at "
+            "once, and votes again after a quorum of the other members has reported its position. "
+            "If it is the only voting member, give --alone: it continues by itself, and whatever "
+            "it recorded after the backup is lost. Never run a second copy of the same member.",
     .example = "tally restore bank-2026-09-01T0230Z.backup bank --secret backup.key --alone",
     .options = restore_options,
-    .run = restore};
+    .hints = restore_hints,
+    .act = restore};
 const struct tl_cmd tl_cmd_rejoin = {
     .name = "rejoin",
     .usage = "DIR [--alone]",
-    .summary = "let a member vote again whose signer journal is lost",
-    .more =
-        "Sets what there is of the journal aside.  The next start of the node asks a quorum of\n"
-        "the others where they stand and begins a new journal above that.  Where no other member\n"
-        "has a vote there is nobody to ask: say so with --alone.  Run it only if no other copy of\n"
-        "this member runs anywhere.",
+    .summary = "let a member vote again after losing its signer's journal",
+    .more = "Sets aside what is left of the journal. At its next start the node asks a quorum of "
+            "the other members for their position, and starts a new journal above it. If it is the "
+            "only voting member, give --alone. Use this command only if no other copy of this "
+            "member is running.",
     .options = rejoin_options,
-    .run = rejoin};
+    .act = rejoin};

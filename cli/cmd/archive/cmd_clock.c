@@ -21,38 +21,36 @@ static enum tl_status accept_clock(const char *dir, uint64_t now_ms, struct tl_w
     return status == TL_OK ? tl_clock_mark_write(dir, now_ms, why) : status;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("accepted", "time accepted", TEXT),
+    static const struct tl_column columns[] = {TL_COLUMN("accepted", "time accepted", TIME),
                                                TL_COLUMN_END};
     const uint64_t now_ms = tl_clock_wall_ms();
-    struct tl_why why = {0};
     char text[TL_MOMENT_TEXT];
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = accept_clock(call->args.word[0], now_ms, &why);
+        return status;
+    status = accept_clock(call->args.word[0], now_ms, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot accept the clock for '%s': %s", call->args.word[0],
-                       why.text);
+        return tl_why_wrap(why, status, "cannot accept the clock for '%s'", call->args.word[0]);
     tl_moment_text(text, (int64_t)(now_ms / 1000u), 0);
     row = tl_json_object();
     tl_json_set_str(row, "accepted", text);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return 0;
+    return TL_OK;
 }
 
 const struct tl_cmd tl_cmd_clock_accept = {
     .name = "clock accept",
     .usage = "DIR",
     .summary = "confirm that this machine's clock is right",
-    .more = "A node proposes no blocks when its clock is more than 14 days past the last time it\n"
-            "saw: after a long shutdown, or because the clock is wrong.  Check the date first.\n"
-            "The ledger's time never goes back, so a wrong date that you accept stays on it.\n"
-            "Run the command on the node's machine; a running node goes on within seconds.",
+    .more = "A node stops proposing blocks when its clock is more than 14 days past the last time "
+            "it saw, either after a long shutdown or because the clock is wrong. Check the date "
+            "first: ledger time never goes back, so accepting a wrong date is permanent. Run this "
+            "command on the node's machine. A running node continues within seconds.",
     .example = "tally clock accept /var/lib/tallystick/acme",
     .options = options,
-    .run = run};
+    .act = run};

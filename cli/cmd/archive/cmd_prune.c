@@ -8,21 +8,23 @@
 #define KEEP_BLOCKS 2000
 
 static const struct tl_opt options[] = {
-    {"keep", "BLOCKS", "the newest so many blocks stay whole (default: 2000)"},
-    {"archive", "DIR", "the archive that has what goes; it is checked before anything is dropped"},
-    {"without-archive", NULL, "no archive is checked: say with --where who has what goes"},
-    {"where", "TEXT", "what the node tells who asks for what is gone, an address for instance"},
-    {"dry-run", NULL, "check everything, say what would go, drop nothing"},
+    {"keep", "BLOCKS", "keep this many of the newest blocks (default: 2000)"},
+    {"archive", "DIR", "an archive of the blocks to remove; it is verified first"},
+    {"without-archive", NULL, "prune without checking an archive; needs --where"},
+    {"where", "TEXT",
+     "where to get pruned blocks, such as a URL; the node tells clients that ask for them"},
+    {"dry-run", NULL, "run the checks and show the result, but remove nothing"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {TL_COLUMN("height", "blocks are whole from", NUMBER),
-                                           TL_COLUMN("leaf", "leaves are kept from", NUMBER),
-                                           TL_COLUMN("held_cases", "cases that must stay", NUMBER),
-                                           TL_COLUMN("held_blocks", "blocks kept for them", NUMBER),
-                                           TL_COLUMN("held_leaves", "leaves kept for them", NUMBER),
-                                           TL_COLUMN("bytes_before", "bytes before", NUMBER),
-                                           TL_COLUMN("bytes_after", "bytes after", NUMBER),
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    TL_COLUMN("height", "blocks kept from", NUMBER),
+    TL_COLUMN("leaf", "records kept from", LEAF),
+    TL_COLUMN("held_cases", "cases on hold or erased", NUMBER),
+    TL_COLUMN("held_blocks", "blocks kept for them", NUMBER),
+    TL_COLUMN("held_leaves", "records kept for them", NUMBER),
+    TL_COLUMN("bytes_before", "bytes before", NUMBER),
+    TL_COLUMN("bytes_after", "bytes after", NUMBER),
+    TL_COLUMN_END};
 
 /* Nothing is dropped on a mere default: a copy that is checked, or a word for one. */
 static enum tl_status read_request(struct tl_call *call, struct tl_prune_request *request)
@@ -46,13 +48,14 @@ static enum tl_status read_request(struct tl_call *call, struct tl_prune_request
                       "give --archive DIR, made with tally export --archive, or "
                       "--without-archive --where TEXT",
                       "cannot prune '%s': %s", request->dir,
-                      without ? "--archive and --without-archive exclude each other"
-                              : "it needs an archive of what would go");
+                      without ? "give either --archive or --without-archive, not both"
+                              : "it needs an archive of the blocks to remove");
         return TL_ERR_USAGE;
     }
     if (without && request->where == NULL) {
         (void)tl_fail(TL_ERR_USAGE, "give --where TEXT",
-                      "cannot prune '%s' without an archive: nobody would know who has what goes",
+                      "cannot prune '%s' without an archive: clients would not know where to get "
+                      "the pruned blocks",
                       request->dir);
         return TL_ERR_USAGE;
     }
@@ -61,23 +64,20 @@ static enum tl_status read_request(struct tl_call *call, struct tl_prune_request
     return TL_OK;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_prune_request request = {0};
     struct tl_prune_outcome outcome;
-    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = read_request(call, &request);
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_owner_follow(request.dir, &why);
+        return status;
+    status = tl_owner_follow(request.dir, why);
     if (status == TL_OK)
-        status = tl_prune_run(&request, &outcome, &why);
+        status = tl_prune_run(&request, &outcome, why);
     if (status != TL_OK)
-        return why.text[0] == '\0'
-                   ? tl_status_exit(status)
-                   : tl_fail(status, NULL, "cannot prune '%s': %s", request.dir, why.text);
+        return tl_why_wrap(why, status, "cannot prune '%s'", request.dir);
     row = tl_json_object();
     tl_json_set_int(row, "height", (int64_t)outcome.height);
     tl_json_set_int(row, "leaf", (int64_t)outcome.leaf);
@@ -88,19 +88,19 @@ static int run(struct tl_call *call)
     tl_json_set_int(row, "bytes_after", (int64_t)outcome.bytes_after);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return 0;
+    return TL_OK;
 }
 
 const struct tl_cmd tl_cmd_prune = {
     .name = "prune",
     .usage = "DIR --archive DIR | --without-archive --where TEXT [--keep BLOCKS]",
-    .summary = "drop old blocks of a stopped member, keep what proves",
-    .more = "Bodies of blocks and leaves that are older than --keep go, and their room is given\n"
-            "back.  Headers, certificates and the log's tree stay, so every proof can still be\n"
-            "made and every receipt verifies; so does all of a case under a legal hold, and of a\n"
-            "person whose erasure was ordered.  Nothing goes above the last certificate.  A node\n"
-            "that is asked for what is gone says so, and where it can be had.  Cut off at any\n"
-            "moment, the ledger is whole; the same command does the rest.",
+    .summary = "remove old blocks of a stopped member; proofs still work",
+    .more =
+        "Removes block bodies and records older than --keep, and frees their disk space. Headers, "
+        "certificates and the Merkle tree stay, so every proof and receipt still verifies. So do "
+        "all records of a case under a legal hold or an erasure order, and every block after the "
+        "last certificate. When a client asks for a pruned record, the node says where to get it. "
+        "An interruption leaves the ledger intact: run the command again to finish.",
     .example = "tally prune bank --archive archive --keep 5000",
     .options = options,
-    .run = run};
+    .act = run};

@@ -13,7 +13,7 @@
 #include <string.h>
 
 static const struct tl_opt options[] = {
-    {"rebuild", NULL, "put the ledger aside and take a new one from the other members"},
+    {"rebuild", NULL, "set the ledger aside and fetch it again from the other members"},
     TL_OPT_END};
 
 /* The first name of this kind that is free. */
@@ -27,7 +27,7 @@ static enum tl_status name_aside(const char *path, char out[TL_PATH_MAX], struct
         if (!tl_file_exists(out))
             return TL_OK;
     }
-    return tl_why_set(why, TL_ERR_LIMIT, "there are too many files beside \"%s\"", path);
+    return tl_why_set(why, TL_ERR_LIMIT, "there are too many numbered copies of \"%s\"", path);
 }
 
 static enum tl_status put_aside(const char *path, struct tl_why *why)
@@ -38,7 +38,7 @@ static enum tl_status put_aside(const char *path, struct tl_why *why)
     if (status == TL_OK)
         status = tl_file_rename(path, to, why);
     if (status == TL_OK)
-        tl_note("'%s' is now '%s'", path, to);
+        tl_note("renamed '%s' to '%s'", path, to);
     return status;
 }
 
@@ -66,28 +66,27 @@ static enum tl_status resume(const char *dir, bool rebuild, struct tl_why *why)
     return status;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
     const char *dir = call->args.word[0];
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_owner_follow(dir, &why);
+        return status;
+    status = tl_owner_follow(dir, why);
     if (status == TL_OK)
-        status = resume(dir, tl_opt_given(&call->args, "rebuild"), &why);
-    return status == TL_OK ? 0 : tl_fail(status, NULL, "cannot resume '%s': %s", dir, why.text);
+        status = resume(dir, tl_opt_given(&call->args, "rebuild"), why);
+    return tl_why_wrap(why, status, "cannot resume '%s'", dir);
 }
 
 const struct tl_cmd tl_cmd_resume = {
     .name = "resume",
     .usage = "DIR [--rebuild]",
-    .summary = "let a member vote again that was stopped for a wrong state",
-    .more =
-        "The node says so in its status and writes DIR/divergence.txt, whose last line says what\n"
-        "to blame.  Read it first.  Where the program was wrong, install the right one and\n"
-        "resume.  Where the disk was, replace it and resume with --rebuild: the ledger is put\n"
-        "aside, journals stay, and the node takes a new one from the others.",
+    .summary = "let a member vote again after its state diverged",
+    .more = "A node whose state differs from the other members' stops voting, shows this in its "
+            "status, and writes DIR/divergence.txt. Read that file first: its last line names the "
+            "likely cause. If the cause is the program, install the right version and resume. If "
+            "it is the disk, replace the disk and resume with --rebuild, which sets the ledger "
+            "aside, keeps the journals, and fetches the ledger from the other members.",
     .options = options,
-    .run = run};
+    .act = run};

@@ -5,15 +5,16 @@
 static const struct tl_opt options[] = {
     {"checkpoint", "FILE", "publish this signed checkpoint (default: the node's)"},
     {"dir", "DIR", "read a stopped node's directory; needs --checkpoint"},
-    {"memory", "MIB", "room for the ledger while it is put together (default: 2048)"},
+    {"memory", "MIB", "memory for the ledger while it is read (default: 2048)"},
     TL_OPT_TO,
     TL_OPT_END};
 
 static void show(const struct tl_call *call, const char *dir, const struct tl_published *done)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("dir", "directory", TEXT),
-                                               TL_COLUMN("leaves", "leaves", NUMBER),
-                                               TL_COLUMN("tiles", "tiles", NUMBER), TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("dir", "directory", TEXT), TL_COLUMN("leaves", "records", NUMBER),
+        TL_COLUMN("tiles", "tiles", NUMBER), TL_COLUMN("files", "files", NUMBER, .in = TL_IN_JSON),
+        TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "dir", dir);
@@ -24,7 +25,8 @@ static void show(const struct tl_call *call, const char *dir, const struct tl_pu
     tl_json_free(row);
 }
 
-int tl_publish_command(const struct tl_call *call, const char *out, enum tl_publish_form form)
+enum tl_status tl_publish_command(const struct tl_call *call, const char *out,
+                                  enum tl_publish_form form, struct tl_why *why)
 {
     static const char *const names[] = {"tiles to", "archive", "stick"};
     struct tl_publish_plan plan = {.out = out,
@@ -32,40 +34,40 @@ int tl_publish_command(const struct tl_call *call, const char *out, enum tl_publ
                                    .checkpoint = tl_opt_value(&call->args, "checkpoint"),
                                    .form = form};
     struct tl_published done;
-    struct tl_why why = {0};
     int64_t memory_mib = 2048;
-    enum tl_status status =
-        tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 2048, &memory_mib);
+    enum tl_status status = TL_OK;
 
+    if (plan.dir == NULL)
+        status = tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 2048,
+                                &memory_mib);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     plan.memory = (size_t)memory_mib << 20;
-    status = tl_publish(call, &plan, &done, &why);
+    status = tl_publish(call, &plan, &done, why);
     if (status == TL_OK)
         show(call, out, &done);
-    else if (why.text[0] != '\0')
-        return tl_fail(
-            status, status == TL_ERR_CERTIFICATE ? "ask another member's node: --to MEMBER" : NULL,
-            "cannot write %s '%s': %s", names[form], out, why.text);
-    return tl_status_exit(status);
+    if (status == TL_ERR_CERTIFICATE)
+        why->field = "member";
+    return tl_why_wrap(why, status, "cannot write %s '%s'", names[form], out);
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     enum tl_status status = tl_cmd_words(call, 1, 1, "the directory to write");
 
-    return status == TL_OK ? tl_publish_command(call, call->args.word[0], TL_PUBLISH_TILES)
-                           : tl_status_exit(status);
+    return status == TL_OK ? tl_publish_command(call, call->args.word[0], TL_PUBLISH_TILES, why)
+                           : status;
 }
 
 const struct tl_cmd tl_cmd_tiles = {
     .name = "tiles",
     .usage = "DIR",
-    .summary = "write the log as static files any web server can serve",
-    .more =
-        "DIR gets checkpoint, tile/ and policy in the formats of C2SP (tlog-tiles, tlog-policy),\n"
-        "and the genesis file; tools of others verify them. Run it again to bring DIR up to date:\n"
-        "full tiles never change.",
+    .summary = "write the log as static files for a web server",
+    .more = "Writes checkpoint, tile/ and policy in the C2SP formats (tlog-tiles, tlog-policy), "
+            "and the genesis file. Third-party tools can verify them. Run the command again to "
+            "update DIR; full tiles never change.",
     .example = "tally tiles /var/www/log",
     .options = options,
-    .run = run};
+    .act = run};

@@ -39,18 +39,18 @@ static enum tl_status check_log(const struct tl_checkpoint *checkpoint, struct t
 
     if (checkpoint->size < plan->leaf)
         return tl_why_set(why, TL_ERR_RANGE,
-                          "it ends at leaf %" PRIu64 " and %" PRIu64
-                          " are to be pruned; make a newer one, or keep more blocks",
+                          "it ends at record %" PRIu64 ", but %" PRIu64
+                          " records would be pruned; make a newer archive, or keep more blocks",
                           checkpoint->size, plan->leaf);
     if (checkpoint->size > size)
         return tl_why_set(why, TL_ERR_RANGE,
-                          "it goes further than this ledger; start the node and let it catch up");
+                          "it is ahead of this ledger; start the node and let it catch up");
     status = root_at(chain, checkpoint->size, &root);
     if (status != TL_OK)
-        return tl_why_set(why, status, "this ledger's log cannot be read");
+        return tl_why_set(why, status, "cannot read this ledger's log");
     return tl_hash_eq(&root, &checkpoint->root)
                ? TL_OK
-               : tl_why_set(why, TL_ERR_PROOF, "it is of another log than this ledger's");
+               : tl_why_set(why, TL_ERR_PROOF, "its log does not match this ledger's");
 }
 
 /* ---- blocks ---- */
@@ -128,12 +128,11 @@ static enum tl_status check_blocks(const char *archive, struct blocks *b, struct
         return status;
     status = tl_chain_header(b->chain, b->wanted, &own);
     if (status != TL_OK)
-        return tl_why_set(why, status, "block %" PRIu64 " of this ledger cannot be read",
-                          b->wanted);
+        return tl_why_set(why, status, "cannot read block %" PRIu64 " of this ledger", b->wanted);
     tl_header_hash(&hash, own.header);
     return tl_hash_eq(&hash, &b->found)
                ? TL_OK
-               : tl_why_set(why, TL_ERR_PROOF, "its blocks are not this ledger's");
+               : tl_why_set(why, TL_ERR_PROOF, "its blocks do not match this ledger's");
 }
 
 enum tl_status tl_prune_archive_check(const char *archive, const struct tl_genesis_file *genesis,

@@ -178,7 +178,7 @@ enum tl_status tl_prune_held_find(struct tl_prune_held *held, struct tl_chain *c
     if (status == TL_OK)
         return TL_OK;
     tl_prune_held_free(held);
-    return tl_why_set(why, status, "the cases that must stay cannot be found: %s",
+    return tl_why_set(why, status, "cannot list the cases that must be kept: %s",
                       tl_status_text(status));
 }
 

@@ -78,7 +78,8 @@ static enum tl_status make_plan(struct pruning *p, struct tl_why *why)
         return tl_why_set(why, status,
                           "no certificate covers block %" PRIu64 " yet; keep more blocks", height);
     if (status != TL_OK && status != TL_ERR_STALE)
-        return tl_why_set(why, status, "how far cannot be found: %s", tl_status_text(status));
+        return tl_why_set(why, status, "cannot find the first block to keep: %s",
+                          tl_status_text(status));
     p->outcome->height = p->plan.height;
     p->outcome->leaf = p->plan.leaf;
     return status;
@@ -113,9 +114,9 @@ static enum tl_status move_mark(struct pruning *p, struct tl_why *why)
         if (status == TL_OK)
             status = tl_store_commit(p->ledger.store, done);
     }
-    return status == TL_OK
-               ? TL_OK
-               : tl_why_set(why, status, "headers cannot be put aside: %s", tl_status_text(status));
+    return status == TL_OK ? TL_OK
+                           : tl_why_set(why, status, "cannot save the block headers: %s",
+                                        tl_status_text(status));
 }
 
 /* ---- dropping ---- */

@@ -2,12 +2,12 @@
 #include "publish.h"
 
 #include "base/mem.h"
-#include "call/connect.h"
 #include "client/checkpoint_ask.h"
 #include "client/epoch_policy.h"
 #include "client/epochs.h"
 #include "replay/fetch.h"
 #include "verify_source.h"
+#include "workspace/inside.h"
 
 #include "tl/check.h"
 #include "tl/config.h"
@@ -27,27 +27,27 @@
 #define COSIGN_TRIES 50u /* of 100 ms: members cosign soon after finality, not at once */
 
 #define README                                                                                     \
-    "This is a whole ledger: \"%.*s\".\n"                                                          \
+    "This archive contains the whole ledger \"%.*s\".\n"                                           \
     "\n"                                                                                           \
     "chain id    %s\n"                                                                             \
-    "leaves      %" PRIu64 "\n"                                                                    \
+    "records     %" PRIu64 "\n"                                                                    \
     "members     %u, of which %u must sign each block\n"                                           \
     "\n"                                                                                           \
-    "Nothing here needs the organisations that wrote it, or their programs, to be there.\n"        \
+    "You can verify it without the organizations that wrote it, and without their software.\n"     \
     "\n"                                                                                           \
-    "  genesis.tally   who the members are, with their keys; the chain id is its hash\n"           \
-    "  epochs          who they were later on, each change signed by those before it\n"            \
-    "  ledger.export   every block with its signatures, and every decision of the rules\n"         \
+    "  genesis.tally   the founding members and their keys; the chain id is its hash\n"            \
+    "  epochs          later membership changes, each signed by the previous members\n"            \
+    "  ledger.export   every block with its signatures, and every contract decision\n"             \
     "  checkpoint      size and root of the log, signed by the members (C2SP tlog-checkpoint)\n"   \
-    "  policy          whose signatures make a checkpoint worth believing (C2SP tlog-policy)\n"    \
-    "  tile/           the log itself, 256 leaves or hashes to a file (C2SP tlog-tiles)\n"         \
+    "  policy          the signatures that a checkpoint needs (C2SP tlog-policy)\n"                \
+    "  tile/           the log, 256 records or hashes per file (C2SP tlog-tiles)\n"                \
     "  tally-verify.c, tally-verify-tiles.c\n"                                                     \
-    "                  two programs, a file of C each, that check all of it but the rules\n"       \
+    "                  two single-file C programs that verify everything but the rules\n"          \
     "  SHA256SUMS      a hash of every file above\n"                                               \
     "\n"                                                                                           \
-    "First learn the chain id from somebody you trust and who did not give you this\n"             \
-    "archive. If it is another one, stop. Then, on any computer with a C compiler and\n"           \
-    "libsodium:\n"                                                                                 \
+    "First get the chain id from a source that you trust, other than the one that gave you\n"      \
+    "this archive. If it differs from the one above, stop. Then, on any computer with a C\n"       \
+    "compiler and libsodium, run:\n"                                                               \
     "\n"                                                                                           \
     "  sha256sum -c SHA256SUMS\n"                                                                  \
     "  cc -O2 -o tally-verify tally-verify.c -lsodium\n"                                           \
@@ -56,38 +56,37 @@
     "  ./tally-verify checkpoint checkpoint --genesis genesis.tally --epochs epochs\n"             \
     "  ./tally-verify-tiles . --policy policy\n"                                                   \
     "\n"                                                                                           \
-    "The sums find damage, not forgery; forgery is found by the last commands, which\n"            \
-    "verify every signature and the log. With Tallystick itself, `tally audit` on this\n"          \
-    "directory also executes every entry again and compares every decision with what the\n"        \
-    "rules give. Tools of others that know the C2SP formats read checkpoint, policy and\n"         \
-    "tile/ as they are.\n"
+    "The checksums detect damage. The last three commands detect forgery: they verify every\n"     \
+    "signature and the log. If you have Tallystick, `tally audit` on this directory also\n"        \
+    "replays every entry and checks each decision against the rules. Third-party C2SP tools\n"     \
+    "can read checkpoint, policy and tile/ as they are.\n"
 
 #define STICK                                                                                      \
-    "This is a whole ledger, for an auditor: \"%.*s\".\n"                                          \
+    "This audit package contains the whole ledger \"%.*s\".\n"                                     \
     "\n"                                                                                           \
     "chain id    %s\n"                                                                             \
-    "leaves      %" PRIu64 "\n"                                                                    \
+    "records     %" PRIu64 "\n"                                                                    \
     "members     %u, of which %u must sign each block\n"                                           \
     "\n"                                                                                           \
-    "  genesis.tally   who the members are, with their keys; the chain id is its hash\n"           \
-    "  ledger.export   every block with its signatures, and every decision of the rules\n"         \
+    "  genesis.tally   the founding members and their keys; the chain id is its hash\n"            \
+    "  ledger.export   every block with its signatures, and every contract decision\n"             \
     "  tiles/          the same log as static files: checkpoint (size and root, signed by the\n"   \
-    "                  members), epochs (who they were later on), policy (whose signatures\n"      \
-    "                  count), tile/ (C2SP tlog-tiles)\n"                                          \
+    "                  members), epochs (later membership changes), policy (the signatures\n"      \
+    "                  that a checkpoint needs), tile/ (C2SP tlog-tiles)\n"                        \
     "  tally-verify.c, tally-verify-tiles.c\n"                                                     \
-    "                  two programs, a file of C each, that check all of it but the rules\n"       \
+    "                  two single-file C programs that verify everything but the rules\n"          \
     "\n"                                                                                           \
-    "First learn the chain id from somebody you trust and who did not give you this\n"             \
-    "stick. If it is another one, stop. Then, on any computer with a C compiler and\n"             \
-    "libsodium:\n"                                                                                 \
+    "First get the chain id from a source that you trust, other than the one that gave you\n"      \
+    "this package. If it differs from the one above, stop. Then, on any computer with a C\n"       \
+    "compiler and libsodium, run:\n"                                                               \
     "\n"                                                                                           \
     "  cc -O2 -o tally-verify tally-verify.c -lsodium\n"                                           \
     "  ./tally-verify export ledger.export --genesis genesis.tally\n"                              \
     "  ./tally-verify checkpoint tiles/checkpoint --genesis genesis.tally --epochs tiles/epochs\n" \
     "\n"                                                                                           \
-    "With Tallystick itself, `tally audit ledger.export --genesis genesis.tally` also\n"           \
-    "executes every entry again and compares every decision with what the rules give.\n"           \
-    "Its manual has a page for you: docs/AUDITOR.md.\n"
+    "If you have Tallystick, `tally audit ledger.export --genesis genesis.tally` also replays\n"   \
+    "every entry and checks each decision against the rules. See docs/AUDITOR.md in the\n"         \
+    "Tallystick manual.\n"
 
 struct publication {
     const char *out; /* the directory at hand: a stick has two */
@@ -194,7 +193,7 @@ static enum tl_status note_of_replica(struct publication *t, struct tl_chain *ch
     if (status == TL_OK)
         status = note_from_file(t, &epochs, why);
     else
-        (void)tl_why_set(why, status, "the epochs cannot be read: %s", tl_status_text(status));
+        (void)tl_why_set(why, status, "cannot read the epochs: %s", tl_status_text(status));
     tl_epochs_free(&epochs);
     return status;
 }
@@ -337,7 +336,7 @@ static enum tl_status write_tiles(struct publication *t, struct tl_chain *chain,
     tl_mem_free(room.ptr);
     tl_frontier_root(&log, &root);
     if (status == TL_OK && !tl_hash_eq(&root, &t->policy.checkpoint.root))
-        return tl_why_set(why, TL_ERR_PROOF, "the checkpoint is of another log than this ledger's");
+        return tl_why_set(why, TL_ERR_PROOF, "the checkpoint does not match this ledger's log");
     return status;
 }
 
@@ -397,7 +396,7 @@ static enum tl_status write_export(struct publication *t, struct tl_chain *chain
     status = tl_export_write(chain, tl_bytes(genesis->text, genesis->len), &sink, &scratch);
     tl_mem_free(scratch.ptr);
     if (status != TL_OK)
-        (void)tl_why_set(why, status, "the ledger cannot be read: %s", tl_status_text(status));
+        (void)tl_why_set(why, status, "cannot read the ledger: %s", tl_status_text(status));
     status = tl_file_writer_end(&out.writer, status, why);
     if (status != TL_OK)
         return status;
@@ -502,20 +501,18 @@ static enum tl_status publish_replica(struct publication *t, struct tl_store *st
 static enum tl_status from_node(struct publication *t, struct tl_why *why)
 {
     size_t memory_bytes = t->plan->memory;
-    struct tl_connection connection;
     void *memory;
-    enum tl_status status = tl_connect(&connection, &t->call->args);
+    enum tl_status status = tl_workspace_connect(t->call->ws, why);
 
     if (status != TL_OK)
         return status;
-    t->genesis = &connection.genesis;
+    t->genesis = &t->call->ws->genesis;
     memory = tl_mem_new(memory_bytes, 1);
-    status = note_from_node(t, connection.client, why);
+    status = note_from_node(t, t->call->ws->client, why);
     if (status == TL_OK)
         status =
-            publish_replica(t, tl_store_mem_init(memory, memory_bytes), connection.client, why);
+            publish_replica(t, tl_store_mem_init(memory, memory_bytes), t->call->ws->client, why);
     tl_mem_free(memory);
-    tl_disconnect(&connection);
     return status;
 }
 
@@ -529,7 +526,7 @@ static enum tl_status from_dir(struct publication *t, struct tl_why *why)
 
     if (t->plan->checkpoint == NULL)
         return tl_why_set(why, TL_ERR_USAGE,
-                          "a stopped node signs no checkpoint: give --checkpoint");
+                          "a stopped node cannot sign a checkpoint: give --checkpoint FILE");
     status = tl_genesis_file_in(&genesis, dir, why);
     if (status != TL_OK)
         return status;
@@ -572,7 +569,7 @@ enum tl_status tl_publish(const struct tl_call *call, const struct tl_publish_pl
     t->call = call;
     t->epochs = tl_buf(tl_mem_new(TL_EPOCHS_BYTES_MAX, 1), TL_EPOCHS_BYTES_MAX);
     if (plan->form != TL_PUBLISH_TILES && has_ledger(plan->out))
-        status = tl_why_set(why, TL_ERR_CONFLICT, "there is an archive already");
+        status = tl_why_set(why, TL_ERR_CONFLICT, "the directory already contains an archive");
     if (status == TL_OK)
         status = plan->dir != NULL ? from_dir(t, why) : from_node(t, why);
     if (status != TL_OK && t->exported)

@@ -49,8 +49,9 @@ TL_MUST_USE enum tl_status tl_publish(const struct tl_call *call,
                                       struct tl_why *why);
 
 /* tl_publish_command is that as a command with the options --dir, --checkpoint and
- * --memory; gives its exit code. */
-int tl_publish_command(const struct tl_call *call, const char *out, enum tl_publish_form form);
+ * --memory; prints the result. */
+TL_MUST_USE enum tl_status tl_publish_command(const struct tl_call *call, const char *out,
+                                              enum tl_publish_form form, struct tl_why *why);
 
 /* tl_published_is says whether a directory is one of these. */
 bool tl_published_is(const char *dir);

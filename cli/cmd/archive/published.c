@@ -89,7 +89,7 @@ static enum tl_status check_line(struct reading *r, char *line, struct tl_why *w
         return status;
     tl_hex(hex, tl_bytes(sum.b, sizeof sum.b));
     if (memcmp(hex, line, SUM_TEXT) != 0)
-        return tl_why_set(why, TL_ERR_PROOF, "'%s' is damaged: its hash is not that of %s", name,
+        return tl_why_set(why, TL_ERR_PROOF, "'%s' is damaged: its hash does not match %s", name,
                           TL_PUBLISHED_SUMS);
     r->files++;
     return TL_OK;
@@ -145,7 +145,7 @@ static enum tl_status check_policy(const struct reading *r, const struct tl_epoc
     if (status != TL_OK)
         return status;
     if (!tl_bytes_eq(tl_buf_bytes(&policy->text), tl_bytes(kept.text, kept.len)))
-        status = tl_why_set(why, TL_ERR_PROOF, "the policy is not that of the ledger's members");
+        status = tl_why_set(why, TL_ERR_PROOF, "the policy does not match the ledger's members");
     tl_file_bytes_free(&kept);
     return status;
 }
@@ -212,7 +212,7 @@ static enum tl_status check_tile(struct tower *tower, uint32_t at, struct tl_why
         return status;
     if (bytes.len != level->width * TL_HASH_BYTES ||
         memcmp(bytes.text, level->tile, bytes.len) != 0)
-        status = tl_why_set(why, TL_ERR_PROOF, "'%s' is not what the leaves make", name);
+        status = tl_why_set(why, TL_ERR_PROOF, "'%s' does not match the records", name);
     tower->r->tiles++;
     tl_file_bytes_free(&bytes);
     return status;
@@ -264,7 +264,7 @@ static enum tl_status read_bundle(struct tower *tower, const struct tl_tile *til
         count++;
     }
     if (status == TL_OK && (left.len != 0 || count != tile->width))
-        status = tl_why_set(why, TL_ERR_PROOF, "'%s' has other leaves than %u", name,
+        status = tl_why_set(why, TL_ERR_PROOF, "'%s' does not contain exactly %u records", name,
                             (unsigned)tile->width);
     tower->r->tiles++;
     tl_file_bytes_free(&bytes);
@@ -291,7 +291,7 @@ static enum tl_status check_tiles(struct reading *r, struct tl_why *why)
             status = check_tile(tower, i, why);
     tl_frontier_root(&tower->log, &root);
     if (status == TL_OK && !tl_hash_eq(&root, &r->checkpoint.root))
-        status = tl_why_set(why, TL_ERR_PROOF, "the leaves are not those of the checkpoint");
+        status = tl_why_set(why, TL_ERR_PROOF, "the records do not match the checkpoint");
     tl_mem_free(tower);
     return status;
 }

@@ -58,6 +58,17 @@ enum tl_status tl_call_ledger_source(const struct tl_call *call, struct tl_ledge
     return status;
 }
 
+enum tl_status tl_call_past(const struct tl_call *call, struct tl_past_source *past,
+                            struct tl_why *why)
+{
+    struct tl_ledger_source source;
+    enum tl_status status = tl_call_ledger_source(call, &source);
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_workspace_past(call->ws, &source, past, why) : status;
+}
+
 /* ---- the end ---- */
 
 static bool names(const struct tl_why *why, const char *field)

@@ -75,6 +75,11 @@ struct tl_case_name tl_call_case(const struct tl_call *call, const char *word);
         {"memory", "MIB", "memory for the ledger while it is read (default: 2048)"}, TL_OPT_TO
 TL_MUST_USE enum tl_status tl_call_ledger_source(const struct tl_call *call,
                                                  struct tl_ledger_source *source);
+/* tl_call_past reads those options, refuses any option that is still unread, and prepares the walk
+ * (replay/past.h). */
+struct tl_past_source;
+TL_MUST_USE enum tl_status tl_call_past(const struct tl_call *call, struct tl_past_source *past,
+                                        struct tl_why *why);
 
 /* tl_cmd_case_named takes the first word as a case (option --map);
  * says what is wrong otherwise.  tl_cmd_case wants that word and no other. */

@@ -72,6 +72,20 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     return tl_status_exit(status);
 }
 
+enum tl_status tl_failed(struct tl_why *why, enum tl_status status, const char *hint,
+                         const char *format, ...)
+{
+    char text[1024];
+    va_list args;
+
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    (void)tl_fail(status, hint, "%s", text);
+    *why = (struct tl_why){0};
+    return status;
+}
+
 #define LAST_WORDS "cannot go on: out of memory"
 
 /* Replaces the library's, and calls nothing that might allocate. */

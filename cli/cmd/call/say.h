@@ -12,7 +12,7 @@
 #include "base/tell.h"
 
 #include "tl/clock.h"
-#include "tl/status.h"
+#include "tl/why.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -28,6 +28,10 @@ void tl_say_trying(bool on);
 /* tl_fail reports an error and gives the exit code of `status`.  `hint` is the
  * next thing to try, or NULL. */
 int tl_fail(enum tl_status status, const char *hint, const char *format, ...) TL_PRINTF(3, 4);
+/* tl_failed is tl_fail for a command whose hint fits this one failure.  It empties `why`, so that
+ * main does not report the failure again, and returns `status`. */
+enum tl_status tl_failed(struct tl_why *why, enum tl_status status, const char *hint,
+                         const char *format, ...) TL_PRINTF(4, 5);
 /* tl_note prints one line of talk. */
 void tl_note(const char *format, ...) TL_PRINTF(1, 2);
 
