@@ -21,7 +21,7 @@ tl_room(tl_library
     SOURCES ${sources} ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
     HEADERS ${headers}
     LINK tl_ledger tl_contracts tl_host tl_policy_yaml
-    PRIVATE_LINK tl_library_inside tl_csv PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP
+    PRIVATE_LINK tl_library_inside tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP
         PkgConfig::EXPAT PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng)
 
 # Until every operation is free of the command line.

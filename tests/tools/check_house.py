@@ -50,6 +50,7 @@ DOORS = {
     "jansson": {"cli/lib/base/json.c"},
     "sqlite3.h": {"cli/lib/db/db_sqlite.c"},
     "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},
+    "curl/": {"cli/lib/http/http_curl.c"},
     "csv.h": {"cli/lib/base/csv_rows.c"},
     "yaml.h": {"node/host/yaml.c"},
     "utf8proc.h": {"cli/lib/base/words.c"},
