@@ -13,14 +13,18 @@
 /* ---- check ------------------------------------------------------------- */
 
 static const struct tl_opt check_options[] = {
-    {"previous", "FILE", "the same furnisher's file of the month before, to compare with"},
+    {"previous", "FILE", "compare with the same furnisher's file from the previous month"},
     TL_OPT_END};
 
 static const struct tl_column check_columns[] = {
-    TL_COLUMN("line", "line", NUMBER),  TL_COLUMN("segment", "segment", TEXT),
-    TL_COLUMN("field", "field", TEXT),  TL_COLUMN("position", "position", NUMBER),
-    TL_COLUMN("found", "found", TEXT),  TL_COLUMN("rule", "rule", TEXT),
-    TL_COLUMN("text", "meaning", TEXT), TL_COLUMN_END};
+    TL_COLUMN("line", "line", NUMBER),
+    TL_COLUMN("segment", "segment", TEXT),
+    TL_COLUMN("field", "field", TEXT),
+    TL_COLUMN("position", "position", NUMBER),
+    TL_COLUMN("found", "found", TEXT, .personal = true),
+    TL_COLUMN("rule", "rule", TEXT),
+    TL_COLUMN("text", "meaning", TEXT),
+    TL_COLUMN_END};
 
 struct checking {
     struct tl_metro2_check check;
@@ -63,7 +67,6 @@ static void report(void *context, const struct tl_metro2_finding *finding)
     tl_json_add(checking->rows, row);
 }
 
-/* Lines that cannot be read are told when their own file is checked. */
 static enum tl_status read_before(struct checking *checking, const char *path)
 {
     struct tl_metro2_file file;
@@ -75,7 +78,10 @@ static enum tl_status read_before(struct checking *checking, const char *path)
     checking->before.by_next = true;
     while ((status = tl_metro2_file_next(&file, &checking->record)) == TL_OK ||
            status == TL_ERR_PARTIAL)
-        if (status == TL_OK && tl_metro2_summarize(&checking->record, &summary))
+        if (status == TL_ERR_PARTIAL)
+            tl_warning("line %" PRIu64 " of '%s' cannot be read, so its account is not compared",
+                       checking->record.number, path);
+        else if (tl_metro2_summarize(&checking->record, &summary))
             (void)tl_metro2_index_add(&checking->before, &summary);
     tl_metro2_file_close(&file);
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
@@ -126,17 +132,18 @@ static void tell(const struct tl_call *call, const struct checking *checking)
         tl_out_rows(&call->out, check_columns, checking->rows);
     tl_note("%" PRIu64 " records, %" PRIu64 " findings", checking->check.records, findings);
     if (findings > LIST_MAX)
-        tl_note("the first %u findings are listed", LIST_MAX);
+        tl_warning("only the first %u findings are listed", LIST_MAX);
 }
 
-static int run_check(struct tl_call *call)
+static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
     const char *previous = tl_opt_value(&call->args, "previous");
     struct checking *checking;
     enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
 
+    (void)why;
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     checking = tl_mem_new(1, sizeof *checking);
     checking->rows = tl_json_array();
     tl_metro2_check_init(&checking->check, report, checking);
@@ -152,21 +159,23 @@ static int run_check(struct tl_call *call)
     tl_metro2_index_free(&checking->now);
     tl_json_free(checking->rows);
     tl_mem_free(checking);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- show -------------------------------------------------------------- */
 
 static const struct tl_opt show_options[] = {
-    {"line", "NUMBER", "only this record"},
-    {"limit", "COUNT", "at most so many records (default: 100)"},
-    {"all", NULL, "blank fields and zeros too"},
+    {"line", "NUMBER", "show only this record"},
+    {"limit", "COUNT", "show at most this many records (default: 100)"},
+    {"all", NULL, "also show blank and zero fields"},
     TL_OPT_END};
 
-static const struct tl_column show_columns[] = {
-    TL_COLUMN("line", "line", NUMBER),         TL_COLUMN("segment", "segment", TEXT),
-    TL_COLUMN("position", "position", NUMBER), TL_COLUMN("field", "field", TEXT),
-    TL_COLUMN("value", "value", TEXT),         TL_COLUMN_END};
+static const struct tl_column show_columns[] = {TL_COLUMN("line", "line", NUMBER),
+                                                TL_COLUMN("segment", "segment", TEXT),
+                                                TL_COLUMN("position", "position", NUMBER),
+                                                TL_COLUMN("field", "field", TEXT),
+                                                TL_COLUMN("value", "value", TEXT, .personal = true),
+                                                TL_COLUMN_END};
 
 struct showing {
     struct tl_json *rows;
@@ -228,24 +237,31 @@ static enum tl_status show_file(struct showing *showing, const char *path)
         if (status == TL_OK)
             show_record(showing, record);
         else
-            tl_note("line %" PRIu64 " is left out: %s", record->number, file.reader.why);
+            tl_warning("line %" PRIu64 " is skipped: %s", record->number, file.reader.why);
     }
+    if (showing->limit == 0 && showing->line == 0 &&
+        tl_metro2_file_next(&file, record) != TL_ERR_NOT_FOUND)
+        tl_warning("the file has more records; raise --limit to see them");
     tl_mem_free(record);
     tl_metro2_file_close(&file);
     return status == TL_ERR_NOT_FOUND || status == TL_ERR_PARTIAL ? TL_OK : status;
 }
 
-static int run_show(struct tl_call *call)
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
     struct showing showing = {.all = tl_opt_given(&call->args, "all")};
     enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
 
     if (status == TL_OK)
-        status = tl_opt_number(&call->args, "line", 0, &showing.line);
+        status =
+            tl_opt_between(&call->args, "line", (struct tl_bounds){0, INT64_MAX}, 0, &showing.line);
+    if (status == TL_OK && showing.line == 0)
+        status = tl_opt_between(&call->args, "limit", (struct tl_bounds){0, INT64_MAX}, RECORDS_MAX,
+                                &showing.limit);
     if (status == TL_OK)
-        status = tl_opt_number(&call->args, "limit", RECORDS_MAX, &showing.limit);
+        status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (showing.line != 0)
         showing.limit = 1;
     showing.rows = tl_json_array();
@@ -253,30 +269,28 @@ static int run_show(struct tl_call *call)
     if (status == TL_OK && showing.line != 0 && tl_json_count(showing.rows) == 0)
         status = TL_ERR_NOT_FOUND;
     if (status == TL_ERR_NOT_FOUND)
-        (void)tl_fail(status, NULL, "'%s' has no readable record in line %lld", call->args.word[0],
-                      (long long)showing.line);
+        (void)tl_why_set(why, status, "'%s' has no readable record in line %lld",
+                         call->args.word[0], (long long)showing.line);
     if (status == TL_OK)
         tl_out_rows(&call->out, show_columns, showing.rows);
     tl_json_free(showing.rows);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_metro2_check = {
     .name = "metro2 check",
     .usage = "FILE",
-    .summary = "check a credit reporting file: line, field, rule",
-    .more =
-        "Reads one record per line, records by their descriptor words, and packed files;\n"
-        "gzip too.  With --previous each account is compared with its last cycle: a date of\n"
-        "first delinquency that moved, a history that did not move on by a month, a charge-off\n"
-        "that became plain lateness.  docs/METRO2.md lists the rules.  Exit code 8: there are\n"
-        "findings; 4: the file cannot be read.",
+    .summary = "check a Metro 2 credit reporting file for errors",
+    .more = "Reads files with one record per line, blocked files and packed files, plain or "
+            "gzipped. With --previous, it compares each account with its last cycle, and reports a "
+            "changed date of first delinquency, a payment history that did not advance by one "
+            "month, or a charge-off that became merely late. docs/METRO2.md lists the rules. Exits "
+            "with status 8 if there are findings, and 4 if the file cannot be parsed.",
     .options = check_options,
-    .run = run_check};
+    .act = run_check};
 
 const struct tl_cmd tl_cmd_metro2_show = {.name = "metro2 show",
                                           .usage = "FILE",
-                                          .summary =
-                                              "print the fields of a credit reporting file by name",
+                                          .summary = "show the fields of a Metro 2 file by name",
                                           .options = show_options,
-                                          .run = run_show};
+                                          .act = run_show};

@@ -1,8 +1,6 @@
 /* Disputes a bureau sends on, and what bureaus say of what they were sent. */
 #include "base/mem.h"
 #include "base/spool.h"
-#include "call/connect.h"
-#include "call/old.h"
 #include "client/faults.h"
 #include "client/outcome.h"
 #include "commands.h"
@@ -13,6 +11,8 @@
 #include "replay/past.h"
 #include "show/entry_text.h"
 #include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
 
 #include "tl/facets.h"
 #include "tl/law.h"
@@ -30,13 +30,13 @@ static void copy_text(char *out, size_t cap, struct tl_bytes text)
 /* ---- open requests ----------------------------------------------------- */
 
 static const struct tl_column open_columns[] = {TL_COLUMN("control", "control", TEXT),
-                                                TL_COLUMN("case", "case", TEXT),
-                                                TL_COLUMN("reason", "reason", TEXT),
-                                                TL_COLUMN("bureau", "bureau", TEXT),
-                                                TL_COLUMN("received_on", "received", TEXT),
-                                                TL_COLUMN("due_on", "answer by", TEXT),
+                                                TL_COLUMN("case", "case", CASE),
+                                                TL_COLUMN("reason", "reason", WORD),
+                                                TL_COLUMN("bureau", "bureau", MEMBER),
+                                                TL_COLUMN("received_on", "received", DATE),
+                                                TL_COLUMN("due_on", "answer by", DATE),
                                                 TL_COLUMN("days_left", "days left", NUMBER),
-                                                TL_COLUMN("leaf", "leaf", NUMBER),
+                                                TL_COLUMN("leaf", "record", LEAF),
                                                 TL_COLUMN_END};
 
 struct request {
@@ -146,13 +146,16 @@ static enum tl_status list_arrive(void *host, const struct tl_past_point *point,
     return TL_OK;
 }
 
-static int run_list(const struct tl_call *call)
+static enum tl_status run_list(const struct tl_call *call, struct tl_why *why)
 {
     struct requests all = {0};
     const struct tl_past_visitor visitor = {list_begin, list_leaf, list_arrive, &all, NULL};
     struct tl_json *rows = tl_json_array();
-    enum tl_status status = tl_past_walk_args(&call->args, &visitor);
+    struct tl_past_source past;
+    enum tl_status status = tl_call_past(call, &past, why);
 
+    if (status == TL_OK)
+        status = tl_past_walk(&past, &visitor, why);
     for (size_t i = 0; i < all.count; i++) {
         if (!all.item[i].answered)
             tl_json_add(rows, tl_json_keep(all.item[i].row));
@@ -162,17 +165,18 @@ static int run_list(const struct tl_call *call)
         tl_out_rows(&call->out, open_columns, rows);
     tl_mem_free(all.item);
     tl_json_free(rows);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- writing ----------------------------------------------------------- */
 
 static const struct tl_opt acdv_options[] = {
     {"control", "NUMBER", "the bureau's control number"},
-    {"reason", "WORD", "ask: not_mine, paid, amount, idtheft, bankruptcy, ... (default: other)"},
-    {"outcome", "WORD", "answer: verified, modified, delete or delete_fraud"},
-    {"corrected", "MINOR", "answer modified: how much less is owed, in minor units"},
-    {"date", "DATE", "the day it was received or sent"},
+    {"reason", "WORD",
+     "with ask: not_mine, paid, amount, idtheft, bankruptcy, ... (default: other)"},
+    {"outcome", "WORD", "with answer: verified, modified, delete or delete_fraud"},
+    {"corrected", "MINOR", "with --outcome modified: the reduction of the balance, in minor units"},
+    {"date", "DATE", "the date it was received or sent"},
     TL_OPT_MAP,
     TL_PAST_OPTIONS,
     TL_OPT_END};
@@ -189,20 +193,22 @@ static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_cal
 {
     const struct tl_args *args = &call->args;
     const char *control = tl_opt_value(args, "control");
-    const char *outcome = tl_opt_value(args, "outcome");
+    const char *outcome = ask ? NULL : tl_opt_value(args, "outcome");
+    const struct tl_case_name name = tl_call_case(call, args->word[1]);
     bool given = false;
     enum tl_status status = tl_entry_text_init(text, ask ? "ACDV_REQUEST" : "ACDV_RESPONSE", why);
 
     if (control == NULL)
         return tl_why_set(why, TL_ERR_USAGE, "give the control number: --control NUMBER");
     if (!ask && outcome == NULL)
-        return tl_why_set(why, TL_ERR_USAGE, "say what was found: --outcome WORD");
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "give the result of the investigation: --outcome WORD");
     if (status == TL_OK)
         status = tl_opt_date(args, "date", &given, &text->entry.value_date);
     if (status == TL_OK && !given)
-        return tl_why_set(why, TL_ERR_USAGE, "say on which day: --date DATE");
+        return tl_why_set(why, TL_ERR_USAGE, "give the date: --date DATE");
     if (status == TL_OK)
-        status = tl_own_case(&text->entry.case_id, args->word[1], args, why);
+        status = tl_workspace_case(call->ws, &name, &text->entry.case_id, why);
     if (status == TL_OK)
         status = set(text, "control", control, why);
     if (status == TL_OK && ask)
@@ -215,24 +221,22 @@ static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_cal
     return status;
 }
 
-static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes entry)
+static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes entry,
+                                 struct tl_why *why)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("leaf", "leaf", NUMBER),
+    static const struct tl_column columns[] = {TL_COLUMN("leaf", "record", LEAF),
                                                TL_COLUMN("height", "final at height", NUMBER),
                                                TL_COLUMN_END};
-    struct tl_connection connection;
     struct tl_submitted_counts done = {0};
-    struct tl_why why = {0};
-    enum tl_status status = tl_connect(&connection, &call->args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status != TL_OK)
         return status;
-    status = tl_submit_one(connection.client, entry, NULL, &done, &why);
+    status = tl_submit_one(call->ws->client, entry, NULL, &done, why);
     if (status == TL_OK)
-        status = tl_outcome_denied(connection.client, &done, &why);
-    tl_disconnect(&connection);
+        status = tl_outcome_denied(call->ws->client, &done, why);
     if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot write it: %s", why.text);
+        (void)tl_why_wrap(why, status, "cannot record the entry");
     } else {
         struct tl_json *row = tl_json_object();
 
@@ -244,44 +248,43 @@ static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes ent
     return status;
 }
 
-static int run_write(const struct tl_call *call, bool ask)
+static enum tl_status run_write(const struct tl_call *call, bool ask, struct tl_why *why)
 {
     struct tl_entry_text *text = tl_mem_new(1, sizeof *text);
     uint8_t memory[1024];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
-    struct tl_why why = {0};
-    enum tl_status status = entry_make(text, call, ask, &why);
+    enum tl_status status = entry_make(text, call, ask, why);
 
     if (status == TL_OK)
-        status = tl_entry_text_write(text, &bytes, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, "see: tally metro2 acdv --help", "this cannot be written: %s",
-                      why.text);
-    else
-        status = entry_send(call, tl_buf_bytes(&bytes));
+        status = tl_entry_text_write(text, &bytes, why);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK)
+        status = entry_send(call, tl_buf_bytes(&bytes), why);
     tl_mem_free(text);
-    return tl_status_exit(status);
+    return status;
 }
 
-static int run_acdv(struct tl_call *call)
+static enum tl_status run_acdv(struct tl_call *call, struct tl_why *why)
 {
     const char *word = call->args.words > 0 ? call->args.word[0] : "list";
     enum tl_status status = tl_cmd_words(call, 0, 2, "list, ask CASE or answer CASE");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    if (strcmp(word, "list") == 0)
-        return run_list(call);
+        return status;
+    if (strcmp(word, "list") == 0 && call->args.words < 2)
+        return run_list(call, why);
     if (call->args.words == 2 && (strcmp(word, "ask") == 0 || strcmp(word, "answer") == 0))
-        return run_write(call, strcmp(word, "ask") == 0);
-    return tl_fail(TL_ERR_USAGE, "tally metro2 acdv --help", "list, ask CASE or answer CASE");
+        return run_write(call, strcmp(word, "ask") == 0, why);
+    return tl_failed(why, TL_ERR_USAGE, "see: tally metro2 acdv --help",
+                     "expected list, ask CASE or answer CASE");
 }
 
 /* ---- what bureaus say of records --------------------------------------- */
 
 static const struct tl_opt answers_options[] = {
-    {"date", "DATE", "the day of the answers"},
-    {"map", "FILE", "the file names cases by the source's number, as this mapping does"},
+    {"date", "DATE", "the date of the responses"},
+    {"map", "FILE", "the mapping that turns the file's client account numbers into case ids"},
     TL_OPT_TO,
     TL_OPT_END};
 
@@ -304,7 +307,7 @@ static enum tl_status answers_head(struct answers *a, const struct tl_csv_row *r
     return a->at[0] >= 0 && a->at[1] >= 0 && a->at[2] >= 0
                ? TL_OK
                : tl_why_set(a->why, TL_ERR_ENCODING,
-                            "no row of it names the columns case, cycle and code");
+                            "no header row has the columns case, cycle and code");
 }
 
 static enum tl_status answer_case(const struct answers *a, struct tl_bytes text, struct tl_id *id)
@@ -357,8 +360,9 @@ static enum tl_status answers_row(void *context, const struct tl_csv_row *row)
     (void)snprintf(ref, sizeof ref, "metro2 %06u", body.cycle);
     entry.ext_ref = tl_bytes_str(ref);
     if (status == TL_OK && (body.cycle == 0 || !tl_entry_encode(&out, &entry, &body)))
-        status = tl_why_set(a->why, TL_ERR_RANGE, "line %zu: no cycle yyyymm, or a code too long",
-                            row->line);
+        status =
+            tl_why_set(a->why, TL_ERR_RANGE,
+                       "line %zu: the cycle is not YYYYMM, or the code is too long", row->line);
     if (status == TL_OK && a->submitter != NULL)
         status = tl_submitter_add(a->submitter, tl_buf_bytes(&out), a->why);
     a->accepted += body.code.len == 0;
@@ -385,14 +389,14 @@ static enum tl_status answers_read(struct answers *a, const char *path)
     return tl_table_read(path, &wants, &sink, NULL, a->why);
 }
 
-static enum tl_status answers_send(struct tl_call *call, struct answers *a, const char *path)
+static enum tl_status answers_send(struct tl_call *call, struct answers *a, const char *path,
+                                   struct tl_why *why)
 {
-    struct tl_connection connection;
-    enum tl_status status = tl_connect(&connection, &call->args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status != TL_OK)
         return status;
-    status = tl_submitter_open(&a->submitter, connection.client, 256, a->why);
+    status = tl_submitter_open(&a->submitter, call->ws->client, 256, a->why);
     if (status == TL_OK)
         status = answers_read(a, path);
     if (status == TL_OK)
@@ -401,11 +405,10 @@ static enum tl_status answers_send(struct tl_call *call, struct answers *a, cons
         status = tl_submitter_verdict(a->submitter, a->why);
     if (a->submitter != NULL)
         tl_submitter_close(a->submitter);
-    tl_disconnect(&connection);
     return status;
 }
 
-static enum tl_status answers_run(struct tl_call *call, struct answers *a)
+static enum tl_status answers_run(struct tl_call *call, struct answers *a, struct tl_why *why)
 {
     const char *map = tl_opt_value(&call->args, "map");
     struct tl_spool spool;
@@ -420,7 +423,7 @@ static enum tl_status answers_run(struct tl_call *call, struct answers *a)
     if (status == TL_OK)
         status = answers_read(a, spool.path);
     if (status == TL_OK)
-        status = answers_send(call, a, spool.path);
+        status = answers_send(call, a, spool.path, why);
     tl_spool_close(&spool);
     a->map = NULL;
     if (map != NULL)
@@ -428,55 +431,55 @@ static enum tl_status answers_run(struct tl_call *call, struct answers *a)
     return status;
 }
 
-static int run_answers(struct tl_call *call)
+static enum tl_status run_answers(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("accepted", "acknowledged", NUMBER),
                                                TL_COLUMN("rejected", "rejected", NUMBER),
                                                TL_COLUMN_END};
-    struct tl_why why = {0};
-    struct answers a = {.why = &why};
+    struct answers a = {.why = why};
     bool given = false;
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file of answers");
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the file of responses");
 
     if (status == TL_OK)
         status = tl_opt_date(&call->args, "date", &given, &a.date);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (!given)
-        return tl_fail(TL_ERR_USAGE, NULL, "say on which day: --date DATE");
-    status = answers_run(call, &a);
+        return tl_why_set(why, TL_ERR_USAGE, "give the date: --date DATE");
+    status = answers_run(call, &a, why);
     if (status != TL_OK && status != TL_ERR_PARTIAL)
-        return why.text[0] == '\0'
-                   ? tl_status_exit(status)
-                   : tl_fail(status, NULL, "cannot record '%s': %s", call->args.word[0], why.text);
+        return tl_why_wrap(why, status, "cannot record '%s'", call->args.word[0]);
+    *why = (struct tl_why){0};
     row = tl_json_object();
     tl_json_set_int(row, "accepted", (int64_t)a.accepted);
     tl_json_set_int(row, "rejected", (int64_t)a.rejected);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_metro2_acdv = {
     .name = "metro2 acdv",
     .usage = "[list | ask CASE | answer CASE] [--control NUMBER] [--date DATE]",
-    .summary = "list and answer the disputes that a bureau sends on",
-    .more = "list shows requests nobody has answered, with the last day to do so.  A bureau asks:\n"
-            "that opens a dispute, flags what is furnished and starts the term of 15 USC\n"
-            "1681s-2(b).  The furnisher answers: verified, modified (with --corrected), delete or\n"
-            "delete_fraud.  The correction goes out with: tally metro2 export --aud --only CASE.",
-    .example = "tally metro2 acdv ask 4711 --control 990017 --reason paid\n"
-               "tally metro2 acdv answer 4711 --control 990017 --outcome verified",
+    .summary = "list, record and answer bureau disputes (ACDV)",
+    .more =
+        "`list` shows the unanswered requests and their deadlines. A bureau uses `ask`, which "
+        "opens a dispute, flags the tradeline and starts the deadline of 15 USC 1681s-2(b). The "
+        "furnisher uses `answer` with the outcome verified, modified (with --corrected), delete or "
+        "delete_fraud. To send the correction, run: tally metro2 export --aud --only CASE.",
+    .example =
+        "tally metro2 acdv ask 4711 --control 990017 --reason paid --date 2026-03-02\ntally metro2 "
+        "acdv answer 4711 --control 990017 --outcome verified \\\n    --date 2026-03-20",
     .options = acdv_options,
-    .run = run_acdv};
+    .act = run_acdv};
 
 const struct tl_cmd tl_cmd_metro2_answers = {
     .name = "metro2 answers",
     .usage = "FILE --date DATE [--map FILE]",
-    .summary = "record what a bureau says of the records it was sent",
-    .more =
-        "FILE is CSV with the columns case, cycle (yyyymm) and code: an empty code acknowledges\n"
-        "the record, any other rejects it.  Written with a bureau's key.",
+    .summary = "record a bureau's responses to furnished tradelines",
+    .more = "FILE is a CSV file with the columns case, cycle (YYYYMM) and code. An empty code "
+            "acknowledges the tradeline, and any other code rejects it. Run this command with a "
+            "bureau's key.",
     .options = answers_options,
-    .run = run_answers};
+    .act = run_answers};

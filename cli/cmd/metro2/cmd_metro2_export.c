@@ -1,12 +1,12 @@
 /* A cycle's credit reporting file out of a certified ledger. */
 #include "base/csv_rows.h"
 #include "base/mem.h"
-#include "call/connect.h"
-#include "call/old.h"
 #include "client/faults.h"
 #include "commands.h"
 #include "mapping/case_name.h"
 #include "metro2_people.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
 
 #include "tl/file.h"
 #include "tl/file_stream.h"
@@ -17,31 +17,38 @@
 #include <unistd.h>
 
 static const struct tl_opt options[] = {
-    {"profile", "FILE", "who reports, header and fixed fields (docs/METRO2.md)"},
-    {"vault", NULL, "read people from your node's vault, as the profile says; each read is logged"},
-    {"side", "FILE", "CSV of what no ledger knows: account numbers, K, L and N segments, people"},
-    {"map", "FILE", "the side file names cases by the source's number, as this mapping does"},
-    {"previous", "FILE", "the file sent last: history and first delinquency go on from it"},
+    {"profile", "FILE", "the furnisher, the header and the fixed fields (docs/METRO2.md)"},
+    {"vault", NULL,
+     "read personal data from your node's vault, as the profile specifies; each read is logged"},
+    {"side", "FILE",
+     "a CSV file of data that is not on the ledger: account numbers, K, L and N segments, personal "
+     "data"},
+    {"map", "FILE",
+     "the mapping that turns client account numbers in --side and --only into case ids"},
+    {"previous", "FILE",
+     "the last file sent; payment history and date of first delinquency continue from it"},
     {"packed", NULL, "write packed records of 366 bytes instead of lines of 426"},
-    {"blocks", NULL, "write records one behind the other, without line ends"},
-    {"created", "DATE", "when the file is made (default: the last closed day)"},
-    {"record", NULL, "write a FURNISHED entry for each tradeline onto the ledger"},
-    {"only", "CASE", "this case alone, by id or the source's number (may be given several times)"},
-    {"aud", NULL, "records that replace what was sent; --record writes corrections and deletions"},
+    {"blocks", NULL, "write the records back to back, without line breaks"},
+    {"created", "DATE", "the file's creation date (default: the last closed business day)"},
+    {"record", NULL, "record a FURNISHED entry on the ledger for each tradeline"},
+    {"only", "CASE", "export only this case, by id or client account number; can be repeated"},
+    {"aud", NULL,
+     "write corrections that replace earlier records; with --record, record them as corrections "
+     "and deletions"},
     TL_PAST_OPTIONS,
     TL_OPT_END};
 
 static const struct tl_column columns[] = {
     TL_COLUMN("record", "record", NUMBER),
-    TL_COLUMN("case", "case", TEXT),
-    TL_COLUMN("account", "account", TEXT),
+    TL_COLUMN("case", "case", CASE),
+    TL_COLUMN("account", "account", TEXT, .personal = true),
     TL_COLUMN("status", "status", TEXT),
-    TL_COLUMN("balance", "balance", NUMBER),
-    TL_COLUMN("first_delinquency", "first delinquency", TEXT),
+    TL_COLUMN("balance", "balance, USD", NUMBER),
+    TL_COLUMN("first_delinquency", "first delinquency", DATE),
     TL_COLUMN("history", "history", TEXT),
-    TL_COLUMN("leaves", "leaves", NUMBER),
-    TL_COLUMN("left_out", "left out because", TEXT),
-    TL_COLUMN("changed", "written otherwise", TEXT),
+    TL_COLUMN("leaves", "sources", NUMBER),
+    TL_COLUMN("left_out", "skipped because", TEXT),
+    TL_COLUMN("changed", "normalized", TEXT),
     TL_COLUMN_END};
 
 /* ---- what was said last ------------------------------------------------ */
@@ -54,15 +61,16 @@ static enum tl_status previous_read(struct tl_metro2_index *index, const char *p
     enum tl_status status = tl_metro2_file_open(&file, path);
 
     index->by_next = true;
-    if (status == TL_OK) {
-        while ((status = tl_metro2_file_next(&file, record)) == TL_OK)
-            if (tl_metro2_summarize(record, &summary))
-                (void)tl_metro2_index_add(index, &summary);
-        if (status == TL_ERR_PARTIAL)
-            (void)tl_fail(status, "see: tally metro2 check", "a record of '%s' cannot be read",
-                          path);
-        tl_metro2_file_close(&file);
+    if (status != TL_OK) {
+        tl_mem_free(record);
+        return status;
     }
+    while ((status = tl_metro2_file_next(&file, record)) == TL_OK)
+        if (tl_metro2_summarize(record, &summary))
+            (void)tl_metro2_index_add(index, &summary);
+    if (status == TL_ERR_PARTIAL)
+        (void)tl_fail(status, "see: tally metro2 check", "cannot read a record of '%s'", path);
+    tl_metro2_file_close(&file);
     tl_mem_free(record);
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
@@ -186,31 +194,30 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
 }
 
 static enum tl_status furnished_write(const struct tl_metro2_export *export,
-                                      const struct tl_args *args)
+                                      const struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_submitter *submitter = NULL;
-    struct tl_why why = {0};
-    enum tl_status status = tl_connect(&connection, args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status != TL_OK)
         return status;
-    status = tl_submitter_open(&submitter, connection.client, 256, &why);
+    status = tl_submitter_open(&submitter, call->ws->client, 256, why);
     for (size_t i = 0; i < export->lines && status == TL_OK; i++)
         if (export->line[i].left_out == NULL)
-            status = furnished_add(submitter, export, &export->line[i], &why);
+            status = furnished_add(submitter, export, &export->line[i], why);
     if (status == TL_OK)
-        status = tl_submitter_flush(submitter, &why);
+        status = tl_submitter_flush(submitter, why);
     if (status == TL_OK) {
         tl_note("%" PRIu64 " FURNISHED entries are final", tl_submitter_counts(submitter)->entries);
-        status = tl_submitter_verdict(submitter, &why);
+        status = tl_submitter_verdict(submitter, why);
     }
     if (status != TL_OK && status != TL_ERR_PARTIAL)
-        (void)tl_fail(status, "the file stands; the same command with --record writes the rest",
-                      "cannot record what was furnished: %s", why.text);
+        (void)tl_failed(
+            why, status,
+            "the file was written; run the same command with --record again to record the rest",
+            "cannot record what was furnished: %s", why->text);
     if (submitter != NULL)
         tl_submitter_close(submitter);
-    tl_disconnect(&connection);
     return status;
 }
 
@@ -253,6 +260,21 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
     return row;
 }
 
+static void warn_of_absent(const struct tl_call *call, const struct tl_metro2_export *export)
+{
+    for (size_t i = 0; i < export->only_count; i++) {
+        size_t at = 0;
+
+        while (at < export->lines &&
+               memcmp(export->line[at].case_id.b, export->only[i].b, TL_ID_BYTES) != 0)
+            at++;
+        if (at == export->lines)
+            tl_warning("case '%s' is not in the file: the ledger has no such case that this "
+                       "reporter may report",
+                       tl_opt_nth(&call->args, "only", i));
+    }
+}
+
 static enum tl_status answer(const struct tl_call *call, const struct tl_metro2_export *export)
 {
     struct tl_json *rows = tl_json_array();
@@ -266,122 +288,116 @@ static enum tl_status answer(const struct tl_call *call, const struct tl_metro2_
     }
     tl_out_rows(&call->out, columns, rows);
     tl_json_free(rows);
+    warn_of_absent(call, export);
     tl_note("as of height %" PRIu64 ": %zu tradelines, %zu left out", export->point.height,
             export->lines - left_out, left_out);
     if (changed > 0)
-        tl_note("%zu tradelines say something otherwise than you gave it (GARCIA for García, 02139 "
-                "for 2139); the list names the fields",
+        tl_note("%zu tradelines have normalized values (GARCIA for García, 02139 for 2139); the "
+                "list names the fields",
                 changed);
     return left_out > 0 ? TL_ERR_PARTIAL : TL_OK;
 }
 
 /* The people of a cycle, asked of one's own node; the reads stand in its log. */
-static enum tl_status people_read(struct tl_metro2_export *export, const struct tl_args *args)
+static enum tl_status people_read(struct tl_metro2_export *export, const struct tl_call *call,
+                                  struct tl_why *why)
 {
-    struct tl_connection connection;
-    struct tl_why why = {0};
-    enum tl_status status = tl_connect(&connection, args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status != TL_OK)
         return status;
-    status = tl_metro2_people_read(export, connection.client, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read people from the vault: %s", why.text);
-    tl_disconnect(&connection);
-    return status;
+    status = tl_metro2_people_read(export, call->ws->client, why);
+    return tl_why_wrap(why, status, "cannot read personal data from the vault");
 }
 
-static enum tl_status export_all(const struct tl_call *call, struct tl_metro2_export *export)
+static enum tl_status export_all(const struct tl_call *call, struct tl_metro2_export *export,
+                                 struct tl_why *why)
 {
     const char *file = call->args.word[0];
     char sources[TL_PATH_MAX];
-    struct tl_why why = {0};
     enum tl_status told;
-    enum tl_status status = tl_metro2_export_walk(export, &call->args);
+    struct tl_past_source past;
+    const bool record = tl_opt_given(&call->args, "record");
+    enum tl_status status = tl_call_past(call, &past, why);
 
+    if (status == TL_OK)
+        status = tl_metro2_export_walk(export, &past, why);
     if (status == TL_OK && tl_opt_given(&call->args, "vault"))
-        status = people_read(export, &call->args);
+        status = people_read(export, call, why);
     if (status != TL_OK)
         return status;
     tl_metro2_people_fill(export);
     (void)snprintf(sources, sizeof sources, "%s.sources.csv", file);
-    status = file_write(export, file, &why);
-    if (status == TL_OK && (status = sources_write(export, sources, &why)) != TL_OK)
+    status = file_write(export, file, why);
+    if (status == TL_OK && (status = sources_write(export, sources, why)) != TL_OK)
         (void)remove(file);
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot export to '%s': %s", file, why.text);
-        return status;
-    }
-    if (tl_opt_given(&call->args, "record"))
-        status = furnished_write(export, &call->args);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot export to '%s'", file);
+    if (record)
+        status = furnished_write(export, call, why);
     if (status != TL_OK && status != TL_ERR_PARTIAL)
         return status;
+    *why = (struct tl_why){0}; /* the result explains what was skipped or denied */
     told = answer(call, export);
     return told == TL_OK ? status : told;
 }
 
 static enum tl_status no_map(const char *profile)
 {
-    (void)tl_fail(TL_ERR_USAGE, "add a map `vault`, see docs/METRO2.md",
-                  "profile '%s' does not say which field of the vault goes where", profile);
+    (void)tl_fail(TL_ERR_USAGE, "add a `vault` section; see docs/METRO2.md",
+                  "profile '%s' does not map vault fields to Metro 2 fields", profile);
     return TL_ERR_USAGE;
 }
 
 static enum tl_status inputs_read(const struct tl_call *call,
                                   struct tl_metro2_profile_file *profile,
-                                  struct tl_metro2_side *side, struct tl_metro2_index *before)
+                                  struct tl_metro2_side *side, struct tl_metro2_index *before,
+                                  struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "profile");
     const char *people = tl_opt_value(&call->args, "side");
     const char *previous = tl_opt_value(&call->args, "previous");
-    struct tl_why why = {0};
     enum tl_status status = TL_ERR_USAGE;
 
     bool vault = tl_opt_given(&call->args, "vault");
 
-    if (path == NULL || (people == NULL && !vault)) {
-        (void)tl_fail(status, "see docs/METRO2.md", "missing: --%s",
-                      path == NULL ? "profile" : "vault or --side");
-        return status;
-    }
-    status = tl_metro2_profile_load(profile, path, &why);
+    if (path == NULL || (people == NULL && !vault))
+        return tl_failed(why, status, "see docs/METRO2.md", "missing: --%s",
+                         path == NULL ? "profile" : "vault or --side");
+    status = tl_metro2_profile_load(profile, path, why);
     if (status != TL_OK)
-        (void)tl_fail(status, "see docs/METRO2.md", "cannot use the profile: %s", why.text);
+        (void)tl_failed(why, status, "see docs/METRO2.md", "cannot use the profile: %s", why->text);
     if (status == TL_OK && vault && profile->wanteds == 0)
         status = no_map(path);
     if (status == TL_OK && people != NULL) {
-        status = tl_metro2_side_load(side, people, tl_opt_value(&call->args, "map"), &why);
+        status = tl_metro2_side_load(side, people, tl_opt_value(&call->args, "map"), why);
         if (status != TL_OK)
-            (void)tl_fail(status, "see docs/METRO2.md", "cannot use side file '%s': %s", people,
-                          why.text);
+            (void)tl_failed(why, status, "see docs/METRO2.md", "cannot use side file '%s': %s",
+                            people, why->text);
     }
     return status == TL_OK && previous != NULL ? previous_read(before, previous) : status;
 }
 
 /* The cases named by --only; NULL with a count of 0: all. */
-static enum tl_status only_read(const struct tl_args *args, struct tl_id **ids, size_t *count)
+static enum tl_status only_read(const struct tl_call *call, struct tl_id **ids, size_t *count,
+                                struct tl_why *why)
 {
     size_t cap = 0;
     const char *word;
+    enum tl_status status = TL_OK;
 
-    for (; (word = tl_opt_nth(args, "only", *count)) != NULL; ++*count) {
-        struct tl_why why = {0};
-        enum tl_status status;
+    for (; status == TL_OK && (word = tl_opt_nth(&call->args, "only", *count)) != NULL; ++*count) {
+        const struct tl_case_name name = tl_call_case(call, word);
 
         *ids = tl_mem_grow(*ids, &cap, *count + 1u, sizeof **ids);
-        /* an id is an id; anything else is the source's number */
-        status = tl_case_named(&(*ids)[*count], word, NULL, &why);
-        if (status != TL_OK)
-            status = tl_own_case(&(*ids)[*count], word, args, &why);
-        if (status != TL_OK) {
-            (void)tl_fail(status, NULL, "cannot tell which case is meant: %s", why.text);
-            return status;
-        }
+        /* The mapping is there for the side file too, so it must not turn an id into another. */
+        if (tl_case_named(&(*ids)[*count], word, NULL, NULL) != TL_OK)
+            status = tl_workspace_case(call->ws, &name, &(*ids)[*count], why);
     }
-    return TL_OK;
+    return status;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_metro2_profile_file profile = {0};
     struct tl_metro2_side side = {0};
@@ -395,43 +411,41 @@ static int run(struct tl_call *call)
     if (status == TL_OK)
         status = tl_opt_date(&call->args, "created", &export.has_created, &export.created_on);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (tl_opt_given(&call->args, "packed"))
         export.form = TL_METRO2_PACKED;
     else if (tl_opt_given(&call->args, "blocks"))
         export.form = TL_METRO2_BLOCKS;
     if (tl_file_exists(call->args.word[0]))
-        return tl_fail(TL_ERR_IO, "give the name of a new file",
-                       "cannot export to '%s': there is such a file already", call->args.word[0]);
+        return tl_failed(why, TL_ERR_IO, "give the name of a new file",
+                         "cannot export to '%s': the file already exists", call->args.word[0]);
     tl_random(export.salt, sizeof export.salt);
-    status = only_read(&call->args, &only, &export.only_count);
+    status = only_read(call, &only, &export.only_count, why);
     export.only = only;
     if (status == TL_OK)
-        status = inputs_read(call, &profile, &side, &before);
+        status = inputs_read(call, &profile, &side, &before, why);
     if (status == TL_OK)
-        status = export_all(call, &export);
+        status = export_all(call, &export, why);
     tl_metro2_export_free(&export);
     tl_mem_free(only);
     tl_metro2_index_free(&before);
     tl_metro2_side_free(&side);
     tl_metro2_profile_free(&profile);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_metro2_export = {
     .name = "metro2 export",
     .usage = "FILE --profile FILE --vault | --side FILE [--previous FILE] [--height N]",
-    .summary = "write a cycle's credit reporting file from the ledger",
-    .more =
-        "The ledger is audited up to its end, then each case the profile's reporter may report\n"
-        "becomes a tradeline as of --height.  People come from your node's vault (--vault) or "
-        "from\n"
-        "the side file, account numbers and further segments from the side file, never from the\n"
-        "ledger.  With --previous the payment history and\n"
-        "the date of first delinquency go on from the file sent last.  FILE.sources.csv names\n"
-        "the ledger's leaves each record rests on, with their hashes (tally receipt get).\n"
-        "Exit code 8: some accounts were left out; the list says why.",
+    .summary = "write a Metro 2 credit reporting file from the ledger",
+    .more = "Audits the ledger, then writes a tradeline, as of --height, for each case that the "
+            "profile's reporter may report. Personal data comes from your node's vault (--vault) "
+            "or the side file. Account numbers and extra segments come from the side file. With "
+            "--previous, the payment history and the date of first delinquency continue from the "
+            "last file sent.\n\nFILE.sources.csv lists the ledger records behind each tradeline, "
+            "with their hashes (see tally receipt get). Exits with status 8 if some accounts were "
+            "skipped; the list says why.",
     .example = "tally metro2 export march.m2 --profile profile.yaml --side side.csv \\\n"
                "  --previous february.m2",
     .options = options,
-    .run = run};
+    .act = run};

@@ -7,10 +7,9 @@
 #include "tl/merkle.h"
 
 #include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
 
 #include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -232,31 +231,28 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
     struct tl_bytes reporter = export->profile->reporter;
     struct tl_member found;
     int member = tl_genesis_find(point->genesis, reporter, &found);
-    struct tl_why why = {0};
     enum tl_status status;
 
-    if (member < 0) {
-        (void)tl_fail(TL_ERR_NOT_FOUND, "see: tally members",
-                      "the profile's reporter '%.*s' is not a member of this ledger",
-                      (int)reporter.len, (const char *)reporter.ptr);
-        return TL_ERR_NOT_FOUND;
-    }
+    if (member < 0)
+        return tl_why_set(export->why, TL_ERR_NOT_FOUND,
+                          "the profile's reporter '%.*s' is not a member of this ledger",
+                          (int)reporter.len, (const char *)reporter.ptr);
     export->point = *point;
     export->member = (uint32_t)member;
     if (export->leaves > 1)
         qsort(export->leaf, export->leaves, sizeof *export->leaf, by_case);
-    status = tl_past_cases(state, make_line, export, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "%s", why.text);
+    status = tl_past_cases(state, make_line, export, export->why);
     export->point.genesis = NULL; /* ends with the walk */
     return status;
 }
 
-enum tl_status tl_metro2_export_walk(struct tl_metro2_export *export, const struct tl_args *args)
+enum tl_status tl_metro2_export_walk(struct tl_metro2_export *export,
+                                     const struct tl_past_source *past, struct tl_why *why)
 {
     const struct tl_past_visitor visitor = {NULL, see, arrive, export, NULL};
 
-    return tl_past_walk_args(args, &visitor);
+    export->why = why;
+    return tl_past_walk(past, &visitor, why);
 }
 
 /* ---- what is told of a line -------------------------------------------- */

@@ -66,12 +66,14 @@ struct tl_metro2_export {
     struct tl_metro2_line *line;
     size_t lines;
     size_t line_cap;
+    struct tl_why *why; /* of the walk, while it runs */
 };
 
 /* tl_metro2_export_walk gathers; it has said why when it fails.  Then people are
  * set (metro2_people.h), then the file is written. */
 TL_MUST_USE enum tl_status tl_metro2_export_walk(struct tl_metro2_export *export,
-                                                 const struct tl_args *args);
+                                                 const struct tl_past_source *past,
+                                                 struct tl_why *why);
 /* tl_metro2_export_finish sets what nobody else may: the month's receipts, the
  * stamp.  False: an amount does not fit. */
 TL_MUST_USE bool tl_metro2_export_finish(const struct tl_metro2_export *export,

@@ -88,8 +88,8 @@ enum tl_status tl_metro2_file_next(struct tl_metro2_file *file, struct tl_metro2
         file->at += used;
     }
     if (status == TL_ERR_ENCODING)
-        (void)tl_fail(status, NULL, "'%s' cannot be read from record %" PRIu64 " on: %s",
-                      file->path, file->reader.number, file->reader.why);
+        (void)tl_fail(status, NULL, "cannot read '%s' from record %" PRIu64 " on: %s", file->path,
+                      file->reader.number, file->reader.why);
     return status;
 }
 

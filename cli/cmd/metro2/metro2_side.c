@@ -83,11 +83,11 @@ enum tl_status tl_metro2_fill(uint8_t *segment, enum tl_metro2_kind kind, const 
 
         if (field == TL_METRO2_FIELD_COUNT || derived(field))
             return tl_yaml_fail(doc, at, TL_ERR_ENCODING, why,
-                                "%s has no field \"%.*s\" to be set here",
+                                "%s has no field \"%.*s\" that can be set here",
                                 tl_name_of(&tl_metro2_kind_names, kind), (int)at->key.len,
                                 (const char *)at->key.ptr);
         if (at->kind != TL_YAML_SCALAR || !tl_metro2_set_words(segment, field, at->text))
-            return tl_yaml_fail(doc, at, TL_ERR_RANGE, why, "this does not fit %s",
+            return tl_yaml_fail(doc, at, TL_ERR_RANGE, why, "this value does not fit %s",
                                 tl_metro2_place(field)->name);
     }
     return TL_OK;
@@ -142,7 +142,7 @@ static enum tl_status segments_try(const struct tl_metro2_profile_file *profile,
     for (; at != NULL && status == TL_OK; at = at->next) {
         if (!kind_named(at->key, &kind) || kind == TL_METRO2_BASE || at->kind != TL_YAML_MAP)
             return tl_yaml_fail(&profile->doc, at, TL_ERR_ENCODING, why,
-                                "segments are J1, J2, K1, K2, K3, K4, L1 and N1, each a map");
+                                "a segment must be a map named J1, J2, K1, K2, K3, K4, L1 or N1");
         tl_metro2_blank(segment, kind);
         status = tl_metro2_fill(segment, kind, &profile->doc, at, why);
     }
@@ -161,9 +161,10 @@ static enum tl_status wanted_add(struct tl_metro2_profile_file *profile, enum tl
     if (wanted.field == TL_METRO2_FIELD_COUNT || derived(wanted.field) ||
         wanted.field == TL_METRO2_BASE_IDENTIFICATION_NUMBER ||
         wanted.field == TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER)
-        return tl_yaml_fail(
-            &profile->doc, at, TL_ERR_ENCODING, why, "%s has no field \"%.*s\" to be set here",
-            tl_name_of(&tl_metro2_kind_names, kind), (int)at->key.len, (const char *)at->key.ptr);
+        return tl_yaml_fail(&profile->doc, at, TL_ERR_ENCODING, why,
+                            "%s has no field \"%.*s\" that can be set here",
+                            tl_name_of(&tl_metro2_kind_names, kind), (int)at->key.len,
+                            (const char *)at->key.ptr);
     status = tl_yaml_str(&profile->doc, at, TL_VAULT_NAME_MAX, &wanted.name, why);
     if (status != TL_OK)
         return status;
@@ -185,8 +186,8 @@ static enum tl_status vault_read(struct tl_metro2_profile_file *profile, struct 
     for (const struct tl_yaml_node *at = vault->first; at != NULL; at = at->next) {
         if (!kind_named(at->key, &kind) || at->kind != TL_YAML_MAP)
             return tl_yaml_fail(&profile->doc, at, TL_ERR_ENCODING, why,
-                                "the vault fills base, J1, J2, K1, K2, K3, K4, L1 and N1, each a "
-                                "map of fields to names of the vault's");
+                                "each item under vault must be named base, J1, J2, K1, K2, K3, K4, "
+                                "L1 or N1, and map Metro 2 fields to vault fields");
         for (const struct tl_yaml_node *field = at->first; field != NULL; field = field->next) {
             if ((status = wanted_add(profile, kind, field, why)) != TL_OK)
                 return status;
@@ -213,7 +214,8 @@ static enum tl_status root_read(struct tl_metro2_profile_file *profile, struct t
     if (status == TL_OK && node != NULL) {
         profile->all = tl_bytes_eq(node->text, tl_bytes_str("all"));
         if (!profile->all && !tl_bytes_eq(node->text, tl_bytes_str("eligible")))
-            status = tl_yaml_fail(doc, node, TL_ERR_ENCODING, why, "report is all or eligible");
+            status =
+                tl_yaml_fail(doc, node, TL_ERR_ENCODING, why, "report must be all or eligible");
     }
     if (status == TL_OK)
         status = account_read(profile, why);
@@ -310,7 +312,7 @@ static enum tl_status header_read(struct reading *r, const struct tl_csv_row *ro
     r->segment_at = (size_t)segment_at;
     if (case_at < 0 || segment_at < 0)
         return tl_why_set(r->why, TL_ERR_ENCODING,
-                          "no row of it names the columns case and segment");
+                          "no header row has the columns case and segment");
     return TL_OK;
 }
 
@@ -336,7 +338,7 @@ static enum tl_status cell_add(struct reading *r, const struct tl_csv_row *row, 
 
     if (field == TL_METRO2_FIELD_COUNT || derived(field))
         return tl_why_set(r->why, TL_ERR_ENCODING,
-                          "line %zu: segment %s has no field \"%.60s\" to be set", row->line,
+                          "line %zu: segment %s has no field \"%.60s\" that can be set", row->line,
                           tl_name_of(&tl_metro2_kind_names, kind), r->column[index]);
     misfit = tl_metro2_side_put(r->side, field, row->field[index]);
     if (misfit != NULL)
@@ -351,11 +353,12 @@ static enum tl_status row_add(struct reading *r, const struct tl_csv_row *row)
     enum tl_status status;
 
     if (row->count != r->columns)
-        return tl_why_set(r->why, TL_ERR_ENCODING, "line %zu has %zu cells, the first row %zu",
+        return tl_why_set(r->why, TL_ERR_ENCODING, "line %zu has %zu cells, but the header has %zu",
                           row->line, row->count, r->columns);
     if (!kind_named(row->field[r->segment_at], &kind))
         return tl_why_set(r->why, TL_ERR_ENCODING,
-                          "line %zu: segments are base, J1, J2, K1, K2, K3, K4, L1, N1", row->line);
+                          "line %zu: the segment must be base, J1, J2, K1, K2, K3, K4, L1 or N1",
+                          row->line);
     status = tl_case_cell(&id, row, r->case_at, r->map, r->why);
     if (status == TL_OK)
         tl_metro2_side_begin(r->side, &id, kind);

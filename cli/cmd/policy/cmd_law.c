@@ -1,9 +1,9 @@
 /* Tables of law: checked, put on the ledger, adopted by the members together, shown. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "intake/text.h"
+#include "workspace/inside.h"
 
 #include "tl/case.h"
 #include "tl/law_yaml.h"
@@ -13,18 +13,20 @@
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt propose_options[] = {
-    {"accept-unreviewed", NULL, "rows that nobody reviewed count; without it they deny"},
+    {"accept-unreviewed", NULL,
+     "apply rows that no lawyer has reviewed; otherwise those rows deny the action"},
     TL_OPT_TO,
     TL_OPT_END};
 
-static const struct tl_column columns[] = {TL_COLUMN("place", "place", TEXT),
+static const struct tl_column columns[] = {TL_COLUMN("place", "jurisdiction", TEXT),
                                            TL_COLUMN("version", "version", NUMBER),
                                            TL_COLUMN("title", "title", TEXT),
                                            TL_COLUMN("rows", "rows", NUMBER),
-                                           TL_COLUMN("unreviewed", "not reviewed", NUMBER),
-                                           TL_COLUMN("state", "state", TEXT),
-                                           TL_COLUMN("since", "since", TEXT),
+                                           TL_COLUMN("unreviewed", "unreviewed", NUMBER),
+                                           TL_COLUMN("state", "status", WORD),
+                                           TL_COLUMN("since", "since", DATE),
                                            TL_COLUMN("hash", "hash", TEXT),
+                                           TL_COLUMN("row_list", "rows", TREE),
                                            TL_COLUMN_END};
 
 static const struct tl_column change_columns[] = {
@@ -89,7 +91,7 @@ static enum tl_status table_read(const char *path, struct tl_law_table *table, s
     status = tl_law_yaml_parse(table, path, tl_bytes(text, len), why);
     tl_mem_free(text);
     if (status == TL_OK && !tl_law_table_encode(table, out))
-        status = tl_why_set(why, TL_ERR_LIMIT, "a table of law has at most %u bytes",
+        status = tl_why_set(why, TL_ERR_LIMIT, "a state rule table can have at most %u bytes",
                             TL_POLICY_BYTES_MAX);
     if (status == TL_OK)
         tl_law_table_hash(hash, tl_buf_bytes(out));
@@ -123,35 +125,35 @@ static enum tl_status table_take(struct tables *tables, const char *path, size_t
     return status;
 }
 
-static enum tl_status tables_take(struct tables *tables, const struct tl_call *call)
+static enum tl_status tables_take(struct tables *tables, const struct tl_call *call,
+                                  struct tl_why *why)
 {
-    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < call->args.words && status == TL_OK; i++) {
-        status = table_take(tables, call->args.word[i], i, &why);
+        status = table_take(tables, call->args.word[i], i, why);
         if (status != TL_OK)
-            (void)tl_fail(status, "see docs/POLICY.md", "cannot use the table of law '%s': %s",
-                          call->args.word[i], why.text);
+            (void)tl_failed(why, status, "see docs/POLICY.md",
+                            "cannot use state rule table '%s': %s", call->args.word[i], why->text);
     }
     return status;
 }
 
 /* ---- commands -------------------------------------------------------------- */
 
-static int run_check(struct tl_call *call)
+static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
     struct tables tables = {NULL, {{{0}}}, NULL};
-    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the tables' files");
+    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the table files");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     tables.rows = tl_json_array();
-    status = tables_take(&tables, call);
+    status = tables_take(&tables, call, why);
     if (status == TL_OK)
         tl_out_rows(&call->out, columns, tables.rows);
     tl_json_free(tables.rows);
-    return tl_status_exit(status);
+    return status;
 }
 
 static struct tl_json *change_json(const struct tl_body_law_propose *body, uint32_t approvals)
@@ -167,64 +169,57 @@ static struct tl_json *change_json(const struct tl_body_law_propose *body, uint3
     return row;
 }
 
-static enum tl_status propose(struct tl_call *call, struct tl_client *client)
+static enum tl_status propose(struct tl_call *call, struct tl_client *client, struct tl_why *why)
 {
     struct tables tables = {client, {{{0}}}, tl_json_array()};
     struct tl_body_law_propose body = {tl_bytes(tables.hash, call->args.words * TL_HASH_BYTES),
                                        tl_opt_given(&call->args, "accept-unreviewed")};
-    struct tl_why why = {0};
     struct tl_json *row;
-    enum tl_status status = tables_take(&tables, call);
+    enum tl_status status = tables_take(&tables, call, why);
 
     tl_json_free(tables.rows);
     if (status != TL_OK)
         return status;
-    status = tl_submit_today(client, TL_ENTRY_LAW_PROPOSE, NULL, &body, &why);
-    if (status != TL_OK) {
-        (void)tl_fail(status, "see: tally law show", "cannot propose the tables of law: %s",
-                      why.text);
-        return status;
-    }
+    status = tl_submit_today(client, TL_ENTRY_LAW_PROPOSE, NULL, &body, why);
+    if (status != TL_OK)
+        return tl_failed(why, status, "see: tally law show",
+                         "cannot propose the state rule tables: %s", why->text);
     row = change_json(&body, 1);
     tl_out_one(&call->out, change_columns, row);
     tl_json_free(row);
     return TL_OK;
 }
 
-static int run_propose(struct tl_call *call)
+static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
-    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the tables' files");
+    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the table files");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = propose(call, connection.client);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        return status;
+    status = propose(call, call->ws->client, why);
+    return status;
 }
 
-static int run_approve(struct tl_call *call)
+static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_body_approve body;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
-        return tl_fail(TL_ERR_USAGE, "see: tally law show",
-                       "'%s' is not a change's hash: 64 hex digits", call->args.word[0]);
-    status = tl_connect(&connection, &call->args);
+        return tl_failed(why, TL_ERR_USAGE, "see: tally law show",
+                         "'%s' is not a valid change hash: expected 64 hex digits",
+                         call->args.word[0]);
+    status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_submit_today(connection.client, TL_ENTRY_LAW_APPROVE, NULL, &body, &why);
-    tl_disconnect(&connection);
+        return status;
+    status = tl_submit_today(call->ws->client, TL_ENTRY_LAW_APPROVE, NULL, &body, why);
     return status == TL_OK ? 0
-                           : tl_fail(status, "see: tally law show",
-                                     "cannot approve the tables of law: %s", why.text);
+                           : tl_failed(why, status, "see: tally law show",
+                                       "cannot approve the state rule tables: %s", why->text);
 }
 
 /* ---- what is there --------------------------------------------------------- */
@@ -258,14 +253,16 @@ static enum tl_status add_table(struct tl_json *rows, struct tl_list book,
     return status;
 }
 
-static enum tl_status tables_show(const struct tl_call *call, struct tl_client *client)
+static enum tl_status tables_show(const struct tl_call *call, struct tl_client *client,
+                                  struct tl_why *why)
 {
     struct tl_pair_list list;
     struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_law_book book = {{TL_BYTES_NONE, 0}};
     struct tl_json *rows = tl_json_array();
     struct tl_pair pair;
-    enum tl_status status = tl_ask(client, "ask for the tables of law", &exchange);
+    enum tl_status status = tl_why_wrap(why, tl_client_call(client, &exchange, why),
+                                        "cannot get the state rule tables");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_TABLE)
@@ -275,7 +272,9 @@ static enum tl_status tables_show(const struct tl_call *call, struct tl_client *
         else
             status = tl_record_decode(&tl_law_book_record, &book, pair.value);
         if (status != TL_OK)
-            (void)tl_fail(status, NULL, "a state rule table from the node does not decode");
+            (void)tl_why_set(
+                why, status,
+                "cannot decode a state rule table: check that client and node versions match");
     }
     if (status == TL_OK)
         tl_out_rows(&call->out, columns, rows);
@@ -283,70 +282,69 @@ static enum tl_status tables_show(const struct tl_call *call, struct tl_client *
     return status;
 }
 
-static enum tl_status changes_note(struct tl_client *client)
+static enum tl_status changes_note(struct tl_client *client, struct tl_why *why)
 {
     struct tl_pair_list list;
     struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_pair pair;
-    enum tl_status status = tl_ask(client, "ask for open changes", &exchange);
+    enum tl_status status =
+        tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot get the proposed changes");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         char hex[2 * TL_HASH_BYTES + 1];
         struct tl_motion motion;
         struct tl_body_law_propose body;
 
-        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK) {
-            (void)tl_fail(TL_ERR_ENCODING, NULL, "a proposal from the node does not decode");
-            return TL_ERR_ENCODING;
-        }
+        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK)
+            return tl_why_set(
+                why, TL_ERR_ENCODING,
+                "cannot decode a proposed change: check that client and node versions match");
         if (tl_record_decode(&tl_body_law_propose_record, &body, motion.plan) != TL_OK)
             continue; /* it proposes something else */
         tl_hex(hex, tl_bytes(motion.hash.b, TL_HASH_BYTES));
-        tl_note("proposed: %zu tables, unreviewed rows %s, %u approvals; tally law approve %s",
+        tl_note("proposed: %zu tables, unreviewed rows %s, %u approvals; to approve: tally law "
+                "approve %s",
                 body.tables.len / TL_HASH_BYTES, body.unreviewed ? "count" : "deny",
                 tl_popcount32(motion.approvals), hex);
     }
     return status;
 }
 
-static int run_show(struct tl_call *call)
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tables_show(call, connection.client);
+        return status;
+    status = tables_show(call, call->ws->client, why);
     if (status == TL_OK)
-        status = changes_note(connection.client);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        status = changes_note(call->ws->client, why);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_law_check = {.name = "law check",
                                         .usage = "FILE...",
-                                        .summary = "check tables of law and print their hashes",
-                                        .run = run_check};
-const struct tl_cmd tl_cmd_law_show = {
-    .name = "law show",
-    .usage = "",
-    .summary = "list the tables of law on a ledger, and what is proposed",
-    .options = options,
-    .run = run_show};
+                                        .summary = "check state rule tables and print their hashes",
+                                        .act = run_check};
+const struct tl_cmd tl_cmd_law_show = {.name = "law show",
+                                       .usage = "",
+                                       .summary = "list the state rule tables and proposed changes",
+                                       .options = options,
+                                       .act = run_show};
 const struct tl_cmd tl_cmd_law_propose = {
     .name = "law propose",
     .usage = "FILE... [--accept-unreviewed]",
-    .summary = "publish tables of law and propose to adopt them together",
-    .more = "They bind every case in their places, open ones too, from the day after as many\n"
-            "members as the quorum have approved the change by its hash.  To propose is to\n"
-            "approve.  Rows beside those of a case's policy can only add to them.",
+    .summary = "publish state rule tables and propose adopting them",
+    .more = "The tables apply to every case in their jurisdictions, including open cases, from the "
+            "day after a quorum of the members approves the change's hash. Proposing counts as "
+            "your approval. A table can only add to the compliance rules in a case's policy.",
     .example = "tally law propose us-tx.yaml us-ca.yaml --accept-unreviewed",
     .options = propose_options,
-    .run = run_propose};
+    .act = run_propose};
 const struct tl_cmd tl_cmd_law_approve = {.name = "law approve",
                                           .usage = "CHANGE",
-                                          .summary = "approve tables of law that are proposed",
+                                          .summary = "approve proposed state rule tables",
                                           .options = options,
-                                          .run = run_approve};
+                                          .act = run_approve};

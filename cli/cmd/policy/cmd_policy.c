@@ -1,8 +1,8 @@
 /* Policies: the rules of a consortium, as data. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "commands.h"
 #include "policy_send.h"
+#include "workspace/inside.h"
 
 #include "tl/policy_yaml.h"
 
@@ -14,17 +14,18 @@ static const struct tl_column columns[] = {TL_COLUMN("name", "policy", TEXT),
                                            TL_COLUMN("version", "version", NUMBER),
                                            TL_COLUMN("title", "title", TEXT),
                                            TL_COLUMN("rules", "rules", NUMBER),
-                                           TL_COLUMN("law_rows", "rows of law", NUMBER),
-                                           TL_COLUMN("unreviewed", "not reviewed", NUMBER),
+                                           TL_COLUMN("law_rows", "compliance rules", NUMBER),
+                                           TL_COLUMN("unreviewed", "unreviewed", NUMBER),
                                            TL_COLUMN("hash", "hash", TEXT),
+                                           TL_COLUMN("rule_list", "rules", TREE),
                                            TL_COLUMN_END};
 
 static const struct tl_column rule_columns[] = {TL_COLUMN("id", "rule", TEXT),
-                                                TL_COLUMN("action", "does", TEXT),
+                                                TL_COLUMN("action", "action", WORD),
                                                 TL_COLUMN("anchor", "counted from", TEXT),
                                                 TL_COLUMN("days", "days", NUMBER),
                                                 TL_COLUMN("if", "if", TEXT),
-                                                TL_COLUMN("citation", "because of", TEXT),
+                                                TL_COLUMN("citation", "citation", TEXT),
                                                 TL_COLUMN_END};
 
 /* One side of a comparison as a policy writes it: "balance + balance". */
@@ -115,59 +116,68 @@ static struct tl_json *policy_json(const struct tl_policy *policy, const struct 
     return row;
 }
 
-static void print_policy(const struct tl_call *call, const struct tl_policy *policy,
-                         struct tl_bytes bytes)
+static const struct tl_shape check_shape = {
+    "policy.check",
+    "Policy",
+    {{.columns = columns}, {.list = true, .in = TL_IN_TABLE, .columns = rule_columns}}};
+
+static enum tl_status print_policy(const struct tl_call *call, const struct tl_policy *policy,
+                                   struct tl_bytes bytes, struct tl_why *why)
 {
     struct tl_hash hash;
     struct tl_json *row;
 
     tl_policy_hash(&hash, bytes);
     row = policy_json(policy, &hash);
-    tl_out_one(&call->out, columns, row);
-    if (call->out.format == TL_OUT_TABLE) {
-        (void)putchar('\n');
-        tl_out_rows(&call->out, rule_columns, tl_json_get(row, "rule_list"));
-    }
-    tl_json_free(row);
+    return tl_emit(call->sink, &check_shape,
+                   (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "rule_list"))},
+                   why);
 }
 
-static int run_check(struct tl_call *call)
+static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
     struct tl_policy *policy;
     uint8_t *memory;
     struct tl_buf bytes;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     policy = tl_mem_new(1, sizeof *policy);
     memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
-    status = tl_policy_file_encode(call->args.word[0], policy, &bytes, &why);
+    status = tl_policy_file_encode(call->args.word[0], policy, &bytes, why);
     if (status == TL_OK)
-        print_policy(call, policy, tl_buf_bytes(&bytes));
+        status = print_policy(call, policy, tl_buf_bytes(&bytes), why);
+    else
+        status =
+            tl_failed(why, status, "see docs/POLICY.md", "cannot use the policy: %s", why->text);
     tl_mem_free(memory);
     tl_mem_free(policy);
-    return status == TL_OK
-               ? 0
-               : tl_fail(status, "see docs/POLICY.md", "cannot use the policy: %s", why.text);
+    return status;
 }
 
-static enum tl_status show_all(struct tl_call *call, struct tl_client *client)
+static enum tl_status show_all(struct tl_call *call, struct tl_client *client, struct tl_why *why)
 {
     struct tl_pair_list list;
     struct tl_pair pair;
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_json *rows = tl_json_array();
     struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
-    enum tl_status status = tl_ask(client, "ask for the policies", &exchange);
+    enum tl_status status =
+        tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot get the policies");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         struct tl_hash hash;
 
-        if (tl_policy_decode(policy, pair.value) != TL_OK)
+        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_POLICY)
             continue;
+        if (tl_policy_decode(policy, pair.value) != TL_OK) {
+            status =
+                tl_why_set(why, TL_ERR_ENCODING,
+                           "cannot decode a policy: check that client and node versions match");
+            break;
+        }
         tl_policy_hash(&hash, pair.value);
         tl_json_add(rows, policy_json(policy, &hash));
     }
@@ -178,67 +188,62 @@ static enum tl_status show_all(struct tl_call *call, struct tl_client *client)
     return status;
 }
 
-static int run_show(struct tl_call *call)
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = show_all(call, connection.client);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        return status;
+    status = show_all(call, call->ws->client, why);
+    return status;
 }
 
-static int run_publish(struct tl_call *call)
+static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column done_columns[] = {
-        TL_COLUMN("file", "published", TEXT), TL_COLUMN("leaf", "leaf", NUMBER),
+        TL_COLUMN("file", "published", TEXT), TL_COLUMN("leaf", "record", LEAF),
         TL_COLUMN("height", "final at height", NUMBER), TL_COLUMN_END};
-    struct tl_connection connection;
     struct tl_submitted_counts done = {0};
-    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_policy_publish(connection.client, call->args.word[0], &done, &why);
-    tl_disconnect(&connection);
+        return status;
+    status = tl_policy_publish(call->ws->client, call->args.word[0], &done, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot publish policy '%s': %s", call->args.word[0],
-                       why.text);
+        return tl_why_wrap(why, status, "cannot publish policy '%s'", call->args.word[0]);
     row = tl_json_object();
     tl_json_set_str(row, "file", call->args.word[0]);
     tl_json_set_int(row, "leaf", (int64_t)done.first_leaf);
     tl_json_set_int(row, "height", (int64_t)done.height);
     tl_out_one(&call->out, done_columns, row);
     tl_json_free(row);
-    return 0;
+    return TL_OK;
 }
 
-const struct tl_cmd tl_cmd_policy_check = {
-    .name = "policy check",
-    .usage = "FILE",
-    .summary = "check a policy document and print its hash and rules",
-    .run = run_check};
+const struct tl_cmd tl_cmd_policy_check = {.name = "policy check",
+                                           .usage = "FILE",
+                                           .summary =
+                                               "check a policy file and print its hash and rules",
+                                           .act = run_check};
 
 const struct tl_cmd tl_cmd_policy_show = {.name = "policy show",
                                           .usage = "",
-                                          .summary = "list the policies on a ledger, all versions",
+                                          .summary =
+                                              "list every version of the policies on the ledger",
                                           .options = options,
-                                          .run = run_show};
+                                          .act = run_show};
 
 const struct tl_cmd tl_cmd_policy_publish = {
     .name = "policy publish",
     .usage = "FILE",
-    .summary = "put a policy on the ledger",
-    .more = "New cases of that policy's name follow the latest version; cases keep the one they\n"
-            "were opened under.",
+    .summary = "publish a policy on the ledger",
+    .more = "New cases under this policy name use its latest version. Existing cases keep the "
+            "version they were opened under.",
     .example = "tally policy publish strict.yaml",
     .options = options,
-    .run = run_publish};
+    .act = run_publish};

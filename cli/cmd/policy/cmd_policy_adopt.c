@@ -1,23 +1,23 @@
 /* Policies that the members adopt together: proposing, approving, what is open. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "policy_send.h"
+#include "workspace/inside.h"
 
 #include "tl/case.h"
 #include "tl/hash.h"
 
 static const struct tl_opt propose_options[] = {
-    {"from-height", "H", "in force for blocks from that height on (default: the next)"},
-    TL_OPT_TO,
-    TL_OPT_END};
+    {"from-height", "H", "apply it from this block on (default: the next)"}, TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
-static const struct tl_column columns[] = {
-    TL_COLUMN("policy", "policy", TEXT),      TL_COLUMN("version", "version", NUMBER),
-    TL_COLUMN("from", "from height", NUMBER), TL_COLUMN("approvals", "approvals", NUMBER),
-    TL_COLUMN("change", "change", TEXT),      TL_COLUMN_END};
+static const struct tl_column columns[] = {TL_COLUMN("policy", "policy", TEXT),
+                                           TL_COLUMN("version", "version", NUMBER),
+                                           TL_COLUMN("from", "from height", NUMBER),
+                                           TL_COLUMN("approvals", "approvals", NUMBER),
+                                           TL_COLUMN("change", "change", TEXT, .rank = 1),
+                                           TL_COLUMN_END};
 
 /* ---- what is proposed, as a row ---- */
 
@@ -42,7 +42,8 @@ static enum tl_status add_motion(struct tl_json *rows, struct tl_policy *policy,
     struct tl_json *row;
 
     if (tl_record_decode(&tl_motion_record, &motion, pair->value) != TL_OK) {
-        (void)tl_fail(TL_ERR_ENCODING, NULL, "a proposal from the node does not decode");
+        (void)tl_fail(TL_ERR_ENCODING, NULL,
+                      "cannot decode a proposed change: check that client and node versions match");
         return TL_ERR_ENCODING;
     }
     if (tl_record_decode(&tl_body_policy_propose_record, &body, motion.plan) != TL_OK ||
@@ -57,23 +58,18 @@ static enum tl_status add_motion(struct tl_json *rows, struct tl_policy *policy,
 /* ---- commands ---- */
 
 static enum tl_status propose(struct tl_call *call, const struct tl_body_policy_propose *body,
-                              const struct tl_policy *policy)
+                              const struct tl_policy *policy, struct tl_why *why)
 {
-    struct tl_connection connection;
-    struct tl_why why = {0};
     struct tl_hash change;
     struct tl_json *row;
-    enum tl_status status = tl_connect(&connection, &call->args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status != TL_OK)
         return status;
-    status = tl_submit_today(connection.client, TL_ENTRY_POLICY_PROPOSE, NULL, body, &why);
-    tl_disconnect(&connection);
-    if (status != TL_OK) {
-        (void)tl_fail(status, "see: tally policy changes", "cannot propose policy '%s': %s",
-                      call->args.word[0], why.text);
-        return status;
-    }
+    status = tl_submit_today(call->ws->client, TL_ENTRY_POLICY_PROPOSE, NULL, body, why);
+    if (status != TL_OK)
+        return tl_failed(why, status, "see: tally policy changes", "cannot propose policy '%s': %s",
+                         call->args.word[0], why->text);
     tl_policy_change_hash(&change, body);
     row = change_row(body, policy, &change);
     tl_json_set_int(row, "approvals", 1);
@@ -82,13 +78,12 @@ static enum tl_status propose(struct tl_call *call, const struct tl_body_policy_
     return TL_OK;
 }
 
-static int run_propose(struct tl_call *call)
+static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
 {
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     struct tl_buf bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
     struct tl_body_policy_propose body = {TL_BYTES_NONE, 0};
-    struct tl_why why = {0};
     int64_t from = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
 
@@ -96,44 +91,42 @@ static int run_propose(struct tl_call *call)
         status =
             tl_opt_between(&call->args, "from-height", (struct tl_bounds){0, INT64_MAX}, 0, &from);
     if (status == TL_OK) {
-        status = tl_policy_file_encode(call->args.word[0], policy, &bytes, &why);
+        status = tl_policy_file_encode(call->args.word[0], policy, &bytes, why);
         if (status != TL_OK)
-            (void)tl_fail(status, "see docs/POLICY.md", "cannot use the policy: %s", why.text);
+            (void)tl_failed(why, status, "see docs/POLICY.md", "cannot use the policy: %s",
+                            why->text);
     }
     body.policy = tl_buf_bytes(&bytes);
     body.from_height = (uint64_t)from;
     if (status == TL_OK)
-        status = propose(call, &body, policy);
+        status = propose(call, &body, policy, why);
     tl_mem_free(memory);
     tl_mem_free(policy);
-    return tl_status_exit(status);
+    return status;
 }
 
-static int run_approve(struct tl_call *call)
+static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_body_approve body;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
-        return tl_fail(TL_ERR_USAGE, "see: tally policy changes",
-                       "'%s' is not a change's hash: 64 hex digits", call->args.word[0]);
-    status = tl_connect(&connection, &call->args);
+        return tl_failed(why, TL_ERR_USAGE, "see: tally policy changes",
+                         "'%s' is not a valid change hash: expected 64 hex digits",
+                         call->args.word[0]);
+    status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_submit_today(connection.client, TL_ENTRY_POLICY_APPROVE, NULL, &body, &why);
-    tl_disconnect(&connection);
+        return status;
+    status = tl_submit_today(call->ws->client, TL_ENTRY_POLICY_APPROVE, NULL, &body, why);
     return status == TL_OK ? 0
-                           : tl_fail(status, "see: tally policy changes",
-                                     "cannot approve the policy: %s", why.text);
+                           : tl_failed(why, status, "see: tally policy changes",
+                                       "cannot approve the policy: %s", why->text);
 }
 
-static int run_changes(struct tl_call *call)
+static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_pair_list list;
     struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
@@ -142,36 +135,36 @@ static int run_changes(struct tl_call *call)
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
-        status = tl_ask(connection.client, "ask for open changes", &exchange);
+        status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+                             "cannot get the proposed changes");
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
             status = add_motion(rows, policy, &pair);
         if (status == TL_OK)
             tl_out_rows(&call->out, columns, rows);
-        tl_disconnect(&connection);
     }
     tl_json_free(rows);
     tl_mem_free(policy);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_policy_propose = {
     .name = "policy propose",
     .usage = "FILE [--from-height H]",
     .summary = "propose a policy for the members to adopt together",
-    .more = "It is in force for new cases of its name when as many members as the quorum have\n"
-            "approved it by the change's hash, from height H on.  To propose is to approve.  A\n"
-            "name that was adopted once is never published by one member alone again.",
+    .more = "The policy applies to new cases under its name once a quorum of the members approves "
+            "the change's hash, from height H on. Proposing counts as your approval. After a "
+            "policy name has been adopted this way, no single member can publish under it.",
     .options = propose_options,
-    .run = run_propose};
+    .act = run_propose};
 const struct tl_cmd tl_cmd_policy_approve = {.name = "policy approve",
                                              .usage = "CHANGE",
-                                             .summary = "approve a policy that is proposed",
+                                             .summary = "approve a proposed policy",
                                              .options = options,
-                                             .run = run_approve};
+                                             .act = run_approve};
 const struct tl_cmd tl_cmd_policy_changes = {.name = "policy changes",
                                              .usage = "",
-                                             .summary = "print policies that are proposed",
+                                             .summary = "list the proposed policies",
                                              .options = options,
-                                             .run = run_changes};
+                                             .act = run_changes};

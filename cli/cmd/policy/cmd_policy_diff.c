@@ -1,7 +1,6 @@
 /* What another policy would have decided: a shadow run beside a shadow run. */
 #include "base/mem.h"
 #include "call/examples.h"
-#include "call/old.h"
 #include "commands.h"
 #include "policy_diff.h"
 #include "policy_send.h"
@@ -39,25 +38,23 @@ static enum tl_status from_ledger(struct side *side, const struct tl_shadow_hist
     return tl_shadow_published(history, name, (uint32_t)version, &side->bytes);
 }
 
-static enum tl_status side_load(struct side *side, const struct tl_shadow_history *history)
+static enum tl_status side_load(struct side *side, const struct tl_shadow_history *history,
+                                struct tl_why *why)
 {
     struct tl_buf bytes = tl_buf(side->memory, TL_POLICY_BYTES_MAX);
     char path[TL_PATH_MAX];
-    struct tl_why why = {0};
     bool file = tl_file_exists(side->word);
     enum tl_status status = file ? TL_ERR_NOT_FOUND : from_ledger(side, history);
 
     if (status == TL_OK)
         return tl_policy_decode(side->policy, side->bytes);
-    if (!file && !tl_examples_policy(path, side->word)) {
-        (void)tl_fail(TL_ERR_NOT_FOUND, "see: tally policy show",
-                      "'%s' is neither a file nor a policy on the ledger or a shipped one",
-                      side->word);
-        return TL_ERR_NOT_FOUND;
-    }
-    status = tl_policy_file_encode(file ? side->word : path, side->policy, &bytes, &why);
+    if (!file && !tl_examples_policy(path, side->word))
+        return tl_failed(why, TL_ERR_NOT_FOUND, "see: tally policy show",
+                         "'%s' is not a file, a policy on the ledger or an included policy",
+                         side->word);
+    status = tl_policy_file_encode(file ? side->word : path, side->policy, &bytes, why);
     if (status != TL_OK)
-        (void)tl_fail(status, "see docs/POLICY.md", "cannot use the policy: %s", why.text);
+        (void)tl_failed(why, status, "see docs/POLICY.md", "cannot use the policy: %s", why->text);
     side->bytes = tl_buf_bytes(&bytes);
     return status;
 }
@@ -73,7 +70,7 @@ static enum tl_status side_agencies(const struct side *side, const struct tl_gen
         if (tl_genesis_find(names, tl_bytes_str(id), &member) >= 0)
             continue;
         (void)tl_fail(TL_ERR_REFUSED, "see: tally members",
-                      "policy '%s' gives cases to '%s', which is not a member", side->word, id);
+                      "policy '%s' places cases with '%s', which is not a member", side->word, id);
         return TL_ERR_REFUSED;
     }
     return TL_OK;
@@ -96,20 +93,20 @@ static enum tl_status side_rename(struct side *side, const char *name)
 }
 
 static enum tl_status side_play(struct side *side, const struct tl_shadow_history *history,
-                                const char *name)
+                                const char *name, struct tl_why *why)
 {
-    struct tl_why why = {0};
     const struct tl_shadow_plan plan = {.name = tl_bytes_str(name), .policy = side->bytes};
-    enum tl_status status = tl_shadow_play(&side->run, history, &plan, &why);
+    enum tl_status status = tl_shadow_play(&side->run, history, &plan, why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, status == TL_ERR_STORE ? "give it more room: --memory MIB" : NULL,
-                      "cannot play the history under '%s': %s", side->word, why.text);
+        (void)tl_failed(why, status,
+                        status == TL_ERR_STORE ? "give it more memory with --memory MIB" : NULL,
+                        "cannot replay the ledger under '%s': %s", side->word, why->text);
     else if (side->run.in_force_from == 0) {
         status = TL_ERR_NOT_FOUND;
-        (void)tl_fail(status, "see: tally policy show",
-                      "no policy named '%s' was in force on this ledger, so no case follows it",
-                      name);
+        (void)tl_failed(why, status, "see: tally policy show",
+                        "no policy named '%s' was in force on this ledger, so no case follows it",
+                        name);
     }
     return status;
 }
@@ -120,7 +117,7 @@ static enum tl_status aspect_read(const struct tl_args *args, enum tl_diff_aspec
     uint8_t value = TL_DIFF_PLACEMENT;
 
     if (word != NULL && !tl_name_find(&tl_diff_aspect_names, tl_bytes_str(word), &value)) {
-        (void)tl_fail(TL_ERR_USAGE, options[0].help, "a difference cannot be about '%s'", word);
+        (void)tl_fail(TL_ERR_USAGE, options[0].help, "'%s' is not a valid value of --about", word);
         return TL_ERR_USAGE;
     }
     *aspect = (enum tl_diff_aspect)value;
@@ -130,15 +127,21 @@ static enum tl_status aspect_read(const struct tl_args *args, enum tl_diff_aspec
 static void print(const struct tl_call *call, struct tl_policy_diff *diff,
                   enum tl_diff_aspect aspect)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
-                                               TL_COLUMN("under_a", "under A", TEXT),
-                                               TL_COLUMN("under_b", "under B", TEXT),
-                                               TL_COLUMN("only", "only", TEXT),
-                                               TL_COLUMN("date", "date", TEXT),
-                                               TL_COLUMN("type", "type", TEXT),
-                                               TL_COLUMN("what", "what", TEXT),
-                                               TL_COLUMN("citation", "because of", TEXT),
-                                               TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("case", "case", CASE),
+        TL_COLUMN("under_a", "under A", TEXT, .in = TL_IN_DATA),
+        TL_COLUMN("under_b", "under B", TEXT, .in = TL_IN_DATA),
+        TL_COLUMN("words_a", "under A", TEXT, .in = TL_IN_TABLE),
+        TL_COLUMN("words_b", "under B", TEXT, .in = TL_IN_TABLE),
+        TL_COLUMN("only", "only", WORD),
+        TL_COLUMN("date", "date", DATE),
+        TL_COLUMN("type", "type", WORD),
+        TL_COLUMN("body", "body", TREE),
+        TL_COLUMN("what", "what", TEXT, .in = TL_IN_DATA),
+        TL_COLUMN("words", "what", TEXT, .in = TL_IN_TABLE),
+        TL_COLUMN("rule", "rule", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("citation", "citation", TEXT),
+        TL_COLUMN_END};
     struct tl_json *rows = tl_json_array();
 
     tl_policy_diff_rows(diff, aspect, rows);
@@ -150,20 +153,24 @@ static void print(const struct tl_call *call, struct tl_policy_diff *diff,
     tl_note("%8" PRIu64 " decisions only under A, %" PRIu64 " only under B", diff->decisions_a,
             diff->decisions_b);
     if (diff->a->work_left || diff->b->work_left)
-        tl_note("timers of the last day have not all run: this ledger's days end with its blocks");
+        tl_warning("some timers of the last day have not run, because this ledger's days end with "
+                   "its blocks");
 }
 
 static enum tl_status compare(struct side side[2], const struct tl_call *call,
-                              enum tl_diff_aspect aspect)
+                              enum tl_diff_aspect aspect, struct tl_why *why)
 {
     struct tl_shadow_history history;
+    struct tl_past_source past;
     char name[TL_POLICY_NAME_MAX + 1];
-    enum tl_status status = tl_shadow_gather_args(&history, &call->args);
+    enum tl_status status = tl_call_past(call, &past, why);
 
+    if (status == TL_OK)
+        status = tl_shadow_gather(&history, &past, why);
     if (status != TL_OK)
         return status;
     for (int i = 0; i < 2 && status == TL_OK; i++) {
-        status = side_load(&side[i], &history);
+        status = side_load(&side[i], &history, why);
         if (status == TL_OK)
             status = side_agencies(&side[i], &history.names);
     }
@@ -172,7 +179,7 @@ static enum tl_status compare(struct side side[2], const struct tl_call *call,
         status = side_rename(&side[1], name);
     }
     for (int i = 0; i < 2 && status == TL_OK; i++)
-        status = side_play(&side[i], &history, name);
+        status = side_play(&side[i], &history, name, why);
     if (status == TL_OK) {
         struct tl_policy_diff diff = {
             .genesis = &history.names, .a = &side[0].run, .b = &side[1].run};
@@ -183,7 +190,7 @@ static enum tl_status compare(struct side side[2], const struct tl_call *call,
     return status;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct side side[2] = {{0}};
     enum tl_diff_aspect aspect = TL_DIFF_PLACEMENT;
@@ -192,34 +199,32 @@ static int run(struct tl_call *call)
     if (status == TL_OK)
         status = aspect_read(&call->args, &aspect);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     for (int i = 0; i < 2; i++) {
         side[i].word = call->args.word[i];
         side[i].policy = tl_mem_new(1, sizeof *side[i].policy);
         side[i].memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     }
-    status = compare(side, call, aspect);
+    status = compare(side, call, aspect, why);
     for (int i = 0; i < 2; i++) {
         tl_shadow_run_free(&side[i].run);
         tl_mem_free(side[i].memory);
         tl_mem_free(side[i].policy);
     }
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_policy_diff = {
     .name = "policy diff",
     .usage = "A B [--about ASPECT] [--ledger PATH] [--height N]",
     .summary = "list the decisions that would change under another policy",
-    .more =
-        "A and B are files, NAME or NAME@VERSION of policies on the ledger, or shipped policies\n"
-        "(us-consumer, us-commercial, conservative, strict).  The whole history is played\n"
-        "twice by the same rules the members run, here and in memory: nothing is sent, the\n"
-        "ledger is not touched.  Cases of A's name follow A in one run and B in the other, from\n"
-        "where on a policy of that name was in force, published or adopted.  NAME is its newest\n"
-        "version, NAME@VERSION may also be one that is only proposed.\n"
-        "Listed are the cases that end differently in ASPECT, each with the decisions of it\n"
-        "that only one run has; how many differ otherwise is told on standard error.",
+    .more = "A and B are files, policies on the ledger (NAME for the newest version, or "
+            "NAME@VERSION, which can also be a proposed one), or included policies (us-consumer, "
+            "us-commercial, conservative, strict).\n\nThe command replays the whole ledger twice "
+            "in memory, and does not change it. Cases under A's name follow A in one run and B in "
+            "the other, starting when a policy of that name first took effect. It lists the cases "
+            "whose ASPECT ends up different, each with the decisions that only one run made. "
+            "Counts of the other differences go to standard error.",
     .example = "tally policy diff conservative strict --ledger ledger.export",
     .options = options,
-    .run = run};
+    .act = run};

@@ -1,34 +1,35 @@
 /* Scorecards: checked, published for a policy's cases, tried in shadow. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "client/submit.h"
 #include "commands.h"
 #include "scorecard_file.h"
+#include "workspace/inside.h"
 
 #include "tl/entry.h"
 
 #include <stdio.h>
 
 static const struct tl_opt options[] = {
-    {"policy", "NAME", "the policy whose cases it is for"},
-    {"shadow", NULL, "score beside the card in force; nothing follows from it"},
+    {"policy", "NAME", "the policy whose cases it scores"},
+    {"shadow", NULL, "score alongside the current scorecard, with no effect on cases"},
     TL_OPT_TO,
     TL_OPT_END};
 
-static const struct tl_column columns[] = {TL_COLUMN("name", "scorecard", TEXT),
-                                           TL_COLUMN("version", "version", NUMBER),
-                                           TL_COLUMN("base", "base", NUMBER),
-                                           TL_COLUMN("features", "features", NUMBER),
-                                           TL_COLUMN("bands", "bands", NUMBER),
-                                           TL_COLUMN("hash", "hash", TEXT),
-                                           TL_COLUMN("leaf", "leaf", NUMBER),
-                                           TL_COLUMN("height", "final at height", NUMBER),
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    TL_COLUMN("name", "scorecard", TEXT),    TL_COLUMN("version", "version", NUMBER),
+    TL_COLUMN("base", "base", NUMBER),       TL_COLUMN("features", "features", NUMBER),
+    TL_COLUMN("bands", "bands", NUMBER),     TL_COLUMN("hash", "hash", TEXT),
+    TL_COLUMN("leaf", "record", LEAF),       TL_COLUMN("height", "final at height", NUMBER),
+    TL_COLUMN("point_list", "points", TREE), TL_COLUMN_END};
 static const struct tl_column points[] = {TL_COLUMN("feature", "feature", TEXT),
                                           TL_COLUMN("up_to", "up to", NUMBER),
                                           TL_COLUMN("points", "points", NUMBER), TL_COLUMN_END};
+static const struct tl_shape shape = {
+    "scorecard",
+    "Scorecard",
+    {{.columns = columns}, {.list = true, .in = TL_IN_TABLE, .columns = points}}};
 
 static struct tl_json *card_json(const struct tl_scorecard *card, struct tl_bytes bytes)
 {
@@ -58,96 +59,90 @@ static struct tl_json *card_json(const struct tl_scorecard *card, struct tl_byte
 }
 
 static enum tl_status publish(const struct tl_call *call, struct tl_bytes card,
-                              struct tl_submitted_counts *done)
+                              struct tl_submitted_counts *done, struct tl_why *why)
 {
     struct tl_body_scorecard body = {.card = card, .shadow = tl_opt_given(&call->args, "shadow")};
     struct tl_entry entry = {.type = TL_ENTRY_SCORECARD_PUBLISH};
     uint8_t *memory = tl_mem_new(TL_ENTRY_BYTES_MAX, 1);
     struct tl_buf out = tl_buf(memory, TL_ENTRY_BYTES_MAX);
-    struct tl_connection connection;
-    struct tl_why why = {0};
-    enum tl_status status = tl_connect(&connection, &call->args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status == TL_OK) {
         body.policy = tl_bytes_str(tl_opt_value(&call->args, "policy"));
-        status = tl_business_date(connection.client, &entry.value_date, &why);
+        status = tl_business_date(call->ws->client, &entry.value_date, why);
         entry.value_date++;
         if (status == TL_OK && !tl_entry_encode(&out, &entry, &body))
-            status = tl_why_set(&why, TL_ERR_LIMIT, "the policy's name is too long");
+            status = tl_why_set(why, TL_ERR_LIMIT, "the policy's name is too long");
         if (status == TL_OK)
-            status = tl_submit_one(connection.client, tl_buf_bytes(&out), NULL, done, &why);
+            status = tl_submit_one(call->ws->client, tl_buf_bytes(&out), NULL, done, why);
         if (status == TL_OK)
-            status = tl_outcome_denied(connection.client, done, &why);
-        tl_disconnect(&connection);
+            status = tl_outcome_denied(call->ws->client, done, why);
         if (status != TL_OK)
-            (void)tl_fail(status, NULL, "cannot publish '%s': %s", call->args.word[0], why.text);
+            (void)tl_why_wrap(why, status, "cannot publish '%s'", call->args.word[0]);
     }
     tl_mem_free(memory);
     return status;
 }
 
-static int run(struct tl_call *call, bool publishing)
+static enum tl_status run(struct tl_call *call, bool publishing, struct tl_why *why)
 {
     struct tl_scorecard *card;
     uint8_t memory[TL_SCORE_BYTES_MAX];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
     struct tl_submitted_counts done = {0};
-    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the scorecard's file");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (publishing && tl_opt_value(&call->args, "policy") == NULL)
-        return tl_fail(TL_ERR_USAGE, NULL, "missing: --policy");
+        return tl_why_set(why, TL_ERR_USAGE, "missing: --policy");
     card = tl_mem_new(1, sizeof *card);
-    status = tl_scorecard_load(card, call->args.word[0], &why);
+    status = tl_scorecard_load(card, call->args.word[0], why);
     if (status == TL_OK && !tl_scorecard_encode(card, &bytes))
         status =
-            tl_why_set(&why, TL_ERR_LIMIT, "a scorecard has at most %u bytes", TL_SCORE_BYTES_MAX);
+            tl_why_set(why, TL_ERR_LIMIT, "a scorecard has at most %u bytes", TL_SCORE_BYTES_MAX);
     if (status != TL_OK)
-        (void)tl_fail(status, "see docs/POLICY.md", "cannot use the scorecard: %s", why.text);
+        (void)tl_failed(why, status, "see docs/POLICY.md", "cannot use the scorecard: %s",
+                        why->text);
     else if (publishing)
-        status = publish(call, tl_buf_bytes(&bytes), &done);
+        status = publish(call, tl_buf_bytes(&bytes), &done, why);
     if (status == TL_OK) {
         row = card_json(card, tl_buf_bytes(&bytes));
         if (publishing) {
             tl_json_set_int(row, "leaf", (int64_t)done.first_leaf);
             tl_json_set_int(row, "height", (int64_t)done.height);
         }
-        tl_out_one(&call->out, columns, row);
-        if (call->out.format == TL_OUT_TABLE && !publishing) {
-            (void)putchar('\n');
-            tl_out_rows(&call->out, points, tl_json_get(row, "point_list"));
-        }
-        tl_json_free(row);
+        status = tl_emit(call->sink, &shape,
+                         (struct tl_json *const[]){
+                             row, publishing ? NULL : tl_json_keep(tl_json_get(row, "point_list"))},
+                         why);
     }
     tl_mem_free(card);
-    return tl_status_exit(status);
+    return status;
 }
 
-static int run_check(struct tl_call *call)
+static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
-    return run(call, false);
+    return run(call, false, why);
 }
 
-static int run_publish(struct tl_call *call)
+static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
 {
-    return run(call, true);
+    return run(call, true, why);
 }
 
 const struct tl_cmd tl_cmd_scorecard_check = {.name = "scorecard check",
                                               .usage = "FILE",
                                               .summary =
                                                   "check a scorecard and print its hash and points",
-                                              .run = run_check};
+                                              .act = run_check};
 
 const struct tl_cmd tl_cmd_scorecard_publish = {
     .name = "scorecard publish",
     .usage = "FILE --policy NAME [--shadow]",
-    .summary = "put a scorecard on the ledger, for the cases of a policy",
-    .more = "From then on `do: score` of that policy's rules scores by it.  With --shadow it is "
-            "scored\n"
-            "beside the card in force, and what it says is only recorded.",
+    .summary = "publish a scorecard for a policy's cases",
+    .more = "From then on, the policy's `do: score` rules use this scorecard. With --shadow it "
+            "runs alongside the current scorecard, and its scores are only recorded.",
     .options = options,
-    .run = run_publish};
+    .act = run_publish};

@@ -2,6 +2,7 @@
 #include "policy_diff.h"
 
 #include "base/mem.h"
+#include "base/money_text.h"
 #include "show/show.h"
 
 #include <string.h>
@@ -143,6 +144,19 @@ static struct tl_json *value_shown(const struct tl_policy_diff *diff,
     return NULL;
 }
 
+/* For people, an amount has the decimals and the code of its currency. */
+static struct tl_json *value_words(const struct tl_policy_diff *diff,
+                                   const struct tl_shadow_outcome *outcome,
+                                   enum tl_diff_aspect aspect)
+{
+    char text[TL_MONEY_TEXT];
+
+    if (outcome == NULL || (aspect != TL_DIFF_CHARGED && aspect != TL_DIFF_OWED))
+        return value_shown(diff, outcome, aspect);
+    return tl_json_str(
+        tl_money_text(text, value_of(outcome, aspect), outcome->currency, TL_MONEY_FULL));
+}
+
 /* ---- rows -------------------------------------------------------------- */
 
 static struct tl_json *row_new(const struct tl_policy_diff *diff, const struct pair *pair,
@@ -154,15 +168,20 @@ static struct tl_json *row_new(const struct tl_policy_diff *diff, const struct p
     tl_json_set(row, "case", tl_json_hex(tl_bytes(any->case_id.b, TL_ID_BYTES)));
     tl_json_set(row, "under_a", value_shown(diff, pair->a, aspect));
     tl_json_set(row, "under_b", value_shown(diff, pair->b, aspect));
+    tl_json_set(row, "words_a", value_words(diff, pair->a, aspect));
+    tl_json_set(row, "words_b", value_words(diff, pair->b, aspect));
     return row;
 }
 
 static void row_decide(const struct tl_policy_diff *diff, struct tl_json *row,
-                       const struct tl_decision *decision)
+                       const struct tl_decision *decision, int64_t currency)
 {
-    static const char *const copied[] = {"date", "type", "body", "what", "rule", "citation"};
+    static const char *const copied[] = {"date",  "type", "body",    "what",
+                                         "words", "rule", "citation"};
     struct tl_json *shown = tl_show_decision(diff->genesis, 0, decision);
 
+    if (shown != NULL)
+        tl_show_words(shown, currency);
     for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++) {
         const struct tl_json *value = tl_json_get(shown, copied[i]);
 
@@ -190,7 +209,7 @@ static size_t side_rows(const struct tl_policy_diff *diff, const struct pair *pa
             continue;
         row = row_new(diff, pair, aspect);
         tl_json_set_str(row, "only", second ? "b" : "a");
-        row_decide(diff, row, &decision);
+        row_decide(diff, row, &decision, (pair->a != NULL ? pair->a : pair->b)->currency);
         tl_json_add(rows, row);
         count++;
     }

@@ -54,7 +54,7 @@ static enum tl_status bin_read(const struct loading *l, const struct tl_yaml_nod
         status = whole(l, node, "up_to", INT64_MAX, &feature->upper[at]);
     else if (status == TL_OK && tl_yaml_get(node, "up_to") != NULL)
         return tl_yaml_fail(&l->doc, node, TL_ERR_ENCODING, l->why,
-                            "the last bin takes all that is left: it has no up_to");
+                            "the last bin covers all remaining values, so it cannot have up_to");
     feature->points[at] = (int32_t)points;
     feature->bins++;
     return status;
@@ -99,7 +99,7 @@ static enum tl_status band_read(const struct loading *l, const struct tl_yaml_no
     if (status == TL_OK && at > 0)
         status = whole(l, node, "from", INT32_MAX, &from);
     if (status == TL_OK && rate < 0)
-        return tl_yaml_fail(&l->doc, node, TL_ERR_RANGE, l->why, "a rate is not below 0");
+        return tl_yaml_fail(&l->doc, node, TL_ERR_RANGE, l->why, "a rate cannot be negative");
     l->card->band[at] = (struct tl_score_band){(int32_t)from, (uint32_t)rate};
     l->card->bands++;
     return status;
@@ -142,7 +142,7 @@ static enum tl_status validation_read(const struct loading *l)
 
         if (low < 0)
             return tl_yaml_fail(&l->doc, node, TL_ERR_ENCODING, l->why,
-                                "a hash is 64 hex digits in lower case");
+                                "expected a hash of 64 lowercase hex digits");
         l->card->validation.b[i] = (uint8_t)(high << 4 | low);
     }
     return TL_OK;
@@ -157,7 +157,7 @@ static enum tl_status features_known(const struct loading *l)
             tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)
             return tl_why_set(
                 l->why, TL_ERR_ENCODING,
-                "%s: a feature is one of a case's numbers (docs/POLICY.md lists them), not \"%s\"",
+                "%s: \"%s\" is not a numeric feature of a case; docs/POLICY.md lists them",
                 l->doc.name, l->card->feature[i].name);
     }
     return TL_OK;
@@ -189,8 +189,8 @@ static enum tl_status card_read(const struct loading *l)
         status = features_known(l);
     if (status == TL_OK && (version < 1 || !tl_scorecard_check(l->card)))
         return tl_why_set(l->why, TL_ERR_RANGE,
-                          "%s: in a scorecard versions count from 1, bounds and bands ascend, "
-                          "and names are unique words",
+                          "%s: the version must be at least 1, bounds and bands must ascend, and "
+                          "names must be unique single words",
                           l->doc.name);
     return status;
 }

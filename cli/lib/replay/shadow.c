@@ -577,6 +577,7 @@ static bool keep_outcome(void *host, const struct tl_case *c)
                                    .placement = c->placement,
                                    .holder = c->holder,
                                    .reporting = c->reporting,
+                                   .currency = c->currency,
                                    .charged_off = c->charged_off,
                                    .charged_minor = charged,
                                    .owed_minor = tl_case_owed(c, player->closed_on)};

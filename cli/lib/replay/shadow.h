@@ -82,6 +82,7 @@ struct tl_shadow_outcome {
     uint8_t holder;
     uint8_t reporting;
     bool charged_off;
+    uint16_t currency;
     int64_t charged_minor; /* all that was ever charged */
     int64_t owed_minor;
 };

@@ -121,7 +121,7 @@ static enum tl_status read_rows(const struct compile *c, struct tl_law_table *ta
 
         if (table->rows == TL_TABLE_ROWS_MAX)
             return tl_yaml_fail(c->doc, at, TL_ERR_LIMIT, c->why,
-                                "a table of law has at most %u rows", TL_TABLE_ROWS_MAX);
+                                "a state rule table can have at most %u rows", TL_TABLE_ROWS_MAX);
         status = read_row(c, at, table->area, &row);
         if (status == TL_OK)
             add_row(table, &row);

@@ -58,7 +58,7 @@ static enum tl_status read_number(struct parse *p, bool minus)
 
     if (len == DATE_CHARACTERS && p->at[4] == '-') {
         if (!tl_date_parse(tl_bytes(p->at, len), &days))
-            return bad(p, "the calendar does not have this day");
+            return bad(p, "this date does not exist");
         p->at += len;
         return add_constant(p, days, minus);
     }
@@ -145,7 +145,7 @@ enum tl_status tl_compile_clause(const struct compile *c, const struct tl_yaml_n
     if (status == TL_OK)
         status = read_sum(&p);
     if (status == TL_OK && *p.at != '\0')
-        return bad(&p, "something follows the comparison");
+        return bad(&p, "unexpected text after the comparison");
     clause->constant = p.constant;
     return status;
 }

@@ -27,7 +27,7 @@ static enum tl_status read_steps(const struct compile *c, const struct tl_yaml_n
                                 TL_COMMISSION_STEPS_MAX);
         if (key_is(child, "rest") != (child->next == NULL))
             return tl_yaml_fail(c->doc, child, TL_ERR_ENCODING, c->why,
-                                "the last step, and no other, is called \"rest\"");
+                                "the last step, and only that one, must be called \"rest\"");
         if (child->next != NULL)
             status = tl_compile_key_int(c, child, &terms->up_to[terms->steps]);
         if (status == TL_OK)
@@ -47,8 +47,9 @@ static enum tl_status read_rates(const struct compile *c, const struct tl_yaml_n
     enum tl_status status;
 
     if ((flat != NULL) + (tiers != NULL) + (brackets != NULL) != 1)
-        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
-                            "terms have one of \"rate_bp\", \"tiers\" and \"brackets\"");
+        return tl_yaml_fail(
+            c->doc, node, TL_ERR_ENCODING, c->why,
+            "commission terms need exactly one of \"rate_bp\", \"tiers\" and \"brackets\"");
     if (flat == NULL) {
         terms->kind = tiers != NULL ? TL_COMMISSION_TIERS : TL_COMMISSION_BRACKETS;
         return read_steps(c, tiers != NULL ? tiers : brackets, terms);

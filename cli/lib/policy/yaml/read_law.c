@@ -103,7 +103,7 @@ static enum tl_status add_row(const struct compile *c, const struct tl_yaml_node
 
     if (at == TL_LAW_ROWS_MAX)
         return tl_yaml_fail(c->doc, node, TL_ERR_LIMIT, c->why,
-                            "a policy has at most %u rows of law", TL_LAW_ROWS_MAX);
+                            "a policy can have at most %u compliance rules", TL_LAW_ROWS_MAX);
     for (; at > 0 && comes_before(row, &policy->law[at - 1]); at--)
         policy->law[at] = policy->law[at - 1];
     policy->law[at] = *row;

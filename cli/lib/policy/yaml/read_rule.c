@@ -149,7 +149,7 @@ static enum tl_status read_fee(const struct compile *c, const struct tl_yaml_nod
 
     if (status == TL_OK && (tariff != NULL) + percent + flat != 1)
         return tl_yaml_fail(c->doc, fee, TL_ERR_ENCODING, c->why,
-                            "a fee has exactly one of amount_minor, rate_bp and tariff");
+                            "a fee needs exactly one of amount_minor, rate_bp and tariff");
     out->fee = flat ? TL_FEE_FLAT : percent ? TL_FEE_PERCENT : TL_FEE_TARIFF;
     if (status == TL_OK)
         status = read_word(c, fee, "bucket", &tl_bucket_names, &out->bucket);
@@ -186,7 +186,8 @@ static enum tl_status read_do(const struct compile *c, const struct tl_yaml_node
     }
     status = tl_yaml_only(c->doc, node, keys, c->why);
     if (status == TL_OK && node->count != 1)
-        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why, "a rule does one thing");
+        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
+                            "a rule must have exactly one action");
     if (status != TL_OK)
         return status;
     if (!tl_name_find(&tl_action_names, node->first->key, &action))
