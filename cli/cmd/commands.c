@@ -7,7 +7,7 @@ const struct tl_subject tl_subjects[] = {
      {
          &tl_cmd_demo,
      }},
-    {"begin, and say which node is asked",
+    {"set up and choose a node",
      {
          &tl_cmd_init,
          &tl_cmd_context_add,
@@ -16,7 +16,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_context_show,
          &tl_cmd_context_remove,
      }},
-    {"members, their keys and nodes",
+    {"members, keys and nodes",
      {
          &tl_cmd_keygen,
          &tl_cmd_genesis_create,
@@ -32,7 +32,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_members_verify,
          &tl_cmd_version,
      }},
-    {"the rules of collection",
+    {"policies and compliance rules",
      {
          &tl_cmd_policy_check,
          &tl_cmd_policy_show,
@@ -48,7 +48,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_scorecard_check,
          &tl_cmd_scorecard_publish,
      }},
-    {"put entries on the ledger",
+    {"record entries",
      {
          &tl_cmd_import,
          &tl_cmd_interchange,
@@ -56,7 +56,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_payment_split,
          &tl_cmd_day_close,
      }},
-    {"look at cases",
+    {"look up cases",
      {
          &tl_cmd_case_show,
          &tl_cmd_case_history,
@@ -72,14 +72,14 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_feed,
          &tl_cmd_totals,
      }},
-    {"the day's work",
+    {"daily work",
      {
          &tl_cmd_work,
          &tl_cmd_work_done,
          &tl_cmd_work_approvals,
          &tl_cmd_book_names,
      }},
-    {"figures of a portfolio",
+    {"portfolio reports",
      {
          &tl_cmd_report,
          &tl_cmd_book,
@@ -104,14 +104,14 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_metro2_acdv,
          &tl_cmd_metro2_answers,
      }},
-    {"prove one thing",
+    {"receipts and proofs",
      {
          &tl_cmd_receipt_get,
          &tl_cmd_receipt_verify,
          &tl_cmd_promise_verify,
          &tl_cmd_promise_breach,
      }},
-    {"audit a ledger and watch it",
+    {"audit and monitor a ledger",
      {
          &tl_cmd_audit,
          &tl_cmd_audit_replay,
@@ -122,7 +122,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_witness_serve,
          &tl_cmd_witness_ask,
      }},
-    {"copies of a ledger, and old blocks",
+    {"exports, backups and recovery",
      {
          &tl_cmd_export,
          &tl_cmd_tiles,

@@ -141,16 +141,16 @@ void tl_help_list(const char *group)
             if (has_prefix(tl_command_at(i)->name, group))
                 put_summary(tl_command_at(i));
     } else {
-        (void)puts("usage: tally COMMAND [options]\n\n"
-                   "What a person types to a Tallystick ledger.");
+        (void)puts("usage: tally COMMAND [options]\n\nWork with a Tallystick ledger from the "
+                   "command line.");
         for (size_t s = 0; s < tl_subject_count; s++) {
             (void)printf("\n%s\n", tl_subjects[s].title);
             for (size_t i = 0; tl_subjects[s].command[i] != NULL; i++)
                 put_summary(tl_subjects[s].command[i]);
         }
     }
-    (void)puts("\nOne command: tally COMMAND --help\n"
-               "Options and exit codes of all: tally help options, tally help exit-codes");
+    (void)puts("\nHelp for one command: tally COMMAND --help\nCommon options and exit codes: tally "
+               "help options, tally help exit-codes");
 }
 
 void tl_help_command(const struct tl_cmd *cmd)
@@ -171,7 +171,7 @@ void tl_help_command(const struct tl_cmd *cmd)
             line += len + (line[len] == '\n');
         }
     }
-    (void)puts("\nOptions and exit codes of all: tally help options, tally help exit-codes");
+    (void)puts("\nCommon options and exit codes: tally help options, tally help exit-codes");
 }
 
 bool tl_help_topic(const char *word)

@@ -11,7 +11,7 @@
  * life. */
 #include "client/client.h"
 
-#include "call/old.h"
+#include "client/genesis_file.h"
 #include "tl/clock.h"
 #include "tl/entry.h"
 #include "tl/envelope.h"
@@ -240,7 +240,7 @@ int main(int argc, char **argv)
     if (clients < 1 || clients > CLIENTS_MAX || per_envelope < 1 ||
         per_envelope > TL_ENVELOPE_ENTRIES_MAX)
         fail("usage", &(struct tl_why){.text = "CLIENTS is 1 to 64, PER_ENVELOPE 1 to 4096"});
-    if (tl_genesis_file_load(&genesis, argv[2]) != TL_OK)
+    if (tl_genesis_file_read(&genesis, argv[2], NULL) != TL_OK)
         return 1;
     until_ms = UINT64_MAX;
     (void)pthread_barrier_init(&opened, NULL, (unsigned)clients + 1u);

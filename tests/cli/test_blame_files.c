@@ -175,7 +175,7 @@ static void test_receipts_of_two_views(void **state)
     receipt_to(&node[0], path[0]);
     receipt_to(&node[1], path[1]);
     assert_int_equal(blame(), TL_ERR_PROOF);
-    assert_non_null(strstr(why.text, "give the exports"));
+    assert_non_null(strstr(why.text, "give the two exports"));
 }
 
 /* Who joined after the genesis file is named as everybody is. */

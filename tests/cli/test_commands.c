@@ -73,14 +73,14 @@ static void there_are_many_ways_to_ask(void **state)
         int code;
         const char *text;
     } rows[] = {
-        {"", 2, "\nlook at cases\n  case show "},
-        {"help", 0, "\nlook at cases\n  case show "},
+        {"", 2, "\nlook up cases\n  case show "},
+        {"help", 0, "\nlook up cases\n  case show "},
         {"case", 2, "\n  case show "},
         {"case --help", 0, "\n  case show "},
         {"help case", 0, "\n  case show "},
         {"help case show", 0, "usage: tally case show CASE"},
         {"help options", 0, "\n  --timeout SECONDS "},
-        {"help exit-codes", 0, "\n  2    wrong usage"},
+        {"help exit-codes", 0, "\n  2    invalid arguments"},
         {"help --json", 0, "\"name\": \"case show\""},
         {"help nonsense", 2, "there is no command 'nonsense'"},
     };
@@ -245,7 +245,7 @@ static void errors_name_their_subject(void **state)
         {"submit PAYMENT --date 2020-01-01", 2, "fields: payment, amount_minor, method"},
         {"demo --tallyd /nowhere/tallyd", 3, "give --tallyd PATH"},
         {"demo --data /nowhere", 13, "cannot read \"/nowhere\""},
-        {"export /dev/null", 13, "there is such a file already"},
+        {"export /dev/null", 13, "the file already exists"},
     };
     static struct said said;
 

@@ -2,8 +2,8 @@
  * killed and comes back to the same ledger. */
 #include "scratch.h"
 
-#include "call/old.h"
 #include "client/client.h"
+#include "client/genesis_file.h"
 #include "members/genesis_make.h"
 #include "tl/clock.h"
 #include "tl/entry.h"
@@ -110,7 +110,7 @@ static int make_cluster(void **state)
     plan.name = "test";
     file = scratch_path(state, "genesis");
     assert_int_equal(tl_genesis_make(&plan, dirs, MEMBERS, file, NULL), TL_OK);
-    assert_int_equal(tl_genesis_file_load(&genesis, file), TL_OK);
+    assert_int_equal(tl_genesis_file_read(&genesis, file, NULL), TL_OK);
     for (uint32_t i = 0; i < MEMBERS; i++) {
         char path[TL_PATH_MAX];
 

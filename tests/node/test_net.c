@@ -2,7 +2,6 @@
  * nothing. */
 #include "scratch.h"
 
-#include "call/old.h"
 #include "client/genesis_file.h"
 #include "members/genesis_make.h"
 #include "net/frames.h"
@@ -95,7 +94,7 @@ static int make_members(void **state)
     plan.name = "test";
     assert_int_equal(tl_genesis_make(&plan, dirs, MEMBERS, scratch_path(state, "genesis"), NULL),
                      TL_OK);
-    return tl_genesis_file_load(&genesis, scratch_path(state, "genesis")) == TL_OK ? 0 : -1;
+    return tl_genesis_file_read(&genesis, scratch_path(state, "genesis"), NULL) == TL_OK ? 0 : -1;
 }
 
 static int free_members(void **state)

@@ -14,8 +14,8 @@ int tally_verify_tiles_main(int argc, char **argv);
 #include "tl/store_rocksdb.h"
 #include "tl/tlog_policy.h"
 
-#include "call/old.h"
 #include "case_world.h"
+#include "client/genesis_file.h"
 #include "scratch.h"
 #include "turns.h"
 
@@ -121,7 +121,7 @@ static void make_member(char checkpoint[512])
     case_world_life(&world, 1);
     member_path(path, TL_MEMBERDIR_GENESIS);
     save(path, world.consortium.file);
-    assert_int_equal(tl_genesis_file_load(&genesis, path), TL_OK);
+    assert_int_equal(tl_genesis_file_read(&genesis, path, NULL), TL_OK);
     (void)snprintf(checkpoint, 512, "%s/note", base);
     save_checkpoint(checkpoint, false);
 }

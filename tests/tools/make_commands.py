@@ -67,7 +67,7 @@ def of_command(command):
 
 
 def manual(table):
-    yield from ["# COMMANDS", "", "*tally* _COMMAND_ --help also lists the command's own options.", ""]
+    yield from ["# COMMANDS", "", "*tally* _COMMAND_ --help lists that command's options and examples.", ""]
     for subject in table["subjects"]:
         yield from [f'## {subject["title"].upper()}', ""]
         for command in subject["commands"]:

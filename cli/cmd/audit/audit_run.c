@@ -119,7 +119,7 @@ static enum tl_status begin_at(struct auditor *a, const struct tl_audit_plan *pl
         status = tl_snapshot_load(a->config.scratch, plan->from, genesis, &height, &reason);
     return status == TL_OK
                ? TL_OK
-               : tl_why_set(why, status, "cannot begin at '%s': %s", plan->from, reason.text);
+               : tl_why_set(why, status, "cannot start from '%s': %s", plan->from, reason.text);
 }
 
 void tl_audit_outcome_free(struct tl_audit_outcome *outcome)
@@ -166,7 +166,7 @@ static enum tl_status audit_export(struct tl_audit_outcome *outcome, const char 
     if (status == TL_OK)
         status = audit(&a, &pieces, &export.genesis.genesis, outcome, why);
     if (status == TL_OK && checkpoint != NULL && !a.went_through)
-        status = tl_why_set(why, TL_ERR_PROOF, "the checkpoint is of another log");
+        status = tl_why_set(why, TL_ERR_PROOF, "the checkpoint does not match this log");
     outcome_name(outcome, &export.genesis.genesis);
     auditor_fini(&a);
     return tl_export_file_close(&export, status, why);
@@ -187,8 +187,8 @@ static enum tl_status compare_stores(const struct auditor *a, struct tl_store *s
     if (status == TL_OK)
         return TL_OK;
     tl_hex(hex, tl_bytes(first.key, first.key_len));
-    return tl_why_set(why, status, "the stored state differs from the one derived, first at key %s",
-                      hex);
+    return tl_why_set(why, status,
+                      "the stored state differs from the replayed state, first at key %s", hex);
 }
 
 static enum tl_status audit_store(struct tl_audit_outcome *outcome, struct tl_store *store,
@@ -233,7 +233,8 @@ static enum tl_status genesis_of(struct tl_genesis_file *genesis, const struct t
         return status;
     return trusted == NULL || tl_hash_eq(trusted, &genesis->chain_id)
                ? TL_OK
-               : tl_why_set(why, TL_ERR_WRONG_CHAIN, "this is another ledger than --genesis says");
+               : tl_why_set(why, TL_ERR_WRONG_CHAIN,
+                            "this ledger does not match the genesis file given with --genesis");
 }
 
 static enum tl_status audit_node(struct tl_audit_outcome *outcome,

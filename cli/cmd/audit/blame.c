@@ -9,6 +9,7 @@
 #include "tl/receipt.h"
 
 #include "base/mem.h"
+#include "call/say.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +34,7 @@ struct story {
     size_t cap;
     struct tl_bytes *plan; /* all that were proposed */
     size_t plans;
+    uint64_t unreadable; /* batches and entries that did not decode */
 };
 
 struct held {
@@ -93,8 +95,11 @@ static void keep_plans(struct story *s, struct tl_list entries)
         union tl_body body;
         struct tl_bytes *more;
 
-        if (tl_entry_decode(&entry, &body, &info, one.bytes) != TL_OK ||
-            entry.type != TL_ENTRY_CHANGE_PROPOSE)
+        if (tl_entry_decode(&entry, &body, &info, one.bytes) != TL_OK) {
+            s->unreadable++;
+            continue;
+        }
+        if (entry.type != TL_ENTRY_CHANGE_PROPOSE)
             continue;
         more = tl_mem_new(s->plans + 1, sizeof *more);
         if (s->plans != 0)
@@ -125,6 +130,8 @@ static enum tl_status take_block(struct story *s, struct tl_bytes bytes)
     while (tl_list_next(&parts.block.envelopes, &tl_envelope_bytes_record, &item)) {
         if (tl_record_decode(&tl_envelope_record, &envelope, item.bytes) == TL_OK)
             keep_plans(s, envelope.entries);
+        else
+            s->unreadable++;
     }
     return TL_OK;
 }
@@ -180,6 +187,11 @@ static enum tl_status read_export(struct held *h, struct story *s, struct tl_fil
             status = take_item(h, s, &item);
     }
     tl_mem_free(frame);
+    /* No reason to stop: the signatures that prove a fork are in the headers and certificates. */
+    if (s->unreadable != 0)
+        tl_warning("'%s' has %llu batches or entries that cannot be decoded; any membership change "
+                   "among them is not taken into account",
+                   s->path, (unsigned long long)s->unreadable);
     return status == TL_OK ? TL_OK
                            : tl_why_set(h->why, status, "\"%s\": %s", s->path,
                                         what[0] != '\0' ? what : tl_status_text(status));
@@ -192,7 +204,7 @@ static enum tl_status read_receipt(struct held *h, struct story *s)
     struct tl_receipt_facts facts;
     struct tl_receipt receipt;
     struct tl_final final;
-    const char *what = "it is neither an export nor a leaf's receipt";
+    const char *what = "it is neither an export nor the receipt of a record";
     struct step *step;
     enum tl_status status = tl_file_read(s->path, TL_RECEIPT_BYTES_MAX, &file, h->why);
     struct tl_bytes bytes = tl_bytes(file.text, file.len);
@@ -362,9 +374,13 @@ static enum tl_status name(struct tl_blame_verdict *out, const struct tl_epoch *
 
     out->epoch = epoch->number;
     for (uint32_t i = 0; status == TL_OK && tl_genesis_member(&epoch->genesis, i, &member); i++) {
-        if ((culprits >> i & 1u) == 0 ||
-            tl_blame_evidence(one, two, i, &out->evidence[out->count]) != TL_OK)
+        if ((culprits >> i & 1u) == 0)
             continue;
+        if (tl_blame_evidence(one, two, i, &out->evidence[out->count]) != TL_OK) {
+            tl_warning("%.*s signed both sides, but its two signatures cannot be extracted",
+                       (int)member.id.len, (const char *)member.id.ptr);
+            continue;
+        }
         (void)snprintf(out->member[out->count], sizeof out->member[0], "%.*s", (int)member.id.len,
                        (const char *)member.id.ptr);
         out->count++;
@@ -429,8 +445,8 @@ static enum tl_status blame_receipts(struct held *h, struct tl_blame_verdict *ou
         if (a->header.height != b->header.height || tl_hash_eq(&a->hash, &b->hash))
             return TL_ERR_NOT_FOUND;
         return tl_why_set(h->why, TL_ERR_PROOF,
-                          "the receipts contradict each other, but their certificates are of "
-                          "different views; give the exports they are of");
+                          "the receipts contradict each other, but their certificates are from "
+                          "different views; give the two exports instead");
     }
     if (tl_record_decode(&tl_cert_record, &final[0].cert, a->cert) != TL_OK ||
         tl_record_decode(&tl_cert_record, &final[1].cert, b->cert) != TL_OK)

@@ -7,13 +7,15 @@
 #include <inttypes.h>
 
 static const struct tl_opt options[] = {
-    {"memory", "MIB", "room for the state that is built up again (default: 1024)"},
-    {"follow", NULL, "keep a replica of a node's ledger in the directory PATH, and watch it"},
-    {"once", NULL, "with --follow: end when the node has no more"},
-    {"promises", "DIR", "with --follow: watch these inclusion promises too"},
-    {"poll", "MS", "with --follow: how often to ask, 10 to 3600000 (default: 1000)"},
-    {"patience", "SECONDS", "with --follow: how long a node may be behind its past (default: 60)"},
-    {"to", "MEMBER", "with --follow: the member whose node is asked (default: the key's own)"},
+    {"memory", "MIB", "memory for the replayed state (default: 1024)"},
+    {"follow", NULL, "keep a replica of a node's ledger in the directory PATH, and monitor it"},
+    {"once", NULL, "with --follow: exit once the replica has caught up"},
+    {"promises", "DIR", "with --follow: also monitor the inclusion commitments in this directory"},
+    {"poll", "MS", "with --follow: the polling interval, 10 to 3600000 (default: 1000)"},
+    {"patience", "SECONDS",
+     "with --follow: how long the node may lag the replica before that counts as a rollback "
+     "(default: 60)"},
+    {"to", "MEMBER", "with --follow: the member whose node to use (default: the key's member)"},
     TL_OPT_END};
 
 static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT),
@@ -21,10 +23,10 @@ static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT)
                                            TL_COLUMN("chain_id", "chain id", TEXT),
                                            TL_COLUMN("height", "height", NUMBER),
                                            TL_COLUMN("blocks", "blocks", NUMBER),
-                                           TL_COLUMN("envelopes", "envelopes", NUMBER),
+                                           TL_COLUMN("envelopes", "batches", NUMBER),
                                            TL_COLUMN("entries", "entries", NUMBER),
                                            TL_COLUMN("decisions", "decisions", NUMBER),
-                                           TL_COLUMN("leaves", "leaves", NUMBER),
+                                           TL_COLUMN("leaves", "records", NUMBER),
                                            TL_COLUMN("tiles", "tiles", NUMBER),
                                            TL_COLUMN("files", "files", NUMBER),
                                            TL_COLUMN("certificates", "certificates", NUMBER),
@@ -32,6 +34,7 @@ static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT)
                                            TL_COLUMN("log_root", "log root", TEXT),
                                            TL_COLUMN("state_root", "state root", TEXT),
                                            TL_COLUMN("time_ms", "milliseconds", NUMBER),
+                                           TL_COLUMN("tolerance", "tolerance", TREE),
                                            TL_COLUMN_END};
 
 struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
@@ -61,21 +64,35 @@ struct tl_json *tl_audit_json(const struct tl_audit_outcome *outcome)
     return row;
 }
 
-static void show(const struct tl_call *call, const struct tl_audit_outcome *outcome)
-{
-    static const struct tl_column of_tiles[] = {
-        TL_COLUMN("verdict", "verdict", TEXT),   TL_COLUMN("ledger", "ledger", TEXT),
-        TL_COLUMN("chain_id", "chain id", TEXT), TL_COLUMN("leaves", "leaves", NUMBER),
-        TL_COLUMN("tiles", "tiles", NUMBER),     TL_COLUMN("files", "files", NUMBER),
-        TL_COLUMN("log_root", "log root", TEXT), TL_COLUMN_END};
-    struct tl_json *row = tl_audit_json(outcome);
+static const struct tl_column tiles_columns[] = {
+    TL_COLUMN("verdict", "verdict", TEXT),   TL_COLUMN("ledger", "ledger", TEXT),
+    TL_COLUMN("chain_id", "chain id", TEXT), TL_COLUMN("leaves", "records", NUMBER),
+    TL_COLUMN("tiles", "tiles", NUMBER),     TL_COLUMN("files", "files", NUMBER),
+    TL_COLUMN("log_root", "log root", TEXT), TL_COLUMN_END};
+static const struct tl_shape shape = {
+    "audit", "Audit", {{.columns = columns}, {.in = TL_IN_TABLE, .columns = tl_tolerance_columns}}};
+/* Tiles have no blocks, so only JSON keeps the fields about them. */
+static const struct tl_shape tiles_shape = {
+    "audit.tiles",
+    "Audit of tiles",
+    {{.in = TL_IN_TABLE | TL_IN_CSV, .columns = tiles_columns},
+     {.in = TL_IN_JSON, .columns = columns},
+     {.in = TL_IN_TABLE, .columns = tl_tolerance_columns}}};
 
-    tl_out_one(&call->out, outcome->only_tiles ? of_tiles : columns, row);
-    tl_json_free(row);
-    if (call->out.format != TL_OUT_TABLE)
-        return;
-    (void)putchar('\n');
-    tl_genesis_tolerance_print(outcome->members, outcome->quorum);
+static enum tl_status show(const struct tl_call *call, const struct tl_audit_outcome *outcome,
+                           struct tl_why *why)
+{
+    struct tl_json *row = tl_audit_json(outcome);
+    struct tl_json *tolerance = tl_tolerance_row(outcome->members, outcome->quorum);
+    struct tl_json *brief;
+
+    if (!outcome->only_tiles)
+        return tl_emit(call->sink, &shape, (struct tl_json *const[]){row, tolerance}, why);
+    brief = tl_json_object();
+    for (const struct tl_column *c = tiles_columns; c->key != NULL; c++)
+        if (tl_json_get(row, c->key) != NULL)
+            tl_json_set(brief, c->key, tl_json_keep(tl_json_get(row, c->key)));
+    return tl_emit(call->sink, &tiles_shape, (struct tl_json *const[]){brief, row, tolerance}, why);
 }
 
 /* ---- a ledger that grows ---- */
@@ -98,74 +115,74 @@ static enum tl_status plan_read(struct tl_follow_plan *plan, const struct tl_cal
     return status;
 }
 
-static int follow(struct tl_call *call)
+static bool is_alarm(enum tl_status status)
 {
-    struct tl_connection connection;
+    return tl_status_exit(status) >= 20;
+}
+
+static enum tl_status follow(struct tl_call *call, struct tl_why *why)
+{
     struct tl_audit_outcome outcome;
     struct tl_follow_plan plan;
-    struct tl_why why = {0};
     enum tl_status status = plan_read(&plan, call);
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK)
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_follow_run(&plan, &connection, &outcome, &why);
-    tl_disconnect(&connection);
+        return status;
+    status = tl_follow_run(&plan, call->ws, &outcome, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "%s: %s",
-                       tl_status_exit(status) >= 20 ? "alarm" : "following failed", why.text);
-    show(call, &outcome);
-    return 0;
+        return tl_why_wrap(why, status, "%s",
+                           is_alarm(status) ? "alarm" : "cannot follow the node");
+    return show(call, &outcome, why);
 }
 
 /* ---- files ---- */
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_audit_plan plan = {.genesis = tl_opt_value(&call->args, "genesis")};
     struct tl_audit_outcome outcome;
-    struct tl_why why = {0};
     int64_t memory_mib = 1024;
     enum tl_status status = tl_cmd_words(call, 1, 1, "an export or a stopped node's directory");
 
+    if (status == TL_OK && tl_opt_given(&call->args, "follow"))
+        return follow(call, why);
     if (status == TL_OK)
         status = tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 1024,
                                 &memory_mib);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    if (tl_opt_given(&call->args, "follow"))
-        return follow(call);
+        return status;
     plan.path = call->args.word[0];
     plan.memory = (size_t)memory_mib << 20;
-    status = tl_audit_path(&outcome, &plan, &why);
+    status = tl_audit_path(&outcome, &plan, why);
     tl_audit_outcome_free(&outcome);
     if (status != TL_OK)
-        return tl_fail(status,
-                       status == TL_ERR_CONFLICT
-                           ? "or write an export while it runs, and audit that: tally export FILE"
-                           : NULL,
-                       "audit of '%s' failed: %s", plan.path, why.text);
-    show(call, &outcome);
-    return 0;
+        return tl_failed(why, status,
+                         status == TL_ERR_CONFLICT
+                             ? "or write an export while it runs, and audit that: tally export FILE"
+                             : NULL,
+                         "audit of '%s' failed: %s", plan.path, why->text);
+    return show(call, &outcome, why);
 }
 
 const struct tl_cmd tl_cmd_audit = {
     .name = "audit",
     .usage = "PATH [--genesis FILE] | DIR --follow",
-    .summary = "check a whole ledger: signatures, chain, decisions, books",
-    .more =
-        "PATH is an export, the directory of a stopped node, or tiles or an archive.  Every entry "
-        "is executed again\n"
-        "and every decision compared.  With --genesis the ledger must be that one; without,\n"
-        "compare the chain id printed with the one you trust.  On failure the first thing\n"
-        "that is wrong is named.\n"
-        "\n"
-        "With --follow DIR is an auditor's replica: blocks are fetched from a node and replayed\n"
-        "as they become final, from where the last run ended.  It ends with 20 when the node was\n"
-        "rolled back, 21 when it forked, 22 when its results are not those of the rules, 23 when\n"
-        "a promise of --promises was broken; the evidence is in DIR/alarms.",
+    .summary = "verify a ledger: signatures, chain, decisions and balances",
+    .more = "PATH is an export, a stopped node's directory, tiles or an archive. The audit replays "
+            "every entry and compares every decision, and reports the first thing that is wrong. "
+            "With --genesis, the ledger must match that file. Without it, compare the printed "
+            "chain id with one that you trust.\n\nWith --follow, DIR is an auditor's replica. The "
+            "command fetches blocks from a node and replays them as they become final, starting "
+            "where the last run ended. It exits with status 20 if the node was rolled back, 21 if "
+            "it forked, 22 if its decisions differ from the rules, and 23 if a commitment in "
+            "--promises was broken. The evidence is saved in DIR/alarms.",
     .example = "tally audit ledger.export --genesis genesis.tally\n"
                "tally audit replica --follow",
     .options = options,
-    .run = run};
+    .act = run};

@@ -1,16 +1,16 @@
 /* Who told two stories of one ledger, from files alone. */
 #include "blame.h"
-#include "call/context.h"
 #include "commands.h"
+#include "workspace/inside.h"
 
-static const struct tl_column columns[] = {TL_COLUMN("member", "member", TEXT),
+static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),
                                            TL_COLUMN("signed", "signed both", TEXT),
                                            TL_COLUMN("epoch", "epoch", NUMBER),
                                            TL_COLUMN("view", "view", NUMBER),
-                                           TL_COLUMN("hash_a", "one", TEXT),
-                                           TL_COLUMN("sig_a", "its signature", TEXT),
-                                           TL_COLUMN("hash_b", "the other", TEXT),
-                                           TL_COLUMN("sig_b", "its signature", TEXT),
+                                           TL_COLUMN("hash_a", "first hash", TEXT),
+                                           TL_COLUMN("sig_a", "first signature", TEXT),
+                                           TL_COLUMN("hash_b", "second hash", TEXT),
+                                           TL_COLUMN("sig_b", "second signature", TEXT),
                                            TL_COLUMN_END};
 
 static struct tl_json *row_of(const struct tl_blame_verdict *verdict, uint32_t i)
@@ -37,39 +37,34 @@ static void show(const struct tl_call *call, const struct tl_blame_verdict *verd
         tl_json_add(rows, row_of(verdict, i));
     tl_out_rows(&call->out, columns, rows);
     tl_json_free(rows);
-    tl_note("the stories part at height %llu; %u members signed both",
+    tl_note("the histories diverge at height %llu; %u members signed both",
             (unsigned long long)verdict->height, verdict->count);
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_blame_verdict verdict;
-    struct tl_genesis_file genesis;
-    struct tl_why why = {0};
+    const struct tl_genesis_file *genesis;
     enum tl_status status = tl_cmd_words(call, 2, 2, "two exports, or two receipts");
 
     if (status == TL_OK)
-        status = tl_genesis_told(&genesis, &call->args);
+        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_blame_files(&verdict, &genesis, call->args.word[0], call->args.word[1], &why);
+        return status;
+    status = tl_blame_files(&verdict, genesis, call->args.word[0], call->args.word[1], why);
     if (status == TL_OK)
         show(call, &verdict);
-    else
-        (void)tl_fail(status, NULL, "cannot blame anybody by '%s' and '%s': %s", call->args.word[0],
-                      call->args.word[1], why.text);
-    tl_genesis_file_free(&genesis);
-    return tl_status_exit(status);
+    return tl_why_wrap(why, status, "cannot identify a member at fault from '%s' and '%s'",
+                       call->args.word[0], call->args.word[1]);
 }
 
 const struct tl_cmd tl_cmd_audit_blame = {
     .name = "audit blame",
     .usage = "A B",
-    .summary = "name who signed two contradictory exports or receipts",
-    .more = "Works offline, with the genesis file alone.  Every signature in both files is\n"
-            "verified; then each member that signed what an honest one never signs is printed\n"
-            "with the pair of signatures.  Two receipts suffice if their certificates are of\n"
-            "one view.",
+    .summary = "find who signed two contradictory exports or receipts",
+    .more = "Works offline, and needs only the genesis file. Verifies the signatures in both "
+            "files, then lists each member that signed two conflicting messages, with both "
+            "signatures. Two receipts are enough if their certificates are from the same view.",
     .example = "tally audit blame ledger-a.export ledger-b.export --genesis genesis.tally",
     .options = TL_OPTIONS_NONE,
-    .run = run};
+    .act = run};

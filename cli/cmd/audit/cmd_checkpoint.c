@@ -1,29 +1,28 @@
 /* A node's signed checkpoint. */
-#include "call/connect.h"
 #include "client/checkpoint_ask.h"
 #include "commands.h"
+#include "workspace/inside.h"
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
-static int run_checkpoint(struct tl_call *call)
+/* The note is signed text, so people get its exact bytes and no table. */
+static enum tl_status run_checkpoint(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("note", "checkpoint", TEXT),
                                                TL_COLUMN_END};
-    struct tl_connection connection;
-    struct tl_why why = {0};
     struct tl_bytes note;
     uint64_t size;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_log_size(connection.client, &size, &why);
+        return status;
+    status = tl_log_size(call->ws->client, &size, why);
     if (status == TL_OK)
-        status = tl_checkpoint_ask(connection.client, size, &note, &why);
+        status = tl_checkpoint_ask(call->ws->client, size, &note, why);
     if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot get the checkpoint: %s", why.text);
+        (void)tl_why_wrap(why, status, "cannot get the checkpoint");
     } else if (call->out.format == TL_OUT_TABLE) {
         (void)fwrite(note.ptr, 1, note.len, stdout);
     } else {
@@ -33,15 +32,15 @@ static int run_checkpoint(struct tl_call *call)
         tl_out_one(&call->out, columns, row);
         tl_json_free(row);
     }
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_checkpoint = {
     .name = "checkpoint",
     .usage = "",
     .summary = "print a node's signed checkpoint",
-    .more = "A C2SP signed note: origin, size and root of the log, and the signatures of the\n"
-            "members so far.  It covers all that was final when it was asked for.",
+    .more =
+        "The output is a C2SP signed note: the origin, size and root of the log, and the members' "
+        "signatures so far. It covers everything that was final when you ran the command.",
     .options = options,
-    .run = run_checkpoint};
+    .act = run_checkpoint};

@@ -1,9 +1,9 @@
 /* Members that contradicted themselves: what is on record, and what waits for it. */
 #include "blame.h"
-#include "call/connect.h"
 #include "client/names.h"
 #include "commands.h"
 #include "show/show.h"
+#include "workspace/inside.h"
 
 #include "tl/entry.h"
 
@@ -45,20 +45,21 @@ static enum tl_status add_pair(struct tl_json *rows, const struct tl_genesis *ge
                      tl_votes_conflict(body.kind_a, &body.hash_a, body.kind_b, &body.hash_b));
         tl_json_set_str(row, "state", "waiting");
         tl_json_add(rows, row);
+    } else {
+        return TL_ERR_ENCODING;
     }
     return TL_OK;
 }
 
-static int run_list(struct tl_call *call)
+static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("member", "member", TEXT),
+    static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),
                                                TL_COLUMN("signed", "signed both", TEXT),
                                                TL_COLUMN("epoch", "epoch", NUMBER),
                                                TL_COLUMN("view", "view", NUMBER),
-                                               TL_COLUMN("state", "state", TEXT),
-                                               TL_COLUMN("leaf", "leaf", NUMBER),
+                                               TL_COLUMN("state", "state", WORD),
+                                               TL_COLUMN("leaf", "record", LEAF),
                                                TL_COLUMN_END};
-    struct tl_connection connection;
     const struct tl_genesis *names;
     struct tl_pair_list list;
     struct tl_exchange exchange = {TL_METHOD_EVIDENCE, NULL, NULL, &tl_pair_list_record, &list};
@@ -66,11 +67,12 @@ static int run_list(struct tl_call *call)
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    names = tl_names(connection.client);
-    status = tl_ask(connection.client, "ask for evidence", &exchange);
+        return status;
+    names = tl_names(call->ws->client);
+    status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+                         "cannot get the evidence");
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();
 
@@ -79,11 +81,12 @@ static int run_list(struct tl_call *call)
         if (status == TL_OK)
             tl_out_rows(&call->out, columns, rows);
         else
-            (void)tl_fail(status, NULL, "evidence from the node does not decode");
+            (void)tl_why_set(
+                why, status,
+                "cannot decode the node's evidence: check that client and node versions match");
         tl_json_free(rows);
     }
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- one of them ---- */
@@ -132,50 +135,49 @@ static enum tl_status show_leaf(struct tl_call *call, const struct tl_genesis *g
     return TL_OK;
 }
 
-static int run_show(struct tl_call *call)
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_leaf_query query = {0};
     const struct tl_genesis *names;
     struct tl_leaf_item item;
     struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
                                    &tl_leaf_item_record, &item};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the leaf it is on record at");
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the record number of the evidence");
     char *end;
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     query.index = strtoull(call->args.word[0], &end, 10);
     if (*end != '\0' || end == call->args.word[0])
-        return tl_fail(TL_ERR_USAGE, "see: tally evidence list",
-                       "evidence is named by the number of its leaf, not by '%s'",
-                       call->args.word[0]);
-    status = tl_connect(&connection, &call->args);
+        return tl_failed(why, TL_ERR_USAGE, "see: tally evidence list",
+                         "'%s' is not a valid record number", call->args.word[0]);
+    status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    names = tl_names(connection.client);
-    status = tl_ask(connection.client, "ask for the leaf", &exchange);
+        return status;
+    names = tl_names(call->ws->client);
+    status =
+        tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why), "cannot get the record");
     if (status == TL_OK) {
         status = show_leaf(call, names, item.leaf);
         if (status != TL_OK)
-            (void)tl_fail(status, "see: tally evidence list", "leaf %s does not hold evidence",
-                          call->args.word[0]);
+            (void)tl_failed(why, status, "see: tally evidence list", "record %s is not evidence",
+                            call->args.word[0]);
     }
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_evidence_list = {
     .name = "evidence list",
     .usage = "",
-    .summary = "print which members contradicted themselves",
-    .more = "Nodes that see two messages of one member that no honest one signs put them on\n"
-            "record by themselves, once for a member and view.  It names a member and takes\n"
-            "nothing from it: what follows is for the members to decide.",
+    .summary = "list members that signed conflicting messages",
+    .more = "A node that sees two conflicting messages from one member records them automatically, "
+            "once per member and view. The record has no other effect: the members decide what to "
+            "do about it.",
     .options = options,
-    .run = run_list};
-const struct tl_cmd tl_cmd_evidence_show = {.name = "evidence show",
-                                            .usage = "LEAF",
-                                            .summary = "print the two messages on record at a leaf",
-                                            .options = options,
-                                            .run = run_show};
+    .act = run_list};
+const struct tl_cmd tl_cmd_evidence_show = {
+    .name = "evidence show",
+    .usage = "RECORD",
+    .summary = "show the two conflicting messages in an evidence record",
+    .options = options,
+    .act = run_show};

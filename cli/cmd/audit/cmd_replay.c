@@ -5,23 +5,27 @@
 #include <string.h>
 
 static const struct tl_opt options[] = {
-    {"from", "DIR", "begin after the last block of this stopped node or replica"},
-    {"memory", "MIB", "room for the state that is built up again (default: 1024)"},
+    {"from", "DIR", "start after the last block of this stopped node or replica"},
+    {"memory", "MIB", "memory for the replayed state (default: 1024)"},
     TL_OPT_END};
 
 static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT),
                                            TL_COLUMN("ledger", "ledger", TEXT),
-                                           TL_COLUMN("from_height", "began after block", NUMBER),
+                                           TL_COLUMN("from_height", "started after block", NUMBER),
                                            TL_COLUMN("height", "height", NUMBER),
+                                           TL_COLUMN("blocks", "blocks", NUMBER, .in = TL_IN_JSON),
                                            TL_COLUMN("entries", "entries replayed", NUMBER),
                                            TL_COLUMN("decisions", "decisions derived", NUMBER),
                                            TL_COLUMN("state_root", "state root", TEXT),
                                            TL_COLUMN("time_ms", "milliseconds", NUMBER),
+                                           TL_COLUMN("error", "error", WORD, .in = TL_IN_JSON),
+                                           TL_COLUMN("leaf", "record", LEAF, .in = TL_IN_JSON),
+                                           TL_COLUMN("leaves", "records", TREE),
                                            TL_COLUMN_END};
 
 static const struct tl_column wrong_columns[] = {
-    TL_COLUMN("which", "", TEXT),      TL_COLUMN("leaf", "leaf", NUMBER),
-    TL_COLUMN("date", "date", TEXT),   TL_COLUMN("type", "type", TEXT),
+    TL_COLUMN("which", "", TEXT),      TL_COLUMN("leaf", "record", LEAF),
+    TL_COLUMN("date", "date", DATE),   TL_COLUMN("type", "type", TEXT),
     TL_COLUMN("what", "what", TEXT),   TL_COLUMN("rule", "rule", TEXT),
     TL_COLUMN("bytes", "bytes", TEXT), TL_COLUMN_END};
 
@@ -54,8 +58,8 @@ static void add_side(struct tl_json *rows, const char *which, struct tl_json **l
 }
 
 /* A program gets one object; a person both versions of the leaf, then the words. */
-static int show_wrong(const struct tl_call *call, struct tl_audit_outcome *outcome,
-                      enum tl_status status, const char *why)
+static enum tl_status show_wrong(const struct tl_call *call, struct tl_audit_outcome *outcome,
+                                 enum tl_status status, struct tl_why *why)
 {
     const struct tl_audit_report *report = &outcome->report;
     struct tl_json *rows = tl_json_array();
@@ -67,10 +71,10 @@ static int show_wrong(const struct tl_call *call, struct tl_audit_outcome *outco
         if (tl_json_count(rows) != 0)
             tl_out_rows(&call->out, wrong_columns, rows);
         tl_json_free(rows);
-        return tl_fail(status, NULL, "replay of '%s' failed: %s", call->args.word[0], why);
+        return tl_why_wrap(why, status, "replay of '%s' failed", call->args.word[0]);
     }
     row = tl_json_object();
-    tl_json_set_str(row, "verdict", why);
+    tl_json_set_str(row, "verdict", why->text);
     tl_json_set_str(row, "error", tl_status_name(status));
     tl_json_set_int(row, "height", (int64_t)report->height);
     if (report->leaf != UINT64_MAX)
@@ -78,44 +82,43 @@ static int show_wrong(const struct tl_call *call, struct tl_audit_outcome *outco
     tl_json_set(row, "leaves", rows);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return tl_status_exit(status);
+    *why = (struct tl_why){0};
+    return status;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_audit_outcome outcome;
     struct tl_audit_plan plan = {.genesis = tl_opt_value(&call->args, "genesis"),
                                  .from = tl_opt_value(&call->args, "from")};
-    struct tl_why why = {0};
     int64_t memory_mib = 1024;
-    int code = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "an export or a stopped node's directory");
 
     if (status == TL_OK)
         status = tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 1024,
                                 &memory_mib);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     plan.path = call->args.word[0];
     plan.memory = (size_t)memory_mib << 20;
-    status = tl_audit_path(&outcome, &plan, &why);
+    status = tl_audit_path(&outcome, &plan, why);
     if (status == TL_OK)
         show(call, &outcome);
     else
-        code = show_wrong(call, &outcome, status, why.text);
+        status = show_wrong(call, &outcome, status, why);
     tl_audit_outcome_free(&outcome);
-    return code;
+    return status;
 }
 
 const struct tl_cmd tl_cmd_audit_replay = {
     .name = "audit replay",
     .usage = "PATH [--from DIR] [--genesis FILE]",
-    .summary = "derive every decision again; show the first that differs",
-    .more = "PATH is an export or the directory of a stopped node.  A decision that is recorded\n"
-            "otherwise than the rules give it is shown in both versions, with its leaf; the exit\n"
-            "code is 22, or 4 where only the file has it so.  With --from the replay begins after "
-            "the last block in DIR, whose state is\n"
-            "first held to that block's certificate: what was decided before is not derived again.",
+    .summary = "replay every decision and show the first that differs",
+    .more =
+        "PATH is an export or a stopped node's directory. If a recorded decision differs from what "
+        "the rules give, the command shows both versions with the record number, and exits with "
+        "status 22 (or 4 if only the file was altered). With --from, it checks the state in DIR "
+        "against the certificate of DIR's last block, and replays only the later blocks.",
     .example = "tally audit replay ledger.export --from replica",
     .options = options,
-    .run = run};
+    .act = run};

@@ -1,14 +1,16 @@
 /* Being a witness for other logs, and asking one for its cosignature. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "commands.h"
-#include "http.h"
+#include "http/http_client.h"
+#include "http_server.h"
 #include "witness_dir.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
 #define PATH_ADD "/add-checkpoint"
@@ -23,8 +25,8 @@
 
 static const struct tl_opt serve_options[] = {
     {"listen", "URL", "where to listen (default: http://127.0.0.1:7380)"},
-    {"log", "POLICY", "a tlog-policy whose logs are witnessed (several times: several)"},
-    {"name", "NAME", "what a new witness is called, like witness.example/w1"},
+    {"log", "POLICY", "a tlog-policy that lists the logs to witness; can be repeated"},
+    {"name", "NAME", "the name of a new witness, such as witness.example/w1"},
     TL_OPT_END};
 
 static volatile sig_atomic_t stop_asked;
@@ -43,7 +45,7 @@ static void on_post(void *host, struct tl_bytes body, struct tl_http_answer *ans
         tl_witness_dir_answer(host, body, tl_clock_wall_ms() / 1000, &answer->body, &why);
     answer->type = answer->code == TL_WITNESS_CONFLICT ? TYPE_SIZE : TYPE_TEXT;
     if (why.text[0] != '\0')
-        tl_note("cannot cosign: %s", why.text);
+        tl_warning("cannot cosign: %s", why.text);
 }
 
 static void wait_for_signal(void)
@@ -101,7 +103,7 @@ static enum tl_status serve(const struct tl_call *call, struct tl_witness_dir *d
         status = tl_witness_dir_add(dir, policy, why);
     }
     if (status == TL_OK && dir->count == 0)
-        status = tl_why_set(why, TL_ERR_USAGE, "give --log POLICY: the logs it may cosign");
+        status = tl_why_set(why, TL_ERR_USAGE, "give --log POLICY to list the logs to cosign");
     if (status == TL_OK)
         status = tl_http_serve(&server, &service, why);
     if (status != TL_OK)
@@ -112,33 +114,29 @@ static enum tl_status serve(const struct tl_call *call, struct tl_witness_dir *d
     return TL_OK;
 }
 
-static int run_serve(struct tl_call *call)
+static enum tl_status run_serve(struct tl_call *call, struct tl_why *why)
 {
     struct tl_witness_dir *dir = tl_mem_new(1, sizeof *dir);
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's directory");
-    int code = tl_status_exit(status);
 
     if (status == TL_OK) {
         status =
-            tl_witness_dir_open(dir, call->args.word[0], tl_opt_value(&call->args, "name"), &why);
+            tl_witness_dir_open(dir, call->args.word[0], tl_opt_value(&call->args, "name"), why);
         if (status == TL_OK) {
-            status = serve(call, dir, &why);
+            status = serve(call, dir, why);
             tl_witness_dir_close(dir);
         }
-        code = status == TL_OK ? 0
-                               : tl_fail(status, NULL, "cannot be witness '%s': %s",
-                                         call->args.word[0], why.text);
+        status = tl_why_wrap(why, status, "cannot run witness '%s'", call->args.word[0]);
     }
     tl_mem_free(dir);
-    return code;
+    return status;
 }
 
 /* ---- asking ---- */
 
 static const struct tl_opt ask_options[] = {
-    {"witness", "VKEY", "the witness's verifier key: no other cosignature is taken"},
-    {"out", "FILE", "write the cosigned checkpoint there (default: print it)"},
+    {"witness", "VKEY", "the witness's verifier key; only its cosignature is accepted"},
+    {"out", "FILE", "write the cosigned checkpoint to this file (default: print it)"},
     {"ca", "FILE", "certificate authorities for https (default: the system's)"},
     TL_OPT_TO,
     TL_OPT_END};
@@ -149,10 +147,10 @@ struct asking {
     const char *witness; /* its URL, for people */
     char url[URL_MAX];
     struct tl_note_key key;
-    struct tl_http_question question;
-    struct tl_http_answer answer;
+    struct tl_http_request request;
+    struct tl_http_response answer;
     struct tl_client *client;
-    uint8_t *request;
+    uint8_t *body;
     uint64_t old;
     uint64_t size; /* of the checkpoint at hand */
     struct tl_bytes note;
@@ -179,15 +177,15 @@ static enum tl_status fetch(struct asking *a, struct tl_why *why)
     }
     if (status == TL_ERR_EARLY)
         return tl_why_set(why, TL_ERR_ROLLBACK,
-                          "the witness cosigned %" PRIu64 " leaves of it, and the node has fewer",
+                          "the witness cosigned %" PRIu64 " records, but the node has fewer",
                           a->old);
     if (status != TL_OK)
         return status;
     if (blob.bytes.len > TL_WITNESS_BYTES_MAX)
         return tl_why_set(why, TL_ERR_ENCODING, "the node's checkpoint is too long");
-    memcpy(a->request, blob.bytes.ptr, blob.bytes.len);
-    a->question.body = tl_bytes(a->request, blob.bytes.len);
-    status = tl_add_checkpoint_parse(&add, a->question.body);
+    memcpy(a->body, blob.bytes.ptr, blob.bytes.len);
+    a->request.body = tl_bytes(a->body, blob.bytes.len);
+    status = tl_add_checkpoint_parse(&add, a->request.body);
     if (status == TL_OK)
         status = tl_note_parse(&note, add.checkpoint);
     if (status == TL_OK)
@@ -213,9 +211,10 @@ static enum tl_status take_lines(struct asking *a, struct tl_why *why)
     status = a->cosigned.full ? TL_ERR_LIMIT : tl_note_parse(&note, tl_buf_bytes(&a->cosigned));
     if (status == TL_OK)
         status = tl_note_verify(&note, &a->key, &time_s);
-    return status == TL_OK ? TL_OK
-                           : tl_why_set(why, status, "its answer is not its cosignature: %s",
-                                        tl_status_text(status));
+    return status == TL_OK
+               ? TL_OK
+               : tl_why_set(why, status, "the reply is not a valid cosignature by that key: %s",
+                            tl_status_text(status));
 }
 
 /* 409: another size than we said was cosigned last, which the body is.  Witnesses of before
@@ -226,19 +225,18 @@ static enum tl_status conflict(struct asking *a, bool *again, struct tl_why *why
     uint64_t size = 0;
 
     if (body.len == 0 && a->old == a->size)
-        return tl_why_set(why, TL_ERR_FORK,
-                          "it cosigned another log of %" PRIu64 " leaves than the node's", a->size);
+        return tl_why_set(why, TL_ERR_FORK, "it cosigned a different log of %" PRIu64 " records",
+                          a->size);
     for (size_t i = 0; i + 1 < body.len; i++) {
         if (body.ptr[i] < '0' || body.ptr[i] > '9' || size > UINT64_MAX / 10u - 1u)
-            return tl_why_set(why, TL_ERR_ENCODING,
-                              "it should have answered with the size of a log");
+            return tl_why_set(why, TL_ERR_ENCODING, "its reply should have been the size of a log");
         size = size * 10u + (uint64_t)(body.ptr[i] - '0');
     }
     if (body.len < 2 || body.ptr[body.len - 1] != '\n')
-        return tl_why_set(why, TL_ERR_ENCODING, "it should have answered with the size of a log");
+        return tl_why_set(why, TL_ERR_ENCODING, "its reply should have been the size of a log");
     if (size == a->old)
-        return tl_why_set(why, TL_ERR_FORK,
-                          "it cosigned another log of %" PRIu64 " leaves than the node's", size);
+        return tl_why_set(why, TL_ERR_FORK, "it cosigned a different log of %" PRIu64 " records",
+                          size);
     a->old = size;
     *again = true;
     return TL_OK;
@@ -253,16 +251,17 @@ static enum tl_status judge(struct asking *a, bool *again, struct tl_why *why)
         return conflict(a, again, why);
     case TL_WITNESS_UNPROCESSABLE:
         return tl_why_set(why, TL_ERR_FORK,
-                          "the node's log does not continue the %" PRIu64 " leaves it cosigned",
+                          "the node's log does not extend the %" PRIu64 " records it cosigned",
                           a->old);
     case TL_WITNESS_NOT_FOUND:
         return tl_why_set(why, TL_ERR_NOT_FOUND, "it does not know this log");
     case TL_WITNESS_FORBIDDEN:
-        return tl_why_set(why, TL_ERR_SIGNATURE, "it knows other keys of this log");
+        return tl_why_set(why, TL_ERR_SIGNATURE, "it has different keys for this log");
     case TL_WITNESS_BAD_REQUEST:
         return tl_why_set(why, TL_ERR_ENCODING, "it does not understand the request");
     default:
-        return tl_why_set(why, TL_ERR_UNREACHABLE, "it answers with %u", (unsigned)a->answer.code);
+        return tl_why_set(why, TL_ERR_UNREACHABLE, "it replied with HTTP status %u",
+                          (unsigned)a->answer.code);
     }
 }
 
@@ -275,20 +274,22 @@ static enum tl_status ask(struct asking *a, struct tl_why *why)
         again = false;
         status = fetch(a, why);
         if (status == TL_OK)
-            status = tl_http_post(&a->question, &a->answer, why);
+            status = tl_http_send(&a->request, &a->answer, why);
         if (status == TL_OK)
             status = judge(a, &again, why);
     }
     if (status == TL_OK && again)
-        status = tl_why_set(why, TL_ERR_TIMEOUT, "others cosign faster than this log is asked for");
+        status = tl_why_set(why, TL_ERR_TIMEOUT,
+                            "the witness kept cosigning newer checkpoints from others; try again");
     return status;
 }
 
 static enum tl_status give(const struct tl_call *call, const struct asking *a, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("witness", "witness", TEXT),
-                                               TL_COLUMN("leaves", "leaves", NUMBER),
-                                               TL_COLUMN("file", "file", TEXT), TL_COLUMN_END};
+    static const struct tl_column columns[] = {
+        TL_COLUMN("witness", "witness", TEXT), TL_COLUMN("leaves", "records", NUMBER),
+        TL_COLUMN("file", "file", TEXT), TL_COLUMN("note", "checkpoint", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN_END};
     const char *out = tl_opt_value(&call->args, "out");
     struct tl_json *row;
     enum tl_status status;
@@ -330,63 +331,60 @@ static enum tl_status prepare(struct asking *a, const struct tl_args *args, stru
         return tl_why_set(why, TL_ERR_USAGE, "the URL is too long");
     (void)snprintf(a->url, sizeof a->url, "%.*s" PATH_ADD, (int)len, args->word[0]);
     if (vkey == NULL)
-        return tl_why_set(why, TL_ERR_USAGE, "give --witness VKEY: whose cosignature it must be");
+        return tl_why_set(why, TL_ERR_USAGE, "give --witness VKEY, the witness's verifier key");
     status = tl_vkey_parse(&a->key, tl_bytes_str(vkey));
     if (status != TL_OK || a->key.type != TL_NOTE_COSIGNATURE)
         return tl_why_set(why, TL_ERR_USAGE,
                           "--witness takes a verifier key, NAME+ID+KEY, not \"%s\"", vkey);
-    a->question = (struct tl_http_question){
-        .url = a->url, .ca = tl_opt_value(args, "ca"), .timeout_ms = (uint32_t)timeout_s * 1000u};
+    a->request = (struct tl_http_request){.url = a->url, .timeout_ms = (uint32_t)timeout_s * 1000u};
+    if (tl_opt_given(args, "ca") && strncasecmp(a->url, "https:", 6) != 0)
+        return tl_why_set(why, TL_ERR_USAGE, "--ca has no effect without an https:// URL");
+    a->request.ca_file = tl_opt_value(args, "ca");
     return TL_OK;
 }
 
-static int run_ask(struct tl_call *call)
+static enum tl_status run_ask(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
-    struct asking a = {.request = tl_mem_new(TL_WITNESS_BYTES_MAX, 1)};
+    struct asking a = {.body = tl_mem_new(TL_WITNESS_BYTES_MAX, 1)};
     uint8_t *memory = tl_mem_new(TL_NOTE_BYTES_MAX + ANSWER_MAX, 1);
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's URL");
-    int code;
 
     a.cosigned = tl_buf(memory, TL_NOTE_BYTES_MAX);
     a.answer.body = tl_buf(memory + TL_NOTE_BYTES_MAX, ANSWER_MAX);
     if (status == TL_OK)
-        status = prepare(&a, &call->args, &why);
-    if (status == TL_OK && (status = tl_connect(&connection, &call->args)) == TL_OK) {
-        a.client = connection.client;
-        status = ask(&a, &why);
+        status = prepare(&a, &call->args, why);
+    if (status == TL_OK && (status = tl_workspace_connect(call->ws, why)) == TL_OK) {
+        a.client = call->ws->client;
+        status = ask(&a, why);
         if (status == TL_OK)
-            status = give(call, &a, &why);
-        tl_disconnect(&connection);
+            status = give(call, &a, why);
     }
-    code = tl_status_exit(status);
-    if (why.text[0] != '\0' && status != TL_OK)
-        code = tl_fail(status, NULL, "no cosignature of '%s': %s", call->args.word[0], why.text);
+    if (why->text[0] != '\0')
+        status = tl_why_wrap(why, status, "cannot get a cosignature from '%s'", call->args.word[0]);
     tl_mem_free(memory);
-    tl_mem_free(a.request);
-    return code;
+    tl_mem_free(a.body);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_witness_serve = {
     .name = "witness serve",
     .usage = "DIR --log POLICY [--listen URL] [--name NAME]",
-    .summary = "cosign the checkpoints of logs that only ever grow",
-    .more =
-        "Answers POST /add-checkpoint.  DIR holds the witness's key and what it cosigned last of\n"
-        "each log, which is on disk before a cosignature leaves.  POLICY is a tlog-policy with\n"
-        "`log` lines: `tally tiles` writes one.  Prints the verifier key; ends on SIGTERM.",
+    .summary = "cosign checkpoints of append-only logs",
+    .more = "Serves POST /add-checkpoint. DIR holds the witness's key and the last checkpoint it "
+            "cosigned for each log, which it writes to disk before it replies. POLICY is a "
+            "tlog-policy with `log` lines; `tally tiles` writes one. The command prints the "
+            "verifier key, and runs until it gets SIGTERM.",
     .example = "tally witness serve witness --log tiles/policy --name witness.example/w1",
     .options = serve_options,
-    .run = run_serve};
+    .act = run_serve};
 
 const struct tl_cmd tl_cmd_witness_ask = {
     .name = "witness ask",
     .usage = "URL --witness VKEY [--out FILE]",
     .summary = "have a witness cosign a node's checkpoint",
     .more =
-        "The node's checkpoint goes to URL/add-checkpoint with the proof that it continues what\n"
-        "the witness cosigned last.  Ends with 20 when the node's log is shorter than that, with\n"
-        "21 when it is another one.",
+        "Sends the node's checkpoint to URL/add-checkpoint, with proof that it extends the last "
+        "one that the witness cosigned. Exits with status 20 if the node's log is shorter than "
+        "that, and 21 if it is a different log. Redirects and proxy settings are not followed.",
     .options = ask_options,
-    .run = run_ask};
+    .act = run_ask};

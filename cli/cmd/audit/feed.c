@@ -201,7 +201,7 @@ static enum tl_status ask(struct tl_feed *feed, uint64_t height, uint16_t limit)
         if (feed->once || feed->stopped() || !no_answer(status))
             return status;
         if (!said)
-            tl_note("the node does not answer; asking again: %s", feed->why.text);
+            tl_warning("the node does not answer; retrying: %s", feed->why.text);
         said = true;
         rest(feed);
     }
@@ -234,8 +234,8 @@ static void name_signers(const struct tl_feed *feed, const struct tl_genesis *me
 static enum tl_status refuse_block(struct tl_feed *feed, uint64_t height)
 {
     return tl_why_set(&feed->why, TL_ERR_CERTIFICATE,
-                      "the node shows another block %" PRIu64
-                      " than the one that is final, and no quorum's certificate for it",
+                      "the node's block %" PRIu64
+                      " differs from the final one, and has no certificate from a quorum",
                       height);
 }
 
@@ -317,7 +317,7 @@ static enum tl_status prove_fork(struct tl_feed *feed, uint64_t height, struct p
                           "the replica has no certificate for its own block %" PRIu64, height);
     name_signers(feed, &members.genesis, names, sizeof names);
     return tl_why_set(&feed->why, TL_ERR_FORK,
-                      "the node shows another final block %" PRIu64 "; both are signed by %s",
+                      "the node shows a different final block %" PRIu64 "; both are signed by %s",
                       height, names);
 }
 
@@ -350,8 +350,8 @@ static enum tl_status compare_first(struct tl_feed *feed, uint64_t height)
                           height);
     if (!tl_list_next(&feed->blocks, &tl_block_item_record, &item) ||
         header_of(item.block, &block, &header, &shown) != TL_OK || header.height != height)
-        return tl_why_set(&feed->why, TL_ERR_ENCODING,
-                          "the node does not show the block %" PRIu64 " it has", height);
+        return tl_why_set(&feed->why, TL_ERR_ENCODING, "the node did not return its block %" PRIu64,
+                          height);
     return tl_hash_eq(&shown, &ours) ? TL_OK : other_block(feed, height, &item, feed->blocks);
 }
 
@@ -372,7 +372,8 @@ static enum tl_status behind(struct tl_feed *feed, uint64_t final_height)
     }
     if (status == TL_OK && now_ms - feed->behind_ms >= feed->patience_ms)
         status = tl_why_set(&feed->why, TL_ERR_ROLLBACK,
-                            "the node ends at block %" PRIu64 ", and block %" PRIu64 " was final",
+                            "the node ends at block %" PRIu64 ", but block %" PRIu64
+                            " was already final",
                             shown, final_height);
     return status;
 }

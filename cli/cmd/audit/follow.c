@@ -9,6 +9,7 @@
 #include "feed.h"
 #include "follow_dir.h"
 #include "receipt/breach.h"
+#include "workspace/inside.h"
 
 #include "tl/books.h"
 #include "tl/contract.h"
@@ -142,8 +143,7 @@ static enum tl_status check_log(struct follow *f, struct tl_chain *chain,
     return status == TL_OK
                ? TL_OK
                : tl_why_set(&f->why, TL_ERR_FORK,
-                            "the node signs another log of %" PRIu64 " leaves than this one",
-                            seen->size);
+                            "the node signed a different log of %" PRIu64 " records", seen->size);
 }
 
 /* A cosigner must never sign a smaller log than before: two notes prove it did. */
@@ -155,7 +155,7 @@ static enum tl_status check_growth(struct follow *f, uint64_t time_s, uint64_t s
         size >= position->seen_size)
         return TL_OK;
     return tl_why_set(&f->why, TL_ERR_ROLLBACK,
-                      "the node cosigned %" PRIu64 " leaves and later only %" PRIu64,
+                      "the node cosigned %" PRIu64 " records, and later only %" PRIu64,
                       position->seen_size, size);
 }
 
@@ -165,7 +165,7 @@ static void keep_evidence(const struct follow *f, const char *name, struct tl_by
     struct tl_why why = {0};
 
     if (tl_follow_dir_alarm(&f->dir, name, bytes, &why) != TL_OK)
-        tl_note("cannot keep evidence 'alarms/%s': %s", name, why.text);
+        tl_warning("cannot save evidence 'alarms/%s': %s", name, why.text);
 }
 
 /* TL_ERR_NOT_FOUND: the member did not sign it by the keys of this epoch. */
@@ -263,8 +263,8 @@ static enum tl_status broken(struct follow *f, const struct tl_promise_file *fil
     (void)snprintf(name, sizeof name, "%s.breach", file->name);
     keep_evidence(f, name, proof);
     return tl_why_set(&f->why, TL_ERR_BROKEN_PROMISE,
-                      "%s did not keep its promise '%s'; the proof is alarms/%s", file->member,
-                      file->name, name);
+                      "%s broke its inclusion commitment '%s'; the proof is alarms/%s",
+                      file->member, file->name, name);
 }
 
 static enum tl_status check_promises(struct follow *f, struct tl_chain *chain)
@@ -422,7 +422,7 @@ static enum tl_status tell(const struct follow *f, enum tl_status status,
     return tl_why_set(why, status, "%s", own ? report->what : report->text);
 }
 
-enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_connection *connection,
+enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_workspace *ws,
                              struct tl_audit_outcome *outcome, struct tl_why *why)
 {
     struct follow *f = tl_mem_new(1, sizeof *f);
@@ -430,10 +430,8 @@ enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_connec
     enum tl_status status;
 
     *outcome = (struct tl_audit_outcome){0};
-    *f = (struct follow){.plan = plan,
-                         .genesis = &connection->genesis,
-                         .client = connection->client,
-                         .report = &outcome->report};
+    *f = (struct follow){
+        .plan = plan, .genesis = &ws->genesis, .client = ws->client, .report = &outcome->report};
     watch_signals();
     status = tl_follow_dir_open(&f->dir, plan->dir, f->genesis, why);
     if (status == TL_OK) {

@@ -17,7 +17,8 @@
 #define TL_FOLLOW_H
 
 #include "audit_run.h"
-#include "call/connect.h"
+
+#include "tl/workspace.h"
 
 struct tl_follow_plan {
     const char *dir;
@@ -28,9 +29,8 @@ struct tl_follow_plan {
 };
 
 /* tl_follow_run follows until it is stopped by a signal, has caught up (once), or
- * raises an alarm, which *why tells. */
-TL_MUST_USE enum tl_status tl_follow_run(const struct tl_follow_plan *plan,
-                                         struct tl_connection *connection,
+ * raises an alarm, which *why tells.  The workspace must be connected. */
+TL_MUST_USE enum tl_status tl_follow_run(const struct tl_follow_plan *plan, struct tl_workspace *ws,
                                          struct tl_audit_outcome *outcome, struct tl_why *why);
 
 #endif

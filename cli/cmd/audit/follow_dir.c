@@ -69,7 +69,7 @@ static enum tl_status load_position(struct tl_follow_dir *dir, struct tl_why *wh
     status = tl_position_read(&dir->position, tl_bytes(bytes.text, bytes.len),
                               &dir->genesis->chain_id, &dir->key.pub);
     if (status != TL_OK)
-        (void)tl_why_set(why, status, "its position is not what this auditor signed: %s",
+        (void)tl_why_set(why, status, "its saved position was not signed by this auditor: %s",
                          tl_status_text(status));
     else
         tl_follow_dir_seen(dir, dir->position.seen, dir->position.seen_time_s,

@@ -46,7 +46,7 @@ static enum tl_status load_name(struct tl_witness_dir *dir, const char *name, st
     if (!tl_file_exists(path)) {
         if (name == NULL || strlen(name) > TL_NOTE_NAME_MAX)
             return tl_why_set(why, TL_ERR_USAGE,
-                              "a new witness needs a name of its own, like witness.example/w1");
+                              "a new witness needs --name, such as witness.example/w1");
         (void)snprintf(dir->name, sizeof dir->name, "%s", name);
         (void)snprintf(line, sizeof line, "%s\n", name);
         return tl_file_create(path, tl_bytes_str(line), TL_FILE_PUBLIC, why);
@@ -59,7 +59,8 @@ static enum tl_status load_name(struct tl_witness_dir *dir, const char *name, st
     tl_file_bytes_free(&kept);
     return name == NULL || strcmp(name, dir->name) == 0
                ? TL_OK
-               : tl_why_set(why, TL_ERR_CONFLICT, "this witness is called \"%s\"", dir->name);
+               : tl_why_set(why, TL_ERR_CONFLICT, "this witness is already named \"%s\"",
+                            dir->name);
 }
 
 static enum tl_status load_key(struct tl_witness_dir *dir, struct tl_why *why)
@@ -81,8 +82,7 @@ static enum tl_status load_key(struct tl_witness_dir *dir, struct tl_why *why)
     return status == TL_OK
                ? TL_OK
                : tl_why_set(why, TL_ERR_USAGE,
-                            "a witness's name has neither blanks nor '+', unlike \"%s\"",
-                            dir->name);
+                            "a witness name cannot contain spaces or '+': \"%s\"", dir->name);
 }
 
 enum tl_status tl_witness_dir_open(struct tl_witness_dir *dir, const char *path, const char *name,
@@ -137,7 +137,8 @@ static enum tl_status recall(const struct tl_witness_dir *dir, struct tl_witness
     if (status == TL_OK && !tl_bytes_eq(checkpoint.origin, log->origin))
         status = TL_ERR_WRONG_CHAIN;
     if (status != TL_OK)
-        return tl_why_set(why, TL_ERR_CORRUPT, "what it remembers of \"%.*s\" was not signed by it",
+        return tl_why_set(why, TL_ERR_CORRUPT,
+                          "its saved checkpoint for \"%.*s\" does not have its signature",
                           (int)log->origin.len, (const char *)log->origin.ptr);
     log->size = checkpoint.size;
     log->root = checkpoint.root;
@@ -169,7 +170,7 @@ static enum tl_status log_named(struct tl_witness_dir *dir, struct tl_bytes orig
         if (tl_bytes_eq(dir->log[*at].origin, origin))
             return TL_OK;
     if (dir->count == TL_WITNESS_LOGS_MAX)
-        return tl_why_set(why, TL_ERR_LIMIT, "a witness takes at most %u logs",
+        return tl_why_set(why, TL_ERR_LIMIT, "a witness supports at most %u logs",
                           TL_WITNESS_LOGS_MAX);
     dir->count++;
     dir->keys[*at] = tl_mem_new(TL_TLOG_LOGS_MAX, sizeof *dir->keys[*at]);

@@ -10,6 +10,7 @@
 #include "policy/policy_send.h"
 #include "replay/replica.h"
 #include "show/entry_text.h"
+#include "workspace/inside.h"
 
 #include "tl/export.h"
 #include "tl/receipt.h"
@@ -22,13 +23,15 @@
 #include <unistd.h>
 
 static const struct tl_opt options[] = {
-    {"data", "FILE", "a CSV to import (default: the portfolio shipped with the project)"},
-    {"map", "MAP", "its mapping (default: that of the road-traffic-fines log)"},
-    {"policy", "NAME", "conservative or strict, or a policy's file (default for fines: both)"},
+    {"data", "FILE", "a CSV file to import (default: the sample portfolio)"},
+    {"map", "MAP", "with --data: its mapping (default: the one for the road-traffic-fines log)"},
+    {"policy", "NAME",
+     "with --data: conservative, strict, or a policy file (default: the first two)"},
     {"dir", "DIR", "where to put the consortium (default: a new temporary directory)"},
     {"keep", NULL, "leave the nodes running and the directory in place"},
-    {"tallyd", "PATH", "the node program (default: beside tally)"},
-    {"examples", "DIR", "where maps, policies and the portfolio are (TALLY_EXAMPLES)"},
+    {"tallyd", "PATH", "the node program (default: next to tally)"},
+    {"examples", "DIR",
+     "the folder with the sample mappings, policies and portfolio (TALLY_EXAMPLES)"},
     TL_OPT_END};
 
 /* One run of the demo: a consortium under certain policies. */
@@ -74,7 +77,7 @@ static enum tl_status set_up(struct run *run, const char *tallyd)
         status = tl_demo_start(demo, &run->why);
     if (status != TL_OK || !aloud(run))
         return status;
-    (void)printf("below %s\n", demo->dir);
+    (void)printf("in %s\n", demo->dir);
     for (uint32_t i = 0; i < TL_DEMO_MEMBERS; i++)
         (void)printf("  %-10s tallyd, process %ld, 127.0.0.1:%u\n", demo->node[i].member,
                      (long)demo->node[i].child.pid, demo->node[i].port);
@@ -84,12 +87,12 @@ static enum tl_status set_up(struct run *run, const char *tallyd)
 /* The agencies say once that they take what is offered to them. */
 static enum tl_status stand_by(struct run *run, uint32_t node)
 {
-    struct tl_connection connection;
+    struct tl_workspace *ws;
     struct tl_entry_text *text = tl_mem_new(1, sizeof *text);
     uint8_t memory[512];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
     struct tl_submitted_counts done;
-    enum tl_status status = tl_demo_connect(&run->demo, node, &connection, &run->why);
+    enum tl_status status = tl_node_connect(&ws, run->demo.node[node].dir, &run->why);
 
     if (status == TL_OK) {
         status = tl_entry_text_init(text, "PLACEMENT_STANDING", &run->why);
@@ -99,11 +102,11 @@ static enum tl_status stand_by(struct run *run, uint32_t node)
         if (status == TL_OK)
             status = tl_entry_text_write(text, &bytes, &run->why);
         if (status == TL_OK)
-            status = tl_submit_one(connection.client, tl_buf_bytes(&bytes), NULL, &done, &run->why);
+            status = tl_submit_one(ws->client, tl_buf_bytes(&bytes), NULL, &done, &run->why);
         if (status == TL_OK)
-            status = tl_outcome_denied(connection.client, &done, &run->why);
+            status = tl_outcome_denied(ws->client, &done, &run->why);
     }
-    tl_demo_disconnect(&connection);
+    tl_workspace_free(ws);
     tl_mem_free(text);
     return status;
 }
@@ -116,14 +119,14 @@ static enum tl_status agree_on_rules(struct run *run, struct tl_client *client)
     for (size_t i = 0; run->policy[i] != NULL && status == TL_OK; i++) {
         status = tl_policy_publish(client, run->policy[i], &done, &run->why);
         if (status == TL_OK && aloud(run))
-            (void)printf("policy %s is leaf %" PRIu64 "\n", run->policy[i], done.first_leaf);
+            (void)printf("policy %s is record %" PRIu64 "\n", run->policy[i], done.first_leaf);
     }
     if (status == TL_OK)
         status = stand_by(run, 1);
     if (status == TL_OK)
         status = stand_by(run, 2);
     if (status == TL_OK && aloud(run))
-        (void)printf("agency-a and agency-b accept what is offered to them\n");
+        (void)printf("agency-a and agency-b accept every placement offer\n");
     return status;
 }
 
@@ -147,8 +150,9 @@ static enum tl_status import(struct run *run, struct tl_client *client)
                  run->batch.rows, run->batch.mapped, run->batch.skipped, run->batch.rejected,
                  run->imported.sent, run->imported.days, time_ms, all * 1000u / time_ms);
     if (run->imported.faults.count > 0)
-        (void)printf("%zu more were denied or found at fault: see tally decisions --count\n",
-                     run->imported.faults.count);
+        (void)printf(
+            "%zu entries were denied or flagged as violations: see tally decisions --count\n",
+            run->imported.faults.count);
     return TL_OK;
 }
 
@@ -156,7 +160,7 @@ static enum tl_status compare_nodes(struct run *run)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("member", "node", TEXT), TL_COLUMN("height", "height", NUMBER),
-        TL_COLUMN("log_size", "leaves", NUMBER), TL_COLUMN("log_root", "log root", TEXT),
+        TL_COLUMN("log_size", "records", NUMBER), TL_COLUMN("log_root", "log root", TEXT),
         TL_COLUMN_END};
     enum tl_status status = tl_demo_agree(&run->demo, &run->checkpoints, &run->why);
 
@@ -189,8 +193,8 @@ static enum tl_status receipt(struct run *run, struct tl_client *client)
         return tl_why_set(&run->why, TL_ERR_LIMIT, "path \"%s\" is too long", run->dir);
     status = tl_file_write(path, blob.bytes, TL_FILE_SECRET, &run->why);
     if (status == TL_OK && aloud(run))
-        (void)printf("leaf %" PRIu64
-                     " is proven by a %zu byte receipt and the genesis file alone\n",
+        (void)printf("record %" PRIu64
+                     " can be proved with only a %zu-byte receipt and the genesis file\n",
                      facts.index, blob.bytes.len);
     return status;
 }
@@ -204,15 +208,15 @@ static enum tl_status audit(struct run *run)
     enum tl_status status;
 
     if (code != 0)
-        return tl_why_set(&run->why, TL_ERR_IO, "the bureau's node did not stop as asked (%d)",
-                          code);
+        return tl_why_set(&run->why, TL_ERR_IO,
+                          "the bureau's node did not shut down cleanly (exit status %d)", code);
     status = tl_audit_path(&run->audited, &plan, &run->why);
     tl_audit_outcome_free(&run->audited);
     if (status != TL_OK || !aloud(run))
         return status;
-    (void)printf("the bureau's node is stopped; its ledger of %" PRIu64 " blocks, %" PRIu64
-                 " entries, %" PRIu64 " decisions\nwas executed again offline in %" PRIu64
-                 " ms: every signature, root, decision and posting is right\n",
+    (void)printf("stopped the bureau's node and replayed its ledger offline:\n%" PRIu64
+                 " blocks, %" PRIu64 " entries and %" PRIu64 " decisions in %" PRIu64
+                 " ms\nevery signature, root, decision and posting is correct\n",
                  run->audited.report.counts.blocks, run->audited.report.counts.entries,
                  run->audited.report.counts.decisions, run->audited.time_ms);
     return TL_OK;
@@ -238,19 +242,19 @@ static void look_around(const struct run *run)
         (void)printf("\nto look around, run it again with --keep\n");
 }
 
-static enum tl_status steps(struct run *run, struct tl_connection *connection)
+static enum tl_status steps(struct run *run, struct tl_workspace *ws)
 {
     enum tl_status status;
 
-    heading(run, "rules");
-    status = agree_on_rules(run, connection->client);
+    heading(run, "policies");
+    status = agree_on_rules(run, ws->client);
     if (status == TL_OK) {
         heading(run, "import");
-        status = import(run, connection->client);
+        status = import(run, ws->client);
     }
     if (status == TL_OK) {
         heading(run, "what the contract did");
-        status = tl_demo_look(&run->report, connection, &run->batch, &run->why);
+        status = tl_demo_look(&run->report, ws, &run->batch, &run->why);
     }
     if (status == TL_OK && aloud(run))
         tl_demo_print(&run->report);
@@ -260,7 +264,7 @@ static enum tl_status steps(struct run *run, struct tl_connection *connection)
     }
     if (status == TL_OK) {
         heading(run, "evidence");
-        status = receipt(run, connection->client);
+        status = receipt(run, ws->client);
     }
     return status == TL_OK ? audit(run) : status;
 }
@@ -291,7 +295,7 @@ static bool left_logs(const struct run *run)
 static enum tl_status run_in(struct run *run, const char *tallyd)
 {
     char quarantine[TL_PATH_MAX];
-    struct tl_connection connection;
+    struct tl_workspace *ws;
     enum tl_status status;
 
     if (!tl_path_join(quarantine, sizeof quarantine, run->dir, "quarantine.csv"))
@@ -305,10 +309,10 @@ static enum tl_status run_in(struct run *run, const char *tallyd)
     if (status == TL_OK)
         status = set_up(run, tallyd);
     if (status == TL_OK)
-        status = tl_demo_connect(&run->demo, 0, &connection, &run->why);
+        status = tl_node_connect(&ws, run->demo.node[0].dir, &run->why);
     if (status == TL_OK) {
-        status = steps(run, &connection);
-        tl_demo_disconnect(&connection);
+        status = steps(run, ws);
+        tl_workspace_free(ws);
     }
     if (status == TL_OK && run->demo.keep)
         status = tl_demo_run(&run->demo, 3, &run->why);
@@ -398,13 +402,12 @@ struct plan {
 static enum tl_status dir_make(struct plan *plan, const struct tl_args *args)
 {
     const char *given = tl_opt_value(args, "dir");
-    const char *tmp = getenv("TMPDIR");
 
     if (given != NULL) {
         (void)snprintf(plan->dir, sizeof plan->dir, "%s", given);
         return TL_OK;
     }
-    (void)snprintf(plan->dir, sizeof plan->dir, "%s/tally-demo-XXXXXX", tmp != NULL ? tmp : "/tmp");
+    (void)snprintf(plan->dir, sizeof plan->dir, "%s/tally-demo-XXXXXX", tl_temp_dir());
     if (mkdtemp(plan->dir) != NULL)
         return TL_OK;
     (void)tl_fail(TL_ERR_IO, "give --dir DIR", "cannot make a temporary directory: %s",
@@ -432,7 +435,7 @@ static enum tl_status one(const struct tl_call *call, struct plan *plan, const c
     if (status != TL_OK) {
         bool logs = left_logs(run);
 
-        (void)tl_fail(status, logs ? "the nodes' logs are in tallyd.log of each directory" : NULL,
+        (void)tl_fail(status, logs ? "see tallyd.log in each member's directory" : NULL,
                       "demo in '%s' failed: %s", run->dir, run->why.text);
         plan->spent = !logs;
     } else if (call->out.format == TL_OUT_JSON) {
@@ -482,16 +485,13 @@ static enum tl_status fines(const struct tl_call *call, struct plan *plan)
     }
     if (status == TL_OK && call->out.format != TL_OUT_JSON && policy == NULL && map == NULL)
         (void)printf(
-            "\nconservative hands over what nobody can object to: never a case that was appealed,\n"
-            "dismissed, or paid at least the fine itself.  strict follows the letter: what was "
-            "not\n"
-            "fully paid by the day of the penalty is handed over unless an appeal is open.  What\n"
-            "strict hands over beyond the records are mostly partly paid cases the town let go.\n"
-            "Both assess the tariff's penalty; where the town charged another one (in the sample\n"
-            "once, by 1.50), a case it had as paid to the cent stays open here.\n"
-            "Each violation is a letter whose postage was charged after the fine had been "
-            "dismissed;\n"
-            "each denied act is a fine dismissed for the second time.\n");
+            "\nconservative never places a case that was appealed, dismissed, or paid up to the\n"
+            "fine itself.  strict places every case that was not paid in full by the penalty\n"
+            "date, unless an appeal is open.  Most of its extra placements are partly paid\n"
+            "cases that the town did not pursue.  Both assess the tariff's penalty, so a case\n"
+            "stays open if the town charged less (once in the sample, by 1.50 EUR).\n"
+            "Each violation is postage charged after the fine was dismissed.  Each denied act\n"
+            "is a second dismissal of the same fine.\n");
     return status;
 }
 
@@ -517,13 +517,24 @@ static enum tl_status program_check(const char *program)
     return TL_ERR_NOT_FOUND;
 }
 
-static int run(struct tl_call *call)
+static enum tl_status options_check(const struct tl_args *args, struct tl_why *why)
+{
+    if (!tl_opt_given(args, "data") && (tl_opt_given(args, "map") || tl_opt_given(args, "policy")))
+        return tl_why_set(why, TL_ERR_USAGE, "--map and --policy have no effect without --data");
+    /* Read on every path, because TALLY_EXAMPLES may stand in for it. */
+    (void)tl_opt_given(args, "examples");
+    return TL_OK;
+}
+
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct plan *plan;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
+    if (status == TL_OK)
+        status = options_check(&call->args, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     plan = tl_mem_new(1, sizeof *plan);
     plan->answer = tl_json_array();
     plan->program = tl_node_program(tl_opt_value(&call->args, "tallyd"), plan->tallyd);
@@ -540,18 +551,17 @@ static int run(struct tl_call *call)
         tl_tree_remove(plan->dir);
     tl_json_free(plan->answer);
     tl_mem_free(plan);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_demo = {
     .name = "demo",
     .usage = "[--data FILE [--map MAP] [--policy NAME]] [--keep]",
-    .summary = "run a consortium of four on this machine, keys to audit",
-    .more =
-        "Makes a creditor, two agencies and a bureau with keys and genesis, runs four nodes,\n"
-        "publishes policies, imports, runs the calendar, prints what the contract did, checks a\n"
-        "receipt, audits a node's ledger offline, and stops.  Without --data it imports the\n"
-        "portfolio shipped with the project.",
+    .summary = "run a four-member consortium on this machine",
+    .more = "Creates a creditor, two agencies and a credit bureau, and runs their four nodes. Then "
+            "it publishes policies, imports accounts, closes the business days, and prints what "
+            "the contract did. Finally it verifies a receipt, audits one node's ledger offline, "
+            "and stops the nodes. Without --data it imports the sample portfolio.",
     .example = "tally demo --keep",
     .options = options,
-    .run = run};
+    .act = run};

@@ -43,11 +43,6 @@ TL_MUST_USE enum tl_status tl_demo_run(struct tl_demo *demo, uint32_t node, stru
 int tl_demo_stop(struct tl_demo *demo, uint32_t node);
 void tl_demo_end(struct tl_demo *demo);
 
-/* tl_demo_connect opens a client to one node with that member's own key. */
-TL_MUST_USE enum tl_status tl_demo_connect(const struct tl_demo *demo, uint32_t node,
-                                           struct tl_connection *connection, struct tl_why *why);
-void tl_demo_disconnect(struct tl_connection *connection);
-
 /* tl_demo_agree waits until all running nodes stand at one height with the same
  * roots and gives one row for each. */
 TL_MUST_USE enum tl_status tl_demo_agree(const struct tl_demo *demo, struct tl_json **rows,
@@ -85,6 +80,7 @@ struct tl_demo_report {
     int64_t charged_off;
     int64_t violations;
     int64_t denials;
+    int64_t currency; /* of all cases; 0: they have several */
     int64_t paid_minor;
     int64_t owed_minor;
     int64_t receipt_leaf; /* a decision worth a receipt, or -1 */
@@ -96,8 +92,7 @@ struct tl_demo_report {
 };
 /* tl_demo_look reads all cases.  Hand-offs the batch recorded (RECORD "handoff")
  * are compared with the placements that stand. */
-TL_MUST_USE enum tl_status tl_demo_look(struct tl_demo_report *report,
-                                        struct tl_connection *connection,
+TL_MUST_USE enum tl_status tl_demo_look(struct tl_demo_report *report, struct tl_workspace *ws,
                                         const struct tl_batch *batch, struct tl_why *why);
 
 /* tl_demo_walk reads every decision: stages walked, faults found. */

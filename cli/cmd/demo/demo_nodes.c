@@ -1,13 +1,13 @@
 /* The demo's consortium: directories, processes, clients. */
 #include "demo.h"
 
+#include "tl/clock.h"
 #include "tl/memberdir.h"
 
 #include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
 #include "members/genesis_make.h"
 #include "show/show.h"
+#include "workspace/inside.h"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
@@ -80,10 +80,8 @@ static enum tl_status member_make(struct tl_demo *demo, uint32_t index, struct t
 
 static enum tl_status genesis_spread(struct tl_demo *demo, struct tl_why *why)
 {
-    enum tl_status status = TL_OK;
+    enum tl_status status = tl_genesis_file_read(&demo->genesis, demo->genesis_path, why);
 
-    if (tl_genesis_file_load(&demo->genesis, demo->genesis_path) != TL_OK)
-        return tl_why_set(why, TL_ERR_CORRUPT, "the genesis file just made cannot be read");
     for (uint32_t i = 0; i < TL_DEMO_MEMBERS && status == TL_OK; i++) {
         char path[TL_PATH_MAX];
 
@@ -126,7 +124,7 @@ static enum tl_status node_wait(struct tl_demo *demo, uint32_t index, struct tl_
 {
     struct tl_demo_node *node = &demo->node[index];
     struct tl_why reason = {0};
-    enum tl_status status = tl_node_child_wait(&node->child, &demo->genesis, &reason);
+    enum tl_status status = tl_node_child_wait(&node->child, &reason);
 
     return status == TL_OK ? TL_OK
                            : tl_why_set(why, status, "node \"%s\": %s", node->member, reason.text);
@@ -170,30 +168,19 @@ void tl_demo_end(struct tl_demo *demo)
     tl_genesis_file_free(&demo->genesis);
 }
 
-enum tl_status tl_demo_connect(const struct tl_demo *demo, uint32_t index,
-                               struct tl_connection *connection, struct tl_why *why)
-{
-    return tl_connect_dir(connection, demo->node[index].dir, &demo->genesis, why);
-}
-
-void tl_demo_disconnect(struct tl_connection *connection)
-{
-    tl_disconnect_dir(connection);
-}
-
 static enum tl_status node_row(const struct tl_demo *demo, uint32_t index, struct tl_json **row,
                                struct tl_why *why)
 {
-    struct tl_connection connection;
+    struct tl_workspace *ws;
     struct tl_node_status status;
     struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &status};
-    enum tl_status result = tl_demo_connect(demo, index, &connection, why);
+    enum tl_status result = tl_node_connect(&ws, demo->node[index].dir, why);
 
     if (result != TL_OK)
         return result;
-    result = tl_client_call(connection.client, &exchange, why);
+    result = tl_client_call(ws->client, &exchange, why);
     *row = result == TL_OK ? tl_show_record(&tl_node_status_record, &status) : NULL;
-    tl_demo_disconnect(&connection);
+    tl_workspace_free(ws);
     return result;
 }
 
@@ -237,5 +224,5 @@ enum tl_status tl_demo_agree(const struct tl_demo *demo, struct tl_json **rows, 
     *rows = NULL;
     return status != TL_OK
                ? status
-               : tl_why_set(why, TL_ERR_DIVERGED, "the nodes do not come to one checkpoint");
+               : tl_why_set(why, TL_ERR_DIVERGED, "the nodes did not agree on a checkpoint");
 }

@@ -2,9 +2,10 @@
 #include "demo.h"
 
 #include "base/mem.h"
-#include "call/connect.h"
 #include "call/out.h"
+#include "call/say.h"
 #include "import/scan.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -139,6 +140,19 @@ static void see_stage(struct tl_demo_report *report, const struct tl_json *row)
         tl_demo_walk_add(&report->walk, &id, stage);
 }
 
+static void see_currency(struct tl_demo_report *report, const struct tl_json *row)
+{
+    int64_t currency = number_of(row, "currency");
+
+    if (report->cases == 0) {
+        report->currency = currency;
+    } else if (report->currency != currency && report->currency != 0) {
+        report->currency = 0;
+        tl_warning("the cases are in several currencies; the demo adds up their minor units "
+                   "without converting them");
+    }
+}
+
 static void see(void *context, struct tl_json *row)
 {
     struct looking *looking = context;
@@ -147,6 +161,7 @@ static void see(void *context, struct tl_json *row)
     const char *reporting = text_of(row, "reporting");
     bool charged_off = false;
 
+    see_currency(report, row);
     report->cases++;
     tally_line(&report->stages, row, "stage");
     tally_line(&report->holders, row, "holder");
@@ -203,7 +218,7 @@ static struct tl_json *stages_in_order(const struct tl_demo_report *report)
     return sorted;
 }
 
-enum tl_status tl_demo_look(struct tl_demo_report *report, struct tl_connection *connection,
+enum tl_status tl_demo_look(struct tl_demo_report *report, struct tl_workspace *ws,
                             const struct tl_batch *batch, struct tl_why *why)
 {
     struct looking looking = {report, NULL, 0};
@@ -215,10 +230,9 @@ enum tl_status tl_demo_look(struct tl_demo_report *report, struct tl_connection 
         .stages = tl_json_array(), .holders = tl_json_array(), .receipt_leaf = -1};
     recorded_gather(&looking, batch);
     tl_scan_any(&filter);
-    status = tl_said(tl_scan_cases(connection->client, &filter, see, &looking, &connection->why),
-                     &connection->why);
+    status = tl_scan_cases(ws->client, &filter, see, &looking, why);
     if (status == TL_OK)
-        status = tl_demo_walk(report, connection->client, why);
+        status = tl_demo_walk(report, ws->client, why);
     report->has_matrix = looking.count > 0;
     ordered = stages_in_order(report);
     tl_json_free(report->stages);
@@ -238,12 +252,12 @@ void tl_demo_report_free(struct tl_demo_report *report)
 
 static void print_matrix(const struct tl_demo_matrix *m)
 {
-    (void)printf("\nhand-offs that stand, against those the records show"
-                 " (penalties up to " LAST_PENALTY ")\n"
-                 "                  recorded   not recorded\n"
-                 "  handed over     %8" PRId64 "   %12" PRId64 "\n"
-                 "  not             %8" PRId64 "   %12" PRId64 "\n",
-                 m->tp, m->fp, m->fn, m->tn);
+    (void)printf(
+        "\nplacements, compared with those in the source data (penalties up to " LAST_PENALTY ")\n"
+        "                  recorded   not recorded\n"
+        "  placed          %8" PRId64 "   %12" PRId64 "\n"
+        "  not placed      %8" PRId64 "   %12" PRId64 "\n",
+        m->tp, m->fp, m->fn, m->tn);
 }
 
 /* Why, and how often. */
@@ -260,20 +274,33 @@ static void print_findings(const struct tl_demo_report *report)
     }
     tl_json_free(rows);
 }
+static void print_lines(const struct tl_column *columns, const struct tl_json *lines,
+                        int64_t currency)
+{
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(lines); i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(lines, i));
+
+        tl_json_set_int(row, "currency", currency);
+        tl_json_add(rows, row);
+    }
+    tl_out_rows(&(struct tl_out){.format = TL_OUT_TABLE}, columns, rows);
+    tl_json_free(rows);
+}
 
 void tl_demo_print(const struct tl_demo_report *report)
 {
     static const struct tl_column stages[] = {
-        TL_COLUMN("name", "stage", TEXT), TL_COLUMN("walked", "ever there", NUMBER),
+        TL_COLUMN("name", "stage", TEXT), TL_COLUMN("walked", "ever reached", NUMBER),
         TL_COLUMN("cases", "now", NUMBER), TL_COLUMN("owed_minor", "owed", MONEY), TL_COLUMN_END};
     static const struct tl_column holders[] = {
-        TL_COLUMN("name", "in custody of", TEXT), TL_COLUMN("cases", "cases", NUMBER),
+        TL_COLUMN("name", "in custody of", MEMBER), TL_COLUMN("cases", "cases", NUMBER),
         TL_COLUMN("owed_minor", "owed", MONEY), TL_COLUMN_END};
-    struct tl_out out = {.format = TL_OUT_TABLE};
 
-    tl_out_rows(&out, stages, report->stages);
+    print_lines(stages, report->stages, report->currency);
     (void)putchar('\n');
-    tl_out_rows(&out, holders, report->holders);
+    print_lines(holders, report->holders, report->currency);
     (void)printf("\npenalties and fees     %8" PRId64 " cases", report->penalties);
     if (report->has_matrix)
         (void)printf(", %" PRId64 " of them exactly 60 days after notification",
@@ -281,8 +308,8 @@ void tl_demo_print(const struct tl_demo_report *report)
     (void)putchar('\n');
     if (!report->has_matrix)
         tl_demo_steps_print(report);
-    (void)printf("placements offered     %8" PRId64 ", recalled %" PRId64 ", standing %" PRId64 "\n"
-                 "may be furnished       %8" PRId64 " cases, furnished %" PRId64 "\n"
+    (void)printf("placements offered     %8" PRId64 ", recalled %" PRId64 ", active %" PRId64 "\n"
+                 "eligible to furnish    %8" PRId64 " cases, furnished %" PRId64 "\n"
                  "charged off            %8" PRId64 " cases, reactivated %" PRId64 "\n"
                  "violations found       %8" PRId64 ", acts denied %" PRId64 "\n",
                  report->offered, report->recalled, report->standing, report->eligible,

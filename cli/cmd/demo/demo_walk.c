@@ -95,7 +95,7 @@ int64_t tl_demo_steps_walked(const struct tl_demo_report *report)
 
 void tl_demo_steps_print(const struct tl_demo_report *report)
 {
-    (void)printf("steps walked           %8" PRId64 " of %zu:", tl_demo_steps_walked(report),
+    (void)printf("steps reached          %8" PRId64 " of %zu:", tl_demo_steps_walked(report),
                  STEPS);
     for (size_t i = 0; i < STEPS; i++)
         if (step_taken(report, i))

@@ -1,26 +1,25 @@
 /* Genesis files: made of members' public files and a plan, and shown. */
-#include "call/context.h"
 #include "commands.h"
 #include "genesis_make.h"
+#include "workspace/inside.h"
 
 #include "tl/memberdir.h"
 
 #include "base/date_read.h"
-#include "call/old.h"
 
 static const struct tl_opt create_options[] = {
     {"out", "FILE", "genesis file to write (never overwritten)"},
     {"config", "YAML", "name, quorum, time, first_date, state_bits, ..."},
-    {"name", "NAME", "name of the ledger, also the origin of its checkpoints"},
+    {"name", "NAME", "name of the ledger, and the origin line of its checkpoints"},
     {"quorum", "Q", "signatures that make a block final (default: 2n/3+1)"},
-    {"first-date", "DATE", "business date before the first close"},
-    {"accept-weak-quorum", NULL, "allow a quorum that one traitor can split"},
+    {"first-date", "DATE", "the business date until the first day is closed"},
+    {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},
     TL_OPT_END};
 
-static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_args *args)
+static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_args *args,
+                                struct tl_why *why)
 {
     const char *config = tl_opt_value(args, "config");
-    struct tl_why why = {0};
     int64_t quorum = 0;
     int32_t date = 0;
     bool dated = false;
@@ -28,11 +27,9 @@ static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_ar
 
     tl_genesis_plan_init(plan);
     if (config != NULL)
-        status = tl_genesis_plan_load(plan, config, &why);
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot read the plan: %s", why.text);
-        return status;
-    }
+        status = tl_genesis_plan_load(plan, config, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read the plan");
     if (tl_opt_value(args, "name") != NULL)
         plan->name = tl_opt_value(args, "name");
     status = tl_opt_number(args, "quorum", plan->quorum, &quorum);
@@ -66,12 +63,8 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
 {
     const struct tl_genesis *g = &file->genesis;
     struct tl_json *all = tl_json_object();
-    struct tl_json *members = tl_json_array();
-    struct tl_member member;
     char date[TL_DATE_TEXT];
 
-    for (uint32_t i = 0; tl_genesis_member(g, i, &member); i++)
-        tl_json_add(members, member_row(&member, i));
     tl_date_text(date, g->first_date);
     tl_json_set(all, "name", tl_json_text(g->name));
     tl_json_set(all, "chain_id", tl_json_hex(tl_bytes(file->chain_id.b, TL_HASH_BYTES)));
@@ -83,88 +76,107 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
     if (tl_record_has(&tl_genesis_record, "member_day_mib", g->rules))
         tl_json_set_int(all, "member_day_mib", g->member_day_mib);
     tl_json_set(all, "tolerance", tl_genesis_tolerance(g->members.count, g->quorum));
-    tl_json_set(all, "members", members);
     return all;
 }
 
-static int show(const struct tl_call *call, const char *path)
-{
-    static const struct tl_column facts[] = {
-        TL_COLUMN("name", "ledger", TEXT),    TL_COLUMN("chain_id", "chain id", TEXT),
-        TL_COLUMN("time", "time from", TEXT), TL_COLUMN("first_date", "first date", TEXT),
-        TL_COLUMN("rules", "rules", NUMBER),  TL_COLUMN_END};
-    static const struct tl_column members[] = {
-        TL_COLUMN("index", "#", NUMBER),   TL_COLUMN("id", "member", TEXT),
-        TL_COLUMN("roles", "roles", TEXT), TL_COLUMN("address", "address", TEXT),
-        TL_COLUMN("keys", "keys", NUMBER), TL_COLUMN_END};
-    struct tl_genesis_file file;
-    struct tl_json *all;
-    enum tl_status status = tl_genesis_file_load(&file, path);
+static const struct tl_column fact_columns[] = {
+    TL_COLUMN("name", "ledger", TEXT),
+    TL_COLUMN("chain_id", "chain id", TEXT),
+    TL_COLUMN("time", "time source", WORD),
+    TL_COLUMN("first_date", "first date", DATE),
+    TL_COLUMN("state_bits", "state bits", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("block_bytes", "block size limit", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("rules", "rules", NUMBER),
+    TL_COLUMN("member_day_mib", "daily limit per member, MiB", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("tolerance", "tolerance", TREE),
+    TL_COLUMN_END};
+static const struct tl_column member_columns[] = {
+    TL_COLUMN("index", "#", NUMBER),
+    TL_COLUMN("id", "member", MEMBER),
+    TL_COLUMN("roles", "roles", TEXT),
+    TL_COLUMN("address", "address", TEXT),
+    TL_COLUMN("keys", "keys", NUMBER),
+    TL_COLUMN("consensus_key", "consensus key", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN_END};
+static const struct tl_shape shape = {
+    "genesis.show",
+    "Genesis file",
+    {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = fact_columns},
+     {.in = TL_IN_TABLE, .columns = tl_tolerance_columns},
+     {.key = "members", .list = true, .columns = member_columns}}};
 
-    if (status != TL_OK)
-        return tl_status_exit(status);
-    all = genesis_json(&file);
-    if (call->out.format == TL_OUT_TABLE) {
-        tl_out_one(&call->out, facts, all);
-        (void)putchar('\n');
-        tl_genesis_tolerance_print(file.genesis.members.count, file.genesis.quorum);
-        (void)putchar('\n');
-        tl_out_rows(&call->out, members, tl_json_get(all, "members"));
-    } else if (call->out.format == TL_OUT_CSV) {
-        tl_out_rows(&call->out, members, tl_json_get(all, "members"));
-    } else {
-        tl_json_print(all, stdout);
-    }
-    tl_json_free(all);
-    tl_genesis_file_free(&file);
-    return 0;
+static enum tl_status show(const struct tl_call *call, const struct tl_genesis_file *file,
+                           struct tl_why *why)
+{
+    const struct tl_genesis *g = &file->genesis;
+    struct tl_json *const take[] = {genesis_json(file),
+                                    tl_tolerance_row(g->members.count, g->quorum), tl_json_array()};
+    struct tl_member member;
+
+    for (uint32_t i = 0; tl_genesis_member(g, i, &member); i++)
+        tl_json_add(take[2], member_row(&member, i));
+    return tl_emit(call->sink, &shape, take, why);
 }
 
-static int run_create(struct tl_call *call)
+static enum tl_status show_file(const struct tl_call *call, const char *path, struct tl_why *why)
+{
+    struct tl_genesis_file file;
+    enum tl_status status = tl_genesis_file_read(&file, path, why);
+
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot use genesis file '%s'", path);
+    status = show(call, &file, why);
+    tl_genesis_file_free(&file);
+    return status;
+}
+
+static enum tl_status run_create(struct tl_call *call, struct tl_why *why)
 {
     const char *out = tl_opt_value(&call->args, "out");
     struct tl_genesis_plan plan;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, TL_MEMBERS_MAX, "the members' directories");
 
     if (status == TL_OK)
-        status = plan_read(&plan, &call->args);
+        status = plan_read(&plan, &call->args, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (out == NULL)
-        return tl_fail(TL_ERR_USAGE, "see: tally genesis create --help", "missing: --out");
-    status = tl_genesis_make(&plan, call->args.word, call->args.words, out, &why);
+        return tl_failed(why, TL_ERR_USAGE, "see: tally genesis create --help", "missing: --out");
+    status = tl_genesis_make(&plan, call->args.word, call->args.words, out, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot create genesis file '%s': %s", out, why.text);
+        return tl_why_wrap(why, status, "cannot create genesis file '%s'", out);
     tl_rules_note(plan.rules);
-    return show(call, out);
+    return show_file(call, out, why);
 }
 
-static int run_show(struct tl_call *call)
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_told told = {.args = &call->args};
-    const char *path = call->args.words > 0 ? call->args.word[0] : NULL;
+    const struct tl_genesis_file *genesis;
     enum tl_status status = tl_cmd_words(call, 0, 1, "the genesis file");
 
-    if (status == TL_OK && path == NULL)
-        status = tl_told(&told, TL_CONTEXT_GENESIS, &path);
-    return status == TL_OK ? show(call, path) : tl_status_exit(status);
+    if (status != TL_OK)
+        return status;
+    if (call->args.words > 0)
+        return show_file(call, call->args.word[0], why);
+    status = tl_workspace_genesis(call->ws, &genesis, why);
+    return status == TL_OK ? show(call, genesis, why) : status;
 }
 
 const struct tl_cmd tl_cmd_genesis_create = {
     .name = "genesis create",
     .usage = "--out FILE [--config YAML] MEMBER...",
-    .summary = "gather members' public files into a genesis file",
-    .more = "MEMBER is a member's directory or its member.txt.  Members are numbered in the order\n"
-            "given.  The plan (YAML) may set name, quorum, accept_weak_quorum, time (block or\n"
-            "calendar), first_date, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms,\n"
-            "rules (the version of the contract's rules to begin by; default: the newest).",
+    .summary = "create a genesis file from the members' public files",
+    .more =
+        "MEMBER is a member's directory or its member.txt. Members are numbered in the order "
+        "given. The YAML file can set name, quorum, accept_weak_quorum, time (block or calendar), "
+        "first_date, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, member_day_mib and "
+        "rules (the rules version to start with; default: the newest released one).",
     .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
     .options = create_options,
-    .run = run_create};
+    .act = run_create};
 
 const struct tl_cmd tl_cmd_genesis_show = {
     .name = "genesis show",
     .usage = "[FILE]",
-    .summary = "print a genesis file: members, quorum, what it tolerates",
-    .run = run_show};
+    .summary = "show a genesis file: members, quorum and fault tolerance",
+    .act = run_show};

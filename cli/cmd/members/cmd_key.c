@@ -1,10 +1,10 @@
 /* Keys of one's own member: granted to ask its node, and taken back. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "call/owner.h"
 #include "call/say.h"
 #include "client/submit_today.h"
 #include "commands.h"
+#include "workspace/inside.h"
 
 #include "tl/check.h"
 #include "tl/memberdir.h"
@@ -16,20 +16,20 @@
 
 static const struct tl_opt grant_options[] = {
     {"dir", "DIR",
-     "the member's directory: the key goes to DIR/keys/author-NAME.key (default: that of the key "
-     "that asks)"},
+     "the member's directory; the key is written to DIR/keys/author-NAME.key (default: the "
+     "directory of your own key)"},
     {"rights", "LIST", "read,operate,vault,audit,health,readers (default: read)"},
     {"expires", "DATE", "the first day on which the key is refused (default: never)"},
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt revoke_options[] = {
-    {"dir", "DIR", "the member's directory (default: that of the key that asks)"},
+    {"dir", "DIR", "the member's directory (default: the directory of your own key)"},
     TL_OPT_TO,
     TL_OPT_END};
 
 static void answer(const struct tl_call *call, const char *word, const struct tl_pubkey *key)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("did", "did", TEXT),
+    static const struct tl_column columns[] = {TL_COLUMN("did", "result", WORD),
                                                TL_COLUMN("key", "key", TEXT), TL_COLUMN_END};
     struct tl_json *row = tl_json_object();
 
@@ -41,25 +41,18 @@ static void answer(const struct tl_call *call, const char *word, const struct tl
 
 /* ---- the member's directory -------------------------------------------- */
 
-/* The one that is named, or else that in whose keys/ the key lies that asks; "": neither. */
-static enum tl_status dir_told(const struct tl_args *args, char dir[TL_PATH_MAX])
+/* --dir, else the directory whose keys/ holds the caller's key, else "". */
+static void member_dir(const struct tl_call *call, char dir[TL_PATH_MAX])
 {
-    const char *given = tl_opt_value(args, "dir");
-    struct tl_told *told = tl_mem_new(1, sizeof *told);
-    const char *key = NULL;
-    enum tl_status status = TL_OK;
+    const char *given = tl_opt_value(&call->args, "dir");
+    const char *key = call->ws->config.key;
 
-    told->args = args;
-    if (given == NULL)
-        status = tl_told(told, TL_CONTEXT_KEY, &key);
     (void)snprintf(dir, TL_PATH_MAX, "%s", given != NULL ? given : key != NULL ? key : "");
-    tl_mem_free(told);
-    if (status == TL_OK && given == NULL) {
+    if (given == NULL) {
         char *keys = strstr(dir, "/keys/author-");
 
         *(keys != NULL ? keys : dir) = '\0';
     }
-    return status;
 }
 
 /* What the node alone knows of a key. */
@@ -92,8 +85,8 @@ static enum tl_status read_grant(const struct tl_call *call, struct tl_body_key_
     if (!tl_words_parse(&tl_grant_words, rights != NULL ? rights : "read", &body->rights))
         (void)tl_fail(status, "see: tally key grant --help", "cannot read --rights '%s'", rights);
     else if (expires != NULL && !tl_key_expiry_parse(expires, &body->expires_ms))
-        (void)tl_fail(status, "a day is written like 2027-12-31", "cannot read --expires '%s'",
-                      expires);
+        (void)tl_fail(status, "write the date as YYYY-MM-DD, such as 2027-12-31",
+                      "cannot read --expires '%s'", expires);
     else
         status = TL_OK;
     return status;
@@ -141,18 +134,16 @@ static enum tl_status member_of(const char *dir, struct tl_keyfile *key, struct 
 static enum tl_status on_ledger(const struct tl_call *call, const char *dir,
                                 struct tl_body_key_grant *body, struct tl_why *why)
 {
-    struct tl_connection connection;
-    enum tl_status status = tl_connect(&connection, &call->args);
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
     if (status != TL_OK)
-        return tl_why_set(why, status, "the node was not asked");
-    status = key_make(dir, connection.key.member, call->args.word[0], &body->key, why);
+        return status;
+    status = key_make(dir, call->ws->key.member, call->args.word[0], &body->key, why);
     if (status == TL_OK) {
-        status = tl_submit_today(connection.client, TL_ENTRY_KEY_GRANT, NULL, body, why);
+        status = tl_submit_today(call->ws->client, TL_ENTRY_KEY_GRANT, NULL, body, why);
         if (status == TL_ERR_REFUSED) /* nobody knows it: the name is free for the next try */
             key_remove(dir, call->args.word[0]);
     }
-    tl_disconnect(&connection);
     return status;
 }
 
@@ -178,44 +169,39 @@ static enum tl_status grant(const struct tl_call *call, const char *dir,
     return watcher_put(dir, &watcher, why);
 }
 
-static int run_grant(struct tl_call *call)
+static enum tl_status run_grant(struct tl_call *call, struct tl_why *why)
 {
     struct tl_body_key_grant body = {0};
-    struct tl_why why = {0};
     char dir[TL_PATH_MAX];
     enum tl_status status = read_grant(call, &body);
 
+    if (status != TL_OK)
+        return status;
+    member_dir(call, dir);
+    if (dir[0] == '\0' && call->context_status != TL_OK)
+        return tl_why_field(why, TL_ERR_USAGE, "key", "a key is needed");
+    if (dir[0] == '\0')
+        return tl_failed(why, TL_ERR_USAGE, "see: tally key grant --help", "missing: --dir");
+    status = grant(call, dir, &body, why);
     if (status == TL_OK)
-        status = dir_told(&call->args, dir);
-    if (status == TL_OK && dir[0] == '\0') {
-        status = TL_ERR_USAGE;
-        (void)tl_fail(status, "see: tally key grant --help", "missing: --dir");
-    }
-    if (status != TL_OK)
-        return tl_status_exit(status);
-    status = grant(call, dir, &body, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot grant key '%s': %s", call->args.word[0], why.text);
-    else
         answer(call, "granted", &body.key);
-    return tl_status_exit(status);
+    return tl_why_wrap(why, status, "cannot grant key '%s'", call->args.word[0]);
 }
 
 /* ---- revoke ------------------------------------------------------------ */
 
 /* 64 hex digits, or a key file. */
-static enum tl_status read_key(const char *word, struct tl_pubkey *out)
+static enum tl_status read_key(const char *word, struct tl_pubkey *out, struct tl_why *why)
 {
     struct tl_keyfile key;
-    struct tl_why why = {0};
     enum tl_status status;
 
     if (strlen(word) == 2u * TL_PUBKEY_BYTES && tl_unhex(out->b, sizeof out->b, word))
         return TL_OK;
-    status = tl_keyfile_load_public(&key, word, &why);
+    status = tl_keyfile_load_public(&key, word, why);
     if (status != TL_OK)
-        (void)tl_fail(status, "give a .key.pub file or 64 hex digits", "cannot read key '%s': %s",
-                      word, why.text);
+        (void)tl_failed(why, status, "give a .key.pub file or 64 hex digits",
+                        "cannot read key '%s': %s", word, why->text);
     *out = key.pub;
     return status;
 }
@@ -223,84 +209,81 @@ static enum tl_status read_key(const char *word, struct tl_pubkey *out)
 /* A key on the ledger is revoked there whatever this file is like: somebody may have stolen it. */
 static void say_unread(const struct tl_why *why)
 {
-    tl_note("%s; it gives no key a right while it is so: mend it without this key", why->text);
+    tl_warning("%s; until you correct that file it grants no rights; leave this key out of it",
+               why->text);
 }
 
 /* True: nobody but the node knew of it, and now it does not either. */
 static enum tl_status stop_watching(const struct tl_call *call, const struct tl_pubkey *key,
-                                    bool *done)
+                                    bool *done, struct tl_why *why)
 {
     struct tl_watcher watcher = {.key = *key};
     const struct tl_watcher *found;
     struct tl_watchers *all;
-    struct tl_why why = {0};
     char dir[TL_PATH_MAX];
-    enum tl_status status = dir_told(&call->args, dir);
+    enum tl_status status = TL_OK;
 
     *done = false;
-    if (status != TL_OK || dir[0] == '\0')
-        return status;
+    member_dir(call, dir);
+    if (dir[0] == '\0')
+        return TL_OK;
     all = tl_mem_new(1, sizeof *all);
-    if (tl_watchers_read(all, dir, &why) != TL_OK)
-        say_unread(&why);
+    if (tl_watchers_read(all, dir, why) != TL_OK)
+        say_unread(why);
     found = tl_watchers_find(all, key);
     if (found != NULL) {
         *done = (found->rights & TL_RIGHT_ALL) == 0;
-        status = watcher_put(dir, &watcher, &why);
+        status = watcher_put(dir, &watcher, why);
     }
     tl_mem_free(all);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot revoke key '%s': %s", call->args.word[0], why.text);
-    return status;
+    return tl_why_wrap(why, status, "cannot revoke key '%s'", call->args.word[0]);
 }
 
-static int run_revoke(struct tl_call *call)
+static enum tl_status run_revoke(struct tl_call *call, struct tl_why *why)
 {
     struct tl_body_key_revoke body = {{{0}}};
-    struct tl_connection connection;
-    struct tl_why why = {0};
     bool done = false;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the key: a .key.pub file or 64 hex digits");
 
     if (status == TL_OK)
-        status = read_key(call->args.word[0], &body.key);
+        status = read_key(call->args.word[0], &body.key, why);
     if (status == TL_OK)
-        status = stop_watching(call, &body.key, &done);
+        status = stop_watching(call, &body.key, &done, why);
     if (status == TL_OK && done) {
         answer(call, "revoked", &body.key);
-        return 0;
+        return TL_OK;
     }
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_submit_today(connection.client, TL_ENTRY_KEY_REVOKE, NULL, &body, &why);
+        return status;
+    status = tl_submit_today(call->ws->client, TL_ENTRY_KEY_REVOKE, NULL, &body, why);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot revoke key '%s': %s", call->args.word[0], why.text);
+        (void)tl_why_wrap(why, status, "cannot revoke key '%s'", call->args.word[0]);
     else
         answer(call, "revoked", &body.key);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_key_grant = {
     .name = "key grant",
     .usage = "NAME [--dir DIR] [--rights LIST] [--expires DATE]",
-    .summary = "make a key that may ask your node, known to the ledger",
-    .more = "A granted key reads and operates; it writes nothing.  Keys that write stand in the\n"
-            "genesis file or come with an epoch.  Your own key needs the right keys.\n"
-            "health (status and members) and readers (who read what) are rights at your own node:\n"
-            "they stand in DIR/keys/watchers.txt, and no other member hears of them.",
+    .summary = "create a key that can query your node",
+    .more = "A granted key can read and operate, but cannot write entries. Signing keys for "
+            "entries come from the genesis file or a membership change. Your own key must have the "
+            "`keys` right.\n\nThe rights `health` (status and members) and `readers` (the access "
+            "log) apply only to your own node. They are stored in DIR/keys/watchers.txt, and other "
+            "members do not see them.",
     .example = "tally key grant reports --rights read,audit\n"
                "tally key grant monitor --dir /var/lib/tallystick/bank --rights health",
     .options = grant_options,
-    .run = run_grant};
+    .act = run_grant};
 
 const struct tl_cmd tl_cmd_key_revoke = {
     .name = "key revoke",
     .usage = "KEY",
-    .summary = "take a key of your member back, for good",
-    .more = "Every node refuses it from the block on in which the entry is final; what it still\n"
-            "writes is recorded and has no effect.",
+    .summary = "permanently revoke one of your member's keys",
+    .more = "Every node refuses the key from the block in which the revocation is final. Entries "
+            "signed with it after that are recorded, but have no effect.",
     .options = revoke_options,
-    .run = run_revoke};
+    .act = run_revoke};

@@ -9,14 +9,15 @@
 
 static const struct tl_opt options[] = {
     {"member", "ID", "the member's id: a-z 0-9 - . _"},
-    {"address", "HOST:PORT", "where its peers reach the node"},
-    {"roles", "LIST", "of creditor, servicer, agency, law_firm, debt_buyer, bureau, ..."},
-    {"author", "NAME", "name of the writing key (default: main)"},
+    {"address", "HOST:PORT", "the address at which other members reach the node"},
+    {"roles", "LIST", "any of creditor, servicer, agency, law_firm, debt_buyer, bureau, ..."},
+    {"author", "NAME", "name of the signing key for entries (default: main)"},
     {"rights", "LIST",
-     "of read, submit, calendar, policy, operate, govern, vault, audit, keys, evidence; or all"},
-    {"expires", "DATE", "the first day on which the writing key is refused (default: never)"},
-    {"add-author", NULL, "add one more writing key to a directory that is there"},
-    {"rotate", "LIST", "make successors: consensus,log,cosign,vault,tls,author or all"},
+     "any of read, submit, calendar, policy, operate, govern, vault, audit, keys, evidence; or "
+     "all"},
+    {"expires", "DATE", "the first day on which the signing key is refused (default: never)"},
+    {"add-author", NULL, "add another signing key to an existing directory"},
+    {"rotate", "LIST", "create replacement keys: consensus,log,cosign,vault,tls,author or all"},
     TL_OPT_END};
 
 static enum tl_status words_of(const struct tl_names *names, const char *option, const char *text,
@@ -25,8 +26,9 @@ static enum tl_status words_of(const struct tl_names *names, const char *option,
     if (tl_words_parse(names, text, bits))
         return TL_OK;
     if (names == &tl_right_words && tl_words_parse(&tl_grant_words, text, bits))
-        (void)tl_fail(TL_ERR_USAGE, "see: tally key grant --help",
-                      "health and readers are rights of keys that write nothing");
+        (void)tl_fail(
+            TL_ERR_USAGE, "see: tally key grant --help",
+            "a signing key cannot have the rights health or readers; grant a separate key");
     else
         (void)tl_fail(TL_ERR_USAGE, "see: tally keygen --help", "cannot read --%s '%s'", option,
                       text);
@@ -48,19 +50,18 @@ static void audit_limit(struct tl_memberdir_plan *plan, const char *rights)
 
 static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_args *args)
 {
-    const char *roles = tl_opt_value(args, "roles");
     const char *rights = tl_opt_value(args, "rights");
+    const char *roles;
     const char *expires = tl_opt_value(args, "expires");
     enum tl_status status = TL_OK;
 
     plan->dir = args->word[0];
-    plan->member = tl_opt_value(args, "member");
-    plan->address = tl_opt_value(args, "address");
+
     plan->author = tl_opt_value(args, "author");
     if (plan->author == NULL)
         plan->author = "main";
     if (expires != NULL && !tl_key_expiry_parse(expires, &plan->expires_ms)) {
-        (void)tl_fail(TL_ERR_USAGE, "a day is written like 2027-12-31",
+        (void)tl_fail(TL_ERR_USAGE, "write the date as YYYY-MM-DD, such as 2027-12-31",
                       "cannot read --expires '%s'", expires);
         return TL_ERR_USAGE;
     }
@@ -71,6 +72,9 @@ static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_
         audit_limit(plan, rights);
         return TL_OK;
     }
+    plan->member = tl_opt_value(args, "member");
+    plan->address = tl_opt_value(args, "address");
+    roles = tl_opt_value(args, "roles");
     if (plan->member == NULL)
         return missing("member");
     if (plan->address == NULL)
@@ -85,8 +89,8 @@ static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_
 static void answer(const struct tl_call *call, const struct tl_memberdir_plan *plan)
 {
     static const struct tl_column columns[] = {
-        TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("public", "show others", TEXT),
-        TL_COLUMN("key", "writing key", TEXT), TL_COLUMN_END};
+        TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("public", "public file", TEXT),
+        TL_COLUMN("key", "signing key", TEXT), TL_COLUMN_END};
     char path[TL_PATH_MAX];
     struct tl_json *row = tl_json_object();
 
@@ -99,12 +103,11 @@ static void answer(const struct tl_call *call, const struct tl_memberdir_plan *p
     tl_json_free(row);
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_memberdir_plan plan = {0};
-    struct tl_why why = {0};
     uint16_t rotate = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the directory to make");
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the directory to create");
 
     if (status == TL_OK && tl_opt_given(&call->args, "rotate")) {
         plan.dir = call->args.word[0];
@@ -113,37 +116,40 @@ static int run(struct tl_call *call)
     } else if (status == TL_OK) {
         status = plan_read(&plan, &call->args);
     }
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_owner_follow(plan.dir, &why);
+        return status;
+    status = tl_owner_follow(plan.dir, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot make keys in '%s': %s", plan.dir, why.text);
+        return tl_why_wrap(why, status, "cannot make keys in '%s'", plan.dir);
     if (rotate != 0)
-        status = tl_memberdir_rotate(plan.dir, rotate, &why);
+        status = tl_memberdir_rotate(plan.dir, rotate, why);
     else
         status =
             tl_opt_given(&call->args, "add-author")
-                ? tl_memberdir_add_author(plan.dir, plan.author, plan.rights, plan.expires_ms, &why)
-                : tl_memberdir_create(&plan, &why);
+                ? tl_memberdir_add_author(plan.dir, plan.author, plan.rights, plan.expires_ms, why)
+                : tl_memberdir_create(&plan, why);
     if (status == TL_OK)
-        status = tl_owner_give(plan.dir, &why);
+        status = tl_owner_give(plan.dir, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot make keys in '%s': %s", plan.dir, why.text);
+        return tl_why_wrap(why, status, "cannot make keys in '%s'", plan.dir);
     answer(call, &plan);
-    return 0;
+    return TL_OK;
 }
 
 const struct tl_cmd tl_cmd_keygen = {
     .name = "keygen",
     .usage = "DIR --member ID --address HOST:PORT --roles LIST [options]",
-    .summary = "make a member's directory with its keys",
-    .more = "Makes DIR with a key for every role, a TLS identity, and member.txt: the public\n"
-            "file the other members need for `tally genesis create`.  Secrets stay in DIR/keys,\n"
-            "readable by their owner only.  Nothing that is there is overwritten.\n"
-            "Without --rights a key gets all of them, but audit only where a role of the member\n"
-            "is auditor or admin: it shows the whole ledger, not only the member's cases.\n"
-            "--rotate puts successors beside the keys in use (NAME.next.key) and into member.txt;\n"
-            "the node takes them up when the members have agreed on them (tally members propose).",
+    .summary = "create a member's directory and keys",
+    .more =
+        "Creates DIR with a key for each purpose, a TLS identity, and member.txt, the public file "
+        "that the other members need for `tally genesis create`. Secret keys stay in DIR/keys, "
+        "readable only by their owner. Existing files are never overwritten.\n\nWithout --rights, "
+        "a key gets every right except `audit`, which shows the whole ledger and not only the "
+        "member's cases. Members with the role auditor or admin get that one too.\n\n--rotate "
+        "writes replacement keys next to the current ones (NAME.next.key) and adds them to "
+        "member.txt. The node switches to them once the members approve (tally members propose).",
     .example = "tally keygen bank --member bank --address bank.example:7001 --roles creditor",
     .options = options,
-    .run = run};
+    .act = run};

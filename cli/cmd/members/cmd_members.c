@@ -1,13 +1,13 @@
 /* Changes of members, keys and limits: proposing, approving, and the chain of
  * epochs that an outsider verifies with the genesis file alone. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "client/names.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "genesis_make.h"
 #include "plan_make.h"
 #include "programs.h"
+#include "workspace/inside.h"
 
 #include "tl/case.h"
 #include "tl/contract.h"
@@ -22,22 +22,25 @@
 
 static const struct tl_opt propose_options[] = {
     TL_PLAN_OPTIONS,
-    {"out", "FILE", "also keep the plan: a newcomer's node finds the others by it"},
-    {"dry-run", NULL, "make the plan and propose nothing"},
-    {"force", NULL, "raise the rules also while members do not know them or do not answer"},
+    {"out", "FILE", "also save the plan; a new member's node uses it to find the others"},
+    {"dry-run", NULL, "show the plan without proposing it"},
+    {"force", NULL,
+     "raise the rules version even if some members do not support it or do not answer"},
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt approve_options[] = {
-    {"force", NULL, "raise the rules also while members do not know them or do not answer"},
+    {"force", NULL,
+     "raise the rules version even if some members do not support it or do not answer"},
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt history_options[] = {
-    {"out", "FILE", "keep the epoch file: what an outsider needs beside the genesis file"},
+    {"out", "FILE", "save the epoch file, which an outsider needs along with the genesis file"},
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt verify_options[] = {
-    {"checkpoint", "FILE", "a signed note: must bear a quorum of the newest epoch's members"},
+    {"checkpoint", "FILE",
+     "also check that a quorum of the latest epoch's members signed this checkpoint"},
     TL_OPT_END};
 
 static const struct tl_column epoch_columns[] = {
@@ -100,61 +103,53 @@ static enum tl_status walk(struct tl_epoch *epoch, struct tl_bytes file,
 /* ---- asking a node ---- */
 
 /* What a node says of its epochs is believed only as far as it is proven. */
-static enum tl_status present_epoch(struct tl_connection *connection, struct tl_epoch *epoch,
-                                    struct tl_buf *memory, struct tl_json *rows)
+static enum tl_status present_epoch(struct tl_workspace *ws, struct tl_epoch *epoch,
+                                    struct tl_buf *memory, struct tl_json *rows, struct tl_why *why)
 {
     struct tl_bytes chain;
-    struct tl_why why = {0};
-    enum tl_status status = tl_epochs_ask(connection->client, &chain, &why);
+    enum tl_status status = tl_epochs_ask(ws->client, &chain, why);
 
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot ask for the epochs: %s", why.text);
-        return status;
-    }
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot get the epochs");
     memory->len = 0;
     tl_buf_put(memory, chain.ptr, chain.len);
-    status = memory->full ? tl_why_set(&why, TL_ERR_LIMIT, "there are too many of them")
-                          : walk(epoch, tl_buf_bytes(memory), &connection->genesis, rows, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot verify the epochs: %s", why.text);
-    return status;
+    status = memory->full ? tl_why_set(why, TL_ERR_LIMIT, "there are too many of them")
+                          : walk(epoch, tl_buf_bytes(memory), &ws->genesis, rows, why);
+    return tl_why_wrap(why, status, "cannot verify the epochs");
 }
 
-static enum tl_status send(struct tl_connection *connection, enum tl_type type, const void *body)
+static enum tl_status send(struct tl_workspace *ws, enum tl_type type, const void *body,
+                           struct tl_why *why)
 {
-    struct tl_why why = {0};
-    enum tl_status status = tl_submit_today(connection->client, type, NULL, body, &why);
+    enum tl_status status = tl_submit_today(ws->client, type, NULL, body, why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, "see: tally members changes", "cannot %s the change: %s",
-                      type == TL_ENTRY_CHANGE_PROPOSE ? "propose" : "approve", why.text);
-    return status;
+        return tl_failed(why, status, "see: tally members changes", "cannot %s the change: %s",
+                         type == TL_ENTRY_CHANGE_PROPOSE ? "propose" : "approve", why->text);
+    return TL_OK;
 }
 
 /* Who does not know the rules of an epoch cannot execute its blocks: its node stops there. */
 static enum tl_status all_know_rules(struct tl_call *call, struct tl_client *client,
-                                     const struct tl_epoch *now, const struct tl_epoch *next)
+                                     const struct tl_epoch *now, const struct tl_epoch *next,
+                                     struct tl_why *why)
 {
     struct tl_programs programs;
-    struct tl_why why = {0};
     char lack[1024];
     enum tl_status status;
 
-    if (!tl_rules_raised(now->genesis.rules, next->genesis.rules) ||
-        tl_opt_given(&call->args, "force"))
+    if (tl_opt_given(&call->args, "force") ||
+        !tl_rules_raised(now->genesis.rules, next->genesis.rules))
         return TL_OK;
-    status = tl_programs_ask(client, &programs, &why);
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot ask what the members' programs know: %s", why.text);
-        return status;
-    }
+    status = tl_programs_ask(client, &programs, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot find out which rules the members support");
     if (!tl_programs_lack(&programs, next, lack, sizeof lack))
         return TL_OK;
-    (void)tl_fail(TL_ERR_REFUSED,
-                  "have their nodes upgraded and started, and see: tally members; --force raises "
-                  "the rules without them, and their nodes stop where these begin",
-                  "cannot raise the rules to %u yet: %s", (unsigned)next->genesis.rules, lack);
-    return TL_ERR_REFUSED;
+    return tl_failed(why, TL_ERR_REFUSED,
+                     "have them upgrade and start their nodes (see: tally members); --force raises "
+                     "the rules anyway, and their nodes stop when the change takes effect",
+                     "cannot raise the rules to %u yet: %s", (unsigned)next->genesis.rules, lack);
 }
 
 static uint32_t voters(const struct tl_epoch *epoch)
@@ -170,35 +165,36 @@ static void warn_of_change(const struct tl_epoch *now, const struct tl_epoch *ne
     tl_genesis_failures(voters(next), next->genesis.quorum, failures, sizeof failures);
     tl_note("after this change %s", failures);
     if (next->genesis.quorum > voters(now))
-        tl_note("%u of %u members must run from then on, and the ledger waits until they do: start "
-                "the new members' nodes at once",
-                (unsigned)next->genesis.quorum, (unsigned)voters(next));
+        tl_warning("%u of %u members must run from then on, and the ledger waits until they do: "
+                   "start the new members' nodes at once",
+                   (unsigned)next->genesis.quorum, (unsigned)voters(next));
     if (voters(now) == 1 && voters(next) > 1)
-        tl_note("have every member make a new backup once the change is in force, and never "
-                "restore an earlier one with --alone: that would start a second history");
+        tl_warning("have every member make a new backup once the change takes effect, and never "
+                   "restore an earlier one with --alone: that would start a second history");
 }
 
 /* ---- commands ---- */
 
-static enum tl_status propose(struct tl_call *call, struct tl_connection *connection,
-                              const struct tl_epoch *now, struct tl_buf *plan)
+static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
+                              const struct tl_epoch *now, struct tl_buf *plan, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "out");
     struct tl_body_propose body = {tl_buf_bytes(plan)};
     bool dry = tl_opt_given(&call->args, "dry-run");
     struct tl_epoch next = {.number = 0};
-    struct tl_why why = {0};
     struct tl_json *row;
     const char *rule;
     enum tl_status status = tl_epoch_decode(&next, body.plan, &rule);
 
+    if (status == TL_OK && dry)
+        status = tl_opt_all_read(&call->args);
     if (status == TL_OK && !dry)
-        status = all_know_rules(call, connection->client, now, &next);
+        status = all_know_rules(call, ws->client, now, &next, why);
     if (status == TL_OK && path != NULL &&
-        (status = tl_file_write(path, body.plan, TL_FILE_PUBLIC, &why)) != TL_OK)
-        (void)tl_fail(status, NULL, "cannot write plan '%s': %s", path, why.text);
+        (status = tl_file_write(path, body.plan, TL_FILE_PUBLIC, why)) != TL_OK)
+        (void)tl_why_wrap(why, status, "cannot write plan '%s'", path);
     if (status == TL_OK && !dry)
-        status = send(connection, TL_ENTRY_CHANGE_PROPOSE, &body);
+        status = send(ws, TL_ENTRY_CHANGE_PROPOSE, &body, why);
     if (status != TL_OK)
         return status;
     tl_rules_note(next.genesis.rules);
@@ -209,171 +205,198 @@ static enum tl_status propose(struct tl_call *call, struct tl_connection *connec
     return TL_OK;
 }
 
-static int run_propose(struct tl_call *call)
+static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     uint8_t *memory = tl_mem_new(CHAIN_BYTES_MAX + TL_EPOCH_PLAN_MAX, 1);
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_buf plan = tl_buf(memory + CHAIN_BYTES_MAX, TL_EPOCH_PLAN_MAX);
     struct tl_epoch now = {.number = 0};
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
-        status = present_epoch(&connection, &now, &chain, NULL);
-        if (status == TL_OK && (status = tl_plan_make(&plan, &now, &call->args, &why)) != TL_OK)
-            (void)tl_fail(status, NULL, "cannot make a plan: %s", why.text);
+        status = present_epoch(call->ws, &now, &chain, NULL, why);
         if (status == TL_OK)
-            status = propose(call, &connection, &now, &plan);
-        tl_disconnect(&connection);
+            status = tl_plan_make(&plan, &now, &call->args, why);
+        if (status == TL_OK)
+            status = propose(call, call->ws, &now, &plan, why);
     }
     tl_mem_free(memory);
-    return tl_status_exit(status);
+    return status;
+}
+
+/* The node lists proposed policies and state rule tables together with membership changes. */
+static bool is_about_policies(struct tl_bytes plan)
+{
+    union tl_body body;
+
+    return tl_record_decode(&tl_body_policy_propose_record, &body, plan) == TL_OK ||
+           tl_record_decode(&tl_body_law_propose_record, &body, plan) == TL_OK;
+}
+
+static enum tl_status unreadable_change(struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_ENCODING,
+                      "cannot decode a proposed change: check that client and node versions match");
 }
 
 /* Finds the plan among the open changes; what it decodes to borrows `room`. */
-static enum tl_status find_plan(struct tl_connection *connection, const struct tl_hash *plan,
-                                struct tl_buf *room, struct tl_epoch *next)
+static enum tl_status find_plan(struct tl_workspace *ws, const struct tl_hash *plan,
+                                struct tl_buf *room, struct tl_epoch *next, struct tl_why *why)
 {
     struct tl_pair_list list;
     struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_motion motion;
     struct tl_pair pair;
     const char *rule;
-    enum tl_status status = tl_ask(connection->client, "ask for open changes", &exchange);
+    enum tl_status status = tl_why_wrap(why, tl_client_call(ws->client, &exchange, why),
+                                        "cannot get the proposed changes");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
-        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK ||
-            !tl_hash_eq(&motion.hash, plan))
+        if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK)
+            return unreadable_change(why);
+        if (!tl_hash_eq(&motion.hash, plan))
             continue;
         tl_buf_put(room, motion.plan.ptr, motion.plan.len);
-        return tl_epoch_decode(next, tl_buf_bytes(room), &rule);
+        if (tl_epoch_decode(next, tl_buf_bytes(room), &rule) == TL_OK)
+            return TL_OK;
+        return is_about_policies(motion.plan)
+                   ? tl_why_set(why, TL_ERR_ENCODING,
+                                "this is not a membership change; use tally policy approve or "
+                                "tally law approve")
+                   : unreadable_change(why);
     }
     return status == TL_OK ? TL_ERR_NOT_FOUND : status;
 }
 
 /* Whoever approves rules his own program does not know stops his own node. */
-static enum tl_status rules_known(struct tl_call *call, struct tl_connection *connection,
-                                  const struct tl_hash *plan)
+static enum tl_status rules_known(struct tl_call *call, struct tl_workspace *ws,
+                                  const struct tl_hash *plan, struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(CHAIN_BYTES_MAX + TL_EPOCH_PLAN_MAX, 1);
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_buf room = tl_buf(memory + CHAIN_BYTES_MAX, TL_EPOCH_PLAN_MAX);
     struct tl_epoch now = {.number = 0};
     struct tl_epoch next = {.number = 0};
-    enum tl_status status = find_plan(connection, plan, &room, &next);
+    enum tl_status status = find_plan(ws, plan, &room, &next, why);
 
+    /* A change that is not open is left to the contract, with or without --force. */
+    (void)tl_opt_given(&call->args, "force");
     if (status == TL_OK && !tl_rules_known(next.genesis.rules)) {
-        (void)tl_fail(TL_ERR_REFUSED, "install a program that knows them first",
-                      "cannot approve the change: this program knows rules %u to %u, not %u",
-                      TL_RULES_OLDEST, TL_RULES_NEWEST, (unsigned)next.genesis.rules);
+        (void)tl_failed(why, TL_ERR_REFUSED, "upgrade Tallystick first",
+                        "cannot approve the change: this program supports rules %u to %u, not %u",
+                        TL_RULES_OLDEST, TL_RULES_NEWEST, (unsigned)next.genesis.rules);
         status = TL_ERR_REFUSED;
     }
     if (status == TL_OK)
-        status = present_epoch(connection, &now, &chain, NULL);
+        status = present_epoch(ws, &now, &chain, NULL, why);
     if (status == TL_OK)
-        status = all_know_rules(call, connection->client, &now, &next);
+        status = all_know_rules(call, ws->client, &now, &next, why);
     tl_mem_free(memory);
     /* The contract says what is wrong with a change that is not open. */
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
 
-static int run_approve(struct tl_call *call)
+static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_body_approve body;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the plan's hash");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
-        return tl_fail(TL_ERR_USAGE, "see: tally members changes",
-                       "'%s' is not a plan's hash: 64 hex digits", call->args.word[0]);
-    status = tl_connect(&connection, &call->args);
+        return tl_failed(why, TL_ERR_USAGE, "see: tally members changes",
+                         "'%s' is not a valid plan hash: expected 64 hex digits",
+                         call->args.word[0]);
+    status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
-        status = rules_known(call, &connection, &body.plan);
+        status = rules_known(call, call->ws, &body.plan, why);
         if (status == TL_OK)
-            status = send(&connection, TL_ENTRY_CHANGE_APPROVE, &body);
-        tl_disconnect(&connection);
+            status = send(call->ws, TL_ENTRY_CHANGE_APPROVE, &body, why);
     }
-    return tl_status_exit(status);
+    return status;
 }
 
-static void add_motion(struct tl_json *rows, const struct tl_pair *pair)
+static enum tl_status add_motion(struct tl_json *rows, const struct tl_pair *pair,
+                                 struct tl_why *why)
 {
     struct tl_motion motion;
     struct tl_epoch epoch;
     struct tl_json *row;
-    const char *why;
+    const char *rule;
 
-    if (tl_record_decode(&tl_motion_record, &motion, pair->value) != TL_OK ||
-        tl_epoch_decode(&epoch, motion.plan, &why) != TL_OK)
-        return;
+    if (tl_record_decode(&tl_motion_record, &motion, pair->value) != TL_OK)
+        return unreadable_change(why);
+    if (tl_epoch_decode(&epoch, motion.plan, &rule) != TL_OK) {
+        if (!is_about_policies(motion.plan))
+            tl_warning(
+                "a proposed change is not listed, because this version of tally cannot decode it");
+        return TL_OK;
+    }
     row = epoch_row(&epoch, epoch.from_height);
     tl_json_set_int(row, "approvals", tl_popcount32(motion.approvals));
     tl_json_add(rows, row);
+    return TL_OK;
 }
 
-static int run_changes(struct tl_call *call)
+static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {TL_COLUMN("epoch", "epoch", NUMBER),
-                                               TL_COLUMN("from", "from height", NUMBER),
-                                               TL_COLUMN("approvals", "approvals", NUMBER),
-                                               TL_COLUMN("quorum", "quorum", NUMBER),
-                                               TL_COLUMN("rules", "rules", NUMBER),
-                                               TL_COLUMN("members", "members", TEXT),
-                                               TL_COLUMN("plan", "plan", TEXT),
-                                               TL_COLUMN_END};
-    struct tl_connection connection;
+    static const struct tl_column columns[] = {
+        TL_COLUMN("epoch", "epoch", NUMBER),
+        TL_COLUMN("from", "from height", NUMBER),
+        TL_COLUMN("approvals", "approvals", NUMBER, .rank = 2),
+        TL_COLUMN("voters", "voters", NUMBER, .in = TL_IN_JSON),
+        TL_COLUMN("quorum", "quorum", NUMBER),
+        TL_COLUMN("rules", "rules", NUMBER),
+        TL_COLUMN("members", "members", TEXT),
+        TL_COLUMN("plan", "plan", TEXT, .rank = 1),
+        TL_COLUMN_END};
     struct tl_pair_list list;
     struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_pair pair;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_ask(connection.client, "ask for open changes", &exchange);
+        return status;
+    status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+                         "cannot get the proposed changes");
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();
 
-        while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
-            add_motion(rows, &pair);
-        tl_out_rows(&call->out, columns, rows);
+        while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
+            status = add_motion(rows, &pair, why);
+        if (status == TL_OK)
+            tl_out_rows(&call->out, columns, rows);
         tl_json_free(rows);
     }
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+    return status;
 }
 
-static int run_history(struct tl_call *call)
+static enum tl_status run_history(struct tl_call *call, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "out");
-    struct tl_connection connection;
     uint8_t *memory = tl_mem_new(CHAIN_BYTES_MAX, 1);
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_json *rows = tl_json_array();
     struct tl_epoch epoch;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
-        status = present_epoch(&connection, &epoch, &chain, rows);
+        status = present_epoch(call->ws, &epoch, &chain, rows, why);
         if (status == TL_OK && path != NULL &&
-            (status = tl_file_write(path, tl_buf_bytes(&chain), TL_FILE_PUBLIC, &why)) != TL_OK)
-            (void)tl_fail(status, NULL, "cannot write epoch file '%s': %s", path, why.text);
+            (status = tl_file_write(path, tl_buf_bytes(&chain), TL_FILE_PUBLIC, why)) != TL_OK)
+            (void)tl_why_wrap(why, status, "cannot write epoch file '%s'", path);
         if (status == TL_OK)
             tl_out_rows(&call->out, epoch_columns, rows);
-        tl_disconnect(&connection);
     }
     tl_json_free(rows);
     tl_mem_free(memory);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- offline ---- */
@@ -419,25 +442,23 @@ static enum tl_status count_signers(uint32_t *signers, const struct tl_note *not
     return TL_OK;
 }
 
-static enum tl_status check_note(const char *path, const struct tl_epoch *epoch)
+static enum tl_status check_note(const char *path, const struct tl_epoch *epoch, struct tl_why *why)
 {
     struct tl_file_bytes file = {0};
-    struct tl_why why = {0};
     struct tl_note note = {.text = TL_BYTES_NONE};
     uint32_t signers = 0;
-    enum tl_status status = tl_file_read(path, 1u << 20, &file, &why);
+    enum tl_status status = tl_file_read(path, 1u << 20, &file, why);
 
     if (status == TL_OK)
         status = tl_note_parse(&note, tl_bytes(file.text, file.len));
     if (status == TL_OK)
-        status = count_signers(&signers, &note, epoch, &why);
+        status = count_signers(&signers, &note, epoch, why);
     if (status == TL_OK && signers < epoch->genesis.quorum)
-        status = tl_why_set(&why, TL_ERR_SIGNATURE,
-                            "%u members of epoch %llu signed it where %u are needed", signers,
+        status = tl_why_set(why, TL_ERR_SIGNATURE,
+                            "%u members of epoch %llu signed it, but %u are needed", signers,
                             (unsigned long long)epoch->number, epoch->genesis.quorum);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "checkpoint '%s' does not hold: %s", path,
-                      why.text[0] != '\0' ? why.text : tl_status_text(status));
+        (void)tl_why_wrap(why, status, "checkpoint '%s' is not valid", path);
     else
         tl_note("checkpoint '%s' is signed by %u members of epoch %llu", path, signers,
                 (unsigned long long)epoch->number);
@@ -445,66 +466,63 @@ static enum tl_status check_note(const char *path, const struct tl_epoch *epoch)
     return status;
 }
 
-static int run_verify(struct tl_call *call)
+static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
 {
     const char *note = tl_opt_value(&call->args, "checkpoint");
-    struct tl_genesis_file genesis;
+    const struct tl_genesis_file *genesis;
     struct tl_file_bytes file = {0};
     struct tl_json *rows = tl_json_array();
     struct tl_epoch epoch = {.number = 0};
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the epoch file");
 
     if (status == TL_OK)
-        status = tl_genesis_told(&genesis, &call->args);
+        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status == TL_OK) {
-        status = tl_file_read(call->args.word[0], CHAIN_BYTES_MAX, &file, &why);
+        status = tl_file_read(call->args.word[0], CHAIN_BYTES_MAX, &file, why);
         if (status == TL_OK)
-            status = walk(&epoch, tl_bytes(file.text, file.len), &genesis, rows, &why);
+            status = walk(&epoch, tl_bytes(file.text, file.len), genesis, rows, why);
         if (status != TL_OK)
-            (void)tl_fail(status, NULL, "epoch file '%s' does not hold: %s", call->args.word[0],
-                          why.text);
+            (void)tl_why_wrap(why, status, "epoch file '%s' is not valid", call->args.word[0]);
         if (status == TL_OK && note != NULL)
-            status = check_note(note, &epoch);
+            status = check_note(note, &epoch, why);
         if (status == TL_OK)
             tl_out_rows(&call->out, epoch_columns, rows);
         tl_file_bytes_free(&file);
-        tl_genesis_file_free(&genesis);
     }
     tl_json_free(rows);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_members_propose = {
     .name = "members propose",
     .usage = "[--add MEMBER] [--replace MEMBER] [--remove ID] [options]",
     .summary = "propose a change of members, keys, limits or rules",
-    .more = "Everything given is one change: the plan of the next epoch.  It is in force when\n"
-            "as many members as the quorum have approved it by its hash.  To propose is to\n"
-            "approve.  A newcomer starts its node with the plan as \"peers\" in tallyd.conf.",
+    .more = "The options together make one change: the plan for the next epoch. It takes effect "
+            "once a quorum of the members has approved its hash. Proposing counts as your "
+            "approval. A new member starts its node with the plan as \"peers\" in tallyd.conf.",
     .example = "tally members propose --add newcomer/member.txt --out plan.tally",
     .options = propose_options,
-    .run = run_propose};
+    .act = run_propose};
 const struct tl_cmd tl_cmd_members_approve = {.name = "members approve",
                                               .usage = "PLAN",
-                                              .summary = "approve a change that is proposed",
+                                              .summary = "approve a proposed change",
                                               .options = approve_options,
-                                              .run = run_approve};
+                                              .act = run_approve};
 const struct tl_cmd tl_cmd_members_changes = {.name = "members changes",
                                               .usage = "",
-                                              .summary = "print changes that are proposed",
+                                              .summary = "list the proposed changes",
                                               .options = options,
-                                              .run = run_changes};
+                                              .act = run_changes};
 const struct tl_cmd tl_cmd_members_history = {
     .name = "members history",
     .usage = "[--out FILE]",
-    .summary = "print the epochs, each proven by the one before it",
+    .summary = "list the epochs, each verified against the one before",
     .options = history_options,
-    .run = run_history};
+    .act = run_history};
 const struct tl_cmd tl_cmd_members_verify = {
     .name = "members verify",
     .usage = "FILE [--checkpoint NOTE]",
-    .summary = "verify an epoch file, and a checkpoint by it, offline",
+    .summary = "verify an epoch file and a checkpoint offline",
     .example = "tally members verify epochs.tally --genesis genesis.tally",
     .options = verify_options,
-    .run = run_verify};
+    .act = run_verify};

@@ -1,12 +1,12 @@
 /* How a node is: its own words, and its peers. */
 #include "base/moment.h"
-#include "call/connect.h"
 #include "client/epoch_walk.h"
 #include "client/names.h"
 #include "commands.h"
 #include "genesis_make.h"
 #include "programs.h"
 #include "show/show.h"
+#include "workspace/inside.h"
 
 #include "tl/memberdir.h"
 
@@ -15,25 +15,26 @@
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
 
-static const struct tl_column member_columns[] = {
-    TL_COLUMN("id", "member", TEXT),       TL_COLUMN("roles", "roles", TEXT),
-    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", TEXT),
-    TL_COLUMN("height", "height", NUMBER), TL_COLUMN("dropped", "dropped", NUMBER),
-    TL_COLUMN("faults", "faults", NUMBER), TL_COLUMN_END};
+/* clang-format off */
+#define PEER_COLUMNS \
+    TL_COLUMN("id", "member", MEMBER, .rank = 1), TL_COLUMN("roles", "roles", TEXT), \
+    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", FLAG, .rank = 2), \
+    TL_COLUMN("height", "height", NUMBER, .rank = 3), TL_COLUMN("dropped", "dropped", NUMBER), \
+    TL_COLUMN("faults", "faults", NUMBER)
+/* clang-format on */
 
+static const struct tl_column member_columns[] = {PEER_COLUMNS, TL_COLUMN_END};
 static const struct tl_column program_columns[] = {
-    TL_COLUMN("id", "member", TEXT),
-    TL_COLUMN("roles", "roles", TEXT),
-    TL_COLUMN("address", "address", TEXT),
-    TL_COLUMN("up", "up", TEXT),
-    TL_COLUMN("height", "height", NUMBER),
-    TL_COLUMN("dropped", "dropped", NUMBER),
-    TL_COLUMN("faults", "faults", NUMBER),
-    TL_COLUMN("program", "program", TEXT),
-    TL_COLUMN("wire", "wire", NUMBER),
-    TL_COLUMN("rules", "rules", TEXT),
-    TL_COLUMN("heard_age_ms", "heard, ms ago", NUMBER),
+    PEER_COLUMNS,
+    TL_COLUMN("program", "version", TEXT, .rank = 5),
+    TL_COLUMN("wire", "protocol", NUMBER),
+    TL_COLUMN("rules", "rules", TEXT, .rank = 4),
+    TL_COLUMN("rules_oldest", "oldest rules", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("rules_newest", "newest rules", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("heard_age_ms", "last seen (ms)", NUMBER),
     TL_COLUMN_END};
+static const struct tl_shape members_shape = {
+    "members", "Members", {{.list = true, .columns = program_columns, .record = &tl_peer_record}}};
 
 /* `programs` may be NULL. */
 static struct tl_json *peers(struct tl_list list, const struct tl_programs *programs)
@@ -118,7 +119,7 @@ static void print_room(struct tl_list list, char *text, size_t cap)
 
 /* What the members that vote, and their quorum, are good for: by the newest epoch that is
  * proven.  A node that does not say leaves it out. */
-static void withstands(struct tl_json *row, const struct tl_connection *connection)
+static void withstands(struct tl_json *row, const struct tl_workspace *ws)
 {
     struct tl_why why = {0};
     struct tl_bytes chain;
@@ -126,8 +127,8 @@ static void withstands(struct tl_json *row, const struct tl_connection *connecti
     uint32_t voters;
     char text[TL_GENESIS_FAILURES_TEXT];
 
-    if (tl_epochs_ask(connection->client, &chain, &why) != TL_OK ||
-        tl_epoch_walk(&epoch, chain, &connection->genesis, &why) != TL_OK)
+    if (tl_epochs_ask(ws->client, &chain, &why) != TL_OK ||
+        tl_epoch_walk(&epoch, chain, &ws->genesis, &why) != TL_OK)
         return;
     voters = epoch.genesis.members.count - tl_popcount32(tl_epoch_silent(&epoch));
     tl_genesis_withstands(voters, epoch.genesis.quorum, text, sizeof text);
@@ -149,40 +150,48 @@ static void last_backup(struct tl_json *row)
     tl_json_set_str(row, "last_backup", when);
 }
 
-static int run_status(struct tl_call *call)
+static const struct tl_column status_columns[] = {
+    TL_COLUMN("ledger", "ledger", TEXT),
+    TL_COLUMN("member", "member", MEMBER),
+    TL_COLUMN("version", "version", TEXT),
+    TL_COLUMN("height", "height", NUMBER),
+    TL_COLUMN("view", "view", NUMBER),
+    TL_COLUMN("log_size", "records", NUMBER),
+    TL_COLUMN("log_root", "log root", TEXT),
+    TL_COLUMN("state_root", "state root", TEXT),
+    TL_COLUMN("business_date", "days closed through", DATE),
+    TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
+    TL_COLUMN("uptime_ms", "uptime, ms", NUMBER),
+    TL_COLUMN("waiting_for", "waiting for", TEXT),
+    TL_COLUMN("voters", "voters", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("quorum", "quorum", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("withstands", "tolerates", TEXT),
+    TL_COLUMN("last_backup", "last backup", TEXT),
+    TL_COLUMN("room_left", "free disk space", TEXT),
+    TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
+    TL_COLUMN("leaves_from", "keeps records from", LEAF),
+    TL_COLUMN("elsewhere", "older records", TEXT),
+    TL_COLUMN("if_a_member_fails", "if a member fails", TEXT),
+    TL_COLUMN_END};
+static const struct tl_shape status_shape = {
+    "status",
+    "Node status",
+    {{.columns = status_columns, .record = &tl_node_status_record},
+     {.list = true, .in = TL_IN_TABLE, .columns = member_columns, .record = &tl_peer_record}}};
+
+static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
 {
-    static const struct tl_column columns[] = {
-        TL_COLUMN("ledger", "ledger", TEXT),
-        TL_COLUMN("member", "member", TEXT),
-        TL_COLUMN("version", "version", TEXT),
-        TL_COLUMN("height", "height", NUMBER),
-        TL_COLUMN("view", "view", NUMBER),
-        TL_COLUMN("log_size", "leaves", NUMBER),
-        TL_COLUMN("log_root", "log root", TEXT),
-        TL_COLUMN("state_root", "state root", TEXT),
-        TL_COLUMN("business_date", "days are closed until", TEXT),
-        TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
-        TL_COLUMN("uptime_ms", "up for, ms", NUMBER),
-        TL_COLUMN("waiting_for", "waiting for", TEXT),
-        TL_COLUMN("withstands", "withstands", TEXT),
-        TL_COLUMN("last_backup", "last backup", TEXT),
-        TL_COLUMN("room_left", "room left on disk", TEXT),
-        TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
-        TL_COLUMN("leaves_from", "keeps leaves from", NUMBER),
-        TL_COLUMN("elsewhere", "older ones", TEXT),
-        TL_COLUMN("if_a_member_fails", "if a member fails", TEXT),
-        TL_COLUMN_END};
-    struct tl_connection connection;
     struct tl_node_status status;
     char room[256];
     struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &status};
     enum tl_status result = tl_cmd_words(call, 0, 0, "");
 
     if (result == TL_OK)
-        result = tl_connect(&connection, &call->args);
+        result = tl_workspace_connect(call->ws, why);
     if (result != TL_OK)
-        return tl_status_exit(result);
-    result = tl_ask(connection.client, "ask for the status", &exchange);
+        return result;
+    result =
+        tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why), "cannot get the status");
     if (result == TL_OK) {
         struct tl_json *row = tl_show_record(&tl_node_status_record, &status);
 
@@ -190,64 +199,57 @@ static int run_status(struct tl_call *call)
         tl_json_set(row, "counters", counters(status.counters));
         print_room(status.counters, room, sizeof room);
         tl_json_set_str(row, "room_left", room);
-        withstands(row, &connection); /* last: the next answer takes the place of this one */
+        withstands(row, call->ws); /* last: the next answer takes the place of this one */
         last_backup(row);
-        tl_out_one(&call->out, columns, row);
-        if (call->out.format == TL_OUT_TABLE) {
-            (void)putchar('\n');
-            tl_out_rows(&call->out, member_columns, tl_json_get(row, "members"));
-        }
-        tl_json_free(row);
+        result =
+            tl_emit(call->sink, &status_shape,
+                    (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members"))}, why);
     }
-    tl_disconnect(&connection);
-    return tl_status_exit(result);
+    return result;
 }
 
-static enum tl_status ask_programs(struct tl_client *client, struct tl_programs *programs)
+static enum tl_status ask_programs(struct tl_client *client, struct tl_programs *programs,
+                                   struct tl_why *why)
 {
-    struct tl_why why = {0};
-    enum tl_status status = tl_programs_ask(client, programs, &why);
+    enum tl_status status = tl_programs_ask(client, programs, why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot ask for the members' programs: %s", why.text);
+        (void)tl_why_wrap(why, status, "cannot get the members' versions");
     else if (!programs->told)
-        tl_note("this node's program is too old to say what the members' programs know");
+        tl_warning("this node is too old to report the members' versions");
     return status;
 }
 
-static int run_members(struct tl_call *call)
+static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     struct tl_programs programs;
     struct tl_member_list list;
     struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record, &list};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = ask_programs(connection.client, &programs);
+        return status;
+    status = ask_programs(call->ws->client, &programs, why);
     if (status == TL_OK)
-        status = tl_ask(connection.client, "ask for the members", &exchange);
-    if (status == TL_OK) {
-        struct tl_json *rows = peers(list.members, &programs);
-
-        tl_out_rows(&call->out, program_columns, rows);
-        tl_json_free(rows);
-    }
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+                             "cannot get the members");
+    if (status == TL_OK)
+        status = tl_emit(call->sink, &members_shape,
+                         (struct tl_json *const[]){peers(list.members, &programs)}, why);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_status = {.name = "status",
                                      .usage = "",
-                                     .summary = "print where a node stands and what it waits for",
+                                     .summary =
+                                         "show a node's height, health and what it is waiting for",
                                      .options = options,
-                                     .run = run_status};
+                                     .act = run_status};
 
 const struct tl_cmd tl_cmd_members = {.name = "members",
                                       .usage = "",
-                                      .summary = "print the members, and what their programs know",
+                                      .summary = "list the members and the versions they run",
                                       .options = options,
-                                      .run = run_members};
+                                      .act = run_members};

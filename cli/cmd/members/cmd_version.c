@@ -3,22 +3,23 @@
 
 #include "tl/entry.h"
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {
-        TL_COLUMN("tally", "tally", TEXT), TL_COLUMN("rules_oldest", "rules from", NUMBER),
-        TL_COLUMN("rules", "to", NUMBER), TL_COLUMN("rules_preview", "preview", NUMBER),
-        TL_COLUMN_END};
+        TL_COLUMN("tally", "tally", TEXT), TL_COLUMN("rules_oldest", "oldest rules", NUMBER),
+        TL_COLUMN("rules", "released rules", NUMBER),
+        TL_COLUMN("rules_preview", "preview rules", NUMBER), TL_COLUMN_END};
     struct tl_json *answer = tl_json_object();
 
+    (void)why;
     tl_json_set_str(answer, "tally", TL_VERSION);
     tl_json_set_int(answer, "rules_oldest", TL_RULES_OLDEST);
     tl_json_set_int(answer, "rules", TL_RULES_RELEASED);
     tl_json_set_int(answer, "rules_preview", TL_RULES_NEWEST);
     tl_out_one(&call->out, columns, answer);
     tl_json_free(answer);
-    return 0;
+    return TL_OK;
 }
 
 const struct tl_cmd tl_cmd_version = {
-    .name = "version", .usage = "", .summary = "say which version this is", .run = run};
+    .name = "version", .usage = "", .summary = "show the version of this program", .act = run};

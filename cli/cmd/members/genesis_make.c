@@ -59,7 +59,8 @@ static enum tl_status read_words(struct tl_genesis_plan *plan, const struct tl_y
         plan->name = tl_mem_copy((const char *)text.ptr, text.len);
     }
     if (time != NULL && !tl_name_find(&tl_time_source_names, time->text, &plan->time_source))
-        return tl_yaml_fail(doc, time, TL_ERR_ENCODING, why, "time is \"block\" or \"calendar\"");
+        return tl_yaml_fail(doc, time, TL_ERR_ENCODING, why,
+                            "time must be \"block\" or \"calendar\"");
     if (date != NULL && tl_date_read(date->text, "%Y-%m-%d", &plan->first_date) != TL_OK)
         return tl_yaml_fail(doc, date, TL_ERR_ENCODING, why, "not a date like 2012-05-30");
     if (weak != NULL)
@@ -100,7 +101,7 @@ enum tl_status tl_genesis_plan_load(struct tl_genesis_plan *plan, const char *pa
         status = read_u32(&doc, "member_day_mib", 1 << 20, &plan->member_day_mib, why);
     if (status == TL_OK && tl_yaml_get(doc.root, "member_day_mib") != NULL &&
         !tl_record_has(&tl_genesis_record, "member_day_mib", plan->rules))
-        status = tl_why_set(why, TL_ERR_REFUSED, "rules %u have no \"member_day_mib\"",
+        status = tl_why_set(why, TL_ERR_REFUSED, "rules %u do not support \"member_day_mib\"",
                             (unsigned)plan->rules);
     tl_yaml_free(&doc);
     return status;
@@ -199,10 +200,9 @@ enum tl_status tl_genesis_make(const struct tl_genesis_plan *plan, const char *c
 void tl_rules_note(uint32_t rules)
 {
     if (tl_rules_preview(rules))
-        tl_note(
-            "rules %u are a preview: what they decide may change until a release stands by them; "
-            "a ledger that people depend on takes rules %u",
-            (unsigned)rules, TL_RULES_RELEASED);
+        tl_warning("rules %u are a preview: their decisions can change until they are released; "
+                   "use rules %u for a production ledger",
+                   (unsigned)rules, TL_RULES_RELEASED);
 }
 
 struct tl_json *tl_genesis_tolerance(uint32_t n, uint32_t q)
@@ -217,15 +217,25 @@ struct tl_json *tl_genesis_tolerance(uint32_t n, uint32_t q)
     return row;
 }
 
-void tl_genesis_tolerance_print(uint32_t n, uint32_t q)
+const struct tl_column tl_tolerance_columns[] = {TL_COLUMN("text", "fault tolerance", PROSE),
+                                                 TL_COLUMN_END};
+
+struct tl_json *tl_tolerance_row(uint32_t n, uint32_t q)
 {
-    (void)printf("members n = %u, quorum q = %u\n"
-                 "  safe with up to  %d traitors   (2q-n-1)\n"
-                 "  live with up to  %d silent     (n-q)\n"
-                 "  beyond that, at least %d traitors are named by their own signatures (2q-n)\n",
-                 n, q, (int)(2 * q) - (int)n - 1, (int)n - (int)q, (int)(2 * q) - (int)n);
-    if (q < 2u * n / 3u + 1u)
-        (void)printf("  weak quorum: one traitor is detected but may not be stopped\n");
+    struct tl_json *row = tl_json_object();
+    char text[512];
+
+    (void)snprintf(text, sizeof text,
+                   "members n = %u, quorum q = %u\n"
+                   "  safe with up to  %d dishonest   (2q-n-1)\n"
+                   "  live with up to  %d offline     (n-q)\n"
+                   "  beyond that, their own signatures identify at least %d dishonest (2q-n)\n%s",
+                   n, q, (int)(2 * q) - (int)n - 1, (int)n - (int)q, (int)(2 * q) - (int)n,
+                   q < 2u * n / 3u + 1u
+                       ? "  weak quorum: one dishonest member is detected, but may not be stopped\n"
+                       : "");
+    tl_json_set_str(row, "text", text);
+    return row;
 }
 
 /* Safe with 2q-n-1 that cheat, alive with n-q that are away; who cheats may also stay away. */

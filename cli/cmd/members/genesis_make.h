@@ -5,7 +5,7 @@
 #include "tl/genesis.h"
 #include "tl/why.h"
 
-#include "tl/json.h"
+#include "tl/result.h"
 
 struct tl_genesis_plan {
     const char *name;
@@ -40,7 +40,9 @@ void tl_rules_note(uint32_t rules);
 /* tl_genesis_tolerance says what a quorum tolerates: n, q, traitors for safety,
  * silent for progress, and how many traitors would be named. */
 struct tl_json *tl_genesis_tolerance(uint32_t n, uint32_t q);
-void tl_genesis_tolerance_print(uint32_t n, uint32_t q);
+/* The same in words, as a section of a table. */
+extern const struct tl_column tl_tolerance_columns[];
+struct tl_json *tl_tolerance_row(uint32_t n, uint32_t q);
 
 /* tl_genesis_withstands says it in a few words: what one member, two or three, four, ... stand. */
 void tl_genesis_withstands(uint32_t n, uint32_t q, char *out, size_t cap);

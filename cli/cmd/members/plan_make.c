@@ -58,7 +58,8 @@ static enum tl_status add_members(struct making *m)
 
     for (size_t i = 0; status == TL_OK && (given = tl_opt_nth(m->args, "add", i)) != NULL; i++) {
         if (m->count == TL_MEMBERS_MAX)
-            return tl_why_set(m->why, TL_ERR_LIMIT, "a ledger has at most %u places for members",
+            return tl_why_set(m->why, TL_ERR_LIMIT,
+                              "a ledger can have at most %u members, including removed ones",
                               TL_MEMBERS_MAX);
         status = read_member(m, given, &m->member[m->count]);
         m->count += status == TL_OK;
@@ -78,7 +79,8 @@ static enum tl_status replace_members(struct making *m)
 
         status = read_member(m, given, &member);
         if (status == TL_OK && !find(m, member.id, &place))
-            return tl_why_set(m->why, TL_ERR_NOT_FOUND, "\"%s\" is of no member; use --add", given);
+            return tl_why_set(m->why, TL_ERR_NOT_FOUND,
+                              "\"%s\" does not belong to a current member; use --add", given);
         if (status == TL_OK)
             m->member[place] = member;
     }
@@ -106,7 +108,7 @@ static enum tl_status number(struct making *m, const char *option, uint32_t *val
         tl_opt_between(m->args, option, (struct tl_bounds){0, UINT32_MAX}, *value, &given);
 
     *value = (uint32_t)given;
-    return status == TL_OK ? TL_OK : tl_why_set(m->why, status, "--%s is not a number", option);
+    return status;
 }
 
 static enum tl_status member_day(struct making *m)
@@ -117,13 +119,13 @@ static enum tl_status member_day(struct making *m)
 
     m->genesis.member_day_mib = (uint32_t)given;
     if (status != TL_OK)
-        return tl_why_set(m->why, status, "--member-day-mib is a number up to %d", 1 << 20);
+        return status;
     if (tl_opt_given(m->args, "member-day-mib") &&
         !tl_record_has(&tl_genesis_record, "member_day_mib", m->rules))
-        return tl_why_set(m->why, TL_ERR_REFUSED,
-                          "rules %u, which are in force, have no --member-day-mib; raise the rules "
-                          "first",
-                          (unsigned)m->rules);
+        return tl_why_set(
+            m->why, TL_ERR_REFUSED,
+            "the current rules (%u) do not support --member-day-mib; raise the rules first",
+            (unsigned)m->rules);
     return TL_OK;
 }
 
@@ -135,7 +137,7 @@ static enum tl_status set_numbers(struct making *m)
     uint32_t quorum = 2u * n / 3u + 1u;
     enum tl_status status = number(m, "quorum", &quorum);
 
-    g->quorum = (uint8_t)quorum;
+    g->quorum = (uint8_t)(quorum < UINT8_MAX ? quorum : UINT8_MAX);
     if (tl_opt_given(m->args, "accept-weak-quorum"))
         g->accept_weak_quorum = true;
     if (status == TL_OK)
@@ -201,10 +203,9 @@ static enum tl_status check(const struct tl_buf *out, const struct tl_epoch *now
     if (status == TL_OK && (rule = tl_epoch_follows(&next, now)) != NULL)
         status = TL_ERR_RANGE;
     if (status == TL_OK && !tl_rules_known(next.genesis.rules))
-        return tl_why_set(
-            why, TL_ERR_RANGE,
-            "this program does not know rules %u, only %u to %u; install one that does",
-            (unsigned)next.genesis.rules, TL_RULES_OLDEST, TL_RULES_NEWEST);
+        return tl_why_set(why, TL_ERR_RANGE,
+                          "this program does not know rules %u, only %u to %u; upgrade Tallystick",
+                          (unsigned)next.genesis.rules, TL_RULES_OLDEST, TL_RULES_NEWEST);
     return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", rule);
 }
 

@@ -10,20 +10,22 @@
 
 /* What may be changed; for a command's table of options. */
 #define TL_PLAN_OPTIONS                                                                            \
-    {"add", "MEMBER", "a newcomer's directory or member.txt; comes last"},                         \
-        {"replace", "MEMBER", "a member's directory or member.txt, with its new keys"},            \
-        {"suspend", "ID", "takes a member's vote and its right to write"},                         \
-        {"resume", "ID", "gives them back"}, {"remove", "ID", "takes them for ever"},              \
+    {"add", "MEMBER", "add a member, given its directory or member.txt"},                          \
+        {"replace", "MEMBER", "update a member's keys, given its directory or member.txt"},        \
+        {"suspend", "ID", "suspend a member's vote and its right to write"},                       \
+        {"resume", "ID", "end a member's suspension"},                                             \
+        {"remove", "ID", "remove a member permanently"},                                           \
         {"quorum", "Q",                                                                            \
-         "signatures that make a block final (default: 2n/3+1 of those that vote)"},               \
-        {"block-bytes", "N", "largest block"}, {"delta-ms", "N", "network delay timers assume"},   \
-        {"heartbeat-ms", "N", "an empty block after so long; 0: never"},                           \
-        {"member-day-mib", "N", "what a member may add in a day, 0: as it likes (rules 14)"},      \
-        {"drift-ms", "N", "how far a block's time may run ahead"},                                 \
-        {"rules", "VERSION", "version of the contract's rules from then on"},                      \
-        {"accept-weak-quorum", NULL, "allow a quorum that one traitor can split"},                 \
+         "signatures that make a block final (default: 2n/3+1 of the voting members)"},            \
+        {"block-bytes", "N", "the maximum block size"},                                            \
+        {"delta-ms", "N", "the network delay that timers assume"},                                 \
+        {"heartbeat-ms", "N", "propose an empty block after this much idle time; 0: never"},       \
+        {"member-day-mib", "N", "how much each member may add per day; 0: no limit (rules 14)"},   \
+        {"drift-ms", "N", "how far a block's time may be ahead of a node's clock"},                \
+        {"rules", "VERSION", "the rules version from then on"},                                    \
+        {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},        \
     {                                                                                              \
-        "from-height", "H", "the present epoch lasts at least that long"                           \
+        "from-height", "H", "the change takes effect no earlier than this block"                   \
     }
 
 /* tl_plan_make writes the plan into `out` (TL_EPOCH_PLAN_MAX) and has checked that

@@ -124,7 +124,7 @@ static size_t name_lack(const struct tl_program_of *p, char *text, size_t cap, c
     if (!p->up)
         len = snprintf(text, cap, "%s%s does not answer", before, p->id);
     else
-        len = snprintf(text, cap, "%s%s knows rules %u to %u", before, p->id,
+        len = snprintf(text, cap, "%s%s supports rules %u to %u", before, p->id,
                        (unsigned)p->rules_oldest, (unsigned)p->rules_newest);
     return len < 0 || (size_t)len >= cap ? cap - 1 : (size_t)len;
 }

@@ -40,7 +40,7 @@ static enum tl_status read_receipt(struct search *s, struct tl_bytes receipt, st
 
     if (status == TL_OK && !tl_bytes_eq(facts.key, tl_state_key_bytes(&key))) {
         status = TL_ERR_PROOF;
-        reason = "it is of another author's sequence";
+        reason = "it is for another author's sequence";
     }
     if (status == TL_OK && facts.value.len != 0 && facts.value.len != 8) {
         status = TL_ERR_PROOF;
@@ -169,7 +169,7 @@ static enum tl_status search(struct search *s, struct tl_bytes promise, struct t
         return TL_OK;
     status = take_epochs(s, tl_bytes(s->receipt, s->receipt_len));
     if (status != TL_OK)
-        return tl_why_set(why, status, "the node's receipt leads through no epochs");
+        return tl_why_set(why, status, "the node's receipt lacks the epochs that lead to it");
     tl_breach_write(out, promise, &s->final, tl_bytes(s->receipt, s->receipt_len));
     if (out->full)
         return tl_why_set(why, TL_ERR_LIMIT, "the proof is too long");

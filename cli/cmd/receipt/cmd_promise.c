@@ -1,34 +1,38 @@
 /* Inclusion promises: what one says, whether it was kept, and proof when not. */
 #include "base/mem.h"
 #include "breach.h"
-#include "call/connect.h"
 #include "client/epochs.h"
 #include "commands.h"
 #include "show/show.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <string.h>
 
 static const struct tl_opt breach_options[] = {
     {"out", "FILE", "where to write the proof (default: PROMISE.breach)"},
-    {"to", "MEMBER", "the member whose node is asked: not the one who promised"},
+    {"to", "MEMBER",
+     "the member whose node to use; choose one other than the member that made the commitment"},
     TL_OPT_END};
 
-static const struct tl_column columns[] = {TL_COLUMN("verdict", "verdict", TEXT),
-                                           TL_COLUMN("member", "promised by", TEXT),
-                                           TL_COLUMN("epoch", "in epoch", NUMBER),
-                                           TL_COLUMN("author", "author", TEXT),
-                                           TL_COLUMN("sequence", "sequence", NUMBER),
-                                           TL_COLUMN("envelope", "envelope", TEXT),
-                                           TL_COLUMN("made_ms", "made at (Unix ms)", NUMBER),
-                                           TL_COLUMN("by_ms", "due at (Unix ms)", NUMBER),
-                                           TL_COLUMN("blocks", "and blocks", NUMBER),
-                                           TL_COLUMN("recorded", "author's last", NUMBER),
-                                           TL_COLUMN("late_height", "late block", NUMBER),
-                                           TL_COLUMN("height", "absent at height", NUMBER),
-                                           TL_COLUMN("block", "block", TEXT),
-                                           TL_COLUMN("file", "file", TEXT),
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    TL_COLUMN("verdict", "verdict", WORD),
+    TL_COLUMN("member", "committed by", MEMBER),
+    TL_COLUMN("epoch", "in epoch", NUMBER),
+    TL_COLUMN("author", "author", MEMBER),
+    TL_COLUMN("author_key", "author's key", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("sequence", "sequence", NUMBER),
+    TL_COLUMN("envelope", "batch", TEXT),
+    TL_COLUMN("made_ms", "made at (Unix ms)", NUMBER),
+    TL_COLUMN("by_ms", "due at (Unix ms)", NUMBER),
+    TL_COLUMN("blocks", "blocks of grace", NUMBER),
+    TL_COLUMN("recorded", "author's last sequence", NUMBER),
+    TL_COLUMN("late_height", "late block", NUMBER),
+    TL_COLUMN("late_ms", "late block at (Unix ms)", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("height", "absent at height", NUMBER),
+    TL_COLUMN("block", "block", TEXT),
+    TL_COLUMN("file", "file", TEXT),
+    TL_COLUMN_END};
 
 static struct tl_json *promise_json(const struct tl_promise_facts *facts)
 {
@@ -74,14 +78,14 @@ static void show(const struct tl_call *call, struct tl_json *row, const char *fi
 
 /* A breach brings its epochs with it; a promise's are given beside it. */
 static enum tl_status verify(const struct tl_call *call, const struct tl_genesis_file *genesis,
-                             struct tl_bytes bytes, struct tl_list epochs)
+                             struct tl_bytes bytes, struct tl_list epochs, struct tl_why *why)
 {
     const char *file = call->args.word[0];
     struct tl_promise_facts promise;
     struct tl_breach_facts facts;
-    const char *why = "";
+    const char *reason = "";
     enum tl_status status =
-        tl_promise_verify(&promise, bytes, epochs, &genesis->genesis, &genesis->chain_id, &why);
+        tl_promise_verify(&promise, bytes, epochs, &genesis->genesis, &genesis->chain_id, &reason);
 
     if (status == TL_OK) {
         struct tl_json *row = promise_json(&promise);
@@ -91,73 +95,69 @@ static enum tl_status verify(const struct tl_call *call, const struct tl_genesis
         return TL_OK;
     }
     if (status == TL_ERR_ENCODING) { /* a promise is short and a breach is not */
-        status = tl_breach_verify(&facts, bytes, &genesis->genesis, &genesis->chain_id, &why);
+        status = tl_breach_verify(&facts, bytes, &genesis->genesis, &genesis->chain_id, &reason);
         if (status == TL_OK)
             show(call, breach_json(&facts), file);
     }
-    if (status != TL_OK)
-        (void)tl_fail(status, status == TL_ERR_NOT_FOUND ? "give them with --epochs FILE" : NULL,
-                      "promise '%s' is not valid: %s", file, why);
-    return status;
+    if (status == TL_OK)
+        return TL_OK;
+    return tl_failed(why, status,
+                     status == TL_ERR_NOT_FOUND ? "give the epoch file with --epochs FILE" : NULL,
+                     "commitment '%s' is not valid: %s", file, reason);
 }
 
 static enum tl_status read_epochs(const struct tl_call *call, const struct tl_genesis_file *genesis,
-                                  struct tl_epochs *epochs)
+                                  struct tl_epochs *epochs, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "epochs");
-    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     if (path != NULL)
-        status = tl_epochs_file(epochs, path, &genesis->chain_id, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read epoch file '%s': %s", path, why.text);
-    return status;
+        status = tl_epochs_file(epochs, path, &genesis->chain_id, why);
+    return tl_why_wrap(why, status, "cannot read epoch file '%s'", path);
 }
 
-static int run_verify(struct tl_call *call)
+static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_genesis_file genesis;
+    const struct tl_genesis_file *genesis;
     struct tl_epochs epochs = {0};
     struct tl_file_bytes bytes = {0};
-    struct tl_why why = {0};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file of a promise or of its breach");
+    enum tl_status status =
+        tl_cmd_words(call, 1, 1, "the commitment file, or the proof of its breach");
 
     if (status == TL_OK)
-        status = tl_genesis_told(&genesis, &call->args);
+        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = read_epochs(call, &genesis, &epochs);
+        return status;
+    status = read_epochs(call, genesis, &epochs, why);
     if (status == TL_OK) {
-        status = tl_file_read(call->args.word[0], TL_BREACH_BYTES_MAX, &bytes, &why);
+        status = tl_file_read(call->args.word[0], TL_BREACH_BYTES_MAX, &bytes, why);
         if (status != TL_OK)
-            (void)tl_fail(status, NULL, "cannot read promise '%s': %s", call->args.word[0],
-                          why.text);
+            (void)tl_why_wrap(why, status, "cannot read commitment '%s'", call->args.word[0]);
     }
     if (status == TL_OK)
-        status = verify(call, &genesis, tl_bytes(bytes.text, bytes.len), epochs.links);
+        status = verify(call, genesis, tl_bytes(bytes.text, bytes.len), epochs.links, why);
     tl_file_bytes_free(&bytes);
     tl_epochs_free(&epochs);
-    tl_genesis_file_free(&genesis);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- against a node ---- */
 
-static enum tl_status say_unbroken(enum tl_promise_state state, const char *file)
+static enum tl_status say_unbroken(enum tl_promise_state state, const char *file,
+                                   struct tl_why *why)
 {
     switch (state) {
     case TL_PROMISE_KEPT:
-        (void)tl_fail(TL_ERR_NOT_FOUND, NULL, "no breach of '%s': the promise was kept", file);
-        return TL_ERR_NOT_FOUND;
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "no breach of '%s': the commitment was kept",
+                          file);
     case TL_PROMISE_WAITING:
-        (void)tl_fail(TL_ERR_NOT_FOUND, "look at the promise for that one",
-                      "no breach of '%s': an envelope before it is missing", file);
-        return TL_ERR_NOT_FOUND;
+        return tl_failed(why, TL_ERR_NOT_FOUND, "check the commitment for that batch",
+                         "no breach of '%s': an earlier batch is missing", file);
     case TL_PROMISE_OPEN:
-        (void)tl_fail(TL_ERR_EARLY, "the ledger must go on for its blocks after the deadline",
-                      "no breach of '%s' yet: its deadline has not passed", file);
-        return TL_ERR_EARLY;
+        return tl_failed(why, TL_ERR_EARLY,
+                         "try again once the blocks of grace after the deadline are final",
+                         "no breach of '%s' yet: its deadline has not passed", file);
     case TL_PROMISE_BROKEN:
         break;
     }
@@ -165,83 +165,74 @@ static enum tl_status say_unbroken(enum tl_promise_state state, const char *file
 }
 
 static enum tl_status save(const struct tl_call *call, const struct tl_genesis_file *genesis,
-                           struct tl_bytes proof, const char *file)
+                           struct tl_bytes proof, const char *file, struct tl_why *why)
 {
     const char *out = tl_opt_value(&call->args, "out");
     char path[TL_PATH_MAX];
     struct tl_breach_facts facts;
-    struct tl_why why = {0};
     const char *reason = "";
     enum tl_status status;
 
     (void)snprintf(path, sizeof path, "%s.breach", file);
     out = out != NULL ? out : path;
     status = tl_breach_verify(&facts, proof, &genesis->genesis, &genesis->chain_id, &reason);
-    if (status == TL_OK)
-        status = tl_file_write(out, proof, TL_FILE_SECRET, &why);
+    status = status == TL_OK ? tl_file_write(out, proof, TL_FILE_SECRET, why)
+                             : tl_why_set(why, status, "%s", reason);
     if (status == TL_OK)
         show(call, breach_json(&facts), out);
-    else
-        (void)tl_fail(status, NULL, "cannot write proof '%s': %s", out,
-                      why.text[0] != '\0' ? why.text : reason);
-    return status;
+    return tl_why_wrap(why, status, "cannot write proof '%s'", out);
 }
 
-static enum tl_status breach(const struct tl_call *call, struct tl_connection *connection,
-                             const char *file)
+static enum tl_status breach(const struct tl_call *call, struct tl_workspace *ws, const char *file,
+                             struct tl_why *why)
 {
     struct tl_buf out = tl_buf(tl_mem_new(TL_BREACH_BYTES_MAX, 1), TL_BREACH_BYTES_MAX);
     enum tl_promise_state state = TL_PROMISE_OPEN;
     struct tl_file_bytes bytes = {0};
-    struct tl_why why = {0};
-    enum tl_status status = tl_file_read(file, TL_PROMISE_BYTES_MAX, &bytes, &why);
+    enum tl_status status = tl_file_read(file, TL_PROMISE_BYTES_MAX, &bytes, why);
 
     if (status == TL_OK)
-        status = tl_breach_fetch(connection->client, tl_bytes(bytes.text, bytes.len), &out, &state,
-                                 &why);
+        status = tl_breach_fetch(ws->client, tl_bytes(bytes.text, bytes.len), &out, &state, why);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot look into promise '%s': %s", file, why.text);
+        (void)tl_why_wrap(why, status, "cannot check commitment '%s'", file);
     else
         status = state == TL_PROMISE_BROKEN
-                     ? save(call, &connection->genesis, tl_buf_bytes(&out), file)
-                     : say_unbroken(state, file);
+                     ? save(call, &ws->genesis, tl_buf_bytes(&out), file, why)
+                     : say_unbroken(state, file, why);
     tl_file_bytes_free(&bytes);
     tl_mem_free(out.ptr);
     return status;
 }
 
-static int run_breach(struct tl_call *call)
+static enum tl_status run_breach(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the promise's file");
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the commitment file");
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = breach(call, &connection, call->args.word[0]);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        return status;
+    status = breach(call, call->ws, call->args.word[0], why);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_promise_verify = {
     .name = "promise verify",
     .usage = "FILE --genesis FILE [--epochs FILE]",
-    .summary = "check an inclusion promise, or the proof of a broken one",
-    .more = "`tally submit --promises DIR` and `tally import --promises DIR` keep promises.  A\n"
-            "member promises that an envelope is final before a moment and a number of blocks\n"
-            "after it.  A promise made in a later epoch needs the epoch file that leads to its\n"
-            "keys; the proof of a breach has it inside.",
-    .run = run_verify};
+    .summary = "verify an inclusion commitment, or the proof of its breach",
+    .more = "An inclusion commitment is a member's signed statement that a batch will be final by "
+            "a deadline, plus a number of blocks of grace. `tally submit --promises DIR` and "
+            "`tally import --promises DIR` save them. A commitment made in a later epoch needs the "
+            "epoch file; the proof of a breach already includes it.",
+    .act = run_verify};
 
 const struct tl_cmd tl_cmd_promise_breach = {
     .name = "promise breach",
     .usage = "FILE [--out PROOF] [--to MEMBER]",
-    .summary = "prove that an inclusion promise was broken",
-    .more =
-        "Asks a node for the author's sequence after the deadline, with proof.  PROOF verifies\n"
-        "with nothing but the genesis file: tally promise verify PROOF.  Ends with 3 when the\n"
-        "promise was kept and with 12 when it is not due yet.",
+    .summary = "prove that an inclusion commitment was broken",
+    .more = "Asks a node to prove the author's sequence number after the deadline. Anyone can "
+            "verify PROOF with only the genesis file: tally promise verify PROOF. Exits with "
+            "status 3 if the commitment was kept, and 12 if it is not due yet.",
     .example = "tally promise breach promises/5f0c-17.promise --to auditor",
     .options = breach_options,
-    .run = run_breach};
+    .act = run_breach};

@@ -1,13 +1,13 @@
 /* Evidence for one thing: fetched from a node or made from an export, checked
  * with neither. */
 #include "base/mem.h"
-#include "call/connect.h"
-#include "call/old.h"
 #include "client/epoch_policy.h"
 #include "client/names.h"
 #include "commands.h"
 #include "receipt/receipt_check.h"
 #include "replay/rewind.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
 
 #include "tl/case_receipt.h"
 #include "tl/file_stream.h"
@@ -21,23 +21,27 @@
 #define MIB           ((size_t)1 << 20)
 
 static const struct tl_opt get_options[] = {
-    {"case", "CASE", "a receipt about this case instead of a leaf: its state"},
-    {"custody", NULL, "with --case: who held it"},
-    {"absence", "TYPE", "with --case: that no entry of this type was recorded"},
-    {"height", "N", "with --case: as of this block (default: the last; else blocks are replayed)"},
-    {"ledger", "FILE", "with --case: make it from an export, without a node"},
-    {"memory", "MIB", "room for the replayed state (default: 512)"},
+    {"case", "CASE", "prove this case's state instead of one record"},
+    {"custody", NULL, "with --case: prove who had custody"},
+    {"absence", "TYPE", "with --case: prove that no entry of this type was recorded"},
+    {"height", "N",
+     "with --case: as of this block, by replaying the ledger (default: the last block)"},
+    {"ledger", "FILE", "with --case and --height: use an export instead of a node"},
+    {"memory", "MIB", "with --height: memory for the replayed state (default: 512)"},
     TL_OPT_MAP,
-    {"out", "FILE", "where to write the receipt (default: LEAF.receipt, CASE.receipt)"},
-    {"tlog-proof", "FILE", "also write a C2SP tlog-proof there, and the leaf to FILE.leaf"},
+    {"out", "FILE", "where to write the receipt (default: RECORD.receipt or CASE.receipt)"},
+    {"tlog-proof", "FILE", "also write a C2SP tlog-proof to FILE, and the record to FILE.leaf"},
     TL_OPT_TO,
     TL_OPT_END};
 
 static const struct tl_opt verify_options[] = {
-    {"policy", "FILE", "hold a tlog-proof to this tlog-policy"},
-    {"leaf", "FILE", "the leaf, when the tlog-proof does not carry it"},
-    {"strict", NULL, "with --policy: refuse signatures by keys it does not name"},
+    {"policy", "FILE", "check a tlog-proof against this tlog-policy"},
+    {"leaf", "FILE", "with --policy: the record, if the tlog-proof does not include it"},
+    {"strict", NULL, "with --policy: refuse signatures by keys that the policy does not list"},
     TL_OPT_END};
+static const struct tl_hint verify_hints[] = {{"tlog_policy", "give it with --policy FILE"},
+                                              {"leaf", "give the record with --leaf FILE"},
+                                              {NULL, NULL}};
 
 static enum tl_status leaf_number(const char *word, uint64_t *leaf)
 {
@@ -45,8 +49,8 @@ static enum tl_status leaf_number(const char *word, uint64_t *leaf)
 
     for (const char *at = word; *at != '\0'; at++) {
         if (*at < '0' || *at > '9' || value > UINT64_MAX / 10u - 1u) {
-            (void)tl_fail(TL_ERR_USAGE, "leaf numbers are in: tally case history",
-                          "a leaf is named by its number, not by '%s'", word);
+            (void)tl_fail(TL_ERR_USAGE, "find record numbers with: tally case history",
+                          "'%s' is not a valid record number", word);
             return TL_ERR_USAGE;
         }
         value = value * 10u + (uint64_t)(*at - '0');
@@ -57,12 +61,10 @@ static enum tl_status leaf_number(const char *word, uint64_t *leaf)
 
 /* Prints what the receipt proves; says why when it proves nothing. */
 static enum tl_status show(const struct tl_call *call, enum tl_status status, struct tl_json *row,
-                           const char *file, const struct tl_why *why)
+                           const char *file, struct tl_why *why)
 {
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "receipt '%s' is not valid: %s", file, why->text);
-        return status;
-    }
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "receipt '%s' is not valid", file);
     tl_json_set_str(row, "file", file);
     tl_out_one(&call->out, tl_receipt_columns, row);
     tl_json_free(row);
@@ -71,19 +73,23 @@ static enum tl_status show(const struct tl_call *call, enum tl_status status, st
 
 /* A receipt is kept only after it has convinced us. */
 static enum tl_status keep(const struct tl_call *call, const struct tl_genesis_file *genesis,
-                           struct tl_bytes bytes, const char *unless)
+                           struct tl_bytes bytes, const char *unless, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "out");
-    struct tl_why why = {0};
     struct tl_json *row;
     enum tl_status status;
 
     path = path != NULL ? path : unless;
-    status = tl_receipt_check_genesis(&row, bytes, genesis, &why);
-    status = show(call, status, row, path, &why);
-    if (status == TL_OK && (status = tl_file_write(path, bytes, TL_FILE_SECRET, &why)) != TL_OK)
-        (void)tl_fail(status, NULL, "cannot write receipt '%s': %s", path, why.text);
-    return status;
+    status = tl_receipt_check_genesis(&row, bytes, genesis, why);
+    if (status == TL_OK) {
+        status = tl_why_wrap(why, tl_file_write(path, bytes, TL_FILE_SECRET, why),
+                             "cannot write receipt '%s'", path);
+        if (status != TL_OK) {
+            tl_json_free(row);
+            return status;
+        }
+    }
+    return show(call, status, row, path, why);
 }
 
 /* ---- the same for tools of others ---- */
@@ -150,31 +156,30 @@ static struct tl_bytes keep_bytes(struct tl_bytes bytes)
     return tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
 }
 
-static enum tl_status save_proof(struct tl_connection *connection, uint64_t index,
-                                 struct tl_bytes leaf, const char *path)
+static enum tl_status save_proof(struct tl_workspace *ws, uint64_t index, struct tl_bytes leaf,
+                                 const char *path, struct tl_why *why)
 {
     struct tl_bytes own = keep_bytes(leaf);
     struct tl_bytes epochs = TL_BYTES_NONE;
     struct tl_bytes proof = TL_BYTES_NONE;
-    struct tl_why why = {0};
-    enum tl_status status = tl_epochs_ask(connection->client, &epochs, &why);
+    enum tl_status status = tl_epochs_ask(ws->client, &epochs, why);
 
     epochs = keep_bytes(epochs);
     if (status == TL_OK)
-        status = fetch_proof(connection->client, index, &proof, &why);
+        status = fetch_proof(ws->client, index, &proof, why);
     if (status == TL_OK)
-        status = check_proof(proof, own, index, epochs, &connection->genesis, &why);
+        status = check_proof(proof, own, index, epochs, &ws->genesis, why);
     if (status == TL_OK)
-        status = write_proof(path, proof, own, &why);
+        status = write_proof(path, proof, own, why);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot make proof '%s': %s", path, why.text);
+        (void)tl_why_wrap(why, status, "cannot make proof '%s'", path);
     tl_mem_free((void *)(uintptr_t)epochs.ptr);
     tl_mem_free((void *)(uintptr_t)own.ptr);
     return status;
 }
 
-static enum tl_status get_leaf(const struct tl_call *call, struct tl_connection *connection,
-                               uint64_t leaf)
+static enum tl_status get_leaf(const struct tl_call *call, struct tl_workspace *ws, uint64_t leaf,
+                               struct tl_why *why)
 {
     struct tl_leaf_query query = {leaf};
     struct tl_blob blob;
@@ -186,15 +191,18 @@ static enum tl_status get_leaf(const struct tl_call *call, struct tl_connection 
     char what[64];
     enum tl_status status;
 
-    (void)snprintf(what, sizeof what, "get the receipt of leaf '%" PRIu64 "'", leaf);
+    (void)snprintf(what, sizeof what, "get the receipt of record '%" PRIu64 "'", leaf);
     (void)snprintf(name, sizeof name, "%" PRIu64 ".receipt", leaf);
-    status = tl_ask(connection->client, what, &exchange);
+    status = tl_opt_all_read(&call->args);
+    if (status != TL_OK)
+        return status;
+    status = tl_why_wrap(why, tl_client_call(ws->client, &exchange, why), "cannot %s", what);
     if (status == TL_OK)
-        status = keep(call, &connection->genesis, blob.bytes, name);
+        status = keep(call, &ws->genesis, blob.bytes, name, why);
     if (status != TL_OK || path == NULL)
         return status;
     status = tl_record_decode(&tl_receipt_record, &receipt, blob.bytes);
-    return status == TL_OK ? save_proof(connection, leaf, receipt.leaf, path) : status;
+    return status == TL_OK ? save_proof(ws, leaf, receipt.leaf, path, why) : status;
 }
 
 /* ---- about a case ---- */
@@ -214,8 +222,10 @@ static enum tl_status read_absence(const struct tl_args *args, struct tl_case_qu
     if (word == NULL)
         return TL_OK;
     if (info == NULL || info->derived || !info->about_case) {
-        (void)tl_fail(TL_ERR_USAGE, "types are in: tally submit --help",
-                      "--absence takes a type of entry about a case, like PAYMENT, not '%s'", word);
+        (void)tl_fail(
+            TL_ERR_USAGE, "for the entry types, see: tally submit --help",
+            "--absence takes an entry type that applies to a case, such as PAYMENT, not '%s'",
+            word);
         return TL_ERR_USAGE;
     }
     question->claim = TL_CLAIM_ABSENCE;
@@ -223,256 +233,247 @@ static enum tl_status read_absence(const struct tl_args *args, struct tl_case_qu
     return TL_OK;
 }
 
-static enum tl_status read_wanted(struct wanted *wanted, const struct tl_args *args)
+static enum tl_status read_wanted(struct wanted *wanted, const struct tl_call *call,
+                                  struct tl_why *why)
 {
-    const char *word = tl_opt_value(args, "case");
+    const struct tl_args *args = &call->args;
+    const struct tl_case_name name = tl_call_case(call, tl_opt_value(args, "case"));
     struct tl_case_question *question = &wanted->question;
-    struct tl_why why = {0};
     char id[2u * TL_ID_BYTES + 1u];
-    enum tl_status status = tl_own_case(&question->case_id, word, args, &why);
+    enum tl_status status = tl_workspace_case(call->ws, &name, &question->case_id, why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot tell which case is meant: %s", why.text);
+        return status;
+    if (tl_opt_given(args, "custody") && tl_opt_given(args, "absence"))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "a receipt proves one thing: give --custody or --absence");
     question->claim = tl_opt_given(args, "custody") ? TL_CLAIM_CUSTODY : TL_CLAIM_STATE;
-    if (status == TL_OK)
-        status = read_absence(args, question);
+    status = read_absence(args, question);
     if (status == TL_OK)
         status =
             tl_opt_between(args, "height", (struct tl_bounds){0, INT64_MAX}, 0, &wanted->height);
-    if (status == TL_OK)
+    if (status == TL_OK && wanted->height != 0)
         status =
             tl_opt_between(args, "memory", (struct tl_bounds){64, 1 << 20}, 512, &wanted->memory);
+    if (status == TL_OK)
+        status = tl_opt_all_read(args);
     tl_hex(id, tl_bytes(question->case_id.b, TL_ID_BYTES));
     (void)snprintf(wanted->name, sizeof wanted->name, "%s.receipt", id);
     return status;
 }
 
 static enum tl_status cannot_make(enum tl_status status, const struct wanted *wanted,
-                                  const struct tl_why *why)
+                                  struct tl_why *why)
 {
-    const char *reason = why->text[0] != '\0' ? why->text : tl_status_text(status);
-
     if (status == TL_ERR_CONFLICT)
-        reason = "there is such an entry";
-    (void)tl_fail(status, NULL, "cannot make receipt '%s': %s", wanted->name, reason);
-    return status;
+        (void)tl_why_set(why, status, "the case has an entry of that type");
+    return tl_why_wrap(why, status, "cannot make receipt '%s'", wanted->name);
 }
 
-static enum tl_status get_case_now(const struct tl_call *call, struct tl_connection *connection,
-                                   const struct wanted *wanted)
+static enum tl_status get_case_now(const struct tl_call *call, struct tl_workspace *ws,
+                                   const struct wanted *wanted, struct tl_why *why)
 {
     struct tl_case_claim_query query = {wanted->question.case_id, (uint8_t)wanted->question.claim,
                                         wanted->question.absent};
     struct tl_blob blob;
     struct tl_exchange exchange = {TL_METHOD_CASE_RECEIPT, &tl_case_claim_query_record, &query,
                                    &tl_blob_record, &blob};
-    struct tl_why why = {0};
-    enum tl_status status = tl_client_call(connection->client, &exchange, &why);
+    enum tl_status status = tl_client_call(ws->client, &exchange, why);
 
     if (status != TL_OK)
-        return cannot_make(status, wanted, &why);
-    return keep(call, &connection->genesis, blob.bytes, wanted->name);
+        return cannot_make(status, wanted, why);
+    return keep(call, &ws->genesis, blob.bytes, wanted->name, why);
 }
 
 /* From a ledger that has been played up to the height. */
 static enum tl_status make_case(const struct tl_call *call, struct tl_rewind *rewind,
-                                const struct tl_genesis_file *genesis, const struct wanted *wanted)
+                                const struct tl_genesis_file *genesis, const struct wanted *wanted,
+                                struct tl_why *why)
 {
     struct tl_case_question question = wanted->question;
     struct tl_buf scratch = tl_buf(tl_mem_new(SCRATCH_BYTES, 1), SCRATCH_BYTES);
     struct tl_buf out = tl_buf(tl_mem_new(TL_CASE_RECEIPT_BYTES_MAX, 1), TL_CASE_RECEIPT_BYTES_MAX);
-    struct tl_why why = {0};
     enum tl_status status;
 
     question.descent = &rewind->descent;
     status = tl_case_receipt_make(rewind->replica.chain, &question, &scratch, &out);
     if (status == TL_OK)
-        status = keep(call, genesis, tl_buf_bytes(&out), wanted->name);
+        status = keep(call, genesis, tl_buf_bytes(&out), wanted->name, why);
     else
-        (void)cannot_make(status, wanted, &why);
+        (void)cannot_make(status, wanted, why);
     tl_mem_free(out.ptr);
     tl_mem_free(scratch.ptr);
     return status;
 }
 
-static enum tl_status get_case_then(const struct tl_call *call, struct tl_connection *connection,
-                                    const struct wanted *wanted)
+static enum tl_status get_case_then(const struct tl_call *call, struct tl_workspace *ws,
+                                    const struct wanted *wanted, struct tl_why *why)
 {
-    struct tl_why why = {0};
     struct tl_rewind rewind;
-    enum tl_status status = tl_rewind_node(&rewind, connection->client, (uint64_t)wanted->height,
-                                           (size_t)wanted->memory * MIB, &why);
+    enum tl_status status = tl_rewind_node(&rewind, ws->client, (uint64_t)wanted->height,
+                                           (size_t)wanted->memory * MIB, why);
 
     if (status != TL_OK)
-        return cannot_make(status, wanted, &why);
-    status = make_case(call, &rewind, &connection->genesis, wanted);
+        return cannot_make(status, wanted, why);
+    status = make_case(call, &rewind, &ws->genesis, wanted, why);
     tl_rewind_close(&rewind);
     return status;
 }
 
 static enum tl_status get_case_from_export(const struct tl_call *call, const char *path,
-                                           const struct wanted *wanted)
+                                           const struct wanted *wanted, struct tl_why *why)
 {
-    struct tl_genesis_file genesis;
-    struct tl_why why = {0};
+    const struct tl_genesis_file *genesis;
     struct tl_rewind rewind;
     enum tl_status status;
 
-    if (wanted->height == 0) {
-        (void)tl_fail(TL_ERR_USAGE, "its last height is in: tally audit FILE",
-                      "say with --height as of which block of '%s'", path);
-        return TL_ERR_USAGE;
-    }
-    status = tl_genesis_told(&genesis, &call->args);
+    if (wanted->height == 0)
+        return tl_failed(why, TL_ERR_USAGE, "find its last height with: tally audit FILE",
+                         "give --height to choose a block of '%s'", path);
+    status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
         return status;
-    status = tl_rewind_export(&rewind, path, &genesis, (uint64_t)wanted->height,
-                              (size_t)wanted->memory * MIB, &why);
+    status = tl_rewind_export(&rewind, path, genesis, (uint64_t)wanted->height,
+                              (size_t)wanted->memory * MIB, why);
     if (status == TL_OK) {
-        status = make_case(call, &rewind, &genesis, wanted);
+        status = make_case(call, &rewind, genesis, wanted, why);
         tl_rewind_close(&rewind);
     } else {
-        (void)cannot_make(status, wanted, &why);
+        (void)cannot_make(status, wanted, why);
     }
-    tl_genesis_file_free(&genesis);
     return status;
 }
 
-static enum tl_status get_case(const struct tl_call *call)
+static enum tl_status get_case(const struct tl_call *call, struct tl_why *why)
 {
     const char *ledger = tl_opt_value(&call->args, "ledger");
-    struct tl_connection connection;
     struct wanted wanted = {.height = 0};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
-        status = read_wanted(&wanted, &call->args);
+        status = read_wanted(&wanted, call, why);
     if (status == TL_OK && ledger != NULL)
-        return get_case_from_export(call, ledger, &wanted);
+        return get_case_from_export(call, ledger, &wanted, why);
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     if (wanted.height == 0)
-        status = get_case_now(call, &connection, &wanted);
+        status = get_case_now(call, call->ws, &wanted, why);
     else
-        status = get_case_then(call, &connection, &wanted);
-    tl_disconnect(&connection);
+        status = get_case_then(call, call->ws, &wanted, why);
     return status;
 }
 
-static int run_get(struct tl_call *call)
+static enum tl_status run_get(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
     uint64_t leaf = 0;
     enum tl_status status;
 
+    (void)tl_opt_given(&call->args, "out"); /* applies to every kind of receipt */
     if (tl_opt_given(&call->args, "case"))
-        return tl_status_exit(get_case(call));
-    status = tl_cmd_words(call, 1, 1, "the leaf's number");
+        return get_case(call, why);
+    status = tl_cmd_words(call, 1, 1, "the record number");
     if (status == TL_OK)
         status = leaf_number(call->args.word[0], &leaf);
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = get_leaf(call, &connection, leaf);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        return status;
+    status = get_leaf(call, call->ws, leaf, why);
+    return status;
 }
 
 /* ---- verifying ---- */
 
 /* An option's file; empty when it is not given. */
 static enum tl_status read_option(const struct tl_args *args, const char *name, size_t max,
-                                  struct tl_file_bytes *out)
+                                  struct tl_file_bytes *out, struct tl_why *why)
 {
     const char *path = tl_opt_value(args, name);
-    struct tl_why why = {0};
     enum tl_status status;
 
     *out = (struct tl_file_bytes){0};
     if (path == NULL)
         return TL_OK;
-    status = tl_file_read(path, max, out, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read '%s': %s", path, why.text);
-    return status;
+    status = tl_file_read(path, max, out, why);
+    return tl_why_wrap(why, status, "cannot read '%s'", path);
 }
 
-static enum tl_status verify_by_policy(const struct tl_call *call, struct tl_bytes receipt)
+static enum tl_status verify_by_policy(const struct tl_call *call, struct tl_bytes receipt,
+                                       struct tl_why *why)
 {
     struct tl_file_bytes policy;
     struct tl_file_bytes leaf = {0};
     struct tl_proof_trust trust = {.strict = tl_opt_given(&call->args, "strict")};
-    struct tl_why why = {0};
     struct tl_json *row;
-    enum tl_status status = read_option(&call->args, "policy", TL_TLOG_PROOF_MAX, &policy);
+    enum tl_status status = read_option(&call->args, "policy", TL_TLOG_PROOF_MAX, &policy, why);
 
     if (status == TL_OK)
-        status = read_option(&call->args, "leaf", TL_LEAF_BYTES_MAX, &leaf);
+        status = read_option(&call->args, "leaf", TL_LEAF_BYTES_MAX, &leaf, why);
     if (status == TL_OK) {
         trust.policy = tl_bytes(policy.text, policy.len);
         trust.leaf = tl_bytes(leaf.text, leaf.len);
-        status = tl_receipt_check_policy(&row, receipt, &trust, &why);
-        status = show(call, status, row, call->args.word[0], &why);
+        status = tl_receipt_check_policy(&row, receipt, &trust, why);
+        status = show(call, status, row, call->args.word[0], why);
     }
     tl_file_bytes_free(&leaf);
     tl_file_bytes_free(&policy);
     return status;
 }
 
-static enum tl_status verify_by_genesis(const struct tl_call *call, struct tl_bytes receipt)
+static enum tl_status verify_by_genesis(const struct tl_call *call, struct tl_bytes receipt,
+                                        struct tl_why *why)
 {
-    struct tl_genesis_file genesis;
-    struct tl_why why = {0};
+    const struct tl_genesis_file *genesis;
     struct tl_json *row;
-    enum tl_status status = tl_genesis_told(&genesis, &call->args);
+    enum tl_status status = tl_workspace_genesis(call->ws, &genesis, why);
 
     if (status != TL_OK)
         return status;
-    status = tl_receipt_check_genesis(&row, receipt, &genesis, &why);
-    status = show(call, status, row, call->args.word[0], &why);
-    tl_genesis_file_free(&genesis);
+    status = tl_receipt_check_genesis(&row, receipt, genesis, why);
+    status = show(call, status, row, call->args.word[0], why);
     return status;
 }
 
-static int run_verify(struct tl_call *call)
+static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
 {
     struct tl_file_bytes bytes;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the receipt's file");
 
+    if (status == TL_OK && !tl_opt_given(&call->args, "policy"))
+        status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_file_read(call->args.word[0], TL_CASE_RECEIPT_BYTES_MAX, &bytes, &why);
+        return status;
+    status = tl_file_read(call->args.word[0], TL_CASE_RECEIPT_BYTES_MAX, &bytes, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot read receipt '%s': %s", call->args.word[0], why.text);
+        return tl_why_wrap(why, status, "cannot read receipt '%s'", call->args.word[0]);
     if (tl_opt_given(&call->args, "policy"))
-        status = verify_by_policy(call, tl_bytes(bytes.text, bytes.len));
+        status = verify_by_policy(call, tl_bytes(bytes.text, bytes.len), why);
     else
-        status = verify_by_genesis(call, tl_bytes(bytes.text, bytes.len));
+        status = verify_by_genesis(call, tl_bytes(bytes.text, bytes.len), why);
     tl_file_bytes_free(&bytes);
-    return tl_status_exit(status);
+    return status;
 }
 
 const struct tl_cmd tl_cmd_receipt_get = {
     .name = "receipt get",
-    .usage = "LEAF | --case CASE [--custody | --absence TYPE] [--height N]",
-    .summary = "fetch the receipt of a leaf or about a case, and check it",
-    .more =
-        "Of a leaf: that it is in the log, and who wrote it.  Of a case: its state, who held it, "
-        "or that there is no entry of a type.  A node proves the state after its last block; "
-        "with --height its blocks, or those of an export, are replayed up to that one.",
+    .usage = "RECORD | --case CASE [--custody | --absence TYPE] [--height N]",
+    .summary = "fetch and verify the receipt of a record or a case",
+    .more = "The receipt of a record proves that it is on the ledger, and who wrote it. The "
+            "receipt of a case proves its state, who had custody, or that it has no entry of a "
+            "given type. A node proves the state as of its last block. With --height, the command "
+            "replays the node's blocks, or an export, up to that block.",
     .example = "tally receipt get 17\n"
                "tally receipt get --case 4711 --map portfolio.yaml --height 900",
     .options = get_options,
-    .run = run_get};
+    .act = run_get};
 
 const struct tl_cmd tl_cmd_receipt_verify = {
     .name = "receipt verify",
     .usage = "FILE --genesis FILE | FILE --policy FILE",
-    .summary = "check a receipt with the genesis file or a policy alone",
+    .summary = "verify a receipt with only a genesis file or a tlog-policy",
     .example = "tally receipt verify 17.receipt --genesis genesis.tally",
     .options = verify_options,
-    .run = run_verify};
+    .hints = verify_hints,
+    .act = run_verify};

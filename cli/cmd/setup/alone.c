@@ -9,8 +9,8 @@
 #include <string.h>
 
 #define HOW                                                                                        \
-    "# The rules that offer cases (offer_placement) and these agencies wait for members who are\n" \
-    "# one: then take \"# \" away before both, put in their names, and publish a new version.\n"
+    "# The agencies below and the offer_placement rules are commented out until agencies join.\n"  \
+    "# Then remove the \"# \" from both, fill in the member names, and publish a new version.\n"
 
 static const char *line_end(const char *at)
 {

@@ -84,10 +84,12 @@ bool tl_ask_policy(char *answer, size_t cap)
     char *end;
     long number;
 
-    (void)fputs("Which rules do your debts follow?  You get a copy that you can change.\n", stderr);
+    (void)fputs(
+        "Which collection policy applies to your debts?  You get a copy that you can edit.\n",
+        stderr);
     for (int i = 0; i < count; i++)
         policy_line(i + 1, name[i]);
-    while (tl_ask_line("A number, or the file of your own:", answer, cap)) {
+    while (tl_ask_line("Enter a number, or the path of your own policy:", answer, cap)) {
         number = strtol(answer, &end, 10);
         if (*answer != '\0' && *end == '\0' && number >= 1 && number <= count)
             (void)snprintf(answer, cap, "%s", name[number - 1]);

@@ -11,15 +11,16 @@
 #include <string.h>
 
 static const struct tl_opt add_options[] = {
-    {"dir", "DIR", "a member's directory on this machine: its socket, genesis file and main key"},
+    {"dir", "DIR", "use the socket, genesis file and main key of this member directory"},
     TL_OPT_TO,
-    {"book", "FILE", "where your own cases are kept: see tally book (default: a file of its own)"},
-    {"machine", NULL, "for everybody on this machine: below /etc/tallystick"},
+    {"book", "FILE",
+     "the reporting database; see tally book (default: a file in your data folder)"},
+    {"machine", NULL, "for all users of this machine; stored in /etc/tallystick"},
     TL_OPT_END};
 static const struct tl_opt use_options[] = {
-    {"machine", NULL, "for everybody on this machine who has chosen none"}, TL_OPT_END};
+    {"machine", NULL, "for all users of this machine who have not chosen a context"}, TL_OPT_END};
 static const struct tl_opt remove_options[] = {
-    {"machine", NULL, "one of the machine's: below /etc/tallystick"}, TL_OPT_END};
+    {"machine", NULL, "remove one of this machine's contexts, from /etc/tallystick"}, TL_OPT_END};
 
 static const char *const whose_words[TL_CONTEXT_FOLDERS] = {"yours", "this machine's"};
 
@@ -72,7 +73,8 @@ static enum tl_status values_check(const struct tl_context *context, struct tl_w
         const char *value = context->value[i];
 
         if (value[0] == '\0' && i <= TL_CONTEXT_KEY)
-            return tl_why_set(why, TL_ERR_USAGE, "name a member's --dir, or else --%s too",
+            return tl_why_set(why, TL_ERR_USAGE,
+                              "give a member's directory with --dir, or also give --%s",
                               tl_context_keys[i]);
         if (value[0] != '\0' && i != TL_CONTEXT_NODE && !tl_file_exists(value))
             return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no file \"%s\"", value);
@@ -111,7 +113,7 @@ static enum tl_status add(const struct tl_call *call, struct tl_context *context
 
     tl_context_places(&places);
     if (!tl_context_name_ok(call->args.word[0]))
-        return tl_why_set(why, TL_ERR_USAGE, "a name is made of letters, digits, - . _");
+        return tl_why_set(why, TL_ERR_USAGE, "a name can contain only letters, digits, - . and _");
     (void)snprintf(context->name, sizeof context->name, "%s", call->args.word[0]);
     status = values_read(context, &call->args, why);
     if (status == TL_OK)
@@ -148,10 +150,10 @@ static void context_print(const struct tl_call *call, const struct tl_context *c
                                                TL_COLUMN("genesis", "genesis file", TEXT),
                                                TL_COLUMN("key", "key", TEXT),
                                                TL_COLUMN("epochs", "epoch file", TEXT),
-                                               TL_COLUMN("to", "asks member", TEXT),
-                                               TL_COLUMN("book", "book", TEXT),
-                                               TL_COLUMN("whose", "whose", TEXT),
-                                               TL_COLUMN("in_use", "in use", TEXT),
+                                               TL_COLUMN("to", "member", MEMBER),
+                                               TL_COLUMN("book", "reporting database", TEXT),
+                                               TL_COLUMN("whose", "owner", WORD),
+                                               TL_COLUMN("in_use", "in use", FLAG),
                                                TL_COLUMN_END};
     struct tl_json *row = context_row(context, whose, used);
 
@@ -159,17 +161,16 @@ static void context_print(const struct tl_call *call, const struct tl_context *c
     tl_json_free(row);
 }
 
-static int run_add(struct tl_call *call)
+static enum tl_status run_add(struct tl_call *call, struct tl_why *why)
 {
     struct tl_context *context;
-    struct tl_why why = {0};
     bool chosen = false;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     context = tl_mem_new(1, sizeof *context);
-    status = add(call, context, &chosen, &why);
+    status = add(call, context, &chosen, why);
     if (status == TL_OK) {
         context_print(call, context, whose_of(call), chosen);
         if (chosen)
@@ -180,95 +181,93 @@ static int run_add(struct tl_call *call)
     tl_mem_free(context);
     return status == TL_OK
                ? 0
-               : tl_fail(status, NULL, "cannot add context '%s': %s", call->args.word[0], why.text);
+               : tl_why_wrap(why, status, "cannot add context '%s'", call->args.word[0]);
 }
 
 /* ---- use, show, remove ---- */
 
-static int run_use(struct tl_call *call)
+static enum tl_status run_use(struct tl_call *call, struct tl_why *why)
 {
     struct tl_context_places places;
     struct tl_context *context;
     enum tl_context_whose whose = TL_CONTEXT_OWN;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     context = tl_mem_new(1, sizeof *context);
     tl_context_places(&places);
     if (whose_of(call) == TL_CONTEXT_MACHINE) /* everybody finds only the machine's own */
         places.folder[TL_CONTEXT_OWN][0] = '\0';
-    status = tl_context_find(context, &places, call->args.word[0], &whose, &why);
+    status = tl_context_find(context, &places, call->args.word[0], &whose, why);
     if (status == TL_OK)
-        status = tl_context_choose(&places, whose_of(call), call->args.word[0], &why);
+        status = tl_context_choose(&places, whose_of(call), call->args.word[0], why);
     if (status == TL_OK) {
         context_print(call, context, whose, true);
         tl_context_variables_note();
     }
     tl_mem_free(context);
-    return status == TL_OK ? 0
-                           : tl_fail(status, "see: tally context list",
-                                     "cannot use context '%s': %s", call->args.word[0], why.text);
+    return status == TL_OK
+               ? 0
+               : tl_failed(why, status, "see: tally context list", "cannot use context '%s': %s",
+                           call->args.word[0], why->text);
 }
 
-static int run_show(struct tl_call *call)
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
     struct tl_context_places places;
     struct tl_context *context;
     enum tl_context_whose whose = TL_CONTEXT_OWN;
     char now[TL_CONTEXT_NAME_MAX + 1] = "";
     const char *name = now;
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 0, 1, "");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     context = tl_mem_new(1, sizeof *context);
     tl_context_places(&places);
-    status = in_use(now, &places, &why);
+    status = in_use(now, &places, why);
     if (call->args.words > 0)
         name = call->args.word[0];
     else if (status == TL_OK && now[0] == '\0')
-        status = tl_why_set(&why, TL_ERR_NOT_FOUND, "none is in use");
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "none is in use");
     if (status == TL_OK)
-        status = tl_context_find(context, &places, name, &whose, &why);
+        status = tl_context_find(context, &places, name, &whose, why);
     if (status == TL_OK) {
         context_print(call, context, whose, strcmp(name, now) == 0);
         tl_context_variables_note();
     }
     tl_mem_free(context);
-    return status == TL_OK
-               ? 0
-               : tl_fail(status, "see: tally context list", "cannot show context%s%s%s: %s",
-                         name[0] != '\0' ? " '" : "", name, name[0] != '\0' ? "'" : "", why.text);
+    return status == TL_OK ? 0
+                           : tl_failed(why, status, "see: tally context list",
+                                       "cannot show context%s%s%s: %s", name[0] != '\0' ? " '" : "",
+                                       name, name[0] != '\0' ? "'" : "", why->text);
 }
 
-static int run_remove(struct tl_call *call)
+static enum tl_status run_remove(struct tl_call *call, struct tl_why *why)
 {
     struct tl_context_places places;
     enum tl_context_whose whose = whose_of(call);
     char path[TL_PATH_MAX];
     char now[TL_CONTEXT_NAME_MAX + 1] = "";
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
     const char *name = status == TL_OK ? call->args.word[0] : "";
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     tl_context_places(&places);
     if (!tl_context_name_ok(name) || !tl_context_path(path, &places, whose, name) ||
         !tl_file_exists(path))
-        status = tl_why_set(&why, TL_ERR_NOT_FOUND, "there is no such context");
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "there is no such context");
     if (status == TL_OK)
-        status = tl_context_chosen(now, &places, whose, &why);
+        status = tl_context_chosen(now, &places, whose, why);
     if (status == TL_OK && strcmp(now, name) == 0)
-        status = tl_context_choose(&places, whose, NULL, &why);
+        status = tl_context_choose(&places, whose, NULL, why);
     if (status == TL_OK)
-        status = tl_file_remove(path, &why);
+        status = tl_file_remove(path, why);
     return status == TL_OK ? 0
-                           : tl_fail(status, "see: tally context list",
-                                     "cannot remove context '%s': %s", name, why.text);
+                           : tl_failed(why, status, "see: tally context list",
+                                       "cannot remove context '%s': %s", name, why->text);
 }
 
 /* ---- list ---- */
@@ -301,7 +300,7 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
             continue;
         status = tl_context_find(context, places, name, &first, &why);
         if (status != TL_OK)
-            tl_note("context '%s' cannot be read: %s", name, why.text);
+            tl_warning("cannot read context '%s': %s", name, why.text);
         else if (first == whose) /* one's own hides the machine's */
             tl_json_add(rows, context_row(context, whose, strcmp(name, now) == 0));
     }
@@ -309,68 +308,74 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
     tl_mem_free(context);
 }
 
-static int run_list(struct tl_call *call)
+static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {
-        TL_COLUMN("name", "context", TEXT), TL_COLUMN("in_use", "in use", TEXT),
-        TL_COLUMN("node", "node", TEXT), TL_COLUMN("whose", "whose", TEXT), TL_COLUMN_END};
+        TL_COLUMN("name", "context", TEXT),
+        TL_COLUMN("in_use", "in use", FLAG),
+        TL_COLUMN("node", "node", TEXT),
+        TL_COLUMN("genesis", "genesis file", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("key", "key", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("epochs", "epoch file", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("to", "member", MEMBER, .in = TL_IN_JSON),
+        TL_COLUMN("book", "reporting database", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("whose", "owner", WORD),
+        TL_COLUMN_END};
     struct tl_context_places places;
     char now[TL_CONTEXT_NAME_MAX + 1];
-    struct tl_why why = {0};
     struct tl_json *rows;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     tl_context_places(&places);
-    status = in_use(now, &places, &why);
+    status = in_use(now, &places, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot tell which context is in use: %s", why.text);
+        return tl_why_wrap(why, status, "cannot tell which context is in use");
     rows = tl_json_array();
     for (int i = 0; i < TL_CONTEXT_FOLDERS; i++)
         list_folder(rows, &places, (enum tl_context_whose)i, now);
     tl_out_rows(&call->out, columns, rows);
     if (tl_json_count(rows) == 0)
-        tl_note("there is none yet; see: tally context add --help");
+        tl_note("there are no contexts yet; see: tally context add --help");
     tl_json_free(rows);
     tl_context_variables_note();
-    return 0;
+    return TL_OK;
 }
 
 const struct tl_cmd tl_cmd_context_add = {
     .name = "context add",
     .usage = "NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE",
-    .summary = "name a node, its ledger and your key, once",
-    .more =
-        "The first one is used from then on.  For each of them counts: its option, its variable\n"
-        "(TALLY_NODE and so on), the context you use, the machine's.  Whoever exported variables\n"
-        "until now keeps them by: tally context add NAME",
+    .summary = "save a node, its ledger and your key under a name",
+    .more = "Your first context becomes the one in use. Each setting comes from the first of these "
+            "that has it: its option, its environment variable (TALLY_NODE and so on), your "
+            "context, this machine's context. To save the variables that you have exported as a "
+            "context, run: tally context add NAME",
     .example = "tally context add acme --dir /srv/acme\n"
                "tally context add bureau --node tls+tcp://bureau.example:7101 \\\n"
                "    --genesis genesis.tally --key me.key",
     .options = add_options,
-    .run = run_add};
+    .act = run_add};
 
 const struct tl_cmd tl_cmd_context_use = {.name = "context use",
                                           .usage = "NAME",
-                                          .summary = "have tally ask another node from now on",
+                                          .summary = "switch to another context",
                                           .options = use_options,
-                                          .run = run_use};
+                                          .act = run_use};
 
 const struct tl_cmd tl_cmd_context_list = {.name = "context list",
                                            .usage = "",
                                            .summary = "list your contexts and this machine's",
-                                           .run = run_list};
+                                           .act = run_list};
 
-const struct tl_cmd tl_cmd_context_show = {
-    .name = "context show",
-    .usage = "[NAME]",
-    .summary = "print what a context names (default: the one in use)",
-    .run = run_show};
+const struct tl_cmd tl_cmd_context_show = {.name = "context show",
+                                           .usage = "[NAME]",
+                                           .summary = "show a context (default: the one in use)",
+                                           .act = run_show};
 
-const struct tl_cmd tl_cmd_context_remove = {.name = "context remove",
-                                             .usage = "NAME",
-                                             .summary =
-                                                 "forget a context; node, ledger and key stay",
-                                             .options = remove_options,
-                                             .run = run_remove};
+const struct tl_cmd tl_cmd_context_remove = {
+    .name = "context remove",
+    .usage = "NAME",
+    .summary = "remove a context, but not its node, ledger or key",
+    .options = remove_options,
+    .act = run_remove};

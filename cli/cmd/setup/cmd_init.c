@@ -19,15 +19,17 @@
 #include <unistd.h>
 
 static const struct tl_opt options[] = {
-    {"policy", "NAME", "rules of your debts: a shipped policy, or a file; once for each"},
-    {"dir", "DIR", "where the member lives (default: NAME here; see above for root)"},
+    {"policy", "NAME",
+     "a collection policy: the name of an included one, or a file; can be repeated"},
+    {"dir", "DIR", "the member's directory (default: ./NAME; for root, see above)"},
     {"address", "HOST:PORT",
-     "where other members will reach the node (default: this machine alone, from port 7001)"},
-    {"listen", "HOST:PORT", "where it listens, if a router forwards --address to it"},
+     "the address at which other members reach the node (default: 127.0.0.1, first free port from "
+     "7001)"},
+    {"listen", "HOST:PORT", "the address to listen on, if a router forwards --address to it"},
     {"ledger", "NAME", "name of the ledger (default: NAME/ledger)"},
     {"roles", "LIST", "the member's roles (default: creditor,servicer)"},
     {"first-day", "DATE", "the ledger's first day (default: today)"},
-    {"tallyd", "PATH", "the node program (default: beside tally)"},
+    {"tallyd", "PATH", "the node program (default: next to tally)"},
     TL_OPT_END};
 
 /* What is asked, made and told. */
@@ -72,7 +74,7 @@ static bool member_ask(struct making *m)
             (void)fputc('\n', stderr);
             return true;
         }
-        question = "It has 1 to 32 of a-z 0-9 -, as acme-bank:";
+        question = "Use 1 to 32 lowercase letters, digits or hyphens, such as acme-bank:";
     }
     return false;
 }
@@ -85,29 +87,31 @@ static enum tl_status member_read(struct making *m)
     if (status != TL_OK)
         return status;
     if (args->words == 0)
-        return member_ask(m)
-                   ? TL_OK
-                   : missing("the member's name", "as in: tally init acme --policy us-commercial");
+        return member_ask(m) ? TL_OK
+                             : missing("the member's name",
+                                       "for example: tally init acme --policy us-commercial");
     (void)snprintf(m->member, sizeof m->member, "%s", args->word[0]);
     if (member_ok(m->member))
         return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, "a name has 1 to 32 of a-z 0-9 -, as acme-bank",
-                  "'%s' cannot be a member's name", args->word[0]);
+    (void)tl_fail(TL_ERR_USAGE,
+                  "use 1 to 32 lowercase letters, digits or hyphens, such as acme-bank",
+                  "'%s' is not a valid member name", args->word[0]);
     return TL_ERR_USAGE;
 }
 
-static enum tl_status policy_add(struct making *m, const char *name)
+static enum tl_status policy_add(struct making *m, const char *name, struct tl_why *why)
 {
-    struct tl_why why = {0};
-    enum tl_status status = tl_first_policy_add(&m->first, name, &why);
+    enum tl_status status = tl_first_policy_add(&m->first, name, why);
 
     if (status != TL_OK)
-        (void)tl_fail(status, "shipped are us-commercial, us-consumer and others: docs/POLICY.md",
-                      "cannot use policy '%s': %s", name, why.text);
-    return status;
+        return tl_failed(
+            why, status,
+            "the included policies are us-commercial, us-consumer and others; see docs/POLICY.md",
+            "cannot use policy '%s': %s", name, why->text);
+    return TL_OK;
 }
 
-static enum tl_status policies_read(struct making *m)
+static enum tl_status policies_read(struct making *m, struct tl_why *why)
 {
     char answer[TL_PATH_MAX];
     const char *name;
@@ -115,12 +119,12 @@ static enum tl_status policies_read(struct making *m)
 
     for (size_t i = 0; (name = tl_opt_nth(&m->call->args, "policy", i)) != NULL && status == TL_OK;
          i++)
-        status = policy_add(m, name);
+        status = policy_add(m, name, why);
     if (status != TL_OK || m->first.policies > 0)
         return status;
     if (!tl_ask_can() || !tl_ask_policy(answer, sizeof answer))
-        return missing("--policy", "as in: tally init acme --policy us-commercial");
-    return policy_add(m, answer);
+        return missing("--policy", "for example: tally init acme --policy us-commercial");
+    return policy_add(m, answer, why);
 }
 
 static enum tl_status roles_read(struct making *m)
@@ -134,22 +138,22 @@ static enum tl_status roles_read(struct making *m)
     return TL_ERR_USAGE;
 }
 
-static enum tl_status address_read(struct making *m)
+static enum tl_status address_read(struct making *m, struct tl_why *why)
 {
-    struct tl_why why = {0};
     enum tl_status status = TL_OK;
 
     m->first.address = tl_opt_value(&m->call->args, "address");
     if (m->first.address != NULL)
         return TL_OK;
-    status = tl_first_address(m->address, sizeof m->address, &why);
+    status = tl_first_address(m->address, sizeof m->address, why);
     m->first.address = m->address;
     if (status != TL_OK)
-        (void)tl_fail(status, "give --address HOST:PORT", "cannot choose an address: %s", why.text);
-    return status;
+        return tl_failed(why, status, "give --address HOST:PORT", "cannot choose an address: %s",
+                         why->text);
+    return TL_OK;
 }
 
-static enum tl_status answers_read(struct making *m)
+static enum tl_status answers_read(struct making *m, struct tl_why *why)
 {
     const struct tl_args *args = &m->call->args;
     bool dated = false;
@@ -160,9 +164,9 @@ static enum tl_status answers_read(struct making *m)
     if (status == TL_OK)
         status = tl_opt_date(args, "first-day", &dated, &m->first.first_day);
     if (status == TL_OK)
-        status = policies_read(m);
+        status = policies_read(m, why);
     if (status == TL_OK)
-        status = address_read(m);
+        status = address_read(m, why);
     if (!dated)
         m->first.first_day = tl_today();
     (void)snprintf(m->ledger, sizeof m->ledger, "%s/ledger", m->member);
@@ -187,7 +191,7 @@ static enum tl_status dir_choose(struct making *m, struct tl_why *why)
     if (given == NULL)
         given = m->member;
     if (tl_file_exists(given))
-        return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" is there already", given);
+        return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" already exists", given);
     return tl_path_whole(m->dir, given, why);
 }
 
@@ -248,18 +252,13 @@ static enum tl_status context_make(struct making *m, struct tl_why *why)
 static enum tl_status node_start(struct making *m, struct tl_why *why)
 {
     struct tl_node_child node = {.dir = m->dir}; /* systemd's, not ours */
-    struct tl_genesis_file genesis;
     enum tl_status status;
 
     if (!m->owner.other || !tl_machine_starts())
         return TL_OK;
     status = tl_machine_start(m->member, why);
     if (status == TL_OK)
-        status = tl_genesis_file_in(&genesis, m->dir, why);
-    if (status != TL_OK)
-        return status;
-    status = tl_node_child_wait(&node, &genesis, why);
-    tl_genesis_file_free(&genesis);
+        status = tl_node_child_wait(&node, why);
     m->runs = status == TL_OK;
     return status;
 }
@@ -328,11 +327,11 @@ static void next_steps(const struct making *m, const char *start)
     if (!m->runs)
         (void)printf("\nstart the node\n  %s%s\n", sudo, start);
     if (!m->named)
-        (void)printf("\nhave tally ask it\n  %stally context add %s --dir %s\n", sudo, m->member,
+        (void)printf("\npoint tally at it\n  %stally context add %s --dir %s\n", sudo, m->member,
                      m->dir);
     else if (!m->chosen)
-        (void)printf("\nhave tally ask it\n  %stally context use %s\n", sudo, m->member);
-    (void)printf("\nthen take over your open invoices, and see what is due today\n"
+        (void)printf("\npoint tally at it\n  %stally context use %s\n", sudo, m->member);
+    (void)printf("\nthen load your open invoices, and see what is due today\n"
                  "  %stally import invoices.csv --suggest-map --out invoices.yaml \\\n"
                  "    --policy %.*s --currency %s\n"
                  "  %stally import invoices.csv --map invoices.yaml\n"
@@ -347,73 +346,79 @@ static void next_steps(const struct making *m, const char *start)
 static void tell(const struct making *m)
 {
     static const struct tl_column columns[] = {
-        TL_COLUMN("member", "member", TEXT),       TL_COLUMN("ledger", "ledger", TEXT),
-        TL_COLUMN("directory", "directory", TEXT), TL_COLUMN("address", "address", TEXT),
-        TL_COLUMN("first_day", "first day", TEXT), TL_COLUMN_END};
+        TL_COLUMN("member", "member", MEMBER),
+        TL_COLUMN("ledger", "ledger", TEXT),
+        TL_COLUMN("directory", "directory", TEXT),
+        TL_COLUMN("address", "address", TEXT),
+        TL_COLUMN("first_day", "first day", DATE),
+        TL_COLUMN("policies", "policies", TREE),
+        TL_COLUMN("context", "context", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("context_chosen", "context in use", FLAG, .in = TL_IN_JSON),
+        TL_COLUMN("runs", "node is running", FLAG, .in = TL_IN_JSON),
+        TL_COLUMN("start", "start command", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN_END};
     struct tl_json *row = told(m);
 
     tl_out_one(&m->call->out, columns, row);
     if (m->call->out.format == TL_OUT_TABLE) {
         for (size_t i = 0; i < m->first.policies; i++)
-            (void)printf("%s  policies/%s\n", i == 0 ? "rules    " : "         ",
+            (void)printf("%s  policies/%s\n", i == 0 ? "policy   " : "         ",
                          m->first.policy[i].file);
         if (m->runs)
-            (void)printf("node       runs, as tallyd@%s.service\n", m->member);
+            (void)printf("node       running as tallyd@%s.service\n", m->member);
         next_steps(m, tl_json_chars(tl_json_get(row, "start")));
         tl_context_variables_note();
     }
     tl_json_free(row);
 }
 
-static int run_made(struct making *m)
+static enum tl_status run_made(struct making *m, struct tl_why *why)
 {
-    struct tl_why why = {0};
-    enum tl_status status = dir_choose(m, &why);
+    enum tl_status status = dir_choose(m, why);
 
     if (status == TL_OK)
-        status = member_make(m, &why);
+        status = member_make(m, why);
     if (status != TL_OK)
-        return tl_fail(status,
-                       status == TL_ERR_CONFLICT ? "take another name, or --dir"
-                       : status == TL_ERR_UNREACHABLE
-                           ? "see --address and --listen: tally init --help"
-                           : NULL,
-                       "cannot make member '%s': %s", m->member, why.text);
-    status = context_make(m, &why);
+        return tl_failed(why, status,
+                         status == TL_ERR_CONFLICT ? "choose another name, or give --dir DIR"
+                         : status == TL_ERR_UNREACHABLE
+                             ? "see --address and --listen: tally init --help"
+                             : NULL,
+                         "cannot create member '%s': %s", m->member, why->text);
+    status = context_make(m, why);
     m->named = status == TL_OK;
     if (status != TL_OK)
-        tl_note("the member is made, but not its context: %s", why.text);
-    status = node_start(m, &why);
+        tl_warning("the member was created, but not its context: %s", why->text);
+    status = node_start(m, why);
     tell(m);
-    return status == TL_OK ? 0
-                           : tl_fail(status, NULL,
-                                     "the member is made, but its node does not run: %s", why.text);
+    return status == TL_OK
+               ? 0
+               : tl_why_wrap(why, status, "the member was created, but its node is not running");
 }
 
-static int run(struct tl_call *call)
+static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct making *m = tl_mem_new(1, sizeof *m);
     enum tl_status status;
-    int code;
 
     m->call = call;
-    status = answers_read(m);
-    code = status == TL_OK ? run_made(m) : tl_status_exit(status);
+    status = answers_read(m, why);
+    if (status == TL_OK)
+        status = run_made(m, why);
     tl_first_free(&m->first);
     tl_mem_free(m);
-    return code;
+    return status;
 }
 
 const struct tl_cmd tl_cmd_init = {
     .name = "init",
     .usage = "[NAME] [--policy NAME] [options]",
-    .summary = "begin a ledger as its first member",
-    .more = "Makes the member's directory with keys, genesis file and policies, and a context, so "
-            "that\n"
-            "tally asks its node.  What no option says is asked at the terminal.\n"
-            "Run by root where the package is installed, the member lives in\n"
-            "/var/lib/tallystick/NAME, belongs to the user tallystick, and systemd runs its node.\n"
-            "Others join later: see tally members propose.",
+    .summary = "create a ledger and its first member",
+    .more = "Creates the member's directory with its keys, genesis file and policies, and a "
+            "context that points tally at its node. At a terminal, the command prompts for a "
+            "missing name or policy.\n\nIf root runs it on a machine with the package installed, "
+            "the directory is /var/lib/tallystick/NAME, its owner is the user tallystick, and "
+            "systemd runs the node. To add members later, see: tally members propose.",
     .example = "tally init acme --policy us-commercial",
     .options = options,
-    .run = run};
+    .act = run};

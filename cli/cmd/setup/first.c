@@ -11,6 +11,7 @@
 #include "members/genesis_make.h"
 #include "node_child.h"
 #include "policy/policy_send.h"
+#include "workspace/inside.h"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
@@ -43,10 +44,10 @@ enum tl_status tl_first_policy_add(struct tl_first *first, const char *name, str
     enum tl_status status;
 
     if (first->policies == TL_FIRST_POLICIES_MAX)
-        return tl_why_set(why, TL_ERR_LIMIT, "at most %u are published here",
+        return tl_why_set(why, TL_ERR_LIMIT, "you can give at most %u policies",
                           TL_FIRST_POLICIES_MAX);
     if (!shipped && !tl_file_exists(file))
-        return tl_why_set(why, TL_ERR_NOT_FOUND, "it is neither a shipped policy nor a file");
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "it is neither an included policy nor a file");
     status = tl_text_file(file, TL_YAML_BYTES_MAX, &policy->text, &policy->len, why);
     if (status != TL_OK)
         return status;
@@ -105,8 +106,8 @@ static enum tl_status publish(const struct tl_first *first, const char *dir,
                      ? tl_policy_publish(client, path, &done, &reason)
                      : TL_ERR_LIMIT;
         if (status != TL_OK)
-            (void)tl_why_set(why, status, "policy \"%s\" cannot be published: %s",
-                             first->policy[i].file, reason.text);
+            (void)tl_why_set(why, status, "cannot publish policy \"%s\": %s", first->policy[i].file,
+                             reason.text);
     }
     return status;
 }
@@ -133,19 +134,17 @@ enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
 }
 
 static enum tl_status genesis_make(const struct tl_first *first, const char *dir,
-                                   struct tl_genesis_file *genesis, struct tl_why *why)
+                                   struct tl_why *why)
 {
     struct tl_genesis_plan plan;
     char path[TL_PATH_MAX];
-    enum tl_status status;
 
     tl_genesis_plan_init(&plan);
     plan.name = first->ledger;
     plan.first_date = first->first_day - 1;
     if (!tl_memberdir_path(path, sizeof path, dir, TL_MEMBERDIR_GENESIS))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-    status = tl_genesis_make(&plan, &dir, 1, path, why);
-    return status == TL_OK ? tl_genesis_file_read(genesis, path, why) : status;
+    return tl_genesis_make(&plan, &dir, 1, path, why);
 }
 
 static enum tl_status config_write(const struct tl_first *first, const char *dir,
@@ -172,24 +171,22 @@ static void log_remove(const char *dir)
         (void)unlink(path);
 }
 
-static enum tl_status first_run(const struct tl_first *first, const char *dir,
-                                const struct tl_genesis_file *genesis, struct tl_why *why)
+static enum tl_status first_run(const struct tl_first *first, const char *dir, struct tl_why *why)
 {
     struct tl_node_child child = {.program = first->tallyd, .dir = dir};
-    struct tl_connection connection;
+    struct tl_workspace *ws = NULL;
     enum tl_status status = tl_node_child_start(&child, why);
 
     if (status == TL_OK)
-        status = tl_node_child_wait(&child, genesis, why);
+        status = tl_node_child_wait(&child, why);
     if (status == TL_OK)
-        status = tl_connect_dir(&connection, dir, genesis, why);
-    if (status == TL_OK) {
-        status = publish(first, dir, connection.client, why);
-        tl_disconnect_dir(&connection);
-    }
+        status = tl_node_connect(&ws, dir, why);
+    if (status == TL_OK)
+        status = publish(first, dir, ws->client, why);
+    tl_workspace_free(ws);
     if (tl_node_child_stop(&child) != 0 && status == TL_OK)
-        status =
-            tl_why_set(why, TL_ERR_IO, "the node did not stop as asked; see %s/tallyd.log", dir);
+        status = tl_why_set(why, TL_ERR_IO, "the node did not shut down cleanly; see %s/tallyd.log",
+                            dir);
     if (status == TL_OK)
         log_remove(dir);
     return status;
@@ -197,7 +194,6 @@ static enum tl_status first_run(const struct tl_first *first, const char *dir,
 
 enum tl_status tl_first_make(const struct tl_first *first, const char *dir, struct tl_why *why)
 {
-    struct tl_genesis_file genesis = {0};
     struct tl_memberdir_plan plan = {.dir = dir,
                                      .member = first->member,
                                      .address = first->address,
@@ -207,13 +203,12 @@ enum tl_status tl_first_make(const struct tl_first *first, const char *dir, stru
     enum tl_status status = tl_memberdir_create(&plan, why);
 
     if (status == TL_OK)
-        status = genesis_make(first, dir, &genesis, why);
+        status = genesis_make(first, dir, why);
     if (status == TL_OK)
         status = config_write(first, dir, why);
     if (status == TL_OK)
         status = policies_write(first, dir, why);
     if (status == TL_OK)
-        status = first_run(first, dir, &genesis, why);
-    tl_genesis_file_free(&genesis);
+        status = first_run(first, dir, why);
     return status;
 }

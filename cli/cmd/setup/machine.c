@@ -12,10 +12,10 @@ static enum tl_status folder_make(const char *path, const struct tl_owner *owner
 {
     if (mkdir(path, 0750) != 0)
         return tl_why_errno(why, errno == EEXIST ? TL_ERR_CONFLICT : TL_ERR_IO,
-                            "cannot make \"%s\"", path);
+                            "cannot create \"%s\"", path);
     /* The mode as it is meant, whatever the umask is. */
     if (chmod(path, 0750) != 0 || chown(path, owner->user, owner->group) != 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot give \"%s\" to its user", path);
+        return tl_why_errno(why, TL_ERR_IO, "cannot change the owner of \"%s\"", path);
     return TL_OK;
 }
 

@@ -98,7 +98,7 @@ static void last_words(const char *dir, char out[512])
     char line[512];
     FILE *log = tl_path_join(path, sizeof path, dir, "tallyd.log") ? fopen(path, "r") : NULL;
 
-    (void)snprintf(out, 512, "it said nothing");
+    (void)snprintf(out, 512, "its log is empty");
     while (log != NULL && fgets(line, sizeof line, log) != NULL) {
         const char *words = strstr(line, "Z ");
 
@@ -109,27 +109,26 @@ static void last_words(const char *dir, char out[512])
         (void)fclose(log);
 }
 
-enum tl_status tl_node_child_wait(struct tl_node_child *child,
-                                  const struct tl_genesis_file *genesis, struct tl_why *why)
+enum tl_status tl_node_child_wait(struct tl_node_child *child, struct tl_why *why)
 {
     uint64_t end_ms = tl_clock_mono_ms() + START_MS;
-    struct tl_connection connection;
+    struct tl_workspace *ws;
     char words[512];
     int code = 0;
 
     while (tl_clock_mono_ms() < end_ms) {
-        if (tl_connect_dir(&connection, child->dir, genesis, why) == TL_OK) {
-            tl_disconnect_dir(&connection);
+        if (tl_node_connect(&ws, child->dir, NULL) == TL_OK) {
+            tl_workspace_free(ws);
             return TL_OK;
         }
         if (child->pid != 0 && waitpid(child->pid, &code, WNOHANG) == child->pid) {
             child->pid = 0;
             if (WIFEXITED(code) && WEXITSTATUS(code) == NOT_RUN)
                 return tl_why_set(why, TL_ERR_NOT_FOUND,
-                                  "node program \"%s\" cannot be run; is it installed?",
+                                  "cannot run node program \"%s\"; is it installed?",
                                   child->program);
             last_words(child->dir, words);
-            return tl_why_set(why, TL_ERR_UNREACHABLE, "the node ended at its start: %s", words);
+            return tl_why_set(why, TL_ERR_UNREACHABLE, "the node exited during startup: %s", words);
         }
         pause_ms(50);
     }
@@ -156,30 +155,28 @@ int tl_node_child_stop(struct tl_node_child *child)
     return -1;
 }
 
-enum tl_status tl_connect_dir(struct tl_connection *connection, const char *dir,
-                              const struct tl_genesis_file *genesis, struct tl_why *why)
+enum tl_status tl_node_connect(struct tl_workspace **ws, const char *dir, struct tl_why *why)
 {
     char key[TL_PATH_MAX];
+    char genesis[TL_PATH_MAX];
     char socket_path[TL_PATH_MAX];
-    struct tl_client_config config = {.address = connection->address, .timeout_ms = ANSWER_MS};
+    char node[TL_PATH_MAX + 8u];
+    struct tl_why reason = {0};
     enum tl_status status;
 
-    *connection = (struct tl_connection){.genesis = *genesis};
+    *ws = NULL;
     if (!tl_memberdir_author_path(key, sizeof key, dir, "main") ||
+        !tl_memberdir_path(genesis, sizeof genesis, dir, TL_MEMBERDIR_GENESIS) ||
         !tl_memberdir_path(socket_path, sizeof socket_path, dir, TL_MEMBERDIR_SOCKET))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-    (void)snprintf(connection->address, sizeof connection->address, "ipc://%s", socket_path);
-    status = tl_keyfile_load(&connection->key, key, TL_KEY_AUTHOR, why);
-    if (status != TL_OK)
-        return status;
-    config.genesis = &connection->genesis;
-    config.key = &connection->key;
-    return tl_client_open(&connection->client, &config, why);
-}
-
-void tl_disconnect_dir(struct tl_connection *connection)
-{
-    tl_client_close(connection->client);
-    tl_keyfile_wipe(&connection->key);
-    connection->client = NULL;
+    (void)snprintf(node, sizeof node, "ipc://%s", socket_path);
+    *ws = tl_workspace_new(&(struct tl_workspace_config){
+        .node = node, .genesis = genesis, .key = key, .timeout_ms = ANSWER_MS});
+    status = tl_workspace_connect(*ws, &reason);
+    if (status == TL_OK)
+        return TL_OK;
+    tl_workspace_free(*ws);
+    *ws = NULL;
+    /* Without the field: its hint would name the user's node, not this one. */
+    return tl_why_set(why, status, "%s", reason.text);
 }

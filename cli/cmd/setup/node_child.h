@@ -5,7 +5,7 @@
 #ifndef TL_NODE_CHILD_H
 #define TL_NODE_CHILD_H
 
-#include "call/connect.h"
+#include "tl/workspace.h"
 
 #include <sys/types.h>
 
@@ -21,19 +21,15 @@ struct tl_node_child {
 const char *tl_node_program(const char *given, char *out);
 
 TL_MUST_USE enum tl_status tl_node_child_start(struct tl_node_child *child, struct tl_why *why);
-/* tl_node_child_wait waits until it answers questions about the ledger of
- * `genesis`; also where somebody else has started it, and pid is 0. */
-TL_MUST_USE enum tl_status tl_node_child_wait(struct tl_node_child *child,
-                                              const struct tl_genesis_file *genesis,
-                                              struct tl_why *why);
+/* tl_node_child_wait waits until the node answers, also one that another program started (pid 0).
+ */
+TL_MUST_USE enum tl_status tl_node_child_wait(struct tl_node_child *child, struct tl_why *why);
 /* tl_node_child_stop asks it to stop and waits; its exit code, or -1. */
 int tl_node_child_stop(struct tl_node_child *child);
 
-/* tl_connect_dir asks the node of a member's directory with the member's own main key; the
- * genesis file stays the caller's, so that tl_disconnect_dir ends it. */
-TL_MUST_USE enum tl_status tl_connect_dir(struct tl_connection *connection, const char *dir,
-                                          const struct tl_genesis_file *genesis,
-                                          struct tl_why *why);
-void tl_disconnect_dir(struct tl_connection *connection);
+/* tl_node_connect reaches the node of a member's directory with that member's main key.  The caller
+ * frees *ws, which is NULL after a failure. */
+TL_MUST_USE enum tl_status tl_node_connect(struct tl_workspace **ws, const char *dir,
+                                           struct tl_why *why);
 
 #endif

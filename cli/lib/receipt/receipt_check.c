@@ -14,30 +14,31 @@
 #include <string.h>
 
 const struct tl_column tl_receipt_columns[] = {
-    TL_COLUMN("verdict", "receipt", TEXT),
-    TL_COLUMN("says", "says", TEXT),
-    TL_COLUMN("leaf", "leaf", NUMBER),
-    TL_COLUMN("kind", "kind", TEXT),
-    TL_COLUMN("type", "type", TEXT),
-    TL_COLUMN("date", "date", TEXT),
+    TL_COLUMN("verdict", "receipt", WORD),
+    TL_COLUMN("says", "proves", TEXT),
+    TL_COLUMN("leaf", "record", LEAF),
+    TL_COLUMN("kind", "kind", WORD),
+    TL_COLUMN("type", "type", WORD),
+    TL_COLUMN("date", "date", DATE),
     TL_COLUMN("case", "case", TEXT),
     TL_COLUMN("ref", "reference", TEXT),
-    TL_COLUMN("author", "author", TEXT),
+    TL_COLUMN("author", "author", MEMBER),
     TL_COLUMN("rule", "rule", TEXT),
     TL_COLUMN("citation", "citation", TEXT),
-    TL_COLUMN("stage", "stage", TEXT),
-    TL_COLUMN("holder", "holder", TEXT),
+    TL_COLUMN("stage", "stage", WORD),
+    TL_COLUMN("holder", "holder", MEMBER),
     TL_COLUMN("owed_minor", "owed", MONEY),
-    TL_COLUMN("interest_until", "  as of", TEXT),
+    TL_COLUMN("interest_until", "  as of", DATE),
     TL_COLUMN("paid_minor", "paid", MONEY),
-    TL_COLUMN("leaves", "leaves of the case", NUMBER),
-    TL_COLUMN("last_leaf", "unchanged since leaf", NUMBER),
+    TL_COLUMN("leaves", "records of the case", NUMBER),
+    TL_COLUMN("last_leaf", "unchanged since record", LEAF),
     TL_COLUMN("origin", "log", TEXT),
     TL_COLUMN("size", "size", NUMBER),
     TL_COLUMN("root", "root", TEXT),
     TL_COLUMN("height", "final at height", NUMBER),
     TL_COLUMN("block", "block", TEXT),
     TL_COLUMN("signed_by", "signed by", TEXT),
+    TL_COLUMN("signers", "signers", TREE),
     TL_COLUMN("file", "file", TEXT),
     TL_COLUMN_END};
 
@@ -181,7 +182,8 @@ enum tl_status tl_receipt_check_genesis(struct tl_json **row, struct tl_bytes by
 
     *row = NULL;
     if (tl_receipt_kind_of(bytes) == TL_RECEIPT_TLOG_PROOF)
-        return tl_why_set(why, TL_ERR_USAGE, "a tlog-proof is held to a policy file");
+        return tl_why_field(why, TL_ERR_USAGE, "tlog_policy",
+                            "a tlog-proof must be checked against a tlog-policy");
     if (tl_receipt_kind_of(bytes) == TL_RECEIPT_OF_CASE)
         status = check_case(row, bytes, genesis, &reason);
     else
@@ -204,9 +206,9 @@ static enum tl_status leaf_of(const struct tl_tlog_proof *proof, const struct tl
     if (trust->leaf.len != 0)
         return TL_OK;
     if (proof->extra.len == 0)
-        return tl_why_set(why, TL_ERR_USAGE, "it does not carry its leaf; give the leaf's file");
+        return tl_why_field(why, TL_ERR_USAGE, "leaf", "the proof does not include its record");
     if (!tl_base64_read(room, TL_LEAF_BYTES_MAX, proof->extra, &len))
-        return tl_why_set(why, TL_ERR_ENCODING, "the leaf it carries is not base64");
+        return tl_why_set(why, TL_ERR_ENCODING, "the record in the proof is not valid base64");
     *leaf = tl_bytes(room, len);
     return TL_OK;
 }
@@ -263,13 +265,14 @@ static enum tl_status check_proof(struct tl_json **row, const struct tl_tlog_pro
         tl_merkle_leaf(&hash, leaf);
         status = tl_tlog_proof_check(proof, &hash, &checkpoint);
         if (status != TL_OK)
-            (void)tl_why_set(why, status, "the leaf is not in the checkpoint's log");
+            (void)tl_why_set(why, status, "the record is not in the checkpoint's log");
     }
     if (status == TL_OK &&
         (status = tl_tlog_policy_check(policy, proof->checkpoint, &verdict)) != TL_OK)
-        (void)tl_why_set(why, status, "the checkpoint is not signed as the policy demands");
+        (void)tl_why_set(why, status,
+                         "the checkpoint lacks the signatures that the policy requires");
     if (status == TL_OK && trust->strict && verdict.unknown != 0)
-        status = tl_why_set(why, TL_ERR_SIGNATURE, "%" PRIu32 " lines are by unknown keys",
+        status = tl_why_set(why, TL_ERR_SIGNATURE, "%" PRIu32 " signatures are by unknown keys",
                             verdict.unknown);
     if (status == TL_OK)
         *row = proof_row(proof, leaf, policy, &verdict);
@@ -291,9 +294,9 @@ enum tl_status tl_receipt_check_policy(struct tl_json **row, struct tl_bytes byt
     if (status != TL_OK)
         (void)tl_why_set(why, status, "line %" PRIu32 " of the policy: %s", line, reason);
     else if (tl_receipt_kind_of(bytes) != TL_RECEIPT_TLOG_PROOF)
-        status = tl_why_set(why, TL_ERR_USAGE,
-                            "a policy says who signs checkpoints; this receipt is signed by "
-                            "blocks: give the genesis file");
+        status = tl_why_set(
+            why, TL_ERR_USAGE,
+            "a tlog-policy applies only to a tlog-proof; this receipt needs the genesis file");
     else if ((status = tl_tlog_proof_parse(&proof, bytes)) != TL_OK)
         (void)tl_why_set(why, status, "this is not a tlog-proof");
     else
