@@ -112,27 +112,17 @@ static void what_does_not_decode_is_an_error(void **state)
 }
 
 /* How many rows the report of violations prints for these days. */
-static int violations(struct tl_casebook *book, const struct tl_report_call *call)
+static int violations(struct tl_casebook *book, const struct tl_report_request *request)
 {
-    const struct tl_out out = {.format = TL_OUT_CSV};
-    FILE *file = tmpfile();
-    int before = dup(STDOUT_FILENO);
-    enum tl_status status;
-    int rows = -1;
+    struct tl_why why = {0};
+    const struct tl_report_job job = {NULL, request, tl_report_violations.questions, tl_sink_tree(),
+                                      &why};
+    size_t rows;
 
-    assert_non_null(file);
-    (void)fflush(stdout);
-    assert_true(dup2(fileno(file), STDOUT_FILENO) >= 0);
-    status = tl_report_ask(call, &tl_report_violations, &out, book);
-    (void)fflush(stdout);
-    assert_true(dup2(before, STDOUT_FILENO) >= 0);
-    (void)close(before);
-    assert_int_equal(status, TL_OK);
-    rewind(file);
-    for (int letter = fgetc(file); letter != EOF; letter = fgetc(file))
-        rows += letter == '\n';
-    (void)fclose(file);
-    return rows;
+    assert_int_equal(tl_report_ask(&job, book), TL_OK);
+    rows = tl_json_count(tl_sink_tree_value(job.sink));
+    tl_sink_free(job.sink);
+    return (int)rows;
 }
 
 static void a_date_range_is_for_one_report(void **state)
@@ -146,11 +136,12 @@ static void a_date_range_is_for_one_report(void **state)
         int32_t day = i % 3 + 1;
 
         assert_int_equal(
-            violations(&book, &(struct tl_report_call){.has_until = true, .until = day}), day);
+            violations(&book, &(struct tl_report_request){.has_until = true, .until = day}), day);
         assert_int_equal(
-            violations(&book, &(struct tl_report_call){.has_since = true, .since = day}), 4 - day);
+            violations(&book, &(struct tl_report_request){.has_since = true, .since = day}),
+            4 - day);
         tl_db_script(book.db, "SELECT * FROM none"); /* an operation that failed */
-        assert_int_equal(violations(&book, &(struct tl_report_call){.by = NULL}), 3);
+        assert_int_equal(violations(&book, &(struct tl_report_request){0}), 3);
     }
     tl_casebook_close(&book);
 }

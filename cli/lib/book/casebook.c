@@ -62,10 +62,11 @@ static enum tl_status format_ok(struct tl_casebook *book, int64_t *format, struc
     if (status != TL_OK)
         return status;
     if (!book_is_there)
-        return tl_why_set(why, TL_ERR_ENCODING, "it is another program's; name another one");
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "it belongs to another program; use a different database");
     if (*format != TL_BOOK_FORMAT && *format != TL_BOOK_FORMAT_0_2_0)
-        return tl_why_set(why, TL_ERR_ENCODING, "another release made it; %s, and it is made anew",
-                          tl_db_is_far(book->db) ? "name another schema" : "remove it");
+        return tl_why_set(why, TL_ERR_ENCODING, "another release created it; to rebuild it, %s",
+                          tl_db_is_far(book->db) ? "use a new schema" : "remove it");
     return TL_OK;
 }
 
@@ -82,8 +83,9 @@ static enum tl_status is_ours(struct tl_casebook *book, int64_t *format, struct 
                         cells, 2, 0);
     status = tl_db_status(book->db, why);
     if (status == TL_OK && same != 1)
-        status = tl_why_set(why, TL_ERR_WRONG_CHAIN,
-                            "it was made with another key or for another ledger; name another one");
+        status = tl_why_set(
+            why, TL_ERR_WRONG_CHAIN,
+            "it was created with another key or for another ledger; use a different database");
     return status;
 }
 
@@ -114,6 +116,11 @@ enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
     if (status != TL_OK)
         tl_casebook_close(book);
     return status;
+}
+
+enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why)
+{
+    return tl_why_wrap(why, tl_db_status(book->db, why), "cannot read the reporting database");
 }
 
 void tl_casebook_close(struct tl_casebook *book)

@@ -59,6 +59,9 @@ void tl_casebook_close(struct tl_casebook *book);
  * not complete.  TL_ERR_FORK: programs write the book from nodes with different histories. */
 TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why);
 
+/* tl_casebook_status says how the reads of this operation went. */
+TL_MUST_USE enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why);
+
 /* tl_casebook_name tells it the member's own numbers that it does not know yet (own_names.h). */
 TL_MUST_USE enum tl_status tl_casebook_name(struct tl_casebook *book, struct tl_why *why);
 /* tl_casebook_own adds the member's own `number` and `customer` to a row about a `case`, where the
@@ -75,7 +78,6 @@ int64_t tl_casebook_accounts(struct tl_casebook *book);
 struct tl_casebook_checked {
     int64_t cases;
     int64_t differ;          /* cases that are missing, too many, or not as at the node */
-    int64_t payments_minor;  /* all of them */
     int64_t payments_differ; /* cases whose payments do not come to what the ledger says was paid */
     int64_t accounts_height; /* tl_casebook_accounts */
     int64_t refunded;        /* cases where money was paid out, whose sums are not compared */

@@ -131,8 +131,6 @@ enum tl_status tl_casebook_check(struct tl_casebook *book, struct tl_casebook_ch
         return status;
     out->cases =
         tl_db_number(book->db, "SELECT count(*) FROM case_now WHERE party <> 0", NULL, 0, 0);
-    out->payments_minor =
-        tl_db_number(book->db, "SELECT coalesce(sum(amount_minor), 0) FROM payment", NULL, 0, 0);
     out->payments_differ = tl_db_number(
         book->db,
         "SELECT count(*) FROM case_now c WHERE c.party <> 0 AND NOT EXISTS (SELECT 1 FROM leaf l"

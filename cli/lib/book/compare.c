@@ -114,8 +114,8 @@ static enum tl_status stay_ahead(struct tl_casebook *book, const struct tl_histo
     if (status != TL_OK || complete)
         return status;
     return tl_why_set(why, TL_ERR_STALE,
-                      "the node is behind the book, whose last update is not finished; try again"
-                      " when the node has caught up, or ask another member's");
+                      "the node is behind the database, whose last update did not finish; try "
+                      "again when the node has caught up, or use another member's node");
 }
 
 enum tl_status tl_book_compare(struct tl_casebook *book, enum tl_book_is *is, struct tl_why *why)
@@ -138,13 +138,14 @@ enum tl_status tl_book_compare(struct tl_casebook *book, enum tl_book_is *is, st
     book->closed_on = node.closed_on;
     *is = !same ? TL_BOOK_ASTRAY : node.is == TL_HISTORY_BEHIND ? TL_BOOK_AHEAD : TL_BOOK_FOLLOWS;
     if (!same && node.rejoining)
-        return tl_why_set(why, TL_ERR_NO_QUORUM,
-                          "the book follows another history than this restored node, which the "
-                          "other members have not confirmed; see what it waits for in its status");
+        return tl_why_set(
+            why, TL_ERR_NO_QUORUM,
+            "the database does not match the history of this restored node, which the other "
+            "members have not confirmed yet; the node's status says what it is waiting for");
     if (!same && node.leaves_from != 0)
         return tl_why_set(why, TL_ERR_PRUNED,
-                          "the book follows another history than the ledger, and this node lacks"
-                          " the leaves before %" PRIu64 " to rebuild it; ask another member's",
+                          "the database does not match the ledger's history, and this node lacks "
+                          "the records before %" PRIu64 " to rebuild it; use another member's node",
                           node.leaves_from);
     return *is == TL_BOOK_AHEAD ? stay_ahead(book, &node, why) : TL_OK;
 }

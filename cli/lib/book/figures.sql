@@ -66,7 +66,8 @@ SELECT substr(placed_on, 1, 7) AS month, agency, currency,
        CASE WHEN sum(placed_minor) = 0 THEN 0
             ELSE CAST(sum(collected_minor) AS BIGINT) * 10000 / CAST(sum(placed_minor) AS BIGINT)
        END AS recovery_bp
-  FROM placement_recovery
+  FROM placement_recovery CROSS JOIN asked a
+ WHERE placed_on BETWEEN a.since AND a.until
  GROUP BY substr(placed_on, 1, 7), agency, currency
  ORDER BY month, agency, currency;
 
@@ -124,8 +125,8 @@ SELECT p.leaf, p.case_id, p.kind,
 CREATE VIEW promises AS
 SELECT kind, party, made, accepted, kept, broken, open,
        CASE WHEN kept + broken = 0 THEN 0 ELSE kept * 10000 / (kept + broken) END AS kept_bp,
-       amount_minor
-  FROM (SELECT p.kind, p.party,
+       amount_minor, currency
+  FROM (SELECT p.kind, p.party, c.currency,
                count(CASE WHEN p.made_on BETWEEN a.since AND a.until THEN 1 END) AS made,
                count(CASE WHEN p.accepted_on BETWEEN a.since AND a.until THEN 1 END) AS accepted,
                count(CASE WHEN p.outcome = 'kept' AND p.ended_on BETWEEN a.since AND a.until
@@ -136,10 +137,10 @@ SELECT kind, party, made, accepted, kept, broken, open,
                count(p.outcome) AS ended,
                CAST(sum(CASE WHEN p.made_on BETWEEN a.since AND a.until THEN p.amount_minor
                              ELSE 0 END) AS BIGINT) AS amount_minor
-          FROM promise_now p CROSS JOIN asked a
-         GROUP BY p.kind, p.party) t
+          FROM promise_now p JOIN case_now c ON c.case_id = p.case_id CROSS JOIN asked a
+         GROUP BY p.kind, p.party, c.currency) t
  WHERE made + accepted + ended + open > 0
- ORDER BY kind, party;
+ ORDER BY kind, party, currency;
 
 -- Of those a bureau handed on, only what is open is counted.
 CREATE VIEW disputes AS

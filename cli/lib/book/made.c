@@ -6,8 +6,6 @@
 #include "schema.h"
 
 #include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -17,11 +15,13 @@
 
 /* ---- a nameless file ---- */
 
-static enum tl_status no_room(const char *folder)
+static enum tl_status scratch_status(const struct tl_casebook *book, struct tl_why *why)
 {
-    (void)tl_fail(TL_ERR_IO, "give TMPDIR a folder with room",
-                  "cannot keep the ledger's tables in '%s': %s", folder, strerror(errno));
-    return TL_ERR_IO;
+    enum tl_status status = tl_db_status(book->db, why);
+
+    if (status != TL_OK && status != TL_ERR_ENCODING && why != NULL)
+        why->field = "temp_dir";
+    return tl_why_wrap(why, status, "cannot fill a temporary database");
 }
 
 static void tables_make(struct tl_db *db)
@@ -36,31 +36,34 @@ static void tables_make(struct tl_db *db)
               cells, 2);
 }
 
-static enum tl_status nameless(struct tl_db **db)
+enum tl_status tl_book_scratch(struct tl_casebook *book, const char *temp_dir, struct tl_why *why)
 {
-    const char *set = getenv("TMPDIR");
-    const char *folder = set != NULL && set[0] != '\0' ? set : "/tmp";
     char path[TL_PATH_MAX];
-    struct tl_why why = {0};
     enum tl_status status;
     int fd;
 
-    if (!tl_path_join(path, sizeof path, folder, "tally-XXXXXX"))
-        return no_room(folder);
-    fd = mkstemp(path);
+    *book = (struct tl_casebook){.last = {.entry = UINT64_MAX}};
+    errno = ENAMETOOLONG;
+    fd = tl_path_join(path, sizeof path, temp_dir, "tally-XXXXXX") ? mkstemp(path) : -1;
     if (fd < 0)
-        return no_room(folder);
+        return tl_why_field(why, TL_ERR_IO, "temp_dir",
+                            "cannot create a temporary database in '%s': %s", temp_dir,
+                            strerror(errno));
     (void)close(fd);
-    status = tl_db_open(db, path, &why);
+    status = tl_db_open(&book->db, path, why);
     (void)unlink(path);
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot make tables in '%s': %s", folder, why.text);
-        return status;
-    }
-    /* Who fails here begins anew: nothing has to outlive anything. */
-    tl_db_script(*db, "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN");
-    tables_make(*db);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot create a temporary database in '%s'", temp_dir);
+    /* Nothing here has to survive a crash. */
+    tl_db_script(book->db, "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN");
+    tables_make(book->db);
     return TL_OK;
+}
+
+enum tl_status tl_book_scratch_commit(struct tl_casebook *book, struct tl_why *why)
+{
+    tl_db_script(book->db, "COMMIT");
+    return scratch_status(book, why);
 }
 
 /* ---- the walk ---- */
@@ -74,18 +77,8 @@ struct made {
     struct tl_buf bytes;
     struct tl_book_anew anew;
     bool whole; /* the accounts */
+    struct tl_why *why;
 };
-
-static enum tl_status failed(const struct made *made)
-{
-    struct tl_why why = {0};
-    enum tl_status status = tl_db_status(made->book->db, &why);
-
-    if (status != TL_OK)
-        (void)tl_fail(status, status == TL_ERR_ENCODING ? NULL : "give TMPDIR a folder with room",
-                      "cannot put the ledger into tables: %s", why.text);
-    return status;
-}
 
 static void page_end(struct made *made)
 {
@@ -120,7 +113,7 @@ static enum tl_status see(void *host, const struct tl_past_leaf *leaf)
         made->bytes.len + leaf->bytes.len + 64u > made->bytes.cap)
         page_end(made);
     tl_list_add(&made->page, &made->bytes, &tl_feed_leaf_record, &fed);
-    return failed(made);
+    return scratch_status(made->book, made->why);
 }
 
 static bool take_case(void *host, struct tl_bytes key, struct tl_bytes value)
@@ -162,9 +155,7 @@ static enum tl_status scan(struct tl_overlay *state, uint8_t prefix, tl_overlay_
     enum tl_status status =
         tl_overlay_scan(state, tl_bytes(&prefix, 1), tl_bytes(&to, 1), visit, made);
 
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read the state: %s", tl_status_text(status));
-    return status;
+    return tl_why_wrap(made->why, status, "cannot read the ledger's state");
 }
 
 static enum tl_status arrive(void *host, const struct tl_past_point *point,
@@ -172,7 +163,6 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
 {
     struct made *made = host;
     struct tl_casebook *book = made->book;
-    struct tl_why why = {0};
     enum tl_status status;
 
     page_end(made);
@@ -185,27 +175,27 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
     if (status == TL_OK)
         status = scan(state, TL_STATE_LEDGER, take_account, made);
     tl_book_end_accounts(book, made->whole);
-    tl_db_script(book->db, "COMMIT");
-    if (status != TL_OK || failed(made) != TL_OK)
-        return status != TL_OK ? status : tl_db_status(book->db, &why);
-    status = tl_book_count(book, &why);
+    if (status == TL_OK)
+        status = tl_book_scratch_commit(book, made->why);
     if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot count the ledger's cases: %s", why.text);
-    return status;
+        return status;
+    return tl_why_wrap(made->why, tl_book_count(book, made->why),
+                       "cannot count the ledger's cases");
 }
 
-enum tl_status tl_book_made(struct tl_casebook *book, const struct tl_args *args)
+enum tl_status tl_book_made(struct tl_casebook *book, const struct tl_past_source *source,
+                            const char *temp_dir, struct tl_why *why)
 {
     struct made *made = tl_mem_new(1, sizeof *made);
     const struct tl_past_visitor visitor = {begin, see, arrive, made, NULL};
     enum tl_status status;
 
-    *book = (struct tl_casebook){.last = {.entry = UINT64_MAX}};
     made->book = book;
+    made->why = why;
     made->bytes = tl_buf(tl_mem_new(PAGE_BYTES, 1), PAGE_BYTES);
-    status = nameless(&book->db);
+    status = tl_book_scratch(book, temp_dir, why);
     if (status == TL_OK)
-        status = tl_past_walk_args(args, &visitor);
+        status = tl_past_walk(source, &visitor, why);
     tl_mem_free(made->bytes.ptr);
     tl_mem_free(made);
     book->names = NULL; /* they were the walk's */

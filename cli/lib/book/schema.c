@@ -1,6 +1,11 @@
 /* The book's tables, in the order in which they are made and a case is settled. */
 #include "schema.h"
 
+#include "tl/check.h"
+
+#include <stdio.h>
+#include <string.h>
+
 /* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
  * `block_height`, `block_hash`: its mark (lineage.h).
  */
@@ -55,6 +60,23 @@ void tl_book_tables_make(struct tl_db *db)
     declare_keyless(db);
 }
 
+/* A server keeps the view's grants, and users' views that read it.  New columns must come last. */
+static void replace_view(struct tl_db *db, const char *name)
+{
+    char sql[4096];
+    const char *view;
+
+    (void)snprintf(sql, sizeof sql, "VIEW %s AS", name);
+    view = strstr(tl_book_figures, sql);
+    TL_CHECK(view != NULL && strcspn(view, ";") < sizeof sql - 128u);
+    if (tl_db_is_far(db))
+        (void)snprintf(sql, sizeof sql, "CREATE OR REPLACE %.*s", (int)strcspn(view, ";"), view);
+    else
+        (void)snprintf(sql, sizeof sql, "DROP VIEW IF EXISTS %s; CREATE %.*s", name,
+                       (int)strcspn(view, ";"), view);
+    tl_db_script(db, sql);
+}
+
 void tl_book_upgrade(struct tl_db *db)
 {
     const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
@@ -62,6 +84,8 @@ void tl_book_upgrade(struct tl_db *db)
     declare_keyless(db);
     tl_db_script(db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
                      "ALTER TABLE progress ADD COLUMN block_hash BLOB");
+    replace_view(db, "promises");
+    replace_view(db, "vintage");
     tl_db_put(db, "UPDATE progress SET format = ?", &format, 1);
 }
 

@@ -87,8 +87,9 @@ static enum tl_status update_once(struct tl_casebook *book, struct tl_why *why)
     if (status != TL_OK || is == TL_BOOK_AHEAD)
         return status;
     if (is == TL_BOOK_ASTRAY)
-        return tl_why_set(why, TL_ERR_FORK,
-                          "another program writes this book from a node with another history");
+        return tl_why_set(
+            why, TL_ERR_FORK,
+            "another program updates this database from a node with a different history");
     return tl_book_follow(book, why);
 }
 

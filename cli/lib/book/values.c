@@ -80,8 +80,8 @@ void tl_book_drop(struct tl_bytes kept)
 void tl_book_unreadable(struct tl_casebook *book, const char *what, const char *which)
 {
     tl_db_fail(book->db, TL_ERR_ENCODING,
-               "cannot decode %s %s from the ledger: check that tally is as new as the node", what,
-               which);
+               "cannot decode %s %s from the ledger: check that client and node versions match",
+               what, which);
 }
 
 void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index)
@@ -89,12 +89,12 @@ void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index)
     char number[24];
 
     (void)snprintf(number, sizeof number, "%" PRIu64, index);
-    tl_book_unreadable(book, "leaf", number);
+    tl_book_unreadable(book, "record", number);
 }
 
 void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which)
 {
-    tl_db_fail(book->db, TL_ERR_CORRUPT, "the stored record of %s %.*s does not decode", what,
+    tl_db_fail(book->db, TL_ERR_CORRUPT, "the stored copy of %s %.*s does not decode", what,
                (int)which.len, (const char *)which.ptr);
 }
 
@@ -107,6 +107,6 @@ struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *bod
     if (parsed != NULL)
         return parsed;
     (void)snprintf(number, sizeof number, "%" PRId64, leaf);
-    tl_book_damaged(book, "leaf", tl_bytes_str(number));
+    tl_book_damaged(book, "record", tl_bytes_str(number));
     return NULL;
 }

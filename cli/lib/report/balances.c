@@ -2,8 +2,7 @@
 #include "balances.h"
 
 #include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
+#include "client/names.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -78,11 +77,10 @@ static enum tl_status genesis_copy(struct tl_balances *balances,
 
 static enum tl_status begin(void *host, const struct tl_genesis_file *genesis)
 {
-    enum tl_status status = genesis_copy(host, genesis);
+    struct tl_balances *balances = host;
 
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot use the genesis of the ledger");
-    return status;
+    return tl_why_wrap(balances->why, genesis_copy(balances, genesis),
+                       "cannot use the ledger's genesis");
 }
 
 static enum tl_status arrive(void *host, const struct tl_past_point *point,
@@ -99,21 +97,37 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
         status = scan(state, TL_STATE_LEDGER, take_account, balances);
     if (status == TL_OK)
         status = scan(state, TL_STATE_STATEMENT, take_statement, balances);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read the accounts: %s", tl_status_text(status));
-    return status;
+    return tl_why_wrap(balances->why, status, "cannot read the accounts");
 }
 
-enum tl_status tl_balances_read(struct tl_balances *balances, const struct tl_args *args)
+enum tl_status tl_balances_read(struct tl_balances *balances, const struct tl_past_source *source,
+                                struct tl_why *why)
 {
     const struct tl_past_visitor visitor = {begin, NULL, arrive, balances, NULL};
+
+    *balances = (struct tl_balances){.why = why};
+    return tl_past_walk(source, &visitor, why);
+}
+
+enum tl_status tl_balances_ask(struct tl_balances *balances, struct tl_client *client,
+                               struct tl_why *why)
+{
+    struct tl_pair_list list;
+    struct tl_pair pair;
+    const struct tl_exchange exchange = {TL_METHOD_TOTALS, NULL, NULL, &tl_pair_list_record, &list};
     enum tl_status status;
 
-    *balances = (struct tl_balances){0};
-    status = tl_past_walk_args(args, &visitor);
+    *balances = (struct tl_balances){.names = *tl_names(client)};
+    status = tl_client_call(client, &exchange, why);
     if (status != TL_OK)
-        tl_balances_free(balances);
-    return status;
+        return tl_why_wrap(why, status, "cannot get the accounts");
+    balances->cut_off = list.pairs.count >= TL_API_PAGE_MAX;
+    while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
+        if (!take_account(balances, pair.key, pair.value))
+            return tl_why_set(why, TL_ERR_ENCODING,
+                              "cannot decode an account from the node: check that client and node "
+                              "versions match");
+    return TL_OK;
 }
 
 void tl_balances_free(struct tl_balances *balances)

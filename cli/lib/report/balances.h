@@ -5,7 +5,6 @@
 #ifndef TL_BALANCES_H
 #define TL_BALANCES_H
 
-#include "call/old.h"
 #include "tl/books.h"
 
 #include "replay/past.h"
@@ -31,12 +30,18 @@ struct tl_balances {
     struct tl_month *statement; /* by currency, receiver, owner, mode, month */
     size_t statements;
     size_t statement_cap;
-    bool unreadable; /* a record did not decode, and the read failed */
+    bool unreadable;    /* a record did not decode, and the read failed */
+    bool cut_off;       /* the node's reply was full, so accounts may be missing */
+    struct tl_why *why; /* during a walk */
 };
 
-/* tl_balances_read walks the ledger the options name; it has said why on failure. */
+/* tl_balances_read audits a ledger.  tl_balances_ask gets only the accounts and the names, from a
+ * node, as far as the key may see them.  Free the balances also after a failure. */
 TL_MUST_USE enum tl_status tl_balances_read(struct tl_balances *balances,
-                                            const struct tl_args *args);
+                                            const struct tl_past_source *source,
+                                            struct tl_why *why);
+TL_MUST_USE enum tl_status tl_balances_ask(struct tl_balances *balances, struct tl_client *client,
+                                           struct tl_why *why);
 void tl_balances_free(struct tl_balances *balances);
 /* A member's id in `out`. */
 void tl_balances_member(const struct tl_balances *balances, uint32_t member,

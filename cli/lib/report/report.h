@@ -1,66 +1,35 @@
-/* report.h -- what a portfolio did.
+/* report.h -- the parts of the reports (tl/reports.h).
  *
- * Each report is a row in a table: name, what it says, columns, and what the book is asked for it
- * (figures.sql).  What no book has is worked out from an audited ledger: the accounts
- * (balances.h), and what stood at the end of two days, for which the history is played (shadow.h).
- * All figures are whole numbers: amounts in minor units of the row's currency, rates in basis
- * points cut towards zero.  Reports of the same height say the same on every machine. */
+ * Most reports are a view of the reporting database (book/figures.sql).  What no such database has
+ * comes from an audited ledger: the accounts (balances.h), and the cases as of past days (stood.h).
+ */
 #ifndef TL_REPORT_H
 #define TL_REPORT_H
 
-#include "balances.h"
-#include "base/sheet.h"
-#include "call/out.h"
+#include "book/casebook.h"
 
-/* The state of a debt on a day: late by so many days, or over. */
-enum tl_band {
-    TL_BAND_CURRENT,
-    TL_BAND_1,
-    TL_BAND_30,
-    TL_BAND_60,
-    TL_BAND_90,
-    TL_BAND_120,
-    TL_BAND_150,
-    TL_BAND_180,
-    TL_BAND_CHARGED_OFF,
-    TL_BAND_PAID,
-    TL_BAND_SETTLED,
-    TL_BAND_ENDED
-};
-#define TL_BANDS 12u
-extern const char *const tl_band_words[TL_BANDS];
-enum tl_band tl_band_of(const struct tl_case *c, int32_t on);
+#include "tl/reports.h"
 
-struct tl_report_call {
-    const struct tl_args *args;
-    const struct tl_balances *balances;
-    const char *by;      /* what to count by, or NULL */
-    int64_t within_days; /* timers */
-    bool has_since;
-    int32_t since;
-    bool has_until;
-    int32_t until;
-    struct tl_json *rows; /* out */
-};
-
-/* What a book is asked for a report; what the answer's columns are called is what the report's
- * fields are. */
 struct tl_question {
-    const char *by;  /* what --by says; NULL: nothing, and the list may end with it */
-    const char *sql; /* NULL: the list ends */
-    bool within;     /* it has one `?`: the last day of --within */
+    const char *sql; /* its columns have the keys of the shape's */
+    const struct tl_shape *shape;
+};
+
+/* One run, of a request that is checked. */
+struct tl_report_job {
+    struct tl_workspace *ws;
+    const struct tl_report_request *request;
+    const struct tl_question *question;
+    struct tl_sink *sink;
+    struct tl_why *why;
 };
 
 struct tl_report {
-    const char *name;
-    const char *summary;
-    const struct tl_column *columns;
-    const struct tl_question *questions; /* a list; NULL: the book does not know */
-    /* Who works it out from the ledger; says why on failure.  With `questions` too, whoever may not
-     * read the whole ledger gets what the book has. */
-    enum tl_status (*make)(struct tl_report_call *call);
+    struct tl_report_info info;
+    const struct tl_question *questions; /* one, or one for each grouping from ACTOR on */
+    enum tl_status (*run)(const struct tl_report_job *job);
 };
-extern const struct tl_report tl_report_ageing;
+extern const struct tl_report tl_report_aging;
 extern const struct tl_report tl_report_roll_rates;
 extern const struct tl_report tl_report_cure;
 extern const struct tl_report tl_report_vintage;
@@ -74,20 +43,41 @@ extern const struct tl_report tl_report_collection_time;
 extern const struct tl_report tl_report_trial_balance;
 extern const struct tl_report tl_report_remittances;
 
-/* tl_report_ask prints what the book answers; says why on failure. */
-struct tl_casebook;
-TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_call *call,
-                                         const struct tl_report *report, const struct tl_out *out,
-                                         struct tl_casebook *book);
+/* A report's result is one list. */
+#define TL_REPORT_SHAPE(NAME, TITLE, COLUMNS)                                                      \
+    {                                                                                              \
+        "report." NAME, TITLE,                                                                     \
+        {                                                                                          \
+            {                                                                                      \
+                .list = true, .columns = (COLUMNS)                                                 \
+            }                                                                                      \
+        }                                                                                          \
+    }
 
-/* tl_report_rows adds a row for each of the sheet's: its words and sums under
- * these names, NULL: left out.  The sheet is sorted by it. */
-struct tl_report_names {
-    const char *word[TL_SHEET_WORDS];
-    const char *sum[TL_SHEET_SUMS];
-};
-void tl_report_rows(struct tl_json *rows, struct tl_sheet *sheet,
-                    const struct tl_report_names *names);
-void tl_report_date(struct tl_json *row, const char *key, int32_t on);
+/* source.c: where the figures come from. */
+/* The request names an export, a directory or a height. */
+bool tl_report_is_of_past(const struct tl_report_job *job);
+/* The key has the audit right, or the request needs none. */
+TL_MUST_USE enum tl_status tl_report_may_read_all(const struct tl_report_job *job, bool *all);
+/* tl_report_own_book updates the member's database.  *book is NULL if there cannot be one. */
+TL_MUST_USE enum tl_status tl_report_own_book(const struct tl_report_job *job,
+                                              struct tl_casebook **book);
+/* tl_report_no_memory refuses a memory limit, for a run that does not read the whole ledger. */
+TL_MUST_USE enum tl_status tl_report_no_memory(const struct tl_report_job *job);
+/* tl_report_from_book answers from the member's database, or else from one of the whole ledger. */
+TL_MUST_USE enum tl_status tl_report_from_book(const struct tl_report_job *job);
+/* tl_report_instead adds, to TL_ERR_DENIED, what the key can get. */
+TL_MUST_USE enum tl_status tl_report_instead(const struct tl_report_job *job, enum tl_status status,
+                                             const char *closest);
+void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t closed_on);
+
+/* ask.c: tl_report_ask sends the answer to the job's question, as a whole result.  It does not use
+ * the job's workspace. */
+TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book);
+/* Reports give a currency as its three digits. */
+void tl_report_set_currency(struct tl_json *row, int64_t currency);
+
+/* report_days.c */
+TL_MUST_USE enum tl_status tl_report_run_aging(const struct tl_report_job *job);
 
 #endif

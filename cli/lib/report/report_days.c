@@ -1,57 +1,136 @@
-/* How the portfolio moved between two days. */
+/* Reports on past days: aging as of one day, and roll rates and cure between two. */
 #include "report.h"
+#include "stood.h"
 
-#include "base/mem.h"
-#include "call/old.h"
-#include "call/say.h"
-#include "replay/shadow.h"
+#include "base/tell.h"
+#include "book/made.h"
+#include "workspace/inside.h"
 
-#include <stdio.h>
-#include <string.h>
+#include <inttypes.h>
 
-/* A key that sorts currencies, then bands in their own order. */
-static void band_key(char out[8], enum tl_band band)
+static enum tl_status gather(const struct tl_report_job *job, struct tl_shadow_history *history)
 {
-    (void)snprintf(out, 8, "%02u", (unsigned)band);
+    struct tl_past_source past;
+    enum tl_status status = tl_workspace_past(job->ws, &job->request->source, &past, job->why);
+
+    return status == TL_OK ? tl_shadow_gather(history, &past, job->why) : status;
 }
 
-static enum tl_band band_of_key(const char *key)
+/* ---- aging ---- */
+
+/* The view of today's aging reads case_now, so the day's cases go there. */
+static enum tl_status send_aging(const struct tl_report_job *job, struct tl_casebook *stood,
+                                 int32_t day)
 {
-    return (enum tl_band)((key[0] - '0') * 10 + (key[1] - '0'));
+    char date[11];
+    enum tl_status status;
+
+    tl_db_script(stood->db,
+                 "INSERT INTO case_now (party, case_id, currency, ended, charged_off, owed_minor,"
+                 " principal_minor, days_past_due) SELECT 1, case_id, currency, ended, charged_off,"
+                 " owed_minor, principal_minor, days_past_due FROM stood");
+    status = tl_book_scratch_commit(stood, job->why);
+    if (status == TL_OK)
+        status = tl_report_ask(job, stood);
+    tl_date_text(date, day);
+    if (status == TL_OK)
+        tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s", date);
+    return status;
 }
 
-/* ---- two days ---------------------------------------------------------- */
-
-struct stood {
-    struct tl_id id;
-    uint16_t currency;
-    uint8_t band;
-    int64_t owed_minor;
-};
-
-struct snapshot {
-    int32_t on;
-    struct stood *item;
-    size_t count;
-    size_t cap;
-};
-
-static bool snapshot_case(void *host, const struct tl_case *c)
+static enum tl_status closed_day(const struct tl_report_job *job, int32_t day, int32_t closed_on)
 {
-    struct snapshot *snapshot = host;
+    char date[2][11];
 
-    snapshot->item =
-        tl_mem_grow(snapshot->item, &snapshot->cap, snapshot->count + 1u, sizeof *snapshot->item);
-    snapshot->item[snapshot->count++] = (struct stood){
-        c->id, c->currency, (uint8_t)tl_band_of(c, snapshot->on), tl_case_owed(c, snapshot->on)};
-    return true;
+    if (day <= closed_on)
+        return TL_OK;
+    tl_date_text(date[0], day);
+    tl_date_text(date[1], closed_on);
+    return tl_why_field(job->why, TL_ERR_NOT_FOUND, "until",
+                        "the business day %s is not closed yet; the last closed day is %s", date[0],
+                        date[1]);
 }
 
-static enum tl_status snapshot_see(void *host, int32_t on, struct tl_overlay *state)
+static enum tl_status aging_by_replay(const struct tl_report_job *job, struct tl_casebook *stood)
 {
-    ((struct snapshot *)host)->on = on;
-    return tl_past_cases(state, snapshot_case, host, NULL);
+    int32_t day = job->request->until;
+    struct tl_shadow_history history;
+    enum tl_status status = gather(job, &history);
+
+    if (status != TL_OK)
+        return status;
+    status = closed_day(job, day, history.closed_on);
+    tl_db_script(stood->db, "DELETE FROM stood");
+    if (status == TL_OK)
+        status = tl_stood_replay(stood, &history, &day, 1, job->why);
+    tl_shadow_history_free(&history);
+    return status == TL_OK ? send_aging(job, stood, day) : status;
 }
+
+/* The database is quick, but only a replay has the interest that accrued between a case's changes.
+ */
+static enum tl_status aging_on_day(const struct tl_report_job *job, struct tl_casebook *stood)
+{
+    const struct tl_report_request *request = job->request;
+    struct tl_casebook *book = NULL;
+    int64_t accruing = 0;
+    bool all = false;
+    enum tl_status status = tl_report_is_of_past(job) ? TL_OK : tl_report_own_book(job, &book);
+
+    if (status != TL_OK)
+        return status;
+    if (book == NULL)
+        return aging_by_replay(job, stood);
+    status = closed_day(job, request->until, book->closed_on);
+    if (status == TL_OK)
+        status = tl_report_may_read_all(job, &all);
+    if (status == TL_OK && (!all || request->book))
+        status = tl_report_no_memory(job);
+    if (status == TL_OK)
+        status = tl_stood_copy(stood, book, request->until, all, &accruing, job->why);
+    if (status != TL_OK)
+        return status;
+    if (accruing > 0 && all && !request->book)
+        return aging_by_replay(job, stood);
+    if (accruing > 0)
+        tl_warn(tl_workspace_listener(job->ws), NULL,
+                "%" PRId64 " %s interest only up to the last change before that day; the exact "
+                           "amount needs the whole ledger and a key with the audit right",
+                accruing, accruing == 1 ? "balance includes" : "balances include");
+    return send_aging(job, stood, request->until);
+}
+
+enum tl_status tl_report_run_aging(const struct tl_report_job *job)
+{
+    struct tl_casebook stood;
+    enum tl_status status;
+
+    if (!job->request->has_until)
+        return tl_report_from_book(job);
+    status = tl_stood_open(&stood, job->ws->config.temp_dir, job->why);
+    if (status == TL_OK)
+        status = aging_on_day(job, &stood);
+    tl_casebook_close(&stood);
+    return status;
+}
+
+/* ---- two days ---- */
+
+/* Buckets are numbered from the best to the worst; those after 8 have ended. */
+static const char moves_schema[] =
+    "CREATE TABLE bucket (place INTEGER PRIMARY KEY, name TEXT);"
+    "INSERT INTO bucket VALUES (0, 'current'), (1, '1-29'), (2, '30-59'), (3, '60-89'),"
+    " (4, '90-119'), (5, '120-149'), (6, '150-179'), (7, '180+'), (8, 'charged off'),"
+    " (9, 'paid'), (10, 'settled'), (11, 'ended');"
+    "CREATE VIEW bucketed AS SELECT date, case_id, currency, owed_minor,"
+    " CASE WHEN stage = 'paid' THEN 9 WHEN stage = 'settled' THEN 10 WHEN ended <> 0 THEN 11"
+    " WHEN charged_off <> 0 THEN 8 WHEN days_past_due < 1 THEN 0"
+    " ELSE min(7, 1 + days_past_due / 30) END AS place FROM stood;";
+
+#define MOVES                                                                                      \
+    "(SELECT since, until, a.currency, a.place AS was, b.place AS now, a.owed_minor,"              \
+    " b.owed_minor AS left_minor FROM asked JOIN bucketed a ON a.date = since"                     \
+    " JOIN bucketed b ON b.date = until AND b.case_id = a.case_id)"
 
 /* The same day of the month before, or its last. */
 static int32_t month_before(int32_t on)
@@ -65,219 +144,110 @@ static int32_t month_before(int32_t on)
     return tl_date_from_civil(before);
 }
 
-static enum tl_status play(struct tl_report_call *call, struct snapshot stood[2])
+static enum tl_status send_moves(const struct tl_report_job *job,
+                                 const struct tl_shadow_history *history)
 {
-    struct tl_shadow_watch watch[2] = {{call->since, snapshot_see, &stood[0]},
-                                       {call->until, snapshot_see, &stood[1]}};
-    const struct tl_shadow_plan plan = {.watch = watch, .watches = 2};
-    struct tl_shadow_history history;
-    struct tl_shadow_run run = {0};
-    struct tl_why why = {0};
-    enum tl_status status = tl_shadow_gather_args(&history, call->args);
+    const int32_t days[] = {job->request->since, job->request->until};
+    struct tl_casebook stood;
+    enum tl_status status = closed_day(job, days[1], history->closed_on);
 
     if (status != TL_OK)
         return status;
-    status = tl_shadow_play(&run, &history, &plan, &why);
-    if (status == TL_ERR_NOT_FOUND)
-        (void)tl_fail(status, NULL, "the ledger's calendar ends before --until");
-    else if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot play the history: %s", why.text);
-    tl_shadow_run_free(&run);
+    if (days[0] >= days[1])
+        return tl_why_field(job->why, TL_ERR_USAGE, "since",
+                            "the start date must be before the end date");
+    status = tl_stood_open(&stood, job->ws->config.temp_dir, job->why);
+    if (status != TL_OK)
+        return status;
+    tl_db_script(stood.db, moves_schema);
+    status = tl_stood_replay(&stood, history, days, 2, job->why);
+    if (status == TL_OK)
+        status = tl_book_scratch_commit(&stood, job->why);
+    if (status == TL_OK)
+        status = tl_report_ask(job, &stood);
+    tl_casebook_close(&stood);
+    return status;
+}
+
+static enum tl_status run_moves(const struct tl_report_job *job)
+{
+    struct tl_report_request request = *job->request;
+    struct tl_report_job dated = *job;
+    struct tl_shadow_history history;
+    enum tl_status status = gather(job, &history);
+
+    if (status != TL_OK)
+        return tl_report_instead(job, status, "the aging and vintage reports");
+    if (!request.has_until)
+        request.until = history.closed_on;
+    if (!request.has_since)
+        request.since = month_before(request.until);
+    request.has_since = request.has_until = true;
+    dated.request = &request;
+    status = send_moves(&dated, &history);
+    if (status == TL_OK)
+        tl_report_as_of(job, history.height, history.closed_on);
     tl_shadow_history_free(&history);
     return status;
 }
 
-static enum tl_status two_days(struct tl_report_call *call, struct snapshot stood[2])
-{
-    if (!call->has_until)
-        call->until = call->balances->point.closed_on;
-    if (!call->has_since)
-        call->since = month_before(call->until);
-    if (call->since >= call->until) {
-        (void)tl_fail(TL_ERR_USAGE, NULL, "--since must be before --until");
-        return TL_ERR_USAGE;
-    }
-    return play(call, stood);
-}
+#define TWO_DAYS (TL_REPORT_TAKES_SINCE | TL_REPORT_TAKES_UNTIL)
 
-/* Visits each case of the first day with what became of it. */
-static void pairs(const struct snapshot stood[2],
-                  void (*visit)(struct tl_sheet *sheet, const struct stood *was,
-                                const struct stood *is),
-                  struct tl_sheet *sheet)
-{
-    size_t j = 0;
+static const struct tl_column roll_columns[] = {
+    TL_COLUMN("since", "start", DATE),
+    TL_COLUMN("until", "end", DATE),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("from", "from", WORD, .rank = 1),
+    TL_COLUMN("to", "to", WORD, .rank = 2),
+    TL_COLUMN("cases", "cases", NUMBER, .rank = 3),
+    TL_COLUMN("cases_bp", "of cases", RATE, .rank = 4),
+    TL_COLUMN("owed_minor", "owed at start", MONEY, .rank = 5),
+    TL_COLUMN("owed_bp", "of balance", RATE, .rank = 6),
+    TL_COLUMN_END};
 
-    for (size_t i = 0; i < stood[0].count; i++) {
-        while (j < stood[1].count &&
-               memcmp(stood[1].item[j].id.b, stood[0].item[i].id.b, TL_ID_BYTES) < 0)
-            j++;
-        if (j < stood[1].count &&
-            memcmp(stood[1].item[j].id.b, stood[0].item[i].id.b, TL_ID_BYTES) == 0)
-            visit(sheet, &stood[0].item[i], &stood[1].item[j]);
-    }
-}
+static const struct tl_shape roll_shape = TL_REPORT_SHAPE("roll-rates", "Roll rates", roll_columns);
 
-static void days_set(struct tl_json *row, const struct tl_report_call *call)
-{
-    tl_report_date(row, "since", call->since);
-    tl_report_date(row, "until", call->until);
-}
-
-/* ---- roll rates -------------------------------------------------------- */
-
-static void roll_visit(struct tl_sheet *sheet, const struct stood *was, const struct stood *is)
-{
-    char currency[8];
-    char from[8];
-    char to[8];
-    int64_t *sum;
-
-    (void)snprintf(currency, sizeof currency, "%03u", was->currency);
-    band_key(from, (enum tl_band)was->band);
-    band_key(to, (enum tl_band)is->band);
-    sum = tl_sheet_at(sheet, (const char *const[TL_SHEET_WORDS]){currency, from, to});
-    sum[0]++;
-    sum[1] += was->owed_minor;
-}
-
-/* Cases and amount of all rows that begin as this one does. */
-static void roll_whole(const struct tl_sheet *sheet, const struct tl_sheet_row *of,
-                       int64_t whole[2])
-{
-    whole[0] = whole[1] = 0;
-    for (size_t i = 0; i < sheet->rows; i++)
-        if (strcmp(sheet->row[i].word[0], of->word[0]) == 0 &&
-            strcmp(sheet->row[i].word[1], of->word[1]) == 0) {
-            whole[0] += sheet->row[i].sum[0];
-            whole[1] += sheet->row[i].sum[1];
-        }
-}
-
-static enum tl_status roll_rates(struct tl_report_call *call)
-{
-    struct snapshot stood[2] = {{0}};
-    struct tl_sheet sheet = {0};
-    enum tl_status status = two_days(call, stood);
-
-    if (status == TL_OK)
-        pairs(stood, roll_visit, &sheet);
-    tl_sheet_sort(&sheet);
-    for (size_t i = 0; i < sheet.rows && status == TL_OK; i++) {
-        const struct tl_sheet_row *at = &sheet.row[i];
-        struct tl_json *row = tl_json_object();
-        int64_t whole[2];
-
-        roll_whole(&sheet, at, whole);
-        days_set(row, call);
-        tl_json_set_str(row, "currency", at->word[0]);
-        tl_json_set_str(row, "from", tl_band_words[band_of_key(at->word[1])]);
-        tl_json_set_str(row, "to", tl_band_words[band_of_key(at->word[2])]);
-        tl_json_set_int(row, "cases", at->sum[0]);
-        tl_json_set_int(row, "cases_bp", tl_basis_points(at->sum[0], whole[0]));
-        tl_json_set_int(row, "owed_minor", at->sum[1]);
-        tl_json_set_int(row, "owed_bp", tl_basis_points(at->sum[1], whole[1]));
-        tl_json_add(call->rows, row);
-    }
-    tl_sheet_free(&sheet);
-    tl_mem_free(stood[0].item);
-    tl_mem_free(stood[1].item);
-    return status;
-}
-
-static const struct tl_column roll_columns[] = {TL_COLUMN("since", "on", TEXT),
-                                                TL_COLUMN("until", "then on", TEXT),
-                                                TL_COLUMN("currency", "currency", CURRENCY),
-                                                TL_COLUMN("from", "from", TEXT),
-                                                TL_COLUMN("to", "to", TEXT),
-                                                TL_COLUMN("cases", "cases", NUMBER),
-                                                TL_COLUMN("cases_bp", "of from, bp", NUMBER),
-                                                TL_COLUMN("owed_minor", "owed then", MONEY),
-                                                TL_COLUMN("owed_bp", "of from, bp", NUMBER),
-                                                TL_COLUMN_END};
+/* Above 9e14 minor units the product overflows, and SQLite continues in floating point. */
+static const struct tl_question roll_rates = {
+    "SELECT since, until, currency, f.name AS \"from\", t.name AS \"to\", cases,"
+    " cases * 10000 / sum(cases) OVER start AS cases_bp, owed_minor,"
+    " coalesce(CAST(owed_minor * 10000 / sum(owed_minor) OVER start AS INTEGER), 0) AS owed_bp"
+    " FROM (SELECT since, until, currency, was, now, count(*) AS cases, sum(owed_minor) AS"
+    " owed_minor FROM " MOVES " GROUP BY currency, was, now)"
+    " JOIN bucket f ON f.place = was JOIN bucket t ON t.place = now"
+    " WINDOW start AS (PARTITION BY currency, was) ORDER BY currency, was, now",
+    &roll_shape};
 
 const struct tl_report tl_report_roll_rates = {
-    "roll-rates", "from which band into which the cases moved between two days", roll_columns, NULL,
-    roll_rates};
-
-/* ---- cure -------------------------------------------------------------- */
-
-enum {
-    CURE_CASES,
-    CURE_CURRENT,
-    CURE_PAID,
-    CURE_BETTER,
-    CURE_SAME,
-    CURE_WORSE,
-    CURE_OWED,
-    CURE_LEFT
-};
-
-static void cure_visit(struct tl_sheet *sheet, const struct stood *was, const struct stood *is)
-{
-    char currency[8];
-    char from[8];
-    int64_t *sum;
-
-    if (was->band == TL_BAND_CURRENT || was->band > TL_BAND_CHARGED_OFF)
-        return;
-    (void)snprintf(currency, sizeof currency, "%03u", was->currency);
-    band_key(from, (enum tl_band)was->band);
-    sum = tl_sheet_at(sheet, (const char *const[TL_SHEET_WORDS]){currency, from});
-    sum[CURE_CASES]++;
-    sum[CURE_CURRENT] += is->band == TL_BAND_CURRENT;
-    sum[CURE_PAID] += is->band == TL_BAND_PAID || is->band == TL_BAND_SETTLED;
-    sum[CURE_BETTER] += is->band > TL_BAND_CURRENT && is->band < was->band;
-    sum[CURE_SAME] += is->band == was->band;
-    sum[CURE_WORSE] += is->band > was->band && is->band <= TL_BAND_CHARGED_OFF;
-    sum[CURE_OWED] += was->owed_minor;
-    sum[CURE_LEFT] += is->owed_minor;
-}
-
-static enum tl_status cure(struct tl_report_call *call)
-{
-    static const struct tl_report_names names = {
-        {"currency", NULL, NULL, NULL},
-        {"cases", "current", "paid", "better", "same", "worse", "owed_minor", "left_minor"}};
-    struct snapshot stood[2] = {{0}};
-    struct tl_sheet sheet = {0};
-    enum tl_status status = two_days(call, stood);
-
-    if (status == TL_OK) {
-        pairs(stood, cure_visit, &sheet);
-        tl_report_rows(call->rows, &sheet, &names);
-    }
-    for (size_t i = 0; i < sheet.rows && status == TL_OK; i++) {
-        const int64_t *sum = sheet.row[i].sum;
-        struct tl_json *row = tl_json_keep(tl_json_at(call->rows, i));
-
-        days_set(row, call);
-        tl_json_set_str(row, "from", tl_band_words[band_of_key(sheet.row[i].word[1])]);
-        tl_json_set_int(row, "cure_bp",
-                        tl_basis_points(sum[CURE_CURRENT] + sum[CURE_PAID], sum[CURE_CASES]));
-        tl_json_free(row);
-    }
-    tl_sheet_free(&sheet);
-    tl_mem_free(stood[0].item);
-    tl_mem_free(stood[1].item);
-    return status;
-}
+    {"roll-rates", "how cases moved between aging buckets", TWO_DAYS}, &roll_rates, run_moves};
 
 static const struct tl_column cure_columns[] = {
-    TL_COLUMN("since", "on", TEXT),
-    TL_COLUMN("until", "then on", TEXT),
+    TL_COLUMN("since", "start", DATE),
+    TL_COLUMN("until", "end", DATE),
     TL_COLUMN("currency", "currency", CURRENCY),
-    TL_COLUMN("from", "late by", TEXT, .rank = 1),
+    TL_COLUMN("from", "days past due", WORD, .rank = 1),
     TL_COLUMN("cases", "cases", NUMBER, .rank = 2),
     TL_COLUMN("current", "current", NUMBER),
     TL_COLUMN("paid", "paid", NUMBER),
     TL_COLUMN("better", "better", NUMBER),
     TL_COLUMN("same", "same", NUMBER),
     TL_COLUMN("worse", "worse", NUMBER),
-    TL_COLUMN("cure_bp", "cured, bp", NUMBER, .rank = 3),
-    TL_COLUMN("owed_minor", "owed then", MONEY, .rank = 4),
-    TL_COLUMN("left_minor", "owed now", MONEY, .rank = 5),
+    TL_COLUMN("cure_bp", "cured", RATE, .rank = 3),
+    TL_COLUMN("owed_minor", "owed at start", MONEY, .rank = 4),
+    TL_COLUMN("left_minor", "owed at end", MONEY, .rank = 5),
     TL_COLUMN_END};
 
+static const struct tl_shape cure_shape = TL_REPORT_SHAPE("cure", "Cure rates", cure_columns);
+
+static const struct tl_question cure = {
+    "SELECT since, until, currency, name AS \"from\", count(*) AS cases,"
+    " sum(now = 0) AS \"current\", sum(now IN (9, 10)) AS paid,"
+    " sum(now > 0 AND now < was) AS better, sum(now = was) AS same,"
+    " sum(now > was AND now <= 8) AS worse, sum(now IN (0, 9, 10)) * 10000 / count(*) AS cure_bp,"
+    " sum(owed_minor) AS owed_minor, sum(left_minor) AS left_minor"
+    " FROM " MOVES " JOIN bucket ON place = was WHERE was BETWEEN 1 AND 8"
+    " GROUP BY currency, was ORDER BY currency, was",
+    &cure_shape};
+
 const struct tl_report tl_report_cure = {
-    "cure", "late cases of one day that are current or paid on another", cure_columns, NULL, cure};
+    {"cure", "past-due cases that became current or were paid", TWO_DAYS}, &cure, run_moves};

@@ -1,13 +1,13 @@
 /* Months between whoever received money and the owners of the debts: what each comes
  * to, what went over, what is invoiced and open.  The sums of a row are those that a
  * REMITTANCE or INVOICE_PAID has to state. */
+#include "balances.h"
 #include "report.h"
 
 #include "tl/commission.h"
 
-#include "call/say.h"
-
-#include <stdio.h>
+#include "result/emit.h"
+#include "workspace/inside.h"
 
 static const char *standing(const struct tl_month *at, uint32_t now, int64_t open)
 {
@@ -32,8 +32,7 @@ static struct tl_json *row_of(const struct tl_balances *balances, const struct t
         return NULL;
     row = tl_json_object();
     open = due.invoice_minor - s->invoice_paid_minor;
-    (void)snprintf(text, sizeof text, "%03u", at->currency);
-    tl_json_set_str(row, "currency", text);
+    tl_report_set_currency(row, at->currency);
     tl_json_set_int(row, "month", at->period);
     tl_balances_member(balances, at->receiver, text);
     tl_json_set_str(row, "agency", text);
@@ -52,26 +51,45 @@ static struct tl_json *row_of(const struct tl_balances *balances, const struct t
     return row;
 }
 
-static enum tl_status remittances(struct tl_report_call *call)
+static enum tl_status send_months(const struct tl_report_job *job,
+                                  const struct tl_balances *balances)
 {
-    for (size_t i = 0; i < call->balances->statements; i++) {
-        struct tl_json *row = row_of(call->balances, &call->balances->statement[i]);
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < balances->statements; i++) {
+        struct tl_json *row = row_of(balances, &balances->statement[i]);
 
         if (row == NULL) {
-            (void)tl_fail(TL_ERR_RANGE, NULL, "the sums of a month are out of range");
-            return TL_ERR_RANGE;
+            tl_json_free(rows);
+            return tl_why_set(job->why, TL_ERR_RANGE, "the totals of a month are out of range");
         }
-        tl_json_add(call->rows, row);
+        tl_json_add(rows, row);
     }
-    return TL_OK;
+    return tl_emit(job->sink, job->question->shape, &rows, job->why);
+}
+
+static enum tl_status run(const struct tl_report_job *job)
+{
+    struct tl_past_source past;
+    struct tl_balances balances = {0};
+    enum tl_status status = tl_workspace_past(job->ws, &job->request->source, &past, job->why);
+
+    if (status == TL_OK)
+        status = tl_balances_read(&balances, &past, job->why);
+    if (status == TL_OK)
+        status = send_months(job, &balances);
+    if (status == TL_OK)
+        tl_report_as_of(job, balances.point.height, balances.point.closed_on);
+    tl_balances_free(&balances);
+    return tl_report_instead(job, status, "the recoveries view and the trial-balance report");
 }
 
 static const struct tl_column columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY),
     TL_COLUMN("month", "month", NUMBER, .rank = 1),
-    TL_COLUMN("agency", "received by", TEXT, .rank = 2),
-    TL_COLUMN("creditor", "owner", TEXT),
-    TL_COLUMN("mode", "mode", TEXT),
+    TL_COLUMN("agency", "received by", MEMBER, .rank = 2),
+    TL_COLUMN("creditor", "owner", MEMBER),
+    TL_COLUMN("mode", "mode", WORD),
     TL_COLUMN("payments", "payments", NUMBER),
     TL_COLUMN("collected_minor", "collected", MONEY, .rank = 5),
     TL_COLUMN("direct_minor", "paid to owner", MONEY),
@@ -80,9 +98,11 @@ static const struct tl_column columns[] = {
     TL_COLUMN("remitted_minor", "to remit", MONEY, .rank = 3),
     TL_COLUMN("invoice_minor", "invoice", MONEY),
     TL_COLUMN("open_minor", "open", MONEY, .rank = 6),
-    TL_COLUMN("state", "state", TEXT, .rank = 4),
+    TL_COLUMN("state", "status", WORD, .rank = 4),
     TL_COLUMN_END};
 
+static const struct tl_shape shape = TL_REPORT_SHAPE("remittances", "Remittances", columns);
+static const struct tl_question question = {NULL, &shape};
+
 const struct tl_report tl_report_remittances = {
-    "remittances", "months between agencies and owners: due, remitted, invoiced, open", columns,
-    NULL, remittances};
+    {"remittances", "monthly amounts due, remitted and invoiced", 0}, &question, run};

@@ -1,0 +1,401 @@
+/* Lists cases from the reporting database, or from a temporary one that the node's cases fill. */
+#include "tl/query.h"
+
+#include "base/tell.h"
+#include "book/made.h"
+#include "book/table.h"
+#include "client/any_case.h"
+#include "client/business_date.h"
+#include "client/names.h"
+#include "result/emit.h"
+#include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/policy.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define COUNT(array) (sizeof(array) / sizeof(array)[0])
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("case", "case", CASE, .rank = 1),
+    TL_COLUMN("stage", "stage", WORD, .rank = 3),
+    TL_COLUMN("holder", "holder", MEMBER),
+    TL_COLUMN("opened_on", "opened", DATE),
+    TL_COLUMN("days_past_due", "days", NUMBER, .rank = 4),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE | TL_IN_JSON, .rank = 5),
+    TL_COLUMN("principal_minor", "principal", MONEY),
+    TL_COLUMN("fee_minor", "fees", MONEY),
+    TL_COLUMN("cost_minor", "costs", MONEY),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),
+    TL_COLUMN("paid_minor", "paid", MONEY, .rank = 7),
+    TL_COLUMN("number", "client account number", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("customer", "customer", TEXT, .rank = 6, .personal = true),
+    TL_COLUMN_END};
+
+const struct tl_shape tl_query_shape = {
+    "query", "Cases", {{.list = true, .columns = columns, .record = &tl_case_record}}};
+
+/* ---- the request ---- */
+
+static const struct {
+    const char *name;
+    const char *column;
+} sorts[] = {[TL_QUERY_BY_CASE] = {"case", "case_id"},
+             [TL_QUERY_BY_STAGE] = {"stage", "stage"},
+             [TL_QUERY_BY_OWED] = {"owed", "owed_minor"},
+             [TL_QUERY_BY_DAYS] = {"days", "days_past_due"},
+             [TL_QUERY_BY_OPENED] = {"opened", "opened_on"}};
+
+enum tl_status tl_query_sort_by(struct tl_query_request *request, const char *name,
+                                struct tl_why *why)
+{
+    for (size_t i = 0; i < COUNT(sorts); i++) {
+        if (strcmp(sorts[i].name, name) == 0) {
+            request->sort = (enum tl_query_sort)i;
+            return TL_OK;
+        }
+    }
+    return tl_why_field(why, TL_ERR_USAGE, "sort",
+                        "cannot sort by '%s': use case, stage, owed, days or opened", name);
+}
+
+#define STAGE_LIST 512u
+
+static void stage_list(char out[STAGE_LIST], uint32_t stages, const char *quote)
+{
+    size_t len = 0;
+
+    out[0] = '\0';
+    for (uint32_t stage = 0; stage <= UINT8_MAX && len < STAGE_LIST; stage++)
+        if ((stages & tl_stage_bit((enum tl_stage)stage)) != 0)
+            len += (size_t)snprintf(out + len, STAGE_LIST - len, "%s%s%s%s", len == 0 ? "" : ", ",
+                                    quote, tl_name_of(&tl_stage_names, (uint8_t)stage), quote);
+}
+
+enum tl_status tl_query_add_stage(struct tl_query_request *request, const char *name,
+                                  struct tl_why *why)
+{
+    char all[STAGE_LIST];
+    uint8_t stage;
+
+    if (tl_name_find(&tl_stage_names, tl_bytes_str(name), &stage) &&
+        tl_stage_bit((enum tl_stage)stage) != 0) {
+        request->stages |= tl_stage_bit((enum tl_stage)stage);
+        return TL_OK;
+    }
+    stage_list(all, TL_STAGES_ALL, "");
+    return tl_why_field(why, TL_ERR_USAGE, "stages", "there is no stage '%s': use %s", name, all);
+}
+
+static bool is_date(bool given, int64_t day)
+{
+    return !given || (day >= TL_DATE_MIN && day <= TL_DATE_MAX);
+}
+
+static enum tl_status check(const struct tl_query_request *request, struct tl_why *why)
+{
+    const struct tl_query_range *opened = &request->opened;
+
+    if ((size_t)request->sort >= COUNT(sorts))
+        return tl_why_field(why, TL_ERR_USAGE, "sort", "unknown sort order");
+    if ((request->stages & ~TL_STAGES_ALL) != 0)
+        return tl_why_field(why, TL_ERR_USAGE, "stages", "unknown stage");
+    if (!is_date(opened->has_min, opened->min) || !is_date(opened->has_max, opened->max))
+        return tl_why_field(why, TL_ERR_USAGE, "opened", "the opening date is out of range");
+    if (request->offset < 0 || (request->has_limit && request->limit < 0))
+        return tl_why_field(why, TL_ERR_USAGE, request->offset < 0 ? "offset" : "limit",
+                            "the offset and the limit cannot be negative");
+    return TL_OK;
+}
+
+struct listing {
+    struct tl_workspace *ws;
+    const struct tl_query_request *request;
+    struct tl_casebook *book;
+    uint8_t holder; /* UINT8_MAX: any */
+    struct tl_sink *sink;
+    struct tl_why *why;
+    enum tl_status status; /* the sink's */
+    int64_t sent;
+    char where[STAGE_LIST + 512];
+    struct tl_cell cell[9]; /* the holder, three ranges, the limit and the offset */
+    size_t cells;
+    char day[2][11];
+};
+
+static enum tl_status holder_find(struct listing *l, const struct tl_genesis *names)
+{
+    const char *id = l->request->holder;
+    struct tl_member member;
+    int index = id != NULL ? tl_genesis_find(names, tl_bytes_str(id), &member) : UINT8_MAX;
+
+    if (index < 0)
+        return tl_why_field(l->why, TL_ERR_USAGE, "holder", "there is no member '%s'", id);
+    l->holder = (uint8_t)index;
+    return TL_OK;
+}
+
+/* ---- the filter as SQL ---- */
+
+static void require(struct listing *l, const char *column, const char *relation,
+                    struct tl_cell value)
+{
+    size_t len = strlen(l->where);
+
+    (void)snprintf(l->where + len, sizeof l->where - len, " AND %s %s ?", column, relation);
+    l->cell[l->cells++] = value;
+}
+
+static void require_range(struct listing *l, const char *column, const struct tl_query_range *range)
+{
+    if (range->has_min)
+        require(l, column, ">=", tl_cell_int(range->min));
+    if (range->has_max)
+        require(l, column, "<=", tl_cell_int(range->max));
+}
+
+static struct tl_cell day_cell(char room[11], int64_t day)
+{
+    tl_date_text(room, (int32_t)day);
+    return tl_cell_text(room);
+}
+
+static void where_make(struct listing *l)
+{
+    const struct tl_query_request *request = l->request;
+    char stages[STAGE_LIST];
+
+    stage_list(stages, request->stages, "'");
+    if (request->stages == 0)
+        (void)snprintf(l->where, sizeof l->where, "FROM case_now WHERE party <> 0");
+    else
+        (void)snprintf(l->where, sizeof l->where,
+                       "FROM case_now WHERE party <> 0 AND stage IN (%s)", stages);
+    if (request->holder != NULL)
+        require(l, "holder", "=", tl_cell_text(request->holder));
+    require_range(l, "owed_minor", &request->owed);
+    require_range(l, "days_past_due", &request->past_due);
+    if (request->opened.has_min)
+        require(l, "opened_on", ">=", day_cell(l->day[0], request->opened.min));
+    if (request->opened.has_max)
+        require(l, "opened_on", "<=", day_cell(l->day[1], request->opened.max));
+}
+
+/* ---- rows ---- */
+
+/* The listed columns only: tl_show_case converts every field, which takes longer than all else. */
+static struct tl_json *short_row(const struct tl_casebook *book, const struct tl_case *c)
+{
+    struct tl_json *row = tl_json_object();
+    char opened[11];
+    int64_t days;
+
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
+    tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, c->stage));
+    tl_json_set(row, "holder", tl_show_member(book->names, c->holder));
+    tl_date_text(opened, c->opened_on);
+    if (c->opened_on != TL_DATE_NONE)
+        tl_json_set_str(row, "opened_on", opened);
+    if (tl_case_feature(c, TL_FEATURE_DAYS_PAST_DUE, book->closed_on, &days))
+        tl_json_set_int(row, "days_past_due", days);
+    tl_json_set_int(row, "currency", c->currency);
+    tl_json_set_int(row, "principal_minor", c->principal_minor);
+    tl_json_set_int(row, "fee_minor", c->fee_minor);
+    tl_json_set_int(row, "cost_minor", c->cost_minor);
+    tl_json_set_int(row, "owed_minor", tl_case_owed(c, book->closed_on));
+    tl_json_set_int(row, "paid_minor", c->paid_minor);
+    return row;
+}
+
+static bool send_case(void *host, const struct tl_db_row *found)
+{
+    struct listing *l = host;
+    struct tl_casebook *book = l->book;
+    struct tl_bytes record = found->cell[0].bytes;
+    struct tl_json *row;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, record) != TL_OK) {
+        tl_book_damaged(book, "case", found->cell[1].bytes);
+        return false;
+    }
+    row = l->request->all_fields ? tl_show_case(book->names, record, book->closed_on)
+                                 : short_row(book, &c);
+    if (book->client != NULL)
+        tl_casebook_own(book, row, false);
+    else
+        tl_workspace_add_numbers(l->ws, &c.id, row);
+    l->sent++;
+    l->status = tl_emit_row(l->sink, 0, row, l->why);
+    return l->status == TL_OK;
+}
+
+/* Records are long, so the sort reads only the keys. */
+static void send_cases(struct listing *l)
+{
+    const struct tl_query_request *request = l->request;
+    const char *way = request->reverse ? " DESC" : "";
+    char sql[sizeof l->where + 512];
+
+    if (request->offset == 0 && !request->has_limit && request->sort == TL_QUERY_BY_CASE) {
+        (void)snprintf(sql, sizeof sql, "SELECT record, case_id %s ORDER BY case_id%s", l->where,
+                       way);
+    } else {
+        (void)snprintf(
+            sql, sizeof sql,
+            "SELECT c.record, c.case_id FROM (SELECT case_id, %s AS place %s ORDER BY place%s,"
+            " case_id%s LIMIT ? OFFSET ?) s JOIN case_now c ON c.case_id = s.case_id"
+            " ORDER BY s.place%s, s.case_id%s",
+            sorts[request->sort].column, l->where, way, way, way, way);
+        l->cell[l->cells++] = tl_cell_int(request->has_limit ? request->limit : INT64_MAX);
+        l->cell[l->cells++] = tl_cell_int(request->offset);
+    }
+    tl_db_each(l->book->db, sql, l->cell, l->cells, &(struct tl_db_visitor){send_case, l});
+}
+
+static enum tl_status list(struct listing *l)
+{
+    char count[sizeof l->where + 32];
+    int64_t found;
+    enum tl_status status;
+
+    tl_db_reset(l->book->db);
+    where_make(l);
+    (void)snprintf(count, sizeof count, "SELECT count(*) %s", l->where);
+    found = tl_db_number(l->book->db, count, l->cell, l->cells, 0);
+    status = tl_casebook_status(l->book, l->why);
+    if (status == TL_OK)
+        status = tl_emit_begin(l->sink, &tl_query_shape, l->why);
+    if (status != TL_OK)
+        return status;
+    send_cases(l);
+    status = l->status != TL_OK ? l->status : tl_casebook_status(l->book, l->why);
+    if (status == TL_OK)
+        status = tl_emit_end(l->sink, l->why);
+    if (status == TL_OK && l->sent < found)
+        tl_inform(tl_workspace_listener(l->ws), NULL, "%" PRId64 " of %" PRId64 " cases shown",
+                  l->sent, found);
+    return status;
+}
+
+/* ---- without a reporting database ---- */
+
+/* Only the columns that filters and sorts read. */
+static void keep_case(struct tl_casebook *book, const struct tl_case_item *item)
+{
+    char hex[2 * TL_ID_BYTES + 1];
+    char opened[11];
+    struct tl_cell cells[7];
+    struct tl_case c;
+    int64_t days;
+
+    tl_hex(hex, tl_bytes(item->case_id.b, TL_ID_BYTES));
+    if (tl_case_decode(&c, item->value) != TL_OK) {
+        tl_book_unreadable(book, "case", hex);
+        return;
+    }
+    cells[0] = tl_cell_text(hex);
+    cells[1] = tl_cell_text(tl_name_of(&tl_stage_names, c.stage));
+    cells[2] = tl_book_member(book, c.holder);
+    cells[3] = day_cell(opened, c.opened_on);
+    cells[4] = tl_cell_int(
+        tl_case_feature(&c, TL_FEATURE_DAYS_PAST_DUE, book->closed_on, &days) ? days : 0);
+    cells[5] = tl_cell_int(tl_case_owed(&c, book->closed_on));
+    cells[6] = tl_cell_blob(item->value);
+    TL_BOOK_RUN(book,
+                "INSERT INTO case_now (party, case_id, stage, holder, opened_on, days_past_due,"
+                " owed_minor, record) VALUES (1, ?, ?, ?, ?, ?, ?, ?)",
+                cells);
+}
+
+static int32_t narrow(int64_t value)
+{
+    return value < INT32_MIN ? INT32_MIN : value > INT32_MAX ? INT32_MAX : (int32_t)value;
+}
+
+static void scan_filter(const struct listing *l, struct tl_scan_query *filter)
+{
+    const struct tl_query_request *request = l->request;
+
+    tl_scan_any(filter);
+    filter->stages = request->stages;
+    filter->holder = l->holder;
+    if (request->owed.has_min)
+        filter->owed_min = request->owed.min;
+    if (request->owed.has_max)
+        filter->owed_max = request->owed.max;
+    if (request->past_due.has_min)
+        filter->past_due_min = narrow(request->past_due.min);
+    if (request->past_due.has_max)
+        filter->past_due_max = narrow(request->past_due.max);
+    if (request->opened.has_min)
+        filter->opened_from = narrow(request->opened.min);
+    if (request->opened.has_max)
+        filter->opened_to = narrow(request->opened.max);
+}
+
+static enum tl_status fill(struct listing *l, struct tl_client *client)
+{
+    struct tl_scan_query filter;
+    struct tl_case_page page = {.more = true};
+    const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &filter,
+                                         &tl_case_page_record, &page};
+    struct tl_case_item item;
+    struct tl_progress progress;
+    uint64_t seen = 0;
+    enum tl_status status = tl_business_date(client, &l->book->closed_on, l->why);
+
+    scan_filter(l, &filter);
+    tl_progress_start(&progress, tl_workspace_listener(l->ws), "reading cases", 0);
+    while (status == TL_OK && page.more) {
+        status = tl_client_call(client, &exchange, l->why);
+        for (; status == TL_OK && tl_list_next(&page.cases, &tl_case_item_record, &item); seen++)
+            keep_case(l->book, &item);
+        tl_progress_step(&progress, seen);
+        filter.after = page.next;
+    }
+    tl_progress_end(&progress);
+    if (status != TL_OK)
+        return tl_why_wrap(l->why, status, "cannot get the cases from the node");
+    return tl_book_scratch_commit(l->book, l->why);
+}
+
+static enum tl_status from_node(struct listing *l, struct tl_client *client)
+{
+    struct tl_casebook scratch;
+    enum tl_status status = tl_book_scratch(&scratch, l->ws->config.temp_dir, l->why);
+
+    if (status != TL_OK)
+        return status;
+    scratch.names = tl_names(client);
+    l->book = &scratch;
+    status = fill(l, client);
+    if (status == TL_OK)
+        status = list(l);
+    l->book = NULL;
+    tl_casebook_close(&scratch);
+    return status;
+}
+
+enum tl_status tl_query(struct tl_workspace *ws, const struct tl_query_request *request,
+                        struct tl_sink *sink, struct tl_why *why)
+{
+    struct listing l = {.ws = ws, .request = request, .sink = sink, .why = why};
+    struct tl_why absent = {0};
+    struct tl_client *client = NULL;
+    enum tl_status status = check(request, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &client, why);
+    if (status == TL_OK)
+        status = tl_workspace_book_if_any(ws, &l.book, &absent, why);
+    if (status == TL_OK)
+        status = holder_find(&l, tl_names(client));
+    if (status != TL_OK)
+        return status;
+    return l.book != NULL ? list(&l) : from_node(&l, client);
+}

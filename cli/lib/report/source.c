@@ -1,0 +1,132 @@
+/* Chooses what a report reads: the member's reporting database, or a whole ledger. */
+#include "balances.h"
+#include "report.h"
+
+#include "base/tell.h"
+#include "book/made.h"
+#include "workspace/inside.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+bool tl_report_is_of_past(const struct tl_report_job *job)
+{
+    return job->request->source.ledger != NULL || job->request->source.height != 0;
+}
+
+/* A key that is newer than the genesis file has the audit right if it sees others' accounts. */
+static enum tl_status sees_others(struct tl_client *client, bool *all, struct tl_why *why)
+{
+    struct tl_balances balances = {0};
+    uint32_t place;
+    enum tl_status status =
+        tl_why_wrap(why, tl_client_place(client, &place, why), "cannot get the members");
+
+    if (status == TL_OK)
+        status = tl_balances_ask(&balances, client, why);
+    for (size_t i = 0; i < balances.accounts; i++)
+        *all = *all || balances.account[i].member != place;
+    tl_balances_free(&balances);
+    return status;
+}
+
+enum tl_status tl_report_may_read_all(const struct tl_report_job *job, bool *all)
+{
+    const struct tl_client_config *config;
+    struct tl_client *client;
+    struct tl_author author;
+    enum tl_status status;
+
+    *all = tl_report_is_of_past(job);
+    if (*all)
+        return TL_OK;
+    status = tl_workspace_client(job->ws, &client, job->why);
+    if (status != TL_OK)
+        return status;
+    config = tl_client_config(client);
+    if (!tl_genesis_author(&config->genesis->genesis, &config->key->pub, &author))
+        return sees_others(client, all, job->why);
+    *all = (author.rights & TL_RIGHT_AUDIT) != 0;
+    return TL_OK;
+}
+
+enum tl_status tl_report_own_book(const struct tl_report_job *job, struct tl_casebook **book)
+{
+    struct tl_why absent = {0};
+    enum tl_status status;
+
+    if (job->request->book)
+        return tl_workspace_book(job->ws, book, job->why);
+    status = tl_workspace_book_if_any(job->ws, book, &absent, job->why);
+    if (status == TL_OK && *book == NULL)
+        tl_warn(tl_workspace_listener(job->ws), NULL,
+                "the report reads the whole ledger, because there is no reporting database: %s",
+                absent.text);
+    return status;
+}
+
+enum tl_status tl_report_no_memory(const struct tl_report_job *job)
+{
+    if (job->request->source.memory_mib == 0)
+        return TL_OK;
+    return tl_why_field(job->why, TL_ERR_USAGE, "memory_mib",
+                        "a memory limit applies only to a report that reads the whole ledger");
+}
+
+void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t closed_on)
+{
+    char date[11];
+
+    tl_date_text(date, closed_on);
+    tl_inform(tl_workspace_listener(job->ws), NULL,
+              "as of block %" PRIu64 "; the last closed day is %s", height, date);
+}
+
+static enum tl_status answer(const struct tl_report_job *job, struct tl_casebook *book)
+{
+    enum tl_status status = tl_report_ask(job, book);
+
+    if (status == TL_OK)
+        tl_report_as_of(job, book->height, book->closed_on);
+    return status;
+}
+
+static enum tl_status from_past(const struct tl_report_job *job)
+{
+    struct tl_past_source past;
+    struct tl_casebook book;
+    enum tl_status status = tl_workspace_past(job->ws, &job->request->source, &past, job->why);
+
+    if (status == TL_OK)
+        status = tl_book_made(&book, &past, job->ws->config.temp_dir, job->why);
+    if (status != TL_OK)
+        return status;
+    status = answer(job, &book);
+    tl_casebook_close(&book);
+    return status;
+}
+
+enum tl_status tl_report_from_book(const struct tl_report_job *job)
+{
+    struct tl_casebook *book = NULL;
+    enum tl_status status = tl_report_is_of_past(job) ? TL_OK : tl_report_own_book(job, &book);
+
+    if (status != TL_OK)
+        return status;
+    if (book == NULL)
+        return from_past(job);
+    status = tl_report_no_memory(job);
+    return status == TL_OK ? answer(job, book) : status;
+}
+
+enum tl_status tl_report_instead(const struct tl_report_job *job, enum tl_status status,
+                                 const char *closest)
+{
+    char *text = job->why != NULL ? job->why->text : NULL;
+
+    if (status == TL_ERR_DENIED && text != NULL)
+        (void)snprintf(text + strlen(text), TL_WHY_MAX - strlen(text),
+                       "; for your own cases, the closest are %s", closest);
+    return status;
+}
