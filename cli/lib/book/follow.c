@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/business_date.h"
+#include "client/names.h"
 
 /* ---- a page ---- */
 
@@ -66,9 +67,11 @@ static enum tl_status ask(struct tl_casebook *book, struct tl_feed_page *page, s
 
     if (status == TL_OK)
         status = tl_client_call(book->client, &exchange, why);
-    if (status == TL_OK)
-        keep_page(page, &answer);
-    return status;
+    if (status != TL_OK)
+        return status;
+    keep_page(page, &answer);
+    /* Tables store members by name, and the page may have one that just joined. */
+    return page->next != book->next ? tl_names_renew(book->client, why) : TL_OK;
 }
 
 /* The node makes the next page while this one is stored; that one then takes its place. */
@@ -86,7 +89,9 @@ static enum tl_status turn_page(struct tl_casebook *book, struct tl_feed_page *p
     if (status != TL_OK)
         return status;
     keep_page(page, &answer);
-    status = tl_book_confirm(book, why);
+    status = tl_names_renew(book->client, why);
+    if (status == TL_OK)
+        status = tl_book_confirm(book, why);
     return status == TL_OK ? tl_db_status(book->db, why) : status;
 }
 

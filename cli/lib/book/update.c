@@ -6,6 +6,8 @@
 #include "rows.h"
 #include "schema.h"
 
+#include "client/names.h"
+
 #include <string.h>
 
 /* Once for the history that changed, and once more for a program that was still on the old one. */
@@ -98,6 +100,7 @@ enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why)
     enum tl_status status = TL_ERR_FORK;
 
     book->rebuilt = book->past_missing = false;
+    book->names = tl_names(book->client);
     for (int tries = 0; tries < TRIES && status == TL_ERR_FORK; tries++) {
         tl_db_reset(book->db);
         status = update_once(book, why);

@@ -49,6 +49,7 @@ struct tl_client {
     char *epochs;     /* what the pinned certificate was proven by, or NULL */
     struct tl_epoch epoch;
     struct tl_client_names names;
+    nng_msg *aside; /* the reply to the last tl_client_call_aside */
 };
 
 struct tl_client_names *tl_client_names(struct tl_client *client)
@@ -478,7 +479,11 @@ void tl_client_close(struct tl_client *client)
     if (client == NULL)
         return;
     socket_close(client);
-    tl_mem_free(client->names.epochs);
+    for (size_t i = 0; i < client->names.files; i++)
+        tl_mem_free(client->names.file[i]);
+    tl_mem_free(client->names.file);
+    if (client->aside != NULL)
+        nng_msg_free(client->aside);
     tl_mem_free(client->body);
     tl_mem_free(client->scratch);
     tl_mem_free(client->frame);
@@ -646,6 +651,19 @@ enum tl_status tl_client_call(struct tl_client *client, const struct tl_exchange
 
     return status == TL_OK ? answer_decode(exchange, answer.body, why)
                            : too_old(exchange, status, why);
+}
+
+enum tl_status tl_client_call_aside(struct tl_client *client, const struct tl_exchange *exchange,
+                                    struct tl_why *why)
+{
+    nng_msg *kept = client->slot[0].reply;
+    enum tl_status status;
+
+    client->slot[0].reply = client->aside;
+    status = tl_client_call(client, exchange, why);
+    client->aside = client->slot[0].reply;
+    client->slot[0].reply = kept;
+    return status;
 }
 
 #define AHEAD_SLOT (TL_CLIENT_SLOTS - 1u)

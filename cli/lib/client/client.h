@@ -58,7 +58,12 @@ const char *tl_client_member(const struct tl_client *client);
 /* Where names.h keeps what it was told; freed with the client. */
 struct tl_client_names {
     struct tl_genesis genesis;
-    char *epochs; /* memory of the names; NULL: not asked yet */
+    bool current; /* false: tl_names asks the node */
+    size_t bytes; /* of the newest epoch file */
+    /* Each epoch file that brought news.  Older ones stay, because callers may borrow from them. */
+    char **file;
+    size_t files;
+    size_t cap;
 };
 struct tl_client_names *tl_client_names(struct tl_client *client);
 
@@ -86,6 +91,10 @@ struct tl_exchange {
 };
 TL_MUST_USE enum tl_status tl_client_call(struct tl_client *client,
                                           const struct tl_exchange *exchange, struct tl_why *why);
+/* tl_client_call_aside leaves the last call's answer valid.  Its own lives until its next call. */
+TL_MUST_USE enum tl_status tl_client_call_aside(struct tl_client *client,
+                                                const struct tl_exchange *exchange,
+                                                struct tl_why *why);
 /* tl_undecodable is TL_ERR_ENCODING with its sentence.  `request`, such as "CASE", may be NULL. */
 enum tl_status tl_undecodable(const char *request, struct tl_why *why);
 /* A call in two halves, so that the node works while the caller does: tl_client_ask_ahead sends the

@@ -69,22 +69,54 @@ enum tl_status tl_epochs_ask(struct tl_client *client, struct tl_bytes *file, st
     return status;
 }
 
-const struct tl_genesis *tl_names(struct tl_client *client)
+/* Epochs are only added, so a file that is no longer than the last has no news. */
+static void learn(struct tl_client_names *names, struct tl_bytes file,
+                  const struct tl_genesis_file *genesis)
+{
+    struct tl_epoch epoch;
+    struct tl_why why = {0};
+    char *copy;
+
+    if (file.len <= names->bytes)
+        return;
+    copy = tl_mem_copy((const char *)file.ptr, file.len);
+    if (tl_epoch_walk(&epoch, tl_bytes(copy, file.len), genesis, &why) != TL_OK) {
+        tl_mem_free(copy);
+        return;
+    }
+    names->file = tl_mem_grow(names->file, &names->cap, names->files + 1u, sizeof *names->file);
+    names->file[names->files++] = copy;
+    names->bytes = file.len;
+    names->genesis = epoch.genesis;
+}
+
+enum tl_status tl_names_renew(struct tl_client *client, struct tl_why *why)
 {
     const struct tl_genesis_file *genesis = tl_client_config(client)->genesis;
     struct tl_client_names *names = tl_client_names(client);
-    struct tl_epoch epoch;
-    struct tl_bytes file;
+    struct tl_blob blob;
+    const struct tl_exchange exchange = {TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, &blob};
+    enum tl_status status = tl_client_call_aside(client, &exchange, why);
+
+    if (names->files == 0)
+        names->genesis = genesis->genesis;
+    names->current = true;
+    if (status == TL_OK)
+        learn(names, blob.bytes, genesis);
+    return status;
+}
+
+void tl_names_expire(struct tl_client *client)
+{
+    tl_client_names(client)->current = false;
+}
+
+const struct tl_genesis *tl_names(struct tl_client *client)
+{
+    struct tl_client_names *names = tl_client_names(client);
     struct tl_why why = {0};
 
-    if (names->epochs != NULL)
-        return &names->genesis;
-    names->genesis = genesis->genesis;
-    if (tl_epochs_ask(client, &file, &why) != TL_OK)
-        file = TL_BYTES_NONE;
-    names->epochs = tl_mem_copy((const char *)file.ptr, file.len);
-    file = tl_bytes(names->epochs, file.len);
-    if (tl_epoch_walk(&epoch, file, genesis, &why) == TL_OK)
-        names->genesis = epoch.genesis;
+    if (!names->current)
+        (void)!tl_names_renew(client, &why); /* the names that are known stay */
     return &names->genesis;
 }

@@ -214,7 +214,7 @@ static enum tl_status after_block(void *host, struct tl_overlay *state, const ch
 {
     struct walk *walk = host;
 
-    *why = "it cannot be walked";
+    *why = "it cannot be read";
     tl_progress_step(&walk->progress, walk->at);
     return walk->at == walk->height ? arrive(walk, state) : TL_OK;
 }
@@ -262,8 +262,8 @@ static enum tl_status audited(struct walk *walk, const struct tl_audit_source *s
     tl_mem_free(scratch);
     tl_mem_free(contract);
     if (status == TL_OK && !walk->arrived)
-        status = tl_why_set(why, TL_ERR_NOT_FOUND, "it ends at height %" PRIu64,
-                            walk->report.tip.height);
+        status =
+            tl_why_set(why, TL_ERR_NOT_FOUND, "it ends at block %" PRIu64, walk->report.tip.height);
     return status;
 }
 

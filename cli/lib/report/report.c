@@ -1,6 +1,8 @@
 /* The table of reports, and the check of a request against it. */
 #include "report.h"
 
+#include "tl/entry.h"
+
 #include <stdio.h>
 #include <string.h>
 

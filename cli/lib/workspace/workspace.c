@@ -2,6 +2,7 @@
 #include "inside.h"
 
 #include "base/mem.h"
+#include "client/names.h"
 
 #include <stdint.h>
 #include <string.h>
@@ -110,8 +111,10 @@ enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
     const struct tl_genesis_file *genesis;
     enum tl_status status;
 
-    if (ws->client != NULL)
+    if (ws->client != NULL) {
+        tl_names_expire(ws->client); /* members may have changed since the last operation */
         return TL_OK;
+    }
     status = tl_workspace_genesis(ws, &genesis, why);
     if (status == TL_OK)
         status = key_load(ws, why);
