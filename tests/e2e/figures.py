@@ -313,7 +313,7 @@ def ownreports(build, rng):
             for words in (("cure",), ("remittances",), ("ageing", "--height", "3")):
                 done = node.run("report", *words, key=key, check=False)
                 expect(done.returncode == 5 and "audit" in done.stderr, f"{words} without the right: {done.returncode}")
-                expect(len(words) > 1 or "of your own cases" in done.stderr, f"{words} names no other way: {done.stderr}")
+                expect(len(words) > 1 or "for your own cases" in done.stderr, f"{words} names no other way: {done.stderr}")
             seen[member] = len(cases)
         expect(0 < seen["agency-a"] < seen["creditor"], f"cases seen: {seen}")
         print(seen)

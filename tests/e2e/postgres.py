@@ -205,7 +205,7 @@ def gone(server, node, where):
     said = run.communicate()[1]
     expect(run.returncode == 12 and "ask again" in said, f"the server went away: {run.returncode} {said}")
     done = node.run("book", book=where, check=False)
-    expect(done.returncode == 12 and "cannot open the book" in done.stderr, f"no server: {done.returncode} {done.stderr}")
+    expect(done.returncode == 12 and "cannot open the reporting database" in done.stderr, f"no server: {done.returncode} {done.stderr}")
     server.start()
 
 

@@ -16,7 +16,7 @@ import work
 from begin import Ledger
 from consortium import Consortium, expect, wait_until
 
-REBUILT = "the book was rebuilt"
+REBUILT = "the reporting database was rebuilt"
 AS_0_2_0 = ("ALTER TABLE progress DROP COLUMN block_height; ALTER TABLE progress DROP COLUMN block_hash;"
             " UPDATE progress SET format = 12")
 

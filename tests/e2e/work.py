@@ -154,7 +154,7 @@ def taught(ledger):
     expect(len(books) == 1, f"the folder of books has {os.listdir(folder)}")
     for name in books:
         damage(os.path.join(folder, name))
-    expect("made anew" in ledger.tally("book", "recoveries", code=11), "a damaged book says nothing of how to go on")
+    expect("rebuild" in ledger.tally("book", "recoveries", code=11), "a damaged book says nothing of how to go on")
     says(ledger, [("call", "RE-1001", "K-17")])
     for name in os.listdir(folder):
         os.unlink(os.path.join(folder, name))

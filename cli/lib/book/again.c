@@ -9,6 +9,7 @@
 #include "tl/entry.h"
 
 #include "base/mem.h"
+#include "client/requests.h"
 
 /* Records that are read before they are stored in one transaction. */
 #define AT_ONCE 1024u
@@ -37,9 +38,7 @@ static enum tl_status read_one(struct tl_casebook *book, const struct tl_id *id,
 {
     struct tl_case_query query = {.case_id = *id};
     struct tl_case_reply reply;
-    struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
-                                   &tl_case_reply_record, &reply};
-    enum tl_status status = tl_client_call(book->client, &exchange, why);
+    enum tl_status status = tl_ask_case(book->client, &query, &reply, why);
 
     if (status == TL_OK)
         *record = tl_book_keep(reply.value);

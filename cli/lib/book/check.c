@@ -9,6 +9,7 @@
 #include "tl/case.h"
 
 #include "client/any_case.h"
+#include "client/requests.h"
 
 #include <string.h>
 
@@ -60,13 +61,11 @@ static enum tl_status see_all(struct tl_casebook *book, struct tl_db *both, uint
 {
     struct tl_scan_query query;
     struct tl_case_page page = {.more = true};
-    struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
-                                   &tl_case_page_record, &page};
 
     tl_scan_any(&query);
     while (page.more) {
         struct tl_case_item item;
-        enum tl_status status = tl_client_call(book->client, &exchange, why);
+        enum tl_status status = tl_ask_scan(book->client, &query, &page, why);
 
         if (status != TL_OK)
             return status;

@@ -2,6 +2,8 @@
 #include "lineage.h"
 #include "rows.h"
 
+#include "client/requests.h"
+
 #include <inttypes.h>
 
 /* ---- where hashes cannot tell ---- */
@@ -22,12 +24,10 @@ static enum tl_status same_leaves(struct tl_casebook *book, uint64_t from, bool 
 {
     struct tl_feed_query query = {.from = from};
     struct tl_feed_page page = {.log_size = UINT64_MAX};
-    const struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
-                                         &tl_feed_page_record, &page};
 
     *same = true;
     while (*same && query.from < book->next && query.from < page.log_size) {
-        enum tl_status status = tl_client_call(book->client, &exchange, why);
+        enum tl_status status = tl_ask_feed(book->client, &query, &page, why);
         struct tl_feed_leaf leaf;
         int64_t count = 0;
 

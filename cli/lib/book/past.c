@@ -2,6 +2,7 @@
 #include "rows.h"
 
 #include "base/mem.h"
+#include "client/requests.h"
 
 static void keep(struct tl_book_past *past, const struct tl_leaf_item *item)
 {
@@ -16,12 +17,10 @@ enum tl_status tl_book_past_read(struct tl_casebook *book, const struct tl_id *i
 {
     struct tl_history_query query = {.case_id = *id, .from = UINT64_MAX, .limit = 512};
     struct tl_leaf_page page = {.more = true};
-    struct tl_exchange exchange = {TL_METHOD_HISTORY, &tl_history_query_record, &query,
-                                   &tl_leaf_page_record, &page};
 
     while (page.more) {
         struct tl_leaf_item item;
-        enum tl_status status = tl_client_call(book->client, &exchange, why);
+        enum tl_status status = tl_ask_history(book->client, &query, &page, why);
 
         if (status == TL_ERR_PRUNED) {
             book->past_missing = true;

@@ -4,6 +4,7 @@
 #include "table.h"
 
 #include "base/mem.h"
+#include "client/requests.h"
 
 struct tl_book_policy {
     struct tl_book_policy *next;
@@ -52,8 +53,7 @@ enum tl_status tl_book_policies_read(struct tl_casebook *book, struct tl_why *wh
 {
     struct tl_pair_list list;
     struct tl_pair pair;
-    struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
-    enum tl_status status = tl_client_call(book->client, &exchange, why);
+    enum tl_status status = tl_ask_policies(book->client, &list, why);
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
         if (pair.key.len != 0 && pair.key.ptr[0] == TL_STATE_POLICY) /* rule tables come too */

@@ -9,6 +9,7 @@
 #include "tl/books.h"
 
 #include "base/mem.h"
+#include "client/requests.h"
 
 #define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
 
@@ -61,8 +62,7 @@ static enum tl_status ask_accounts(struct tl_casebook *book, struct accounts *ou
 {
     struct tl_pair_list list;
     struct tl_pair pair;
-    struct tl_exchange exchange = {TL_METHOD_TOTALS, NULL, NULL, &tl_pair_list_record, &list};
-    enum tl_status status = tl_client_call(book->client, &exchange, why);
+    enum tl_status status = tl_ask_totals(book->client, &list, why);
 
     if (status != TL_OK)
         return status;
@@ -102,7 +102,6 @@ enum tl_status tl_book_accounts(struct tl_casebook *book, bool *level, struct tl
 {
     struct accounts accounts = {NULL, 0, false};
     struct tl_node_status now = {0};
-    struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &now};
     enum tl_status status;
 
     *level = tl_db_number(book->db, "SELECT 1 FROM progress WHERE accounts_next = next", NULL, 0,
@@ -111,7 +110,7 @@ enum tl_status tl_book_accounts(struct tl_casebook *book, bool *level, struct tl
         return tl_db_status(book->db, why);
     status = ask_accounts(book, &accounts, why);
     if (status == TL_OK)
-        status = tl_client_call(book->client, &exchange, why);
+        status = tl_ask_status(book->client, &now, why);
     *level = status == TL_OK && now.log_size == book->next;
     if (*level) {
         book->height = now.height;

@@ -7,6 +7,7 @@
 #include "client/any_case.h"
 #include "client/business_date.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "show/show.h"
 #include "workspace/find_case.h"
@@ -342,8 +343,6 @@ static enum tl_status fill(struct listing *l, struct tl_client *client)
 {
     struct tl_scan_query filter;
     struct tl_case_page page = {.more = true};
-    const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &filter,
-                                         &tl_case_page_record, &page};
     struct tl_case_item item;
     struct tl_progress progress;
     uint64_t seen = 0;
@@ -352,7 +351,7 @@ static enum tl_status fill(struct listing *l, struct tl_client *client)
     scan_filter(l, &filter);
     tl_progress_start(&progress, tl_workspace_listener(l->ws), "reading cases", 0);
     while (status == TL_OK && page.more) {
-        status = tl_client_call(client, &exchange, l->why);
+        status = tl_ask_scan(client, &filter, &page, l->why);
         for (; status == TL_OK && tl_list_next(&page.cases, &tl_case_item_record, &item); seen++)
             keep_case(l->book, &item);
         tl_progress_step(&progress, seen);

@@ -96,14 +96,17 @@ enum tl_status tl_names_renew(struct tl_client *client, struct tl_why *why)
     struct tl_client_names *names = tl_client_names(client);
     struct tl_blob blob;
     const struct tl_exchange exchange = {TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, &blob};
-    enum tl_status status = tl_client_call_aside(client, &exchange, why);
+    struct tl_why cause = {0};
+    enum tl_status status = tl_client_call_aside(client, &exchange, &cause);
 
     if (names->files == 0)
         names->genesis = genesis->genesis;
     names->current = true;
     if (status == TL_OK)
         learn(names, blob.bytes, genesis);
-    return status;
+    if (status != TL_ERR_UNREACHABLE && status != TL_ERR_TIMEOUT)
+        return TL_OK;
+    return tl_why_set(why, status, "%s", cause.text);
 }
 
 void tl_names_expire(struct tl_client *client)

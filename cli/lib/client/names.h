@@ -32,8 +32,8 @@ struct tl_genesis tl_names_proven(struct tl_list finals, const struct tl_genesis
 /* ... and out of a case's receipt. */
 struct tl_genesis tl_names_of_case(struct tl_bytes receipt, const struct tl_genesis_file *genesis);
 /* tl_names gives a configuration that names every member, and lives as long as the client.  It asks
- * the node the first time, and again after tl_names_expire; tl_names_renew asks at once.  Neither
- * invalidates an answer that borrows from the client. */
+ * the node the first time, and again after tl_names_expire; tl_names_renew asks at once, and fails
+ * only if the node does not answer.  Neither invalidates an answer that borrows from the client. */
 const struct tl_genesis *tl_names(struct tl_client *client);
 void tl_names_expire(struct tl_client *client);
 TL_MUST_USE enum tl_status tl_names_renew(struct tl_client *client, struct tl_why *why);

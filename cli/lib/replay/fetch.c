@@ -2,6 +2,7 @@
 #include "fetch.h"
 
 #include "base/tell.h"
+#include "client/requests.h"
 
 #include <inttypes.h>
 
@@ -12,9 +13,7 @@ static enum tl_status feed_page(struct tl_replica *replica, struct tl_client *cl
     struct tl_block_query query = {*next, 256};
     struct tl_block_page page;
     struct tl_block_item item;
-    struct tl_exchange exchange = {TL_METHOD_BLOCK, &tl_block_query_record, &query,
-                                   &tl_block_page_record, &page};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_block(client, &query, &page, why);
 
     if (status == TL_OK && page.blocks.count == 0 && *next <= page.tip)
         return tl_why_set(why, TL_ERR_ENCODING, "the node has no block %" PRIu64, *next);

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/requests.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -69,8 +70,9 @@ static enum tl_status take_block(struct tl_rewind *rewind, struct tl_bytes block
         return status;
     if (seal.len > 0)
         return tl_why_set(why, TL_ERR_NOT_FOUND,
-                          "an epoch ended at height %" PRIu64 " through a repetition; a receipt is "
-                          "made up to the certificate before it, or after it",
+                          "an epoch ended at block %" PRIu64
+                          " with a repeated proposal; a receipt is possible only for an earlier or "
+                          "a later certified block",
                           rewind->taken);
     tl_buf_put(&rewind->cert, cert.ptr, cert.len);
     rewind->descent.cert = tl_buf_bytes(&rewind->cert);
@@ -97,9 +99,7 @@ static enum tl_status take_page(struct tl_rewind *rewind, struct tl_client *clie
     struct tl_block_query query = {*next, 256};
     struct tl_block_page page;
     struct tl_block_item item;
-    struct tl_exchange exchange = {TL_METHOD_BLOCK, &tl_block_query_record, &query,
-                                   &tl_block_page_record, &page};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_block(client, &query, &page, why);
 
     if (status != TL_OK)
         return status;

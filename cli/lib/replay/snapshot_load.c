@@ -127,13 +127,13 @@ static enum tl_status open_head(struct loading *l, struct tl_chain *chain, struc
     enum tl_status status = write_head(l, chain, &out);
 
     if (status != TL_OK)
-        return tl_why_set(why, status, "its last block or the certificate of it is missing: %s",
+        return tl_why_set(why, status, "its last block or that block's certificate is missing: %s",
                           tl_status_text(status));
     status = tl_snapshot_open(l->snapshot, tl_buf_bytes(&out), &l->genesis->genesis,
                               &l->genesis->chain_id);
-    return status == TL_OK ? TL_OK
-                           : tl_why_set(why, status, "its last block does not hold: %s",
-                                        tl_status_text(status));
+    return status == TL_OK
+               ? TL_OK
+               : tl_why_set(why, status, "its last block is not valid: %s", tl_status_text(status));
 }
 
 /* ---- the state ---- */
@@ -214,10 +214,10 @@ static enum tl_status load_state(struct loading *l, struct tl_store *store, stru
         status = tl_snapshot_settle(l->snapshot, &sink);
     if (status == TL_OK)
         status = tl_store_commit(l->scratch, false);
-    return status == TL_OK ? TL_OK
-                           : tl_why_set(why, status,
-                                        "its state is not what its last block is certified for: %s",
-                                        tl_status_text(status));
+    return status == TL_OK
+               ? TL_OK
+               : tl_why_set(why, status, "its state does not match its last certified block: %s",
+                            tl_status_text(status));
 }
 
 static enum tl_status load(struct loading *l, struct tl_store *store, struct tl_why *why)

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "client/names.h"
+#include "client/requests.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -114,11 +115,10 @@ enum tl_status tl_balances_ask(struct tl_balances *balances, struct tl_client *c
 {
     struct tl_pair_list list;
     struct tl_pair pair;
-    const struct tl_exchange exchange = {TL_METHOD_TOTALS, NULL, NULL, &tl_pair_list_record, &list};
     enum tl_status status;
 
     *balances = (struct tl_balances){.names = *tl_names(client)};
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_totals(client, &list, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot get the accounts");
     balances->cut_off = list.pairs.count >= TL_API_PAGE_MAX;
