@@ -96,9 +96,9 @@ static void what_does_not_decode_is_an_error(void **state)
     tl_list_add(&leaves, &buf, &tl_feed_leaf_record,
                 &(struct tl_feed_leaf){.index = 7, .leaf = junk});
     tl_book_put_page(&book, leaves, &anew);
-    failed_with(book.db, TL_ERR_ENCODING, "leaf 7");
+    failed_with(book.db, TL_ERR_ENCODING, "record 7");
     tl_table_day.put(&book, &(struct tl_book_leaf){.index = 8, .stood = junk});
-    failed_with(book.db, TL_ERR_ENCODING, "leaf 8");
+    failed_with(book.db, TL_ERR_ENCODING, "record 8");
     tl_policy_hash(&hash, junk);
     assert_null(tl_book_policy(&book, &hash));
     failed_with(book.db, TL_ERR_NOT_FOUND, "policy");

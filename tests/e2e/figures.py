@@ -82,6 +82,7 @@ def check_asked_twice(node, export, rng):
     asked += [("productivity", {"by": by, **some}) for by in ("actor", "agency", "strategy", "segment")]
     for name, options in rng.sample(asked, 3):
         mine, theirs = (node.ask("report", name, **options, **source) for source in ({}, {"ledger": export}))
+        mine = [{key: row[key] for key in row if key not in ("number", "customer")} for row in mine]  # not on the ledger
         expect(mine and mine == theirs, f"{name} {options}: the book says {mine[:3]}, the ledger {theirs[:3]}")
 
 

@@ -9,6 +9,7 @@ from one_member import ends, fields, written
 POLICY = """policy: plain
 version: 1
 title: plain
+agencies: {agency: 1}
 law:
   - {rules: [JU-01], area: IT, from: 1993-01-01, reviewed: "Policy of the test"}
 rules:
@@ -115,7 +116,7 @@ def currencies(node):
 def interest(node):
     """Interest accrues without a record, so only a replay has it."""
     open_debt(node, INTEREST, "2000-04-21", currency="EUR", due_on="2000-04-21")
-    submit(node, "INTEREST_TERMS", INTEREST, "2000-04-21", rate_bp=1000, from_on="2000-04-21")
+    submit(node, "AGREEMENT_AMEND", INTEREST, "2000-04-21", rate_bp=1000, from_on="2000-04-21", consent="ab" * 32)
     node.run("day", "close", until="2000-04-28")
     then = node.ask("report", "aging")
     expect(any(row["owed_minor"] > row["principal_minor"] for row in then), f"no interest accrues: {then}")
