@@ -267,7 +267,7 @@ static void a_dry_run_says_what_it_knows(void **state)
                  "/maps/portfolio.yaml");
     assert_int_equal(said.code, 0);
     assert_non_null(strstr(said.text, "entries made"));
-    assert_null(strstr(said.text, "on the ledger before"));
+    assert_null(strstr(said.text, "already on the ledger"));
 }
 
 static void an_audit_of_nothing_fails(void **state)

@@ -88,7 +88,8 @@ static void quotes_and_line_ends_in_fields(void **state)
 static void one_bad_quote_costs_one_line(void **state)
 {
     (void)state;
-    assert_string_equal(rows_of("a,b\n1,x\"y\n3,4\n"), "1:a|b;2!quote where none may be;3:3|4;");
+    assert_string_equal(rows_of("a,b\n1,x\"y\n3,4\n"),
+                        "1:a|b;2!a quote is in the wrong place;3:3|4;");
     assert_string_equal(rows_of("a,b\n1,\"open\n3,4\n5,6\n"),
                         "1:a|b;2!quote is never closed;3:3|4;4:5|6;");
 }
@@ -99,7 +100,7 @@ static void a_carriage_return_alone_ends_no_row(void **state)
     (void)state;
     assert_string_equal(rows_of("a,b\n1\r2\n3,4\n"), "1:a|b;2!carriage return inside a row;3:3|4;");
     assert_string_equal(rows_of("1\r\"x\n3\"\n"),
-                        "1!carriage return inside a row;2!quote where none may be;");
+                        "1!carriage return inside a row;2!a quote is in the wrong place;");
     assert_string_equal(rows_of("1,\"a\rb\"\n"), "1:1|a\rb;");
 }
 

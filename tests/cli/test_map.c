@@ -202,10 +202,10 @@ static void refused_rows_are_kept_with_line_column_reason(void **state)
         "line,column,reason,row\r\n"
         "2,sum,\"not a whole number of units, or too large: \"\"1.0005\"\"\","
         "\"A,1,paid,02/01/2010,1.0005,wire\"\r\n"
-        "3,day,\"there is no such day: \"\"31/02/2010\"\"\",\"A,2,paid,31/02/2010,5,wire\"\r\n"
-        "4,what,\"no event of the mapping for: \"\"lost\"\"\",\"A,3,lost,01/02/2010,5,wire\"\r\n"
+        "3,day,\"there is no such date: \"\"31/02/2010\"\"\",\"A,2,paid,31/02/2010,5,wire\"\r\n"
+        "4,what,\"the mapping has no event for: \"\"lost\"\"\",\"A,3,lost,01/02/2010,5,wire\"\r\n"
         "5,,row has 3 fields instead of 6,\"A,4,paid\"\r\n"
-        "6,,quote where none may be,\"A,5,pa\"\"id,01/02/2010,5,wire\"\r\n";
+        "6,,a quote is in the wrong place,\"A,5,pa\"\"id,01/02/2010,5,wire\"\r\n";
     struct tl_map map;
     struct tl_batch batch;
     size_t len = 0;

@@ -115,7 +115,7 @@ static void a_mapping_that_would_publish_people_is_refused(void **state)
     } bad[] = {
         {HEAD "ref: \"{id}/{ssn}\"\nevents:\n  x:\n    - entry: SATISFIED\n", "\"ssn\""},
         {HEAD "ref: \"{id}\"\nevents:\n  x:\n    - entry: PAYMENT\n      ref: \"{email}\"\n",
-         "an e-mail address"},
+         "an email address"},
         {HEAD "ref: \"{id}\"\nevents:\n  x:\n    - entry: PAYMENT\n      body: {payment: "
               "\"{lastName}\"}\n",
          "a name"},
@@ -199,7 +199,7 @@ static void rows_are_split(void **state)
             &why),
         TL_OK);
     assert_int_equal(batch.rows, 3);
-    assert_int_equal(batch.rejected, 1); /* a payment's name that is an e-mail address */
+    assert_int_equal(batch.rejected, 1); /* a payment's name that is an email address */
     assert_int_equal(batch.count, 4);
     assert_int_equal(batch.people.count, 4); /* name, phone, said; name */
     assert_true(has_text(&batch.people, "Maria Rossi"));

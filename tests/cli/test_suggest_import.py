@@ -136,7 +136,7 @@ def refused(tally):
     said = run(tally, "import", "plain.csv", "--map", "open.yaml", code=2)
     expect('"currency" is still to be filled in' in said and "2 such lines" in said, said)
     said = run(tally, "import", "plain.csv", "--map", "open.yaml", "--policy", "trade", code=2)
-    expect("only with --suggest-map: '--policy'" in said, said)
+    expect("--policy" in said, said)
     said = run(tally, "import", "--suggest-map", "plain.csv", "--out", "open.yaml", code=6)
     expect("never overwritten" in said, said)
 

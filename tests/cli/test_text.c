@@ -115,11 +115,10 @@ static void what_is_no_text_is_named(void **state)
 
     (void)state;
     expect(BYTES("a\nb\nc\0d\n"),
-           "line 3 holds a NUL byte, so this is no text, or it was damaged on its way");
-    expect(BYTES("%PDF-1.7\n"),
-           "it is a PDF, made to be looked at; ask for the list as CSV or workbook");
+           "line 3 holds a NUL byte, so the file is not text or was damaged in transit");
+    expect(BYTES("%PDF-1.7\n"), "it is a PDF; ask for the list as CSV or a workbook");
     expect(BYTES("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1\0\0"),
-           "it is an Excel workbook of the old kind (.xls) or with a password; save it as .xlsx or "
+           "it is an old Excel workbook (.xls) or one with a password; save it as .xlsx or "
            "CSV");
     expect(BYTES("\x1f\x8b\x08\0\0\0\0\0\0\x03\x4b"),
            "the compressed file is damaged or cut short");

@@ -148,7 +148,7 @@ static void parse_line(struct reader *r, const uint8_t *text, size_t len)
         return;
     }
     if (!good || !parse(r, text + inner, len - inner))
-        row_bad(r, "quote where none may be");
+        row_bad(r, "a quote is in the wrong place");
     else if (r->ended)
         row_done(r);
 }

@@ -14,6 +14,8 @@ struct tl_currency {
 /* tl_currency_find takes "EUR", "978" or "€"; NULL: none of those known here.  A sign that
  * several countries have, like $, is none. */
 const struct tl_currency *tl_currency_find(struct tl_bytes text);
+/* tl_currency_coded takes only the code, in capitals. */
+const struct tl_currency *tl_currency_coded(struct tl_bytes code);
 /* tl_currency_numbered takes the number the ledger keeps. */
 const struct tl_currency *tl_currency_numbered(int64_t number);
 

@@ -1,5 +1,7 @@
 /* A CSV date becomes a day. */
 #include "date_read.h"
+
+#include "ascii.h"
 #include "mapping/map.h"
 
 #include <string.h>
@@ -52,9 +54,12 @@ static int32_t scan_month_name(struct scan *s)
     return 0;
 }
 
+/* Z, -05:00, -0500 or -05. */
 static void scan_zone(struct scan *s)
 {
     bool west = s->text.len > 0 && s->text.ptr[0] == '-';
+    int32_t hours;
+    int32_t minutes = 0;
 
     s->time.has_offset = true;
     if (s->text.len > 0 && s->text.ptr[0] == 'Z') {
@@ -66,10 +71,15 @@ static void scan_zone(struct scan *s)
         return;
     }
     s->text = tl_bytes(s->text.ptr + 1, s->text.len - 1);
-    s->time.offset_min = 60 * scan_number(s, 2, 2);
-    if (s->text.len > 0 && s->text.ptr[0] == ':')
+    hours = scan_number(s, 2, 2);
+    if (s->text.len > 0 && s->text.ptr[0] == ':') {
         s->text = tl_bytes(s->text.ptr + 1, s->text.len - 1);
-    s->time.offset_min += scan_number(s, 2, 2);
+        minutes = scan_number(s, 2, 2);
+    } else if (s->text.len > 0 && tl_is_digit(s->text.ptr[0])) {
+        minutes = scan_number(s, 2, 2);
+    }
+    s->bad = s->bad || hours > 14 || minutes > 59;
+    s->time.offset_min = 60 * hours + minutes;
     s->time.offset_min *= west ? -1 : 1;
 }
 
@@ -173,9 +183,9 @@ static bool is_day_number(struct tl_bytes text)
 static const char *why_no_date(enum tl_status status, struct tl_bytes text)
 {
     if (status == TL_ERR_RANGE)
-        return "there is no such day";
-    return is_day_number(text) ? "a spreadsheet's number of a day: give the column a date format "
-                                 "and save the file again"
+        return "there is no such date";
+    return is_day_number(text) ? "a spreadsheet's serial number for a date: give the column a date "
+                                 "format and save the file again"
                                : "not a date of this format";
 }
 

@@ -1,6 +1,8 @@
 /* Reads amounts digit by digit into whole minor units, and prints them. */
 #include "decimal.h"
 
+#include "ascii.h"
+#include "currency.h"
 #include "words.h"
 
 #include <inttypes.h>
@@ -15,11 +17,6 @@ struct number {
     int64_t digits;
     int32_t scale;
 };
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 
 static void digit_push(struct number *n, uint8_t c)
 {
@@ -62,7 +59,7 @@ static bool mantissa_read(struct number *n, struct tl_bytes *text,
     for (; i < text->len; i++) {
         uint8_t c = text->ptr[i];
 
-        if (is_digit(c)) {
+        if (tl_is_digit(c)) {
             digit_push(n, c);
             seen++;
             run++;
@@ -100,7 +97,7 @@ static bool exponent_read(struct number *n, struct tl_bytes text)
     if (text.len == 0 || text.len > 3)
         return false;
     for (size_t i = 0; i < text.len; i++) {
-        if (!is_digit(text.ptr[i]))
+        if (!tl_is_digit(text.ptr[i]))
             return false;
         value = value * 10 + (text.ptr[i] - '0');
     }
@@ -166,22 +163,9 @@ static bool take_currency(struct dress *d, size_t front, size_t back)
     return true;
 }
 
-/* Codes of ISO 4217 that are in use. */
 static bool is_code(const uint8_t *at)
 {
-    static const char codes[] =
-        "AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BHD BIF BMD BND BOB BRL BSD BTN "
-        "BWP BYN BZD CAD CDF CHF CLP CNY COP CRC CUP CVE CZK DJF DKK DOP DZD EGP ERN ETB EUR FJD "
-        "FKP GBP GEL GHS GIP GMD GNF GTQ GYD HKD HNL HTG HUF IDR ILS INR IQD IRR ISK JMD JOD JPY "
-        "KES KGS KHR KMF KPW KRW KWD KYD KZT LAK LBP LKR LRD LSL LYD MAD MDL MGA MKD MMK MNT MOP "
-        "MRU MUR MVR MWK MXN MYR MZN NAD NGN NIO NOK NPR NZD OMR PAB PEN PGK PHP PKR PLN PYG QAR "
-        "RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE SOS SRD SSP STN SVC SYP SZL THB TJS TMT "
-        "TND TOP TRY TTD TWD TZS UAH UGX USD UYU UZS VES VND VUV WST XAF XCD XOF XPF YER ZAR ZMW";
-
-    for (size_t i = 0; i + 3u < sizeof codes; i += 4u)
-        if (memcmp(codes + i, at, 3) == 0)
-            return true;
-    return false;
+    return tl_currency_coded(tl_bytes(at, 3)) != NULL;
 }
 
 static bool ends_with(struct tl_bytes text, char a, char b)
@@ -241,7 +225,7 @@ char tl_decimal_mark(struct tl_bytes text)
 {
     char mark = text.len == 0 ? (char)0 : plain_of(tl_word_next(&text));
 
-    return text.len == 0 && !is_digit((uint8_t)mark) && mark != TL_GROUP_ANY ? mark : (char)0;
+    return text.len == 0 && !tl_is_digit((uint8_t)mark) && mark != TL_GROUP_ANY ? mark : (char)0;
 }
 
 enum tl_status tl_decimal_above(struct tl_bytes text, const struct tl_decimal_style *style,

@@ -7,71 +7,36 @@
 
 #include <stdio.h>
 
-enum { DATE_CHARS = 10, DAY_MIN = 1440, OFFSET_HOURS_MAX = 14 };
+enum { DATE_CHARS = 10, DAY_MIN = 1440 };
 
-/* Two digits, taken off the text. */
-static bool two(struct tl_bytes *text, int32_t *out)
+static void moment_at(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,
+                      int32_t offset_min)
 {
-    if (text->len < 2 || text->ptr[0] < '0' || text->ptr[0] > '9' || text->ptr[1] < '0' ||
-        text->ptr[1] > '9')
-        return false;
-    *out = (text->ptr[0] - '0') * 10 + text->ptr[1] - '0';
-    *text = tl_bytes(text->ptr + 2, text->len - 2);
-    return true;
-}
+    int64_t minutes = (int64_t)date * DAY_MIN + time->hour * 60 + time->minute - offset_min;
 
-static bool mark(struct tl_bytes *text, char want)
-{
-    if (text->len == 0 || text->ptr[0] != (uint8_t)want)
-        return false;
-    *text = tl_bytes(text->ptr + 1, text->len - 1);
-    return true;
-}
-
-/* Z, -05:00, -0500 or -05. */
-static bool offset(struct tl_bytes *text, int32_t *out)
-{
-    bool west = mark(text, '-');
-    int32_t hours = 0;
-    int32_t minutes = 0;
-
-    *out = 0;
-    if (!west && mark(text, 'Z'))
-        return true;
-    if ((!west && !mark(text, '+')) || !two(text, &hours))
-        return false;
-    if ((mark(text, ':') || text->len > 0) && !two(text, &minutes))
-        return false;
-    *out = (hours * 60 + minutes) * (west ? -1 : 1);
-    return hours <= OFFSET_HOURS_MAX && minutes < 60;
+    *out = (struct tl_moment){minutes * 60 + time->second, offset_min, date};
 }
 
 enum tl_status tl_moment_read(struct tl_bytes text, struct tl_moment *out)
 {
-    struct tl_bytes rest = text;
-    int32_t hour = 0;
-    int32_t minute = 0;
-    int32_t second = 0;
+    static const char *const formats[] = {"%H:%M%z", "%H:%M %z", "%H:%M:%S%z", "%H:%M:%S %z"};
+    struct tl_clock_time time;
+    int32_t date;
     enum tl_status status;
 
     *out = (struct tl_moment){.date = TL_DATE_NONE};
-    if (text.len <= DATE_CHARS)
+    if (text.len <= DATE_CHARS || (text.ptr[DATE_CHARS] != 'T' && text.ptr[DATE_CHARS] != ' '))
         return TL_ERR_ENCODING;
-    status = tl_date_read(tl_bytes(text.ptr, DATE_CHARS), "%Y-%m-%d", &out->date);
-    rest = tl_bytes(text.ptr + DATE_CHARS, text.len - DATE_CHARS);
+    status = tl_date_read(tl_bytes(text.ptr, DATE_CHARS), "%Y-%m-%d", &date);
     if (status != TL_OK)
         return status;
-    if ((!mark(&rest, 'T') && !mark(&rest, ' ')) || !two(&rest, &hour) || !mark(&rest, ':') ||
-        !two(&rest, &minute) || (mark(&rest, ':') && !two(&rest, &second)))
-        return TL_ERR_ENCODING;
-    (void)mark(&rest, ' ');
-    if (!offset(&rest, &out->offset_min) || rest.len > 0)
-        return TL_ERR_ENCODING;
-    if (hour > 23 || minute > 59 || second > 59)
-        return TL_ERR_RANGE;
-    out->time_s = ((int64_t)out->date * DAY_MIN + hour * 60 + minute - out->offset_min) * 60;
-    out->time_s += second;
-    return TL_OK;
+    text = tl_bytes(text.ptr + DATE_CHARS + 1, text.len - DATE_CHARS - 1u);
+    status = TL_ERR_ENCODING;
+    for (size_t i = 0; i < sizeof formats / sizeof formats[0] && status == TL_ERR_ENCODING; i++)
+        status = tl_time_read(text, formats[i], &time);
+    if (status == TL_OK)
+        moment_at(out, date, &time, time.offset_min);
+    return status;
 }
 
 void tl_moment_text(char out[TL_MOMENT_TEXT], int64_t time_s, int32_t offset_min)
@@ -87,14 +52,6 @@ void tl_moment_text(char out[TL_MOMENT_TEXT], int64_t time_s, int32_t offset_min
     (void)snprintf(out, TL_MOMENT_TEXT, "%sT%02u:%02u%c%02u:%02u", day,
                    (unsigned)(minutes % DAY_MIN / 60), (unsigned)(minutes % 60),
                    offset_min < 0 ? '-' : '+', off / 60 % 100, off % 60);
-}
-
-static void moment_at(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,
-                      int32_t offset_min)
-{
-    int64_t minutes = (int64_t)date * DAY_MIN + time->hour * 60 + time->minute - offset_min;
-
-    *out = (struct tl_moment){minutes * 60 + time->second, offset_min, date};
 }
 
 bool tl_moment_local(struct tl_moment *out, int32_t date, const struct tl_clock_time *time,
@@ -138,5 +95,5 @@ enum tl_status tl_moment_set(struct tl_entry *entry, const struct tl_moment *mom
         same_day(moment, entry->value_date))
         return TL_OK;
     tl_date_text(day, entry->value_date);
-    return tl_why_set(why, TL_ERR_USAGE, "the time that was given is not on its date, %s", day);
+    return tl_why_set(why, TL_ERR_USAGE, "the time does not fall on the entry's date, %s", day);
 }

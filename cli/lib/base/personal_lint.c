@@ -1,6 +1,7 @@
 /* Recognises personal data by the names of columns and by the look of values. */
 #include "personal_lint.h"
 
+#include "ascii.h"
 #include "words.h"
 
 #include <string.h>
@@ -35,9 +36,9 @@ static const struct {
     {"fiscale", "a tax number"},
     {"codicefiscale", "a tax number"},
     {"passport", "a passport number"},
-    {"licence", "a licence number"},
-    {"license", "a licence number"},
-    {"plate", "a number plate"},
+    {"licence", "a license number"},
+    {"license", "a license number"},
+    {"plate", "a license plate"},
     {"iban", "a bank account"},
     {"account", "an account number"},
     {"pan", "a card number"},
@@ -48,8 +49,8 @@ static const struct {
     {"cell", "a phone number"},
     {"fax", "a phone number"},
     {"tel", "a phone number"},
-    {"email", "an e-mail address"},
-    {"mail", "an e-mail address"},
+    {"email", "an email address"},
+    {"mail", "an email address"},
     {"address", "an address"},
     {"addr", "an address"},
     {"street", "an address"},
@@ -85,11 +86,6 @@ static bool is_upper(uint8_t c)
 static bool is_lower(uint8_t c)
 {
     return c >= 'a' && c <= 'z';
-}
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
 }
 
 static bool is_letter(uint8_t c)
@@ -169,7 +165,7 @@ static bool is_email(struct tl_bytes v)
     for (size_t i = 1; i + 3 < v.len; i++) {
         const uint8_t *dot;
 
-        if (v.ptr[i] != '@' || (!is_letter(v.ptr[i - 1]) && !is_digit(v.ptr[i - 1])))
+        if (v.ptr[i] != '@' || (!is_letter(v.ptr[i - 1]) && !tl_is_digit(v.ptr[i - 1])))
             continue;
         dot = memchr(v.ptr + i, '.', v.len - i);
         if (dot != NULL && dot > v.ptr + i + 1 && dot + 1 < v.ptr + v.len && is_letter(dot[1]))
@@ -183,15 +179,15 @@ static bool is_ssn_at(struct tl_bytes v, size_t at)
 {
     static const char shape[] = "ddd-dd-dddd";
 
-    if (at + sizeof shape - 1 > v.len || (at > 0 && is_digit(v.ptr[at - 1])))
+    if (at + sizeof shape - 1 > v.len || (at > 0 && tl_is_digit(v.ptr[at - 1])))
         return false;
     for (size_t i = 0; i < sizeof shape - 1; i++) {
         uint8_t c = v.ptr[at + i];
 
-        if (shape[i] == 'd' ? !is_digit(c) : c != '-' && c != ' ')
+        if (shape[i] == 'd' ? !tl_is_digit(c) : c != '-' && c != ' ')
             return false;
     }
-    return at + sizeof shape - 1 == v.len || !is_digit(v.ptr[at + sizeof shape - 1]);
+    return at + sizeof shape - 1 == v.len || !tl_is_digit(v.ptr[at + sizeof shape - 1]);
 }
 
 static bool is_ssn(struct tl_bytes v)
@@ -213,8 +209,8 @@ static bool is_phone(struct tl_bytes v)
     for (size_t i = 0; i < v.len; i++) {
         uint8_t c = v.ptr[i];
 
-        if (is_digit(c)) {
-            groups += i == 0 || !is_digit(v.ptr[i - 1]);
+        if (tl_is_digit(c)) {
+            groups += i == 0 || !tl_is_digit(v.ptr[i - 1]);
             digits++;
         } else if (c == '+' && digits == 0) {
             plus = true;
@@ -267,7 +263,7 @@ static bool is_name(struct tl_bytes v)
 const char *tl_lint_certain(struct tl_bytes value)
 {
     if (is_email(value))
-        return "an e-mail address";
+        return "an email address";
     return is_ssn(value) ? "a social security number" : NULL;
 }
 

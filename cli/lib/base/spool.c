@@ -2,6 +2,7 @@
 #include "spool.h"
 
 #include "expansion.h"
+#include "write_all.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -11,19 +12,6 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-static bool write_all(int fd, const char *data, size_t len)
-{
-    while (len > 0) {
-        ssize_t put = write(fd, data, len);
-
-        if (put <= 0)
-            return false;
-        data += put;
-        len -= (size_t)put;
-    }
-    return true;
-}
 
 static int nameless_file(const char *temp_dir)
 {
@@ -62,7 +50,7 @@ static enum tl_status copy(int from, const char *temp_dir, struct tl_spool *spoo
         status = tl_expansion_check(0, total, "", why);
         if (status != TL_OK)
             return status;
-        kept = write_all(spool->fd, data, (size_t)got);
+        kept = tl_write_all(spool->fd, tl_bytes(data, (size_t)got));
     }
     if (!kept)
         return tl_why_field(why, TL_ERR_IO, "temp_dir", "cannot keep a copy of it in \"%s\": %s",

@@ -11,7 +11,7 @@ enum tl_status tl_path_whole(char out[TL_PATH_MAX], const char *path, struct tl_
     char here[TL_PATH_MAX] = "/";
 
     if (path[0] != '/' && getcwd(here, sizeof here) == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot tell where this is");
+        return tl_why_errno(why, TL_ERR_IO, "cannot find the current directory");
     return tl_path_join(out, TL_PATH_MAX, here, path + strspn(path, "/"))
                ? TL_OK
                : tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);

@@ -117,7 +117,7 @@ void tl_zone_text(char out[TL_ZONE_TEXT], int16_t code)
     if (zone != NULL)
         (void)snprintf(out, TL_ZONE_TEXT, "%s", zone->name);
     else if (code >= TL_ZONE_CODE)
-        (void)snprintf(out, TL_ZONE_TEXT, "a zone this program does not know");
+        (void)snprintf(out, TL_ZONE_TEXT, "an unknown time zone");
     else
         (void)snprintf(out, TL_ZONE_TEXT, "%c%02u:%02u", code < 0 ? '-' : '+', minutes / 60,
                        minutes % 60);

@@ -45,5 +45,6 @@ enum tl_status tl_checkpoint_ask(struct tl_client *client, uint64_t size, struct
             return TL_OK;
         (void)nanosleep(&pause, NULL);
     }
-    return tl_why_set(why, TL_ERR_TIMEOUT, "the node signs no checkpoint of what is final");
+    return tl_why_set(why, TL_ERR_TIMEOUT,
+                      "the node has no signed checkpoint of the final records");
 }

@@ -84,7 +84,7 @@ static enum tl_status tls_pin(nng_dialer dialer, const struct tl_member *member,
     if (status != TL_OK)
         return status;
     if (nng_dialer_set_ptr(dialer, NNG_OPT_TLS_CONFIG, tls) != 0)
-        status = tl_why_set(why, TL_ERR_UNREACHABLE, "nng does not take a TLS configuration");
+        status = tl_why_set(why, TL_ERR_UNREACHABLE, "cannot apply the TLS configuration");
     tl_tls_pin_free(tls);
     return status;
 }
@@ -343,7 +343,8 @@ static enum tl_status adopt_epochs(struct tl_client *client, struct tl_bytes cha
         tl_epoch_walk(&epoch, tl_bytes(copy, chain.len), client->config.genesis, why);
 
     if (status == TL_OK && epoch.number < known)
-        status = tl_why_set(why, TL_ERR_STALE, "it knows of older epochs only than the epoch file");
+        status = tl_why_set(why, TL_ERR_STALE,
+                            "the node's epochs are older than those in the epoch file");
     if (status != TL_OK) {
         tl_mem_free(copy);
         return status;
@@ -558,7 +559,8 @@ static struct tl_answer answer_read(struct slot *slot, struct tl_why *why)
         return (struct tl_answer){.status = tl_undecodable(NULL, why)};
     if (reply.nonce != slot->nonce && reply.nonce != 0)
         return (struct tl_answer){
-            .status = tl_why_set(why, TL_ERR_ENCODING, "the node answered another question")};
+            .status =
+                tl_why_set(why, TL_ERR_ENCODING, "the node's reply is for a different request")};
     if (reply.status != TL_OK)
         (void)tl_why_set(why, (enum tl_status)reply.status, "%.*s", (int)reply.reason.len,
                          reply.reason.len > 0 ? (const char *)reply.reason.ptr : "");
@@ -621,7 +623,7 @@ static enum tl_status too_old(const struct tl_exchange *exchange, enum tl_status
 {
     if (status != TL_ERR_ENCODING || exchange->method <= TL_METHOD_PROOF)
         return status;
-    return tl_why_set(why, status, "the node's program is too old for this question; upgrade it");
+    return tl_why_set(why, status, "the node's program is too old for this request; upgrade it");
 }
 
 static struct tl_bytes question_bytes(struct tl_client *client, const struct tl_exchange *exchange)

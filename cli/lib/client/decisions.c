@@ -66,7 +66,8 @@ static enum tl_status wait_for(struct tl_client *client, uint64_t height, uint64
                                struct tl_why *why)
 {
     if (tl_clock_mono_ms() - since_ms > tl_client_config(client)->timeout_ms)
-        return tl_why_set(why, TL_ERR_TIMEOUT, "the node does not show block %" PRIu64, height);
+        return tl_why_set(why, TL_ERR_TIMEOUT, "the node has not yet stored block %" PRIu64,
+                          height);
     tl_clock_sleep_ms(5);
     return TL_OK;
 }

@@ -12,7 +12,7 @@ enum tl_status tl_epoch_walk(struct tl_epoch *epoch, struct tl_bytes file,
     if (status != TL_OK)
         return tl_why_set(why, status, "the epochs are not in canonical form");
     if (!tl_hash_eq(&chain.chain_id, &genesis->chain_id))
-        return tl_why_set(why, TL_ERR_WRONG_CHAIN, "the epochs are of another ledger");
+        return tl_why_set(why, TL_ERR_WRONG_CHAIN, "the epochs belong to another ledger");
     tl_epoch_first(epoch, &genesis->genesis);
     while (tl_list_next(&chain.links, &tl_epoch_link_record, &link)) {
         status = tl_epoch_step(epoch, &link, &genesis->chain_id, &rule);

@@ -21,9 +21,9 @@ static enum tl_status take_file(struct tl_epochs *epochs, struct tl_bytes bytes,
     memcpy(epochs->memory, bytes.ptr, bytes.len);
     if (tl_record_decode(&tl_epoch_chain_record, &chain, tl_bytes(epochs->memory, bytes.len)) !=
         TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "it is not one canonical epoch file");
+        return tl_why_set(why, TL_ERR_ENCODING, "it is not a valid epoch file");
     if (!tl_hash_eq(&chain.chain_id, chain_id))
-        return tl_why_set(why, TL_ERR_WRONG_CHAIN, "it is of another ledger");
+        return tl_why_set(why, TL_ERR_WRONG_CHAIN, "it belongs to another ledger");
     epochs->links = chain.links;
     return TL_OK;
 }

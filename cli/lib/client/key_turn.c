@@ -6,7 +6,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
-#include <time.h>
 #include <unistd.h>
 
 /* How long a program may keep the turn with nothing under way. */
@@ -31,10 +30,9 @@ static bool lock(const struct tl_key_turn *turn)
 static enum tl_status wait_for_turn(const struct tl_key_turn *turn, struct tl_client *client,
                                     uint64_t *recorded, struct tl_why *why)
 {
-    const struct timespec pause = {0, 50000000L};
     uint64_t moved_ms = tl_clock_mono_ms();
 
-    for (*recorded = 0;; (void)nanosleep(&pause, NULL)) {
+    for (*recorded = 0;; tl_clock_sleep_ms(50)) {
         bool ours = lock(turn);
         struct tl_sequence_reply reply;
         enum tl_status status = tl_key_sequence(client, &reply, why);
@@ -54,7 +52,8 @@ static enum tl_status wait_for_turn(const struct tl_key_turn *turn, struct tl_cl
                                             "ended, or give each program its own key");
         if (reply.pending > reply.recorded && still_ms > tl_client_config(client)->timeout_ms)
             return tl_why_set(why, TL_ERR_NO_QUORUM,
-                              "envelopes sent earlier are not final yet; is a quorum up?");
+                              "batches sent earlier are not final yet; check that a quorum of "
+                              "members is running");
     }
 }
 

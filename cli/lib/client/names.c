@@ -15,9 +15,9 @@ enum tl_status tl_epochs_walk(struct tl_epoch *epoch, struct tl_bytes file,
     enum tl_status status = tl_record_decode(&tl_epoch_chain_record, &chain, file);
 
     if (status != TL_OK)
-        return tl_why_set(why, status, "it is not one canonical epoch file");
+        return tl_why_set(why, status, "it is not a valid epoch file");
     if (!tl_hash_eq(&chain.chain_id, &genesis->chain_id))
-        return tl_why_set(why, TL_ERR_WRONG_CHAIN, "it is of another ledger");
+        return tl_why_set(why, TL_ERR_WRONG_CHAIN, "it belongs to another ledger");
     tl_epoch_first(epoch, &genesis->genesis);
     visit->epoch(visit->host, epoch, 1);
     while (tl_list_next(&chain.links, &tl_epoch_link_record, &link)) {

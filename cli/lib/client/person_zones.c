@@ -4,6 +4,7 @@
 #include "tl/entry.h"
 #include "tl/vault_record.h"
 
+#include "base/ascii.h"
 #include "base/words.h"
 #include "base/zone_names.h"
 
@@ -213,15 +214,6 @@ static bool is_zip(struct tl_bytes text)
     return i == 5 && (text.len == 5 || text.ptr[5] == '-');
 }
 
-static struct tl_bytes trimmed(struct tl_bytes text)
-{
-    while (text.len > 0 && (text.ptr[text.len - 1u] == ' ' || text.ptr[text.len - 1u] == ','))
-        text.len--;
-    while (text.len > 0 && text.ptr[0] == ' ')
-        text = tl_bytes(text.ptr + 1, text.len - 1u);
-    return text;
-}
-
 static void by_zip(struct tl_bytes text, struct tl_buf *out)
 {
     size_t i = 0;
@@ -247,13 +239,13 @@ static void by_address(struct tl_bytes text, struct tl_buf *out)
     while (end > 0 && text.ptr[end - 1u] != ' ')
         end--;
     zip = is_zip(tl_bytes(text.ptr + end, text.len - end));
-    text = trimmed(zip ? tl_bytes(text.ptr, end) : text);
+    text = tl_trimmed(zip ? tl_bytes(text.ptr, end) : text, " ", " ,");
     for (from = text.len; from > 0 && text.ptr[from - 1u] != ','; from--)
         if (zip && text.ptr[from - 1u] == ' ' &&
             state_named(tl_bytes(text.ptr + from, text.len - from), out))
             return;
     if (from > 0 || zip)
-        (void)state_named(trimmed(tl_bytes(text.ptr + from, text.len - from)), out);
+        (void)state_named(tl_trimmed(tl_bytes(text.ptr + from, text.len - from), " ", " ,"), out);
 }
 
 /* ---- a person --------------------------------------------------------------- */
@@ -279,7 +271,7 @@ void tl_person_zones(struct tl_list fields, struct tl_buf *out)
     struct tl_vault_text text;
 
     while (tl_list_next(&fields, &tl_vault_text_record, &text)) {
-        struct tl_bytes value = trimmed(text.value);
+        struct tl_bytes value = tl_trimmed(text.value, " ", " ,");
 
         if (has(text.name, "phone") || has(text.name, "mobile") || has(text.name, "cell") ||
             has(text.name, "tel"))

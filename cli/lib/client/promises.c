@@ -57,7 +57,8 @@ static enum tl_status verify(struct tl_promise_facts *facts, const struct tl_pro
         status = tl_promise_verify(facts, promise, epochs->links, &genesis->genesis,
                                    &genesis->chain_id, &reason);
     }
-    return status == TL_OK ? TL_OK : tl_why_set(why, status, "the node's promise: %s", reason);
+    return status == TL_OK ? TL_OK
+                           : tl_why_set(why, status, "the node's inclusion commitment: %s", reason);
 }
 
 enum tl_status tl_promise_keep(const char *dir, const struct tl_promise_wish *wish,
@@ -72,11 +73,12 @@ enum tl_status tl_promise_keep(const char *dir, const struct tl_promise_wish *wi
     if (status != TL_OK)
         return status;
     if (!is_wished(&facts, wish))
-        return tl_why_set(why, TL_ERR_PROOF, "the node promised something else than was asked");
+        return tl_why_set(why, TL_ERR_PROOF,
+                          "the node's inclusion commitment is for a different batch");
     if (!tl_promise_fair(&facts.promise, tl_clock_wall_ms()))
         return tl_why_set(why, TL_ERR_RANGE,
-                          "the node's promise is worth nothing: made at another time, or due "
-                          "more than an hour from now");
+                          "the node's inclusion commitment is not valid: made at another time, or "
+                          "due more than an hour from now");
     if (!file_name(name, sizeof name, wish) || !tl_path_join(path, sizeof path, dir, name))
         return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     status = tl_dir_make(dir, TL_FILE_SECRET, why);

@@ -267,7 +267,7 @@ static enum tl_status envelope_make(struct tl_submitter *s, struct flight *fligh
     submit.envelope = tl_buf_bytes(&bytes);
     tl_record_write(&tl_submit_record, &submit, &body);
     if (bytes.full || body.full)
-        return tl_why_set(why, TL_ERR_LIMIT, "an entry is too long for an envelope");
+        return tl_why_set(why, TL_ERR_LIMIT, "an entry is too long for a batch");
     flight->len = body.len;
     flight->entries = entries.count;
     flight->maybe_taken = false;

@@ -14,7 +14,7 @@ enum tl_status tl_submit_entry(struct tl_client *client, const struct tl_entry *
     enum tl_status status =
         tl_entry_encode(&bytes, entry, body)
             ? tl_submit_one(client, tl_buf_bytes(&bytes), NULL, done, why)
-            : tl_why_set(why, TL_ERR_LIMIT, "what it says is too long for an entry");
+            : tl_why_set(why, TL_ERR_LIMIT, "the content is too long for one entry");
 
     tl_mem_free(memory);
     return status == TL_OK ? tl_outcome_denied(client, done, why) : status;

@@ -82,10 +82,10 @@ static void fail(struct postgres *pg, const PGresult *result)
         more = PQresultErrorField(result, PG_DIAG_MESSAGE_HINT);
     one_line(said, sizeof said, text != NULL ? text : PQerrorMessage(pg->server));
     if (PQstatus(pg->server) == CONNECTION_BAD)
-        pg->db.status = tl_why_set(&pg->db.why, TL_ERR_UNREACHABLE,
-                                   "the connection to the database is lost (%s); nothing is"
-                                   " missing: ask again, and it goes on from there",
-                                   said);
+        pg->db.status = tl_why_set(
+            &pg->db.why, TL_ERR_UNREACHABLE,
+            "the connection to the database is lost (%s); no data is lost: try again to continue",
+            said);
     else
         pg->db.status = tl_why_set(
             &pg->db.why,
@@ -647,8 +647,8 @@ static bool keeps_every_letter(struct postgres *pg)
     if (encoding == NULL || strcmp(encoding, "UTF8") == 0)
         return true;
     pg->db.status = tl_why_set(&pg->db.why, TL_ERR_USAGE,
-                               "the database stores text as %s, which has not every letter: make"
-                               " one with ENCODING 'UTF8' TEMPLATE template0",
+                               "the database stores text as %s, which lacks some characters: "
+                               "create one with ENCODING 'UTF8' TEMPLATE template0",
                                encoding);
     return false;
 }

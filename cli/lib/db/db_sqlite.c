@@ -217,8 +217,8 @@ static void begin_writing(struct tl_db *db)
 
         if (now == seen) {
             db->status = tl_why_set(&db->why, TL_ERR_FULL,
-                                    "another program holds it locked and gets no further; end "
-                                    "that one, and ask again");
+                                    "another program has locked it and is not making progress; "
+                                    "stop that program and try again");
             return;
         }
         seen = now;

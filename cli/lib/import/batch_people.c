@@ -218,7 +218,7 @@ static enum tl_status send_one(struct sending *s, const struct tl_id *id,
         return TL_OK;
     status = flush(s, why);
     if (status == TL_OK && !tl_vault_batch_add(&s->batch, id, person->fields))
-        status = tl_why_set(why, TL_ERR_LIMIT, "a person's data is too long");
+        status = tl_why_set(why, TL_ERR_LIMIT, "the personal data of one case is too long");
     return status;
 }
 
@@ -325,7 +325,7 @@ static enum tl_status taken(struct sending *s, struct tl_why *why)
         }
     if (status == TL_OK && refused > 0)
         status = tl_why_set(why, TL_ERR_REFUSED,
-                            "personal data of %zu cases was not taken into the vault: %s", refused,
+                            "personal data of %zu cases was not stored in the vault: %s", refused,
                             faults.item[first].why);
     s->put -= refused < s->put ? refused : s->put;
     tl_faults_free(&faults);

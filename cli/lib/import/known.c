@@ -113,7 +113,7 @@ static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
     query.cases.raw = tl_buf_bytes(&buf);
     status = tl_client_call(client, &exchange, why);
     if (status == TL_OK && reply.cases.count == 0)
-        status = tl_why_set(why, TL_ERR_ENCODING, "the node answered about no case");
+        status = tl_why_set(why, TL_ERR_ENCODING, "the node's reply lists no case");
     while (status == TL_OK && *from < batch->count &&
            tl_list_next(&reply.cases, &tl_case_refs_record, &refs)) {
         size_t to = case_end(all, *from);
@@ -188,7 +188,7 @@ enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client, b
     enum tl_status status = TL_OK;
 
     sort_by_case(&all);
-    tl_progress_start(&progress, tl_client_listener(client), "asking what is recorded",
+    tl_progress_start(&progress, tl_client_listener(client), "checking what is recorded",
                       batch->count);
     for (size_t from = 0; from < batch->count && status == TL_OK;) {
         status = ask_refs(client, batch, &all, &from, why);

@@ -196,7 +196,7 @@ static void cell_end(struct reading *r)
     if (r->len == r->value_at)
         return;
     if (r->column >= TL_CSV_FIELDS_MAX || r->column < r->count) {
-        r->fault = r->column < r->count ? "two cells stand in one place" : tl_csv_too_wide;
+        r->fault = r->column < r->count ? "two cells have the same address" : tl_csv_too_wide;
         r->len = r->value_at;
         return;
     }
@@ -280,7 +280,7 @@ enum tl_status tl_book_rows(struct tl_book *book, size_t sheet, const struct tl_
     r->column = SIZE_MAX;
     status = book->sheet[sheet].part != NULL
                  ? tl_xml_read(book->zip, book->sheet[sheet].part, &xml, why)
-                 : tl_why_set(why, TL_ERR_ENCODING, "sheet \"%s\" is a chart, no table",
+                 : tl_why_set(why, TL_ERR_ENCODING, "sheet \"%s\" is a chart, not a table",
                               book->sheet[sheet].name);
     tl_mem_free(r);
     return status;

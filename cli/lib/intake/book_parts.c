@@ -213,7 +213,7 @@ static enum tl_status name_other(const struct tl_book *book, struct tl_why *why)
         const char *what;
     } others[] = {
         {"xl/workbook.bin", "a binary workbook (.xlsb); save it as .xlsx or CSV"},
-        {"word/document.xml", "a Word document; ask for the list as CSV or workbook"},
+        {"word/document.xml", "a Word document; ask for the list as CSV or a workbook"},
         {"Index/Document.iwa", "a Numbers document; export it as .xlsx or CSV"},
         {"content.xml", "an OpenDocument spreadsheet (.ods); save it as .xlsx or CSV"},
     };
@@ -221,7 +221,7 @@ static enum tl_status name_other(const struct tl_book *book, struct tl_why *why)
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
         if (tl_zip_has(book->zip, others[i].part))
             return tl_why_set(why, TL_ERR_ENCODING, "it is %s", others[i].what);
-    return tl_why_set(why, TL_ERR_ENCODING, "it is a zip archive and no workbook; unpack it first");
+    return tl_why_set(why, TL_ERR_ENCODING, "it is a zip archive, not a workbook; unpack it first");
 }
 
 enum tl_status tl_book_parts(struct tl_book *book, struct tl_why *why)

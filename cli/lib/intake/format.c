@@ -1,6 +1,8 @@
 /* Which format a file is in, by how it begins. */
 #include "format.h"
 
+#include "base/ascii.h"
+
 #include <string.h>
 
 #define UNPACK "; unpack it first"
@@ -36,34 +38,25 @@ bool tl_format_zip(struct tl_bytes head)
 const char *tl_format_binary(struct tl_bytes head)
 {
     static const struct mark marks[] = {
-        MARK("%PDF", "a PDF, made to be looked at; ask for the list as CSV or workbook"),
-        MARK(
-            "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1",
-            "an Excel workbook of the old kind (.xls) or with a password; save it as .xlsx or CSV"),
-        MARK(
-            "\x09\x08\x10\x00\x00\x06",
-            "an Excel workbook of the old kind (.xls) or with a password; save it as .xlsx or CSV"),
+        MARK("%PDF", "a PDF; ask for the list as CSV or a workbook"),
+        MARK("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1",
+             "an old Excel workbook (.xls) or one with a password; save it as .xlsx or CSV"),
+        MARK("\x09\x08\x10\x00\x00\x06",
+             "an old Excel workbook (.xls) or one with a password; save it as .xlsx or CSV"),
         MARK("7z\xbc\xaf", "a 7z archive" UNPACK),
         MARK("Rar!", "a RAR archive" UNPACK),
-        MARK("BZh", "packed with bzip2" UNPACK),
+        MARK("BZh", "compressed with bzip2" UNPACK),
         MARK("\xfd"
              "7zXZ",
-             "packed with xz" UNPACK),
-        MARK("\x28\xb5\x2f\xfd", "packed with zstd" UNPACK),
+             "compressed with xz" UNPACK),
+        MARK("\x28\xb5\x2f\xfd", "compressed with zstd" UNPACK),
         MARK("SQLite format 3", "a database; export the table as CSV"),
-        MARK("\x89PNG", "a picture; ask for the list as CSV or workbook"),
-        MARK("\xff\xd8\xff", "a picture; ask for the list as CSV or workbook"),
-        MARK("{\\rtf", "a word processor's text; ask for the list as CSV or workbook"),
+        MARK("\x89PNG", "a picture; ask for the list as CSV or a workbook"),
+        MARK("\xff\xd8\xff", "a picture; ask for the list as CSV or a workbook"),
+        MARK("{\\rtf", "a word processor document; ask for the list as CSV or a workbook"),
     };
 
     return find(head, marks, sizeof marks / sizeof marks[0]);
-}
-
-static struct tl_bytes trimmed(struct tl_bytes text)
-{
-    while (text.len > 0 && strchr(" \t\r\n", text.ptr[0]) != NULL && text.ptr[0] != '\0')
-        text = tl_bytes(text.ptr + 1, text.len - 1u);
-    return text;
 }
 
 static bool holds(struct tl_bytes text, const char *word)
@@ -83,12 +76,12 @@ static const char *of_markup(struct tl_bytes text)
     if (holds(head, "camt.05"))
         return "a bank statement in camt XML; ask the bank for CSV";
     if (holds(head, "pain.00"))
-        return "an order to a bank in XML (pain), no statement; ask the bank for CSV";
+        return "a payment order in XML (pain), not a statement; ask the bank for CSV";
     if (holds(head, "urn:schemas-microsoft-com:office:spreadsheet"))
         return "an Excel workbook in XML; open it and save it as .xlsx or CSV";
     if (holds(head, "<html") || holds(head, "<HTML") || holds(head, "<table") ||
         holds(head, "<TABLE") || holds(head, "<!DOCTYPE html"))
-        return "a web page, whatever its name says; open it in a spreadsheet and save it as CSV";
+        return "a web page, despite its name; open it in a spreadsheet and save it as CSV";
     return holds(head, "<?xml") || holds(head, "xmlns") ? "XML; ask for the list as CSV" : NULL;
 }
 
@@ -108,7 +101,7 @@ static bool is_json(struct tl_bytes text)
 
     if (text.len < 2 || (text.ptr[0] != '{' && text.ptr[0] != '['))
         return false;
-    rest = trimmed(tl_bytes(text.ptr + 1, text.len - 1u));
+    rest = tl_trimmed(tl_bytes(text.ptr + 1, text.len - 1u), TL_WHITESPACE, "");
     return rest.len > 0 && (rest.ptr[0] == '"' || rest.ptr[0] == '{' || rest.ptr[0] == '}');
 }
 
@@ -123,7 +116,7 @@ const char *tl_format_text(struct tl_bytes head)
         MARK("UNB+", "an EDI interchange (EDIFACT); ask for the list as CSV"),
         MARK("UNA:", "an EDI interchange (EDIFACT); ask for the list as CSV"),
     };
-    struct tl_bytes text = trimmed(head);
+    struct tl_bytes text = tl_trimmed(head, TL_WHITESPACE, "");
 
     if (text.len == 0)
         return NULL;

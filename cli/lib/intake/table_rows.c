@@ -1,4 +1,5 @@
 /* Rows on their way to the reader: which of them is the header, and which are none. */
+#include "base/fnv.h"
 #include "column.h"
 #include "table_parts.h"
 #include "total.h"
@@ -62,21 +63,11 @@ static enum tl_status give(const struct tl_table_rows *r, const struct tl_csv_ro
     return r->sink->row(r->sink->context, &wide);
 }
 
-/* FNV-1a. */
-static uint64_t sum_of(struct tl_bytes text)
-{
-    uint64_t sum = UINT64_C(0xcbf29ce484222325);
-
-    for (size_t i = 0; i < text.len; i++)
-        sum = (sum ^ text.ptr[i]) * UINT64_C(0x100000001b3);
-    return sum;
-}
-
 /* A column is wanted when it counts as a row of its own. */
 static void header_take(struct tl_table_rows *r, const struct tl_csv_row *row)
 {
     r->table.columns = row->count;
-    r->header = sum_of(row->raw);
+    r->header = tl_fnv(TL_FNV_START, row->raw);
     for (size_t i = 0; i < row->count; i++) {
         const struct tl_csv_row alone = {row->line, 1, &row->field[i], row->field[i]};
 
@@ -86,7 +77,8 @@ static void header_take(struct tl_table_rows *r, const struct tl_csv_row *row)
 
 static bool is_none(const struct tl_table_rows *r, const struct tl_csv_row *row)
 {
-    return !r->wants->headless && (sum_of(row->raw) == r->header || tl_total_row(row, &r->table));
+    return !r->wants->headless &&
+           (tl_fnv(TL_FNV_START, row->raw) == r->header || tl_total_row(row, &r->table));
 }
 
 enum tl_status tl_table_lines_check(const struct tl_table_wants *wants, size_t lines,
@@ -116,7 +108,7 @@ enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
         return status;
     if (r->text != NULL && tl_text_broken(r->text) && !tl_utf8_ok(row->raw))
         return r->sink->bad(r->sink->context, row,
-                            "bytes that are no letters, in a file that is UTF-8 elsewhere");
+                            "invalid bytes in a file that is otherwise UTF-8");
     if (r->table.columns == 0) {
         header_take(r, row);
     } else if (is_none(r, row)) {

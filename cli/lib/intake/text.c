@@ -186,9 +186,9 @@ static enum tl_status zeros_refuse(const struct tl_text *t, size_t from)
         return TL_OK;
     for (const uint8_t *at = t->out; at < zero; at++)
         line += *at == '\n';
-    return tl_why_set(t->why, TL_ERR_ENCODING,
-                      "line %zu holds a NUL byte, so this is no text, or it was damaged on its way",
-                      line);
+    return tl_why_set(
+        t->why, TL_ERR_ENCODING,
+        "line %zu holds a NUL byte, so the file is not text or was damaged in transit", line);
 }
 
 static enum tl_status refill(struct tl_text *t, bool first)
@@ -388,7 +388,7 @@ enum tl_status tl_text_file(const char *path, size_t max, char **data, size_t *l
     if (status == TL_ERR_IO && errno == ENOENT)
         status = TL_ERR_NOT_FOUND;
     if (status == TL_OK && tl_text_is_archive(text))
-        status = tl_why_set(&own, TL_ERR_ENCODING, "it is a workbook or another archive, no text");
+        status = tl_why_set(&own, TL_ERR_ENCODING, "it is a workbook or another archive, not text");
     if (status == TL_OK)
         status = take_all(text, max, data, len, &own);
     tl_text_close(text);

@@ -1,6 +1,7 @@
 /* Telling rows of a table from totals, notes and blanks. */
 #include "total.h"
 
+#include "base/ascii.h"
 #include "base/decimal.h"
 #include "base/words.h"
 
@@ -9,22 +10,12 @@
 /* Below this many columns a total may fill them all. */
 #define NARROW 3u
 
-static struct tl_bytes trimmed(struct tl_bytes text)
-{
-    while (text.len > 0 && (text.ptr[0] == ' ' || text.ptr[0] == '\t'))
-        text = tl_bytes(text.ptr + 1, text.len - 1u);
-    while (text.len > 0 && strchr(" \t:", text.ptr[text.len - 1u]) != NULL &&
-           text.ptr[text.len - 1u] != '\0')
-        text.len--;
-    return text;
-}
-
 static size_t filled(const struct tl_csv_row *row, struct tl_bytes *first)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < row->count; i++) {
-        struct tl_bytes text = trimmed(row->field[i]);
+        struct tl_bytes text = tl_trimmed(row->field[i], " \t", " \t:");
 
         if (text.len > 0 && count++ == 0)
             *first = text;
@@ -99,7 +90,7 @@ static bool has_balance(const struct tl_csv_row *row)
                                         "solde final"};
 
     for (size_t i = 0; i < row->count; i++) {
-        struct tl_bytes text = trimmed(row->field[i]);
+        struct tl_bytes text = tl_trimmed(row->field[i], " \t", " \t:");
 
         for (size_t w = 0; text.len > 0 && w < sizeof words / sizeof words[0]; w++)
             if (opens_with(text, words[w]))
@@ -127,7 +118,7 @@ static bool only_amounts(const struct tl_csv_row *row)
     bool first = true;
 
     for (size_t i = 0; i < row->count; i++) {
-        struct tl_bytes text = trimmed(row->field[i]);
+        struct tl_bytes text = tl_trimmed(row->field[i], " \t", " \t:");
 
         if (text.len > 0 && !first && !is_amount(text))
             return false;
@@ -139,7 +130,8 @@ static bool only_amounts(const struct tl_csv_row *row)
 static bool lacks_something(const struct tl_csv_row *row, const struct tl_total_table *table)
 {
     for (size_t i = 0; i < table->columns; i++)
-        if (table->wanted[i] && (i >= row->count || trimmed(row->field[i]).len == 0))
+        if (table->wanted[i] &&
+            (i >= row->count || tl_trimmed(row->field[i], " \t", " \t:").len == 0))
             return true;
     return false;
 }

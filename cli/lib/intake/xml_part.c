@@ -70,8 +70,9 @@ static void XMLCALL on_doctype(void *context, const XML_Char *name, const XML_Ch
     (void)system_id;
     (void)public_id;
     (void)internal;
-    p->sink->status = tl_why_set(p->why, TL_ERR_ENCODING,
-                                 "a part of it has a document type, which no workbook has");
+    p->sink->status =
+        tl_why_set(p->why, TL_ERR_ENCODING,
+                   "it contains an XML document type declaration, which a workbook never has");
     (void)XML_StopParser(p->parser, XML_FALSE);
 }
 

@@ -1,12 +1,9 @@
 /* Finding the number of a case in a text. */
 #include "case_find.h"
 
-#include <string.h>
+#include "base/ascii.h"
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
+#include <string.h>
 
 static uint8_t lower(uint8_t c)
 {
@@ -18,7 +15,7 @@ static bool is_part(struct tl_bytes text, size_t at)
 {
     uint8_t c = at < text.len ? lower(text.ptr[at]) : ' ';
 
-    return is_digit(c) || (c >= 'a' && c <= 'z') || c >= 0x80;
+    return tl_is_digit(c) || (c >= 'a' && c <= 'z') || c >= 0x80;
 }
 
 /* Payers write a blank for a hyphen. */
@@ -29,7 +26,7 @@ static bool is_mark(uint8_t c)
 
 static bool fits(uint8_t want, uint8_t c)
 {
-    return want == '#' ? is_digit(c) : lower(want) == lower(c) || (is_mark(want) && is_mark(c));
+    return want == '#' ? tl_is_digit(c) : lower(want) == lower(c) || (is_mark(want) && is_mark(c));
 }
 
 static bool stands_at(struct tl_bytes text, size_t at, struct tl_bytes pattern)

@@ -1,31 +1,14 @@
 /* Counting what the values of a column look like. */
 #include "column_values.h"
 
+#include "base/ascii.h"
 #include "base/currency.h"
 #include "base/date_read.h"
 #include "base/decimal.h"
+#include "base/fnv.h"
 #include "base/words.h"
 
 #include <string.h>
-
-static bool is_one_of(uint8_t letter, const char *set)
-{
-    return letter != 0 && strchr(set, letter) != NULL;
-}
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
-static struct tl_bytes trimmed(struct tl_bytes text)
-{
-    while (text.len > 0 && text.ptr[0] <= ' ')
-        text = tl_bytes(text.ptr + 1, text.len - 1u);
-    while (text.len > 0 && text.ptr[text.len - 1u] <= ' ')
-        text.len--;
-    return text;
-}
 
 /* ---- days ---- */
 
@@ -41,7 +24,7 @@ static size_t number_take(struct tl_bytes *text, uint32_t *number, size_t most)
     size_t n = 0;
 
     *number = 0;
-    while (n < most && n < text->len && is_digit(text->ptr[n]))
+    while (n < most && n < text->len && tl_is_digit(text->ptr[n]))
         *number = *number * 10u + (uint32_t)(text->ptr[n++] - '0');
     *text = tl_bytes(text->ptr + n, text->len - n);
     return n;
@@ -78,7 +61,7 @@ static bool day_read(struct tl_bytes text, struct day *day)
             return false;
         if (i == 2)
             break;
-        if (text.len == 0 || !is_one_of(text.ptr[0], "./-") ||
+        if (text.len == 0 || !tl_is_one_of(text.ptr[0], "./-") ||
             (i == 1 && text.ptr[0] != (uint8_t)day->mark))
             return false;
         day->mark = (char)text.ptr[0];
@@ -93,21 +76,14 @@ static bool day_read(struct tl_bytes text, struct day *day)
            (day->digits[2] == 4 || day->digits[2] == 2) && day_fits(day);
 }
 
-const char *tl_day_named(size_t n)
-{
-    static const char *const formats[] = {"%-d %b %Y",  "%-d-%b-%Y", "%-d-%b-%y",
-                                          "%b %-d, %Y", "%-d %b %y", NULL};
-
-    return formats[n];
-}
-
 static bool named_add(struct tl_day_shapes *shapes, struct tl_bytes text)
 {
     bool is_one = false;
 
-    for (size_t i = 0; tl_day_named(i) != NULL; i++) {
+    for (size_t i = 0; i < TL_DATE_FORMATS; i++) {
         int32_t day;
-        bool fits = tl_date_read(text, tl_day_named(i), &day) == TL_OK;
+        bool fits = tl_date_formats[i].month_name &&
+                    tl_date_read(text, tl_date_formats[i].format, &day) == TL_OK;
 
         shapes->named[i] += fits ? 1u : 0u;
         is_one = is_one || fits;
@@ -196,7 +172,7 @@ static bool is_iban(struct tl_bytes text)
 
         if (c == ' ')
             continue;
-        if (len < 2 ? !capital : len < 4 ? !is_digit(c) : !capital && !is_digit(c))
+        if (len < 2 ? !capital : len < 4 ? !tl_is_digit(c) : !capital && !tl_is_digit(c))
             return false;
         len++;
     }
@@ -208,9 +184,9 @@ static bool is_phone(struct tl_bytes text)
     size_t digits = 0;
 
     for (size_t i = 0; i < text.len; i++) {
-        if (is_digit(text.ptr[i]))
+        if (tl_is_digit(text.ptr[i]))
             digits++;
-        else if (!is_one_of(text.ptr[i], " +-/()."))
+        else if (!tl_is_one_of(text.ptr[i], " +-/()."))
             return false;
     }
     return digits >= 6 && digits <= 15;
@@ -263,12 +239,11 @@ static void text_add(struct tl_column_values *values, struct tl_bytes text)
 
 static void kind_add(struct tl_column_values *values, struct tl_bytes text)
 {
-    uint64_t hash = UINT64_C(14695981039346656037); /* FNV-1a */
+    uint64_t hash;
 
     if (values->kinds == TL_VALUES_KEPT)
         return;
-    for (size_t i = 0; i < text.len; i++)
-        hash = (hash ^ text.ptr[i]) * UINT64_C(1099511628211);
+    hash = tl_fnv(TL_FNV_START, text);
     values->looked++;
     for (size_t i = 0; i < values->kinds; i++)
         if (values->kept[i] == hash)
@@ -278,7 +253,7 @@ static void kind_add(struct tl_column_values *values, struct tl_bytes text)
 
 void tl_values_add(struct tl_column_values *values, struct tl_bytes text)
 {
-    text = trimmed(text);
+    text = tl_trimmed(text, TL_WHITESPACE, TL_WHITESPACE);
     if (text.len == 0)
         return;
     values->filled++;
@@ -292,7 +267,7 @@ bool tl_value_plain(struct tl_bytes text)
 {
     struct tl_column_values values = {0};
 
-    text = trimmed(text);
+    text = tl_trimmed(text, TL_WHITESPACE, TL_WHITESPACE);
     return text.len > 0 && (day_add(&values.day, text) || number_add(&values, text));
 }
 

@@ -5,6 +5,7 @@
 #ifndef TL_COLUMN_VALUES_H
 #define TL_COLUMN_VALUES_H
 
+#include "base/date_formats.h"
 #include "column_role.h"
 
 /* Days as their numbers stand: two or three marks of one kind between them. */
@@ -18,7 +19,7 @@ struct tl_day_shapes {
     char tail;         /* what begins a time behind them: a blank or T; 0: none */
     uint32_t first;    /* the greatest first and second number: one over 12 is a day */
     uint32_t second;
-    size_t named[5]; /* with the month's name, by format: tl_day_named */
+    size_t named[TL_DATE_FORMATS]; /* with the month's name, by format */
 };
 
 #define TL_VALUES_KEPT 64u
@@ -53,7 +54,5 @@ void tl_values_add(struct tl_column_values *values, struct tl_bytes text);
 bool tl_values_fit(const struct tl_column_values *values, enum tl_list_role role, size_t rows);
 /* tl_value_plain: a day or a number, which no column is called. */
 bool tl_value_plain(struct tl_bytes text);
-/* tl_day_named is the n-th format with a month's name; NULL behind the last. */
-const char *tl_day_named(size_t n);
 
 #endif

@@ -1,23 +1,31 @@
 /* Finds the one form that all days of a column have. */
 #include "day_form.h"
 
+#include "base/date_formats.h"
 #include "base/date_read.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* Those of which one column can have two come in pairs: the day first, the month first. */
-static const char *const forms[] = {
-    "%-d/%-m/%Y",    "%-m/%-d/%Y", "%-d/%-m/%Y %*", "%-m/%-d/%Y %*", "%-d-%-m-%Y",
-    "%-m-%-d-%Y",    "%-d.%-m.%Y", "%-d.%-m.%Y %*", "%Y-%-m-%-d",    "%Y-%-m-%-d %*",
-    "%Y-%-m-%-dT%*", "%Y/%-m/%-d", "%Y/%-m/%-d %*", "%Y.%-m.%-d",    "%Y%m%d",
-    "%-d %b %Y",     "%-d-%b-%Y",  "%-d-%b-%y",     "%b %-d, %Y",
-};
-#define FORMS (sizeof forms / sizeof forms[0])
-#define PAIRS 6u
-_Static_assert(FORMS < 31u, "a bit each");
-#define LOOSE (1u << 31)
-#define NONE  (LOOSE | ((1u << FORMS) - 1u))
+/* A form is a date format and what follows it: nothing, or a time. */
+static const char *const tails[] = {"", " %*", "T%*"};
+#define TAILS (sizeof tails / sizeof tails[0])
+#define FORMS (TL_DATE_FORMATS * TAILS)
+_Static_assert(FORMS < 63u, "a bit each");
+#define LOOSE (UINT64_C(1) << 63)
+#define NONE  (LOOSE | ((UINT64_C(1) << FORMS) - 1u))
+
+/* False: the form is not tried without a stated order.  A month's name settles the order. */
+static bool form_at(char out[TL_DAY_FORM_MAX], size_t at)
+{
+    const struct tl_date_format *date = &tl_date_formats[at / TAILS];
+    const char *tail = tails[at % TAILS];
+    size_t len = strlen(date->format);
+
+    (void)memcpy(out, date->format, len);
+    (void)memcpy(out + len, tail, strlen(tail) + 1u);
+    return !date->needs_order || date->month_name;
+}
 
 /* %d takes two digits, %-d one or two. */
 static void loosen(char out[TL_DAY_FORM_MAX], const char *stated)
@@ -40,19 +48,20 @@ static bool fits(struct tl_bytes text, const char *format)
 }
 
 /* The forms that it has not. */
-static uint32_t against(struct tl_bytes text, const char *loose)
+static uint64_t against(struct tl_bytes text, const char *loose)
 {
-    uint32_t bits = fits(text, loose) ? 0u : LOOSE;
+    uint64_t bits = fits(text, loose) ? 0u : LOOSE;
+    char format[TL_DAY_FORM_MAX];
 
     for (size_t i = 0; i < FORMS; i++)
-        bits |= fits(text, forms[i]) ? 0u : 1u << i;
+        bits |= form_at(format, i) && fits(text, format) ? 0u : UINT64_C(1) << i;
     return bits;
 }
 
 void tl_day_form_add(struct tl_day_form *form, const char *stated, struct tl_bytes text,
                      size_t line)
 {
-    uint32_t bits;
+    uint64_t bits;
 
     if (form->stated || text.len == 0)
         return;
@@ -71,7 +80,7 @@ void tl_day_form_add(struct tl_day_form *form, const char *stated, struct tl_byt
 
 void tl_day_form_join(struct tl_day_form *form, const struct tl_day_form *other)
 {
-    uint32_t both = form->against | other->against;
+    uint64_t both = form->against | other->against;
 
     if (other->line != 0 && !other->stated && both != NONE)
         form->against = both;
@@ -92,13 +101,13 @@ enum tl_status tl_day_form_settle(const struct tl_day_form *form, struct tl_byte
     while (at < FORMS && (form->against >> at & 1u) != 0)
         at++;
     if (at == FORMS)
-        return TL_OK; /* each is refused by itself */
-    if (at < PAIRS && at % 2u == 0 && (form->against >> (at + 1u) & 1u) == 0)
-        return tl_why_set(why, TL_ERR_ENCODING,
-                          "column \"%.*s\" has days like \"%s\" in line %zu, not as the mapping "
-                          "says, and none tells whether the day or the month is first: say it in "
-                          "\"format\" under \"date\"",
-                          (int)name.len, (const char *)name.ptr, form->first, form->line);
-    (void)snprintf(out, TL_DAY_FORM_MAX, "%s", forms[at]);
+        return TL_OK;                                /* each is refused by itself */
+    if ((form->against | UINT64_C(1) << at) != NONE) /* a second one fits too */
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "column \"%.*s\" has dates like \"%s\" in line %zu, not in the mapping's format, and "
+            "none shows whether the day or the month is first: set \"format\" under \"date\"",
+            (int)name.len, (const char *)name.ptr, form->first, form->line);
+    (void)form_at(out, at);
     return TL_OK;
 }

@@ -15,7 +15,7 @@
 /* Zero at first. */
 struct tl_day_form {
     bool stated;      /* one of them is as the mapping says */
-    uint32_t against; /* a bit for each other form that a day has not */
+    uint64_t against; /* a bit for each other form that a day has not */
     size_t line;      /* of the first day, 0: there was none; and its text */
     char first[24];
     char loose[TL_DAY_FORM_MAX]; /* the stated form, with or without leading zeros */

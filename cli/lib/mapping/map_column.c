@@ -104,8 +104,8 @@ void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *p
         return;
     (void)tl_why_set(
         &columns->why, TL_ERR_ENCODING,
-        "line %zu has \"%.*s\" in column \"%.*s\", which is a day by \"%s\" and none by "
-        "\"%s\", as the mapping has it: day and month would change places in others",
+        "line %zu has \"%.*s\" in column \"%.*s\", which is a date in the format \"%s\" but not in "
+        "the mapping's \"%s\": day and month would be swapped in other rows",
         place->line, (int)text.len, (const char *)text.ptr, (int)place->name.len,
         (const char *)place->name.ptr, other, format);
 }
@@ -118,28 +118,28 @@ static enum tl_status settle(const struct tl_map_column *column, char *point, st
     if (column->stated != 0) {
         *point = column->stated;
         a = column->stated == '.' ? b : a;
-        return a->line == 0
-                   ? TL_OK
-                   : tl_why_set(why, TL_ERR_ENCODING,
-                                "column \"%.*s\" has \"%s\" in line %zu, but by the mapping its "
-                                "decimal point is \"%c\"",
-                                (int)column->name.len, (const char *)column->name.ptr, a->text,
-                                a->line, column->stated);
+        return a->line == 0 ? TL_OK
+                            : tl_why_set(why, TL_ERR_ENCODING,
+                                         "column \"%.*s\" has \"%s\" in line %zu, but the "
+                                         "mapping's decimal point is \"%c\"",
+                                         (int)column->name.len, (const char *)column->name.ptr,
+                                         a->text, a->line, column->stated);
     }
     *point = (char)(b->line != 0 ? ',' : '.');
     if (a->line != 0 && b->line != 0)
         return tl_why_set(
             why, TL_ERR_ENCODING,
-            "column \"%.*s\" has amounts of two styles, \"%s\" in line %zu and \"%s\" "
-            "in line %zu: what does 1.250 mean there? say \"point\" under \"money\"",
+            "column \"%.*s\" has amounts of two styles, \"%s\" in line %zu and \"%s\" in line %zu: "
+            "1.250 would be ambiguous; set \"point\" under \"money\"",
             (int)column->name.len, (const char *)column->name.ptr, a->text, a->line, b->text,
             b->line);
     if (a->line == 0 && b->line == 0 && column->either.line != 0)
-        return tl_why_set(why, TL_ERR_ENCODING,
-                          "column \"%.*s\" has \"%s\" in line %zu, which may have decimals or "
-                          "thousands, and no other amount tells: say \"point\" under \"money\"",
-                          (int)column->name.len, (const char *)column->name.ptr,
-                          column->either.text, column->either.line);
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "column \"%.*s\" has \"%s\" in line %zu, which may have decimals or thousands, and no "
+            "other amount shows which: set \"point\" under \"money\"",
+            (int)column->name.len, (const char *)column->name.ptr, column->either.text,
+            column->either.line);
     return TL_OK;
 }
 

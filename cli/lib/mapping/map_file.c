@@ -420,7 +420,7 @@ static enum tl_status entry_read(struct tl_map *map, const struct tl_yaml_node *
     if (entry->type == NULL || entry->type->derived)
         return tl_yaml_fail(
             &map->doc, type, TL_ERR_ENCODING, why,
-            "an entry's type is a word like PAYMENT (docs/RECORDS.md), not \"%.*s\"",
+            "an entry's type is a word like PAYMENT (docs/reference/RECORDS.md), not \"%.*s\"",
             (int)type->text.len, (const char *)type->text.ptr);
     entry->ref = map->ref;
     entry->date = map->date;
@@ -437,8 +437,9 @@ static enum tl_status entry_read(struct tl_map *map, const struct tl_yaml_node *
         status =
             more != NULL ? body_read(map, more, entry, why) : needs_check(map, node, entry, 0, why);
     if (status == TL_OK && entry->ref.parts == 0)
-        status = tl_yaml_fail(&map->doc, node, TL_ERR_ENCODING, why,
-                              "no \"ref\": without one a second import could not tell");
+        status =
+            tl_yaml_fail(&map->doc, node, TL_ERR_ENCODING, why,
+                         "no \"ref\": without one a second import could not recognize the row");
     return status;
 }
 
@@ -594,9 +595,9 @@ static enum tl_status time_read(struct tl_map *map, struct tl_why *why)
     if (map->time.date == map->date_format)
         map->time.date = "%H:%M"; /* none was stated */
     if (zone == NULL && strstr(map->time.date, "%z") == NULL)
-        status = tl_yaml_fail(&map->doc, time, TL_ERR_ENCODING, why,
-                              "say where the clock is: \"zone: America/Chicago\", or %%z in the "
-                              "format of \"time\"");
+        status = tl_yaml_fail(
+            &map->doc, time, TL_ERR_ENCODING, why,
+            "name the time zone: \"zone: America/Chicago\", or %%z in the format of \"time\"");
     return status;
 }
 

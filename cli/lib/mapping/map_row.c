@@ -105,7 +105,7 @@ static enum tl_status text_of(struct work *w, const struct tl_map_value *value,
         return TL_OK;
     word = word_find(value->words, *out);
     if (word == NULL && !value->has_otherwise)
-        return refuse(w, value, TL_ERR_ENCODING, "no word of the mapping for", *out);
+        return refuse(w, value, TL_ERR_ENCODING, "the mapping has no word for", *out);
     *out = word != NULL ? word->text : value->otherwise;
     w->constant = true;
     return TL_OK;
@@ -369,8 +369,7 @@ static enum tl_status set_word(struct work *w, const struct tl_map_field *f, voi
     enum tl_status status = text_of(w, &f->value, &text);
 
     if (status == TL_OK && !word_named(f->field->aux, text, at))
-        status =
-            refuse(w, &f->value, TL_ERR_ENCODING, "a word that this field does not take", text);
+        status = refuse(w, &f->value, TL_ERR_ENCODING, "not a valid word for this field", text);
     return status;
 }
 
@@ -553,8 +552,8 @@ static enum tl_status time_of(struct work *w, struct tl_entry *entry)
         status = refuse(w, &map->zone, TL_ERR_ENCODING,
                         "not a time zone like America/Chicago or -05:00", zone);
     if (status == TL_OK && !tl_moment_local(&moment, entry->value_date, &time, place))
-        status = refuse(w, &map->time, TL_ERR_RANGE, "the clocks skip this hour when summer begins",
-                        text);
+        status = refuse(w, &map->time, TL_ERR_RANGE,
+                        "the clocks skip this hour when daylight saving time begins", text);
     if (status == TL_OK) {
         entry->event_time_s = moment.time_s;
         entry->tz_offset_min = moment.offset_min;
@@ -595,7 +594,8 @@ static enum tl_status past_amounts(struct work *w, const struct tl_map_entry *pl
         past->owed_minor + past->paid_minor == w->principal_minor)
         return TL_OK;
     return refuse(w, value_of(plan, amount), TL_ERR_RANGE,
-                  "paid and open do not come to what was charged", tl_bytes_str(amount));
+                  "the paid and open amounts do not add up to the amount charged",
+                  tl_bytes_str(amount));
 }
 
 /* The contract would deny the past, and go on as if there were none: better the row is kept. */
@@ -612,7 +612,7 @@ static enum tl_status past_days(struct work *w, const struct tl_map_entry *plan,
             (day >= w->opened_on && day <= w->map->take_over_on))
             continue;
         return refuse(w, &plan->field[i].value, TL_ERR_RANGE,
-                      "a day before the agreement, or after the take-over",
+                      "a date before the agreement or after the take-over date",
                       tl_bytes_str(field->name));
     }
     return TL_OK;
@@ -765,7 +765,7 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
         return status;
     event = event_find(map, text);
     if (event == NULL)
-        return refuse(&w, &map->event, TL_ERR_ENCODING, "no event of the mapping for", text);
+        return refuse(&w, &map->event, TL_ERR_ENCODING, "the mapping has no event for", text);
     result->skipped = event->skip;
     status = event_make(&w, event);
     /* A row that makes nothing needs none. */

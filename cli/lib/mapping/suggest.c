@@ -306,9 +306,9 @@ void tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_co
     const char *tail = day->tail == ' ' ? " %*" : day->tail == 'T' ? "T%*" : "";
     bool month_first = suggest->order == TL_ORDER_MDY;
 
-    for (size_t i = 0; tl_day_named(i) != NULL; i++)
+    for (size_t i = 0; i < TL_DATE_FORMATS; i++)
         if (day->named[i] * 2u > day->count) {
-            (void)snprintf(out, 32, "%s", tl_day_named(i));
+            (void)snprintf(out, 32, "%s", tl_date_formats[i].format);
             return;
         }
     if (day->year_first)
@@ -342,7 +342,7 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, const c
     enum tl_status status = tl_table_read(path, &wants, &sink, &suggest->found, why);
 
     if (status == TL_OK && suggest->rows == 0)
-        status = tl_why_set(why, TL_ERR_ENCODING, "it has no rows to look at");
+        status = tl_why_set(why, TL_ERR_ENCODING, "it has no rows");
     if (status != TL_OK)
         return status;
     by_names(suggest);

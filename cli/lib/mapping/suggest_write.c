@@ -71,34 +71,33 @@ static const struct tl_list_column *of(const struct writing *w, enum tl_list_rol
 
 static const char *role_words(const struct writing *w, enum tl_list_role role)
 {
-    static const char *const words[TL_LIST_ROLES] = {
-        [TL_LIST_REFERENCE] = "number of the invoice",
-        [TL_LIST_CUSTOMER_NUMBER] = "number of the customer",
-        [TL_LIST_CUSTOMER_NAME] = "name of the customer",
-        [TL_LIST_ISSUED_ON] = "day",
-        [TL_LIST_DUE_ON] = "due on",
-        [TL_LIST_VALUE_ON] = "value date",
-        [TL_LIST_AMOUNT] = "amount",
-        [TL_LIST_OPEN_AMOUNT] = "amount still open",
-        [TL_LIST_PAID_AMOUNT] = "amount paid",
-        [TL_LIST_BALANCE] = "balance of the account",
-        [TL_LIST_DEBIT] = "money going out",
-        [TL_LIST_CREDIT] = "money coming in",
-        [TL_LIST_CURRENCY] = "currency",
-        [TL_LIST_TEXT] = "text",
-        [TL_LIST_IBAN] = "bank account",
-        [TL_LIST_EMAIL] = "e-mail address",
-        [TL_LIST_PHONE] = "phone number",
-        [TL_LIST_STREET] = "street",
-        [TL_LIST_POSTCODE] = "postcode",
-        [TL_LIST_CITY] = "town",
-        [TL_LIST_STATE] = "state",
-        [TL_LIST_REMINDED_ON] = "last reminder",
-        [TL_LIST_REMINDER_LEVEL] = "reminders"};
+    static const char *const words[TL_LIST_ROLES] = {[TL_LIST_REFERENCE] = "invoice number",
+                                                     [TL_LIST_CUSTOMER_NUMBER] = "customer number",
+                                                     [TL_LIST_CUSTOMER_NAME] = "customer name",
+                                                     [TL_LIST_ISSUED_ON] = "day",
+                                                     [TL_LIST_DUE_ON] = "due on",
+                                                     [TL_LIST_VALUE_ON] = "value date",
+                                                     [TL_LIST_AMOUNT] = "amount",
+                                                     [TL_LIST_OPEN_AMOUNT] = "open amount",
+                                                     [TL_LIST_PAID_AMOUNT] = "amount paid",
+                                                     [TL_LIST_BALANCE] = "account balance",
+                                                     [TL_LIST_DEBIT] = "money going out",
+                                                     [TL_LIST_CREDIT] = "money coming in",
+                                                     [TL_LIST_CURRENCY] = "currency",
+                                                     [TL_LIST_TEXT] = "text",
+                                                     [TL_LIST_IBAN] = "bank account",
+                                                     [TL_LIST_EMAIL] = "e-mail address",
+                                                     [TL_LIST_PHONE] = "phone number",
+                                                     [TL_LIST_STREET] = "street",
+                                                     [TL_LIST_POSTCODE] = "postcode",
+                                                     [TL_LIST_CITY] = "town",
+                                                     [TL_LIST_STATE] = "state",
+                                                     [TL_LIST_REMINDED_ON] = "last reminder",
+                                                     [TL_LIST_REMINDER_LEVEL] = "reminders"};
 
     if (w->s->bank && role == TL_LIST_REFERENCE)
-        return "number of the movement";
-    return w->s->bank && role == TL_LIST_CUSTOMER_NAME ? "name of the payer" : words[role];
+        return "transaction number";
+    return w->s->bank && role == TL_LIST_CUSTOMER_NAME ? "payer name" : words[role];
 }
 
 /* What nobody reads may be what matters: it is said. */
@@ -121,7 +120,8 @@ static void head(struct writing *w)
     (void)fputs("# How ", w->to);
     quoted(w, w->told->file);
     (void)fprintf(w->to,
-                  " becomes entries: %s, by its columns' names and values.\n# Found there:\n",
+                  " becomes entries: %s, based on column names and values.\n"
+                  "# Columns found:\n",
                   w->s->bank ? "payments to a bank account" : "debts");
     for (size_t role = 0; role < TL_LIST_ROLES; role++) {
         const struct tl_list_column *c = of(w, (enum tl_list_role)role);
@@ -133,11 +133,12 @@ static void head(struct writing *w)
         (void)fputc('\n', w->to);
     }
     left_out(w);
-    (void)fputs("# Correct what is wrong, then try it:  tally import FILE --map THIS --dry-run\n"
-                "# Keep this file to yourself: who has the salt can tell which case is which.\n"
-                "format: 1\n"
-                "name: ",
-                w->to);
+    (void)fputs(
+        "# Correct what is wrong, then try it:  tally import FILE --map THIS --dry-run\n"
+        "# Keep this file private: anyone with the salt can match cases to account numbers.\n"
+        "format: 1\n"
+        "name: ",
+        w->to);
     quoted(w, w->s->bank ? "payments" : "debts");
     (void)fputc('\n', w->to);
 }
@@ -205,8 +206,7 @@ static void format(struct writing *w, const struct tl_list_column *day)
         quoted(w, text);
         return;
     }
-    (void)fprintf(w->to, "\"%s%s, or with day and month in each other's place\"", TL_MAP_OPEN,
-                  text);
+    (void)fprintf(w->to, "\"%s%s, or with day and month swapped\"", TL_MAP_OPEN, text);
     w->open++;
 }
 
@@ -289,7 +289,7 @@ static void not_personal(const struct writing *w, const enum tl_list_role *roles
         quoted(w, c->name);
     }
     if (said > 0)
-        (void)fputs("] # numbers, days and amounts\n", w->to);
+        (void)fputs("] # numbers, dates and amounts\n", w->to);
 }
 
 /* ---- debts ---- */
@@ -332,12 +332,12 @@ static void date_line(struct writing *w, const struct tl_list_column *day)
     }
     if (due == NULL) {
         (void)fputs("date: ", w->to);
-        ask(w, "the day of these rows, like 2026-11-30");
+        ask(w, "the date of these rows, like 2026-11-30");
         return;
     }
     tl_date_text(today, tl_today());
     (void)fprintf(w->to,
-                  "# The file has no day of the invoice: this is when the mapping was written.\n"
+                  "# The file has no invoice date: this is when the mapping was written.\n"
                   "date: {text: \"%s\", format: ",
                   today);
     format(w, due);
@@ -360,7 +360,7 @@ static void currency_line(struct writing *w)
 
     (void)fputs("        currency: ", w->to);
     if (currency == NULL)
-        ask(w, "the number of the currency in ISO 4217, as 978 for euros or 840 for US dollars");
+        ask(w, "the currency's ISO 4217 code, such as USD or EUR");
     else if (c != NULL && w->told->currency == NULL)
         currency_map(w, c, currency);
     else
@@ -375,7 +375,7 @@ static void due_line(struct writing *w, const struct tl_list_column *first)
     if (due != NULL)
         day_field(w, due, first);
     else
-        ask(w, "the day it is due: a column, or {column: the day, plus_days: 30}");
+        ask(w, "the due date: a column, or {column: the date, plus_days: 30}");
 }
 
 static void subject_line(const struct writing *w)
@@ -437,7 +437,8 @@ static void place_line(const struct writing *w)
                     "agency without it\n",
                     w->to);
     } else if (state == NULL || state->values.pairs < w->s->rows) {
-        (void)fputs("        jurisdiction: US # better the state, as US-NY: its laws apply then\n",
+        (void)fputs("        jurisdiction: US # name the state if you can, as in US-NY, so that "
+                    "its rules apply\n",
                     w->to);
     } else {
         (void)fputs("        jurisdiction: {text: \"US-{", w->to);
@@ -567,7 +568,7 @@ static void debts(struct writing *w)
     (void)fputc('\n', w->to);
     date_line(w, of(w, TL_LIST_ISSUED_ON));
     if (w->s->event_column >= 0) {
-        ref_line(w, NULL, "what tells the rows of one case apart, as {case}/{number}");
+        ref_line(w, NULL, "what distinguishes the rows of one case, as {case}/{number}");
         (void)fputs("event: ", w->to);
         column(w, &w->s->column[w->s->event_column]);
         (void)fputc('\n', w->to);
@@ -618,10 +619,11 @@ static void payments(struct writing *w)
     const struct tl_list_column *amount = of(w, TL_LIST_AMOUNT);
 
     amount = amount != NULL ? amount : of(w, TL_LIST_CREDIT);
-    (void)fputs("\n# A payment goes to the case of the one invoice whose number it names.  Those "
-                "that name\n"
-                "# none, or several, are kept back in the quarantine file for you.\n",
-                w->to);
+    (void)fputs(
+        "\n"
+        "# A payment goes to the case of the one invoice whose number it names.  Those that name\n"
+        "# none, or several, go to the quarantine file for you to review.\n",
+        w->to);
     case_line(w, of(w, TL_LIST_TEXT), "the column with the invoice's number");
     if (of(w, TL_LIST_TEXT) != NULL) {
         (void)fputs("  find: ", w->to);

@@ -1,0 +1,31 @@
+/* ascii.h -- digits and trimming, the same in every locale.  Pure. */
+#ifndef TL_ASCII_H
+#define TL_ASCII_H
+
+#include "tl/bytes.h"
+
+#include <string.h>
+
+#define TL_WHITESPACE " \t\r\n\v\f"
+
+static inline bool tl_is_digit(uint8_t c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static inline bool tl_is_one_of(uint8_t c, const char *set)
+{
+    return c != 0 && strchr(set, c) != NULL;
+}
+
+/* The text without leading characters of `front` and trailing ones of `back`. */
+static inline struct tl_bytes tl_trimmed(struct tl_bytes text, const char *front, const char *back)
+{
+    while (text.len > 0 && tl_is_one_of(text.ptr[0], front))
+        text = tl_bytes(text.ptr + 1, text.len - 1u);
+    while (text.len > 0 && tl_is_one_of(text.ptr[text.len - 1u], back))
+        text.len--;
+    return text;
+}
+
+#endif
