@@ -411,7 +411,7 @@ static void a_column_is_read_as_a_whole(void **state)
          "line 3"},
         {"minor", "%Y-%m-%d", "A,2024-01-02;1250.00\nB,2024-01-02;1250\n", 1, ""},
         {"major", "%m/%d/%Y", "A,03/11/2024;1\nB,24/11/2024;1\n", 0, "\"24/11/2024\""},
-        {"major", "%-m/%-d/%y", "A,3/11/24;1\nB,24/11/24;1\n", 0, "change places"},
+        {"major", "%-m/%-d/%y", "A,3/11/24;1\nB,24/11/24;1\n", 0, "be swapped"},
         {"major", "%d/%m/%Y", "A,03/11/2024;1\nB,31/02/2024;1\n", 1, ""},
         /* Saved again by a spreadsheet of another country. */
         {"major", "%Y-%m-%d", "A,06.02.2024;1\nB,31.12.2024;1\n", 2, ""},

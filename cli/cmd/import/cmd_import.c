@@ -33,7 +33,6 @@ static const struct tl_hint hints[] = {
     {"map", "give --map FILE; 'tally import FILE --suggest-map' drafts one; see docs/MAPPING.md"},
     {"take_over", "check the date of --take-over"},
     {"currency", "give --currency a code such as USD or EUR"},
-    {"policy", "leave out --policy"},
     {"out", "name another file: a mapping is never overwritten, because its salt would be lost"},
     {"vault", "to replace the data now: tally vault put"},
     {NULL, NULL}};

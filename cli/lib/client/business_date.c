@@ -1,6 +1,8 @@
 /* business_date.c -- asks the node for its status and takes the date from it. */
 #include "business_date.h"
 
+#include "requests.h"
+
 #include "tl/entry.h"
 
 enum tl_status tl_business_work(struct tl_client *client, int32_t *closed_on, bool *left,
@@ -8,8 +10,7 @@ enum tl_status tl_business_work(struct tl_client *client, int32_t *closed_on, bo
 {
     struct tl_node_status status;
     struct tl_counter counter;
-    struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &status};
-    enum tl_status result = tl_client_call(client, &exchange, why);
+    enum tl_status result = tl_ask_status(client, &status, why);
 
     *closed_on = result == TL_OK ? status.business_date : TL_DATE_NONE;
     *left = false;

@@ -1,6 +1,8 @@
 /* Asks a node for its checkpoint until the signed one is as new as its log was when asked. */
 #include "checkpoint_ask.h"
 
+#include "requests.h"
+
 #include "tl/note.h"
 
 #include <time.h>
@@ -10,8 +12,7 @@
 enum tl_status tl_log_size(struct tl_client *client, uint64_t *size, struct tl_why *why)
 {
     struct tl_node_status node;
-    struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &node};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_status(client, &node, why);
 
     *size = status == TL_OK ? node.log_size : 0;
     return status;
@@ -33,10 +34,9 @@ enum tl_status tl_checkpoint_ask(struct tl_client *client, uint64_t size, struct
 {
     const struct timespec pause = {.tv_nsec = 100000000};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_CHECKPOINT, NULL, NULL, &tl_blob_record, &blob};
 
     for (uint32_t i = 0; i < TRIES; i++) {
-        enum tl_status status = tl_client_call(client, &exchange, why);
+        enum tl_status status = tl_ask_checkpoint(client, &blob, why);
 
         if (status != TL_OK)
             return status;

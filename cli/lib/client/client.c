@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/url.h"
 #include "epoch_walk.h"
+#include "requests.h"
 #include "tl/clock.h"
 
 #include <nng/nng.h>
@@ -373,13 +374,12 @@ static enum tl_status learn_member(struct tl_client *client, struct tl_member *m
                                    struct tl_why *why)
 {
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, &blob};
     enum tl_status status = socket_open(client, why);
 
     if (status == TL_OK)
         status = dial(client, NULL, why);
     if (status == TL_OK)
-        status = tl_client_call(client, &exchange, why);
+        status = tl_ask_epochs(client, &blob, why);
     if (status == TL_OK)
         status = adopt_epochs(client, blob.bytes, why);
     socket_close(client); /* nothing more is said to a stranger */
@@ -455,7 +455,6 @@ enum tl_status tl_client_place(struct tl_client *client, uint32_t *place, struct
 {
     const struct tl_client_config *config = &client->config;
     struct tl_member_list list;
-    struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record, &list};
     struct tl_author author;
     struct tl_peer peer;
     enum tl_status status;
@@ -465,7 +464,7 @@ enum tl_status tl_client_place(struct tl_client *client, uint32_t *place, struct
         *place = author.member;
         return TL_OK;
     }
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_members(client, &list, why);
     for (; status == TL_OK && tl_list_next(&list.members, &tl_peer_record, &peer); ++*place) {
         if (tl_bytes_eq(peer.id, tl_bytes_str(config->key->member)))
             return TL_OK;

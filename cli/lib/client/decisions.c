@@ -2,6 +2,7 @@
 #include "decisions.h"
 
 #include "base/tell.h"
+#include "requests.h"
 
 #include "tl/clock.h"
 
@@ -44,9 +45,7 @@ static enum tl_status page_walk(struct walk *walk, struct tl_client *client, uin
     struct tl_block_query query = {*next, most};
     struct tl_block_page page;
     struct tl_block_item item;
-    struct tl_exchange exchange = {TL_METHOD_BLOCK, &tl_block_query_record, &query,
-                                   &tl_block_page_record, &page};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_block(client, &query, &page, why);
 
     if (status != TL_OK)
         return status;

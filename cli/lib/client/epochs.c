@@ -2,6 +2,7 @@
 #include "epochs.h"
 
 #include "base/mem.h"
+#include "requests.h"
 
 #include "tl/epoch.h"
 #include "tl/file.h"
@@ -45,8 +46,7 @@ enum tl_status tl_epochs_node(struct tl_epochs *epochs, struct tl_client *client
                               struct tl_why *why)
 {
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, &blob};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_epochs(client, &blob, why);
 
     *epochs = (struct tl_epochs){0};
     return status == TL_OK

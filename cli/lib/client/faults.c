@@ -7,6 +7,7 @@
 #include "decisions.h"
 #include "outcome.h"
 #include "repeats.h"
+#include "requests.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -111,9 +112,7 @@ static enum tl_status leaf_by_leaf(struct search *search, struct tl_client *clie
         for (uint64_t at = 1; at < search->span[i].leaves; at++) {
             struct tl_leaf_query query = {search->span[i].first_leaf + at};
             struct tl_leaf_item item;
-            struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
-                                           &tl_leaf_item_record, &item};
-            enum tl_status status = tl_client_call(client, &exchange, why);
+            enum tl_status status = tl_ask_leaf(client, &query, &item, why);
 
             if (status == TL_ERR_DENIED) /* about a case that is not the member's any more */
                 continue;
@@ -137,9 +136,7 @@ static enum tl_status by_feed(struct search *search, struct tl_client *client, s
         while (next < end) {
             struct tl_feed_query query = {.from = next};
             struct tl_feed_page page;
-            struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
-                                           &tl_feed_page_record, &page};
-            enum tl_status status = tl_client_call(client, &exchange, why);
+            enum tl_status status = tl_ask_feed(client, &query, &page, why);
             struct tl_feed_leaf leaf;
 
             if (status != TL_OK)

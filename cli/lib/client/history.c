@@ -1,6 +1,8 @@
 /* Looks for a block's hash at a node. */
 #include "history.h"
 
+#include "requests.h"
+
 #include "tl/chain.h"
 #include "tl/clock.h"
 
@@ -60,11 +62,9 @@ static enum tl_status compare_header(struct tl_client *client, const struct tl_b
 {
     const struct tl_block_query query = {.height = mark->height, .limit = 1};
     struct tl_block_page page;
-    const struct tl_exchange exchange = {TL_METHOD_HEADER, &tl_block_query_record, &query,
-                                         &tl_block_page_record, &page};
     struct tl_block_item item;
     struct tl_hash hash;
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_header(client, &query, &page, why);
 
     *is = TL_HISTORY_UNKNOWN;
     if (status != TL_OK)
@@ -82,9 +82,7 @@ static enum tl_status look(struct tl_client *client, const struct tl_block_mark 
                            struct tl_history *out, struct tl_why *why)
 {
     struct tl_node_status node;
-    const struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record,
-                                         &node};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_status(client, &node, why);
 
     if (status != TL_OK)
         return status;

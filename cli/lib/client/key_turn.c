@@ -1,6 +1,8 @@
 /* Locks the key file, and waits until nothing of the key is under way. */
 #include "key_turn.h"
 
+#include "requests.h"
+
 #include "tl/clock.h"
 
 #include <errno.h>
@@ -15,10 +17,8 @@ enum tl_status tl_key_sequence(struct tl_client *client, struct tl_sequence_repl
                                struct tl_why *why)
 {
     struct tl_sequence_query query = {.key = tl_client_config(client)->key->pub};
-    struct tl_exchange exchange = {TL_METHOD_SEQUENCE, &tl_sequence_query_record, &query,
-                                   &tl_sequence_reply_record, reply};
 
-    return tl_client_call(client, &exchange, why);
+    return tl_ask_sequence(client, &query, reply, why);
 }
 
 /* Where the file cannot be locked at all, the node's queue decides alone. */

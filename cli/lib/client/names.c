@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "epoch_walk.h"
+#include "requests.h"
 
 enum tl_status tl_epochs_walk(struct tl_epoch *epoch, struct tl_bytes file,
                               const struct tl_genesis_file *genesis,
@@ -62,8 +63,7 @@ struct tl_genesis tl_names_of_case(struct tl_bytes receipt, const struct tl_gene
 enum tl_status tl_epochs_ask(struct tl_client *client, struct tl_bytes *file, struct tl_why *why)
 {
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, &blob};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_epochs(client, &blob, why);
 
     *file = status == TL_OK ? blob.bytes : TL_BYTES_NONE;
     return status;

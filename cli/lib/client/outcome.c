@@ -2,6 +2,7 @@
 #include "outcome.h"
 
 #include "repeats.h"
+#include "requests.h"
 
 #include "tl/clock.h"
 
@@ -10,9 +11,7 @@ enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct 
 {
     struct tl_leaf_query query = {index};
     struct tl_leaf_item item;
-    struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
-                                   &tl_leaf_item_record, &item};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_leaf(client, &query, &item, why);
 
     if (status == TL_OK && tl_record_decode(&tl_leaf_record, leaf, item.leaf) != TL_OK)
         return tl_undecodable(NULL, why);

@@ -4,6 +4,7 @@
 #include "tl/replay.h"
 
 #include "base/mem.h"
+#include "requests.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -287,14 +288,12 @@ static enum tl_status walk_history(struct walk *w, struct tl_client *client, str
     struct tl_history_query query = {
         .case_id = w->sought[0].entry.entry.case_id, .from = UINT64_MAX, .limit = TL_API_PAGE_MAX};
     struct tl_leaf_page page = {.more = true};
-    struct tl_exchange exchange = {TL_METHOD_HISTORY, &tl_history_query_record, &query,
-                                   &tl_leaf_page_record, &page};
     enum tl_status status = TL_OK;
 
     while (page.more && w->settled < w->count && status == TL_OK) {
         struct tl_leaf_item item;
 
-        status = tl_client_call(client, &exchange, why);
+        status = tl_ask_history(client, &query, &page, why);
         while (status == TL_OK && tl_list_next(&page.leaves, &tl_leaf_item_record, &item))
             status = see_leaf(w, &item, why);
         query.from = page.next;

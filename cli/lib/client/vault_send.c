@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "names.h"
 #include "person_zones.h"
+#include "requests.h"
 
 #include <string.h>
 
@@ -92,8 +93,6 @@ enum tl_status tl_vault_batch_send(struct tl_vault_batch *batch, struct tl_clien
 {
     struct tl_vault_put question = {batch->items};
     struct tl_vault_kept_list answer;
-    struct tl_exchange exchange = {TL_METHOD_VAULT_PUT, &tl_vault_put_record, &question,
-                                   &tl_vault_kept_list_record, &answer};
     struct tl_vault_kept kept;
     struct tl_list list;
     uint8_t *copy;
@@ -103,7 +102,7 @@ enum tl_status tl_vault_batch_send(struct tl_vault_batch *batch, struct tl_clien
     if (batch->items.count == 0)
         return TL_OK;
     zones = tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_ZONES_FOUND);
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_vault_put(client, &question, &answer, why);
     if (status != TL_OK)
         return status;
     /* The answer lives until the client is asked again. */

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "client/business_date.h"
 #include "client/faults.h"
+#include "client/requests.h"
 #include "client/vault_send.h"
 #include "holders.h"
 
@@ -133,10 +134,8 @@ static enum tl_status find_vault(struct tl_client *client, const struct tl_id *i
 {
     struct tl_erasure_query query = {.case_id = *id};
     struct tl_case_page page;
-    struct tl_exchange exchange = {TL_METHOD_ERASURES, &tl_erasure_query_record, &query,
-                                   &tl_case_page_record, &page};
     struct tl_case_item item;
-    const enum tl_status status = tl_client_call(client, &exchange, why);
+    const enum tl_status status = tl_ask_erasures(client, &query, &page, why);
 
     if (status != TL_OK)
         return status;
@@ -151,8 +150,6 @@ static enum tl_status compare(struct person *person, struct tl_client *client,
 {
     struct tl_vault_query query = {*id, tl_bytes_str("import")};
     struct tl_personal now;
-    struct tl_exchange exchange = {TL_METHOD_VAULT_GET, &tl_vault_query_record, &query,
-                                   &tl_personal_record, &now};
     struct tl_list fields = person->fields;
     struct tl_personal_field field;
     struct tl_vault_text text;
@@ -165,7 +162,7 @@ static enum tl_status compare(struct person *person, struct tl_client *client,
     person->changed = false;
     if (vault.stage != TL_VAULT_OPEN)
         return TL_OK; /* erased, or about to be: it does not come back by a file */
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_vault_get(client, &query, &now, why);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_CORRUPT) {
         person->changed = true;
         person->missing = vault.entitled;

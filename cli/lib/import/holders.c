@@ -3,6 +3,7 @@
 
 #include "client/epoch_walk.h"
 #include "client/names.h"
+#include "client/requests.h"
 
 static enum tl_status first_look(struct tl_holders *h, struct tl_client *client, struct tl_why *why)
 {
@@ -20,13 +21,11 @@ static enum tl_status first_look(struct tl_holders *h, struct tl_client *client,
 enum tl_status tl_holders_look(struct tl_holders *h, struct tl_client *client, struct tl_why *why)
 {
     struct tl_member_list list;
-    const struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record,
-                                         &list};
     struct tl_peer peer;
     enum tl_status status = h->known ? TL_OK : first_look(h, client, why);
 
     if (status == TL_OK)
-        status = tl_client_call(client, &exchange, why);
+        status = tl_ask_members(client, &list, why);
     if (status != TL_OK)
         return status;
     h->reachable = 0;

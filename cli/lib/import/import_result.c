@@ -28,7 +28,7 @@ static const struct tl_column summary[] = {
     TL_COLUMN("first_day", "first date", DATE), TL_COLUMN("last_day", "last date", DATE),
     TL_COLUMN("people", "people in the vault", NUMBER),
     TL_COLUMN("days_closed", "days closed", NUMBER),
-    TL_COLUMN("business_date", "days are closed through", DATE),
+    TL_COLUMN("business_date", "days are closed until", DATE),
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN("time_ms", "milliseconds", NUMBER),
     TL_COLUMN("read_as", "how the file was read", TREE),
     TL_COLUMN("faults", "denials and violations, by reason", TREE),

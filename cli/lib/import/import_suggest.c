@@ -174,15 +174,16 @@ static enum tl_status look(struct draft *draft, const char *temp_dir, struct tl_
     status = tl_suggest_read(&draft->suggest, request->file, request->sheet, temp_dir, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read '%s'", request->file);
-    if (request->sheet != NULL && draft->suggest.found.sheet[0] == '\0')
-        status = tl_why_field(why, TL_ERR_USAGE, "sheet",
-                              "'%s' is a text file, which has no sheets", request->file);
-    else if (request->policy != NULL && draft->suggest.bank)
-        status = tl_why_field(why, TL_ERR_USAGE, "policy",
-                              "'%s' lists payments, which have no policy", request->file);
-    if (status != TL_OK)
+    if (request->sheet != NULL && draft->suggest.found.sheet[0] == '\0') {
         tl_suggest_free(&draft->suggest);
-    return status;
+        return tl_why_field(why, TL_ERR_USAGE, "sheet", "'%s' is a text file, which has no sheets",
+                            request->file);
+    }
+    /* No error: the caller may not know what kind of list it is. */
+    if (request->policy != NULL && draft->suggest.bank)
+        tl_warn(draft->listener, NULL, "'%s' lists payments, so the policy is not used",
+                request->file);
+    return TL_OK;
 }
 
 enum tl_status tl_import_suggest(struct tl_workspace *ws,

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/requests.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -97,8 +98,6 @@ static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
     struct tl_refs_query query = {0};
     struct tl_refs_reply reply;
     struct tl_case_refs refs;
-    struct tl_exchange exchange = {TL_METHOD_REFS, &tl_refs_query_record, &query,
-                                   &tl_refs_reply_record, &reply};
     uint32_t place = 0;
     enum tl_status status = tl_client_place(client, &place, why);
 
@@ -111,7 +110,7 @@ static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
         tl_list_add(&query.cases, &buf, &tl_case_id_record, &id);
     }
     query.cases.raw = tl_buf_bytes(&buf);
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_refs(client, &query, &reply, why);
     if (status == TL_OK && reply.cases.count == 0)
         status = tl_why_set(why, TL_ERR_ENCODING, "the node's reply lists no case");
     while (status == TL_OK && *from < batch->count &&
