@@ -126,6 +126,15 @@ def interest(node):
     ends(node.run("report", "aging", until="2000-04-28", book=book, json=True), 0, "1 balance includes interest only")
 
 
+def without_database(node):
+    """Where no reporting database can be created, the node's cases give the same list."""
+    asked = [{}, {"sort": "owed", "reverse": True, "offset": 1, "limit": 2},
+             {"holder": "creditor", "owed_min": 50000, "past_due_min": 30, "opened_from": "2000-01-06", "sort": "days"}]
+    wanted = [node.ask("query", **options) for options in asked]
+    node.consortium.environment["XDG_DATA_HOME"] = written(node, "not-a-folder", "")
+    expect(all(wanted) and [node.ask("query", **options) for options in asked] == wanted, "the node's list differs")
+
+
 def report_options(build, rng):
     """Each option of each report has an effect or is refused."""
     members = (("creditor", "creditor,bureau,admin"), ("agency", "agency"))
@@ -138,3 +147,4 @@ def report_options(build, rng):
         past_days(consortium)
         currencies(node)
         interest(node)
+        without_database(node)
