@@ -47,10 +47,13 @@ static const struct tl_column sums[] = {
     TL_COLUMN("sum", "total in major units", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
 
-static const struct tl_column examples[] = {
-    TL_COLUMN("line", "line", NUMBER),  TL_COLUMN("type", "for example", WORD),
-    TL_COLUMN("date", "date", DATE),    TL_COLUMN("ref", "reference", TEXT),
-    TL_COLUMN("what", "details", TEXT), TL_COLUMN_END};
+static const struct tl_column examples[] = {TL_COLUMN("line", "line", NUMBER),
+                                            TL_COLUMN("type", "for example", WORD),
+                                            TL_COLUMN("date", "date", DATE),
+                                            TL_COLUMN("ref", "reference", TEXT),
+                                            TL_COLUMN("what", "details", TEXT, .in = TL_IN_JSON),
+                                            TL_COLUMN("words", "details", TEXT, .in = TL_IN_TABLE),
+                                            TL_COLUMN_END};
 
 static const struct tl_column steps[] = {
     TL_COLUMN("date", "what comes next", DATE), TL_COLUMN("what", "step", WORD),

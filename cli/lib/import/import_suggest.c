@@ -23,7 +23,7 @@ static const struct tl_column found[] = {TL_COLUMN("kind", "rows are", WORD),
                                          TL_COLUMN("decimal", "decimal mark", WORD),
                                          TL_COLUMN("columns", "columns, by role", TREE),
                                          TL_COLUMN("to_fill_in", "lines to fill in", NUMBER),
-                                         TL_COLUMN("map", "mapping", TEXT),
+                                         TL_COLUMN("map", "mapping", TEXT, .in = TL_IN_JSON),
                                          TL_COLUMN_END};
 
 const struct tl_shape tl_import_suggest_shape = {

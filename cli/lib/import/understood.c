@@ -164,7 +164,7 @@ struct tl_json *tl_understood_sums(const struct tl_batch *batch,
 
 /* ---- examples ---- */
 
-static struct tl_json *example(const struct tl_batch *batch, size_t i)
+static struct tl_json *example(const struct tl_batch *batch, size_t i, uint16_t currency)
 {
     uint8_t *memory = tl_mem_new(TL_LEAF_BYTES_MAX, 1);
     struct tl_buf buf = tl_buf(memory, TL_LEAF_BYTES_MAX);
@@ -179,7 +179,9 @@ static struct tl_json *example(const struct tl_batch *batch, size_t i)
     if (shown == NULL)
         return row;
     tl_show_summary(shown);
-    for (const char *const *key = (const char *const[]){"type", "date", "ref", "what", NULL};
+    tl_show_words(shown, currency);
+    for (const char *const *key =
+             (const char *const[]){"type", "date", "ref", "what", "words", NULL};
          *key != NULL; key++)
         tl_json_set(row, *key, tl_json_keep(tl_json_get(shown, *key)));
     tl_json_free(shown);
@@ -189,10 +191,13 @@ static struct tl_json *example(const struct tl_batch *batch, size_t i)
 struct tl_json *tl_understood_examples(const struct tl_batch *batch)
 {
     struct tl_json *rows = tl_json_array();
+    struct sums sums = {0};
 
+    find_currencies(&sums, batch);
     for (size_t i = 0; i < batch->count && tl_json_count(rows) < EXAMPLES; i++)
         if (batch->item[i].known == TL_BATCH_NEW)
-            tl_json_add(rows, example(batch, i));
+            tl_json_add(rows, example(batch, i, currency_of(&sums, &batch->item[i].case_id)));
+    tl_mem_free(sums.cases);
     return rows;
 }
 
