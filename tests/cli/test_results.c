@@ -1,5 +1,6 @@
 /* What letter houses and dialers send back: noted once it is on the ledger, and nothing of it lost.
  */
+#include "names/own_names.h"
 #include "work/results.h"
 
 #include <setjmp.h>
@@ -11,7 +12,7 @@
 
 #include <cmocka.h>
 
-static const struct tl_hash ledger = {{1}};
+static struct tl_records records;
 static char folder[] = "/tmp/tally-results-XXXXXX";
 
 static void give(uint64_t leaf, enum tl_way way, const char *reference)
@@ -23,11 +24,12 @@ static void give(uint64_t leaf, enum tl_way way, const char *reference)
     struct tl_given given = {.today = "2025-06-01"};
     struct tl_why why = {0};
 
-    assert_int_equal(tl_given_open(&given, &ledger, &why), TL_OK);
+    if (records.db == NULL)
+        assert_int_equal(tl_db_open(&records.db, NULL, &why), TL_OK);
+    assert_int_equal(tl_given_open(&given, &records, &why), TL_OK);
     tl_given_begin(&given);
     tl_given_put(&given, &due, way, reference, TL_DATE_NONE);
     assert_int_equal(tl_given_end(&given, &why), TL_OK);
-    tl_given_close(&given);
 }
 
 static void read_back(struct tl_results *results, const char *text)
@@ -42,7 +44,7 @@ static void read_back(struct tl_results *results, const char *text)
     (void)fputs(text, file);
     assert_int_equal(fclose(file), 0);
     *results = (struct tl_results){.date = TL_DATE_NONE};
-    assert_int_equal(tl_own_file_open(&results->given, &ledger, true, &why), TL_OK);
+    assert_int_equal(tl_given_open(&results->given, &records, &why), TL_OK);
     assert_int_equal(tl_results_read(results, path, &why), TL_OK);
 }
 
@@ -50,7 +52,7 @@ static int64_t with_result(struct tl_results *results, const char *reference)
 {
     const struct tl_cell cell = tl_cell_text(reference);
 
-    return tl_db_number(results->given,
+    return tl_db_number(results->given.db,
                         "SELECT count(*) FROM given WHERE reference = ? AND result IS NOT NULL",
                         &cell, 1, -1);
 }
@@ -150,6 +152,7 @@ static int tear_down(void **state)
     char command[80];
 
     (void)state;
+    tl_db_close(records.db);
     (void)snprintf(command, sizeof command, "rm -r %s", folder);
     return system(command);
 }

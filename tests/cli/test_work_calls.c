@@ -1,5 +1,5 @@
 /* When a person may be called about several debts, and the number as a dialer takes it. */
-#include "work/leave.h"
+#include "work/permission.h"
 #include "work/work_words.h"
 
 #include <setjmp.h>
@@ -7,37 +7,37 @@
 
 #include <cmocka.h>
 
-static const struct tl_leave_answer york = {
+static const struct tl_permission york = {
     .zone = "America/New_York", .offset_min = -240, .from_min = 8 * 60, .to_min = 21 * 60};
-static const struct tl_leave_answer angeles = {
+static const struct tl_permission angeles = {
     .zone = "America/Los_Angeles", .offset_min = -420, .from_min = 8 * 60, .to_min = 16 * 60};
-static const struct tl_leave_answer none = {.zone = ""};
+static const struct tl_permission none = {.zone = ""};
 
 static void hours_suit_every_clock(void **state)
 {
-    struct tl_leave_answer leave = york;
-    struct tl_leave_answer late = angeles;
+    struct tl_permission permission = york;
+    struct tl_permission late = angeles;
 
     (void)state;
-    assert_true(tl_leave_join(&leave, &angeles));
-    assert_int_equal(leave.from_min, 11 * 60);
-    assert_int_equal(leave.to_min, 19 * 60);
+    assert_true(tl_permission_join(&permission, &angeles));
+    assert_int_equal(permission.from_min, 11 * 60);
+    assert_int_equal(permission.to_min, 19 * 60);
     late.from_min = 17 * 60;
-    assert_false(tl_leave_join(&leave, &late));
-    assert_int_equal(leave.from_min, 11 * 60);
-    assert_true(tl_leave_join(&leave, &none));
-    assert_int_equal(leave.to_min, 19 * 60);
+    assert_false(tl_permission_join(&permission, &late));
+    assert_int_equal(permission.from_min, 11 * 60);
+    assert_true(tl_permission_join(&permission, &none));
+    assert_int_equal(permission.to_min, 19 * 60);
 }
 
 /* The hours that one debt knows hold for the person. */
 static void a_known_clock_counts(void **state)
 {
-    struct tl_leave_answer leave = none;
+    struct tl_permission permission = none;
 
     (void)state;
-    assert_true(tl_leave_join(&leave, &angeles));
-    assert_string_equal(leave.zone, angeles.zone);
-    assert_int_equal(leave.to_min, 16 * 60);
+    assert_true(tl_permission_join(&permission, &angeles));
+    assert_string_equal(permission.zone, angeles.zone);
+    assert_int_equal(permission.to_min, 16 * 60);
 }
 
 static void numbers_are_for_dialers(void **state)

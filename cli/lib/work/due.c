@@ -13,10 +13,10 @@
 const char *const tl_way_names[TL_WAYS] = {"letters", "calls", "mail"};
 
 #define KIND(kind) (1u << TL_DUE_##kind)
-static const uint32_t kinds_of[TL_WAYS] = {
-    [TL_WAY_LETTERS] = KIND(REMINDER) | KIND(PREDUE_REMINDER) | KIND(DEMAND) | KIND(NOTICE),
-    [TL_WAY_CALLS] = KIND(CALL) | KIND(CAMPAIGN),
-    [TL_WAY_MAIL] = KIND(REMINDER) | KIND(PREDUE_REMINDER)};
+const uint32_t tl_way_kinds[TL_WAYS] = {[TL_WAY_LETTERS] = KIND(REMINDER) | KIND(PREDUE_REMINDER) |
+                                                           KIND(DEMAND) | KIND(NOTICE),
+                                        [TL_WAY_CALLS] = KIND(CALL) | KIND(CAMPAIGN),
+                                        [TL_WAY_EMAIL] = KIND(REMINDER) | KIND(PREDUE_REMINDER)};
 
 struct loading {
     struct tl_due_list *list;
@@ -103,7 +103,19 @@ static bool rule_is(const struct tl_cell *cell, const char *rule)
     return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(rule));
 }
 
-/* leaf, kind, rule, number, customer, case_id, record, came_back */
+static void hash_step(struct tl_hash *out, const struct tl_db_row *row)
+{
+    static const size_t cells[] = {1, 2, 8};
+    struct tl_hasher hasher;
+
+    tl_hasher_domain(&hasher, "step");
+    for (size_t i = 0; i < sizeof cells / sizeof cells[0]; i++)
+        if (row->cell[cells[i]].kind == TL_CELL_TEXT)
+            tl_hasher_put(&hasher, row->cell[cells[i]].bytes);
+    tl_hasher_done(&hasher, out);
+}
+
+/* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on */
 static bool take_due(void *host, const struct tl_db_row *row)
 {
     struct loading *l = host;
@@ -116,6 +128,8 @@ static bool take_due(void *host, const struct tl_db_row *row)
         tl_book_damaged(l->book, "case", row->cell[5].bytes);
         return false;
     }
+    if (due.leaf != 0)
+        hash_step(&due.step, row);
     due.came_back = row->cell[7].number > 0;
     due.correction = rule_is(&row->cell[2], "engine.correction");
     due.suit = rule_is(&row->cell[2], "engine.release");
@@ -130,15 +144,15 @@ static bool take_due(void *host, const struct tl_db_row *row)
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted)
 {
-    struct loading l = {list, book, tl_mem_new(1, sizeof *l.facets), kinds_of[way] & wanted,
+    struct loading l = {list, book, tl_mem_new(1, sizeof *l.facets), tl_way_kinds[way] & wanted,
                         book->closed_on};
-    const struct tl_cell by = tl_cell_text(way == TL_WAY_MAIL ? "email" : "letter");
+    const struct tl_cell by = tl_cell_text(way == TL_WAY_EMAIL ? "email" : "letter");
 
     tl_db_each(book->db,
                "SELECT w.leaf, w.kind, w.rule, w.number, w.customer, w.case_id, c.record,"
                " (SELECT count(*) FROM returned r WHERE r.case_id = w.case_id AND r.way = ?"
                " AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id"
-               " AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)) AS came_back"
+               " AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)) AS came_back, w.due_on"
                " FROM work_today w JOIN case_now c ON c.case_id = w.case_id"
                " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
                &by, 1, &(struct tl_db_visitor){take_due, &l});

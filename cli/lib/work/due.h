@@ -6,13 +6,15 @@
 #define TL_WORK_DUE_H
 
 #include "tl/entry.h"
+#include "tl/hash.h"
+#include "tl/worklist.h"
 
 #include "book/casebook.h"
 
-/* How people are reached. */
-enum tl_way { TL_WAY_LETTERS, TL_WAY_CALLS, TL_WAY_MAIL };
-#define TL_WAYS 3u
+/* As stored in the records. */
 extern const char *const tl_way_names[TL_WAYS];
+/* The TL_WORK_KIND bits of the items that each way handles. */
+extern const uint32_t tl_way_kinds[TL_WAYS];
 
 /* itemised + interest + fees - paid - credits = owed, since the debt was made. */
 struct tl_sums {
@@ -28,13 +30,14 @@ struct tl_sums {
 struct tl_due {
     uint64_t leaf; /* that asks for it; 0: nothing is due, the debt is only named beside others */
     struct tl_id case_id;
-    uint8_t kind;    /* enum tl_action_kind */
-    bool correction; /* a notice of another amount than the last letter named */
-    bool suit;       /* a notice that a suit was released */
-    bool came_back;  /* the last letter or mail, and the vault was not written since */
-    bool agency;     /* the case is with an agency */
-    char *number;    /* the member's own, or the case's id */
-    char *customer;  /* NULL: not known */
+    struct tl_hash step; /* of its kind, rule and day: unlike the leaf, the same after a restore */
+    uint8_t kind;        /* enum tl_action_kind */
+    bool correction;     /* a notice of another amount than the last letter named */
+    bool suit;           /* a notice that a suit was released */
+    bool came_back;      /* the last letter or mail, and the vault was not written since */
+    bool agency;         /* the case is with an agency */
+    char *number;        /* the member's own, or the case's id */
+    char *customer;      /* NULL: not known */
     int64_t currency;
     int32_t opened_on;
     int32_t due_on; /* the debt */

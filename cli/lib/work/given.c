@@ -1,111 +1,63 @@
-/* Notes what was given away, each step with the entry that will say it was done. */
+/* Tracks exported steps in the member's records. */
 #include "given.h"
 
 #include "base/today.h"
 
-#include "tl/check.h"
 #include "tl/hash.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-/* Days count from 1970; `made_day` is by the machine's clock. */
-static const char schema[] =
+/* Days count from 1970; `made_day` is by the machine's clock.
+ *
+ * given_claim has a row for each row of `given`, except those of release 0.2.0.  `claimed` and
+ * `changed` are ticks: when the row was last claimed, and last written.  `held`: its export has not
+ * ended.  `taker`: whose export last finished with it. */
+static const char *const steps[] = {
+    "CREATE TABLE IF NOT EXISTS given (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
+    " way TEXT NOT NULL, given_on TEXT NOT NULL, place INTEGER, entry BLOB NOT NULL, result TEXT,"
+    " PRIMARY KEY (reference, leaf));"
+    "CREATE INDEX IF NOT EXISTS given_leaf ON given (leaf);"
     "CREATE TABLE IF NOT EXISTS given_mark (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
     " case_id BLOB NOT NULL, said INTEGER NOT NULL, address INTEGER NOT NULL,"
     " made_day INTEGER NOT NULL, written INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
     "CREATE INDEX IF NOT EXISTS given_mark_case ON given_mark (case_id);"
-    "CREATE TABLE IF NOT EXISTS given_sent (reference TEXT PRIMARY KEY, day INTEGER NOT NULL);";
+    "CREATE TABLE IF NOT EXISTS given_sent (reference TEXT PRIMARY KEY, day INTEGER NOT NULL);"
+    "CREATE TABLE given_claim (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
+    " step INTEGER NOT NULL, claimed INTEGER NOT NULL, changed INTEGER NOT NULL,"
+    " held INTEGER NOT NULL, taker INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
+    "CREATE INDEX given_claim_changed ON given_claim (changed);"};
+static const struct tl_records_part part = {"exports", steps, sizeof steps / sizeof steps[0]};
 
-enum tl_status tl_given_open(struct tl_given *given, const struct tl_hash *ledger,
-                             struct tl_why *why)
+static int64_t last_tick(struct tl_db *db)
 {
-    enum tl_status status = tl_own_file_open(&given->db, ledger, true, why);
-
-    if (status == TL_OK)
-        tl_db_script(given->db, schema);
-    return status;
+    return tl_db_number(db, "SELECT coalesce(max(changed), 0) FROM given_claim", NULL, 0, 0);
 }
 
-void tl_given_close(struct tl_given *given)
+enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records, struct tl_why *why)
 {
-    tl_db_close(given->db);
-    given->db = NULL;
+    enum tl_status status = tl_records_need(records, &part, why);
+
+    given->db = records->db;
+    if (status != TL_OK)
+        return status;
+    given->since = last_tick(given->db);
+    return tl_db_status(given->db, why);
 }
 
 void tl_given_begin(struct tl_given *given)
 {
     tl_db_begin(given->db);
+    given->tick = last_tick(given->db) + 1;
 }
 
 enum tl_status tl_given_end(struct tl_given *given, struct tl_why *why)
 {
     tl_db_script(given->db, "COMMIT");
+    tl_db_rollback(given->db); /* after a failure, so that other programs do not wait */
     return tl_db_status(given->db, why);
 }
-
-struct asking {
-    const struct tl_given *given;
-    enum tl_way way;
-    char *reason;
-};
-
-static bool look(void *host, const struct tl_db_row *row)
-{
-    struct asking *asking = host;
-    bool same = tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(tl_way_names[asking->way]));
-    bool today = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(asking->given->today));
-
-    /* Who was not reached is called again; a list that is made twice on a day is the same list. */
-    if (!same || (!today && asking->way != TL_WAY_CALLS))
-        (void)snprintf(asking->reason, 80, "given out for %.*s, no result yet (--again)",
-                       (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
-    return false;
-}
-
-bool tl_given_before(struct tl_given *given, const struct tl_due *due, enum tl_way way,
-                     char reason[80])
-{
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf),
-                                    tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES))};
-    struct asking asking = {given, way, reason};
-
-    reason[0] = '\0';
-    /* After a restore of an older backup the leaf may be another case's. */
-    tl_db_each(
-        given->db,
-        "WITH step AS (SELECT given.rowid AS place, way, given_on, result, written FROM given"
-        " LEFT JOIN given_mark USING (reference, leaf) WHERE leaf = ? AND (case_id IS NULL"
-        " OR case_id = ?))"
-        " SELECT way, given_on FROM step g WHERE result IS NULL AND written IS NOT 0 AND NOT"
-        " EXISTS (SELECT 1 FROM step n WHERE n.place > g.place AND n.result IS NOT NULL)"
-        " ORDER BY given_on DESC",
-        cells, 2, &(struct tl_db_visitor){look, &asking});
-    return reason[0] != '\0';
-}
-
-uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way)
-{
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today),
-                                    tl_cell_text(tl_way_names[way])};
-
-    /* Behind the first dash stand the eight digits of the day. */
-    return (uint32_t)tl_db_number(
-        given->db,
-        "SELECT max(1, CAST(ltrim(substr(reference, instr(reference, '-') + 9), '-m') AS INTEGER))"
-        " AS times FROM given WHERE leaf = ? AND given_on = ? AND way = ? ORDER BY times DESC",
-        cells, 3, 0);
-}
-
-const char *tl_given_more(const char *reference)
-{
-    const char *day = strchr(reference, '-');
-    const char *more = day != NULL ? strchr(day + 1, '-') : NULL;
-
-    return more != NULL ? more : "";
-}
-
-/* ---- knowing it again ---- */
 
 /* Of an address so little is kept that many have the same; one that is mistaken for the old one is
  * only left out. */
@@ -128,52 +80,97 @@ static struct tl_cell mark_of(const struct tl_due *due, const struct tl_hash *ha
     return tl_cell_int(mark);
 }
 
-void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
-                   const struct tl_hash *said, const struct tl_hash *address)
+static struct tl_cell case_of(const struct tl_due *due)
 {
-    const struct tl_cell cells[] = {tl_cell_text(reference),
-                                    tl_cell_int((int64_t)due->leaf),
-                                    tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
-                                    mark_of(due, said, SAID_BYTES),
-                                    mark_of(due, address, ADDRESS_BYTES),
-                                    tl_cell_int(tl_today())};
-
-    tl_db_put(given->db, "INSERT INTO given_mark VALUES (?, ?, ?, ?, ?, ?, 0)", cells, 6);
+    return tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES));
 }
 
-void tl_given_written(struct tl_given *given, const char *reference)
+static struct tl_cell step_of(const struct tl_due *due)
 {
-    const struct tl_cell cell = tl_cell_text(reference);
+    return mark_of(due, &due->step, SAID_BYTES);
+}
 
-    tl_db_put(given->db, "UPDATE given_mark SET written = 1 WHERE reference = ?", &cell, 1);
+static void copy_text(char out[TL_GIVEN_REFERENCE], struct tl_bytes text)
+{
+    (void)snprintf(out, TL_GIVEN_REFERENCE, "%.*s", (int)text.len, (const char *)text.ptr);
+}
+
+/* ---- references ---- */
+
+static const char *suffix_of(const char *reference)
+{
+    const char *day = strchr(reference, '-');
+    const char *more = day != NULL ? strchr(day + 1, '-') : NULL;
+
+    return more != NULL ? more : "";
+}
+
+void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char *reference,
+                        int32_t day)
+{
+    const struct tl_civil date = tl_date_to_civil(day);
+
+    (void)snprintf(out, TL_GIVEN_ENTRY_REF, "work-%llu-%04d%02d%02d%.12s", (unsigned long long)leaf,
+                   (int)date.year, (int)date.month, (int)date.day, suffix_of(reference));
+}
+
+struct counting {
+    bool email;
+    uint32_t times;
+};
+
+static bool count_reference(void *host, const struct tl_db_row *row)
+{
+    struct counting *counting = host;
+    char reference[TL_GIVEN_REFERENCE];
+    const char *more;
+    uint32_t times;
+
+    copy_text(reference, row->cell[0].bytes);
+    more = suffix_of(reference);
+    times = (uint32_t)strtoul(more + strspn(more, "-m"), NULL, 10);
+    if ((strchr(more, 'm') != NULL) == counting->email && times >= counting->times)
+        counting->times = times > 0 ? times : 1;
+    return true;
+}
+
+/* By leaf alone: after a restore, another case's reference may begin with the same leaf. */
+uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way)
+{
+    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today)};
+    struct counting counting = {way == TL_WAY_EMAIL, 0};
+
+    tl_db_few(given->db, "SELECT reference FROM given WHERE leaf = ? AND given_on = ?", cells, 2,
+              &(struct tl_db_visitor){count_reference, &counting});
+    return counting.times;
 }
 
 static bool take_reference(void *host, const struct tl_db_row *row)
 {
-    (void)snprintf(host, TL_GIVEN_REFERENCE, "%.*s", (int)row->cell[0].bytes.len,
-                   (const char *)row->cell[0].bytes.ptr);
+    copy_text(host, row->cell[0].bytes);
     return false;
 }
 
 bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,
                    char reference[TL_GIVEN_REFERENCE])
 {
-    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today),
+    const struct tl_cell cells[] = {case_of(due), tl_cell_text(given->today),
                                     mark_of(due, said, SAID_BYTES)};
 
     reference[0] = '\0';
-    tl_db_each(given->db,
-               "SELECT reference FROM given JOIN given_mark USING (reference, leaf)"
-               " WHERE leaf = ? AND given_on = ? AND said = ? AND result IS NULL",
-               cells, 3, &(struct tl_db_visitor){take_reference, reference});
+    tl_db_few(given->db,
+              "SELECT reference FROM given_mark JOIN given USING (reference, leaf)"
+              " WHERE case_id = ? AND given_on = ? AND said = ? AND result IS NULL",
+              cells, 3, &(struct tl_db_visitor){take_reference, reference});
     return reference[0] != '\0';
 }
+
+/* ---- what earlier exports did ---- */
 
 bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         const struct tl_hash *address)
 {
-    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
-                                    mark_of(due, address, ADDRESS_BYTES)};
+    const struct tl_cell cells[] = {case_of(due), mark_of(due, address, ADDRESS_BYTES)};
 
     return tl_db_number(given->db,
                         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf)"
@@ -181,83 +178,168 @@ bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         cells, 2, 0) > 0;
 }
 
-/* ---- what will be recorded ---- */
+enum { WAY, GIVEN_ON, RESULT, WRITTEN, CLAIMED, CHANGED, HELD, TAKER, REFERENCE, LEAF };
 
-static void notice_of(struct tl_entry *entry, union tl_body *body, enum tl_notice_kind kind)
+struct looking {
+    const struct tl_given *given;
+    const struct tl_due *due;
+    enum tl_way way;
+    struct tl_given_status status;
+    bool settled; /* a newer row has a result */
+};
+
+static bool cell_is(const struct tl_cell *cell, const char *text)
 {
-    entry->type = TL_ENTRY_NOTICE;
-    body->notice = (struct tl_body_notice){(uint8_t)kind, tl_bytes_str("letter"), TL_BYTES_NONE};
+    return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(text));
 }
 
-/* What an agency sends first: 12 CFR 1006.34(c)(2), itemised since the transaction. */
-static void validation_of(struct tl_entry *entry, union tl_body *body, const struct tl_due *due)
+/* A restore can take the ledger back to before a result, and leave the records as they are. */
+static bool is_lost(const struct looking *l, const struct tl_cell *cell)
 {
-    entry->type = TL_ENTRY_VALIDATION_NOTICE;
-    body->validation = (struct tl_body_validation){.itemised_by = TL_ITEMISED_TRANSACTION,
-                                                   .itemised_on = due->opened_on,
-                                                   .itemised_minor = due->sums.itemised_minor,
-                                                   .interest_minor = due->sums.interest_minor,
-                                                   .fees_minor = due->sums.fees_minor,
-                                                   .paid_minor = due->sums.paid_minor,
-                                                   .credits_minor = due->sums.credits_minor,
-                                                   .now_minor = due->sums.owed_minor,
-                                                   .channel = TL_CHANNEL_LETTER,
-                                                   .marks = TL_MARK_DISCLOSED};
+    char id[2u * TL_ID_BYTES + 1u];
+    char reference[TL_GIVEN_REFERENCE];
+    char ref[TL_GIVEN_ENTRY_REF];
+    int32_t day;
+
+    if (!cell_is(&cell[RESULT], "sent") || !tl_date_parse(cell[GIVEN_ON].bytes, &day))
+        return false;
+    copy_text(reference, cell[REFERENCE].bytes);
+    tl_given_entry_ref(ref, (uint64_t)cell[LEAF].number, reference, day);
+    tl_hex(id, tl_bytes(l->due->case_id.b, TL_ID_BYTES));
+    return tl_db_number(l->given->book, "SELECT count(*) FROM leaf WHERE case_id = ? AND ref = ?",
+                        (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(ref)}, 2, 0) == 0;
 }
 
-static void letter_of(struct tl_entry *entry, union tl_body *body, const struct tl_due *due,
-                      int32_t pay_by)
+static enum tl_given_state state_of(const struct looking *l, const struct tl_cell *cell)
 {
-    if (due->kind == TL_DUE_DEMAND) {
-        entry->type = TL_ENTRY_DEMAND_LETTER;
-        body->demand = (struct tl_body_demand){due->sums.owed_minor, pay_by};
-    } else if (due->kind != TL_DUE_NOTICE) {
-        notice_of(entry, body, TL_NOTICE_REMINDER);
-    } else if (due->suit) {
-        entry->type = TL_ENTRY_LEGAL_NOTICE;
-        body->legal_notice =
-            (struct tl_body_legal_notice){due->sums.owed_minor, pay_by, TL_BYTES_NONE};
-    } else if (due->agency && !due->correction) {
-        validation_of(entry, body, due);
-    } else {
-        notice_of(entry, body, TL_NOTICE_SENT);
-    }
+    bool same_way = cell_is(&cell[WAY], tl_way_names[l->way]);
+    bool today = cell_is(&cell[GIVEN_ON], l->given->today);
+    bool answered = cell[RESULT].kind != TL_CELL_NONE;
+    bool taken = answered || cell[HELD].number != 0 || cell[WRITTEN].number != 0;
+
+    if (taken && cell[CHANGED].number > l->given->since)
+        return TL_GIVEN_RACED;
+    if (l->settled)
+        return TL_GIVEN_FREE;
+    if (answered)
+        return is_lost(l, cell) ? TL_GIVEN_LOST : TL_GIVEN_FREE;
+    if (same_way && !today && l->way == TL_WAY_CALLS) /* a consumer not reached is called again */
+        return TL_GIVEN_FREE;
+    if (!taken)
+        return TL_GIVEN_FAILED;
+    if (cell[HELD].number != 0)
+        return TL_GIVEN_CLAIMED;
+    return same_way && today && l->given->taker != 0 && cell[TAKER].number == l->given->taker
+               ? TL_GIVEN_MINE
+               : TL_GIVEN_EXPORTED;
 }
 
-static void contact_of(struct tl_entry *entry, union tl_body *body, enum tl_way way)
+static bool look(void *host, const struct tl_db_row *row)
 {
-    bool mail = way == TL_WAY_MAIL;
+    struct looking *l = host;
+    enum tl_given_state state = state_of(l, row->cell);
 
-    entry->type = TL_ENTRY_CONTACT_ATTEMPT;
-    body->contact =
-        (struct tl_body_contact){.channel = mail ? TL_CHANNEL_EMAIL : TL_CHANNEL_CALL,
-                                 .outcome = mail ? TL_CONTACT_DELIVERED : TL_CONTACT_NO_ANSWER,
-                                 .marks = mail ? TL_MARK_OPT_OUT | TL_MARK_DISCLOSED : 0u};
+    l->settled = l->settled || row->cell[RESULT].kind != TL_CELL_NONE;
+    if (state <= l->status.state)
+        return true;
+    l->status.state = state;
+    for (uint32_t way = 0; way < TL_WAYS; way++)
+        if (cell_is(&row->cell[WAY], tl_way_names[way]))
+            l->status.way = (enum tl_way)way;
+    return true;
 }
 
-void tl_given_put(struct tl_given *given, const struct tl_due *due, enum tl_way way,
-                  const char *reference, int32_t pay_by)
+/* Newest first.  Rows of 0.2.0 name their step only by its leaf, and have no order within a day:
+ * there a row without a result counts as the newer one. */
+struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_due *due,
+                                       enum tl_way way)
 {
-    uint8_t bytes[1024];
-    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
-    struct tl_entry entry = {.case_id = due->case_id, .value_date = due->opened_on};
-    union tl_body body;
-    struct tl_cell cells[6];
+    const struct tl_cell cells[] = {case_of(due), step_of(due), tl_cell_int((int64_t)due->leaf),
+                                    case_of(due)};
+    struct looking looking = {.given = given, .due = due, .way = way};
 
-    (void)memset(&body, 0, sizeof body);
-    if (way == TL_WAY_LETTERS)
-        letter_of(&entry, &body, due, pay_by);
-    else
-        contact_of(&entry, &body, way);
-    TL_CHECK(tl_entry_encode(&buf, &entry, &body));
-    cells[0] = tl_cell_text(reference);
-    cells[1] = tl_cell_int((int64_t)due->leaf);
-    cells[2] = tl_cell_text(tl_way_names[way]);
-    cells[3] = tl_cell_text(given->today);
-    cells[4] = due->places > 0 ? tl_cell_int(due->place[0]) : tl_cell_text(NULL);
-    cells[5] = tl_cell_blob(tl_buf_bytes(&buf));
-    (void)tl_db_run(given->db,
-                    "INSERT INTO given (reference, leaf, way, given_on, place, entry)"
-                    " VALUES (?, ?, ?, ?, ?, ?)",
-                    cells, 6);
+    tl_db_few(given->db,
+              "SELECT * FROM (SELECT way, given_on, result, written, claimed, changed, held, taker,"
+              " reference, leaf FROM given_mark JOIN given_claim USING (reference, leaf)"
+              " JOIN given USING (reference, leaf) WHERE case_id = ? AND step = ?"
+              " UNION ALL SELECT way, given_on, result, coalesce(written, 1), 0, 0, 0, 0,"
+              " reference, leaf FROM given LEFT JOIN given_mark USING (reference, leaf)"
+              " LEFT JOIN given_claim USING (reference, leaf)"
+              " WHERE leaf = ? AND step IS NULL AND (case_id IS NULL OR case_id = ?)) AS export"
+              " ORDER BY claimed DESC, given_on DESC, result IS NOT NULL",
+              cells, 4, &(struct tl_db_visitor){look, &looking});
+    return looking.status;
+}
+
+/* ---- claims ---- */
+
+void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
+                   const struct tl_hash *said, const struct tl_hash *address)
+{
+    const struct tl_cell key[] = {tl_cell_text(reference), tl_cell_int((int64_t)due->leaf),
+                                  step_of(due)};
+    const struct tl_cell cells[] = {key[0],
+                                    key[1],
+                                    case_of(due),
+                                    mark_of(due, said, SAID_BYTES),
+                                    mark_of(due, address, ADDRESS_BYTES),
+                                    tl_cell_int(tl_today())};
+
+    tl_db_put(given->db,
+              "INSERT INTO given_mark (reference, leaf, case_id, said, address, made_day, written)"
+              " VALUES (?, ?, ?, ?, ?, ?, 0)",
+              cells, 6);
+    tl_db_put(given->db,
+              "INSERT INTO given_claim VALUES (?, ?, ?, 0, 0, 0, 0) ON CONFLICT (reference, leaf)"
+              " DO UPDATE SET step = excluded.step, taker = 0",
+              key, 3);
+}
+
+void tl_given_claim(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cells[] = {tl_cell_int(given->tick), tl_cell_int(given->tick),
+                                    tl_cell_text(reference)};
+
+    tl_db_put(given->db,
+              "UPDATE given_claim SET held = 1, claimed = ?, changed = ? WHERE reference = ?",
+              cells, 3);
+}
+
+void tl_given_confirm(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cells[] = {tl_cell_int(given->taker), tl_cell_int(given->tick),
+                                    tl_cell_text(reference)};
+
+    tl_db_put(given->db, "UPDATE given_mark SET written = 1 WHERE reference = ?", cells + 2, 1);
+    tl_db_put(given->db,
+              "UPDATE given_claim SET held = 0, taker = ?, changed = ? WHERE reference = ?", cells,
+              3);
+}
+
+void tl_given_release(struct tl_given *given, const char *reference, int64_t claimed)
+{
+    const struct tl_cell cells[] = {tl_cell_text(reference), tl_cell_int(claimed)};
+
+    tl_db_put(given->db, "UPDATE given_claim SET held = 0 WHERE reference = ? AND claimed = ?",
+              cells, 2);
+}
+
+void tl_given_result(struct tl_given *given, const char *reference, const char *result,
+                     int32_t sent_on)
+{
+    struct tl_cell cells[] = {tl_cell_text(result), tl_cell_text(reference)};
+
+    tl_db_put(
+        given->db,
+        "UPDATE given SET result = ? WHERE reference = ? AND result IS DISTINCT FROM 'returned'",
+        cells, 2);
+    cells[0] = tl_cell_int(given->tick);
+    tl_db_put(given->db, "UPDATE given_claim SET held = 0, changed = ? WHERE reference = ?", cells,
+              2);
+    cells[0] = tl_cell_int(sent_on);
+    if (sent_on != TL_DATE_NONE)
+        tl_db_put(given->db,
+                  "INSERT INTO given_sent (day, reference) VALUES (?, ?) ON CONFLICT (reference)"
+                  " DO UPDATE SET day = excluded.day",
+                  cells, 2);
 }

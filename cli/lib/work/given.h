@@ -1,55 +1,81 @@
-/* given.h -- what was given to a letter house or a dialer, and has no result yet.
+/* given.h -- what was exported to a vendor, in the member's records.
  *
- * A letter answers several steps, one of each debt in it.  For each is kept what is to be recorded
- * once it was sent: the amount and deadline that the letter named, not those of a later day.  The
- * reference on the letter is the leaf of the first step and the day; `-m` stands behind that of a
- * mail, and a number behind what goes out again on one day, after a result or with other content:
- * what a reference stands for never changes.  All of it lies in the member's own file
- * (book/own_names.h). */
+ * A letter answers several steps, one for each debt in it.  Each step is stored with the entry to
+ * post once the letter is sent, so the entry has the amount and deadline that the letter named.
+ *
+ * A reference is the leaf of the first step and the day, then `-m` for an email, then a number for
+ * a further row on that day.  What it stands for never changes.  A step is found again by its case
+ * and tl_due.step, because a restore can give it another leaf.
+ *
+ * Each transaction that writes has the next tick.  An export skips every step that was written
+ * after it opened the records: its view of the ledger may be older than that. */
 #ifndef TL_WORK_GIVEN_H
 #define TL_WORK_GIVEN_H
 
-#include "names/own_names.h"
-
 #include "due.h"
 
+#include "records/records.h"
+
+#define TL_GIVEN_REFERENCE 64u
+
 struct tl_given {
-    struct tl_db *db;
-    const char *today; /* the ledger's day, as text */
+    struct tl_db *db;   /* borrowed */
+    struct tl_db *book; /* the reporting database, for tl_given_status */
+    char today[11];     /* the first open business day */
+    int64_t taker;      /* who exports; 0: not named */
+    int64_t since;      /* the last tick at tl_given_open */
+    int64_t tick;       /* of the last tl_given_begin */
 };
 
-TL_MUST_USE enum tl_status tl_given_open(struct tl_given *given, const struct tl_hash *ledger,
+TL_MUST_USE enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records,
                                          struct tl_why *why);
-void tl_given_close(struct tl_given *given);
 
-/* tl_given_before says when a step was given away and nobody knows what came of it: on an earlier
- * day, or another way.  False: it was not. */
-bool tl_given_before(struct tl_given *given, const struct tl_due *due, enum tl_way way,
-                     char reason[80]);
-/* tl_given_times is the highest number that a step's references have on this day that way; the
- * first counts as 1, none as 0. */
-uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way);
-/* tl_given_same finds the reference of this day that said the same and has no result. */
-#define TL_GIVEN_REFERENCE 64u
-bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,
-                   char reference[TL_GIVEN_REFERENCE]);
-/* tl_given_came_back: something about that debt came back from this address. */
+/* What earlier exports did with a step.  Of several, the last in this order counts. */
+enum tl_given_state {
+    TL_GIVEN_FREE,
+    TL_GIVEN_FAILED,   /* its export was canceled */
+    TL_GIVEN_MINE,     /* this taker exported it today, the same way */
+    TL_GIVEN_EXPORTED, /* and has no result.  From here on, an export skips the step. */
+    TL_GIVEN_LOST,     /* its result is "sent", but the ledger lacks the entry */
+    TL_GIVEN_CLAIMED,  /* its export has not ended */
+    TL_GIVEN_RACED     /* written since tl_given_open */
+};
+#define TL_GIVEN_STATES (TL_GIVEN_RACED + 1)
+struct tl_given_status {
+    enum tl_given_state state;
+    enum tl_way way; /* of that export */
+};
+struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_due *due,
+                                       enum tl_way way);
+/* Whether mail about this debt was returned from this address. */
 bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         const struct tl_hash *address);
-/* tl_given_more is what stands in a reference behind leaf and day, or "". */
-const char *tl_given_more(const char *reference);
-/* What is put between these two is noted whole or not at all. */
+
+/* The highest number among a step's references of today; the first counts as 1, none as 0. */
+uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way);
+/* Finds today's reference that has the same content and no result. */
+bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,
+                   char reference[TL_GIVEN_REFERENCE]);
+/* The reference of the entry that records a step as done. */
+#define TL_GIVEN_ENTRY_REF 48u
+void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char *reference,
+                        int32_t day);
+
+/* The calls below go between these two, which lock out other writers. */
 void tl_given_begin(struct tl_given *given);
 TL_MUST_USE enum tl_status tl_given_end(struct tl_given *given, struct tl_why *why);
-/* tl_given_put notes a step under a new reference; `pay_by` is the deadline that was named, or
- * TL_DATE_NONE. */
+/* Stores a step under a new reference.  `pay_by` is the deadline in the letter, or TL_DATE_NONE. */
 void tl_given_put(struct tl_given *given, const struct tl_due *due, enum tl_way way,
                   const char *reference, int32_t pay_by);
-/* tl_given_mark notes beside it how to know its content and address again; neither can be read from
- * that.  The step then counts as given out only after tl_given_written. */
+/* Adds checksums of its content and address. */
 void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
                    const struct tl_hash *said, const struct tl_hash *address);
-/* tl_given_written notes that a list with this reference was written to its end. */
-void tl_given_written(struct tl_given *given, const char *reference);
+void tl_given_claim(struct tl_given *given, const char *reference);
+void tl_given_confirm(struct tl_given *given, const char *reference);
+/* `claimed` is the tick of the claim: a later claim by another export stays. */
+void tl_given_release(struct tl_given *given, const char *reference, int64_t claimed);
+/* "returned" is never replaced.  `sent_on` is TL_DATE_NONE for a call. */
+void tl_given_result(struct tl_given *given, const char *reference, const char *result,
+                     int32_t sent_on);
 
 #endif

@@ -1,32 +1,82 @@
-/* outgoing.h -- letters, calls and mails: one for each person, whatever he owes. */
+/* outgoing.h -- an export while it is being made (tl/worklist.h).  The stages, in order:
+ *
+ *   recipients.c  which due steps may go out, and to whom
+ *   grouping.c    which steps share a row
+ *   export_row.c  what a row says, and asks for
+ *   claim.c       which rows this export gets, under which references */
 #ifndef TL_WORK_OUTGOING_H
 #define TL_WORK_OUTGOING_H
 
-#include "call/cmd.h"
-#include "call/old_book.h"
+#include "given.h"
+#include "permission.h"
+#include "person.h"
 
-#include "due.h"
+#include "tl/json.h"
 
-struct tl_outgoing {
-    enum tl_way way;
-    uint32_t kinds;        /* bits of enum tl_action_kind */
-    int64_t limit;         /* of rows */
-    int64_t deadline_days; /* that a demand leaves */
-    bool again;            /* also what was given out before and has no result */
-    bool preview;          /* only to look at: no reference is recorded */
+/* What is known of a due step. */
+struct tl_outgoing_step {
+    struct tl_work_person person;
+    struct tl_permission permission;
+    bool out; /* skipped, or beyond the limit */
 };
 
-/* tl_outgoing_prepare makes the list for a letter vendor, a dialer or an email service, and counts
- * who is skipped, with the reason.  Its rows count as exported only after tl_outgoing_confirm,
- * which the caller calls once they are safely delivered. */
-struct tl_outgoing_list;
-TL_MUST_USE enum tl_status tl_outgoing_prepare(struct tl_outgoing_list **out,
-                                               const struct tl_outgoing *wanted,
-                                               struct tl_own_book *own, struct tl_why *why);
-void tl_outgoing_print(const struct tl_outgoing_list *list, const struct tl_out *out);
-TL_MUST_USE enum tl_status tl_outgoing_confirm(struct tl_outgoing_list *list, struct tl_why *why);
-void tl_outgoing_free(struct tl_outgoing_list *list);
-/* tl_outgoing_columns gives the columns of that list; they are static. */
-const struct tl_column *tl_outgoing_columns(enum tl_way way);
+struct tl_outgoing_place {
+    size_t group;
+    uint32_t rank;
+    size_t step;
+};
+
+/* One letter, call or email.  Its first step is the one that it is about. */
+struct tl_outgoing_row {
+    const struct tl_outgoing_place *place;
+    size_t count;
+    struct tl_json *json; /* NULL: another export took it */
+    struct tl_hash said;  /* of its content */
+};
+
+struct tl_outgoing {
+    struct tl_export_request request;
+    bool preview;
+    uint64_t limit;
+    int32_t day; /* the first open business day */
+    int32_t pay_by;
+    struct tl_client *client;
+    struct tl_casebook *book;
+    const struct tl_listener *listener;
+    struct tl_given given;
+    struct tl_due_list due;
+    struct tl_outgoing_step *step;   /* of each in `due` */
+    size_t *first;                   /* of each step, the first one of the same person */
+    struct tl_outgoing_place *place; /* the steps that go out, row by row */
+    struct tl_outgoing_row *row;
+    size_t rows;
+    struct tl_json *skipped;
+    size_t beyond;                 /* steps that the limit leaves for another export */
+    size_t renamed;                /* rows that had another reference on this day */
+    size_t found[TL_GIVEN_STATES]; /* steps, by what earlier exports did with them */
+};
+
+/* skipped.c.  tl_outgoing_take skips a step that another export has, and returns false then. */
+void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason);
+bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_status *status);
+void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows);
+
+/* grouping.c.  tl_outgoing_persons sets `first`: by customer number, and by the vault's data once
+ * it is `read`.  tl_outgoing_group sets `place` and `row`. */
+void tl_outgoing_persons(struct tl_outgoing *o, bool read);
+void tl_outgoing_group(struct tl_outgoing *o);
+bool tl_outgoing_is_alone(const struct tl_due *due);
+
+/* recipients.c */
+TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why);
+/* The purpose of a vault read. */
+const char *tl_outgoing_purpose(enum tl_way way);
+
+/* export_row.c: sets the row's `json`, without a reference, and `said`. */
+TL_MUST_USE enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *row,
+                                            struct tl_why *why);
+
+/* claim.c: one transaction.  A preview gets its references and writes nothing. */
+TL_MUST_USE enum tl_status tl_outgoing_claim(struct tl_outgoing *o, struct tl_why *why);
 
 #endif

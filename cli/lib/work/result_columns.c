@@ -1,10 +1,12 @@
 /* Tells the columns of a file of results by their headings, or says why it cannot. */
 #include "result_columns.h"
 
+#include "base/tell.h"
 #include "base/words.h"
-#include "call/say.h"
 #include "intake/column.h"
-#include "outgoing.h"
+#include "result/emit.h"
+
+#include "tl/worklist.h"
 
 #include <string.h>
 
@@ -19,17 +21,18 @@
  * when all its words are of `known`. */
 static const struct {
     const char *name;
+    const char *field; /* of the request, which names the column */
     const char *hints;
     const char *never;
     const char *known;
 } roles[TL_RESULT_COLUMNS] = {
-    [TL_AT_REFERENCE] = {"reference", "reference ref", "",
+    [TL_AT_REFERENCE] = {"reference", "reference_column", "reference ref", "",
                          "reference ref our your letter number no"},
-    [TL_AT_RESULT] = {"result", "result outcome status disposition " BACK, DAYS " time at",
-                      "result outcome status disposition code call delivery"},
-    [TL_AT_DATE] = {"date", DAYS, NOT_NOW,
+    [TL_AT_RESULT] = {"result", "result_column", "result outcome status disposition " BACK,
+                      DAYS " time at", "result outcome status disposition code call delivery"},
+    [TL_AT_DATE] = {"date", "date_column", DAYS, NOT_NOW,
                     DAYS " " SENDING " of time call called start result return returned"},
-    [TL_AT_TIME] = {"time", "time at",
+    [TL_AT_TIME] = {"time", "time_column", "time at",
                     NOT_NOW " date talk hold wait wrap ring handle duration zone",
                     "time at of call called start started local"}};
 
@@ -119,15 +122,15 @@ static enum tl_status by_heading(struct tl_result_columns *columns, const struct
         if (is_taken(columns, c) || !may_mean(row->field[c], which))
             continue;
         if (at >= 0)
-            return tl_why_set(why, TL_ERR_ENCODING,
-                              "\"%.*s\" and \"%.*s\" may both be the %s: name one with --%s-column",
-                              SHOWN(row->field[at]), SHOWN(row->field[c]), name, name);
+            return tl_why_field(why, TL_ERR_ENCODING, roles[which].field,
+                                "either \"%.*s\" or \"%.*s\" could be the %s column",
+                                SHOWN(row->field[at]), SHOWN(row->field[c]), name);
         at = (int)c;
     }
     if (at >= 0 && !has_only(row->field[at], roles[which].known))
-        return tl_why_set(why, TL_ERR_ENCODING,
-                          "\"%.*s\" may be the %s or not: give --%s-column a heading, or none",
-                          SHOWN(row->field[at]), name, name);
+        return tl_why_field(why, TL_ERR_ENCODING, roles[which].field,
+                            "cannot tell whether \"%.*s\" is the %s column", SHOWN(row->field[at]),
+                            name);
     columns->at[which] = at;
     return TL_OK;
 }
@@ -141,9 +144,8 @@ static enum tl_status by_option(int *at, const struct tl_csv_row *row, const cha
             continue;
         at[which] = tl_column_find(row, tl_bytes_str(named[which]));
         if (at[which] < 0)
-            return tl_why_set(why, TL_ERR_ENCODING,
-                              "no column is called \"%.40s\": correct --%s-column", named[which],
-                              roles[which].name);
+            return tl_why_field(why, TL_ERR_ENCODING, roles[which].field,
+                                "no column is called \"%.40s\"", named[which]);
     }
     if (named[TL_AT_REFERENCE] == NULL) /* whatever other references there are */
         at[TL_AT_REFERENCE] = tl_column_find(row, tl_bytes_str("reference"));
@@ -155,10 +157,14 @@ static bool is_list(const struct tl_csv_row *row, const int *at, enum tl_way way
 {
     size_t count = (size_t)(at[TL_AT_DATE] >= 0) + (size_t)(at[TL_AT_TIME] >= 0);
 
-    for (const struct tl_column *column = tl_outgoing_columns(way); column->key != NULL;
-         column++, count++)
+    for (const struct tl_column *column = tl_export_shapes[way].section[0].columns;
+         column->key != NULL; column++) {
+        if (!tl_column_in(column, TL_IN_CSV))
+            continue;
         if (tl_column_find(row, tl_bytes_str(column->key)) < 0)
             return false;
+        count++;
+    }
     return count == row->count;
 }
 
@@ -168,7 +174,8 @@ static struct tl_bytes heading_at(const struct tl_csv_row *row, int at)
 }
 
 enum tl_status tl_result_columns_find(struct tl_result_columns *out, const struct tl_csv_row *row,
-                                      const char *const *named, struct tl_why *why)
+                                      const char *const *named, const struct tl_listener *listener,
+                                      struct tl_why *why)
 {
     enum tl_status status = by_option(out->at, row, named, why);
     struct tl_bytes heading[TL_RESULT_COLUMNS];
@@ -181,15 +188,14 @@ enum tl_status tl_result_columns_find(struct tl_result_columns *out, const struc
     if (status != TL_OK)
         return status;
     if (out->at[TL_AT_REFERENCE] < 0)
-        return tl_why_set(why, TL_ERR_ENCODING,
-                          "no column is called \"reference\": make the list with tally work --for, "
-                          "or give --reference-column");
+        return tl_why_field(why, TL_ERR_ENCODING, "reference_column",
+                            "no column is called \"reference\"");
     out->asks_back = has_only(heading[TL_AT_RESULT], BACK);
     out->date_sent = has_any(heading[TL_AT_DATE], SENDING);
     out->date_back = has_any(heading[TL_AT_DATE], "return " BACK);
-    out->own = is_list(row, out->at, TL_WAY_LETTERS) || is_list(row, out->at, TL_WAY_MAIL);
-    tl_note("columns: reference = %.*s, result = %.*s, date = %.*s, time = %.*s",
-            SHOWN(heading[TL_AT_REFERENCE]), SHOWN(heading[TL_AT_RESULT]),
-            SHOWN(heading[TL_AT_DATE]), SHOWN(heading[TL_AT_TIME]));
+    out->own = is_list(row, out->at, TL_WAY_LETTERS) || is_list(row, out->at, TL_WAY_EMAIL);
+    tl_inform(listener, NULL, "columns: reference = %.*s, result = %.*s, date = %.*s, time = %.*s",
+              SHOWN(heading[TL_AT_REFERENCE]), SHOWN(heading[TL_AT_RESULT]),
+              SHOWN(heading[TL_AT_DATE]), SHOWN(heading[TL_AT_TIME]));
     return TL_OK;
 }

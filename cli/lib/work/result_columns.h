@@ -7,6 +7,7 @@
 
 #include "base/csv_rows.h"
 
+#include "tl/listener.h"
 #include "tl/why.h"
 
 enum { TL_AT_REFERENCE, TL_AT_RESULT, TL_AT_DATE, TL_AT_TIME, TL_RESULT_COLUMNS };
@@ -22,10 +23,12 @@ struct tl_result_columns {
 /* tl_result_columns_count says how many of the four a row may name.  `named` are the headings that
  * options give: NULL where none does, "none" for no column. */
 size_t tl_result_columns_count(const struct tl_csv_row *row, const char *const *named);
-/* tl_result_columns_find settles them, and says on stderr which they are.  TL_ERR_ENCODING: one is
- * missing or in doubt, and which option mends that. */
+/* tl_result_columns_find settles them, and tells the listener.  TL_ERR_ENCODING: one is missing or
+ * ambiguous. */
 TL_MUST_USE enum tl_status tl_result_columns_find(struct tl_result_columns *out,
                                                   const struct tl_csv_row *row,
-                                                  const char *const *named, struct tl_why *why);
+                                                  const char *const *named,
+                                                  const struct tl_listener *listener,
+                                                  struct tl_why *why);
 
 #endif

@@ -7,42 +7,48 @@
 
 static const struct {
     const char *format;
-    enum tl_day_order order; /* unknown: it suits either */
-    bool asked;              /* only where the order is given */
-} days[] = {
-    {"%Y-%-m-%-d", TL_DAY_ORDER_UNKNOWN, false}, {"%Y/%-m/%-d", TL_DAY_ORDER_UNKNOWN, false},
-    {"%-d %b %Y", TL_DAY_ORDER_UNKNOWN, false},  {"%-d-%b-%Y", TL_DAY_ORDER_UNKNOWN, false},
-    {"%b %-d, %Y", TL_DAY_ORDER_UNKNOWN, false}, {"%b %-d %Y", TL_DAY_ORDER_UNKNOWN, false},
-    {"%-d.%-m.%Y", TL_DAY_ORDER_DMY, false},     {"%-m.%-d.%Y", TL_DAY_ORDER_MDY, true},
-    {"%-d/%-m/%Y", TL_DAY_ORDER_DMY, false},     {"%-m/%-d/%Y", TL_DAY_ORDER_MDY, false},
-    {"%-d-%-m-%Y", TL_DAY_ORDER_DMY, false},     {"%-m-%-d-%Y", TL_DAY_ORDER_MDY, false},
-    {"%-d/%-m/%y", TL_DAY_ORDER_DMY, true},      {"%-m/%-d/%y", TL_DAY_ORDER_MDY, true},
-    {"%-d.%-m.%y", TL_DAY_ORDER_DMY, true},      {"%-d-%b-%y", TL_DAY_ORDER_DMY, true}};
+    enum tl_results_order order; /* unknown: it suits either */
+    bool asked;                  /* only where the order is given */
+} days[] = {{"%Y-%-m-%-d", TL_RESULTS_ORDER_UNKNOWN, false},
+            {"%Y/%-m/%-d", TL_RESULTS_ORDER_UNKNOWN, false},
+            {"%-d %b %Y", TL_RESULTS_ORDER_UNKNOWN, false},
+            {"%-d-%b-%Y", TL_RESULTS_ORDER_UNKNOWN, false},
+            {"%b %-d, %Y", TL_RESULTS_ORDER_UNKNOWN, false},
+            {"%b %-d %Y", TL_RESULTS_ORDER_UNKNOWN, false},
+            {"%-d.%-m.%Y", TL_RESULTS_ORDER_DMY, false},
+            {"%-m.%-d.%Y", TL_RESULTS_ORDER_MDY, true},
+            {"%-d/%-m/%Y", TL_RESULTS_ORDER_DMY, false},
+            {"%-m/%-d/%Y", TL_RESULTS_ORDER_MDY, false},
+            {"%-d-%-m-%Y", TL_RESULTS_ORDER_DMY, false},
+            {"%-m-%-d-%Y", TL_RESULTS_ORDER_MDY, false},
+            {"%-d/%-m/%y", TL_RESULTS_ORDER_DMY, true},
+            {"%-m/%-d/%y", TL_RESULTS_ORDER_MDY, true},
+            {"%-d.%-m.%y", TL_RESULTS_ORDER_DMY, true},
+            {"%-d-%b-%y", TL_RESULTS_ORDER_DMY, true}};
 
 static enum tl_status add_day(struct tl_result_when *when, struct tl_bytes text,
-                              enum tl_day_order order, struct tl_why *why)
+                              enum tl_results_order order, struct tl_why *why)
 {
     int32_t found = TL_DATE_NONE;
 
     for (size_t i = 0; i < sizeof days / sizeof days[0]; i++) {
-        bool suits = days[i].order == order || days[i].order == TL_DAY_ORDER_UNKNOWN ||
-                     (order == TL_DAY_ORDER_UNKNOWN && !days[i].asked);
+        bool suits = days[i].order == order || days[i].order == TL_RESULTS_ORDER_UNKNOWN ||
+                     (order == TL_RESULTS_ORDER_UNKNOWN && !days[i].asked);
         int32_t day;
 
         if (!suits || tl_date_read(text, days[i].format, &day) != TL_OK)
             continue;
         if (found != TL_DATE_NONE && found != day)
-            return tl_why_set(why, TL_ERR_ENCODING,
-                              "\"%.*s\" may be two days: say --date-order dmy or mdy", SHOWN(text));
+            return tl_why_field(why, TL_ERR_ENCODING, "date_order",
+                                "\"%.*s\" can be read as two different dates", SHOWN(text));
         found = day;
     }
     if (found == TL_DATE_NONE || found < TL_DATE_MIN || found > TL_DATE_MAX)
-        return tl_why_set(
-            why, TL_ERR_ENCODING,
-            "\"%.*s\" is no day or time: write 2025-06-02 and 14:30, or see --date-order",
-            SHOWN(text));
+        return tl_why_field(why, TL_ERR_ENCODING, "date_order",
+                            "\"%.*s\" is not a valid date or time: write 2025-06-02 and 14:30",
+                            SHOWN(text));
     if (when->date != TL_DATE_NONE && when->date != found)
-        return tl_why_set(why, TL_ERR_ENCODING, "\"%.*s\" is not the day that the row's date says",
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%.*s\" does not match the row's date",
                           SHOWN(text));
     when->date = found;
     return TL_OK;
@@ -65,14 +71,15 @@ static enum tl_status add_time(struct tl_result_when *when, struct tl_bytes text
     struct tl_clock_time time;
 
     if (!read_time(text, &time))
-        return tl_why_set(why, TL_ERR_ENCODING,
-                          "\"%.*s\" is no time: write 14:30 or 2:30 PM, by the person's clock",
-                          SHOWN(text));
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "\"%.*s\" is not a valid time: write 14:30 or 2:30 PM, in the consumer's time zone",
+            SHOWN(text));
     if (dated && time.hour + time.minute + time.second == 0)
         return TL_OK; /* how databases write a day alone */
     if (when->timed && (when->time.hour != time.hour || when->time.minute != time.minute))
-        return tl_why_set(why, TL_ERR_ENCODING, "\"%.*s\" is not the time that the row's date says",
-                          SHOWN(text));
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "\"%.*s\" does not match the time in the row's date", SHOWN(text));
     when->timed = true;
     when->time = time;
     return TL_OK;
@@ -97,7 +104,7 @@ static bool is_day_zero(struct tl_bytes day)
 }
 
 enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
-                                  enum tl_day_order order, struct tl_why *why)
+                                  enum tl_results_order order, struct tl_why *why)
 {
     size_t at = text.len > 0 ? time_at(text) : 0;
     struct tl_bytes day = tl_bytes(text.ptr, at);

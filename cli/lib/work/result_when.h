@@ -6,9 +6,7 @@
 
 #include "base/date_read.h"
 
-#include "tl/why.h"
-
-enum tl_day_order { TL_DAY_ORDER_UNKNOWN, TL_DAY_ORDER_DMY, TL_DAY_ORDER_MDY };
+#include "tl/worklist.h"
 
 struct tl_result_when {
     int32_t date; /* TL_DATE_NONE: nobody said */
@@ -19,6 +17,6 @@ struct tl_result_when {
 /* tl_result_when_add adds what a cell says to what the row said before.  TL_ERR_ENCODING: it cannot
  * be read, has two meanings, or contradicts that. */
 TL_MUST_USE enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
-                                              enum tl_day_order order, struct tl_why *why);
+                                              enum tl_results_order order, struct tl_why *why);
 
 #endif

@@ -6,13 +6,11 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "base/words.h"
-#include "call/say.h"
 #include "intake/table.h"
 #include "tl/json.h"
 
 #include "tl/check.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -107,13 +105,15 @@ static struct tl_bytes cell(const struct reading *r, const struct tl_csv_row *ro
     return at >= 0 && (size_t)at < row->count ? row->field[at] : TL_BYTES_NONE;
 }
 
-static void reject(struct tl_results *results, size_t line, const char *reason)
+static void reject(struct tl_results *results, size_t line, const struct tl_why *reason)
 {
     struct tl_json *row = tl_json_object();
 
     results->rejected++;
     tl_json_set_int(row, "line", (int64_t)line);
-    tl_json_set_str(row, "reason", reason);
+    tl_json_set_str(row, "reason", reason->text);
+    if (reason->field != NULL)
+        tl_json_set_str(row, "field", reason->field);
     tl_json_add(results->rejects, row);
 }
 
@@ -129,7 +129,7 @@ static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
         return status;
     if (r->columns.date_back && r->said.outcome != RETURNED && when->date != TL_DATE_NONE)
         return tl_why_set(&r->reason, TL_ERR_ENCODING,
-                          "it has a day of return, but its result is not \"returned\"");
+                          "it has a return date, but its result is not \"returned\"");
     if (r->columns.date_sent && r->said.outcome == RETURNED) {
         r->said.sent_on = when->date;
         when->date = TL_DATE_NONE;
@@ -152,21 +152,19 @@ static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *r
     else if (said.len == 0 && r->columns.own)
         said = tl_bytes_str("sent");
     if (said.len == 0)
-        return tl_why_set(&r->reason, TL_ERR_ENCODING,
-                          "nothing says what came of it: fill it in, or give --result");
+        return tl_why_field(&r->reason, TL_ERR_ENCODING, "result", "the row has no result");
     if (!outcome_of(said, &r->said.outcome))
-        return tl_why_set(
-            &r->reason, TL_ERR_ENCODING,
-            "no result is called \"%.*s\": sent, returned, no_answer, busy, voicemail,"
-            " wrong_person, not_in_service, conversation",
-            (int)(said.len < 40 ? said.len : 40), (const char *)said.ptr);
+        return tl_why_set(&r->reason, TL_ERR_ENCODING,
+                          "unknown result \"%.*s\": use sent, returned, no_answer, busy, voicemail,"
+                          " wrong_person, not_in_service, conversation",
+                          (int)(said.len < 40 ? said.len : 40), (const char *)said.ptr);
     return TL_OK;
 }
 
 /* ---- entries ---- */
 
 /* work-LEAF-DAY, and what the reference has more; what is said of it stands behind. */
-#define REF_MAX  48u
+#define REF_MAX  TL_GIVEN_ENTRY_REF
 #define MORE_MAX (TL_EXT_REF_MAX + 1u)
 
 /* A step that the row answers. */
@@ -232,7 +230,7 @@ static enum tl_status check_day(struct reading *r, int32_t day, int32_t earliest
     tl_date_text(text, day);
     tl_date_text(bound, earliest);
     if (day > tl_today_anywhere())
-        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is yet to come", text);
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is in the future", text);
     if (day < earliest)
         return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", text, bound,
                           what);
@@ -245,13 +243,13 @@ static enum tl_status settle_day(struct reading *r, const struct step *s, int32_
     char text[TL_DATE_TEXT];
 
     if (*day != TL_DATE_NONE)
-        return check_day(r, *day, s->earliest, "given out");
+        return check_day(r, *day, s->earliest, "exported");
     *day = s->given_on;
     tl_date_text(text, *day);
     if (*day > tl_today())
-        return tl_why_set(&r->reason, TL_ERR_RANGE,
-                          "its list is for %s, which is yet to come: say the day with --date",
-                          text);
+        return tl_why_field(&r->reason, TL_ERR_RANGE, "date",
+                            "the row has no date, and its list is for %s, which is in the future",
+                            text);
     return TL_OK;
 }
 
@@ -265,7 +263,7 @@ static int32_t sent_day(const struct reading *r, int32_t unless)
         (unless != TL_DATE_NONE && unless < day))
         day = unless;
     return (int32_t)tl_db_number(
-        r->results->given, "SELECT day FROM given_sent WHERE reference = ?", &reference, 1, day);
+        r->results->given.db, "SELECT day FROM given_sent WHERE reference = ?", &reference, 1, day);
 }
 
 static enum tl_status add_sent(struct reading *r, struct step *s, const char *ref)
@@ -339,14 +337,14 @@ static enum tl_status add_call(struct reading *r, struct step *s, const char day
 static enum tl_status answer(struct reading *r, struct step *s)
 {
     char ref[REF_MAX];
-    struct tl_civil day = tl_date_to_civil(
-        s->call && r->said.when.date != TL_DATE_NONE ? r->said.when.date : s->given_on);
 
-    (void)snprintf(ref, sizeof ref, "work-%" PRIu64 "-%04d%02d%02d%.12s", s->leaf, (int)day.year,
-                   (int)day.month, (int)day.day, tl_given_more(r->said.reference));
+    tl_given_entry_ref(ref, s->leaf, r->said.reference,
+                       s->call && r->said.when.date != TL_DATE_NONE ? r->said.when.date
+                                                                    : s->given_on);
     if (s->call != (r->said.outcome < SENT))
         return tl_why_set(&r->reason, TL_ERR_ENCODING,
-                          s->call ? "that is no result of a call" : "that is a result of a call");
+                          s->call ? "the row is a call, but its result is for a letter or email"
+                                  : "the row is a letter or email, but its result is for a call");
     if (!s->call)
         return add_sent(r, s, ref);
     return settle_day(r, s, &r->said.when.date) == TL_OK ? add_call(r, s, ref) : TL_ERR_RANGE;
@@ -365,7 +363,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
 
     if (!tl_date_parse(row->cell[2].bytes, &step.given_on) ||
         tl_entry_decode(&step.entry, &step.body, NULL, row->cell[4].bytes) != TL_OK) {
-        (void)tl_why_set(&r->reason, TL_ERR_CORRUPT, "what was given out is damaged");
+        (void)tl_why_set(&r->reason, TL_ERR_CORRUPT, "the record of its export is damaged");
         return false;
     }
     step.earliest =
@@ -400,20 +398,20 @@ static enum tl_status take_said(struct reading *r)
     const struct tl_cell reference = tl_cell_text(r->said.reference);
 
     r->found = 0;
-    r->reason.text[0] = '\0';
-    tl_db_each(r->results->given,
+    r->reason = (struct tl_why){0};
+    tl_db_each(r->results->given.db,
                "SELECT leaf, way, given_on, place, entry, made_day FROM given"
                " LEFT JOIN given_mark USING (reference, leaf) WHERE reference = ?"
                " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
                &reference, 1, &(struct tl_db_visitor){take_step, r});
     if (r->found == 0)
-        (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "nothing was given out here under \"%.40s\"",
+        (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "no export has the reference \"%.40s\"",
                          r->said.reference);
     if (r->reason.text[0] != '\0')
-        reject(r->results, r->said.line, r->reason.text);
+        reject(r->results, r->said.line, &r->reason);
     else
         note_result(r);
-    return tl_db_status(r->results->given, r->why);
+    return tl_db_status(r->results->given.db, r->why);
 }
 
 static size_t names(void *context, const struct tl_csv_row *row)
@@ -425,14 +423,13 @@ static size_t names(void *context, const struct tl_csv_row *row)
 
 static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *row)
 {
-    enum tl_status status = tl_result_columns_find(&r->columns, row, r->results->column, r->why);
+    enum tl_status status =
+        tl_result_columns_find(&r->columns, row, r->results->column, r->results->listener, r->why);
 
     r->headed = true;
     if (status == TL_OK && r->columns.at[TL_AT_RESULT] < 0 && !r->columns.own &&
         r->results->result == NULL)
-        return tl_why_set(r->why, TL_ERR_ENCODING,
-                          "no column is called \"result\": name it with --result-column, or give "
-                          "one for all rows, as --result sent");
+        return tl_why_field(r->why, TL_ERR_ENCODING, "result", "no column is called \"result\"");
     return status;
 }
 
@@ -443,10 +440,11 @@ static enum tl_status take_row(void *context, const struct tl_csv_row *row)
     if (!r->headed)
         return take_headings(r, row);
     r->results->rows++;
+    r->reason = (struct tl_why){0};
     r->said = (struct said){.line = row->line, .when.date = TL_DATE_NONE, .sent_on = TL_DATE_NONE};
     read_reference(r, row);
     if (read_outcome(r, row) != TL_OK || read_when(r, row) != TL_OK) {
-        reject(r->results, row->line, r->reason.text);
+        reject(r->results, row->line, &r->reason);
         return TL_OK;
     }
     if (r->said.outcome != RETURNED)
@@ -461,7 +459,9 @@ static enum tl_status take_bad(void *context, const struct tl_csv_row *row, cons
     struct reading *r = context;
 
     r->results->rows++;
-    reject(r->results, row->line, reason);
+    r->reason = (struct tl_why){0};
+    (void)tl_why_set(&r->reason, TL_ERR_ENCODING, "%s", reason);
+    reject(r->results, row->line, &r->reason);
     return TL_OK;
 }
 
@@ -470,7 +470,7 @@ static enum tl_status take_bad(void *context, const struct tl_csv_row *row, cons
 enum tl_status tl_results_read(struct tl_results *results, const char *path, struct tl_why *why)
 {
     struct reading *r = tl_mem_new(1, sizeof *r);
-    const struct tl_table_wants wants = {.listener = &tl_say_listener,
+    const struct tl_table_wants wants = {.listener = results->listener,
                                          .sheet = results->sheet,
                                          .style = {NULL, '.'},
                                          .lines_max = TL_RESULTS_LINES_MAX,
@@ -485,7 +485,8 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
     r->sent_on = tl_json_object();
     results->rejects = tl_json_array();
     /* One snapshot for all rows: else each query locks and unlocks the file. */
-    tl_db_script(results->given, "BEGIN");
+    if (!tl_db_is_far(results->given.db))
+        tl_db_script(results->given.db, "BEGIN");
     status = tl_table_read(path, &wants, &sink, NULL, why);
     if (status == TL_OK && !r->headed)
         status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
@@ -493,7 +494,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
         r->said = r->back[i];
         status = take_said(r);
     }
-    tl_db_script(results->given, "COMMIT");
+    tl_db_rollback(results->given.db);
     if (status == TL_OK)
         tl_batch_order(&results->batch);
     tl_json_free(r->attempts);
@@ -514,20 +515,14 @@ static bool *denied_lines(const struct tl_faults *faults, size_t last)
     return denied;
 }
 
-/* What came back stays so, also when the list that sent it is taken once more. */
-static void keep_result(struct tl_db *db, const struct tl_result_taken *row)
+static void keep_result(struct tl_given *given, const struct tl_result_taken *row)
 {
     const char *result = row->outcome == RETURNED ? "returned"
                          : row->outcome == SENT   ? "sent"
                                                   : "called";
-    struct tl_cell cells[] = {tl_cell_text(result), tl_cell_text(row->reference)};
 
-    tl_db_put(db, "UPDATE given SET result = ? WHERE reference = ? AND result IS NOT 'returned'",
-              cells, 2);
-    if (row->outcome < SENT)
-        return;
-    cells[0] = tl_cell_int(row->sent_on);
-    tl_db_put(db, "INSERT OR REPLACE INTO given_sent (day, reference) VALUES (?, ?)", cells, 2);
+    tl_given_result(given, row->reference, result,
+                    row->outcome < SENT ? TL_DATE_NONE : row->sent_on);
 }
 
 enum tl_status tl_results_done(struct tl_results *results, const struct tl_faults *faults,
@@ -540,13 +535,12 @@ enum tl_status tl_results_done(struct tl_results *results, const struct tl_fault
         if (results->taken[i].line > last)
             last = results->taken[i].line;
     denied = denied_lines(faults, last);
-    tl_db_begin(results->given);
+    tl_given_begin(&results->given);
     for (size_t i = 0; i < results->taken_count; i++)
         if (!denied[results->taken[i].line])
-            keep_result(results->given, &results->taken[i]);
-    tl_db_script(results->given, "COMMIT");
+            keep_result(&results->given, &results->taken[i]);
     tl_mem_free(denied);
-    return tl_db_status(results->given, why);
+    return tl_given_end(&results->given, why);
 }
 
 void tl_results_free(struct tl_results *results)
@@ -554,6 +548,4 @@ void tl_results_free(struct tl_results *results)
     tl_batch_free(&results->batch);
     tl_json_free(results->rejects);
     tl_mem_free(results->taken);
-    tl_db_close(results->given);
-    results->given = NULL;
 }

@@ -1,4 +1,4 @@
-/* results.h -- what letter houses and dialers send back, as entries.
+/* results.h -- what vendors and dialers send back, as entries.
  *
  * A table with a column for the reference, and maybe one each for the result, the day and the time.
  * Each row is looked up in what was given out (given.h): all steps that the letter or call answered
@@ -20,12 +20,13 @@ struct tl_results {
     int32_t date;       /* of rows that say none; TL_DATE_NONE: the day it was given out for */
     bool collector;     /* the member collects for others */
     const char *column[TL_RESULT_COLUMNS]; /* headings that options name, or NULL */
-    enum tl_day_order order;
-    struct tl_db *given;   /* of tl_given_open */
+    enum tl_results_order order;
+    const struct tl_listener *listener;
+    struct tl_given given;
     struct tl_batch batch; /* what is to be recorded */
     uint64_t rows;
     uint64_t rejected;
-    struct tl_json *rejects;       /* line and reason of each */
+    struct tl_json *rejects;       /* line, reason and field of each */
     struct tl_result_taken *taken; /* the rows that were accepted */
     size_t taken_count;
     size_t taken_cap;

@@ -1,8 +1,7 @@
-/* Kinds of work in people's words, amounts with their currency, texts that fit a column. */
+/* Writes kinds of work, currencies and phone numbers. */
 #include "work_words.h"
 
 #include "base/currency.h"
-#include "base/decimal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -20,7 +19,7 @@ void tl_work_count_text(char out[64], int64_t count, const char *kind)
         {"call", "call", "calls"},
         {"demand", "demand letter", "demand letters"},
         {"notice", "notice", "notices"},
-        {"legal_review", "review before a suit", "reviews before a suit"},
+        {"legal_review", "legal review", "legal reviews"},
         {"campaign", "campaign", "campaigns"},
         {"review", "review", "reviews"},
         {"dispute_answer", "answer to a dispute", "answers to disputes"},
@@ -43,24 +42,6 @@ void tl_work_currency(char out[12], int64_t currency)
         (void)snprintf(out, 12, "%03d", (int)(currency % 1000));
 }
 
-void tl_work_amount(char out[TL_WORK_MONEY], int64_t minor, int64_t currency)
-{
-    const struct tl_currency *known = tl_currency_numbered(currency);
-
-    tl_decimal_print(out, minor, known != NULL ? known->decimals : 2);
-}
-
-void tl_work_money(char out[TL_WORK_MONEY], int64_t minor, int64_t currency)
-{
-    char code[12];
-    size_t len;
-
-    tl_work_amount(out, minor, currency);
-    tl_work_currency(code, currency);
-    len = strlen(out);
-    (void)snprintf(out + len, TL_WORK_MONEY - len, " %s", code);
-}
-
 void tl_work_phone(char out[80], const char *phone)
 {
     bool plain = phone[0] == '+' && phone[strspn(phone, "+0123456789 ()-./")] == '\0';
@@ -75,28 +56,4 @@ void tl_work_phone(char out[80], const char *phone)
             out[len++] = *phone++;
     }
     out[len] = '\0';
-}
-
-/* Continuation bytes of UTF-8 are no characters. */
-static size_t characters(const char *text)
-{
-    size_t count = 0;
-
-    for (; *text != '\0'; text++)
-        count += ((unsigned char)*text & 0xc0u) != 0x80u;
-    return count;
-}
-
-bool tl_work_cut(char *out, size_t cap, const char *text, size_t width)
-{
-    bool cut = characters(text) > width;
-    size_t left = cut ? width - 3u : width;
-    size_t len = 0;
-
-    while (text[len] != '\0' && (left > 0 || ((unsigned char)text[len] & 0xc0u) == 0x80u)) {
-        left -= ((unsigned char)text[len] & 0xc0u) != 0x80u;
-        len++;
-    }
-    (void)snprintf(out, cap, "%.*s%s", (int)len, text, cut ? "..." : "");
-    return cut;
 }

@@ -1,5 +1,5 @@
-/* Asks the node for leave, and for calls from which hour to which it is given. */
-#include "leave.h"
+/* Asks the node for permission to contact a consumer, and finds the hours for calls. */
+#include "permission.h"
 
 #include "tl/law.h"
 
@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Nobody calls earlier or later, whoever he is; the law's hours and the debtor's own narrow it. */
+/* Outer calling window, local time.  State rules and the consumer's preferences can only narrow it.
+ */
 #define FIRST_MIN (8 * 60)
 #define LAST_MIN  (21 * 60)
 #define STEP_MIN  30
@@ -19,10 +20,10 @@ static struct tl_body_act plan_of(const struct tl_due *due, enum tl_way way)
 {
     struct tl_body_act plan = {.act = TL_ACT_CONTACT};
 
-    plan.channel = way == TL_WAY_CALLS  ? TL_CHANNEL_CALL
-                   : way == TL_WAY_MAIL ? TL_CHANNEL_EMAIL
-                                        : TL_CHANNEL_LETTER;
-    if (way == TL_WAY_MAIL) /* docs/WORK.md: every mail has it */
+    plan.channel = way == TL_WAY_CALLS   ? TL_CHANNEL_CALL
+                   : way == TL_WAY_EMAIL ? TL_CHANNEL_EMAIL
+                                         : TL_CHANNEL_LETTER;
+    if (way == TL_WAY_EMAIL) /* docs/WORK.md: every mail has it */
         plan.marks = TL_MARK_OPT_OUT | TL_MARK_DISCLOSED;
     if (due->kind == TL_DUE_DEMAND)
         plan.marks |= TL_MARK_DEADLINE;
@@ -33,7 +34,7 @@ static struct tl_body_act plan_of(const struct tl_due *due, enum tl_way way)
     return plan;
 }
 
-static void take_reason(struct tl_leave_answer *out, struct tl_list rules)
+static void take_reason(struct tl_permission *out, struct tl_list rules)
 {
     struct tl_broken_rule rule;
 
@@ -43,7 +44,7 @@ static void take_reason(struct tl_leave_answer *out, struct tl_list rules)
                        (int)rule.says.len, (const char *)rule.says.ptr);
 }
 
-static enum tl_status ask(struct tl_leave_answer *out, struct tl_client *client,
+static enum tl_status ask(struct tl_permission *out, struct tl_client *client,
                           const struct tl_due *due, enum tl_way way, const struct tl_moment *moment,
                           struct tl_why *why)
 {
@@ -62,7 +63,7 @@ static enum tl_status ask(struct tl_leave_answer *out, struct tl_client *client,
     enum tl_status status;
 
     if (!tl_entry_encode(&buf, &entry, &plan))
-        return tl_why_set(why, TL_ERR_RANGE, "the calendar ends here");
+        return tl_why_set(why, TL_ERR_RANGE, "the date is out of range");
     query.entry = tl_buf_bytes(&buf);
     status = tl_client_call(client, &exchange, why);
     if (status == TL_OK) {
@@ -103,7 +104,7 @@ static struct span awake(const struct tl_due *due)
 }
 
 struct asking {
-    struct tl_leave_answer *out;
+    struct tl_permission *out;
     struct tl_client *client;
     const struct tl_due *due;
     int32_t day;
@@ -153,20 +154,21 @@ static enum tl_status hours(struct asking *a)
         a->out->from_min = reach(a, middle, span.from);
         a->out->to_min = reach(a, middle, span.to);
     } else if (a->out->reason[0] == '\0') {
-        (void)snprintf(a->out->reason, sizeof a->out->reason, "refuses calls at all hours");
+        (void)snprintf(a->out->reason, sizeof a->out->reason,
+                       "the consumer refuses calls at all hours");
     }
     a->out->allowed = good;
     return a->status;
 }
 
-enum tl_status tl_leave_ask(struct tl_leave_answer *out, struct tl_client *client,
-                            const struct tl_due *due, enum tl_way way, int32_t day,
-                            struct tl_why *why)
+enum tl_status tl_permission_ask(struct tl_permission *out, struct tl_client *client,
+                                 const struct tl_due *due, enum tl_way way, int32_t day,
+                                 struct tl_why *why)
 {
     const struct tl_moment noon = {.time_s = (int64_t)day * 86400 + 43200, .date = day};
     char zone[TL_ZONE_TEXT];
 
-    *out = (struct tl_leave_answer){.allowed = false};
+    *out = (struct tl_permission){.allowed = false};
     if (way != TL_WAY_CALLS || due->places == 0)
         return ask(out, client, due, way, &noon, why);
     tl_zone_text(zone, due->place[0]);
@@ -175,23 +177,23 @@ enum tl_status tl_leave_ask(struct tl_leave_answer *out, struct tl_client *clien
     return hours(&(struct asking){out, client, due, day, why, TL_OK});
 }
 
-bool tl_leave_join(struct tl_leave_answer *leave, const struct tl_leave_answer *other)
+bool tl_permission_join(struct tl_permission *permission, const struct tl_permission *other)
 {
-    int32_t later = leave->offset_min - other->offset_min;
+    int32_t later = permission->offset_min - other->offset_min;
     int32_t from = other->from_min + later;
     int32_t to = other->to_min + later;
 
     if (other->zone[0] == '\0')
         return true;
-    if (leave->zone[0] == '\0') {
-        *leave = *other;
+    if (permission->zone[0] == '\0') {
+        *permission = *other;
         return true;
     }
-    from = from > leave->from_min ? from : leave->from_min;
-    to = to < leave->to_min ? to : leave->to_min;
+    from = from > permission->from_min ? from : permission->from_min;
+    to = to < permission->to_min ? to : permission->to_min;
     if (from > to)
         return false;
-    leave->from_min = from;
-    leave->to_min = to;
+    permission->from_min = from;
+    permission->to_min = to;
     return true;
 }

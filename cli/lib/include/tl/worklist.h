@@ -1,0 +1,97 @@
+/* tl/worklist.h -- the day's work: what is due, exports for vendors, their results, and approvals.
+ *
+ * docs/WORK.md describes the rules.  tl/workspace.h has those for errors, ownership and threads. */
+#ifndef TL_WORKLIST_H
+#define TL_WORKLIST_H
+
+#include "tl/entry_words.h"
+#include "tl/result.h"
+#include "tl/workspace.h"
+
+/* ---- what is due ---- */
+
+#define TL_WORK_KIND(kind) (UINT32_C(1) << (kind)) /* of enum tl_action_kind */
+
+struct tl_work_filter {
+    uint32_t kinds; /* TL_WORK_KIND bits; 0: all */
+    bool limited;
+    uint64_t limit; /* of rows, if `limited` */
+};
+
+/* A row for each item, by kind, then oldest first, then largest first. */
+extern const struct tl_shape tl_work_shape;
+TL_MUST_USE enum tl_status tl_work_list(struct tl_workspace *ws,
+                                        const struct tl_work_filter *filter, struct tl_sink *sink,
+                                        struct tl_why *why);
+
+/* A row for each proposal, suit or offer that waits for the member's answer. */
+extern const struct tl_shape tl_approvals_shape;
+TL_MUST_USE enum tl_status tl_work_approvals(struct tl_workspace *ws, struct tl_sink *sink,
+                                             struct tl_why *why);
+
+/* ---- exports ---- */
+
+enum tl_way { TL_WAY_LETTERS, TL_WAY_CALLS, TL_WAY_EMAIL };
+#define TL_WAYS 3u
+
+struct tl_export_request {
+    enum tl_way way;
+    struct tl_work_filter filter;
+    uint32_t deadline_days; /* of letters: the time to pay that a demand gives; 0: 14 */
+    /* Also list what was exported before and has no result, and addresses that returned mail. */
+    bool again;
+    /* Names the user.  The same requester, with the same key and data_dir, gets the rows of its
+     * finished exports of this business day again, with a warning.  NULL: no row comes twice. */
+    const char *requester;
+};
+
+/* By way.  Two sections: a row for each consumer, and the skipped items by reason. */
+extern const struct tl_shape tl_export_shapes[TL_WAYS];
+
+/* tl_export_preview shows what an export would hold now.  It claims nothing, so do not send it. */
+TL_MUST_USE enum tl_status tl_export_preview(struct tl_workspace *ws,
+                                             const struct tl_export_request *request,
+                                             struct tl_sink *sink, struct tl_why *why);
+
+/* tl_export_prepare claims the rows in the member's records, then sends them to the sink.  From
+ * then on every other export skips them.  After a failure, *out is NULL and nothing stays claimed.
+ *
+ * End *out before its workspace, with one of the two calls below; each frees it, also when it
+ * fails. A claim that is never ended stays: later exports warn of it, and take it only with
+ * `again`. */
+struct tl_export;
+TL_MUST_USE enum tl_status tl_export_prepare(struct tl_workspace *ws,
+                                             const struct tl_export_request *request,
+                                             struct tl_sink *sink, struct tl_export **out,
+                                             struct tl_why *why);
+/* The rows were delivered: they count as exported until they have a result. */
+TL_MUST_USE enum tl_status tl_export_confirm(struct tl_export *export, struct tl_why *why);
+/* The rows were not delivered: the next export lists them, with a warning. */
+TL_MUST_USE enum tl_status tl_export_cancel(struct tl_export *export, struct tl_why *why);
+
+/* ---- results ---- */
+
+/* How to read 03/04/2026.  Without an order, a row whose date has two readings is rejected. */
+enum tl_results_order { TL_RESULTS_ORDER_UNKNOWN, TL_RESULTS_ORDER_DMY, TL_RESULTS_ORDER_MDY };
+
+struct tl_results_request {
+    const char *path;   /* a table, as text or a workbook */
+    const char *sheet;  /* of a workbook; NULL: the one that has the columns */
+    const char *result; /* for rows without one */
+    struct tl_day date; /* for rows without one; not given: the day of the export */
+    enum tl_results_order date_order;
+    /* Headings.  NULL: recognize it; "none": the file has no such column. */
+    const char *reference_column;
+    const char *result_column;
+    const char *date_column;
+    const char *time_column;
+};
+
+/* Posts what became of exported rows; the same file twice adds nothing.  One record of counts.
+ * Verdict: TL_ERR_PARTIAL, a row was rejected, denied, flagged, or is known with other content. */
+extern const struct tl_shape tl_results_shape;
+TL_MUST_USE enum tl_status tl_work_record(struct tl_workspace *ws,
+                                          const struct tl_results_request *request,
+                                          struct tl_sink *sink, struct tl_why *why);
+
+#endif

@@ -1,0 +1,250 @@
+/* Lists the proposals, suits and offers that wait for the member's answer. */
+#include "tl/worklist.h"
+
+#include "work_words.h"
+
+#include "base/mem.h"
+#include "book/table.h"
+#include "client/names.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/case.h"
+#include "tl/epoch.h"
+#include "tl/policy.h"
+
+#include <string.h>
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("what", "what", WORD, .rank = 1),
+    TL_COLUMN("about", "about", TEXT, .rank = 2),
+    TL_COLUMN("since", "since", DATE, .rank = 4),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 3),
+    TL_COLUMN("approvals", "approvals", NUMBER, .rank = 5),
+    TL_COLUMN("quorum", "of", NUMBER, .rank = 6),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("answer", "answer", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+const struct tl_shape tl_approvals_shape = {
+    "work.approvals",
+    "Approvals",
+    {{.list = true, .empty = "Nothing waits for your approval.", .columns = columns}}};
+
+struct waiting {
+    struct tl_client *client;
+    struct tl_casebook *book;
+    struct tl_json *rows;
+    uint32_t place; /* of the member */
+};
+
+static void add_row(struct waiting *w, struct tl_json *row, const char *what, const char *about,
+                    const char *answer)
+{
+    tl_json_set_str(row, "what", what);
+    tl_json_set_str(row, "about", about);
+    tl_json_set_str(row, "answer", answer);
+    tl_json_add(w->rows, row);
+}
+
+/* ---- what members decide together ---- */
+
+static bool is_policy(const struct tl_motion *motion, struct tl_policy *policy, char about[100])
+{
+    struct tl_body_policy_propose body;
+
+    if (tl_record_decode(&tl_body_policy_propose_record, &body, motion->plan) != TL_OK ||
+        tl_policy_decode(policy, body.policy) != TL_OK)
+        return false;
+    (void)snprintf(about, 100, "%s, version %u", policy->name, (unsigned)policy->version);
+    return true;
+}
+
+static bool is_law(const struct tl_motion *motion, char about[100])
+{
+    struct tl_body_law_propose body;
+
+    if (tl_record_decode(&tl_body_law_propose_record, &body, motion->plan) != TL_OK)
+        return false;
+    (void)snprintf(about, 100, "%zu tables", body.tables.len / TL_HASH_BYTES);
+    return true;
+}
+
+static bool take_day(void *host, const struct tl_db_row *row)
+{
+    tl_json_set(host, "since", tl_json_text(row->cell[0].bytes));
+    return false;
+}
+
+static void add_motion(struct waiting *w, const struct tl_motion *motion, struct tl_policy *policy)
+{
+    const char *what = "change of members";
+    const char *command = "members approve";
+    char about[100] = "keys, rules or limits: see answer";
+    char hex[2u * TL_HASH_BYTES + 1u];
+    char text[128];
+    const struct tl_cell leaf = tl_cell_int((int64_t)motion->leaf);
+    uint32_t quorum = tl_names(w->client)->quorum;
+    struct tl_json *row;
+
+    if ((motion->approvals >> w->place & 1u) != 0)
+        return; /* it waits for others */
+    if (is_policy(motion, policy, about)) {
+        what = "policy";
+        command = "policy approve";
+    } else if (is_law(motion, about)) {
+        what = "tables of law";
+        command = "law approve";
+    }
+    row = tl_json_object();
+    tl_db_each(w->book->db, "SELECT date FROM leaf WHERE leaf = ?", &leaf, 1,
+               &(struct tl_db_visitor){take_day, row});
+    tl_json_set_int(row, "approvals", tl_popcount32(motion->approvals));
+    tl_json_set_int(row, "quorum", quorum);
+    tl_hex(hex, tl_bytes(motion->hash.b, TL_HASH_BYTES));
+    (void)snprintf(text, sizeof text, "tally %s %s", command, hex);
+    add_row(w, row, what, about, text);
+}
+
+static enum tl_status add_motions(struct waiting *w, struct tl_why *why)
+{
+    struct tl_client *client = w->client;
+    struct tl_pair_list list;
+    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    struct tl_motion motion;
+    struct tl_pair pair;
+    enum tl_status status;
+
+    (void)tl_names(client); /* asks on the same slot, whose answer is read below */
+    status = tl_client_call(client, &exchange, why);
+    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
+        if (tl_record_decode(&tl_motion_record, &motion, pair.value) == TL_OK)
+            add_motion(w, &motion, policy);
+        else
+            status =
+                tl_why_set(why, TL_ERR_ENCODING,
+                           "cannot decode a proposal: check that client and node versions match");
+    tl_mem_free(policy);
+    return status;
+}
+
+/* ---- what is about a case ---- */
+
+static char *text_of(const struct tl_cell *cell)
+{
+    return cell->kind == TL_CELL_TEXT ? tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len)
+                                      : NULL;
+}
+
+struct about_case {
+    const char *what;
+    const char *entry; /* that answers */
+    int64_t minor;
+    int64_t currency;
+};
+
+/* Cells: since, number, customer, case_id. */
+static void add_case(struct waiting *w, const struct about_case *about, const struct tl_cell *cell)
+{
+    char *since = text_of(&cell[0]);
+    char *number = text_of(&cell[1]);
+    char *customer = text_of(&cell[2]);
+    char *id = text_of(&cell[3]);
+    struct tl_json *row = tl_json_object();
+    char text[12];
+    char answer[128];
+
+    tl_json_set_str(row, "since", since != NULL ? since : "");
+    tl_json_set_str(row, "case", id);
+    if (customer != NULL)
+        tl_json_set_str(row, "customer", customer);
+    tl_json_set_int(row, "owed_minor", about->minor);
+    tl_work_currency(text, about->currency);
+    tl_json_set_str(row, "currency", text);
+    (void)snprintf(answer, sizeof answer, "tally submit %s --case %s", about->entry, id);
+    add_row(w, row, about->what, number != NULL ? number : id, answer);
+    tl_mem_free(since);
+    tl_mem_free(number);
+    tl_mem_free(customer);
+    tl_mem_free(id);
+}
+
+/* due_on, number, customer, case_id, kind, currency, owed, asked */
+static bool take_step(void *host, const struct tl_db_row *row)
+{
+    bool suit = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str("legal_review"));
+    const struct about_case about = {
+        suit ? "suit" : "offer of a debtor", suit ? "LEGAL_RELEASE" : "SETTLEMENT_OFFER",
+        suit ? row->cell[6].number : row->cell[7].number, row->cell[5].number};
+
+    add_case(host, &about, row->cell);
+    return true;
+}
+
+/* offered_on, number, customer, case_id, record */
+static bool take_offer(void *host, const struct tl_db_row *row)
+{
+    struct waiting *w = host;
+    struct about_case about = {.what = NULL};
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[4].bytes) != TL_OK) {
+        tl_book_damaged(w->book, "case", row->cell[3].bytes);
+        return false;
+    }
+    about.minor = tl_case_owed(&c, w->book->closed_on);
+    about.currency = c.currency;
+    if (c.for_sale && c.sale_to == w->place) {
+        about.what = c.sale_back ? "sale to be undone" : "debt for sale";
+        about.entry = c.sale_back ? "DEBT_BUYBACK_ACCEPT" : "DEBT_SALE_ACCEPT";
+    } else if (c.placement == TL_PLACEMENT_OFFERED && c.agency == w->place) {
+        about.what = "offered to you";
+        about.entry = "PLACEMENT_ACCEPT";
+    }
+    if (about.what != NULL)
+        add_case(w, &about, row->cell);
+    return true;
+}
+
+static void add_cases(struct waiting *w)
+{
+    struct tl_db *db = w->book->db;
+
+    tl_db_each(db,
+               "SELECT w.due_on, w.number, w.customer, w.case_id, w.kind, w.currency, w.owed_minor,"
+               " a.balance_minor FROM work_today w JOIN action a ON a.leaf = w.leaf"
+               " WHERE w.kind = 'legal_review' OR (w.kind = 'review' AND w.rule = 'engine.counter')"
+               " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
+               NULL, 0, &(struct tl_db_visitor){take_step, w});
+    tl_db_each(db,
+               "SELECT c.opened_on, n.number, n.customer, c.case_id, c.record FROM case_now c"
+               " CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE c.party <> 0"
+               " AND ((c.owner <> p.member AND c.holder <> p.member) OR c.stage = 'sold')"
+               " ORDER BY c.owed_minor DESC, c.case_id",
+               NULL, 0, &(struct tl_db_visitor){take_offer, w});
+}
+
+enum tl_status tl_work_approvals(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct waiting w = {0};
+    enum tl_status status = tl_workspace_client(ws, &w.client, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &w.book, why);
+    if (status != TL_OK)
+        return status;
+    w.rows = tl_json_array();
+    status = tl_client_place(w.client, &w.place, why);
+    if (status == TL_OK)
+        status = add_motions(&w, why);
+    if (status == TL_OK) {
+        add_cases(&w);
+        status = tl_db_status(w.book->db, why);
+    }
+    if (status == TL_OK)
+        return tl_emit(sink, &tl_approvals_shape, &w.rows, why);
+    tl_json_free(w.rows);
+    return tl_why_wrap(why, status, "cannot list pending approvals");
+}

@@ -1,0 +1,100 @@
+/* Gives each row its reference, and claims it against other exports. */
+#include "outgoing.h"
+
+#include <inttypes.h>
+
+/* Unlike every one that any of its steps had: their entries are told apart by its number. */
+static void make_reference(struct tl_outgoing *o, const struct tl_outgoing_place *place,
+                           size_t count, char out[TL_GIVEN_REFERENCE])
+{
+    const struct tl_due *first = &o->due.item[place[0].step];
+    const struct tl_civil date = tl_date_to_civil(o->day);
+    const char *mail = o->request.way == TL_WAY_EMAIL ? "-m" : "";
+    uint32_t times = 0;
+    int len;
+
+    for (size_t i = 0; i < count; i++) {
+        uint32_t of_step = tl_given_times(&o->given, &o->due.item[place[i].step], o->request.way);
+
+        times = of_step > times ? of_step : times;
+    }
+    len = snprintf(out, TL_GIVEN_REFERENCE, "%" PRIu64 "-%04d%02d%02d%s", first->leaf,
+                   (int)date.year, (int)date.month, (int)date.day, mail);
+    o->renamed += times > 0;
+    if (times > 0)
+        (void)snprintf(out + len, TL_GIVEN_REFERENCE - (size_t)len, "%s%u",
+                       mail[0] != '\0' ? "" : "-", (unsigned)times + 1u);
+}
+
+static void keep_steps(struct tl_outgoing *o, const struct tl_outgoing_place *place, size_t count,
+                       const char *reference, const struct tl_hash *said)
+{
+    const struct tl_outgoing_step *first = &o->step[place[0].step];
+    struct tl_hash address;
+
+    tl_work_person_address(&address, &first->person, o->request.way == TL_WAY_EMAIL);
+    for (size_t i = 0; i < count; i++) {
+        struct tl_due due = o->due.item[place[i].step];
+
+        if (first->permission.zone[0] != '\0') { /* the clock by which a result says its time */
+            due.places = 1;
+            due.place[0] = first->permission.place;
+        }
+        tl_given_put(&o->given, &due, o->request.way, reference, o->pay_by);
+        tl_given_mark(&o->given, &due, reference, said, &address);
+    }
+}
+
+/* Another export may have taken a step while this one read the vault.  Then the whole row is
+ * skipped, because its text names that step. */
+static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    size_t repeats[TL_GIVEN_EXPORTED] = {0};
+
+    for (size_t i = 0; i < row->count; i++) {
+        const struct tl_given_status status =
+            tl_given_status(&o->given, &o->due.item[row->place[i].step], o->request.way);
+
+        if (!tl_outgoing_take(o, row->place[i].step, &status)) {
+            for (size_t k = 0; k < row->count; k++)
+                if (k != i)
+                    (void)tl_outgoing_take(o, row->place[k].step, &status);
+            return false;
+        }
+        if (status.state < TL_GIVEN_EXPORTED)
+            repeats[status.state]++;
+    }
+    o->found[TL_GIVEN_FAILED] += repeats[TL_GIVEN_FAILED];
+    o->found[TL_GIVEN_MINE] += repeats[TL_GIVEN_MINE];
+    return true;
+}
+
+static void claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
+{
+    char reference[TL_GIVEN_REFERENCE];
+
+    if (!take_row(o, row)) {
+        tl_json_free(row->json);
+        row->json = NULL;
+        return;
+    }
+    if (!tl_given_same(&o->given, &o->due.item[row->place[0].step], &row->said, reference)) {
+        make_reference(o, row->place, row->count, reference);
+        if (!o->preview)
+            keep_steps(o, row->place, row->count, reference, &row->said);
+    }
+    if (!o->preview)
+        tl_given_claim(&o->given, reference);
+    tl_json_set_str(row->json, "reference", reference);
+}
+
+/* After all requests to the node, so that other exports wait only briefly.  Before any output, so
+ * that a reference in a partial file keeps its meaning. */
+enum tl_status tl_outgoing_claim(struct tl_outgoing *o, struct tl_why *why)
+{
+    if (!o->preview)
+        tl_given_begin(&o->given);
+    for (size_t i = 0; i < o->rows; i++)
+        claim_row(o, &o->row[i]);
+    return o->preview ? tl_db_status(o->given.db, why) : tl_given_end(&o->given, why);
+}

@@ -1,0 +1,226 @@
+/* Runs the stages of an export (outgoing.h), and ends its claim. */
+#include "list.h"
+#include "outgoing.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+#define DEADLINE_DAYS     14u
+#define DEADLINE_DAYS_MAX 365u
+
+struct tl_export {
+    struct tl_workspace *ws;
+    int64_t taker;
+    int64_t claimed; /* the tick */
+    struct tl_json *references;
+};
+
+static enum tl_status check(const struct tl_export_request *request, struct tl_why *why)
+{
+    enum tl_status status = tl_work_filter_check(&request->filter, why);
+
+    if (status != TL_OK)
+        return status;
+    if ((unsigned)request->way >= TL_WAYS)
+        return tl_why_field(why, TL_ERR_USAGE, "way", "unknown channel");
+    if (request->deadline_days > (request->way == TL_WAY_LETTERS ? DEADLINE_DAYS_MAX : 0))
+        return tl_why_field(why, TL_ERR_USAGE, "deadline_days",
+                            "only letters have a deadline, of 1 to %u days", DEADLINE_DAYS_MAX);
+    for (uint8_t kind = 0; kind <= TL_DUE_DEBIT; kind++)
+        if ((request->filter.kinds & ~tl_way_kinds[request->way] & TL_WORK_KIND(kind)) != 0)
+            return tl_why_field(why, TL_ERR_USAGE, "kinds", "this export has no items of kind '%s'",
+                                tl_name_of(&tl_action_kind_names, kind));
+    return TL_OK;
+}
+
+static int64_t taker_of(const struct tl_workspace *ws, const char *requester)
+{
+    const char *folder = ws->config.data_dir != NULL ? ws->config.data_dir : "";
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+    int64_t taker = 1;
+
+    if (requester == NULL)
+        return 0;
+    tl_hasher_domain(&hasher, "taker");
+    tl_hasher_put(&hasher, tl_bytes(ws->key.pub.b, TL_PUBKEY_BYTES));
+    tl_hasher_put(&hasher, tl_bytes(requester, strlen(requester) + 1u));
+    tl_hasher_put(&hasher, tl_bytes_str(folder));
+    tl_hasher_done(&hasher, &hash);
+    for (size_t i = 0; i < 7; i++)
+        taker = taker * 256 + hash.b[i];
+    return taker;
+}
+
+/* The records first: whatever another program writes there from now on is newer than this export.
+ */
+static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, struct tl_why *why)
+{
+    uint32_t deadline = o->request.deadline_days;
+    struct tl_records *records = NULL;
+    enum tl_status status = check(&o->request, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_client(ws, &o->client, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &records, why);
+    if (status == TL_OK)
+        status = tl_given_open(&o->given, records, why);
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &o->book, why);
+    if (status != TL_OK)
+        return status;
+    o->listener = tl_workspace_listener(ws);
+    if (records->apart)
+        tl_warn(o->listener, NULL,
+                "without the member's shared records, this list may repeat what others exported");
+    o->limit = o->request.filter.limited ? o->request.filter.limit : UINT64_MAX;
+    o->day = o->book->closed_on + 1;
+    o->pay_by = o->day + (int32_t)(deadline != 0 ? deadline : DEADLINE_DAYS);
+    o->given.book = o->book->db;
+    o->given.taker = taker_of(ws, o->request.requester);
+    tl_date_text(o->given.today, o->day);
+    return TL_OK;
+}
+
+static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
+{
+    uint32_t kinds = o->request.filter.kinds;
+    enum tl_status status;
+
+    tl_due_load(&o->due, o->book, o->request.way, kinds != 0 ? kinds : UINT32_MAX);
+    o->step = tl_mem_new(o->due.count + 1u, sizeof *o->step);
+    o->first = tl_mem_new(o->due.count + 1u, sizeof *o->first);
+    o->skipped = tl_json_array();
+    status = tl_db_status(o->book->db, why);
+    if (status == TL_OK)
+        status = tl_outgoing_read(o, why);
+    if (status == TL_OK)
+        tl_outgoing_group(o);
+    for (size_t i = 0; i < o->rows && status == TL_OK; i++)
+        status = tl_outgoing_fill(o, &o->row[i], why);
+    if (status == TL_OK)
+        status = tl_outgoing_claim(o, why);
+    return tl_why_wrap(why, status, "cannot make the list");
+}
+
+static enum tl_status emit(const struct tl_outgoing *o, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *sections[] = {tl_json_array(), tl_json_keep(o->skipped)};
+    size_t count;
+    enum tl_status status;
+
+    for (size_t i = 0; i < o->rows; i++)
+        if (o->row[i].json != NULL)
+            tl_json_add(sections[0], tl_json_keep(o->row[i].json));
+    count = tl_json_count(sections[0]);
+    tl_outgoing_tell(o, count);
+    status = tl_emit(sink, &tl_export_shapes[o->request.way], sections, why);
+    if (status != TL_OK)
+        return status;
+    if (o->preview && count > 0)
+        tl_inform(o->listener, "preview", "this is a preview: nothing is exported yet");
+    tl_work_tell_day(o->listener, o->book);
+    return TL_OK;
+}
+
+static void outgoing_free(struct tl_outgoing *o)
+{
+    for (size_t i = 0; i < o->rows; i++)
+        tl_json_free(o->row[i].json);
+    if (o->step != NULL)
+        tl_wipe(o->step, o->due.count * sizeof *o->step);
+    tl_mem_free(o->step);
+    tl_mem_free(o->first);
+    tl_mem_free(o->place);
+    tl_mem_free(o->row);
+    tl_due_free(&o->due);
+    tl_json_free(o->skipped);
+}
+
+enum tl_status tl_export_preview(struct tl_workspace *ws, const struct tl_export_request *request,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_outgoing o = {.request = *request, .preview = true};
+    enum tl_status status = start(&o, ws, why);
+
+    if (status == TL_OK)
+        status = gather(&o, why);
+    if (status == TL_OK)
+        status = emit(&o, sink, why);
+    outgoing_free(&o);
+    return status;
+}
+
+static struct tl_export *export_of(struct tl_workspace *ws, const struct tl_outgoing *o)
+{
+    struct tl_export *export = tl_mem_new(1, sizeof *export);
+
+    *export = (struct tl_export){ws, o->given.taker, o->given.tick, tl_json_array()};
+    for (size_t i = 0; i < o->rows; i++)
+        if (o->row[i].json != NULL)
+            tl_json_add(export->references, tl_json_keep(tl_json_get(o->row[i].json, "reference")));
+    return export;
+}
+
+enum tl_status tl_export_prepare(struct tl_workspace *ws, const struct tl_export_request *request,
+                                 struct tl_sink *sink, struct tl_export **out, struct tl_why *why)
+{
+    struct tl_outgoing o = {.request = *request};
+    struct tl_why cause = {0};
+    enum tl_status status = start(&o, ws, why);
+
+    *out = NULL;
+    if (status == TL_OK)
+        status = gather(&o, why);
+    if (status == TL_OK) {
+        *out = export_of(ws, &o);
+        status = tl_why_wrap(why, emit(&o, sink, why), "the export failed; discard its output");
+    }
+    if (status != TL_OK && *out != NULL) {
+        if (tl_export_cancel(*out, &cause) != TL_OK)
+            tl_warn(o.listener, "again", "%s", cause.text);
+        *out = NULL;
+    }
+    outgoing_free(&o);
+    return status;
+}
+
+static enum tl_status finish(struct tl_export *export, bool delivered, struct tl_why *why)
+{
+    struct tl_given given = {.taker = export->taker};
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_records(export->ws, &records, why);
+
+    if (status == TL_OK)
+        status = tl_given_open(&given, records, why);
+    if (status == TL_OK) {
+        tl_given_begin(&given);
+        for (size_t i = 0; i < tl_json_count(export->references); i++) {
+            const char *reference = tl_json_chars(tl_json_at(export->references, i));
+
+            if (delivered)
+                tl_given_confirm(&given, reference);
+            else
+                tl_given_release(&given, reference, export->claimed);
+        }
+        status = tl_given_end(&given, why);
+    }
+    tl_json_free(export->references);
+    tl_mem_free(export);
+    return tl_why_wrap(why, status, "cannot finish the export, so its rows stay claimed");
+}
+
+enum tl_status tl_export_confirm(struct tl_export *export, struct tl_why *why)
+{
+    return finish(export, true, why);
+}
+
+enum tl_status tl_export_cancel(struct tl_export *export, struct tl_why *why)
+{
+    return finish(export, false, why);
+}

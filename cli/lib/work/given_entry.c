@@ -1,0 +1,85 @@
+/* Stores each exported step with the entry that will record it as done. */
+#include "given.h"
+
+#include "tl/check.h"
+
+#include <string.h>
+
+static void notice_of(struct tl_entry *entry, union tl_body *body, enum tl_notice_kind kind)
+{
+    entry->type = TL_ENTRY_NOTICE;
+    body->notice = (struct tl_body_notice){(uint8_t)kind, tl_bytes_str("letter"), TL_BYTES_NONE};
+}
+
+/* What an agency sends first: 12 CFR 1006.34(c)(2), itemised since the transaction. */
+static void validation_of(struct tl_entry *entry, union tl_body *body, const struct tl_due *due)
+{
+    entry->type = TL_ENTRY_VALIDATION_NOTICE;
+    body->validation = (struct tl_body_validation){.itemised_by = TL_ITEMISED_TRANSACTION,
+                                                   .itemised_on = due->opened_on,
+                                                   .itemised_minor = due->sums.itemised_minor,
+                                                   .interest_minor = due->sums.interest_minor,
+                                                   .fees_minor = due->sums.fees_minor,
+                                                   .paid_minor = due->sums.paid_minor,
+                                                   .credits_minor = due->sums.credits_minor,
+                                                   .now_minor = due->sums.owed_minor,
+                                                   .channel = TL_CHANNEL_LETTER,
+                                                   .marks = TL_MARK_DISCLOSED};
+}
+
+static void letter_of(struct tl_entry *entry, union tl_body *body, const struct tl_due *due,
+                      int32_t pay_by)
+{
+    if (due->kind == TL_DUE_DEMAND) {
+        entry->type = TL_ENTRY_DEMAND_LETTER;
+        body->demand = (struct tl_body_demand){due->sums.owed_minor, pay_by};
+    } else if (due->kind != TL_DUE_NOTICE) {
+        notice_of(entry, body, TL_NOTICE_REMINDER);
+    } else if (due->suit) {
+        entry->type = TL_ENTRY_LEGAL_NOTICE;
+        body->legal_notice =
+            (struct tl_body_legal_notice){due->sums.owed_minor, pay_by, TL_BYTES_NONE};
+    } else if (due->agency && !due->correction) {
+        validation_of(entry, body, due);
+    } else {
+        notice_of(entry, body, TL_NOTICE_SENT);
+    }
+}
+
+static void contact_of(struct tl_entry *entry, union tl_body *body, enum tl_way way)
+{
+    bool mail = way == TL_WAY_EMAIL;
+
+    entry->type = TL_ENTRY_CONTACT_ATTEMPT;
+    body->contact =
+        (struct tl_body_contact){.channel = mail ? TL_CHANNEL_EMAIL : TL_CHANNEL_CALL,
+                                 .outcome = mail ? TL_CONTACT_DELIVERED : TL_CONTACT_NO_ANSWER,
+                                 .marks = mail ? TL_MARK_OPT_OUT | TL_MARK_DISCLOSED : 0u};
+}
+
+void tl_given_put(struct tl_given *given, const struct tl_due *due, enum tl_way way,
+                  const char *reference, int32_t pay_by)
+{
+    uint8_t bytes[1024];
+    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
+    struct tl_entry entry = {.case_id = due->case_id, .value_date = due->opened_on};
+    union tl_body body;
+    struct tl_cell cells[6];
+
+    (void)memset(&body, 0, sizeof body);
+    if (way == TL_WAY_LETTERS)
+        letter_of(&entry, &body, due, pay_by);
+    else
+        contact_of(&entry, &body, way);
+    TL_CHECK(tl_entry_encode(&buf, &entry, &body));
+    cells[0] = tl_cell_text(reference);
+    cells[1] = tl_cell_int((int64_t)due->leaf);
+    cells[2] = tl_cell_text(tl_way_names[way]);
+    cells[3] = tl_cell_text(given->today);
+    cells[4] = due->places > 0 ? tl_cell_int(due->place[0]) : tl_cell_text(NULL);
+    cells[5] = tl_cell_blob(tl_buf_bytes(&buf));
+    tl_db_put(given->db,
+              "INSERT INTO given (reference, leaf, way, given_on, place, entry)"
+              " VALUES (?, ?, ?, ?, ?, ?)",
+              cells, 6);
+}

@@ -1,0 +1,209 @@
+/* Lists the work that a member's policies ask for and that is not done yet. */
+#include "list.h"
+
+#include "work_words.h"
+
+#include "base/date_read.h"
+#include "base/tell.h"
+#include "base/today.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* In the order of the query. */
+static const struct tl_column columns[] = {
+    TL_COLUMN("kind", "what", WORD, .rank = 2),
+    TL_COLUMN("due_on", "due on", DATE, .rank = 4),
+    TL_COLUMN("case", "case", CASE, .rank = 1),
+    TL_COLUMN("number", "account", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("customer", "customer", TEXT, .rank = 5),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 3),
+    TL_COLUMN("days_past_due", "days past due", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("stage", "stage", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("rule", "rule", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("leaf", "record", LEAF, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+const struct tl_shape tl_work_shape = {"work", "Work list", {{.list = true, .columns = columns}}};
+
+struct listing {
+    const struct tl_work_filter *filter;
+    const struct tl_listener *listener;
+    struct tl_casebook *book;
+    int64_t count; /* of the kinds in the filter */
+    int64_t older; /* of those, due before the last closed day */
+    char oldest[TL_DATE_TEXT];
+    char kinds[480]; /* "12 calls, 3 demand letters" */
+    uint64_t shown;
+    struct tl_sink *sink;
+    struct tl_why *why;
+    enum tl_status status;
+};
+
+enum tl_status tl_work_filter_check(const struct tl_work_filter *filter, struct tl_why *why)
+{
+    if (filter->kinds >> TL_DUE_DEBIT > 1u)
+        return tl_why_field(why, TL_ERR_USAGE, "kinds", "unknown kind of work");
+    if (!filter->limited && filter->limit != 0)
+        return tl_why_field(why, TL_ERR_USAGE, "limit", "a limit has no effect unless it is on");
+    return TL_OK;
+}
+
+static bool is_wanted(const struct listing *l, struct tl_bytes kind)
+{
+    uint8_t bit;
+
+    return tl_name_find(&tl_action_kind_names, kind, &bit) &&
+           (l->filter->kinds == 0 || (l->filter->kinds & TL_WORK_KIND(bit)) != 0);
+}
+
+/* ---- the summary ---- */
+
+static void text_of(char *out, size_t cap, const struct tl_cell *cell)
+{
+    (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len,
+                   cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "");
+}
+
+static bool count_kind(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+    size_t len = strlen(l->kinds);
+    char kind[32];
+    char oldest[TL_DATE_TEXT];
+    char words[64];
+
+    if (!is_wanted(l, row->cell[0].bytes))
+        return true;
+    l->count += row->cell[1].number;
+    l->older += row->cell[2].number;
+    text_of(oldest, sizeof oldest, &row->cell[3]);
+    if (l->oldest[0] == '\0' || strcmp(oldest, l->oldest) < 0)
+        (void)memcpy(l->oldest, oldest, sizeof oldest);
+    text_of(kind, sizeof kind, &row->cell[0]);
+    tl_work_count_text(words, row->cell[1].number, kind);
+    (void)snprintf(l->kinds + len, sizeof l->kinds - len, "%s%s", len > 0 ? ", " : "", words);
+    return true;
+}
+
+static bool tell_step(void *host, const struct tl_db_row *row)
+{
+    const struct listing *l = host;
+    char day[TL_DATE_TEXT];
+
+    text_of(day, sizeof day, &row->cell[0]);
+    tl_inform(l->listener, NULL, "The next steps are on %s, for %" PRId64 " of your cases.", day,
+              row->cell[1].number);
+    return false;
+}
+
+/* So that an empty list does not look like a fault. */
+static void tell_next(struct listing *l)
+{
+    tl_db_each(l->book->db,
+               "SELECT t.due_on, count(DISTINCT t.case_id) AS cases FROM timer t"
+               " JOIN case_now c ON c.case_id = t.case_id CROSS JOIN progress p"
+               " WHERE t.due_day > p.closed_day AND c.party <> 0 AND c.ended = 0"
+               " AND c.holder = p.member GROUP BY t.due_on ORDER BY t.due_on LIMIT 1",
+               NULL, 0, &(struct tl_db_visitor){tell_step, l});
+}
+
+void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebook *book)
+{
+    char day[TL_DATE_TEXT];
+
+    tl_date_text(day, book->closed_on);
+    if (book->closed_on >= tl_today())
+        tl_inform(listener, NULL, "%s is closed already: this list is for the next day", day);
+    else if (book->closed_on < tl_today() - 1)
+        tl_inform(listener, "open_days", "no day after %s is closed yet", day);
+}
+
+static enum tl_status summarize(struct listing *l, struct tl_why *why)
+{
+    char closed_on[TL_DATE_TEXT];
+    struct tl_cell cell;
+
+    tl_date_text(closed_on, l->book->closed_on);
+    cell = tl_cell_text(closed_on);
+    tl_db_each(l->book->db,
+               "SELECT kind, count(*) AS things, CAST(sum(CASE WHEN due_on < ? THEN 1 ELSE 0 END)"
+               " AS INTEGER) AS before, min(due_on) AS oldest"
+               " FROM work_today GROUP BY kind ORDER BY kind",
+               &cell, 1, &(struct tl_db_visitor){count_kind, l});
+    if (tl_db_status(l->book->db, NULL) != TL_OK)
+        return tl_db_status(l->book->db, why);
+    if (l->count == 0)
+        tl_inform(l->listener, NULL, "Nothing is due.");
+    else if (l->older == 0 || l->older == l->count)
+        tl_inform(l->listener, NULL, "%" PRId64 " to do, %s %s:", l->count,
+                  l->older == 0 ? "all new on" : "the oldest from", l->oldest);
+    else
+        tl_inform(l->listener, NULL,
+                  "%" PRId64 " to do: %" PRId64 " new on %s, %" PRId64
+                  " older, the oldest from %s:",
+                  l->count, l->count - l->older, closed_on, l->older, l->oldest);
+    if (l->count > 0)
+        tl_inform(l->listener, NULL, "%s", l->kinds);
+    else if (l->filter->kinds == 0)
+        tell_next(l);
+    tl_work_tell_day(l->listener, l->book);
+    return tl_db_status(l->book->db, why);
+}
+
+/* ---- rows ---- */
+
+static bool emit_row(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+    struct tl_json *object;
+    char currency[12];
+
+    if (!is_wanted(l, row->cell[0].bytes))
+        return true;
+    if (l->filter->limited && l->shown == l->filter->limit)
+        return false;
+    object = tl_json_object();
+    for (size_t i = 0; i < row->count; i++)
+        if (row->cell[i].kind == TL_CELL_INT)
+            tl_json_set_int(object, columns[i].key, row->cell[i].number);
+        else if (row->cell[i].kind == TL_CELL_TEXT)
+            tl_json_set(object, columns[i].key, tl_json_text(row->cell[i].bytes));
+    tl_work_currency(currency, row->cell[5].number);
+    tl_json_set_str(object, "currency", currency);
+    l->shown++;
+    l->status = tl_emit_row(l->sink, 0, object, l->why);
+    return l->status == TL_OK;
+}
+
+enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter *filter,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    struct listing l = {
+        .filter = filter, .listener = tl_workspace_listener(ws), .sink = sink, .why = why};
+    enum tl_status status = tl_work_filter_check(filter, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &l.book, why);
+    if (status == TL_OK)
+        status = tl_why_wrap(why, summarize(&l, why), "cannot read the reporting database");
+    if (status == TL_OK)
+        status = tl_emit_begin(sink, &tl_work_shape, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_each(l.book->db,
+               "SELECT kind, due_on, case_id, number, customer, currency, owed_minor,"
+               " days_past_due, stage, rule, leaf FROM work_today"
+               " ORDER BY kind, due_on, owed_minor DESC, leaf",
+               NULL, 0, &(struct tl_db_visitor){emit_row, &l});
+    if (l.status != TL_OK)
+        return l.status;
+    status = tl_why_wrap(why, tl_db_status(l.book->db, why), "cannot read the reporting database");
+    if (status == TL_OK)
+        status = tl_emit_end(sink, why);
+    if (status == TL_OK && l.shown < (uint64_t)l.count)
+        tl_inform(l.listener, NULL, "%" PRIu64 " of %" PRId64 " shown", l.shown, l.count);
+    return status;
+}

@@ -1,0 +1,14 @@
+/* list.h -- what the work list and exports share. */
+#ifndef TL_WORK_LIST_H
+#define TL_WORK_LIST_H
+
+#include "book/casebook.h"
+
+#include "tl/worklist.h"
+
+TL_MUST_USE enum tl_status tl_work_filter_check(const struct tl_work_filter *filter,
+                                                struct tl_why *why);
+/* Tells the listener if the list is not for today. */
+void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebook *book);
+
+#endif

@@ -1,0 +1,33 @@
+/* permission.h -- may a debtor be written to or called on a day?
+ *
+ * The node answers, by the rules of law and the holds of the case (PERMIT in api.h); nothing is
+ * recorded. */
+#ifndef TL_WORK_PERMISSION_H
+#define TL_WORK_PERMISSION_H
+
+#include "client/client.h"
+
+#include "due.h"
+
+#define TL_PERMISSION_REASON 200u
+struct tl_permission {
+    bool allowed;
+    char reason[TL_PERMISSION_REASON]; /* the first rule that forbids it, and what it says */
+    /* Of calls, by the debtor's clock: the longest time without a pause; empty where no clock is
+     * known. */
+    char zone[48];
+    int16_t place;      /* of that clock (tl/zones.h) */
+    int32_t offset_min; /* its own, east of Greenwich */
+    int32_t from_min;   /* of the day */
+    int32_t to_min;
+};
+
+/* tl_permission_ask asks for a way and a day. */
+TL_MUST_USE enum tl_status tl_permission_ask(struct tl_permission *out, struct tl_client *client,
+                                             const struct tl_due *due, enum tl_way way, int32_t day,
+                                             struct tl_why *why);
+/* tl_permission_join keeps of the hours those that suit another debt as well, whatever clock tells
+ * them. False: there are none, and nothing is changed. */
+bool tl_permission_join(struct tl_permission *permission, const struct tl_permission *other);
+
+#endif

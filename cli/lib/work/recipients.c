@@ -1,0 +1,104 @@
+/* Checks which due steps may go out, and reads their recipients from the vault. */
+#include "outgoing.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+
+static const char *missing(enum tl_way way, const struct tl_work_person *person)
+{
+    if (person->cut)
+        return "a name, address or number in the vault is too long for a list";
+    if (way == TL_WAY_CALLS)
+        return person->phone[0] == '\0' ? "no phone number in the vault" : NULL;
+    if (way == TL_WAY_EMAIL)
+        return person->email[0] == '\0' ? "no email address in the vault" : NULL;
+    if (person->name[0] == '\0')
+        return "no name in the vault";
+    return person->street[0] == '\0' ? "no address in the vault" : NULL;
+}
+
+const char *tl_outgoing_purpose(enum tl_way way)
+{
+    return way == TL_WAY_LETTERS ? "letter" : way == TL_WAY_CALLS ? "call" : "mail";
+}
+
+static const char came_back[] = "the last one was returned: correct the address in the vault";
+
+/* Whatever else was put into the vault since is no correction. */
+static bool is_old_address(struct tl_outgoing *o, size_t i)
+{
+    struct tl_hash address;
+
+    if (o->request.again || o->request.way == TL_WAY_CALLS)
+        return false;
+    tl_work_person_address(&address, &o->step[i].person, o->request.way == TL_WAY_EMAIL);
+    return tl_given_came_back(&o->given, &o->due.item[i], &address);
+}
+
+static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *why)
+{
+    struct tl_outgoing_step *one = &o->step[i];
+    const struct tl_given_status before =
+        tl_given_status(&o->given, &o->due.item[i], o->request.way);
+    const char *lacks;
+    char reason[TL_WHY_MAX + 16u];
+    enum tl_status status;
+
+    if (!tl_outgoing_take(o, i, &before))
+        return TL_OK;
+    if (!o->request.again && o->request.way != TL_WAY_CALLS && o->due.item[i].came_back) {
+        tl_outgoing_skip(o, i, came_back);
+        return TL_OK;
+    }
+    status = tl_permission_ask(&one->permission, o->client, &o->due.item[i], o->request.way, o->day,
+                               why);
+    if (status != TL_OK)
+        return status;
+    if (!one->permission.allowed) {
+        tl_outgoing_skip(o, i, one->permission.reason);
+        return TL_OK;
+    }
+    status = tl_work_person_read(&one->person, o->client, &o->due.item[i].case_id,
+                                 tl_outgoing_purpose(o->request.way), why);
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
+        (void)snprintf(reason, sizeof reason, "the vault: %s", why->text);
+        *why = (struct tl_why){0};
+        tl_outgoing_skip(o, i, reason);
+        return TL_OK;
+    }
+    lacks = status == TL_OK ? missing(o->request.way, &one->person) : NULL;
+    if (lacks != NULL)
+        tl_outgoing_skip(o, i, lacks);
+    else if (status == TL_OK && is_old_address(o, i))
+        tl_outgoing_skip(o, i, came_back);
+    return status;
+}
+
+/* Nobody's data are read for a letter that is not made: beyond the limit only those of a customer
+ * who gets one already. */
+enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
+{
+    bool *served = tl_mem_new(o->due.count + 1u, sizeof *served);
+    enum tl_status status = TL_OK;
+    struct tl_progress progress;
+    uint64_t count = 0;
+
+    tl_outgoing_persons(o, false);
+    tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);
+    for (size_t i = 0; i < o->due.count && status == TL_OK; i++) {
+        bool *customer = &served[o->first[i]];
+
+        if (!*customer && count >= o->limit) {
+            o->step[i].out = true;
+            o->beyond++;
+            continue;
+        }
+        status = read_one(o, i, why);
+        tl_progress_step(&progress, i);
+        count += !o->step[i].out && !*customer;
+        *customer = *customer || !o->step[i].out;
+    }
+    tl_progress_end(&progress);
+    tl_mem_free(served);
+    return status;
+}

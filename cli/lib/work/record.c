@@ -1,0 +1,170 @@
+/* Posts a file of results, and reports what became of its rows. */
+#include "results.h"
+
+#include "base/tell.h"
+#include "base/today.h"
+#include "client/names.h"
+#include "import/changes.h"
+#include "import/import.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/genesis_schema.h"
+
+#include <inttypes.h>
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("rows", "rows read", NUMBER),
+    TL_COLUMN("rejected", "  rejected", NUMBER),
+    TL_COLUMN("entries", "entries made", NUMBER),
+    TL_COLUMN("known", "  already on the ledger", NUMBER),
+    TL_COLUMN("repeated", "  repeated in the file", NUMBER),
+    TL_COLUMN("changed", "  known with other content", NUMBER),
+    TL_COLUMN("sent", "  recorded now", NUMBER),
+    TL_COLUMN("denied", "  denied by the contract", NUMBER),
+    TL_COLUMN("violations", "  flagged as a violation", NUMBER),
+    TL_COLUMN("faults", "denied or flagged entries", TREE),
+    TL_COLUMN("differences", "differences", TREE),
+    TL_COLUMN("rejects", "rejected rows", TREE),
+    TL_COLUMN_END};
+const struct tl_shape tl_results_shape = {"work.done", "Recorded results", {{.columns = columns}}};
+
+#define SAID_MAX 12u
+
+static void tell_rejects(const struct tl_results *results)
+{
+    size_t count = tl_json_count(results->rejects);
+
+    for (size_t i = 0; i < count && i < SAID_MAX; i++) {
+        const struct tl_json *row = tl_json_at(results->rejects, i);
+        int64_t line = 0;
+
+        (void)tl_json_number(tl_json_get(row, "line"), &line);
+        tl_inform(results->listener, tl_json_chars(tl_json_get(row, "field")),
+                  "line %" PRId64 " is rejected: %s", line,
+                  tl_json_chars(tl_json_get(row, "reason")));
+    }
+    if (count > SAID_MAX)
+        tl_inform(results->listener, "rejects", "and %zu more", count - SAID_MAX);
+}
+
+static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl_listener *listener)
+{
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < faults->count; i++) {
+        const struct tl_entry_fault *fault = &faults->item[i];
+        const struct tl_type_info *info = tl_type_find(fault->about);
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_int(row, "line", fault->line);
+        tl_json_set_str(row, "about", info != NULL ? info->name : "?");
+        tl_json_set_str(row, "verdict", tl_faults_word(fault));
+        tl_json_set_str(row, "why", fault->why);
+        tl_json_add(rows, row);
+        if (i < SAID_MAX)
+            tl_inform(listener, NULL, "line %u: %s %s: %s", (unsigned)fault->line,
+                      info != NULL ? info->name : "?", tl_faults_word(fault), fault->why);
+    }
+    return rows;
+}
+
+static struct tl_json *counts_of(const struct tl_results *results,
+                                 const struct tl_import_result *done)
+{
+    struct tl_json *row = tl_json_object();
+
+    tell_rejects(results);
+    tl_json_set_int(row, "rows", (int64_t)results->rows);
+    tl_json_set_int(row, "rejected", (int64_t)results->rejected);
+    tl_json_set_int(row, "entries", (int64_t)results->batch.count);
+    tl_json_set_int(row, "known", (int64_t)results->batch.known);
+    tl_json_set_int(row, "repeated", (int64_t)results->batch.repeated);
+    tl_json_set_int(row, "sent", (int64_t)done->sent);
+    if (done->faults.count > 0) {
+        tl_json_set_int(row, "denied", (int64_t)tl_faults_of(&done->faults, TL_DECISION_DENIED));
+        tl_json_set_int(row, "violations",
+                        (int64_t)tl_faults_of(&done->faults, TL_DECISION_VIOLATION));
+        tl_json_set(row, "faults", faults_of(&done->faults, results->listener));
+    }
+    tl_changes_report(row, &results->batch, results->listener);
+    if (results->rejected > 0)
+        tl_json_set(row, "rejects", tl_json_keep(results->rejects));
+    return row;
+}
+
+/* Who collects for others says of each letter by name that it came back. */
+static enum tl_status is_collector(struct tl_client *client, bool *collector, struct tl_why *why)
+{
+    struct tl_member member;
+    uint32_t place;
+    enum tl_status status = tl_client_place(client, &place, why);
+
+    *collector = status == TL_OK && tl_genesis_member(tl_names(client), place, &member) &&
+                 (member.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) != 0;
+    return status;
+}
+
+static enum tl_status check(const struct tl_results_request *request, struct tl_why *why)
+{
+    if (request->path == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "path", "a file of results is needed");
+    if ((unsigned)request->date_order > TL_RESULTS_ORDER_MDY)
+        return tl_why_field(why, TL_ERR_USAGE, "date_order", "unknown order of day and month");
+    if (request->date.given && request->date.days < TL_DATE_MIN)
+        return tl_why_field(why, TL_ERR_USAGE, "date", "the date is out of range");
+    if (request->date.given && request->date.days > tl_today_anywhere())
+        return tl_why_field(why, TL_ERR_USAGE, "date", "the date of the results is in the future");
+    return TL_OK;
+}
+
+static enum tl_status record(struct tl_workspace *ws, struct tl_results *results,
+                             struct tl_import_result *done, const char *path, struct tl_why *why)
+{
+    struct tl_import_plan plan = {.batch = 1024, .last_close = tl_today() - 1};
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_client(ws, &plan.client, why);
+
+    if (status != TL_OK)
+        return status;
+    status = is_collector(plan.client, &results->collector, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &records, why);
+    if (status == TL_OK)
+        status = tl_given_open(&results->given, records, why);
+    if (status == TL_OK)
+        status = tl_results_read(results, path, why);
+    if (status == TL_OK)
+        status = tl_import_run(done, &results->batch, &plan, why);
+    if (status == TL_OK)
+        status = tl_results_done(results, &done->faults, why);
+    if (status != TL_OK && done->submitted.entries > 0)
+        tl_warn(results->listener, NULL,
+                "some results are recorded; load the same file again for the rest");
+    return tl_why_wrap(why, status, "cannot record the results in '%s'", path);
+}
+
+enum tl_status tl_work_record(struct tl_workspace *ws, const struct tl_results_request *request,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_results results = {.result = request->result,
+                                 .sheet = request->sheet,
+                                 .date = request->date.given ? request->date.days : TL_DATE_NONE,
+                                 .column = {request->reference_column, request->result_column,
+                                            request->date_column, request->time_column},
+                                 .order = request->date_order,
+                                 .listener = tl_workspace_listener(ws)};
+    struct tl_import_result done = {0};
+    enum tl_status status = check(request, why);
+
+    if (status == TL_OK)
+        status = record(ws, &results, &done, request->path, why);
+    if (status == TL_OK)
+        status =
+            tl_emit(sink, &tl_results_shape, (struct tl_json *[]){counts_of(&results, &done)}, why);
+    if (status == TL_OK && results.rejected + done.faults.count + results.batch.changes > 0)
+        status = TL_ERR_PARTIAL;
+    tl_faults_free(&done.faults);
+    tl_results_free(&results);
+    return status;
+}

@@ -1,0 +1,83 @@
+/* Counts the steps that an export skips, and tells the user. */
+#include "outgoing.h"
+
+#include "base/tell.h"
+
+#include <string.h>
+
+void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason)
+{
+    struct tl_json *row = NULL;
+    struct tl_json *numbers;
+
+    o->step[step].out = true;
+    for (size_t n = 0; n < tl_json_count(o->skipped); n++) {
+        const struct tl_json *other = tl_json_at(o->skipped, n);
+
+        if (strcmp(tl_json_chars(tl_json_get(other, "reason")), reason) == 0)
+            row = tl_json_keep(other);
+    }
+    if (row == NULL) {
+        row = tl_json_object();
+        tl_json_set_str(row, "reason", reason);
+        tl_json_set(row, "numbers", tl_json_array());
+        tl_json_add(o->skipped, tl_json_keep(row));
+    }
+    numbers = tl_json_keep(tl_json_get(row, "numbers"));
+    tl_json_add(numbers, tl_json_str(o->due.item[step].number));
+    tl_json_free(numbers);
+    tl_json_free(row);
+}
+
+bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_status *status)
+{
+    char reason[96];
+
+    if (status->state < TL_GIVEN_EXPORTED || (o->request.again && status->state != TL_GIVEN_RACED))
+        return true;
+    o->found[status->state]++;
+    (void)snprintf(reason, sizeof reason, "already exported for %s, no result yet",
+                   tl_way_names[status->way]);
+    tl_outgoing_skip(o, step,
+                     status->state == TL_GIVEN_RACED     ? "another export took it just now"
+                     : status->state == TL_GIVEN_CLAIMED ? "claimed by an unfinished export"
+                     : status->state == TL_GIVEN_LOST ? "sent, but the ledger has no record of it"
+                                                      : reason);
+    return false;
+}
+
+static void warn(const struct tl_outgoing *o, enum tl_given_state state, const char *field,
+                 const char *what)
+{
+    if (o->found[state] > 0)
+        tl_warn(o->listener, field, "%zu %s %s", o->found[state],
+                o->found[state] == 1 ? "item was" : "items were", what);
+}
+
+void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows)
+{
+    tl_inform(o->listener, NULL, "%s: %zu, for %zu items that are due",
+              o->request.way == TL_WAY_EMAIL ? "emails" : tl_way_names[o->request.way], rows,
+              o->due.count);
+    if (o->beyond > 0)
+        tl_inform(o->listener, NULL, "%zu items are beyond the limit", o->beyond);
+    for (size_t n = 0; n < tl_json_count(o->skipped); n++) {
+        const struct tl_json *row = tl_json_at(o->skipped, n);
+
+        tl_inform(o->listener, NULL, "skipped: %zu, %s", tl_json_count(tl_json_get(row, "numbers")),
+                  tl_json_chars(tl_json_get(row, "reason")));
+    }
+    if (o->found[TL_GIVEN_EXPORTED] > 0)
+        tl_inform(o->listener, "again",
+                  "exported items stay off the list until they have a result");
+    if (o->renamed > 0)
+        tl_inform(o->listener, NULL,
+                  "%zu rows were on an earlier list today and have a new reference", o->renamed);
+    warn(o, TL_GIVEN_MINE, NULL, "in your earlier export today: do not send both lists");
+    warn(o, TL_GIVEN_FAILED, NULL, "in an export that failed: discard any partial file from it");
+    warn(o, TL_GIVEN_CLAIMED, "again",
+         "skipped: the export that claimed them is still running or was interrupted, so they may "
+         "never have been sent");
+    warn(o, TL_GIVEN_LOST, NULL,
+         "skipped as sent, but the ledger has lost the result: record the result file again");
+}
