@@ -67,7 +67,7 @@ def morning(ledger):
     says(ledger, calls[:1], "--limit", "1")
     shown = ledger.tally("work")
     expect("4 to do, all new on 2025-05-31" in shown and "2 calls, 2 reminders" in shown, f"the list begins with {shown}")
-    expect("1500.00 USD" in shown and max(map(len, shown.splitlines())) <= 80, f"no list for a terminal: {shown}")
+    expect("1,500.00 USD" in shown and max(map(len, shown.splitlines())) <= 80, f"no list for a terminal: {shown}")
     table = list(csv.DictReader(ledger.tally("work", "--csv").splitlines()))
     expect(table[0]["owed_minor"] == "150000" and len(table[0]["case"]) == 32, f"for programs: {table[0]}")
 
@@ -224,7 +224,7 @@ def one_letter_each(ledger):
            f"one letter about three debts reads the data of {reads(ledger)}: {first}")
     submit(ledger, "HOLD_SET", "RE-1004", "2025-06-01", "hold=manual", "reason=x")
     seen = ledger.tally("work", "--for", "letters")  # a look, which gives nothing away
-    expect("nothing is given out yet" in seen and max(map(len, seen.splitlines())) <= 80, f"a look at letters: {seen}")
+    expect("nothing is exported yet" in seen and max(map(len, seen.splitlines())) <= 80, f"a look at letters: {seen}")
     expect("no day after 2025-05-31 is closed yet" in seen, f"nobody is told that the letters are of an old day: {seen}")
     letters, left = given(ledger, "letters")
     expect(set(letters) == {"RE-2001", "RE-2003"}, f"letters for {sorted(letters)}")
@@ -235,11 +235,11 @@ def one_letter_each(ledger):
     expect(demand["others"] == "RE-1001 1500.00 USD; RE-1002 80.50 USD", f"beside a demand stand {demand['others']}")
     expect(demand["itemised"] == "45.00" and demand["itemised_on"] == "2025-03-20", f"not itemised: {demand}")
     table, said = ledger.tally("work", "--for", "letters", "--csv").split("letters: ")
-    expect("3 Oak Road" in table and "given out" not in said, f"the same list a second time: {table}{said}")
+    expect("3 Oak Road" in table and "do not send both" in said and "skipped: 1, HO-01" in said, f"the same list a second time: {table}{said}")
     with open(os.path.join(ledger.base, "letters.csv"), "w", encoding="utf-8") as file:
         file.write(table)
     _, left = given(ledger, "mail")
-    expect("given out for letters, no result yet (--again)" in left, f"a mail beside a letter: {left}")
+    expect("already exported for letters, no result yet" in left, f"a mail beside a letter: {left}")
 
 
 def come_back(ledger):
@@ -260,10 +260,10 @@ def come_back(ledger):
         expect("the file is empty" in ledger.tally("work", "done", "empty.csv", code=4), "an empty file is taken")
     expect(("reminder", "RE-2001", "K-77") in due(ledger), "a reminder that came back is taken for sent")
     _, left = given(ledger, "letters")
-    expect("the last one came back" in left, f"a letter goes to the wrong address again: {left}")
+    expect("the last one was returned" in left, f"a letter goes to the wrong address again: {left}")
     ledger.tally("work", "done", "letters.csv")
     ledger.tally("vault", "put", "RE-2001", "--add", "--field", "phone=716-555-0199")
-    expect("RE-2001" in given(ledger, "letters")[1]["the last one came back"], "a telephone corrects an address")
+    expect("RE-2001" in given(ledger, "letters")[1]["the last one was returned"], "a telephone corrects an address")
     ledger.tally("vault", "put", "RE-2001", "--map", "invoices.yaml", "--add", "--field", "street=8 New Street")
     letters, _ = given(ledger, "letters")
     expect(letters["RE-2001"]["street"] == "8 New Street", f"after the address was corrected: {letters}")
@@ -378,11 +378,11 @@ def headings(ledger):
     one, other = found["RE-2001"]["reference"], found["RE-1004"]["reference"]
     for columns, cells, code, hint in (("Print status,Delivery status", "printed,returned", 4, "--result-column"),
                                        ("Date Sent,Returned", "2025-06-03,yes", 4, "--result-column"),
-                                       ("Remark", "came back", 4, "--result sent"), ("result", "", 8, "give --result"),
+                                       ("Remark", "came back", 4, "--result sent"), ("result", "", 8, '"field": "result"'),
                                        ("result,Export date", "sent,2025-06-03", 4, "--date-column"),
-                                       ("result,date", "sent,06/07/2025", 8, "--date-order")):
+                                       ("result,date", "sent,06/07/2025", 8, '"field": "date_order"')):
         expect(hint in take(ledger, f"reference,{columns}\n{one},{cells}", code=code), f"no {hint} for {columns}")
-    expect("yet to come" in take(ledger, f"reference,result\n{one},sent", "--date", "2162-12-21", code=2), "a far day")
+    expect("in the future" in take(ledger, f"reference,result\n{one},sent", "--date", "2162-12-21", code=2), "a far day")
     take(ledger, f"reference,Date Sent,Returned\n{one},06/03/2025,yes", "--result-column", "Returned", "--date-order", "mdy")
     take(ledger, f"reference,result,date\n{other},returned,\n{other},sent,2025-06-03")
     for number in ("RE-2001", "RE-1004"):
@@ -415,7 +415,7 @@ def closed_early(ledger):
     expect("before it is over" in ledger.tally("day", "close"), "today is closed without a word")
     expect("closed already" in ledger.tally("work"), "nothing says that the list is tomorrow's")
     text = f"reference,result\n{given(ledger, 'letters')[0]['RE-1']['reference']},sent"
-    expect("--date" in take(ledger, text, code=8), "a letter was sent tomorrow")
+    expect("in the future" in take(ledger, text, code=8), "a letter was sent tomorrow")
     expect(f"{yesterday} is before {today}" in take(ledger, text, "--date", yesterday, code=8), "the days are not named")
     expect(take(ledger, text, "--date", today)["sent"] == 1 and due(ledger) == [], "today's letter is refused")
 
