@@ -1,6 +1,8 @@
 /* A file at a time, synced; the directory last. */
 #include "copy.h"
 
+#include "base/write_all.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -11,21 +13,6 @@
 
 #define PIECE_BYTES ((size_t)1 << 20)
 
-static bool write_all(int fd, const uint8_t *bytes, size_t len)
-{
-    while (len > 0) {
-        const ssize_t wrote = write(fd, bytes, len);
-
-        if (wrote < 0 && errno == EINTR)
-            continue;
-        if (wrote <= 0)
-            return false;
-        bytes += wrote;
-        len -= (size_t)wrote;
-    }
-    return true;
-}
-
 static bool copy_bytes(int in, int out)
 {
     uint8_t *piece = malloc(PIECE_BYTES);
@@ -35,7 +22,7 @@ static bool copy_bytes(int in, int out)
         got = read(in, piece, PIECE_BYTES);
         if (got < 0 && errno == EINTR)
             got = 1;
-        else if (got > 0 && !write_all(out, piece, (size_t)got))
+        else if (got > 0 && !tl_write_all(out, tl_bytes(piece, (size_t)got)))
             got = -1;
     }
     free(piece);

@@ -1,6 +1,7 @@
 /* Members that contradicted themselves: what is on record, and what waits for it. */
 #include "blame.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "show/show.h"
 #include "workspace/inside.h"
@@ -62,7 +63,6 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
                                                TL_COLUMN_END};
     const struct tl_genesis *names;
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_EVIDENCE, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_pair pair;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
@@ -71,8 +71,8 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return status;
     names = tl_names(call->ws->client);
-    status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
-                         "cannot get the evidence");
+    status =
+        tl_why_wrap(why, tl_ask_evidence(call->ws->client, &list, why), "cannot get the evidence");
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();
 
@@ -140,8 +140,6 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     struct tl_leaf_query query = {0};
     const struct tl_genesis *names;
     struct tl_leaf_item item;
-    struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
-                                   &tl_leaf_item_record, &item};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the record number of the evidence");
     char *end;
 
@@ -155,8 +153,8 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return status;
     names = tl_names(call->ws->client);
-    status =
-        tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why), "cannot get the record");
+    status = tl_why_wrap(why, tl_ask_leaf(call->ws->client, &query, &item, why),
+                         "cannot get the record");
     if (status == TL_OK) {
         status = show_leaf(call, names, item.leaf);
         if (status != TL_OK)

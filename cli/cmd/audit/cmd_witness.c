@@ -1,5 +1,6 @@
 /* Being a witness for other logs, and asking one for its cosignature. */
 #include "base/mem.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "http/http_client.h"
 #include "http_server.h"
@@ -163,17 +164,15 @@ static enum tl_status fetch(struct asking *a, struct tl_why *why)
 {
     struct tl_growth_query query = {a->old};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_CHECKPOINT, &tl_growth_query_record, &query,
-                                   &tl_blob_record, &blob};
     struct tl_add_checkpoint add;
     struct tl_checkpoint checkpoint;
     struct tl_note note;
     const struct timespec pause = {.tv_nsec = 100000000};
-    enum tl_status status = tl_client_call(a->client, &exchange, why);
+    enum tl_status status = tl_ask_growth(a->client, &query, &blob, why);
 
     for (uint32_t i = 1; i < BEHIND_TRIES && status == TL_ERR_EARLY; i++) {
         (void)nanosleep(&pause, NULL);
-        status = tl_client_call(a->client, &exchange, why);
+        status = tl_ask_growth(a->client, &query, &blob, why);
     }
     if (status == TL_ERR_EARLY)
         return tl_why_set(why, TL_ERR_ROLLBACK,

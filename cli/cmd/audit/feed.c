@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "call/say.h"
 #include "client/epochs.h"
+#include "client/requests.h"
 #include "replay/replica.h"
 
 #include "tl/check.h"
@@ -186,12 +187,10 @@ static enum tl_status ask(struct tl_feed *feed, uint64_t height, uint16_t limit)
 {
     struct tl_block_query query = {height, limit};
     struct tl_block_page page;
-    struct tl_exchange exchange = {TL_METHOD_BLOCK, &tl_block_query_record, &query,
-                                   &tl_block_page_record, &page};
     bool said = false;
 
     for (;;) {
-        enum tl_status status = tl_client_call(feed->client, &exchange, &feed->why);
+        enum tl_status status = tl_ask_block(feed->client, &query, &page, &feed->why);
 
         if (status == TL_OK) {
             feed->blocks = page.blocks;

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "call/say.h"
 #include "client/promises.h"
+#include "client/requests.h"
 #include "feed.h"
 #include "follow_dir.h"
 #include "receipt/breach.h"
@@ -226,9 +227,8 @@ static enum tl_status check_checkpoint(struct follow *f, struct tl_chain *chain)
 {
     struct tl_checkpoint seen;
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_CHECKPOINT, NULL, NULL, &tl_blob_record, &blob};
     uint64_t time_s;
-    enum tl_status status = tl_client_call(f->client, &exchange, &f->why);
+    enum tl_status status = tl_ask_checkpoint(f->client, &blob, &f->why);
 
     /* A node that is gone or has signed nothing yet is no alarm. */
     if (status != TL_OK || blob.bytes.len > sizeof f->dir.seen || is_unsigned(blob.bytes))

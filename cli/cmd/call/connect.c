@@ -128,10 +128,3 @@ enum tl_status tl_ask(struct tl_client *client, const char *what,
                       why.text[0] != '\0' ? why.text : tl_status_text(status));
     return status;
 }
-
-enum tl_status tl_said(enum tl_status status, const struct tl_why *why)
-{
-    if (status != TL_OK)
-        (void)tl_fail(status, tl_say_hint(why->field), "%s", why->text);
-    return status;
-}

@@ -10,7 +10,6 @@ struct tl_connection {
     struct tl_genesis_file genesis;
     struct tl_keyfile key;
     struct tl_client *client;
-    struct tl_why why;
     struct tl_told *told;           /* what the client borrows; NULL: nothing */
     char address[TL_PATH_MAX + 8u]; /* of the node, as long as the client */
 };
@@ -21,9 +20,6 @@ TL_MUST_USE enum tl_status tl_connect(struct tl_connection *connection, const st
  */
 TL_MUST_USE bool tl_connect_try(struct tl_connection *connection, const struct tl_args *args);
 void tl_disconnect(struct tl_connection *connection);
-
-/* tl_said prints a library failure, for commands that still have `run`. */
-TL_MUST_USE enum tl_status tl_said(enum tl_status status, const struct tl_why *why);
 
 /* tl_ask is tl_client_call that says why on failure: "cannot WHAT: ...". */
 TL_MUST_USE enum tl_status tl_ask(struct tl_client *client, const char *what,

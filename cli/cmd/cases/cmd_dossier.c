@@ -1,6 +1,7 @@
 /* A case's dossier: fetched, written, verified. */
 #include "base/mem.h"
 #include "cases/dossier.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "workspace/inside.h"
 
@@ -110,11 +111,9 @@ static enum tl_status get(const struct tl_call *call, const struct tl_id *id, co
     const struct tl_genesis_file *genesis = &call->ws->genesis;
     struct tl_case_claim_query query = {*id, TL_CLAIM_DOSSIER, 0};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_CASE_RECEIPT, &tl_case_claim_query_record, &query,
-                                   &tl_blob_record, &blob};
     struct tl_dossier d;
     const char *fault = "";
-    enum tl_status status = tl_client_call(call->ws->client, &exchange, why);
+    enum tl_status status = tl_ask_case_receipt(call->ws->client, &query, &blob, why);
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot get the dossier");

@@ -4,6 +4,7 @@
 #include "base/tree.h"
 #include "call/examples.h"
 #include "client/outcome.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "demo.h"
 #include "import/import.h"
@@ -176,13 +177,11 @@ static enum tl_status receipt(struct run *run, struct tl_client *client)
     struct tl_receipt_facts facts;
     const char *rule = "";
     char path[TL_PATH_MAX];
-    struct tl_exchange exchange = {TL_METHOD_RECEIPT, &tl_leaf_query_record, &query,
-                                   &tl_blob_record, &blob};
     enum tl_status status;
 
     if (run->report.receipt_leaf < 0)
         query.index = 0;
-    status = tl_client_call(client, &exchange, &run->why);
+    status = tl_ask_receipt(client, &query, &blob, &run->why);
     if (status != TL_OK)
         return status;
     status = tl_receipt_verify(&facts, blob.bytes, &run->demo.genesis.genesis,

@@ -5,6 +5,7 @@
 #include "tl/memberdir.h"
 
 #include "base/mem.h"
+#include "client/requests.h"
 #include "members/genesis_make.h"
 #include "show/show.h"
 #include "workspace/inside.h"
@@ -14,7 +15,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #define AGREE_MS 120000u
@@ -26,13 +26,6 @@ static const struct {
                            {"agency-a", TL_ROLE_AGENCY},
                            {"agency-b", TL_ROLE_AGENCY},
                            {"bureau", TL_ROLE_BUREAU}};
-
-static void pause_ms(uint32_t time_ms)
-{
-    struct timespec wait = {time_ms / 1000u, (long)(time_ms % 1000u) * 1000000L};
-
-    (void)nanosleep(&wait, NULL);
-}
 
 /* Ports nobody listens on.  All are held open together so that none comes
  * twice; between letting go and the node's own bind another program might take
@@ -173,12 +166,11 @@ static enum tl_status node_row(const struct tl_demo *demo, uint32_t index, struc
 {
     struct tl_workspace *ws;
     struct tl_node_status status;
-    struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &status};
     enum tl_status result = tl_node_connect(&ws, demo->node[index].dir, why);
 
     if (result != TL_OK)
         return result;
-    result = tl_client_call(ws->client, &exchange, why);
+    result = tl_ask_status(ws->client, &status, why);
     *row = result == TL_OK ? tl_show_record(&tl_node_status_record, &status) : NULL;
     tl_workspace_free(ws);
     return result;
@@ -218,7 +210,7 @@ enum tl_status tl_demo_agree(const struct tl_demo *demo, struct tl_json **rows, 
         if (status != TL_OK || tl_clock_mono_ms() > end_ms)
             break;
         tl_json_free(*rows);
-        pause_ms(100);
+        tl_clock_sleep_ms(100);
     }
     tl_json_free(*rows);
     *rows = NULL;

@@ -2,6 +2,7 @@
  * epochs that an outsider verifies with the genesis file alone. */
 #include "base/mem.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "genesis_make.h"
@@ -246,12 +247,11 @@ static enum tl_status find_plan(struct tl_workspace *ws, const struct tl_hash *p
                                 struct tl_buf *room, struct tl_epoch *next, struct tl_why *why)
 {
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_motion motion;
     struct tl_pair pair;
     const char *rule;
-    enum tl_status status = tl_why_wrap(why, tl_client_call(ws->client, &exchange, why),
-                                        "cannot get the proposed changes");
+    enum tl_status status =
+        tl_why_wrap(why, tl_ask_motions(ws->client, &list, why), "cannot get the proposed changes");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         if (tl_record_decode(&tl_motion_record, &motion, pair.value) != TL_OK)
@@ -353,7 +353,6 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         TL_COLUMN("plan", "plan", TEXT, .rank = 1),
         TL_COLUMN_END};
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_pair pair;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
@@ -361,7 +360,7 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
-    status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+    status = tl_why_wrap(why, tl_ask_motions(call->ws->client, &list, why),
                          "cannot get the proposed changes");
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();

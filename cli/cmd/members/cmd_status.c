@@ -2,6 +2,7 @@
 #include "base/moment.h"
 #include "client/epoch_walk.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "genesis_make.h"
 #include "programs.h"
@@ -183,7 +184,6 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
 {
     struct tl_node_status status;
     char room[256];
-    struct tl_exchange exchange = {TL_METHOD_STATUS, NULL, NULL, &tl_node_status_record, &status};
     enum tl_status result = tl_cmd_words(call, 0, 0, "");
 
     if (result == TL_OK)
@@ -191,7 +191,7 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
     if (result != TL_OK)
         return result;
     result =
-        tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why), "cannot get the status");
+        tl_why_wrap(why, tl_ask_status(call->ws->client, &status, why), "cannot get the status");
     if (result == TL_OK) {
         struct tl_json *row = tl_show_record(&tl_node_status_record, &status);
 
@@ -224,7 +224,6 @@ static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 {
     struct tl_programs programs;
     struct tl_member_list list;
-    struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record, &list};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
@@ -233,7 +232,7 @@ static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
         return status;
     status = ask_programs(call->ws->client, &programs, why);
     if (status == TL_OK)
-        status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+        status = tl_why_wrap(why, tl_ask_members(call->ws->client, &list, why),
                              "cannot get the members");
     if (status == TL_OK)
         status = tl_emit(call->sink, &members_shape,

@@ -1,6 +1,8 @@
 /* Asks a node what the members' programs know, shows it, and names who lacks the rules wanted. */
 #include "programs.h"
 
+#include "client/requests.h"
+
 #include "tl/contract.h"
 
 #include <stdio.h>
@@ -38,8 +40,7 @@ static enum tl_status ask_members(struct tl_client *client, struct tl_programs *
                                   struct tl_why *why)
 {
     struct tl_member_list list;
-    struct tl_exchange exchange = {TL_METHOD_MEMBERS, NULL, NULL, &tl_member_list_record, &list};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_members(client, &list, why);
     struct tl_peer peer;
 
     while (status == TL_OK && programs->count < TL_MEMBERS_MAX &&
@@ -66,8 +67,7 @@ enum tl_status tl_programs_ask(struct tl_client *client, struct tl_programs *pro
                                struct tl_why *why)
 {
     struct tl_program_list list;
-    struct tl_exchange exchange = {TL_METHOD_PROGRAMS, NULL, NULL, &tl_program_list_record, &list};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_programs(client, &list, why);
 
     *programs = (struct tl_programs){.told = status == TL_OK};
     if (status == TL_OK)

@@ -1,6 +1,7 @@
 /* Reads the records of a Metro 2 file through a window, and finds accounts in an index. */
 #include "metro2_file.h"
 
+#include "base/fnv.h"
 #include "base/mem.h"
 #include "call/say.h"
 
@@ -104,11 +105,9 @@ static const uint8_t *key_of(const struct tl_metro2_index *index,
 /* FNV-1a: keys come from a file its owner made, nobody gains by collisions. */
 static size_t slot_of(const struct tl_metro2_index *index, const uint8_t *key)
 {
-    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    uint64_t hash = tl_fnv(TL_FNV_START, tl_bytes(key, TL_METRO2_KEY_BYTES));
     size_t at;
 
-    for (size_t i = 0; i < TL_METRO2_KEY_BYTES; i++)
-        hash = (hash ^ key[i]) * UINT64_C(0x100000001b3);
     at = (size_t)(hash ^ hash >> 32) & (index->slots - 1);
     while (index->slot[at] != 0 &&
            memcmp(key_of(index, &index->item[index->slot[at] - 1]), key, TL_METRO2_KEY_BYTES) != 0)

@@ -6,6 +6,7 @@
 #include "tl/file.h"
 
 #include "base/mem.h"
+#include "client/requests.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -102,8 +103,6 @@ static enum tl_status read_person(struct tl_metro2_export *export, struct tl_cli
     char purpose[TL_ACCESS_PURPOSE_MAX];
     struct tl_personal data;
     struct tl_vault_query query = {.case_id = line->case_id};
-    struct tl_exchange exchange = {TL_METHOD_VAULT_GET, &tl_vault_query_record, &query,
-                                   &tl_personal_record, &data};
     struct person person = {.export = export, .line = line, .data = &data};
     struct tl_why said = {0};
     enum tl_status status;
@@ -111,7 +110,7 @@ static enum tl_status read_person(struct tl_metro2_export *export, struct tl_cli
     (void)snprintf(purpose, sizeof purpose, TL_METRO2_PURPOSE "-%04d%02d", (int)month.year,
                    (int)month.month);
     query.purpose = tl_bytes_str(purpose);
-    status = tl_client_call(client, &exchange, &said);
+    status = tl_ask_vault_get(client, &query, &data, &said);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
         tl_metro2_leave_out(line, "the vault: %s", said.text);
         return TL_OK;

@@ -1,5 +1,6 @@
 /* Tables of law: checked, put on the ledger, adopted by the members together, shown. */
 #include "base/mem.h"
+#include "client/requests.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "intake/text.h"
@@ -257,12 +258,11 @@ static enum tl_status tables_show(const struct tl_call *call, struct tl_client *
                                   struct tl_why *why)
 {
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_law_book book = {{TL_BYTES_NONE, 0}};
     struct tl_json *rows = tl_json_array();
     struct tl_pair pair;
-    enum tl_status status = tl_why_wrap(why, tl_client_call(client, &exchange, why),
-                                        "cannot get the state rule tables");
+    enum tl_status status =
+        tl_why_wrap(why, tl_ask_policies(client, &list, why), "cannot get the state rule tables");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_TABLE)
@@ -285,10 +285,9 @@ static enum tl_status tables_show(const struct tl_call *call, struct tl_client *
 static enum tl_status changes_note(struct tl_client *client, struct tl_why *why)
 {
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_pair pair;
     enum tl_status status =
-        tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot get the proposed changes");
+        tl_why_wrap(why, tl_ask_motions(client, &list, why), "cannot get the proposed changes");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         char hex[2 * TL_HASH_BYTES + 1];

@@ -1,5 +1,6 @@
 /* Policies: the rules of a consortium, as data. */
 #include "base/mem.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "policy_send.h"
 #include "workspace/inside.h"
@@ -163,9 +164,8 @@ static enum tl_status show_all(struct tl_call *call, struct tl_client *client, s
     struct tl_pair pair;
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_json *rows = tl_json_array();
-    struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
     enum tl_status status =
-        tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot get the policies");
+        tl_why_wrap(why, tl_ask_policies(client, &list, why), "cannot get the policies");
 
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
         struct tl_hash hash;

@@ -1,5 +1,6 @@
 /* Policies that the members adopt together: proposing, approving, what is open. */
 #include "base/mem.h"
+#include "client/requests.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "policy_send.h"
@@ -128,7 +129,6 @@ static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
 {
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_json *rows = tl_json_array();
     struct tl_pair pair;
@@ -137,7 +137,7 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
-        status = tl_why_wrap(why, tl_client_call(call->ws->client, &exchange, why),
+        status = tl_why_wrap(why, tl_ask_motions(call->ws->client, &list, why),
                              "cannot get the proposed changes");
         while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
             status = add_motion(rows, policy, &pair);

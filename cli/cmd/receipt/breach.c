@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "client/epochs.h"
+#include "client/requests.h"
 
 #include "tl/case.h"
 #include "tl/contract.h"
@@ -60,14 +61,12 @@ static enum tl_status fetch_sequence(struct search *s, struct tl_why *why)
     const struct timespec pause = {.tv_nsec = 100000000};
     struct tl_sequence_query query = {s->promise.author, true};
     struct tl_sequence_reply reply;
-    struct tl_exchange exchange = {TL_METHOD_SEQUENCE, &tl_sequence_query_record, &query,
-                                   &tl_sequence_reply_record, &reply};
     enum tl_status status = TL_ERR_NOT_FOUND;
 
     for (uint32_t i = 0; i < TRIES && status == TL_ERR_NOT_FOUND; i++) {
         if (i > 0)
             (void)nanosleep(&pause, NULL);
-        status = tl_client_call(s->client, &exchange, why);
+        status = tl_ask_sequence(s->client, &query, &reply, why);
     }
     return status == TL_OK ? read_receipt(s, reply.receipt, why) : status;
 }
@@ -140,12 +139,10 @@ static enum tl_status fetch_late(struct search *s, struct tl_why *why)
     while (status == TL_OK && !before && s->late == UINT64_MAX && from > 0) {
         struct tl_block_query query;
         struct tl_block_page page;
-        struct tl_exchange exchange = {TL_METHOD_HEADER, &tl_block_query_record, &query,
-                                       &tl_block_page_record, &page};
 
         query.limit = PAGE;
         query.height = from > PAGE ? from - PAGE + 1 : 1;
-        status = tl_client_call(s->client, &exchange, why);
+        status = tl_ask_header(s->client, &query, &page, why);
         if (status == TL_OK)
             status = look_through(s, page.blocks, limit, &before, why);
         from = query.height - 1;

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "client/epoch_policy.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "commands.h"
 #include "receipt/receipt_check.h"
 #include "replay/rewind.h"
@@ -136,13 +137,11 @@ static enum tl_status fetch_proof(struct tl_client *client, uint64_t index, stru
     const struct timespec pause = {.tv_nsec = 100000000};
     struct tl_leaf_query query = {index};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_PROOF, &tl_leaf_query_record, &query, &tl_blob_record,
-                                   &blob};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_proof(client, &query, &blob, why);
 
     for (uint32_t i = 1; i < PROOF_TRIES && status == TL_ERR_EARLY; i++) {
         (void)nanosleep(&pause, NULL);
-        status = tl_client_call(client, &exchange, why);
+        status = tl_ask_proof(client, &query, &blob, why);
     }
     if (status == TL_ERR_EARLY)
         return tl_why_set(why, TL_ERR_NO_QUORUM, "no quorum of the members has cosigned the log");
@@ -183,8 +182,6 @@ static enum tl_status get_leaf(const struct tl_call *call, struct tl_workspace *
 {
     struct tl_leaf_query query = {leaf};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_RECEIPT, &tl_leaf_query_record, &query,
-                                   &tl_blob_record, &blob};
     const char *path = tl_opt_value(&call->args, "tlog-proof");
     struct tl_receipt receipt;
     char name[64];
@@ -196,7 +193,7 @@ static enum tl_status get_leaf(const struct tl_call *call, struct tl_workspace *
     status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
         return status;
-    status = tl_why_wrap(why, tl_client_call(ws->client, &exchange, why), "cannot %s", what);
+    status = tl_why_wrap(why, tl_ask_receipt(ws->client, &query, &blob, why), "cannot %s", what);
     if (status == TL_OK)
         status = keep(call, &ws->genesis, blob.bytes, name, why);
     if (status != TL_OK || path == NULL)
@@ -276,9 +273,7 @@ static enum tl_status get_case_now(const struct tl_call *call, struct tl_workspa
     struct tl_case_claim_query query = {wanted->question.case_id, (uint8_t)wanted->question.claim,
                                         wanted->question.absent};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_CASE_RECEIPT, &tl_case_claim_query_record, &query,
-                                   &tl_blob_record, &blob};
-    enum tl_status status = tl_client_call(ws->client, &exchange, why);
+    enum tl_status status = tl_ask_case_receipt(ws->client, &query, &blob, why);
 
     if (status != TL_OK)
         return cannot_make(status, wanted, why);

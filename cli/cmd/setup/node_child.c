@@ -4,6 +4,7 @@
 #include "tl/memberdir.h"
 
 #include "call/say.h"
+#include "tl/clock.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -11,20 +12,12 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #define START_MS  30000u
 #define ANSWER_MS 120000u
 #define STOP_MS   20000u
 #define NOT_RUN   127 /* as a shell says it */
-
-static void pause_ms(uint32_t time_ms)
-{
-    struct timespec wait = {time_ms / 1000u, (long)(time_ms % 1000u) * 1000000L};
-
-    (void)nanosleep(&wait, NULL);
-}
 
 const char *tl_node_program(const char *given, char *out)
 {
@@ -130,7 +123,7 @@ enum tl_status tl_node_child_wait(struct tl_node_child *child, struct tl_why *wh
             last_words(child->dir, words);
             return tl_why_set(why, TL_ERR_UNREACHABLE, "the node exited during startup: %s", words);
         }
-        pause_ms(50);
+        tl_clock_sleep_ms(50);
     }
     return tl_why_set(why, TL_ERR_TIMEOUT, "the node does not answer");
 }
@@ -147,7 +140,7 @@ int tl_node_child_stop(struct tl_node_child *child)
             child->pid = 0;
             return WIFEXITED(code) ? WEXITSTATUS(code) : -1;
         }
-        pause_ms(20);
+        tl_clock_sleep_ms(20);
     }
     (void)kill(child->pid, SIGKILL);
     (void)waitpid(child->pid, &code, 0);

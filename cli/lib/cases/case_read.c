@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "client/business_date.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "show/case_law.h"
 #include "show/show.h"
@@ -103,12 +104,10 @@ static enum tl_status current_ask(struct current *now, struct tl_why *why)
 {
     const struct tl_case_query query = {.case_id = now->id};
     struct tl_case_reply reply;
-    const struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
-                                         &tl_case_reply_record, &reply};
     enum tl_status status = tl_business_date(now->client, &now->today, why);
 
     if (status == TL_OK)
-        status = tl_client_call(now->client, &exchange, why);
+        status = tl_ask_case(now->client, &query, &reply, why);
     if (status != TL_OK)
         return status;
     now->height = reply.height;
@@ -161,9 +160,7 @@ static enum tl_status history_page(struct tl_client *client, struct tl_history_q
     const struct tl_genesis *names = tl_names(client);
     struct tl_leaf_page page;
     struct tl_leaf_item item;
-    const struct tl_exchange exchange = {TL_METHOD_HISTORY, &tl_history_query_record, query,
-                                         &tl_leaf_page_record, &page};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_history(client, query, &page, why);
 
     if (status != TL_OK)
         return status;

@@ -5,6 +5,7 @@
 #include "base/tell.h"
 #include "client/history.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "show/show.h"
 #include "workspace/inside.h"
@@ -73,14 +74,12 @@ static enum tl_status ask_once(struct following *f)
     uint64_t wait_ms = f->goes_on || f->wait_ms > part_ms ? part_ms : f->wait_ms;
     struct tl_feed_query query = {
         .from = f->from, .limit = (uint16_t)f->limit, .wait_ms = (uint32_t)wait_ms};
-    struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
-                                   &tl_feed_page_record, &f->page};
     enum tl_status status;
 
     if (query.wait_ms > TL_API_WAIT_MS_MAX)
         query.wait_ms = TL_API_WAIT_MS_MAX;
-    status =
-        tl_why_wrap(f->why, tl_client_call(f->client, &exchange, f->why), "cannot read the feed");
+    status = tl_why_wrap(f->why, tl_ask_feed(f->client, &query, &f->page, f->why),
+                         "cannot read the feed");
     if (status == TL_OK && f->page.leaves.count == 0 && f->page.next >= f->page.log_size)
         f->wait_ms -= query.wait_ms < f->wait_ms ? query.wait_ms : f->wait_ms;
     f->from = status == TL_OK ? f->page.next : f->from;

@@ -95,8 +95,6 @@ enum tl_status tl_submitter_open(struct tl_submitter **out, struct tl_client *cl
     s->list_memory = tl_mem_new(TL_ENVELOPE_BYTES_MAX, 1);
     s->list_buf = tl_buf(s->list_memory, TL_ENVELOPE_BYTES_MAX);
     s->envelope = tl_mem_new(TL_ENVELOPE_BYTES_MAX, 1);
-    for (uint32_t i = 0; i < WINDOW; i++)
-        s->flight[i].body = tl_mem_new(BODY_BYTES, 1);
     /* The caller may read for a long time before it writes, so the turn is not kept. */
     status = turn_take(s, why);
     turn_end(s);
@@ -376,6 +374,8 @@ static enum tl_status envelope_send(struct tl_submitter *s, struct tl_why *why)
     if (status != TL_OK)
         return status;
     flight = &s->flight[(s->first + s->count) % WINDOW];
+    if (flight->body == NULL) /* most submitters send one envelope */
+        flight->body = tl_mem_new(BODY_BYTES, 1);
     s->list.raw = tl_buf_bytes(&s->list_buf);
     status = envelope_make(s, flight, s->list, why);
     if (status != TL_OK)

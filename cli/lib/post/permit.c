@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/business_date.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "show/case_law.h"
 #include "workspace/find_case.h"
@@ -67,14 +68,12 @@ static enum tl_status ask(struct tl_client *client, struct tl_entry_text *text,
     uint8_t bytes[1024];
     struct tl_buf entry = tl_buf(bytes, sizeof bytes);
     struct tl_permit_query query;
-    struct tl_exchange exchange = {TL_METHOD_PERMIT, &tl_permit_query_record, &query,
-                                   &tl_permit_reply_record, reply};
     enum tl_status status = tl_entry_text_write(text, &entry, why);
 
     if (status != TL_OK)
         return status == TL_ERR_RANGE ? TL_ERR_USAGE : status;
     query.entry = tl_buf_bytes(&entry);
-    return tl_client_call(client, &exchange, why);
+    return tl_ask_permit(client, &query, reply, why);
 }
 
 static struct tl_json *finding_of(const struct tl_listener *listener,

@@ -9,6 +9,7 @@
 #include "base/tell.h"
 #include "client/faults.h"
 #include "client/repeats.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -192,10 +193,8 @@ static enum tl_status debt_ask(struct split *s, uint32_t at, struct tl_why *why)
 {
     const struct tl_case_query query = {.case_id = s->id[at]};
     struct tl_case_reply reply;
-    const struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
-                                         &tl_case_reply_record, &reply};
     struct tl_case c;
-    enum tl_status status = tl_client_call(s->client, &exchange, why);
+    enum tl_status status = tl_ask_case(s->client, &query, &reply, why);
 
     if (status == TL_OK)
         status = tl_case_decode(&c, reply.value);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "show/case_law.h"
 #include "show/show.h"
 
@@ -54,10 +55,8 @@ static enum tl_status read_by_leaf(struct reading *r, struct tl_why *why)
     while (status == TL_OK && r->next < r->done->first_leaf + r->done->leaves) {
         struct tl_leaf_query query = {r->next};
         struct tl_leaf_item item;
-        struct tl_exchange exchange = {TL_METHOD_LEAF, &tl_leaf_query_record, &query,
-                                       &tl_leaf_item_record, &item};
 
-        status = tl_client_call(r->client, &exchange, why);
+        status = tl_ask_leaf(r->client, &query, &item, why);
         if (status == TL_OK)
             status = add_decision(r, query.index, item.leaf, why);
     }
@@ -75,10 +74,8 @@ static enum tl_status read_by_feed(struct reading *r, struct tl_why *why)
     while (status == TL_OK && query.from < end) {
         struct tl_feed_page page;
         struct tl_feed_leaf leaf;
-        struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
-                                       &tl_feed_page_record, &page};
 
-        status = tl_client_call(r->client, &exchange, why);
+        status = tl_ask_feed(r->client, &query, &page, why);
         if (status != TL_OK)
             return status;
         if (page.next <= query.from)

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "client/names.h"
+#include "client/requests.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,8 +13,7 @@ static enum tl_status policy_of(struct tl_client *client, const struct tl_hash *
 {
     struct tl_pair_list list;
     struct tl_pair pair;
-    struct tl_exchange exchange = {TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, &list};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_policies(client, &list, why);
 
     if (status != TL_OK)
         return status;
@@ -37,15 +37,13 @@ struct tl_case_law *tl_case_law_ask(struct tl_client *client, const struct tl_id
 {
     struct tl_case_query query = {.case_id = *id};
     struct tl_case_reply reply;
-    struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
-                                   &tl_case_reply_record, &reply};
     struct tl_case_law *law = tl_mem_new(1, sizeof *law);
     uint32_t rules = tl_names(client)->rules;
     struct tl_why why = {0};
     enum tl_status status = tl_client_place(client, &law->member, &why);
 
     if (status == TL_OK)
-        status = tl_client_call(client, &exchange, &why);
+        status = tl_ask_case(client, &query, &reply, &why);
     if (status == TL_OK) {
         law->value = (uint8_t *)tl_mem_copy((const char *)reply.value.ptr, reply.value.len);
         status = tl_case_decode(&law->c, tl_bytes(law->value, reply.value.len));

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "client/business_date.h"
 #include "client/outcome.h"
+#include "client/requests.h"
 #include "client/vault_send.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
@@ -27,10 +28,8 @@ static enum tl_status fetch(struct tl_client *client, const struct tl_id *id, co
                             struct tl_personal *out, struct tl_why *why)
 {
     struct tl_vault_query query = {*id, tl_bytes_str(purpose)};
-    struct tl_exchange exchange = {TL_METHOD_VAULT_GET, &tl_vault_query_record, &query,
-                                   &tl_personal_record, out};
 
-    return tl_client_call(client, &exchange, why);
+    return tl_ask_vault_get(client, &query, out, why);
 }
 
 /* ---- put ---- */

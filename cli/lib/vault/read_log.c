@@ -2,6 +2,7 @@
 #include "tl/personal.h"
 
 #include "client/names.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "show/show.h"
 #include "workspace/find_case.h"
@@ -55,15 +56,13 @@ static enum tl_status read_pages(struct tl_client *client, const struct tl_id *i
     const struct tl_genesis *names = tl_names(client);
     struct tl_vault_log_query query = {.case_id = *id, .limit = 4096};
     struct tl_vault_log_page page = {.more = true};
-    struct tl_exchange exchange = {TL_METHOD_VAULT_LOG, &tl_vault_log_query_record, &query,
-                                   &tl_vault_log_page_record, &page};
     enum tl_status status = TL_OK;
 
     for (bool first = true; status == TL_OK && page.more; first = false) {
         struct tl_access access;
 
-        status =
-            tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot get the read log");
+        status = tl_why_wrap(why, tl_ask_vault_log(client, &query, &page, why),
+                             "cannot get the read log");
         if (status == TL_OK && first)
             status = tl_emit_begin(sink, &tl_personal_log_shape, why);
         while (status == TL_OK && tl_list_next(&page.reads, &tl_access_record, &access))

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "book/table.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -111,14 +112,13 @@ static enum tl_status add_motions(struct waiting *w, struct tl_why *why)
 {
     struct tl_client *client = w->client;
     struct tl_pair_list list;
-    struct tl_exchange exchange = {TL_METHOD_MOTIONS, NULL, NULL, &tl_pair_list_record, &list};
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_motion motion;
     struct tl_pair pair;
     enum tl_status status;
 
     (void)tl_names(client); /* asks on the same slot, whose answer is read below */
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_motions(client, &list, why);
     while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair))
         if (tl_record_decode(&tl_motion_record, &motion, pair.value) == TL_OK)
             add_motion(w, &motion, policy);

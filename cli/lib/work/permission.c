@@ -6,6 +6,7 @@
 #include "base/date_read.h"
 #include "base/moment.h"
 #include "base/zone_names.h"
+#include "client/requests.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -58,14 +59,12 @@ static enum tl_status ask(struct tl_permission *out, struct tl_client *client,
                              .tz_offset_min = moment->offset_min};
     struct tl_permit_query query;
     struct tl_permit_reply reply;
-    struct tl_exchange exchange = {TL_METHOD_PERMIT, &tl_permit_query_record, &query,
-                                   &tl_permit_reply_record, &reply};
     enum tl_status status;
 
     if (!tl_entry_encode(&buf, &entry, &plan))
         return tl_why_set(why, TL_ERR_RANGE, "the date is out of range");
     query.entry = tl_buf_bytes(&buf);
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_permit(client, &query, &reply, why);
     if (status == TL_OK) {
         out->allowed = reply.allowed;
         if (!reply.allowed)

@@ -5,6 +5,7 @@
 #include "tl/vault_record.h"
 
 #include "base/words.h"
+#include "client/requests.h"
 
 #include <stddef.h>
 #include <stdio.h>
@@ -200,9 +201,7 @@ enum tl_status tl_work_person_read(struct tl_work_person *out, struct tl_client 
 {
     struct tl_vault_query query = {*case_id, tl_bytes_str(purpose)};
     struct tl_personal data;
-    struct tl_exchange exchange = {TL_METHOD_VAULT_GET, &tl_vault_query_record, &query,
-                                   &tl_personal_record, &data};
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_vault_get(client, &query, &data, why);
 
     *out = (struct tl_work_person){.name = ""};
     if (status == TL_OK)

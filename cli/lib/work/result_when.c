@@ -1,42 +1,29 @@
 /* Tries the usual forms of days and times, and takes what has one meaning. */
 #include "result_when.h"
 
+#include "base/date_formats.h"
+
 #include <string.h>
 
 #define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
 
-static const struct {
-    const char *format;
-    enum tl_results_order order; /* unknown: it suits either */
-    bool asked;                  /* only where the order is given */
-} days[] = {{"%Y-%-m-%-d", TL_RESULTS_ORDER_UNKNOWN, false},
-            {"%Y/%-m/%-d", TL_RESULTS_ORDER_UNKNOWN, false},
-            {"%-d %b %Y", TL_RESULTS_ORDER_UNKNOWN, false},
-            {"%-d-%b-%Y", TL_RESULTS_ORDER_UNKNOWN, false},
-            {"%b %-d, %Y", TL_RESULTS_ORDER_UNKNOWN, false},
-            {"%b %-d %Y", TL_RESULTS_ORDER_UNKNOWN, false},
-            {"%-d.%-m.%Y", TL_RESULTS_ORDER_DMY, false},
-            {"%-m.%-d.%Y", TL_RESULTS_ORDER_MDY, true},
-            {"%-d/%-m/%Y", TL_RESULTS_ORDER_DMY, false},
-            {"%-m/%-d/%Y", TL_RESULTS_ORDER_MDY, false},
-            {"%-d-%-m-%Y", TL_RESULTS_ORDER_DMY, false},
-            {"%-m-%-d-%Y", TL_RESULTS_ORDER_MDY, false},
-            {"%-d/%-m/%y", TL_RESULTS_ORDER_DMY, true},
-            {"%-m/%-d/%y", TL_RESULTS_ORDER_MDY, true},
-            {"%-d.%-m.%y", TL_RESULTS_ORDER_DMY, true},
-            {"%-d-%b-%y", TL_RESULTS_ORDER_DMY, true}};
+static bool suits(const struct tl_date_format *date, enum tl_results_order order)
+{
+    if (order == TL_RESULTS_ORDER_UNKNOWN)
+        return !date->needs_order;
+    return date->order != (order == TL_RESULTS_ORDER_DMY ? TL_DATE_MONTH_FIRST : TL_DATE_DAY_FIRST);
+}
 
 static enum tl_status add_day(struct tl_result_when *when, struct tl_bytes text,
                               enum tl_results_order order, struct tl_why *why)
 {
     int32_t found = TL_DATE_NONE;
 
-    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++) {
-        bool suits = days[i].order == order || days[i].order == TL_RESULTS_ORDER_UNKNOWN ||
-                     (order == TL_RESULTS_ORDER_UNKNOWN && !days[i].asked);
+    for (size_t i = 0; i < TL_DATE_FORMATS; i++) {
         int32_t day;
 
-        if (!suits || tl_date_read(text, days[i].format, &day) != TL_OK)
+        if (!suits(&tl_date_formats[i], order) ||
+            tl_date_read(text, tl_date_formats[i].format, &day) != TL_OK)
             continue;
         if (found != TL_DATE_NONE && found != day)
             return tl_why_field(why, TL_ERR_ENCODING, "date_order",
