@@ -77,6 +77,35 @@ static void noted_once_it_is_recorded(void **state)
     tl_results_free(&results);
 }
 
+/* Its view of the ledger may be older than the other export, or than that export's result. */
+static void an_export_yields_to_what_came_after_its_start(void **state)
+{
+    const struct tl_due due = {.leaf = 21, .case_id = {{21}}, .step = {{1}}, .opened_on = 20000};
+    struct tl_given first = {.today = "2025-06-01", .taker = 7};
+    struct tl_given second = first;
+    struct tl_why why = {0};
+
+    (void)state;
+    give(21, TL_WAY_LETTERS, "21-20250601");
+    assert_int_equal(tl_given_open(&first, &records, &why), TL_OK);
+    tl_given_begin(&first);
+    tl_given_mark(&first, &due, "21-20250601", &due.step, &due.step);
+    tl_given_claim(&first, "21-20250601");
+    assert_int_equal(tl_given_end(&first, &why), TL_OK);
+    assert_int_equal(tl_given_open(&second, &records, &why), TL_OK);
+    assert_int_equal(tl_given_status(&second, &due, TL_WAY_LETTERS).state, TL_GIVEN_CLAIMED);
+    tl_given_begin(&first);
+    tl_given_confirm(&first, "21-20250601");
+    assert_int_equal(tl_given_end(&first, &why), TL_OK);
+    assert_int_equal(tl_given_status(&second, &due, TL_WAY_LETTERS).state, TL_GIVEN_RACED);
+    assert_int_equal(tl_given_open(&second, &records, &why), TL_OK);
+    assert_int_equal(tl_given_status(&second, &due, TL_WAY_LETTERS).state, TL_GIVEN_MINE);
+    tl_given_begin(&first);
+    tl_given_result(&first, "21-20250601", "sent", 20240);
+    assert_int_equal(tl_given_end(&first, &why), TL_OK);
+    assert_int_equal(tl_given_status(&second, &due, TL_WAY_LETTERS).state, TL_GIVEN_RACED);
+}
+
 /* Attempts of one day without their times: each row is one. */
 static void each_outcome_counts(void **state)
 {
@@ -160,8 +189,11 @@ static int tear_down(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(noted_once_it_is_recorded),   cmocka_unit_test(each_outcome_counts),
-        cmocka_unit_test(headings_of_others),          cmocka_unit_test(days_that_cannot_be),
+        cmocka_unit_test(noted_once_it_is_recorded),
+        cmocka_unit_test(each_outcome_counts),
+        cmocka_unit_test(an_export_yields_to_what_came_after_its_start),
+        cmocka_unit_test(headings_of_others),
+        cmocka_unit_test(days_that_cannot_be),
         cmocka_unit_test(a_file_with_nothing_is_none),
     };
 

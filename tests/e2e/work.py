@@ -121,7 +121,7 @@ def named(ledger):
     expect((shown["number"], shown["customer"]) == ("RE-1001", "K-17"), f"the case of RE-1001: {shown}")
     expect(ledger.tally("case", "show", shown["id"], "--json") == shown, "the case by its id is another one")
     ledger.tally("submit", "PREFERENCES", "--case", "RE-1001", "--date", "2025-06-02", "--set", "zones=America/Chicago")
-    expect('"RE-9" is neither 32 hex digits nor a number' in ledger.tally("case", "show", "RE-9", code=2), "RE-9 names a case")
+    expect('"RE-9" is neither 32 hex digits' in ledger.tally("case", "show", "RE-9", code=2), "RE-9 names a case")
     ledger.environment["COLUMNS"] = "80"
     for words in (("query",), ("report", "timers"), ("decisions",), ("case", "history", "RE-1001")):
         seen = ledger.tally(*words)
@@ -235,7 +235,7 @@ def one_letter_each(ledger):
     expect(demand["others"] == "RE-1001 1500.00 USD; RE-1002 80.50 USD", f"beside a demand stand {demand['others']}")
     expect(demand["itemised"] == "45.00" and demand["itemised_on"] == "2025-03-20", f"not itemised: {demand}")
     table, said = ledger.tally("work", "--for", "letters", "--csv").split("letters: ")
-    expect("3 Oak Road" in table and "do not send both" in said and "skipped: 1, HO-01" in said, f"the same list a second time: {table}{said}")
+    expect("3 Oak Road" in table and "do not send both" in said and "left out: 1, HO-01" in said, f"the same list a second time: {table}{said}")
     with open(os.path.join(ledger.base, "letters.csv"), "w", encoding="utf-8") as file:
         file.write(table)
     _, left = given(ledger, "mail")

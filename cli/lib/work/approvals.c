@@ -40,9 +40,13 @@ struct waiting {
     uint32_t place; /* of the member */
 };
 
+/* The released value of `answer` is a command line. */
 static void add_row(struct waiting *w, struct tl_json *row, const char *what, const char *about,
-                    const char *answer)
+                    const char *command)
 {
+    char answer[160];
+
+    (void)snprintf(answer, sizeof answer, "tally %s", command);
     tl_json_set_str(row, "what", what);
     tl_json_set_str(row, "about", about);
     tl_json_set_str(row, "answer", answer);
@@ -104,7 +108,7 @@ static void add_motion(struct waiting *w, const struct tl_motion *motion, struct
     tl_json_set_int(row, "approvals", tl_popcount32(motion->approvals));
     tl_json_set_int(row, "quorum", quorum);
     tl_hex(hex, tl_bytes(motion->hash.b, TL_HASH_BYTES));
-    (void)snprintf(text, sizeof text, "tally %s %s", command, hex);
+    (void)snprintf(text, sizeof text, "%s %s", command, hex);
     add_row(w, row, what, about, text);
 }
 
@@ -163,7 +167,7 @@ static void add_case(struct waiting *w, const struct about_case *about, const st
     tl_json_set_int(row, "owed_minor", about->minor);
     tl_work_currency(text, about->currency);
     tl_json_set_str(row, "currency", text);
-    (void)snprintf(answer, sizeof answer, "tally submit %s --case %s", about->entry, id);
+    (void)snprintf(answer, sizeof answer, "submit %s --case %s", about->entry, id);
     add_row(w, row, about->what, number != NULL ? number : id, answer);
     tl_mem_free(since);
     tl_mem_free(number);

@@ -64,7 +64,8 @@ void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows)
     for (size_t n = 0; n < tl_json_count(o->skipped); n++) {
         const struct tl_json *row = tl_json_at(o->skipped, n);
 
-        tl_inform(o->listener, NULL, "skipped: %zu, %s", tl_json_count(tl_json_get(row, "numbers")),
+        tl_inform(o->listener, NULL, "left out: %zu, %s",
+                  tl_json_count(tl_json_get(row, "numbers")),
                   tl_json_chars(tl_json_get(row, "reason")));
     }
     if (o->found[TL_GIVEN_EXPORTED] > 0)
