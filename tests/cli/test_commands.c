@@ -246,6 +246,16 @@ static void errors_name_their_subject(void **state)
         {"demo --tallyd /nowhere/tallyd", 3, "give --tallyd PATH"},
         {"demo --data /nowhere", 13, "cannot read \"/nowhere\""},
         {"export /dev/null", 13, "the file already exists"},
+        {"export x --dir /nowhere --memory 4", 2, "--memory has no effect"},
+        {"export x --checkpoint /nowhere", 2, "--checkpoint has no effect"},
+        {"restore / /nowhere/x --secret k", 2, "--secret has no effect"},
+        {"audit /nowhere --once", 2, "--once has no effect"},
+        {"audit /nowhere --follow --memory 5", 2, "--memory has no effect"},
+        {"keygen /nowhere --rotate all --member a", 2, "--member has no effect"},
+        {"receipt verify /nowhere --strict", 2, "--strict has no effect"},
+        {"demo --policy strict", 2, "no effect without --data"},
+        {"metro2 acdv list --control 1", 2, "--control has no effect"},
+        {"metro2 show /nowhere --line 1 --limit 2", 2, "--limit has no effect"},
     };
     static struct said said;
 

@@ -244,6 +244,9 @@ def acdv(build, rng):
         expect(len(due) == 1 and None not in due, f"the last day to answer: {waiting}")
         flagged = exported(node, "flagged.txt", "creditor.yaml", side, previous=first, only=changed)[0]
         expect(bases(flagged)[0][152:154] == b"XB", "an open dispute is not flagged")
+        done = node.run("metro2", "export", flagged + ".none", profile=os.path.join(PROFILES, "creditor.yaml"), side=side,
+                        map=MAP, only="1" * 32, json=True)
+        expect("is not in the file" in done.stderr, f"an unknown case is left out silently: {done.stderr}")
 
         before = node.ask("case", "show", changed)["owed_minor"]
         node.run("metro2", "acdv", "answer", changed, control="C-0", outcome="modified", corrected=1000, date="2025-04-05")
