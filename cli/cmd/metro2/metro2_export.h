@@ -16,7 +16,6 @@
 #ifndef TL_METRO2_EXPORT_H
 #define TL_METRO2_EXPORT_H
 
-#include "call/old.h"
 #include "metro2_file.h"
 #include "metro2_side.h"
 #include "replay/past.h"
