@@ -30,12 +30,12 @@ ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.abspath(__file__)),
 README = os.path.join(ROOT, "README.md")
 # What differs from run to run; the number of blocks depends on how fast the machine is.
 VARIES = (r"\b[0-9a-f]{64}\b", r"(?m)(?<=^version) +\S+", r"(?<=process )\d+", r"(?<=127\.0\.0\.1:)\d+", r"(?<=height) +\d+",
-          r"\d+(?= ms)", r"\(\d+ a second\)", r"(?<=, ms ago)\s+\d+", r"(?<=up for, ms)\s+\d+", r"\d+(?= blocks)",
+          r"\d+(?= ms)", r"\(\d+ a second\)", r"(?<=, ms ago)\s+\d+", r"(?<=uptime, ms)\s+\d+", r"\d+(?= blocks)",
           r"(?<=view)\s+\d+", r"[\d.]+ [GT]iB", r"(?<=milliseconds)\s+\d+", r"(?<=signed by).*", r"(?<=kill ).*",
-          r"\d+(?= byte receipt)", r"(?m)(?<=blocks) +\d+$", r"(?m)(?<=envelopes) +\d+$", r"(?m)(?<=certificates) +\d+$",
+          r"\d+(?=-byte receipt)", r"(?m)(?<=blocks) +\d+$", r"(?m)(?<=batches) +\d+$", r"(?m)(?<=certificates) +\d+$",
           r"(?m)(?<=signatures) +\d+$", r"(?m)^[a-z-]+ +\d+(?= +\d+ +~$)", r"(?m)(?<=^policy )\S*(?=policies/)")
 # What depends on the size of the portfolio: counts, leaf numbers, and the sums and order of the demo's tables.
-COUNTS = (r"(?m)^(creditor|agency-[ab]) +\d+ +\d+\.\d\d$", r"(?m)(?<=[a-z])(?: +\d+){2} +\d+\.\d\d$",
+COUNTS = (r"(?m)^(creditor|agency-[ab]) +\d+ +[\d,]+\.\d\d USD$", r"(?m)(?<=[a-z])(?: +\d+){2} +[\d,]+\.\d\d USD$",
           r"(?<![\w.-])\d{1,5}(?![\w-]|\.\d)")
 
 
