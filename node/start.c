@@ -7,6 +7,7 @@
 #include "tl/clock.h"
 #include "tl/logline.h"
 #include "tl/memberdir.h"
+#include "tl/records_place.h"
 #include "tl/store_rocksdb.h"
 
 #include <stdlib.h>
@@ -164,9 +165,14 @@ static enum tl_status open_sockets(struct tl_node *node, struct tl_why *why)
     const char *remote = node->config.api_listen.text;
     struct tl_api_socket_plan api = {node->config.api_socket.text,
                                      remote[0] == '\0' ? NULL : remote, &node->identity,
-                                     node->mailbox};
+                                     node->mailbox, tl_records_are_shared(&node->config)};
+    struct tl_why records = {0};
     enum tl_status st = tl_era_connect(node, why);
 
+    /* The ledger does not need the records, so the node votes without them. */
+    if (st == TL_OK && node->vaults != NULL &&
+        tl_records_place_make(&node->config, &node->chain_id, node->id, &records) != TL_OK)
+        tl_log(TL_LOG_BROKEN, "records-unavailable", tl_log_str("reason", records.text));
     return st == TL_OK ? tl_api_socket_open(&node->api, &api, why) : st;
 }
 

@@ -59,6 +59,8 @@ static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
     if (status == TL_OK && cmd->act != NULL)
         status = tl_opt_all_read(&call->args);
     code = status == TL_OK && cmd->act == NULL ? cmd->run(call) : tl_call_ended(call, status, &why);
+    if (call->ws != NULL)
+        tl_workspace_settle(call->ws);
     tl_call_close(call);
     return code;
 }

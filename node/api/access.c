@@ -169,6 +169,8 @@ static bool reads_cases(enum tl_method method)
     case TL_METHOD_HEADER:
     case TL_METHOD_MOTIONS:
     case TL_METHOD_EVIDENCE:
+    case TL_METHOD_RECORDS:
+    case TL_METHOD_VAULTS:
         return false;
     }
     return false;
@@ -214,6 +216,8 @@ enum tl_status tl_access_own(enum tl_method method, bool own, const char **why)
         *why = "only this member's own keys can stop its node; connect to your own node";
     else if (method == TL_METHOD_BACKUP)
         *why = "only this member's own keys can back up its node; connect to your own node";
+    else if (method == TL_METHOD_RECORDS)
+        *why = "only this member's own keys can use its records; connect to your own node";
     else if (tl_vault_method(method))
         *why = "only this member's own keys can read personal data from its node; connect to your "
                "own node";

@@ -734,6 +734,10 @@ static enum tl_status ask(struct tl_node *node, const struct tl_asking *asking, 
         return TL_OK;
     case TL_METHOD_ERASURES:
         return tl_query_erasures(node, asking, out);
+    case TL_METHOD_RECORDS:
+        return tl_query_records(node, asking, out);
+    case TL_METHOD_VAULTS:
+        return tl_query_vaults(node, asking, out);
     case TL_METHOD_FEED: /* feed.c: it may wait */
     case TL_METHOD_SUBMIT:
     case TL_METHOD_BACKUP:

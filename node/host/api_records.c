@@ -8,7 +8,7 @@ static const char *const method_words[] = {
     "POLICIES",  "STOP",      "CASE_RECEIPT",    "PERMIT",   "VAULT_PUT",
     "VAULT_GET", "VAULT_LOG", "VAULT_DESTROYED", "ERASURES", "EPOCHS",
     "MOTIONS",   "EVIDENCE",  "HEADER",          "PROOF",    "PROGRAMS",
-    "BACKUP",    "FEED"};
+    "BACKUP",    "FEED",      "RECORDS",         "VAULTS"};
 const struct tl_names tl_method_names = {method_words, sizeof method_words / sizeof *method_words};
 _Static_assert(sizeof method_words / sizeof *method_words == TL_METHOD_MAX + 1u,
                "every method has a word");

@@ -88,6 +88,7 @@ uint16_t tl_method_rights(enum tl_method method)
     case TL_METHOD_SEQUENCE:
     case TL_METHOD_HEADER: /* proof that a promise was broken needs one */
     case TL_METHOD_MOTIONS:
+    case TL_METHOD_RECORDS:
         return TL_RIGHT_ALL;
     case TL_METHOD_CASE:
     case TL_METHOD_HISTORY:
@@ -99,6 +100,7 @@ uint16_t tl_method_rights(enum tl_method method)
     case TL_METHOD_PROOF:
     case TL_METHOD_CHECKPOINT:
     case TL_METHOD_ERASURES:
+    case TL_METHOD_VAULTS:
     case TL_METHOD_EVIDENCE:
     case TL_METHOD_TOTALS:
     case TL_METHOD_POLICIES:

@@ -28,6 +28,7 @@ static bool put_defaults(struct tl_config *config)
     put(&config->listen, "", "genesis");
     put(&config->api_listen, "", "default");
     put(&config->peers, "", "default");
+    put(&config->records, "", "default");
     put(&config->log_level, "info", "default");
     put(&config->mempool_mib, "32", "default");
     put(&config->member_mib_a_day, "4096", "default");
@@ -51,7 +52,8 @@ static bool is_path(const struct tl_config *config, const struct tl_config_value
     return value != &config->listen && value != &config->api_listen &&
            value != &config->log_level && value != &config->mempool_mib &&
            value != &config->member_mib_a_day && value != &config->signature_threads &&
-           value != &config->promise_ms && value != &config->snapshot_after;
+           value != &config->promise_ms && value != &config->snapshot_after &&
+           value != &config->records;
 }
 
 /* "ledger/" is "ledger": what lies beside it has its name and an ending. */
@@ -134,6 +136,26 @@ static enum tl_status place(const struct tl_config_value *value, const char *key
     return tl_why_set(why, TL_ERR_RANGE, "%s: \"%s\": %s", value->source, key, fault.text);
 }
 
+/* Clients get this text and --check-config prints it, so it holds no password. */
+static enum tl_status server(const struct tl_config_value *value, struct tl_why *why)
+{
+    const char *text = value->text;
+    const char *user;
+
+    if (text[0] == '\0')
+        return TL_OK;
+    if (strncmp(text, "postgresql://", 13) != 0 && strncmp(text, "postgres://", 11) != 0)
+        return tl_why_set(why, TL_ERR_RANGE, "%s: \"records\" must begin with postgresql://",
+                          value->source);
+    user = strchr(text, '/') + 2;
+    if (strstr(text, "password") != NULL ||
+        (user[strcspn(user, "@/")] == '@' && user[strcspn(user, ":@")] == ':'))
+        return tl_why_set(why, TL_ERR_RANGE,
+                          "%s: \"records\" has a password; put it in each user's ~/.pgpass",
+                          value->source);
+    return TL_OK;
+}
+
 static enum tl_status check(struct tl_config *config, struct tl_why *why)
 {
     uint32_t mib = 0;
@@ -141,6 +163,8 @@ static enum tl_status check(struct tl_config *config, struct tl_why *why)
 
     if (st == TL_OK)
         st = place(&config->api_listen, "api-listen", why);
+    if (st == TL_OK)
+        st = server(&config->records, why);
     if (st != TL_OK)
         return st;
     if (!tl_log_level_find(config->log_level.text, &config->level))

@@ -41,6 +41,7 @@ struct tl_api_socket {
     struct guests far;
     const struct tl_tls_identity *identity;
     char local[1100]; /* URL */
+    int local_mode;
     nng_listener local_listener;
     bool listening; /* there */
     struct earshot earshot;
@@ -206,7 +207,7 @@ static int listen_local(struct tl_api_socket *api)
     (void)unlink(api->local + strlen("ipc://"));
     rv = nng_listener_create(&api->local_listener, api->socket, api->local);
     if (rv == 0)
-        rv = nng_listener_set_int(api->local_listener, NNG_OPT_IPC_PERMISSIONS, 0600);
+        rv = nng_listener_set_int(api->local_listener, NNG_OPT_IPC_PERMISSIONS, api->local_mode);
     if (rv == 0)
         rv = nng_listener_set_size(api->local_listener, NNG_OPT_RECVMAXSZ, TL_API_REQUEST_MAX);
     if (rv == 0)
@@ -346,6 +347,7 @@ static enum tl_status open_all(struct tl_api_socket *api, const struct tl_api_so
     int rv = nng_rep0_open(&api->socket);
 
     api->open = rv == 0;
+    api->local_mode = plan->for_group ? 0660 : 0600;
     if (rv == 0)
         rv = nng_pipe_notify(api->socket, NNG_PIPE_EV_ADD_PRE, on_client, api);
     if (rv == 0)

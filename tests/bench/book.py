@@ -63,7 +63,7 @@ def follow(consortium, cases):
 
 def book_mib(consortium):
     return sum(os.path.getsize(os.path.join(where, name))
-               for where, _, names in os.walk(consortium.environment["XDG_DATA_HOME"]) for name in names) / 2**20
+               for where, _, names in os.walk(consortium.base) for name in names if name.startswith("book-")) / 2**20
 
 
 def measure(build, cases):

@@ -341,7 +341,7 @@ static void a_wrong_row_is_kept_as_wrong(void **state)
     assert_non_null(to);
     assert_true(fputs(csv, to) >= 0);
     assert_int_equal(fclose(to), 0);
-    assert_int_equal(tl_metro2_side_load(&side, path, NULL, &why), TL_OK);
+    assert_int_equal(tl_metro2_side_load(&side, NULL, path, NULL, &why), TL_OK);
     assert_int_equal(side.rows, 3);
     assert_null(side.row[0].wrong);
     assert_non_null(side.row[1].wrong);

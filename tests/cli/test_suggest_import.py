@@ -18,7 +18,7 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, "..", "e2e"))
-from consortium import expect, free_ports  # noqa: E402
+from consortium import expect, free_ports
 
 LISTS = os.path.join(HERE, "lists")
 TOLD = ["--policy", "trade", "--currency", "EUR"]
@@ -54,10 +54,9 @@ def run(tally, *words, code=0):
     return done.stdout + (done.stderr if code else "")
 
 
-def fill_in(text, salt="that-of-the-invoices", find=None):
+def fill_in(text, find=None):
     """As a person does; without `find` the whole text of a payment names its case."""
-    text = re.sub(r' *find: "\?\?\? [^\n]*"\n', f'  find: "{find}"\n' if find else "", text)
-    return re.sub(r'salt: "\?\?\? [^\n]*"\n', f"salt: {salt}\n", text)
+    return re.sub(r' *find: "\?\?\? [^\n]*"\n', f'  find: "{find}"\n' if find else "", text)
 
 
 def dry_runs(tally):
@@ -116,10 +115,8 @@ def payments(tally):
     """A bank's payments go to the invoices they name: one that names two, or none, is left to a person."""
     bank = os.path.join(LISTS, "bank-de-sparkasse-camt.csv")
     answer = json.loads(run(tally, "import", "--suggest-map", bank, "--json"))
-    with open("receivables-de-lexware.csv.yaml", encoding="utf-8") as invoices:
-        salt = re.search(r"salt: (\w+)", invoices.read()).group(1)
     with open("bank.yaml", "w", encoding="utf-8") as mapping:
-        mapping.write(fill_in(answer["map"], salt, "RE-26-####"))
+        mapping.write(fill_in(answer["map"], "RE-26-####"))
     before = owed(tally)
     done = run(tally, "import", bank, "--map", "bank.yaml", "--json", code=8)
     counts = json.loads(done[:done.rindex("}") + 1])
@@ -168,7 +165,7 @@ def main():
             two_commands(tally, "plain.csv", 135050, 2)
             for name, total in TOTALS.items():
                 with open(os.path.join(LISTS, name[:-3] + "expect"), encoding="utf-8") as lines:
-                    rows = int(re.search(r"^rows: (\d+)$", lines.read(), re.M).group(1))
+                    rows = int(re.search(r"^rows: (\d+)$", lines.read(), re.MULTILINE).group(1))
                 two_commands(tally, os.path.join(LISTS, name), total, rows)
             payments(tally)
             part_paid(tally)

@@ -296,7 +296,8 @@ def imported(consortium):
     done = creditor.ask("import", rows, map=mapping, quarantine=os.path.join(sources, "q.csv"))
     expect(done["people"] == 2 and done["rejected"] == 0, f"the import says {done}")
     kept = {row["name"]: row["value"] for row in creditor.ask("vault", "get", "N-1", map=mapping, purpose="test")}
-    expect(kept == {**PERSON, "RECORD.note": SAID}, f"the vault holds {sorted(kept)} after the import")
+    expect(kept == {**PERSON, "RECORD.note": SAID, "client_account_number": "N-1", "creditor_name": "creditor"},
+           f"the vault holds {sorted(kept)} after the import")
     again = creditor.ask("import", rows, map=mapping, quarantine=os.path.join(sources, "q.csv"))
     expect(again["sent"] == 0 and "people" not in again, f"a second import says {again}")
     with open(mapping, "a") as f:

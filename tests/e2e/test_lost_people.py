@@ -2,8 +2,9 @@
 import os
 import shutil
 
+import privacy
 from consortium import MEMBERS, Consortium, expect, wait_until
-from privacy import person_at, place, prepare, put, submit
+from privacy import place, prepare, put, submit
 
 MAP = """format: 1
 name: invoices
@@ -20,6 +21,12 @@ events:
       body: {debt_class: public, product: fine, jurisdiction: IT, currency: 978, policy: private,
              opened_on: {column: date}, due_on: {column: date}, principal_minor: {column: amount}}
 """
+
+
+def person_at(node, case):
+    """Without the numbers that an import adds."""
+    person = privacy.person_at(node, case)
+    return person and {key: value for key, value in person.items() if key not in ("client_account_number", "creditor_name")}
 
 
 def import_rows(node, *names, **options):

@@ -129,9 +129,8 @@ def named(ledger):
     del ledger.environment["COLUMNS"]
     with open(os.path.join(ledger.base, "invoices.yaml"), encoding="utf-8") as file:
         text = file.read()
-    salt = next(line.split()[1] for line in text.splitlines() if line.strip().startswith("salt:"))
     with open(os.path.join(ledger.base, "other.yaml"), "w", encoding="utf-8") as file:
-        file.write(text.replace(salt, "00" * 16))
+        file.write(text.replace("\ncase:\n", "\ncase:\n  salt: another\n"))
     ledger.tally("book", "names", "invoices.csv", "--map", "other.yaml")
     expect(ledger.tally("case", "show", "RE-1001", "--json")["id"] == shown["id"], "another salt hides RE-1001")
 
@@ -148,19 +147,18 @@ def damage(path):
 
 
 def taught(ledger):
-    """A book that is made anew has all names; lost ones are learnt from the same files, which add nothing."""
-    folder = os.path.join(ledger.base, "data", "tallystick")
+    """A book that is made anew has all names; lost ones come back from the vault."""
+    folder = os.path.join(ledger["acme"].dir, "records")
     books = {name for name in os.listdir(folder) if name.startswith("book-")}
     expect(len(books) == 1, f"the folder of books has {os.listdir(folder)}")
     for name in books:
         damage(os.path.join(folder, name))
     expect("rebuild" in ledger.tally("book", "recoveries", code=11), "a damaged book says nothing of how to go on")
     says(ledger, [("call", "RE-1001", "K-17")])
-    for name in os.listdir(folder):
+    for name in set(os.listdir(folder)) - {"place"}:
         os.unlink(os.path.join(folder, name))
-    says(ledger, [("call", None, None)])
     learnt = [ledger.tally("book", "names", "invoices.csv", "--map", "invoices.yaml", "--json")["learnt"] for _ in range(2)]
-    expect(learnt == [len(DEBTS), 0], f"learnt: {learnt}")
+    expect(learnt == [0, 0], f"learnt: {learnt}")
     says(ledger, [("call", "RE-1001", "K-17")])
     restored(ledger, folder)
 
@@ -173,7 +171,7 @@ def learn(ledger, number):
 
 def restored(ledger, folder):
     """After the file of numbers came back from a backup the book has what it had, and what is learnt since."""
-    path = next(os.path.join(folder, name) for name in os.listdir(folder) if name.startswith("names-"))
+    path = os.path.join(folder, "records.db")
     shutil.copy(path, path + ".backup")
     for number in ("RE-8001", "RE-8002"):
         learn(ledger, number)
@@ -407,7 +405,7 @@ def attempts(ledger):
 
 def closed_early(ledger):
     """Today is closed, so the list is tomorrow's: what is done today is today's all the same."""
-    now = datetime.datetime.now(datetime.timezone.utc)
+    now = datetime.datetime.now(datetime.UTC)
     ledger.environment["TZ"] = f"NOON{now.hour - 12:+}"  # far from midnight
     today, yesterday, late = (str(now.date() - datetime.timedelta(days=days)) for days in (0, 1, 20))
     begin(ledger, (("RE-1", *BO, "2025-04-01", late, "220.00"),))

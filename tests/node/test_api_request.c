@@ -131,6 +131,8 @@ static const uint16_t open_to[] = {
     [TL_METHOD_PROGRAMS] = EVERYBODY,
     [TL_METHOD_BACKUP] = TL_RIGHT_OPERATE,
     [TL_METHOD_FEED] = READS,
+    [TL_METHOD_RECORDS] = TL_RIGHT_ALL,
+    [TL_METHOD_VAULTS] = READS,
 };
 _Static_assert(sizeof open_to / sizeof *open_to == TL_METHOD_MAX + 1u, "every call has a row");
 

@@ -2,6 +2,7 @@
 #include "commands.h"
 #include "whole_make.h"
 #include "whole_restore.h"
+#include "workspace/inside.h"
 
 #include "tl/backup_file.h"
 
@@ -97,6 +98,7 @@ static int run_make(struct tl_call *call)
     plan.dir = call->args.word[0];
     plan.target = call->args.word[1];
     plan.key = tl_opt_value(&call->args, "key");
+    plan.home = call->ws->config.data_dir;
     plan.keep = (uint32_t)keep;
     status = tl_whole_make(&plan, &made, &why);
     if (status != TL_OK && made.written)

@@ -5,12 +5,16 @@
 #include "call/owner.h"
 #include "call/say.h"
 #include "client/client.h"
+#include "records/copy.h"
+#include "records/takeover.h"
 #include "replay/stopped.h"
+#include "workspace/inside.h"
 
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"
 #include "tl/config.h"
 #include "tl/memberdir.h"
+#include "tl/records_place.h"
 #include "tl/vault_parts.h"
 
 #include <dirent.h>
@@ -235,6 +239,50 @@ static enum tl_status add_vault(struct making *m, struct tl_why *why)
     return status == TL_OK ? add_all(m, "vault", stage, why) : status;
 }
 
+/* A file that is left over beside a server's records has not been taken over yet. */
+static enum tl_status add_records_at(struct making *m, const char *folder, const char *location,
+                                     const char *name, struct tl_why *why)
+{
+    char copy[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (!tl_path_join(copy, sizeof copy, folder, "backup.db"))
+        return too_long(folder, why);
+    status = tl_records_remove(copy, why);
+    if (status == TL_OK)
+        status = tl_records_file_make(folder, "backup.db", why);
+    if (status == TL_OK)
+        status = tl_records_copy(location, copy, why);
+    if (status == TL_OK)
+        status = add(m, name, copy, why);
+    else if (status == TL_ERR_NOT_FOUND) { /* nobody has used them yet */
+        *why = (struct tl_why){0};
+        status = TL_OK;
+    }
+    if (status == TL_OK)
+        return tl_records_remove(copy, why);
+    (void)(tl_records_remove(copy, NULL) == TL_OK);
+    return tl_why_wrap(why, status, "cannot copy the member's records");
+}
+
+/* They are copied after the ledger, so they know of every letter that it has. */
+static enum tl_status add_records(struct making *m, struct tl_why *why)
+{
+    const char *server = m->config.records.text;
+    char folder[TL_PATH_MAX];
+    char file[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    if (!tl_path_join(folder, sizeof folder, m->config.dir, TL_RECORDS_FOLDER) ||
+        !tl_path_join(file, sizeof file, folder, TL_RECORDS_FILE))
+        return too_long(m->config.dir, why);
+    if (tl_file_exists(file))
+        status = add_records_at(m, folder, file, TL_RECORDS_FOLDER "/" TL_RECORDS_FILE, why);
+    if (status == TL_OK && server[0] != '\0' && tl_file_exists(folder))
+        status = add_records_at(m, folder, server, TL_RECORDS_FOLDER "/" TL_RECORDS_RESTORED, why);
+    return status;
+}
+
 /* Where the member's owner can write, root creates the file as that user, whose own backups must
  * read its label later.  Elsewhere it stays root's. */
 static enum tl_status create(struct making *m, struct tl_why *why)
@@ -260,6 +308,8 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
         status = add_ledger(m, why);
     if (status == TL_OK)
         status = add_vault(m, why);
+    if (status == TL_OK)
+        status = add_records(m, why);
     if (status == TL_OK)
         status = add(m, "genesis.tally", m->config.genesis.text, why);
     if (status == TL_OK)
@@ -324,6 +374,32 @@ static enum tl_status note_made(const struct making *m, struct tl_why *why)
     return status;
 }
 
+/* What release 0.2.0 left in this user's folder belongs in the backup. */
+static enum tl_status take_over(const struct making *m, struct tl_why *why)
+{
+    char node[TL_PATH_MAX + 8];
+    char key[TL_PATH_MAX];
+    const struct tl_workspace_config config = {.node = node,
+                                               .genesis = m->config.genesis.text,
+                                               .key = m->plan->key != NULL ? m->plan->key : key,
+                                               .data_dir = m->plan->home};
+    struct tl_workspace *ws;
+    struct tl_records *records;
+    enum tl_status status;
+
+    if (m->plan->home == NULL || !tl_takeover_is_due(m->plan->home, &m->genesis.chain_id))
+        return TL_OK;
+    if (!tl_path_join(key, sizeof key, m->config.keys.text, "author-main.key"))
+        return too_long(m->config.keys.text, why);
+    (void)snprintf(node, sizeof node, "ipc://%s", m->config.api_socket.text);
+    ws = tl_workspace_new(&config);
+    status = tl_workspace_records(ws, &records, why);
+    if (status == TL_OK && records->apart)
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "start the node with this release first");
+    tl_workspace_free(ws);
+    return status;
+}
+
 static enum tl_status make(struct making *m, struct tl_why *why)
 {
     struct tl_dirlock ledger = {-1};
@@ -333,6 +409,9 @@ static enum tl_status make(struct making *m, struct tl_why *why)
                                                  m->member, now_ms, why);
 
     tl_moment_text(m->when, (int64_t)(now_ms / 1000u), 0);
+    if (status == TL_OK && take_over(m, &ignored) != TL_OK)
+        tl_warning("the backup lacks the account numbers and exports in '%s': %s", m->plan->home,
+                   ignored.text);
     if (status == TL_OK)
         status = quiet_copy(m, &ledger, why);
     if (status == TL_OK)

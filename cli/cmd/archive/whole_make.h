@@ -28,6 +28,7 @@ struct tl_whole_plan {
     struct tl_pubkey to;
     uint32_t keep;       /* in a directory, the newest so many of the member stay; 0: all */
     uint32_t timeout_ms; /* of the node's answer */
+    const char *home;    /* this user's folder for data, or NULL */
 };
 struct tl_whole_made {
     char path[TL_PATH_MAX];

@@ -3,16 +3,20 @@
 #include "whole_restore.h"
 
 #include "afresh.h"
+#include "call/say.h"
 #include "copy.h"
+#include "records/copy.h"
 #include "replay/stopped.h"
 
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"
 #include "tl/memberdir.h"
+#include "tl/records_place.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -58,12 +62,20 @@ static bool is_people(const char *rest)
            strchr("0123456789abcdef", rest[7]) && rest[8] == '/' && is_plain(rest + 9);
 }
 
+static bool is_records(const char *name)
+{
+    return strcmp(name, TL_RECORDS_FOLDER "/" TL_RECORDS_FILE) == 0 ||
+           strcmp(name, TL_RECORDS_FOLDER "/" TL_RECORDS_RESTORED) == 0;
+}
+
 /* The place of a single file; NULL: it is none. */
 static const char *file_place(const struct restoring *r, const char *name, char room[TL_PATH_MAX])
 {
     if (strcmp(name, "member.txt") == 0)
         return tl_memberdir_path(room, TL_PATH_MAX, r->config.dir, TL_MEMBERDIR_PUBLIC) ? room
                                                                                         : NULL;
+    if (is_records(name))
+        return tl_path_join(room, TL_PATH_MAX, r->config.dir, name) ? room : NULL;
     if (strcmp(name, "tls.crt") == 0)
         return r->config.tls_cert.text;
     if (strcmp(name, "tls.next.crt") == 0)
@@ -317,6 +329,25 @@ enum tl_status tl_whole_restore(const struct tl_whole_restore *plan, struct tl_w
     return status;
 }
 
+/* SQLite reads only files.  The personal data in this one is encrypted. */
+static enum tl_status check_records(struct tl_backup_reader *reader, struct tl_why *why)
+{
+    char folder[TL_PATH_MAX];
+    char path[TL_PATH_MAX + 16];
+    enum tl_status status;
+
+    if (!tl_path_join(folder, sizeof folder, tl_temp_dir(), "tally-XXXXXX") ||
+        mkdtemp(folder) == NULL)
+        return tl_why_errno(why, TL_ERR_IO, "cannot write in \"%s\"", tl_temp_dir());
+    (void)snprintf(path, sizeof path, "%s/" TL_RECORDS_FILE, folder);
+    status = tl_backup_save(reader, path, why);
+    if (status == TL_OK)
+        status = tl_records_check(path, why);
+    if (tl_records_remove(path, NULL) == TL_OK)
+        (void)rmdir(folder);
+    return tl_why_wrap(why, status, "cannot check the member's records in it");
+}
+
 enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
                              struct tl_whole_restored *done, struct tl_why *why)
 {
@@ -331,6 +362,8 @@ enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
     while ((status = tl_backup_next(reader, name, &len, why)) == TL_OK) {
         done->files++;
         if (strcmp(name, "about") == 0 && (status = take_about(reader, done, why)) != TL_OK)
+            break;
+        if (is_records(name) && (status = check_records(reader, why)) != TL_OK)
             break;
     }
     tl_backup_close(reader);

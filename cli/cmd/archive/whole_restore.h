@@ -23,7 +23,7 @@ struct tl_whole_restored {
 };
 TL_MUST_USE enum tl_status tl_whole_restore(const struct tl_whole_restore *plan,
                                             struct tl_whole_restored *restored, struct tl_why *why);
-/* tl_whole_read opens and reads all of a backup and writes nothing. */
+/* tl_whole_read opens and reads all of a backup and checks the records in a temporary file. */
 TL_MUST_USE enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
                                          struct tl_whole_restored *read, struct tl_why *why);
 

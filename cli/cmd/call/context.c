@@ -17,8 +17,8 @@
 
 #define MACHINE "/etc/tallystick"
 
-const char *const tl_context_keys[TL_CONTEXT_VALUES + 1] = {"node", "genesis", "key", "epochs",
-                                                            "to",   "book",    NULL};
+const char *const tl_context_keys[TL_CONTEXT_VALUES + 1] = {"node", "genesis", "key",     "epochs",
+                                                            "to",   "book",    "records", NULL};
 
 /* ---- folders ---- */
 
@@ -295,7 +295,7 @@ enum tl_status tl_context_value(struct tl_told *told, enum tl_context_value whic
         *value = variable;
     if (*value != NULL)
         return TL_OK;
-    if (of_ledger && !(told->follows && (which != TL_CONTEXT_BOOK || told->key_too))) {
+    if (of_ledger && !(told->follows && (which < TL_CONTEXT_BOOK || told->key_too))) {
         *value = variable;
         return TL_OK;
     }

@@ -27,6 +27,7 @@ enum tl_context_value {
     TL_CONTEXT_EPOCHS,
     TL_CONTEXT_TO,
     TL_CONTEXT_BOOK, /* a member's own cases, of this ledger and key: book/open.h */
+    TL_CONTEXT_RECORDS,
     TL_CONTEXT_VALUES
 };
 /* The keys in the file, which are the options' names. */

@@ -15,6 +15,7 @@ static const struct tl_hint shared[] = {
     {"node", "give --node ADDRESS or set TALLY_NODE; or name it once: tally context add"},
     {"personal_data", "personal data belongs in the vault: tally vault put"},
     {"sheet", "--sheet NAME chooses the sheet of a workbook"},
+    {"records", "to share them, see docs/operating/records.md"},
     {"temp_dir", "set TMPDIR to a folder with free space"},
     {NULL, NULL}};
 

@@ -31,7 +31,8 @@ static void resolve(struct tl_call *call, struct tl_told *told, struct tl_worksp
         const char **value;
     } values[] = {{TL_CONTEXT_GENESIS, &config->genesis}, {TL_CONTEXT_KEY, &config->key},
                   {TL_CONTEXT_NODE, &config->node},       {TL_CONTEXT_TO, &config->member},
-                  {TL_CONTEXT_EPOCHS, &config->epochs},   {TL_CONTEXT_BOOK, &config->book}};
+                  {TL_CONTEXT_EPOCHS, &config->epochs},   {TL_CONTEXT_BOOK, &config->book},
+                  {TL_CONTEXT_RECORDS, &config->records}};
 
     for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
         struct tl_why why = {0};

@@ -21,6 +21,7 @@ const struct tl_opt tl_opt_common[] = {
     {"epochs", "FILE", "epoch file that lists the current members (TALLY_EPOCHS)"},
     {"key", "FILE", "key file that signs requests and entries (TALLY_KEY)"},
     {"context", "NAME", "a saved node, ledger and key: tally context (TALLY_CONTEXT)"},
+    {"records", "FILE", "the member's records, if not where its node says (TALLY_RECORDS)"},
     {"timeout", "SECONDS", "how long to wait for an answer (TALLY_TIMEOUT, default 30)"},
     TL_OPT_END};
 
@@ -148,10 +149,10 @@ static const char *from_environment(const char *option)
     static const struct {
         const char *option;
         const char *variable;
-    } known[] = {{"node", "TALLY_NODE"},       {"genesis", "TALLY_GENESIS"},
-                 {"epochs", "TALLY_EPOCHS"},   {"key", "TALLY_KEY"},
-                 {"context", "TALLY_CONTEXT"}, {"timeout", "TALLY_TIMEOUT"},
-                 {"book", "TALLY_BOOK"},       {"examples", "TALLY_EXAMPLES"}};
+    } known[] = {
+        {"node", "TALLY_NODE"}, {"genesis", "TALLY_GENESIS"}, {"epochs", "TALLY_EPOCHS"},
+        {"key", "TALLY_KEY"},   {"context", "TALLY_CONTEXT"}, {"timeout", "TALLY_TIMEOUT"},
+        {"book", "TALLY_BOOK"}, {"records", "TALLY_RECORDS"}, {"examples", "TALLY_EXAMPLES"}};
 
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
         if (strcmp(known[i].option, option) == 0)

@@ -301,6 +301,7 @@ static enum tl_status own_list(struct tl_call *call, const struct between *betwe
 {
     const struct tl_currency *currency = tl_currency_numbered(between->currency);
     const struct tl_inventory_file file = {.path = call->args.word[0],
+                                           .ws = call->ws,
                                            .sheet = tl_opt_value(&call->args, "sheet"),
                                            .map = tl_opt_value(&call->args, "map"),
                                            .decimals = currency != NULL ? currency->decimals : 0,

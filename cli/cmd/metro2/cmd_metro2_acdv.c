@@ -13,6 +13,7 @@
 #include "show/show.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
+#include "workspace/map.h"
 
 #include "tl/facets.h"
 #include "tl/law.h"
@@ -319,7 +320,7 @@ static enum tl_status answer_case(const struct answers *a, struct tl_bytes text,
         return TL_OK;
     }
     copy_text(name, sizeof name, text);
-    return tl_case_named(id, name, NULL, a->why);
+    return tl_case_named(id, name, a->why);
 }
 
 /* yyyymm; 0: it is not. */
@@ -413,7 +414,7 @@ static enum tl_status answers_run(struct tl_call *call, struct answers *a, struc
     const char *map = tl_opt_value(&call->args, "map");
     struct tl_spool spool;
     struct tl_map mapping;
-    enum tl_status status = map != NULL ? tl_map_load(&mapping, map, a->why) : TL_OK;
+    enum tl_status status = map != NULL ? tl_workspace_map(call->ws, &mapping, map, a->why) : TL_OK;
 
     if (status != TL_OK)
         return status;

@@ -370,7 +370,7 @@ static enum tl_status inputs_read(const struct tl_call *call,
     if (status == TL_OK && vault && profile->wanteds == 0)
         status = no_map(path);
     if (status == TL_OK && people != NULL) {
-        status = tl_metro2_side_load(side, people, tl_opt_value(&call->args, "map"), why);
+        status = tl_metro2_side_load(side, call->ws, people, tl_opt_value(&call->args, "map"), why);
         if (status != TL_OK)
             (void)tl_failed(why, status, "see docs/METRO2.md", "cannot use side file '%s': %s",
                             people, why->text);
@@ -391,7 +391,7 @@ static enum tl_status only_read(const struct tl_call *call, struct tl_id **ids, 
 
         *ids = tl_mem_grow(*ids, &cap, *count + 1u, sizeof **ids);
         /* The mapping is there for the side file too, so it must not turn an id into another. */
-        if (tl_case_named(&(*ids)[*count], word, NULL, NULL) != TL_OK)
+        if (tl_case_named(&(*ids)[*count], word, NULL) != TL_OK)
             status = tl_workspace_case(call->ws, &name, &(*ids)[*count], why);
     }
     return status;

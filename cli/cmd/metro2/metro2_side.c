@@ -1,6 +1,7 @@
 /* Reads a furnisher's profile (YAML) and side file (CSV) by the table of Metro 2 fields. */
 #include "metro2_side.h"
 #include "metro2_words.h"
+#include "workspace/map.h"
 
 #include "tl/check.h"
 #include "tl/file.h"
@@ -409,12 +410,12 @@ static enum tl_status file_read(struct reading *r, const char *path)
     return status;
 }
 
-enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, const char *path, const char *map,
-                                   struct tl_why *why)
+enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, struct tl_workspace *ws,
+                                   const char *path, const char *map, struct tl_why *why)
 {
     struct reading r = {.side = side, .why = why};
     struct tl_map mapping;
-    enum tl_status status = map != NULL ? tl_map_load(&mapping, map, why) : TL_OK;
+    enum tl_status status = map != NULL ? tl_workspace_map(ws, &mapping, map, why) : TL_OK;
 
     *side = (struct tl_metro2_side){0};
     if (status != TL_OK)

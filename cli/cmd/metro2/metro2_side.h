@@ -19,6 +19,7 @@
 
 #include "tl/metro2.h"
 #include "tl/why.h"
+#include "tl/workspace.h"
 #include "tl/yaml.h"
 
 /* One field and what it is set to. */
@@ -79,8 +80,9 @@ struct tl_metro2_side {
 
 /* tl_metro2_side_load reads a side file; `map` (or NULL) is a mapping that turns
  * the source's numbers into case ids. */
-TL_MUST_USE enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, const char *path,
-                                               const char *map, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, struct tl_workspace *ws,
+                                               const char *path, const char *map,
+                                               struct tl_why *why);
 void tl_metro2_side_free(struct tl_metro2_side *side);
 /* tl_metro2_side_begin adds a row, tl_metro2_side_put a field to the last one;
  * rows come by case and in order of segments.  NULL, or why the text does not fit, behind

@@ -50,7 +50,7 @@ static enum tl_status value_take(struct tl_context *context, enum tl_context_val
 {
     const char *path = strncmp(text, "ipc://", 6) == 0 ? text + 6 : text;
     bool is_file = which != TL_CONTEXT_TO && which != TL_CONTEXT_NODE &&
-                   !(which == TL_CONTEXT_BOOK && tl_db_is_server(text));
+                   !(which >= TL_CONTEXT_BOOK && tl_db_is_server(text));
     char whole[TL_PATH_MAX];
     enum tl_status status = TL_OK;
     int len;
@@ -134,6 +134,9 @@ static struct tl_json *context_row(const struct tl_context *context, enum tl_con
     tl_db_title(title, sizeof title, context->value[TL_CONTEXT_BOOK]);
     if (title[0] != '\0')
         tl_json_set_str(row, "book", title);
+    tl_db_title(title, sizeof title, context->value[TL_CONTEXT_RECORDS]);
+    if (title[0] != '\0')
+        tl_json_set_str(row, "records", title);
     for (int i = 0; i < TL_CONTEXT_BOOK; i++)
         if (context->value[i][0] != '\0')
             tl_json_set_str(row, tl_context_keys[i], context->value[i]);
@@ -152,6 +155,7 @@ static void context_print(const struct tl_call *call, const struct tl_context *c
                                                TL_COLUMN("epochs", "epoch file", TEXT),
                                                TL_COLUMN("to", "member", MEMBER),
                                                TL_COLUMN("book", "reporting database", TEXT),
+                                               TL_COLUMN("records", "records", TEXT),
                                                TL_COLUMN("whose", "owner", WORD),
                                                TL_COLUMN("in_use", "in use", FLAG),
                                                TL_COLUMN_END};
@@ -319,6 +323,7 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
         TL_COLUMN("epochs", "epoch file", TEXT, .in = TL_IN_JSON),
         TL_COLUMN("to", "member", MEMBER, .in = TL_IN_JSON),
         TL_COLUMN("book", "reporting database", TEXT, .in = TL_IN_JSON),
+        TL_COLUMN("records", "records", TEXT, .in = TL_IN_JSON),
         TL_COLUMN("whose", "owner", WORD),
         TL_COLUMN_END};
     struct tl_context_places places;

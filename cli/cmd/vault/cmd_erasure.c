@@ -1,11 +1,12 @@
 /* Erasure: asked for, ordered by the contract, attested by every holder, proven. */
 #include "base/mem.h"
-#include "call/connect.h"
 #include "client/names.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "receipt/receipt_check.h"
 #include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/follow.h"
 
 #include "tl/check.h"
 #include "tl/file.h"
@@ -16,17 +17,18 @@
 
 static const struct tl_opt request_options[] = {
     {"ground", "WORD", "not_needed, consent, objection, unlawful, obligation or expired"},
-    {"map", "FILE", "a mapping that says how the case's id is made of its number"},
+    TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt attest_options[] = {
-    {"all", NULL, "every case an attestation of this member is wanting for"},
-    {"map", "FILE", "a mapping that says how the case's id is made of its number"},
+    {"all", NULL, "every case that waits for this member's attestation"},
+    {"skip-unreachable", NULL, "attest although records or a reporting database are out of reach"},
+    TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};
 static const struct tl_opt receipt_options[] = {
     {"out", "FILE", "where to write the receipt (default: CASE.erased.receipt)"},
-    {"map", "FILE", "a mapping that says how the case's id is made of its number"},
+    TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};
 
@@ -82,7 +84,7 @@ static struct tl_json *vault_json(const struct tl_genesis *genesis, const struct
 /* Visits open erasures page by page, or the one record of a case. */
 static enum tl_status each_vault(struct tl_client *client, const struct tl_id *only,
                                  enum tl_status (*visit)(void *, const struct tl_vault *),
-                                 void *context)
+                                 void *context, struct tl_why *why)
 {
     struct tl_erasure_query query = {.limit = 256};
     struct tl_case_page page = {.more = true};
@@ -98,7 +100,7 @@ static enum tl_status each_vault(struct tl_client *client, const struct tl_id *o
         struct tl_list list;
         char *copy;
 
-        status = tl_ask(client, "list erasures", &exchange);
+        status = tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot list erasures");
         if (status != TL_OK)
             break;
         copy = tl_mem_copy((const char *)page.cases.raw.ptr, page.cases.raw.len);
@@ -115,121 +117,157 @@ static enum tl_status each_vault(struct tl_client *client, const struct tl_id *o
     return status;
 }
 
+/* Reads the case, unless `id` is NULL, and connects. */
+static enum tl_status begin(struct tl_call *call, struct tl_id *id, struct tl_client **client,
+                            struct tl_why *why)
+{
+    struct tl_case_name name = {0};
+    enum tl_status status = tl_cmd_words(call, id != NULL, id != NULL, "the case");
+
+    if (status == TL_OK && id != NULL)
+        name = tl_call_case(call, call->args.word[0]);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK && id != NULL)
+        status = tl_workspace_case(call->ws, &name, id, why);
+    return status == TL_OK ? tl_workspace_client(call->ws, client, why) : status;
+}
+
 /* ---- request ----------------------------------------------------------- */
 
-static int run_request(struct tl_call *call)
+static enum tl_status request(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
-                                               TL_COLUMN("stage", "erasure", TEXT), TL_COLUMN_END};
+                                               TL_COLUMN("stage", "erasure", WORD), TL_COLUMN_END};
     const char *word = tl_opt_value(&call->args, "ground");
     struct tl_body_erasure body = {TL_ERASURE_NOT_NEEDED};
-    struct tl_connection connection;
-    struct tl_why why = {0};
+    struct tl_client *client = NULL;
     struct tl_json *row;
     struct tl_id id;
     enum tl_status status;
 
     if (word == NULL || !tl_name_find(&tl_erasure_ground_names, tl_bytes_str(word), &body.ground))
-        return tl_fail(TL_ERR_USAGE,
-                       "not_needed, consent, objection, unlawful, obligation or expired",
-                       "an erasure needs a ground: --ground WORD");
-    status = tl_cmd_case(call, &id);
-    if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        return tl_why_field(why, TL_ERR_USAGE, "ground",
+                            "an erasure needs a ground: --ground WORD");
+    status = begin(call, &id, &client, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_submit_today(connection.client, TL_ENTRY_ERASURE_REQUEST, &id, &body, &why);
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot have case '%s' erased: %s", call->args.word[0],
-                      why.text);
-    } else {
-        row = tl_json_object();
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
-        tl_json_set_str(row, "stage", "ordered");
-        tl_out_one(&call->out, columns, row);
-        tl_json_free(row);
-    }
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        return status;
+    status = tl_submit_today(client, TL_ENTRY_ERASURE_REQUEST, &id, &body, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot have case '%s' erased", call->args.word[0]);
+    row = tl_json_object();
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
+    tl_json_set_str(row, "stage", "ordered");
+    tl_out_one(&call->out, columns, row);
+    tl_json_free(row);
+    return TL_OK;
 }
 
 /* ---- attest ------------------------------------------------------------ */
 
 struct attesting {
     struct tl_client *client;
-    struct tl_json *rows;
     uint32_t member;
+    struct tl_id *id;
+    size_t count;
+    size_t cap;
 };
 
-static enum tl_status attest(struct attesting *a, const struct tl_id *id)
+static void add_case(struct attesting *a, const struct tl_id *id)
 {
-    struct tl_case_id query = {*id};
-    struct tl_vault_destroyed gone;
-    struct tl_exchange exchange = {TL_METHOD_VAULT_DESTROYED, &tl_case_id_record, &query,
-                                   &tl_vault_destroyed_record, &gone};
-    struct tl_body_attestation body;
-    struct tl_why why = {0};
-    struct tl_json *row;
-    char hex[2 * TL_ID_BYTES + 1];
-    enum tl_status status = tl_client_call(a->client, &exchange, &why);
-
-    if (status == TL_OK) {
-        body = (struct tl_body_attestation){gone.commitment, gone.destroyed_ms, gone.copies};
-        status = tl_submit_today(a->client, TL_ENTRY_ERASURE_ATTESTED, id, &body, &why);
-    }
-    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
-    if (status != TL_OK) {
-        (void)tl_fail(status, NULL, "cannot attest the erasure of case '%s': %s", hex, why.text);
-        return status;
-    }
-    row = tl_json_object();
-    tl_json_set_str(row, "case", hex);
-    tl_json_set_int(row, "copies", body.copies);
-    tl_json_add(a->rows, row);
-    return TL_OK;
+    a->id = tl_mem_grow(a->id, &a->cap, a->count + 1u, sizeof *a->id);
+    a->id[a->count++] = *id;
 }
 
-static enum tl_status attest_wanting(void *context, const struct tl_vault *vault)
+static enum tl_status add_waiting(void *context, const struct tl_vault *vault)
 {
     struct attesting *a = context;
 
-    return (tl_vault_missing(vault) >> a->member & 1u) != 0 ? attest(a, &vault->case_id) : TL_OK;
+    if ((tl_vault_missing(vault) >> a->member & 1u) != 0)
+        add_case(a, &vault->case_id);
+    return TL_OK;
 }
 
-/* Whose key this is. */
-static uint32_t member_of(const struct tl_connection *connection)
+static enum tl_status not_attested(enum tl_status status, const struct tl_id *id,
+                                   struct tl_why *why)
 {
-    struct tl_member member;
+    char hex[2 * TL_ID_BYTES + 1];
 
-    for (uint32_t i = 0; tl_genesis_member(tl_names(connection->client), i, &member); i++) {
-        if (tl_bytes_eq(member.id, tl_bytes_str(connection->key.member)))
-            return i;
-    }
-    return TL_MEMBERS_MAX - 1u;
+    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
+    return tl_why_wrap(why, status, "cannot attest the erasure of case '%s'", hex);
 }
 
-static int run_attest(struct tl_call *call)
+/* The node fails this unless the erasure is ordered and its vault has carried it out. */
+static enum tl_status destroyed(struct tl_client *client, const struct tl_id *id,
+                                struct tl_body_attestation *body, struct tl_why *why)
+{
+    const struct tl_case_id query = {*id};
+    struct tl_vault_destroyed gone;
+    const struct tl_exchange exchange = {TL_METHOD_VAULT_DESTROYED, &tl_case_id_record, &query,
+                                         &tl_vault_destroyed_record, &gone};
+    const enum tl_status status = tl_client_call(client, &exchange, why);
+
+    if (status == TL_OK)
+        *body = (struct tl_body_attestation){gone.commitment, gone.destroyed_ms, gone.copies};
+    return status;
+}
+
+static enum tl_status attest_one(struct tl_client *client, const struct tl_id *id,
+                                 struct tl_json *rows, struct tl_why *why)
+{
+    struct tl_body_attestation body = {0};
+    struct tl_json *row;
+    enum tl_status status = destroyed(client, id, &body, why);
+
+    if (status == TL_OK)
+        status = tl_submit_today(client, TL_ENTRY_ERASURE_ATTESTED, id, &body, why);
+    if (status != TL_OK)
+        return not_attested(status, id, why);
+    row = tl_json_object();
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES)));
+    tl_json_set_int(row, "copies", body.copies);
+    tl_json_add(rows, row);
+    return TL_OK;
+}
+
+/* Only cases whose erasure is ordered get onto the list, since their labels go for good. */
+static enum tl_status find_cases(struct attesting *a, const struct tl_id *only, struct tl_why *why)
+{
+    struct tl_body_attestation body;
+    enum tl_status status;
+
+    if (only != NULL) {
+        add_case(a, only);
+        return not_attested(destroyed(a->client, only, &body, why), only, why);
+    }
+    status = tl_client_place(a->client, &a->member, why);
+    return status == TL_OK ? each_vault(a->client, NULL, add_waiting, a, why) : status;
+}
+
+static enum tl_status attest(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("case", "attested", TEXT),
                                                TL_COLUMN("copies", "copies of the key", NUMBER),
                                                TL_COLUMN_END};
-    bool all = tl_opt_given(&call->args, "all");
-    struct tl_connection connection;
-    struct attesting a;
+    const bool skip = tl_opt_given(&call->args, "skip-unreachable");
+    struct tl_json *rows = tl_json_array();
+    struct attesting a = {0};
     struct tl_id id;
-    enum tl_status status = all ? tl_cmd_words(call, 0, 0, "") : tl_cmd_case(call, &id);
+    struct tl_id *only = tl_opt_given(&call->args, "all") ? NULL : &id;
+    enum tl_status status = begin(call, only, &a.client, why);
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
-    if (status != TL_OK)
-        return tl_status_exit(status);
-    a = (struct attesting){connection.client, tl_json_array(), member_of(&connection)};
-    status = all ? each_vault(a.client, NULL, attest_wanting, &a) : attest(&a, &id);
+        status = find_cases(&a, only, why);
+    if (status == TL_OK && a.count > 0)
+        status = tl_why_wrap(why, tl_workspace_erase(call->ws, a.id, a.count, skip, why),
+                             "nothing was attested");
+    for (size_t i = 0; i < a.count && status == TL_OK; i++)
+        status = attest_one(a.client, &a.id[i], rows, why);
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, a.rows);
-    tl_json_free(a.rows);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        tl_out_rows(&call->out, columns, rows);
+    tl_json_free(rows);
+    tl_mem_free(a.id);
+    return status;
 }
 
 /* ---- list -------------------------------------------------------------- */
@@ -247,31 +285,28 @@ static enum tl_status list_one(void *context, const struct tl_vault *vault)
     return TL_OK;
 }
 
-static int run_list(struct tl_call *call)
+static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
-                                               TL_COLUMN("stage", "erasure", TEXT),
+                                               TL_COLUMN("stage", "erasure", WORD),
                                                TL_COLUMN("ordered_on", "ordered on", TEXT),
                                                TL_COLUMN("missing_words", "missing", TEXT),
                                                TL_COLUMN("removed_words", "not waited for", TEXT),
                                                TL_COLUMN_END};
-    struct tl_connection connection;
+    struct tl_client *client = NULL;
     struct listing listing;
     struct tl_id id;
-    bool one = call->args.words > 0;
-    enum tl_status status = one ? tl_cmd_case(call, &id) : TL_OK;
+    struct tl_id *only = call->args.words > 0 ? &id : NULL;
+    enum tl_status status = begin(call, only, &client, why);
 
-    if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    listing = (struct listing){tl_names(connection.client), tl_json_array()};
-    status = each_vault(connection.client, one ? &id : NULL, list_one, &listing);
+        return status;
+    listing = (struct listing){tl_names(client), tl_json_array()};
+    status = each_vault(client, only, list_one, &listing, why);
     if (status == TL_OK)
         tl_out_rows(&call->out, columns, listing.rows);
     tl_json_free(listing.rows);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+    return status;
 }
 
 /* ---- receipt ----------------------------------------------------------- */
@@ -282,83 +317,83 @@ static enum tl_status erased_leaf(void *context, const struct tl_vault *vault)
     return TL_OK;
 }
 
-static enum tl_status save_receipt(const struct tl_call *call, struct tl_connection *connection,
-                                   uint64_t leaf)
+static enum tl_status save_receipt(const struct tl_call *call, struct tl_client *client,
+                                   uint64_t leaf, const char *path, struct tl_why *why)
 {
-    const char *path = tl_opt_value(&call->args, "out");
     struct tl_leaf_query query = {leaf};
     struct tl_blob blob;
     struct tl_exchange exchange = {TL_METHOD_RECEIPT, &tl_leaf_query_record, &query,
                                    &tl_blob_record, &blob};
     struct tl_json *row = NULL;
-    struct tl_why why = {0};
-    char name[TL_PATH_MAX];
-    enum tl_status status = tl_ask(connection->client, "get the receipt of erasure", &exchange);
+    enum tl_status status = tl_client_call(client, &exchange, why);
 
-    (void)snprintf(name, sizeof name, "%s.erased.receipt", call->args.word[0]);
-    path = path != NULL ? path : name;
     if (status != TL_OK)
-        return status;
-    status = tl_receipt_check_genesis(&row, blob.bytes, &connection->genesis, &why);
+        return tl_why_wrap(why, status, "cannot get the erasure receipt");
+    status = tl_receipt_check_genesis(&row, blob.bytes, tl_client_config(client)->genesis, why);
     if (status == TL_OK)
-        status = tl_file_write(path, blob.bytes, TL_FILE_SECRET, &why);
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot keep the receipt '%s': %s", path, why.text);
-    else {
+        status = tl_file_write(path, blob.bytes, TL_FILE_SECRET, why);
+    if (status == TL_OK) {
         tl_json_set_str(row, "file", path);
         tl_out_one(&call->out, tl_receipt_columns, row);
     }
     tl_json_free(row);
-    return status;
+    return tl_why_wrap(why, status, "cannot save the receipt '%s'", path);
 }
 
-static int run_receipt(struct tl_call *call)
+static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_connection connection;
+    const char *path = tl_opt_value(&call->args, "out");
+    struct tl_client *client = NULL;
     uint64_t leaf = TL_LEAF_NONE;
+    char name[TL_PATH_MAX];
     struct tl_id id;
-    enum tl_status status = tl_cmd_case(call, &id);
+    enum tl_status status = begin(call, &id, &client, why);
 
     if (status == TL_OK)
-        status = tl_connect(&connection, &call->args);
+        status = each_vault(client, &id, erased_leaf, &leaf, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = each_vault(connection.client, &id, erased_leaf, &leaf);
-    if (status == TL_OK && leaf == TL_LEAF_NONE) {
-        status = TL_ERR_NOT_FOUND;
-        (void)tl_fail(status, "who has not attested: tally erasure list",
-                      "case '%s' is not erased by every holder yet", call->args.word[0]);
-    }
-    if (status == TL_OK)
-        status = save_receipt(call, &connection, leaf);
-    tl_disconnect(&connection);
-    return tl_status_exit(status);
+        return status;
+    if (leaf == TL_LEAF_NONE)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "holders",
+                            "case '%s' is not erased by every holder yet", call->args.word[0]);
+    (void)snprintf(name, sizeof name, "%s.erased.receipt", call->args.word[0]);
+    return save_receipt(call, client, leaf, path != NULL ? path : name, why);
 }
+
+static const struct tl_hint hints[] = {
+    {"ground", "not_needed, consent, objection, unlawful, obligation or expired"},
+    {"holders", "to see who has not attested: tally erasure list"},
+    {"unreachable", "have its user run tally book; if it is gone for good, add --skip-unreachable"},
+    {NULL, NULL}};
 
 const struct tl_cmd tl_cmd_erasure_request = {
     .name = "erasure request",
     .usage = "CASE --ground WORD",
     .summary = "ask that a person's data be destroyed by every holder",
-    .more = "The contract looks for a legal hold and at the policy's term of retention.  If it\n"
-            "orders the erasure, every node that ever had the data destroys key and blob.",
+    .more = "The contract checks for a legal hold and the policy's retention period.  If it\n"
+            "orders the erasure, every node that ever had the data destroys it and its key.",
     .example = "tally erasure request 4711 --map portfolio.yaml --ground not_needed",
     .options = request_options,
-    .run = run_request};
+    .hints = hints,
+    .act = request};
 
 const struct tl_cmd tl_cmd_erasure_attest = {
     .name = "erasure attest",
     .usage = "CASE | --all",
-    .summary = "sign that this member's key and blob are destroyed",
-    .more = "The node looks first whether they are, in both copies of its keys.",
+    .summary = "attest that this member has destroyed a person's data",
+    .more = "The node first checks both copies of its vault keys.  The command then erases the\n"
+            "person from the member's records and from every reporting database.",
     .options = attest_options,
-    .run = run_attest};
+    .hints = hints,
+    .act = attest};
 
 const struct tl_cmd tl_cmd_erasure_list = {
     .name = "erasure list",
     .usage = "[CASE]",
-    .summary = "list erasures that are ordered, and who has yet to attest",
+    .summary = "list erasures that are ordered, and who has not attested",
     .options = receipt_options + 1,
-    .run = run_list};
+    .hints = hints,
+    .act = list};
 
 const struct tl_cmd tl_cmd_erasure_receipt = {
     .name = "erasure receipt",
@@ -366,4 +401,5 @@ const struct tl_cmd tl_cmd_erasure_receipt = {
     .summary = "fetch the receipt that every holder attested the erasure",
     .more = "Check it with nothing but the genesis file: tally receipt verify FILE.",
     .options = receipt_options,
-    .run = run_receipt};
+    .hints = hints,
+    .act = receipt};

@@ -62,8 +62,6 @@ TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct t
 /* tl_casebook_status says how the reads of this operation went. */
 TL_MUST_USE enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why);
 
-/* tl_casebook_name tells it the member's own numbers that it does not know yet (own_names.h). */
-TL_MUST_USE enum tl_status tl_casebook_name(struct tl_casebook *book, struct tl_why *why);
 /* tl_casebook_own adds the member's own `number` and `customer` to a row about a `case`, where the
  * book has them.  People see the number in the place of the id. */
 struct tl_json;

@@ -4,6 +4,7 @@
 
 #include "tl/check.h"
 #include "tl/merkle.h"
+#include "workspace/map.h"
 
 #include "base/decimal.h"
 #include "base/mem.h"
@@ -248,7 +249,8 @@ enum tl_status tl_inventory_list_read(struct tl_inventory_list *list,
                         .style = {.group = TL_GROUP_ANY, .exponent = file->decimals},
                         .why = why};
     struct tl_map *map = tl_mem_new(1, sizeof *map);
-    enum tl_status status = file->map != NULL ? tl_map_load(map, file->map, why) : TL_OK;
+    enum tl_status status =
+        file->map != NULL ? tl_workspace_map(file->ws, map, file->map, why) : TL_OK;
 
     *list = (struct tl_inventory_list){0};
     if (status == TL_OK) {

@@ -35,6 +35,7 @@ struct tl_inventory_list {
  * as tally writes its tables.  Other columns are left alone.  `map`: the
  * mapping by which cases are named, or NULL for ids.  A row that cannot be read fails
  * the whole list, with its line in *why: a list with holes would be another statement. */
+struct tl_workspace;
 struct tl_inventory_file {
     const char *path;
     const char *sheet; /* of a workbook, or NULL */
@@ -42,6 +43,7 @@ struct tl_inventory_file {
     uint32_t decimals;
     const char *temp_dir; /* for a file that comes through a pipe */
     const struct tl_listener *listener;
+    struct tl_workspace *ws; /* for a mapping without a salt */
 };
 TL_MUST_USE enum tl_status tl_inventory_list_read(struct tl_inventory_list *list,
                                                   const struct tl_inventory_file *file,

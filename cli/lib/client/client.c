@@ -38,6 +38,7 @@ struct redial {
 };
 
 struct tl_client {
+    bool has_written;
     struct tl_client_config config;
     char member[TL_MEMBER_ID_MAX + 1u];
     nng_socket socket;
@@ -446,6 +447,11 @@ enum tl_status tl_client_open(struct tl_client **out, const struct tl_client_con
     return TL_OK;
 }
 
+bool tl_client_has_written(const struct tl_client *client)
+{
+    return client->has_written;
+}
+
 const struct tl_listener *tl_client_listener(const struct tl_client *client)
 {
     return client->config.listener;
@@ -517,6 +523,7 @@ enum tl_status tl_client_start(struct tl_client *client, uint32_t slot_number,
     int error;
     enum tl_status status = request_write(client, slot, method, body, &frame);
 
+    client->has_written = client->has_written || method == TL_METHOD_SUBMIT;
     abandon(slot);
     if (status != TL_OK)
         return status;

@@ -272,11 +272,13 @@ static const struct tl_db_library library = {
 /* SQLite would make the file readable for everybody. */
 static enum tl_status make_private(const char *path, struct tl_why *why)
 {
-    int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    /* Closing a file that exists would drop the locks of this process's other connections. */
+    int fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
-    if (fd < 0)
+    if (fd >= 0)
+        (void)close(fd);
+    else if (errno != EEXIST || faccessat(AT_FDCWD, path, R_OK | W_OK, AT_EACCESS) != 0)
         return tl_why_set(why, errno == ENOENT ? TL_ERR_USAGE : TL_ERR_IO, "%s", strerror(errno));
-    (void)close(fd);
     return TL_OK;
 }
 

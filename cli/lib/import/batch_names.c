@@ -1,56 +1,65 @@
-/* Gathers the numbers of cases and customers of a file, each case once. */
+/* Gathers the labels that a file gives its cases, and stores each once. */
 #include "batch_names.h"
 
 #include "base/mem.h"
-#include "names/on_ledger.h"
+#include "records/on_ledger.h"
+#include "workspace/map.h"
+
+#include "tl/clock.h"
+#include "tl/file.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static struct tl_bytes customer_of(const struct tl_map_result *row)
+static struct tl_bytes text_of(const struct tl_map_result *row, const char *name)
 {
     for (uint32_t i = 0; i < row->texts; i++)
-        if (tl_bytes_eq(row->text_of[i].name, tl_bytes_str("customer_number")))
+        if (tl_bytes_eq(row->text_of[i].name, tl_bytes_str(name)))
             return row->text_of[i].value;
     return TL_BYTES_NONE;
 }
 
-static void put(struct tl_batch_names *names, struct tl_bytes text)
+static uint32_t put(struct tl_batch_names *names, struct tl_bytes text)
 {
     names->bytes = tl_mem_grow(names->bytes, &names->room, names->used + text.len, 1);
     if (text.len > 0)
         (void)memcpy(names->bytes + names->used, text.ptr, text.len);
     names->used += text.len;
+    return (uint32_t)text.len;
 }
 
 void tl_batch_names_add(struct tl_batch_names *names, const struct tl_map_result *row)
 {
-    struct tl_bytes customer = customer_of(row);
     const struct tl_batch_name *last = names->count > 0 ? &names->item[names->count - 1u] : NULL;
+    struct tl_batch_name name = {.case_id = row->case_id,
+                                 .order = (uint32_t)names->count,
+                                 .personal = row->texts > 0,
+                                 .at = names->used};
 
+    for (uint32_t i = 0; i < row->count; i++)
+        name.opens = name.opens || row->made[i].type->code == TL_ENTRY_AGREEMENT;
     /* Most files have the rows of a case together. */
-    if (last != NULL && customer.len == 0 &&
+    if (last != NULL && !name.personal && !name.opens &&
         memcmp(last->case_id.b, row->case_id.b, TL_ID_BYTES) == 0)
         return;
+    name.number_len = put(names, row->number);
+    name.customer_len = put(names, text_of(row, TL_LABEL_CUSTOMER));
+    name.creditor_len = put(names, text_of(row, TL_LABEL_CREDITOR));
     names->item = tl_mem_grow(names->item, &names->cap, names->count + 1u, sizeof *names->item);
-    names->item[names->count] = (struct tl_batch_name){.case_id = row->case_id,
-                                                       .order = (uint32_t)names->count,
-                                                       .number_len = (uint32_t)row->number.len,
-                                                       .customer_len = (uint32_t)customer.len,
-                                                       .at = names->used};
-    names->count++;
-    put(names, row->number);
-    put(names, customer);
+    names->item[names->count++] = name;
 }
 
 void tl_batch_names_free(struct tl_batch_names *names)
 {
+    if (names->bytes != NULL)
+        tl_wipe(names->bytes, names->used);
     tl_mem_free(names->item);
     tl_mem_free(names->bytes);
     *names = (struct tl_batch_names){0};
 }
 
-/* By case; the last word first, and before it who says a customer. */
+/* ---- each case once ---- */
+
 static int by_case(const void *a, const void *b)
 {
     const struct tl_batch_name *x = a;
@@ -59,50 +68,168 @@ static int by_case(const void *a, const void *b)
 
     if (order != 0)
         return order;
-    if ((x->customer_len == 0) != (y->customer_len == 0))
-        return x->customer_len == 0 ? 1 : -1;
-    return x->order < y->order ? 1 : -1;
+    return x->order < y->order ? -1 : 1;
 }
 
-/* Each case once; to be freed with tl_mem_free. */
-static struct tl_own_name *each_new(struct tl_batch_names *names, size_t *cases)
+struct one {
+    struct tl_label label;
+    bool opens;
+    bool personal;
+};
+
+/* Gives the case at *at, with the last word of its rows, and moves *at past it.  Begin with 0. */
+static bool next(struct tl_batch_names *names, size_t *at, struct one *one)
 {
-    struct tl_own_name *each = tl_mem_new(names->count + 1u, sizeof *each);
-    size_t count = 0;
-
-    if (names->count > 0)
+    if (*at == names->count)
+        return false;
+    if (*at == 0)
         qsort(names->item, names->count, sizeof *names->item, by_case);
-    for (size_t i = 0; i < names->count; i++) {
-        const struct tl_batch_name *item = &names->item[i];
-        const uint8_t *at = names->bytes + item->at;
+    *one = (struct one){.label.case_id = names->item[*at].case_id};
+    for (; *at < names->count &&
+           memcmp(names->item[*at].case_id.b, one->label.case_id.b, TL_ID_BYTES) == 0;
+         ++*at) {
+        const struct tl_batch_name *item = &names->item[*at];
+        const uint8_t *customer = names->bytes + item->at + item->number_len;
 
-        if (i > 0 && memcmp(item->case_id.b, item[-1].case_id.b, TL_ID_BYTES) == 0)
-            continue;
-        each[count++] = (struct tl_own_name){item->case_id, tl_bytes(at, item->number_len),
-                                             tl_bytes(at + item->number_len, item->customer_len)};
+        one->label.number = tl_bytes(names->bytes + item->at, item->number_len);
+        if (item->customer_len > 0)
+            one->label.customer = tl_bytes(customer, item->customer_len);
+        if (item->creditor_len > 0)
+            one->label.creditor = tl_bytes(customer + item->customer_len, item->creditor_len);
+        one->opens = one->opens || item->opens;
+        one->personal = one->personal || item->personal;
     }
-    *cases = count;
-    return each;
+    return true;
+}
+
+static void keep(struct tl_labeling *labeling, const struct tl_map *map, struct tl_label *label)
+{
+    label->source = map->source;
+    if (map->own_salt)
+        label->salt = tl_bytes(map->salt, map->salt_len);
+    tl_label_keep(labeling, label);
+}
+
+enum tl_status tl_batch_names_keep(struct tl_batch_names *names, struct tl_records *records,
+                                   const struct tl_map *map, struct tl_why *why)
+{
+    struct tl_labeling labeling;
+    struct one one;
+
+    tl_labels_begin(&labeling, records);
+    for (size_t at = 0; next(names, &at, &one);)
+        keep(&labeling, map, &one.label);
+    names->fresh = labeling.changed;
+    /* Their cases may have been placed long ago. */
+    if (labeling.changed > 0)
+        tl_db_script(records->db, "DELETE FROM followed");
+    return tl_records_commit(records->db, why);
 }
 
 enum tl_status tl_batch_names_missing(struct tl_batch_names *names, struct tl_client *client,
                                       uint64_t *missing, struct tl_why *why)
 {
-    size_t count;
-    struct tl_own_name *each = each_new(names, &count);
-    enum tl_status status = tl_on_ledger_missing(client, each, count, missing, why);
+    struct tl_id *ids = tl_mem_new(names->count + 1u, sizeof *ids);
+    size_t count = 0;
+    struct one one;
+    enum tl_status status;
 
-    tl_mem_free(each);
+    for (size_t at = 0; next(names, &at, &one);)
+        ids[count++] = one.label.case_id;
+    status = tl_on_ledger_missing(client, ids, count, missing, why);
+    tl_mem_free(ids);
     return status;
 }
 
-enum tl_status tl_batch_names_keep(struct tl_batch_names *names, const struct tl_hash *ledger,
-                                   uint64_t *fresh, struct tl_why *why)
-{
-    size_t count;
-    struct tl_own_name *each = each_new(names, &count);
-    enum tl_status status = tl_own_names_keep(ledger, each, count, fresh, why);
+/* ---- around an import ---- */
 
-    tl_mem_free(each);
-    return status;
+struct claiming {
+    const struct tl_batch_claim *claim;
+    const struct one *one;
+    bool taken; /* another import has the number under another id */
+    bool known;
+    uint8_t creditor[TL_VAULT_VALUE_MAX];
+    size_t creditor_len;
+};
+
+static bool look(void *host, const struct tl_label *label)
+{
+    struct claiming *c = host;
+
+    if (memcmp(label->case_id.b, c->one->label.case_id.b, TL_ID_BYTES) != 0) {
+        c->taken = c->taken || (label->place > c->claim->map->labels_seen &&
+                                tl_map_shares_numbers(c->claim->map, label));
+        return true;
+    }
+    c->known = true;
+    c->creditor_len = label->creditor.len;
+    if (label->creditor.len > 0)
+        (void)memcpy(c->creditor, label->creditor.ptr, label->creditor.len);
+    return true;
+}
+
+static void add_person(struct tl_people *people, const struct one *one)
+{
+    const struct tl_label *label = &one->label;
+
+    tl_people_add(people, &label->case_id,
+                  &(struct tl_vault_text){tl_bytes_str(TL_LABEL_NUMBER), label->number});
+    if (label->creditor.len > 0)
+        tl_people_add(people, &label->case_id,
+                      &(struct tl_vault_text){tl_bytes_str(TL_LABEL_CREDITOR), label->creditor});
+}
+
+static void claim_one(struct claiming *c, struct tl_labeling *labeling, struct one *one)
+{
+    c->one = one;
+    c->taken = c->known = false;
+    c->creditor_len = 0;
+    if (one->opens)
+        tl_labels_numbered(labeling->records, one->label.number,
+                           &(struct tl_label_visitor){look, c});
+    if (c->taken && !c->known)
+        tl_db_fail(labeling->records->db, TL_ERR_CONFLICT,
+                   "another import has just opened some of these account numbers; nothing was "
+                   "sent, so run this one again");
+    if (one->opens && one->label.creditor.len == 0)
+        one->label.creditor = c->creditor_len > 0 ? tl_bytes(c->creditor, c->creditor_len)
+                                                  : tl_bytes_str(c->claim->member);
+    keep(labeling, c->claim->map, &one->label);
+    if (one->personal && one->label.number.len <= TL_VAULT_VALUE_MAX)
+        add_person(c->claim->people, one);
+}
+
+enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
+                                    const struct tl_batch_claim *claim, struct tl_why *why)
+{
+    struct claiming c = {.claim = claim};
+    struct tl_labeling labeling;
+    struct one one;
+
+    tl_labels_begin(&labeling, claim->records);
+    names->claim = (int64_t)tl_clock_wall_ms();
+    for (size_t at = 0; next(names, &at, &one);) {
+        one.label.claim = one.opens ? names->claim : 0;
+        claim_one(&c, &labeling, &one);
+    }
+    names->fresh = labeling.changed;
+    return tl_records_commit(claim->records->db, why);
+}
+
+enum tl_status tl_batch_names_release(struct tl_batch_names *names, struct tl_records *records,
+                                      bool in_vault, struct tl_why *why)
+{
+    const struct tl_cell claim = tl_cell_int(names->claim);
+    struct one one;
+
+    tl_db_begin(records->db);
+    tl_db_put(records->db, "UPDATE label SET claim = 0 WHERE claim > 0 AND claim = ?", &claim, 1);
+    for (size_t at = 0; in_vault && next(names, &at, &one);) {
+        char hex[2u * TL_ID_BYTES + 1u];
+        const struct tl_cell cell = tl_cell_case(hex, &one.label.case_id);
+
+        if (one.personal)
+            tl_db_put(records->db, "UPDATE label SET shared = 1 WHERE case_id = ?", &cell, 1);
+    }
+    return tl_records_commit(records->db, why);
 }

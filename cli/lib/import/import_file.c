@@ -7,6 +7,7 @@
 #include "base/today.h"
 #include "import_result.h"
 #include "workspace/inside.h"
+#include "workspace/map.h"
 
 #include <inttypes.h>
 
@@ -132,15 +133,43 @@ static enum tl_status emit(const struct job *job, const struct tl_import_result 
     return tl_import_emit(&report, sink, why);
 }
 
-/* The ledger does not need them: an import that cannot keep them has done its work. */
-static void keep_names(struct job *job)
+/* A dry run needs no ledger, but a file is not sent without a look at the numbers known. */
+static enum tl_status map_prepare(struct job *job, struct tl_why *why)
+{
+    struct tl_why cause = {0};
+
+    if (job->mode == SEND) {
+        enum tl_status status = tl_workspace_connect(job->ws, why);
+
+        return status == TL_OK ? tl_workspace_map_for_import(job->ws, &job->map, why) : status;
+    }
+    if (tl_workspace_connect(job->ws, &cause) == TL_OK &&
+        tl_workspace_map_for_import(job->ws, &job->map, &cause) != TL_OK)
+        tl_warn(tl_workspace_listener(job->ws), NULL, "an import would fail: %s", cause.text);
+    return TL_OK;
+}
+
+static enum tl_status claim_names(struct job *job, struct tl_why *why)
+{
+    struct tl_batch_claim claim = {
+        .map = &job->map, .member = job->ws->key.member, .people = &job->batch.people};
+    const enum tl_status status = tl_workspace_records(job->ws, &claim.records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_workspace_warn_apart(job->ws, "colleagues and backups get these account numbers only "
+                                     "through the vault");
+    return tl_batch_names_claim(&job->batch.names, &claim, why);
+}
+
+/* A claim also ends by itself, so the import has done its work in any event. */
+static void release_names(struct job *job, bool in_vault)
 {
     struct tl_why why = {0};
-    uint64_t fresh;
 
-    if (tl_batch_names_keep(&job->batch.names, &job->ws->genesis.chain_id, &fresh, &why) != TL_OK)
-        tl_warn(tl_workspace_listener(job->ws), NULL,
-                "the client account numbers were not saved: %s", why.text);
+    if (tl_batch_names_release(&job->batch.names, &job->ws->records, in_vault, &why) != TL_OK)
+        tl_warn(tl_workspace_listener(job->ws), NULL, "cannot update the member's records: %s",
+                why.text);
 }
 
 static enum tl_status stopped(enum tl_status status, const char *file, uint64_t final,
@@ -160,13 +189,15 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     struct tl_import_result result;
     enum tl_status status = tl_workspace_client(job->ws, &plan.client, why);
 
+    if (status == TL_OK)
+        status = tl_why_wrap(why, claim_names(job, why), "cannot import '%s'", job->request->file);
     if (status != TL_OK)
         return status;
     if (job->next != NULL)
         tl_ahead_note(job->next, tl_workspace_listener(job->ws));
     status = tl_import_run(&result, &job->batch, &plan, why);
+    release_names(job, status == TL_OK && result.people > 0);
     if (status == TL_OK) {
-        keep_names(job);
         status = emit(job, &result, sink, why);
     } else {
         status = stopped(status, job->request->file, result.submitted.entries, why);
@@ -185,7 +216,9 @@ static enum tl_status run_mapped(struct job *job, struct tl_sink *sink, struct t
         return TL_OK;
     }
     map_adjust(&job->map, job->request);
-    status = tl_why_wrap(why, read_rows(job, why), "cannot import '%s'", job->request->file);
+    status = map_prepare(job, why);
+    if (status == TL_OK)
+        status = tl_why_wrap(why, read_rows(job, why), "cannot import '%s'", job->request->file);
     if (status == TL_OK && job->map.takes_over && job->mode != CHECK && job->batch.damaged == 0)
         status = tl_ahead(&job->next, job->ws, &job->batch, job->map.take_over_on, why);
     if (status != TL_OK)

@@ -138,21 +138,27 @@ static enum tl_status write_map(const struct draft *draft, struct tl_sink *sink,
     return status;
 }
 
-/* With the salt of the invoices' mapping a payment finds the case of its invoice. */
-static enum tl_status salt_known(char *out, size_t cap, const char *path, struct tl_why *why)
+static bool word_copy(char *out, size_t cap, struct tl_bytes text)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (text.ptr[i] < ' ' || text.ptr[i] >= 0x7f)
+            return false;
+    if (text.len > 0)
+        (void)snprintf(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
+    return text.len < cap;
+}
+
+/* With the salt and source of the invoices' mapping a payment finds the case of its invoice. */
+static enum tl_status salt_known(struct tl_suggest_told *told, const char *path, struct tl_why *why)
 {
     struct tl_map *map = tl_mem_new(1, sizeof *map);
     enum tl_status status = tl_map_load(map, path, why);
-    bool is_word = status == TL_OK && map->salt_len > 0 && map->salt_len < cap;
 
-    for (size_t i = 0; is_word && i < map->salt_len; i++)
-        is_word = map->salt[i] > ' ' && map->salt[i] < 0x7f;
-    if (is_word)
-        (void)snprintf(out, cap, "%.*s", (int)map->salt_len, (const char *)map->salt);
     if (status == TL_OK) {
-        tl_map_free(map);
-        if (!is_word)
+        if (!word_copy(told->salt, sizeof told->salt, tl_bytes(map->salt, map->salt_len)) ||
+            !word_copy(told->source, sizeof told->source, map->source))
             status = tl_why_set(why, TL_ERR_USAGE, "it is not plain text; copy that line yourself");
+        tl_map_free(map);
     }
     tl_mem_free(map);
     return status;
@@ -191,15 +197,10 @@ enum tl_status tl_import_suggest(struct tl_workspace *ws,
                                  struct tl_sink *sink, struct tl_why *why)
 {
     char find[TL_NUMBER_FORM] = "";
-    uint8_t random[16];
-    char salt[256];
-    struct draft draft = {.request = request,
-                          .listener = tl_workspace_listener(ws),
-                          .told = {.policy = request->policy,
-                                   .sheet = request->sheet,
-                                   .salt = salt,
-                                   .find = find,
-                                   .known = request->map != NULL}};
+    struct draft draft = {
+        .request = request,
+        .listener = tl_workspace_listener(ws),
+        .told = {.policy = request->policy, .sheet = request->sheet, .find = find}};
     enum tl_status status = look(&draft, ws->config.temp_dir, why);
     const char *slash;
 
@@ -207,12 +208,10 @@ enum tl_status tl_import_suggest(struct tl_workspace *ws,
         return status;
     slash = strrchr(request->file, '/');
     draft.told.file = slash != NULL ? slash + 1 : request->file;
-    tl_random(random, sizeof random);
-    tl_hex(salt, tl_bytes(random, sizeof random));
     if (draft.suggest.bank)
         tl_number_form(find, ws);
     if (request->map != NULL)
-        status = tl_why_wrap(why, salt_known(salt, sizeof salt, request->map, why),
+        status = tl_why_wrap(why, salt_known(&draft.told, request->map, why),
                              "cannot take the salt of '%s'", request->map);
     if (status == TL_OK)
         status = write_map(&draft, sink, why);

@@ -1,7 +1,7 @@
 /* Compares the member's own numbers with each other. */
 #include "number_form.h"
 
-#include "names/own_names.h"
+#include "records/labels.h"
 #include "workspace/inside.h"
 
 #include <string.h>
@@ -13,12 +13,14 @@ struct form {
     bool differ;
 };
 
-static bool compare(void *host, const struct tl_db_row *row)
+static bool compare(void *host, const struct tl_label *label)
 {
     struct form *form = host;
-    struct tl_bytes number = row->cell[0].bytes;
+    struct tl_bytes number = label->number;
     char own[TL_NUMBER_FORM];
 
+    if (label->erased)
+        return true;
     if (number.len >= sizeof own) {
         form->differ = true;
         return false;
@@ -44,27 +46,16 @@ static bool is_telling(const char *text)
     return digits >= DIGITS_LEAST || (letters && digits > 0);
 }
 
-static void look(char out[TL_NUMBER_FORM], const struct tl_hash *ledger)
-{
-    struct form form = {.text = out};
-    struct tl_why why = {0};
-    struct tl_db *names;
-    enum tl_status status = tl_own_file_open(&names, ledger, false, &why);
-
-    if (status != TL_OK || names == NULL)
-        return;
-    tl_db_each(names, "SELECT number FROM name", NULL, 0, &(struct tl_db_visitor){compare, &form});
-    if (tl_db_status(names, &why) != TL_OK || form.differ || !is_telling(out))
-        out[0] = '\0';
-    tl_db_close(names);
-}
-
 void tl_number_form(char out[TL_NUMBER_FORM], struct tl_workspace *ws)
 {
-    const struct tl_genesis_file *genesis;
+    struct form form = {.text = out};
+    struct tl_records *records;
     struct tl_why why = {0};
 
     out[0] = '\0';
-    if (tl_workspace_genesis(ws, &genesis, &why) == TL_OK)
-        look(out, &genesis->chain_id);
+    if (tl_workspace_records(ws, &records, &why) != TL_OK)
+        return;
+    tl_labels_after(records, 0, &(struct tl_label_visitor){compare, &form});
+    if (tl_db_status(records->db, &why) != TL_OK || form.differ || !is_telling(out))
+        out[0] = '\0';
 }

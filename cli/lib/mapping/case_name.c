@@ -1,33 +1,19 @@
 /* Reads a case's id, or makes it of the source's number as the mapping says. */
 #include "case_name.h"
 
-#include "base/mem.h"
 #include "map.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum tl_status tl_case_named(struct tl_id *id, const char *word, const char *map_path,
-                             struct tl_why *why)
+enum tl_status tl_case_named(struct tl_id *id, const char *word, struct tl_why *why)
 {
-    struct tl_map *map;
-    enum tl_status status;
-
-    if (map_path == NULL)
-        return strlen(word) == 2u * TL_ID_BYTES && tl_unhex(id->b, TL_ID_BYTES, word)
-                   ? TL_OK
-                   : tl_why_field(why, TL_ERR_USAGE, "map",
-                                  "\"%s\" is not a case id of 32 hex digits; an account number "
-                                  "needs its mapping",
-                                  word);
-    map = tl_mem_new(1, sizeof *map);
-    status = tl_map_load(map, map_path, why);
-    if (status == TL_OK) {
-        tl_map_case_id(id, map, tl_bytes_str(word));
-        tl_map_free(map);
-    }
-    tl_mem_free(map);
-    return status;
+    return strlen(word) == 2u * TL_ID_BYTES && tl_unhex(id->b, TL_ID_BYTES, word)
+               ? TL_OK
+               : tl_why_field(why, TL_ERR_USAGE, "map",
+                              "\"%s\" is not a case id of 32 hex digits; an account number needs "
+                              "its mapping",
+                              word);
 }
 
 enum tl_status tl_case_cell(struct tl_id *id, const struct tl_csv_row *row, size_t cell,

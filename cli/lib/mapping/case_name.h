@@ -8,9 +8,8 @@
 #include "tl/bytes.h"
 #include "tl/why.h"
 
-/* `map`: a mapping's file, or NULL.  TL_ERR_USAGE and those of tl_map_load. */
-TL_MUST_USE enum tl_status tl_case_named(struct tl_id *id, const char *word, const char *map,
-                                         struct tl_why *why);
+/* TL_ERR_USAGE: it is not 32 hex digits. */
+TL_MUST_USE enum tl_status tl_case_named(struct tl_id *id, const char *word, struct tl_why *why);
 /* tl_case_cell reads the same out of a cell of a file's row, by a mapping that is loaded,
  * or NULL. */
 struct tl_csv_row;

@@ -89,6 +89,18 @@ struct tl_map_event {
     uint32_t entries;
 };
 
+/* The case of an account number, and the salt of its commitments. */
+struct tl_map_case {
+    struct tl_id id;
+    struct tl_bytes salt;
+    const char *refusal; /* static text, or NULL */
+};
+/* Corrects what the mapping alone makes of a number (workspace/map.h). */
+struct tl_map_known {
+    void (*find)(void *host, struct tl_bytes number, struct tl_map_case *found);
+    void *host; /* freed with the mapping */
+};
+
 struct tl_map {
     struct tl_yaml doc;
     char delimiter;
@@ -105,6 +117,10 @@ struct tl_map {
     const char *date_format;
     uint8_t *salt;
     size_t salt_len;
+    bool own_salt;          /* else it is the member's, and empty after tl_map_load */
+    struct tl_bytes source; /* whose account numbers these are; or empty */
+    struct tl_map_known known;
+    int64_t labels_seen; /* the last place in the records before the rows were read */
     bool close_days;
     bool has_until;
     int32_t until;
@@ -123,7 +139,8 @@ struct tl_map {
     char (*day_form)[TL_DAY_FORM_MAX]; /* and days, where not as they are stated */
 };
 
-/* tl_map_load reads and checks a mapping as far as it can without the CSV. */
+/* tl_map_load reads and checks a mapping as far as it can without the CSV.  For case ids, use
+ * tl_workspace_map instead. */
 TL_MUST_USE enum tl_status tl_map_load(struct tl_map *map, const char *path, struct tl_why *why);
 void tl_map_free(struct tl_map *map);
 
@@ -183,5 +200,8 @@ bool tl_map_declared(const struct tl_map *map, struct tl_bytes column);
 /* tl_map_case_id derives a case's id: SHA-256 over salt and source value under
  * "tallystick/import-case/v1", cut to 16 bytes. */
 void tl_map_case_id(struct tl_id *out, const struct tl_map *map, struct tl_bytes source);
+
+/* tl_map_case_of gives the salt too.  Without `look_up` it ignores the member's records. */
+struct tl_map_case tl_map_case_of(const struct tl_map *map, struct tl_bytes number, bool look_up);
 
 #endif

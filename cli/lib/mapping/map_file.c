@@ -490,9 +490,12 @@ static enum tl_status salt_read(struct tl_map *map, const struct tl_yaml_node *n
     struct tl_file_bytes bytes;
     enum tl_status status;
 
-    if ((text == NULL) == (file == NULL))
+    map->own_salt = text != NULL || file != NULL;
+    if (!map->own_salt)
+        return TL_OK;
+    if (text != NULL && file != NULL)
         return tl_yaml_fail(&map->doc, node, TL_ERR_ENCODING, why,
-                            "case ids need either \"salt\" or \"salt_file\"");
+                            "give \"salt\" or \"salt_file\", not both");
     if (text != NULL) {
         map->salt = (uint8_t *)tl_mem_copy((const char *)text->text.ptr, text->text.len);
         map->salt_len = text->text.len;
@@ -509,7 +512,7 @@ static enum tl_status salt_read(struct tl_map *map, const struct tl_yaml_node *n
 
 static enum tl_status case_read(struct tl_map *map, struct tl_why *why)
 {
-    static const char *const keys[] = {"column", "find", "salt", "salt_file", NULL};
+    static const char *const keys[] = {"column", "find", "salt", "salt_file", "source", NULL};
     const struct tl_yaml_node *node;
     const struct tl_yaml_node *column;
     enum tl_status status = tl_yaml_need(&map->doc, map->doc.root, "case", &node, why);
@@ -531,6 +534,12 @@ static enum tl_status case_read(struct tl_map *map, struct tl_why *why)
                             "\"find\" is what a number looks like, with # for each digit: "
                             "\"RE-26-####\"");
     map->case_find = column != NULL ? column->text : TL_BYTES_NONE;
+    column = tl_yaml_get(node, "source");
+    if (column != NULL && (column->kind != TL_YAML_SCALAR || column->text.len == 0))
+        return tl_yaml_fail(&map->doc, column, TL_ERR_ENCODING, why,
+                            "\"source\" is a name for the creditor or system that the account "
+                            "numbers come from");
+    map->source = column != NULL ? column->text : TL_BYTES_NONE;
     return salt_read(map, node, why);
 }
 
@@ -666,6 +675,7 @@ void tl_map_free(struct tl_map *map)
         tl_mem_free(map->events[i].entry);
     tl_mem_free(map->events);
     tl_mem_free(map->salt);
+    tl_mem_free(map->known.host);
     tl_mem_free(map->point);
     tl_mem_free(map->day_form);
     tl_yaml_free(&map->doc);

@@ -20,6 +20,7 @@ struct work {
     const struct tl_csv_row *row;
     struct tl_map_result *result;
     struct tl_id case_id;
+    struct tl_bytes salt;
     bool constant;           /* the last text stands in the mapping, not in the row */
     bool number;             /* it is to be read as one */
     int64_t principal_minor; /* of the agreement the row made */
@@ -184,34 +185,17 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
 }
 
 /* A salted commitment: of a person, a debt, a document. */
-static void commit(const struct tl_map *map, const char *what, struct tl_bytes text,
+static void commit(struct tl_bytes salt, const char *what, struct tl_bytes text,
                    struct tl_hash *out)
 {
     struct tl_hasher hasher;
 
     tl_hasher_domain(&hasher, "tallystick/import-commit/v1");
-    tl_hasher_u64(&hasher, map->salt_len);
-    tl_hasher_put(&hasher, tl_bytes(map->salt, map->salt_len));
+    tl_hasher_u64(&hasher, salt.len);
+    tl_hasher_put(&hasher, salt);
     tl_hasher_put(&hasher, tl_bytes(what, strlen(what) + 1u));
     tl_hasher_put(&hasher, text);
     tl_hasher_done(&hasher, out);
-}
-
-void tl_map_case_id(struct tl_id *out, const struct tl_map *map, struct tl_bytes source)
-{
-    uint8_t memory[4096]; /* what is longer comes from a cell, clean already */
-    struct tl_buf clean = tl_buf(memory, sizeof memory);
-    struct tl_bytes text;
-    struct tl_hasher hasher;
-    struct tl_hash hash;
-
-    tl_hasher_domain(&hasher, "tallystick/import-case/v1");
-    tl_hasher_u64(&hasher, map->salt_len);
-    tl_hasher_put(&hasher, tl_bytes(map->salt, map->salt_len));
-    text = tl_word_clean(&clean, source);
-    tl_hasher_put(&hasher, clean.full ? source : text);
-    tl_hasher_done(&hasher, &hash);
-    (void)memcpy(out->b, hash.b, TL_ID_BYTES);
 }
 
 /* A word for the number, where the field has such, or its digits. */
@@ -393,7 +377,7 @@ static enum tl_status set_commitment(struct work *w, const struct tl_map_field *
 
     if (status != TL_OK || text.len == 0)
         return status;
-    commit(w->map, f->field->name, text, &hash);
+    commit(w->salt, f->field->name, text, &hash);
     if (f->field->kind == TL_FIELD_ID) {
         (void)memcpy(at, hash.b, TL_ID_BYTES);
     } else if (f->field->kind == TL_FIELD_BIN) {
@@ -737,6 +721,7 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     struct tl_bytes text = TL_BYTES_NONE;
     uint32_t numbers = 1;
     struct tl_bytes whole;
+    struct tl_map_case found;
     bool no_case;
     enum tl_status status;
 
@@ -757,7 +742,9 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     no_case = text.len == 0 || numbers != 1;
     if (status != TL_OK)
         return status;
-    tl_map_case_id(&w.case_id, map, text);
+    found = tl_map_case_of(map, text, !no_case && result->columns == NULL);
+    w.case_id = found.id;
+    w.salt = found.salt;
     result->case_id = w.case_id;
     result->number = text;
     status = text_of(&w, &map->event, &text);
@@ -772,6 +759,8 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     if (status == TL_OK && no_case && result->count > 0)
         status = refuse(&w, &map->case_from, TL_ERR_ENCODING,
                         numbers > 1 ? "there are several cases in" : "there is no case in", whole);
+    if (status == TL_OK && found.refusal != NULL && result->count > 0)
+        status = refuse(&w, &map->case_from, TL_ERR_ENCODING, found.refusal, result->number);
     for (uint32_t i = 0; i < map->vaults && status == TL_OK && result->count > 0; i++)
         status = keep_text(&w, &map->vault[i].value, map->vault[i].name);
     if (status != TL_OK)

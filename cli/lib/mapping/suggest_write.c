@@ -133,12 +133,10 @@ static void head(struct writing *w)
         (void)fputc('\n', w->to);
     }
     left_out(w);
-    (void)fputs(
-        "# Correct what is wrong, then try it:  tally import FILE --map THIS --dry-run\n"
-        "# Keep this file private: anyone with the salt can match cases to account numbers.\n"
-        "format: 1\n"
-        "name: ",
-        w->to);
+    (void)fputs("# Correct what is wrong, then try it:  tally import FILE --map THIS --dry-run\n"
+                "format: 1\n"
+                "name: ",
+                w->to);
     quoted(w, w->s->bank ? "payments" : "debts");
     (void)fputc('\n', w->to);
 }
@@ -390,6 +388,21 @@ static void subject_line(const struct writing *w)
     (void)fputs(" # a salted hash: the same for all debts of one customer\n", w->to);
 }
 
+/* Without these lines a mapping uses the member's salt and numbers. */
+static void salt_line(const struct writing *w)
+{
+    if (w->told->salt[0] != '\0') {
+        (void)fputs("  salt: ", w->to);
+        quoted(w, w->told->salt);
+        (void)fputs(" # keep this file private\n", w->to);
+    }
+    if (w->told->source[0] != '\0') {
+        (void)fputs("  source: ", w->to);
+        quoted(w, w->told->source);
+        (void)fputc('\n', w->to);
+    }
+}
+
 static void above_zero(const struct writing *w, const struct tl_list_column *amount)
 {
     if (amount == NULL)
@@ -560,12 +573,7 @@ static void debts(struct writing *w)
         amount = of(w, TL_LIST_AMOUNT);
     (void)fputs("\n# One case for each invoice or debt.\n", w->to);
     case_line(w, reference, "the column with the invoice's number");
-    (void)fputs("  salt: ", w->to);
-    if (w->told->known)
-        quoted(w, w->told->salt);
-    else
-        (void)fputs(w->told->salt, w->to);
-    (void)fputc('\n', w->to);
+    salt_line(w);
     date_line(w, of(w, TL_LIST_ISSUED_ON));
     if (w->s->event_column >= 0) {
         ref_line(w, NULL, "what distinguishes the rows of one case, as {case}/{number}");
@@ -630,10 +638,7 @@ static void payments(struct writing *w)
         known_or_ask(w, w->told->find,
                      "what your invoices' numbers look like, with # for each digit, as RE-26-####");
     }
-    (void)fputs("  salt: ", w->to);
-    known_or_ask(
-        w, w->told->known ? w->told->salt : "",
-        "the salt of the mapping for the invoices (--map FILE beside --suggest-map takes it)");
+    salt_line(w);
     date_line(w, of(w, TL_LIST_ISSUED_ON));
     (void)fputs("ref: ", w->to);
     payment_ref(w, amount);

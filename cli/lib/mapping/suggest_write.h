@@ -12,8 +12,8 @@ struct tl_suggest_told {
     const char *sheet;                  /* that was named, or NULL */
     const char *policy;                 /* or NULL */
     const struct tl_currency *currency; /* or NULL */
-    const char *salt;                   /* for case ids */
-    bool known;                         /* the salt is that of the mapping for the invoices */
+    char salt[256];                     /* of the mapping for the invoices; or empty */
+    char source[256];                   /* likewise */
     const char *find; /* what their numbers look like, as in a mapping; empty: not known */
 };
 

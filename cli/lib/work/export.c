@@ -75,9 +75,8 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
     if (status != TL_OK)
         return status;
     o->listener = tl_workspace_listener(ws);
-    if (records->apart)
-        tl_warn(o->listener, NULL,
-                "without the member's shared records, this list may repeat what others exported");
+    o->records = records;
+    tl_workspace_warn_apart(ws, "this list may repeat what colleagues exported");
     o->limit = o->request.filter.limited ? o->request.filter.limit : UINT64_MAX;
     o->day = o->book->closed_on + 1;
     o->pay_by = o->day + (int32_t)(deadline != 0 ? deadline : DEADLINE_DAYS);

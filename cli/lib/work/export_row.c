@@ -4,6 +4,7 @@
 #include "work_words.h"
 
 #include "base/money_text.h"
+#include "records/labels.h"
 
 #include <string.h>
 
@@ -125,6 +126,13 @@ static void set_day(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, day == TL_DATE_NONE ? "" : text);
 }
 
+static bool set_creditor(void *host, const struct tl_label *label)
+{
+    if (label->creditor.len > 0)
+        tl_json_set(host, "creditor", tl_json_text(label->creditor));
+    return false;
+}
+
 static void set_debt(struct tl_json *row, const struct tl_due *due)
 {
     char currency[12];
@@ -235,6 +243,7 @@ enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *o
     row = tl_json_object();
     tl_json_set_str(row, "reference", ""); /* follows from all the rest */
     set_debt(row, first);
+    tl_label_of(o->records, &first->case_id, &(struct tl_label_visitor){set_creditor, row});
     set_person(row, &one->person, &one->permission, o->request.way);
     if (o->request.way == TL_WAY_LETTERS) {
         set_day(row, "pay_by", has_deadline(first) ? o->pay_by : TL_DATE_NONE);

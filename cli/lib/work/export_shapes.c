@@ -8,6 +8,7 @@
     TL_COLUMN("reference", "reference", TEXT, .rank = 2),                                          \
         TL_COLUMN("kind", "what", WORD, .rank = 4), TL_COLUMN("number", "case", TEXT, .rank = 1),  \
         DATA("customer", "customer", TEXT),                                                        \
+        TL_COLUMN("creditor", "creditor", TEXT, .in = TL_IN_JSON),                                 \
         TL_COLUMN("name", "name", TEXT, .rank = 5, .personal = true)
 #define DEBT                                                                                       \
     DATA("currency", "currency", CURRENCY), DATA("owed", "owed", TEXT),                            \

@@ -2,33 +2,13 @@
 #include "given.h"
 
 #include "base/today.h"
+#include "records/exported.h"
 
 #include "tl/hash.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-/* Days count from 1970; `made_day` is by the machine's clock.
- *
- * given_claim has a row for each row of `given`, except those of release 0.2.0.  `claimed` and
- * `changed` are ticks: when the row was last claimed, and last written.  `held`: its export has not
- * ended.  `taker`: whose export last finished with it. */
-static const char *const steps[] = {
-    "CREATE TABLE IF NOT EXISTS given (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
-    " way TEXT NOT NULL, given_on TEXT NOT NULL, place INTEGER, entry BLOB NOT NULL, result TEXT,"
-    " PRIMARY KEY (reference, leaf));"
-    "CREATE INDEX IF NOT EXISTS given_leaf ON given (leaf);"
-    "CREATE TABLE IF NOT EXISTS given_mark (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
-    " case_id BLOB NOT NULL, said INTEGER NOT NULL, address INTEGER NOT NULL,"
-    " made_day INTEGER NOT NULL, written INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
-    "CREATE INDEX IF NOT EXISTS given_mark_case ON given_mark (case_id);"
-    "CREATE TABLE IF NOT EXISTS given_sent (reference TEXT PRIMARY KEY, day INTEGER NOT NULL);"
-    "CREATE TABLE given_claim (reference TEXT NOT NULL, leaf INTEGER NOT NULL,"
-    " step INTEGER NOT NULL, claimed INTEGER NOT NULL, changed INTEGER NOT NULL,"
-    " held INTEGER NOT NULL, taker INTEGER NOT NULL, PRIMARY KEY (reference, leaf));"
-    "CREATE INDEX given_claim_changed ON given_claim (changed);"};
-static const struct tl_records_part part = {"exports", steps, sizeof steps / sizeof steps[0]};
 
 static int64_t last_tick(struct tl_db *db)
 {
@@ -37,7 +17,7 @@ static int64_t last_tick(struct tl_db *db)
 
 enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records, struct tl_why *why)
 {
-    enum tl_status status = tl_records_need(records, &part, why);
+    enum tl_status status = tl_exported_need(records, why);
 
     given->db = records->db;
     if (status != TL_OK)

@@ -43,6 +43,7 @@ struct tl_outgoing {
     struct tl_client *client;
     struct tl_casebook *book;
     const struct tl_listener *listener;
+    struct tl_records *records;
     struct tl_given given;
     struct tl_due_list due;
     struct tl_outgoing_step *step;   /* of each in `due` */

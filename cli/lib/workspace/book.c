@@ -2,53 +2,52 @@
 #include "inside.h"
 
 #include "base/tell.h"
+#include "follow.h"
+#include "records/books.h"
 
 #include <stdio.h>
 
 /* Enough of the ledger's and the key's hash to tell files apart; the database holds all of both. */
 #define NAME_BYTES 8u
 
-static enum tl_status default_path(struct tl_workspace *ws, struct tl_why *why)
+/* It lies with the member's records, where an erasure finds it.  Opening those first moves one of
+ * release 0.2.0 there. */
+enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *why)
 {
     char ledger[2 * NAME_BYTES + 1];
     char key[2 * NAME_BYTES + 1];
     char name[sizeof ledger + sizeof key + 16];
+    struct tl_records *records;
+    struct tl_why ignored = {0}; /* the update warns of it */
+    const bool beside =
+        (tl_workspace_records(ws, &records, &ignored) == TL_OK || ws->place.exists) &&
+        ws->place.folder[0] != '\0';
+    const char *folder = beside ? ws->place.folder : ws->config.data_dir;
 
-    if (ws->config.data_dir == NULL)
+    if (folder == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "data_dir", "there is no folder for it");
     tl_hex(ledger, tl_bytes(ws->genesis.chain_id.b, NAME_BYTES));
     tl_hex(key, tl_bytes(ws->key.pub.b, NAME_BYTES));
     (void)snprintf(name, sizeof name, "book-%s-%s.db", ledger, key);
-    if (!tl_path_join(ws->book_path, sizeof ws->book_path, ws->config.data_dir, name))
+    if (!tl_path_join(ws->book_path, sizeof ws->book_path, folder, name))
         return tl_why_set(why, TL_ERR_LIMIT, "the path of its folder is too long");
-    return tl_dir_make(ws->config.data_dir, TL_FILE_SECRET, why);
-}
-
-/* With the files that SQLite keeps beside it. */
-static enum tl_status remove_all(const char *path, struct tl_why *why)
-{
-    static const char *const ends[] = {"-wal", "-shm", ""};
-    char name[TL_PATH_MAX + 8u];
-    enum tl_status status = TL_OK;
-
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0] && status == TL_OK; i++) {
-        (void)snprintf(name, sizeof name, "%s%s", path, ends[i]);
-        status = tl_file_remove(name, why);
-    }
-    return status;
+    return beside ? tl_records_file_make(folder, name, why)
+                  : tl_dir_make(folder, TL_FILE_SECRET, why);
 }
 
 /* All of it follows from the ledger, so one that is damaged or of another release is replaced. */
 static enum tl_status open_default(struct tl_workspace *ws, struct tl_why *why)
 {
-    enum tl_status status = default_path(ws, why);
+    enum tl_status status = tl_workspace_book_path(ws, why);
 
     if (status == TL_OK)
         status = tl_casebook_open(&ws->book, ws->book_path, ws->client, why);
     if (status != TL_ERR_ENCODING && status != TL_ERR_CORRUPT)
         return status;
     *why = (struct tl_why){0};
-    status = remove_all(ws->book_path, why);
+    status = tl_records_remove(ws->book_path, why);
+    if (status == TL_OK)
+        status = tl_workspace_book_path(ws, why);
     return status == TL_OK ? tl_casebook_open(&ws->book, ws->book_path, ws->client, why) : status;
 }
 
@@ -68,7 +67,7 @@ void tl_workspace_book_close(struct tl_workspace *ws)
     if (!damaged)
         return;
     tl_db_title(title, sizeof title, ws->book_path);
-    if (ws->config.book == NULL && remove_all(ws->book_path, NULL) == TL_OK)
+    if (ws->config.book == NULL && tl_records_remove(ws->book_path, NULL) == TL_OK)
         tl_warn(listener, NULL,
                 "the reporting database was damaged and is removed; try again to rebuild it");
     else
@@ -125,17 +124,30 @@ void tl_workspace_book_warn(const struct tl_workspace *ws)
             "history is incomplete for cases transferred to you: this node lacks older records");
 }
 
+void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book)
+{
+    /* On a machine without the folder, an erasure finds a default one only by the list. */
+    const char *named =
+        ws->config.book != NULL || ws->place.folder[0] != '\0' ? ws->config.book : ws->book_path;
+    struct tl_why why = {0};
+    enum tl_status status = tl_workspace_learn(ws, &why);
+
+    tl_db_reset(book->db);
+    if (status == TL_OK)
+        status = tl_books_copy(&ws->records, book->db, named, &why);
+    if (status != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL, "client account numbers are missing: %s",
+                why.text);
+}
+
 static enum tl_status update(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct tl_why names = {0};
     enum tl_status status = tl_casebook_update(&ws->book, why);
 
     if (status != TL_OK)
         return status;
     tl_workspace_book_warn(ws);
-    if (tl_casebook_name(&ws->book, &names) != TL_OK)
-        tl_warn(tl_workspace_listener(ws), NULL, "client account numbers are missing: %s",
-                names.text);
+    tl_workspace_book_name(ws, &ws->book);
     return TL_OK;
 }
 

@@ -1,12 +1,14 @@
 /* Finds a case by what the member calls it. */
 #include "find_case.h"
 
-#include "inside.h"
+#include "follow.h"
+#include "map.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
 #include "mapping/case_name.h"
-#include "names/on_ledger.h"
-#include "names/own_names.h"
+#include "records/labels.h"
+#include "records/on_ledger.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -18,34 +20,21 @@ struct found {
     struct tl_client *client; /* asked which of them are cases; NULL: all count */
 };
 
-static bool take(void *host, const struct tl_db_row *row)
+static bool take(void *host, const struct tl_label *label)
 {
     struct found *found = host;
-    struct tl_bytes id = row->cell[0].bytes;
-    struct tl_id asked;
 
-    (void)snprintf(found->id[found->count], sizeof found->id[0], "%.*s", (int)id.len,
-                   (const char *)id.ptr);
-    if (found->client != NULL && tl_unhex(asked.b, TL_ID_BYTES, found->id[found->count]) &&
-        tl_on_ledger_lacks(found->client, &asked))
+    if (found->client != NULL && tl_on_ledger_lacks(found->client, &label->case_id))
         return true;
+    tl_hex(found->id[found->count], tl_bytes(label->case_id.b, TL_ID_BYTES));
     return ++found->count < 2;
 }
 
-static enum tl_status search(struct found *found, const char *word, const struct tl_hash *ledger,
+static enum tl_status search(struct found *found, const char *word, struct tl_workspace *ws,
                              struct tl_why *why)
 {
-    struct tl_cell number = tl_cell_text(word);
-    struct tl_db *names;
-    enum tl_status status = tl_own_file_open(&names, ledger, false, why);
-
-    if (status != TL_OK || names == NULL)
-        return status;
-    tl_db_each(names, "SELECT case_id FROM name WHERE number = ? ORDER BY case_id", &number, 1,
-               &(struct tl_db_visitor){take, found});
-    status = tl_db_status(names, why);
-    tl_db_close(names);
-    return status;
+    tl_labels_numbered(&ws->records, tl_bytes_str(word), &(struct tl_label_visitor){take, found});
+    return tl_db_status(ws->records.db, why);
 }
 
 /* A mapping with another salt gives the same numbers to ids that are not cases. */
@@ -60,7 +49,7 @@ static enum tl_status search_ledger(struct found *found, struct tl_workspace *ws
                           "is available to say which is a case",
                           word, found->id[0], found->id[1]);
     *found = (struct found){.client = ws->client};
-    status = search(found, word, &ws->genesis.chain_id, why);
+    status = search(found, word, ws, why);
     if (status == TL_OK && found->count == 0)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "the ledger has no case \"%s\"", word);
     return status;
@@ -95,11 +84,11 @@ static enum tl_status by_number(struct tl_workspace *ws, const char *word, struc
                                 struct tl_why *why)
 {
     struct found found = {.count = 0};
-    const struct tl_genesis_file *genesis;
-    enum tl_status status = tl_workspace_genesis(ws, &genesis, why);
+    /* A case with the same number may have come from another creditor. */
+    enum tl_status status = tl_workspace_level(ws, why);
 
     if (status == TL_OK)
-        status = search(&found, word, &genesis->chain_id, why);
+        status = search(&found, word, ws, why);
     if (status == TL_OK && found.count > 1)
         status = search_ledger(&found, ws, word, why);
     else if (status == TL_OK && found.count == 0)
@@ -111,10 +100,24 @@ static enum tl_status by_number(struct tl_workspace *ws, const char *word, struc
                           "\"%s\" is the number of several cases, such as %s and %s", word,
                           found.id[0], found.id[1]);
     if (found.count == 1)
-        return tl_case_named(id, found.id[0], NULL, why);
+        return tl_case_named(id, found.id[0], why);
     return tl_why_field(why, TL_ERR_USAGE, "map",
                         "\"%s\" is neither 32 hex digits nor an account number that was imported",
                         word);
+}
+
+static enum tl_status by_mapping(struct tl_workspace *ws, const struct tl_case_name *name,
+                                 struct tl_id *id, struct tl_why *why)
+{
+    struct tl_map *map = tl_mem_new(1, sizeof *map);
+    const enum tl_status status = tl_workspace_map(ws, map, name->map, why);
+
+    if (status == TL_OK) {
+        tl_map_case_id(id, map, tl_bytes_str(name->name));
+        tl_map_free(map);
+    }
+    tl_mem_free(map);
+    return status;
 }
 
 enum tl_status tl_workspace_case(struct tl_workspace *ws, const struct tl_case_name *name,
@@ -125,40 +128,35 @@ enum tl_status tl_workspace_case(struct tl_workspace *ws, const struct tl_case_n
     if (name->name == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "case", "no case is named");
     if (name->map != NULL)
-        status = tl_case_named(id, name->name, name->map, why);
-    else if (tl_case_named(id, name->name, NULL, NULL) == TL_OK)
+        status = by_mapping(ws, name, id, why);
+    else if (tl_case_named(id, name->name, NULL) == TL_OK)
         status = TL_OK;
     else
         status = by_number(ws, name->name, id, why);
     return tl_why_wrap(why, status, "cannot tell which case is meant");
 }
 
-static bool add(void *host, const struct tl_db_row *row)
+static bool add(void *host, const struct tl_label *label)
 {
-    for (size_t i = 0; i < row->count; i++)
-        if (row->cell[i].kind == TL_CELL_TEXT)
-            tl_json_set(host, row->name[i], tl_json_text(row->cell[i].bytes));
+    if (label->number.len > 0)
+        tl_json_set(host, "number", tl_json_text(label->number));
+    if (label->customer.len > 0)
+        tl_json_set(host, "customer", tl_json_text(label->customer));
     return false;
 }
 
 void tl_workspace_add_numbers(struct tl_workspace *ws, const struct tl_id *id, struct tl_json *row)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    struct tl_cell cell;
     struct tl_why why = {0};
-    const struct tl_genesis_file *genesis;
-    struct tl_db *names = NULL;
-    enum tl_status status = tl_workspace_genesis(ws, &genesis, &why);
+    enum tl_status status;
 
-    if (status == TL_OK)
-        status = tl_own_file_open(&names, &genesis->chain_id, false, &why);
-    if (status == TL_OK && names != NULL) {
-        tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
-        cell = tl_cell_text(hex);
-        tl_db_each(names, "SELECT number, customer FROM name WHERE case_id = ?", &cell, 1,
-                   &(struct tl_db_visitor){add, row});
-        status = tl_db_status(names, &why);
-        tl_db_close(names);
+    /* An export can be read without a key, and so without a member. */
+    if (ws->config.key == NULL || ws->config.genesis == NULL)
+        return;
+    status = tl_workspace_level(ws, &why);
+    if (status == TL_OK) {
+        tl_label_of(&ws->records, id, &(struct tl_label_visitor){add, row});
+        status = tl_db_status(ws->records.db, &why);
     }
     if (status != TL_OK)
         tl_warn(tl_workspace_listener(ws), NULL, "cannot read the client account numbers: %s",

@@ -9,15 +9,29 @@
 #include "records/records.h"
 #include "replay/past.h"
 
+#include "tl/records_place.h"
 #include "tl/workspace.h"
+
+/* What the member's node says of its records. */
+struct tl_workspace_place {
+    bool exists;
+    bool has_key;
+    char folder[TL_PATH_MAX]; /* empty: out of this user's reach */
+    char server[TL_PATH_MAX];
+    uint8_t key[TL_RECORDS_KEY_BYTES];
+};
 
 struct tl_workspace {
     struct tl_workspace_config
         config; /* its texts are the workspace's, and its defaults filled in */
     struct tl_genesis_file genesis;
     struct tl_keyfile key;
+    bool has_key;
     struct tl_client *client;
+    struct tl_workspace_place place;
     struct tl_records records;
+    bool asked_node; /* for the place, before the records were opened */
+    bool labeled;    /* labels came that the vault may lack */
     struct tl_casebook book;
     char book_path[TL_PATH_MAX];
 };
@@ -29,6 +43,13 @@ TL_MUST_USE enum tl_status tl_workspace_genesis(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_workspace_client(struct tl_workspace *ws, struct tl_client **client,
                                                struct tl_why *why);
 
+/* tl_workspace_identity reads the genesis and key files. */
+TL_MUST_USE enum tl_status tl_workspace_identity(struct tl_workspace *ws, struct tl_why *why);
+/* tl_workspace_place fills in ws->place as far as it can be found. */
+TL_MUST_USE enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why);
+/* tl_workspace_warn_apart warns if the open records are this user's alone.  Call it before writing
+ * what colleagues must see; `risk` says what can go wrong. */
+void tl_workspace_warn_apart(const struct tl_workspace *ws, const char *risk);
 /* tl_workspace_records starts an operation on the member's records: it rolls back an open
  * transaction and forgets the last failure.  The caller does not close records->db. */
 TL_MUST_USE enum tl_status tl_workspace_records(struct tl_workspace *ws,
@@ -49,6 +70,10 @@ TL_MUST_USE enum tl_status tl_workspace_book_if_any(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws,
                                                    struct tl_casebook **book, struct tl_why *why);
 void tl_workspace_book_warn(const struct tl_workspace *ws);
+/* tl_workspace_book_name gives it the account numbers that it lacks, and warns if it cannot. */
+void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book);
+/* tl_workspace_book_path sets ws->book_path to the default. */
+TL_MUST_USE enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *why);
 void tl_workspace_book_close(struct tl_workspace *ws);
 
 /* tl_workspace_past prepares a walk (replay/past.h), and connects only if it reads from the node.

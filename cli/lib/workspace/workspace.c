@@ -23,9 +23,9 @@ static const char *drop(const char *text)
 
 static void each_text(struct tl_workspace_config *config, const char *(*change)(const char *))
 {
-    const char **texts[] = {&config->node,     &config->genesis, &config->key,
-                            &config->epochs,   &config->member,  &config->book,
-                            &config->data_dir, &config->temp_dir};
+    const char **texts[] = {&config->node,     &config->genesis,  &config->key,
+                            &config->epochs,   &config->member,   &config->book,
+                            &config->data_dir, &config->temp_dir, &config->records};
 
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         *texts[i] = change(*texts[i]);
@@ -49,7 +49,8 @@ void tl_workspace_free(struct tl_workspace *ws)
     if (ws == NULL)
         return;
     tl_workspace_book_close(ws);
-    tl_db_close(ws->records.db);
+    tl_records_close(&ws->records);
+    tl_wipe(&ws->place, sizeof ws->place);
     tl_client_close(ws->client);
     tl_keyfile_wipe(&ws->key);
     tl_genesis_file_free(&ws->genesis);
@@ -79,11 +80,13 @@ enum tl_status tl_workspace_genesis(struct tl_workspace *ws, const struct tl_gen
 static enum tl_status key_load(struct tl_workspace *ws, struct tl_why *why)
 {
     const char *path = ws->config.key;
+    enum tl_status status;
 
     if (path == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "key", "a key is needed");
-    return tl_why_wrap(why, tl_keyfile_load(&ws->key, path, TL_KEY_AUTHOR, why),
-                       "cannot use key '%s'", path);
+    status = tl_keyfile_load(&ws->key, path, TL_KEY_AUTHOR, why);
+    ws->has_key = status == TL_OK;
+    return tl_why_wrap(why, status, "cannot use key '%s'", path);
 }
 
 static enum tl_status client_open(struct tl_workspace *ws, struct tl_why *why)
@@ -106,18 +109,23 @@ static enum tl_status client_open(struct tl_workspace *ws, struct tl_why *why)
     return status;
 }
 
-enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
+enum tl_status tl_workspace_identity(struct tl_workspace *ws, struct tl_why *why)
 {
     const struct tl_genesis_file *genesis;
+    const enum tl_status status = tl_workspace_genesis(ws, &genesis, why);
+
+    return status == TL_OK && !ws->has_key ? key_load(ws, why) : status;
+}
+
+enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
+{
     enum tl_status status;
 
     if (ws->client != NULL) {
         tl_names_expire(ws->client); /* members may have changed since the last operation */
         return TL_OK;
     }
-    status = tl_workspace_genesis(ws, &genesis, why);
-    if (status == TL_OK)
-        status = key_load(ws, why);
+    status = tl_workspace_identity(ws, why);
     return status == TL_OK ? client_open(ws, why) : status;
 }
 

@@ -43,6 +43,7 @@ struct tl_api_socket_plan {
     const char *remote;                     /* host:port, or NULL: only local clients */
     const struct tl_tls_identity *identity; /* outlives the socket */
     struct tl_mailbox *mailbox;
+    bool for_group; /* the control socket is open to its group too */
 };
 
 TL_MUST_USE enum tl_status tl_api_socket_open(struct tl_api_socket **out,

@@ -66,4 +66,17 @@ TL_MUST_USE enum tl_status tl_import_suggest(struct tl_workspace *ws,
                                              const struct tl_import_suggest_request *request,
                                              struct tl_sink *sink, struct tl_why *why);
 
+/* tl_import_numbers saves the account numbers of a file that was imported earlier in the member's
+ * records.  TL_ERR_PARTIAL: rows were rejected. */
+struct tl_import_numbers_request {
+    const char *file;
+    const char *map;
+    const char *sheet;      /* of a workbook; NULL: the one that has the columns */
+    const char *quarantine; /* the file for rejected rows */
+};
+extern const struct tl_shape tl_import_numbers_shape;
+TL_MUST_USE enum tl_status tl_import_numbers(struct tl_workspace *ws,
+                                             const struct tl_import_numbers_request *request,
+                                             struct tl_sink *sink, struct tl_why *why);
+
 #endif

@@ -32,7 +32,8 @@ struct tl_workspace_config {
     const char *epochs;  /* an epoch file that says who the members are now; optional */
     const char *member;  /* whose node it is; NULL: the key's member's */
     const char *book;    /* the reporting database, a file or postgresql://...; NULL: the default */
-    const char *data_dir; /* this user's folder for files that can be rebuilt; optional */
+    const char *records; /* the member's records, likewise; NULL: where its node says */
+    const char *data_dir; /* this user's folder, for when those are out of reach; optional */
     const char *temp_dir; /* for temporary files; NULL: /tmp */
     uint32_t timeout_ms;  /* for one answer of the node; 0: 30 seconds */
     struct tl_listener listener;
@@ -44,6 +45,10 @@ struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config);
 /* tl_workspace_connect reads the genesis and key files and reaches the node, for a program that
  * wants to find a wrong configuration at its start. */
 TL_MUST_USE enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why);
+/* tl_workspace_settle does what follows from earlier operations: it sends the account numbers of
+ * cases that were offered to another member to the vault, and takes over files in data_dir.  Call
+ * it after operations that write.  It only warns of a failure; a later call tries again. */
+void tl_workspace_settle(struct tl_workspace *ws);
 /* Accepts NULL. */
 void tl_workspace_free(struct tl_workspace *ws);
 

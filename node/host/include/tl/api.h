@@ -53,6 +53,8 @@
  * BACKUP      OPERATE    tl_backup_query        none: ledger and vault are put aside
  * (backup_stage.h)
  * FEED        READ       tl_feed_query          tl_feed_page
+ * RECORDS     any        none                   tl_records_place (records_place.h)
+ * VAULTS      READ       tl_vaults_query        tl_vaults_page (records_place.h)
  *
  * SUBMIT takes an envelope of any key of the member's own or of another member:
  * the envelope carries its own signature and the contract decides about it.  It
@@ -62,7 +64,7 @@
  *
  * READ shows the cases its member is a party to, and of what is no case's what concerns
  * everybody or names its member (node/api/access.h); AUDIT shows all.  The methods of the vault,
- * STOP and BACKUP, answer keys of the node's own member only.
+ * STOP, BACKUP and RECORDS, answer keys of the node's own member only.
  *
  * Clients and nodes of several ages talk to each other.  A released reply never changes, since its
  * readers are strict: what is new is a new method.  A node refuses one it does not know with
@@ -121,9 +123,11 @@ enum tl_method {
     TL_METHOD_PROOF = 28,
     TL_METHOD_PROGRAMS = 29,
     TL_METHOD_BACKUP = 30,
-    TL_METHOD_FEED = 31
+    TL_METHOD_FEED = 31,
+    TL_METHOD_RECORDS = 32,
+    TL_METHOD_VAULTS = 33
 };
-#define TL_METHOD_MAX TL_METHOD_FEED
+#define TL_METHOD_MAX TL_METHOD_VAULTS
 extern const struct tl_names tl_method_names;
 
 /* When SUBMIT answers: once the envelope waits for a block, or once it is in a

@@ -28,6 +28,7 @@
     X(vault_keys_a, "vault-keys-a", "vault keys, first copy")                                      \
     X(vault_keys_b, "vault-keys-b",                                                                \
       "vault keys, second copy; best on another disk, never backed up")                            \
+    X(records, "records", "PostgreSQL database for the records; empty: a file in records/")        \
     X(listen, "listen",                                                                            \
       "host:port to listen on for other members; default: the address in genesis")                 \
     X(api_socket, "api-socket", "control socket for clients on this machine")                      \

@@ -7,7 +7,7 @@
 
 #define CASES_PER_QUESTION 512u
 
-bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id)
+static enum tl_status ask_case(struct tl_client *client, const struct tl_id *id)
 {
     const struct tl_case_query query = {.case_id = *id};
     struct tl_case_reply reply;
@@ -15,11 +15,21 @@ bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id)
                                          &tl_case_reply_record, &reply};
     struct tl_why why = {0};
 
-    return tl_client_call(client, &exchange, &why) == TL_ERR_NOT_FOUND;
+    return tl_client_call(client, &exchange, &why);
 }
 
-static enum tl_status ask_refs(struct tl_client *client, const struct tl_own_name *names,
-                               size_t count, struct tl_refs_reply *reply, struct tl_why *why)
+bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id)
+{
+    return ask_case(client, id) == TL_ERR_NOT_FOUND;
+}
+
+bool tl_on_ledger_has(struct tl_client *client, const struct tl_id *id)
+{
+    return ask_case(client, id) == TL_OK;
+}
+
+static enum tl_status ask_refs(struct tl_client *client, const struct tl_id *ids, size_t count,
+                               struct tl_refs_reply *reply, struct tl_why *why)
 {
     uint8_t memory[CASES_PER_QUESTION * (TL_ID_BYTES + 4u)];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
@@ -29,7 +39,7 @@ static enum tl_status ask_refs(struct tl_client *client, const struct tl_own_nam
     enum tl_status status;
 
     for (size_t i = 0; i < count && i < CASES_PER_QUESTION; i++)
-        tl_list_add(&query.cases, &buf, &tl_case_id_record, &(struct tl_case_id){names[i].case_id});
+        tl_list_add(&query.cases, &buf, &tl_case_id_record, &(struct tl_case_id){ids[i]});
     query.cases.raw = tl_buf_bytes(&buf);
     status = tl_client_call(client, &exchange, why);
     if (status == TL_OK && reply->cases.count == 0)
@@ -38,15 +48,15 @@ static enum tl_status ask_refs(struct tl_client *client, const struct tl_own_nam
 }
 
 /* What was imported has references, and those can be asked for many cases at once. */
-enum tl_status tl_on_ledger_missing(struct tl_client *client, const struct tl_own_name *names,
-                                    size_t count, uint64_t *missing, struct tl_why *why)
+enum tl_status tl_on_ledger_missing(struct tl_client *client, const struct tl_id *ids, size_t count,
+                                    uint64_t *missing, struct tl_why *why)
 {
     uint64_t without = 0;
 
     for (size_t at = 0; at < count;) {
         struct tl_refs_reply reply;
         struct tl_case_refs refs;
-        enum tl_status status = ask_refs(client, names + at, count - at, &reply, why);
+        enum tl_status status = ask_refs(client, ids + at, count - at, &reply, why);
 
         if (status != TL_OK)
             return status;

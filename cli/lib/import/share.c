@@ -1,0 +1,169 @@
+/* Puts the labels of cases into the vault once another member becomes a party to them.
+ *
+ * An import puts them there with the personal data.  Cases that have none, and those imported by
+ * release 0.2.0 or by a key without the vault right, cost nothing until they are offered. */
+#include "batch_people.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "client/any_case.h"
+#include "client/names.h"
+#include "records/labels.h"
+#include "records/takeover.h"
+#include "workspace/follow.h"
+
+#include "tl/case.h"
+
+#include <string.h>
+
+struct sharing {
+    struct tl_workspace *ws;
+    uint32_t self;
+    struct tl_case c;
+    struct tl_people people;
+    struct tl_id *id;
+    size_t count;
+    size_t cap;
+};
+
+static void add_text(struct sharing *s, const struct tl_id *id, const char *name,
+                     struct tl_bytes value)
+{
+    if (value.len > 0)
+        tl_people_add(&s->people, id, &(struct tl_vault_text){tl_bytes_str(name), value});
+}
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct sharing *s = host;
+
+    if (label->shared || label->erased)
+        return false;
+    add_text(s, &label->case_id, TL_LABEL_NUMBER, label->number);
+    add_text(s, &label->case_id, TL_LABEL_CUSTOMER, label->customer);
+    add_text(s, &label->case_id, TL_LABEL_CREDITOR,
+             label->creditor.len > 0 ? label->creditor : tl_bytes_str(s->ws->key.member));
+    s->id = tl_mem_grow(s->id, &s->cap, s->count + 1u, sizeof *s->id);
+    s->id[s->count++] = label->case_id;
+    return false;
+}
+
+static enum tl_status send_page(struct sharing *s, struct tl_list cases, struct tl_why *why)
+{
+    struct tl_db *db = s->ws->records.db;
+    struct tl_case_item item;
+    uint64_t put;
+    enum tl_status status;
+
+    s->count = 0;
+    while (tl_list_next(&cases, &tl_case_item_record, &item))
+        if (item.value.len > 0 && tl_case_decode(&s->c, item.value) == TL_OK &&
+            s->c.owner == s->self && tl_case_parties(&s->c, 0) != 1u << s->self)
+            tl_label_of(&s->ws->records, &item.case_id, &(struct tl_label_visitor){take_label, s});
+    status = tl_people_send(&s->people, s->ws->client, &put, why);
+    tl_people_free(&s->people);
+    if (status != TL_OK || s->count == 0)
+        return status;
+    tl_db_begin(db);
+    for (size_t i = 0; i < s->count; i++) {
+        char hex[2u * TL_ID_BYTES + 1u];
+        const struct tl_cell cell = tl_cell_case(hex, &s->id[i]);
+
+        tl_db_put(db, "UPDATE label SET shared = 1 WHERE case_id = ?", &cell, 1);
+    }
+    return tl_records_commit(db, why);
+}
+
+static enum tl_status share_all(struct sharing *s, struct tl_why *why)
+{
+    struct tl_scan_query query;
+    struct tl_case_page page = {.more = true};
+    const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
+                                         &tl_case_page_record, &page};
+    enum tl_status status = TL_OK;
+
+    tl_scan_any(&query);
+    while (status == TL_OK && page.more) {
+        status = tl_client_call(s->ws->client, &exchange, why);
+        if (status == TL_OK)
+            status = send_page(s, page.cases, why);
+        query.after = page.next;
+    }
+    return status;
+}
+
+static enum tl_status share_changed(struct sharing *s, const struct tl_followed *followed,
+                                    struct tl_why *why)
+{
+    struct tl_feed_query query = {.from = followed->from};
+    struct tl_feed_page page = {0};
+    const struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
+                                         &tl_feed_page_record, &page};
+    enum tl_status status = TL_OK;
+
+    while (status == TL_OK && query.from < followed->now.log_size) {
+        status = tl_client_call(s->ws->client, &exchange, why);
+        if (status == TL_OK)
+            status = send_page(s, page.cases, why);
+        query.from = page.next;
+    }
+    return status;
+}
+
+/* Leaves cost more than cases, of which there are fewer. */
+#define FEED_LEAVES_MAX 100000u
+
+static enum tl_status share(struct sharing *s, struct tl_why *why)
+{
+    struct tl_workspace *ws = s->ws;
+    struct tl_followed followed;
+    enum tl_status status;
+
+    if (tl_db_number(ws->records.db, "SELECT 1 FROM label WHERE shared = 0 LIMIT 1", NULL, 0, 0) ==
+        0)
+        return tl_db_status(ws->records.db, why);
+    status = tl_client_place(ws->client, &s->self, why);
+    if (status == TL_OK)
+        status = tl_followed_read(ws, "sharing", &followed, why);
+    if (status != TL_OK || followed.behind)
+        return status;
+    status = followed.from == 0 || followed.now.log_size - followed.from > FEED_LEAVES_MAX
+                 ? share_all(s, why)
+                 : share_changed(s, &followed, why);
+    return status == TL_OK ? tl_followed_write(ws, "sharing", &followed, why) : status;
+}
+
+static bool can_share(struct tl_workspace *ws)
+{
+    return tl_names(ws->client)->members.count > 1 &&
+           strcmp(tl_client_member(ws->client), ws->key.member) == 0 &&
+           tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT | TL_RIGHT_VAULT);
+}
+
+void tl_workspace_settle(struct tl_workspace *ws)
+{
+    struct tl_records *records;
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+
+    if (ws->client == NULL)
+        return;
+    if (ws->records.db == NULL && ws->config.data_dir != NULL &&
+        tl_takeover_is_due(ws->config.data_dir, &ws->genesis.chain_id))
+        status = tl_workspace_learn(ws, &why);
+    if (status == TL_OK && (ws->labeled || tl_client_has_written(ws->client)) && can_share(ws)) {
+        struct sharing *s = tl_mem_new(1, sizeof *s);
+
+        s->ws = ws;
+        status = tl_workspace_records(ws, &records, &why);
+        if (status == TL_OK)
+            status = share(s, &why);
+        tl_mem_free(s->id);
+        tl_mem_free(s);
+    }
+    ws->labeled = false;
+    if (status != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the member's records are not up to date, and a later command will try again: %s",
+                why.text);
+}

@@ -1,0 +1,40 @@
+/* Makes a case id of an account number. */
+#include "map.h"
+
+#include "base/words.h"
+
+#include "tl/hash.h"
+
+#include <string.h>
+
+static void id_make(struct tl_id *out, const struct tl_map *map, struct tl_bytes source)
+{
+    uint8_t memory[4096]; /* what is longer comes from a cell, clean already */
+    struct tl_buf clean = tl_buf(memory, sizeof memory);
+    struct tl_bytes text;
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_domain(&hasher, "tallystick/import-case/v1");
+    tl_hasher_u64(&hasher, map->salt_len);
+    tl_hasher_put(&hasher, tl_bytes(map->salt, map->salt_len));
+    text = tl_word_clean(&clean, source);
+    tl_hasher_put(&hasher, clean.full ? source : text);
+    tl_hasher_done(&hasher, &hash);
+    (void)memcpy(out->b, hash.b, TL_ID_BYTES);
+}
+
+struct tl_map_case tl_map_case_of(const struct tl_map *map, struct tl_bytes number, bool look_up)
+{
+    struct tl_map_case found = {.salt = tl_bytes(map->salt, map->salt_len)};
+
+    id_make(&found.id, map, number);
+    if (look_up && map->known.find != NULL)
+        map->known.find(map->known.host, number, &found);
+    return found;
+}
+
+void tl_map_case_id(struct tl_id *out, const struct tl_map *map, struct tl_bytes source)
+{
+    *out = tl_map_case_of(map, source, true).id;
+}

@@ -1,0 +1,245 @@
+/* Copies labels into reporting databases, and erases them there. */
+#define _DEFAULT_SOURCE /* realpath */
+#include "books.h"
+
+#include "labels.h"
+
+#include "tl/file.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define HOST_BYTES   256u
+#define SERVER_TITLE "postgresql: "
+
+struct listed {
+    char location[PATH_MAX];
+    char host[HOST_BYTES]; /* empty: a server */
+};
+
+static void this_host(char out[HOST_BYTES])
+{
+    if (gethostname(out, HOST_BYTES - 1u) != 0)
+        (void)snprintf(out, HOST_BYTES, "localhost");
+    out[HOST_BYTES - 1u] = '\0';
+}
+
+static int64_t last_erased(struct tl_records *records)
+{
+    return tl_db_number(records->db, "SELECT max(place) FROM label WHERE sealed IS NULL", NULL, 0,
+                        0);
+}
+
+static void note(struct tl_records *records, const struct listed *book, int64_t erased)
+{
+    const struct tl_cell cells[] = {tl_cell_text(book->location), tl_cell_text(book->host),
+                                    tl_cell_int(erased)};
+
+    tl_db_put(records->db,
+              "INSERT INTO book VALUES (?, ?, ?) ON CONFLICT (location, host) DO UPDATE"
+              " SET erased = excluded.erased",
+              cells, 3);
+}
+
+/* ---- erasing ---- */
+
+static bool delete_name(void *host, const struct tl_db_row *row)
+{
+    tl_db_put(host, "DELETE FROM name WHERE case_id = ?", row->cell, 1);
+    return true;
+}
+
+static enum tl_status clean(struct tl_records *records, struct tl_db *book, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (!tl_db_has(book, "name") || !tl_db_has(book, "case_now"))
+        return tl_db_status(book, why);
+    tl_db_begin(book);
+    tl_db_each(records->db, "SELECT case_id FROM label WHERE sealed IS NULL", NULL, 0,
+               &(struct tl_db_visitor){delete_name, book});
+    status = tl_records_commit(book, why);
+    if (status == TL_OK)
+        status = tl_db_status(records->db, why);
+    return status == TL_OK ? tl_records_scrub(book, why) : status;
+}
+
+static enum tl_status clean_at(struct tl_records *records, const char *location, struct tl_why *why)
+{
+    struct tl_db *book;
+    enum tl_status status = tl_db_open(&book, location, why);
+
+    if (status == TL_OK)
+        status = clean(records, book, why);
+    tl_db_close(book);
+    return status;
+}
+
+static enum tl_status clean_folder(struct tl_records *records, const char *folder,
+                                   struct tl_why *why)
+{
+    DIR *dir = opendir(folder);
+    const struct dirent *entry;
+    enum tl_status status = TL_OK;
+
+    if (dir == NULL)
+        return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
+    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
+        const char *ending = strrchr(entry->d_name, '.');
+        char path[TL_PATH_MAX];
+
+        if (strncmp(entry->d_name, "book-", 5) != 0 || ending == NULL ||
+            strcmp(ending, ".db") != 0 || !tl_path_join(path, sizeof path, folder, entry->d_name))
+            continue;
+        status = clean_at(records, path, why);
+        if (status == TL_ERR_CORRUPT) /* it can be rebuilt */
+            status = tl_records_remove(path, why);
+        status = tl_why_wrap(why, status, "cannot erase from \"%s\"", path);
+    }
+    (void)closedir(dir);
+    return status;
+}
+
+static bool take_listed(void *host, const struct tl_db_row *row)
+{
+    struct listed *book = host;
+
+    (void)snprintf(book->location, sizeof book->location, "%.*s", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    (void)snprintf(book->host, sizeof book->host, "%.*s", (int)row->cell[1].bytes.len,
+                   (const char *)row->cell[1].bytes.ptr);
+    return false;
+}
+
+/* TL_ERR_NOT_FOUND: the file was deleted. */
+static enum tl_status clean_listed(struct tl_records *records, const struct listed *book,
+                                   struct tl_why *why)
+{
+    char host[HOST_BYTES];
+
+    this_host(host);
+    if (book->host[0] != '\0' && strcmp(book->host, host) != 0)
+        return tl_why_set(why, TL_ERR_UNREACHABLE, "it is on the machine %s", book->host);
+    if (book->host[0] != '\0' && access(book->location, F_OK) != 0 && errno == ENOENT)
+        return TL_ERR_NOT_FOUND;
+    /* A server's title is "postgresql: " and its settings without the password. */
+    return clean_at(records, book->location + (book->host[0] == '\0' ? strlen(SERVER_TITLE) : 0u),
+                    why);
+}
+
+enum tl_status tl_books_erase(struct tl_records *records, const char *folder, bool give_up,
+                              struct tl_why *why)
+{
+    const struct tl_cell erased = tl_cell_int(last_erased(records));
+    enum tl_status status = folder != NULL ? clean_folder(records, folder, why) : TL_OK;
+
+    while (status == TL_OK) {
+        struct listed book = {.location = ""};
+        struct tl_why cause = {0};
+
+        tl_db_few(records->db, "SELECT location, host FROM book WHERE erased < ? LIMIT 1", &erased,
+                  1, &(struct tl_db_visitor){take_listed, &book});
+        if (book.location[0] == '\0')
+            return tl_db_status(records->db, why);
+        status = clean_listed(records, &book, &cause);
+        if (status == TL_OK) {
+            note(records, &book, erased.number);
+        } else if (status == TL_ERR_NOT_FOUND || give_up) {
+            tl_db_put(records->db, "DELETE FROM book WHERE location = ? AND host = ?",
+                      (struct tl_cell[]){tl_cell_text(book.location), tl_cell_text(book.host)}, 2);
+            status = TL_OK;
+        } else {
+            return tl_why_field(why, status, "unreachable",
+                                "cannot erase from the reporting database \"%.200s\": %s",
+                                book.location, cause.text);
+        }
+    }
+    return status;
+}
+
+/* ---- copying ---- */
+
+struct copying {
+    struct tl_db *book;
+    const char *source;
+    bool deleted;
+};
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct copying *c = host;
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {
+        tl_cell_case(hex, &label->case_id), tl_cell_bytes(label->number),
+        label->customer.len > 0 ? tl_cell_bytes(label->customer) : tl_cell_text(NULL),
+        tl_cell_text(c->source), tl_cell_int(label->place)};
+
+    if (label->erased)
+        c->deleted =
+            tl_db_run(c->book, "DELETE FROM name WHERE case_id = ?", cells, 1) > 0 || c->deleted;
+    else
+        tl_db_put(c->book,
+                  "INSERT INTO name (case_id, number, customer, source, place)"
+                  " VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE"
+                  " SET number = excluded.number, customer = excluded.customer,"
+                  " source = excluded.source, place = excluded.place",
+                  cells, 5);
+    return true;
+}
+
+/* Gives the last erasure that it has carried out. */
+static int64_t enlist(struct tl_records *records, const char *named, struct listed *book)
+{
+    int64_t erased;
+
+    *book = (struct listed){.host = ""};
+    if (tl_db_is_server(named) || realpath(named, book->location) == NULL)
+        tl_db_title(book->location, sizeof book->location, named);
+    if (!tl_db_is_server(named))
+        this_host(book->host);
+    erased = tl_db_number(
+        records->db, "SELECT erased FROM book WHERE location = ? AND host = ?",
+        (struct tl_cell[]){tl_cell_text(book->location), tl_cell_text(book->host)}, 2, -1);
+    if (erased < 0)
+        note(records, book, 0);
+    return erased < 0 ? 0 : erased;
+}
+
+static enum tl_status copy(struct tl_records *records, struct copying *c, struct tl_why *why)
+{
+    const struct tl_cell source = tl_cell_text(c->source);
+    const int64_t place =
+        tl_db_number(c->book, "SELECT max(place) FROM name WHERE source = ?", &source, 1, 0);
+    enum tl_status status;
+
+    if (tl_labels_last(records) > place) {
+        tl_db_begin(c->book);
+        tl_labels_after(records, place, &(struct tl_label_visitor){take_label, c});
+        tl_db_script(c->book, "COMMIT");
+        tl_db_rollback(c->book);
+    }
+    status = tl_db_status(records->db, why);
+    return status == TL_OK ? tl_db_status(c->book, why) : status;
+}
+
+enum tl_status tl_books_copy(struct tl_records *records, struct tl_db *book, const char *named,
+                             struct tl_why *why)
+{
+    struct copying c = {book, records->id, false};
+    const int64_t erased = last_erased(records);
+    struct listed listed;
+    const bool behind = named != NULL && enlist(records, named, &listed) < erased;
+    enum tl_status status = copy(records, &c, why);
+
+    if (status != TL_OK || !(behind || c.deleted))
+        return status;
+    status = clean(records, book, why);
+    if (status == TL_OK && behind)
+        note(records, &listed, erased);
+    return status == TL_OK ? tl_db_status(records->db, why) : status;
+}

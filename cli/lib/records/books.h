@@ -1,0 +1,21 @@
+/* books.h -- the reporting databases that copy labels, which an erasure must reach.
+ *
+ * The default ones lie in the records' folder.  The records list those that users named, each with
+ * the place of the last erasure that it has carried out. */
+#ifndef TL_RECORDS_BOOKS_H
+#define TL_RECORDS_BOOKS_H
+
+#include "records.h"
+
+/* tl_books_copy gives a reporting database the labels that it lacks, and deletes those that were
+ * erased.  `named` is its location, unless it is a default one.  It is listed before it gets any.
+ */
+TL_MUST_USE enum tl_status tl_books_copy(struct tl_records *records, struct tl_db *book,
+                                         const char *named, struct tl_why *why);
+/* tl_books_erase removes erased labels from the reporting databases in `folder` (NULL: none) and
+ * from those listed.  It fails, with the field "unreachable", at the first that it cannot clean;
+ * with `give_up` it takes those off the list instead. */
+TL_MUST_USE enum tl_status tl_books_erase(struct tl_records *records, const char *folder,
+                                          bool give_up, struct tl_why *why);
+
+#endif

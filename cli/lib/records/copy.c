@@ -1,0 +1,158 @@
+/* Copies and merges records, table by table. */
+#include "copy.h"
+
+#include "labels.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define NAME_MAX_BYTES 64u
+
+struct rows {
+    struct tl_db *to;
+    const char *table;
+    char insert[128u + TL_DB_COLUMNS_MAX * (NAME_MAX_BYTES + 8u)];
+};
+
+static void insert_write(struct rows *r, const struct tl_db_row *row)
+{
+    size_t at = (size_t)snprintf(r->insert, sizeof r->insert, "INSERT INTO \"%.63s\" ", r->table);
+
+    for (size_t i = 0; i < row->count; i++)
+        at += (size_t)snprintf(r->insert + at, sizeof r->insert - at, "%c\"%.63s\"",
+                               i == 0 ? '(' : ',', row->name[i]);
+    for (size_t i = 0; i < row->count; i++)
+        at += (size_t)snprintf(r->insert + at, sizeof r->insert - at, "%s",
+                               i == 0 ? ") VALUES (?" : ",?");
+    (void)snprintf(r->insert + at, sizeof r->insert - at, ") ON CONFLICT DO NOTHING");
+}
+
+static bool take_row(void *host, const struct tl_db_row *row)
+{
+    struct rows *r = host;
+
+    if (r->insert[0] == '\0')
+        insert_write(r, row);
+    tl_db_put(r->to, r->insert, row->cell, row->count);
+    return true;
+}
+
+void tl_records_copy_rows(struct tl_db *to, const char *table, struct tl_db *from,
+                          const char *query)
+{
+    struct rows rows = {.to = to, .table = table};
+
+    tl_db_each(from, query, NULL, 0, &(struct tl_db_visitor){take_row, &rows});
+}
+
+struct copying {
+    struct tl_db *to;
+    struct tl_db *from;
+    bool merging;
+};
+
+/* The others describe one database, or are encrypted with its key. */
+static bool is_merged(const char *table)
+{
+    return strcmp(table, "about") != 0 && strcmp(table, "followed") != 0 &&
+           strcmp(table, "label") != 0;
+}
+
+/* A table that no step made is somebody else's. */
+static bool take_table(void *host, const struct tl_db_row *row)
+{
+    const struct copying *c = host;
+    char table[NAME_MAX_BYTES];
+    char query[NAME_MAX_BYTES + 32u];
+
+    (void)snprintf(table, sizeof table, "%.*s", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    (void)snprintf(query, sizeof query, "SELECT * FROM \"%s\"", table);
+    if (tl_db_has(c->to, table) && (!c->merging || is_merged(table)))
+        tl_records_copy_rows(c->to, table, c->from, query);
+    return true;
+}
+
+/* A failure to read must not commit half of the rows. */
+static enum tl_status end(const struct copying *c, struct tl_why *why)
+{
+    const enum tl_status status = tl_db_status(c->from, why);
+
+    tl_db_rollback(c->from);
+    if (status == TL_OK)
+        return tl_records_commit(c->to, why);
+    tl_db_rollback(c->to);
+    return status;
+}
+
+enum tl_status tl_records_copy(const char *location, const char *path, struct tl_why *why)
+{
+    struct copying c = {0};
+    enum tl_status status = tl_records_connect(&c.from, location, why);
+
+    if (status == TL_OK && !tl_db_has(c.from, "step") && tl_db_status(c.from, NULL) == TL_OK)
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "there are no records yet");
+    if (status == TL_OK)
+        status = tl_db_open(&c.to, path, why);
+    if (status == TL_OK) {
+        tl_db_make(c.to);
+        tl_db_begin(c.from);
+        tl_records_follow(c.to, c.from);
+        tl_db_begin(c.to);
+        tl_db_tables(c.from, &(struct tl_db_visitor){take_table, &c});
+        status = end(&c, why);
+    }
+    /* The caller takes the file without its log. */
+    if (status == TL_OK) {
+        tl_db_script(c.to, "PRAGMA wal_checkpoint(TRUNCATE)");
+        status = tl_db_status(c.to, why);
+    }
+    tl_db_close(c.from);
+    tl_db_close(c.to);
+    return status;
+}
+
+enum tl_status tl_records_check(const char *path, struct tl_why *why)
+{
+    struct tl_db *db;
+    enum tl_status status = tl_db_open(&db, path, why);
+
+    if (status != TL_OK)
+        return status;
+    if (tl_db_number(db, "SELECT integrity_check = 'ok' FROM pragma_integrity_check", NULL, 0, 0) !=
+            1 ||
+        !tl_db_has(db, "about"))
+        tl_db_fail(db, TL_ERR_CORRUPT, "the database is damaged");
+    status = tl_db_status(db, why);
+    tl_db_close(db);
+    return status;
+}
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct tl_labeling *labeling = host;
+
+    if (label->erased)
+        tl_label_erase(labeling, &label->case_id);
+    else if (!tl_label_is_there(labeling->records, &label->case_id))
+        tl_label_keep(labeling, label);
+    return true;
+}
+
+enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, struct tl_why *why)
+{
+    struct copying c = {to->db, from->db, true};
+    struct tl_labeling labeling;
+
+    tl_records_follow(from->db, to->db);
+    tl_records_follow(to->db, from->db);
+    tl_db_begin(from->db);
+    tl_labels_begin(&labeling, to);
+    /* Under the same key the hash of an erased number still finds its case. */
+    if (memcmp(to->key.b, from->key.b, sizeof to->key.b) == 0)
+        tl_records_copy_rows(to->db, "label", from->db, "SELECT * FROM label WHERE sealed IS NULL");
+    tl_labels_after(from, -1, &(struct tl_label_visitor){take_label, &labeling});
+    tl_db_tables(from->db, &(struct tl_db_visitor){take_table, &c});
+    tl_db_script(to->db, "DELETE FROM followed");
+    return end(&c, why);
+}

@@ -1,0 +1,280 @@
+/* Stores, encrypts and finds the labels of cases. */
+#include "labels.h"
+
+#include "base/words.h"
+
+#include "tl/clock.h"
+#include "tl/file.h"
+#include "tl/vault_record.h"
+
+#include <string.h>
+
+#define MARK_BYTES  16u
+#define CLAIM_MS    3600000
+#define PLAIN_BYTES (4u * (TL_VAULT_VALUE_MAX + 8u))
+
+#define SELECT                                                                                     \
+    "SELECT case_id, sealed, source, learned, shared, version, claim, place FROM label WHERE "
+
+#define TEXTS_FIELDS(FIELD, T)                                                                     \
+    FIELD(T, BIN, number, TL_VAULT_VALUE_MAX, NULL)                                                \
+    FIELD(T, BIN, customer, TL_VAULT_VALUE_MAX, NULL)                                              \
+    FIELD(T, BIN, creditor, TL_VAULT_VALUE_MAX, NULL)                                              \
+    FIELD(T, BIN, salt, TL_VAULT_VALUE_MAX, NULL)
+TL_DECLARE_RECORD(tl_label_texts, TEXTS_FIELDS)
+TL_DEFINE_RECORD(tl_label_texts, TEXTS_FIELDS)
+
+struct tl_cell tl_cell_case(char hex[2u * TL_ID_BYTES + 1u], const struct tl_id *id)
+{
+    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
+    return tl_cell_text(hex);
+}
+
+bool tl_cell_to_case(struct tl_id *id, const struct tl_cell *cell)
+{
+    char hex[2u * TL_ID_BYTES + 1u] = "";
+
+    if (cell->kind != TL_CELL_TEXT || cell->bytes.len != sizeof hex - 1u)
+        return false;
+    (void)memcpy(hex, cell->bytes.ptr, cell->bytes.len);
+    return tl_unhex(id->b, TL_ID_BYTES, hex);
+}
+
+/* Of the number in the form that its case id is made of.  The cell borrows `mark`. */
+static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *records,
+                              struct tl_bytes number)
+{
+    uint8_t memory[TL_VAULT_VALUE_MAX];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    const struct tl_bytes clean = tl_word_clean(&buf, number);
+
+    tl_records_derive(mark, tl_bytes(records->key.b, sizeof records->key.b), "number",
+                      buf.full ? number : clean);
+    return tl_cell_blob(tl_bytes(mark->b, MARK_BYTES));
+}
+
+/* ---- reading ---- */
+
+struct reading {
+    struct tl_records *records;
+    const struct tl_label_visitor *visitor;
+};
+
+static bool unseal(struct tl_label *label, struct tl_buf *plain, const struct tl_records *records,
+                   struct tl_bytes sealed)
+{
+    struct tl_label_texts texts;
+
+    if (sealed.len > plain->cap ||
+        tl_vault_decrypt(plain, &records->key, tl_bytes(label->case_id.b, TL_ID_BYTES), sealed) !=
+            TL_OK ||
+        tl_record_decode(&tl_label_texts_record, &texts, tl_buf_bytes(plain)) != TL_OK)
+        return false;
+    label->number = texts.number;
+    label->customer = texts.customer;
+    label->creditor = texts.creditor;
+    label->salt = texts.salt;
+    return true;
+}
+
+static bool take(void *host, const struct tl_db_row *row)
+{
+    const struct reading *r = host;
+    uint8_t memory[PLAIN_BYTES + TL_VAULT_OVERHEAD];
+    struct tl_buf plain = tl_buf(memory, sizeof memory);
+    struct tl_label label = {.source = row->cell[2].bytes,
+                             .learned = row->cell[3].number != 0,
+                             .shared = row->cell[4].number != 0,
+                             .erased = row->cell[1].kind == TL_CELL_NONE,
+                             .version = (uint32_t)row->cell[5].number,
+                             .claim = row->cell[6].number,
+                             .place = row->cell[7].number};
+    bool more = false;
+
+    if (tl_cell_to_case(&label.case_id, &row->cell[0]) &&
+        (label.erased || unseal(&label, &plain, r->records, row->cell[1].bytes)))
+        more = r->visitor->visit(r->visitor->host, &label);
+    else
+        tl_db_fail(r->records->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
+    tl_wipe(memory, plain.len);
+    return more;
+}
+
+void tl_label_of(struct tl_records *records, const struct tl_id *id,
+                 const struct tl_label_visitor *visitor)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+
+    tl_db_few(records->db, SELECT "case_id = ?", &cell, 1,
+              &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
+}
+
+void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
+                        const struct tl_label_visitor *visitor)
+{
+    struct tl_hash mark;
+    const struct tl_cell cell = mark_of(&mark, records, number);
+
+    tl_db_few(records->db, SELECT "mark = ? ORDER BY case_id", &cell, 1,
+              &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
+}
+
+void tl_labels_after(struct tl_records *records, int64_t place,
+                     const struct tl_label_visitor *visitor)
+{
+    const struct tl_cell cell = tl_cell_int(place);
+
+    tl_db_each(records->db, SELECT "place > ? ORDER BY place", &cell, 1,
+               &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
+}
+
+int64_t tl_labels_last(struct tl_records *records)
+{
+    return tl_db_number(records->db, "SELECT max(place) FROM label", NULL, 0, 0);
+}
+
+bool tl_label_is_there(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+
+    return tl_db_number(records->db, "SELECT 1 FROM label WHERE case_id = ?", &cell, 1, 0) == 1;
+}
+
+bool tl_label_is_claimed(const struct tl_label *label)
+{
+    return label->claim != 0 && (int64_t)tl_clock_wall_ms() - label->claim < CLAIM_MS;
+}
+
+/* ---- writing ---- */
+
+/* Places grow with the clock, so that records restored from a backup go on behind every place that
+ * a reporting database has copied since. */
+void tl_labels_begin(struct tl_labeling *labeling, struct tl_records *records)
+{
+    const int64_t now = (int64_t)tl_clock_wall_ms() * 1000;
+    int64_t last;
+
+    tl_db_begin(records->db);
+    last = tl_labels_last(records);
+    *labeling = (struct tl_labeling){.records = records, .place = last > now ? last : now};
+}
+
+/* A label as it is to be stored. */
+struct draft {
+    struct tl_records *records;
+    struct tl_label label; /* its texts are in `sealed` */
+    uint8_t memory[PLAIN_BYTES + TL_VAULT_OVERHEAD];
+    struct tl_buf sealed;
+    bool known;
+    bool changed;
+    bool wanted;
+};
+
+static struct tl_bytes cut(struct tl_bytes text)
+{
+    return tl_bytes(text.ptr, text.len < TL_VAULT_VALUE_MAX ? text.len : TL_VAULT_VALUE_MAX);
+}
+
+static void seal(struct draft *d, const struct tl_label *from)
+{
+    uint8_t memory[PLAIN_BYTES];
+    struct tl_buf plain = tl_buf(memory, sizeof memory);
+    const struct tl_label_texts texts = {cut(from->number), cut(from->customer),
+                                         cut(from->creditor), cut(from->salt)};
+
+    tl_record_write(&tl_label_texts_record, &texts, &plain);
+    d->sealed = tl_buf(d->memory, sizeof d->memory);
+    tl_vault_encrypt(&d->sealed, &d->records->key, tl_bytes(from->case_id.b, TL_ID_BYTES),
+                     tl_buf_bytes(&plain));
+    tl_wipe(memory, plain.len);
+}
+
+/* True: *text differs from what is known. */
+static bool overlay(struct tl_bytes *text, struct tl_bytes known)
+{
+    if (text->len == 0)
+        *text = known;
+    return !tl_bytes_eq(cut(*text), known);
+}
+
+static bool merge(void *host, const struct tl_label *known)
+{
+    struct draft *d = host;
+    struct tl_label both = d->label;
+    const bool number = overlay(&both.number, known->number);
+    const bool customer = overlay(&both.customer, known->customer);
+    const bool creditor = overlay(&both.creditor, known->creditor);
+    const bool salt = overlay(&both.salt, known->salt);
+
+    d->known = true;
+    d->changed = !known->erased && (number || customer || creditor);
+    d->label.shared = both.shared || (known->shared && !d->changed);
+    d->label.version = both.version > known->version ? both.version : known->version;
+    d->wanted = !known->erased && (d->changed || salt || d->label.shared != known->shared ||
+                                   d->label.version != known->version ||
+                                   (!both.learned && !known->learned && both.source.len > 0 &&
+                                    !tl_bytes_eq(both.source, known->source)));
+    if (both.number.len == 0)
+        d->wanted = false;
+    if (d->wanted)
+        seal(d, &both);
+    return false;
+}
+
+static void store(struct tl_labeling *labeling, const struct draft *d)
+{
+    const struct tl_label *label = &d->label;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_hash mark;
+    const struct tl_cell cells[] = {
+        tl_cell_case(hex, &label->case_id),
+        label->number.len > 0 ? mark_of(&mark, d->records, label->number) : tl_cell_text(NULL),
+        tl_cell_blob(tl_buf_bytes(&d->sealed)),
+        label->source.len > 0 ? tl_cell_bytes(label->source) : tl_cell_text(""),
+        tl_cell_int(label->learned),
+        tl_cell_int(label->shared),
+        tl_cell_int(label->version),
+        tl_cell_int(label->claim),
+        tl_cell_int(++labeling->place)};
+
+    tl_db_put(d->records->db,
+              "INSERT INTO label VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE"
+              " SET mark = coalesce(excluded.mark, label.mark), sealed = excluded.sealed,"
+              " source = CASE WHEN excluded.source = '' OR excluded.learned + label.learned > 0"
+              " THEN label.source ELSE excluded.source END, shared = excluded.shared,"
+              " version = excluded.version, place = excluded.place",
+              cells, sizeof cells / sizeof cells[0]);
+}
+
+void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label)
+{
+    struct draft d;
+
+    d.records = labeling->records;
+    d.label = *label;
+    d.known = false;
+    d.changed = d.wanted = label->number.len > 0;
+    tl_label_of(d.records, &label->case_id, &(struct tl_label_visitor){merge, &d});
+    if (!d.wanted)
+        return;
+    if (!d.known)
+        seal(&d, label);
+    store(labeling, &d);
+    labeling->changed += d.changed ? 1u : 0u;
+}
+
+void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, id), tl_cell_int(++labeling->place)};
+
+    labeling->erased += (uint64_t)tl_db_run(
+        labeling->records->db,
+        "INSERT INTO label VALUES (?, NULL, NULL, '', 0, 1, 0, 0, ?) ON CONFLICT (case_id) DO"
+        " UPDATE SET sealed = NULL, shared = 1, place = excluded.place"
+        " WHERE label.sealed IS NOT NULL",
+        cells, 2);
+    tl_db_put(labeling->records->db, "DELETE FROM wanted WHERE case_id = ?", cells, 1);
+}

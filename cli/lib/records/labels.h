@@ -1,0 +1,65 @@
+/* labels.h -- what a member calls each case: account number, customer number, creditor's name.
+ *
+ * The texts are encrypted.  A keyed hash of the account number finds the case; it outlives an
+ * erasure, so that the number cannot open the debt again.  An erased label never comes back.  Each
+ * change gives a label a higher place, by which reporting databases copy what is new.  Failures
+ * stay in records->db. */
+#ifndef TL_RECORDS_LABELS_H
+#define TL_RECORDS_LABELS_H
+
+#include "records.h"
+
+/* Their names in the vault. */
+#define TL_LABEL_NUMBER   "client_account_number"
+#define TL_LABEL_CUSTOMER "customer_number"
+#define TL_LABEL_CREDITOR "creditor_name"
+
+struct tl_label {
+    struct tl_id case_id;
+    struct tl_bytes number;
+    struct tl_bytes customer;
+    struct tl_bytes creditor;
+    struct tl_bytes salt;   /* of the mapping that made the id, if it has its own */
+    struct tl_bytes source; /* whose numbers these are, where a member has several sets */
+    bool learned;           /* from the vault, of another member's case; `source` is that member */
+    bool shared;            /* the vault has the texts */
+    bool erased;
+    uint32_t version; /* of the vault, when they were read there */
+    int64_t claim;    /* the Unix time in milliseconds of an import that is opening the case */
+    int64_t place;
+};
+
+/* A label lives until the visitor returns.  False ends the walk. */
+struct tl_label_visitor {
+    bool (*visit)(void *host, const struct tl_label *label);
+    void *host;
+};
+void tl_label_of(struct tl_records *records, const struct tl_id *id,
+                 const struct tl_label_visitor *visitor);
+void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
+                        const struct tl_label_visitor *visitor);
+/* tl_labels_after shows those above a place, in order. */
+void tl_labels_after(struct tl_records *records, int64_t place,
+                     const struct tl_label_visitor *visitor);
+int64_t tl_labels_last(struct tl_records *records);
+bool tl_label_is_there(struct tl_records *records, const struct tl_id *id);
+/* tl_label_is_claimed: an import began to open the case within the last hour, and has not ended. */
+bool tl_label_is_claimed(const struct tl_label *label);
+
+/* Writing: tl_labels_begin begins a transaction, and tl_records_commit ends it. */
+struct tl_labeling {
+    struct tl_records *records;
+    int64_t place;
+    uint64_t changed; /* labels whose texts are new or different */
+    uint64_t erased;
+};
+void tl_labels_begin(struct tl_labeling *labeling, struct tl_records *records);
+/* tl_label_keep stores a label.  Where one of its texts is empty, what is known stays. */
+void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label);
+void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id);
+
+/* A case id as the records and reporting databases store it.  The cell borrows `hex`. */
+struct tl_cell tl_cell_case(char hex[2u * TL_ID_BYTES + 1u], const struct tl_id *id);
+TL_MUST_USE bool tl_cell_to_case(struct tl_id *id, const struct tl_cell *cell);
+
+#endif

@@ -1,0 +1,191 @@
+/* Opens a member's records, and checks whose they are. */
+#include "records.h"
+
+#include "tl/file.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* label, wanted: labels.h.  followed: workspace/follow.h.  book: books.h. */
+static const char *const steps[] = {
+    "CREATE TABLE about (id TEXT PRIMARY KEY, ledger BLOB NOT NULL, member TEXT NOT NULL,"
+    " key_check BLOB NOT NULL, own_key BLOB);"
+    "CREATE TABLE label (case_id TEXT PRIMARY KEY, mark BLOB, sealed BLOB, source TEXT NOT NULL,"
+    " learned INTEGER NOT NULL, shared INTEGER NOT NULL, version INTEGER NOT NULL,"
+    " claim INTEGER NOT NULL, place INTEGER NOT NULL);"
+    "CREATE INDEX label_mark ON label (mark);"
+    "CREATE INDEX label_place ON label (place);"
+    "CREATE INDEX label_unshared ON label (shared) WHERE shared = 0;"
+    "CREATE INDEX label_claim ON label (claim) WHERE claim > 0;"
+    "CREATE INDEX label_erased ON label (place) WHERE sealed IS NULL;"
+    "CREATE TABLE wanted (case_id TEXT PRIMARY KEY, owner TEXT NOT NULL, tries INTEGER NOT NULL,"
+    " due_ms INTEGER NOT NULL);"
+    "CREATE TABLE followed (what TEXT PRIMARY KEY, next INTEGER NOT NULL,"
+    " block_height INTEGER NOT NULL, block_hash BLOB NOT NULL);"
+    "CREATE TABLE book (location TEXT NOT NULL, host TEXT NOT NULL, erased INTEGER NOT NULL,"
+    " PRIMARY KEY (location, host));"};
+static const struct tl_records_part core = {"core", steps, sizeof steps / sizeof steps[0]};
+
+void tl_records_derive(struct tl_hash *out, struct tl_bytes key, const char *purpose,
+                       struct tl_bytes value)
+{
+    struct tl_hasher hasher;
+
+    tl_hasher_domain(&hasher, "tallystick/records/v1");
+    tl_hasher_put(&hasher, key);
+    tl_hasher_put(&hasher, tl_bytes(purpose, strlen(purpose) + 1u));
+    tl_hasher_u64(&hasher, value.len);
+    tl_hasher_put(&hasher, value);
+    tl_hasher_done(&hasher, out);
+}
+
+enum tl_status tl_records_commit(struct tl_db *db, struct tl_why *why)
+{
+    tl_db_script(db, "COMMIT");
+    tl_db_rollback(db);
+    return tl_db_status(db, why);
+}
+
+enum tl_status tl_records_connect(struct tl_db **db, const char *location, struct tl_why *why)
+{
+    char named[TL_PATH_MAX + 64u];
+    enum tl_status status;
+
+    /* The default schema is the reporting database's. */
+    if (tl_db_is_server(location) && strstr(location, "search_path") == NULL) {
+        if (strstr(location, "://") == NULL)
+            (void)snprintf(named, sizeof named, "%s options=-csearch_path=tallystick_records",
+                           location);
+        else
+            (void)snprintf(named, sizeof named, "%s%coptions=-csearch_path%%3Dtallystick_records",
+                           location, strchr(location, '?') != NULL ? '&' : '?');
+        location = named;
+    }
+    status = tl_db_open(db, location, why);
+    /* What was exported cannot be rebuilt, so a power cut must not undo it. */
+    if (status == TL_OK && !tl_db_is_far(*db))
+        tl_db_script(*db, "PRAGMA synchronous = FULL");
+    return status;
+}
+
+/* Two programs may begin at the same time: one finds it done. */
+static void sign(struct tl_db *db, const struct tl_records_owner *owner)
+{
+    uint8_t own[TL_VAULT_KEY_BYTES];
+    uint8_t random[8];
+    char id[2u * sizeof random + 1u];
+    struct tl_hash check;
+    struct tl_cell cells[5] = {{.kind = TL_CELL_NONE},
+                               tl_cell_blob(tl_bytes(owner->ledger.b, TL_HASH_BYTES)),
+                               tl_cell_text(owner->member),
+                               tl_cell_blob(tl_bytes(check.b, TL_HASH_BYTES))};
+
+    tl_random(own, sizeof own);
+    tl_random(random, sizeof random);
+    tl_hex(id, tl_bytes(random, sizeof random));
+    cells[0] = tl_cell_text(id);
+    if (owner->key.len == 0)
+        cells[4] = tl_cell_blob(tl_bytes(own, sizeof own));
+    tl_records_derive(&check, owner->key.len != 0 ? owner->key : cells[4].bytes, "check",
+                      TL_BYTES_NONE);
+    tl_db_begin(db);
+    if (tl_db_number(db, "SELECT count(*) FROM about", NULL, 0, 0) == 0)
+        tl_db_put(db, "INSERT INTO about VALUES (?, ?, ?, ?, ?)", cells, 5);
+    tl_db_script(db, "COMMIT");
+    tl_wipe(own, sizeof own);
+}
+
+struct checking {
+    struct tl_records *records;
+    const struct tl_records_owner *owner;
+};
+
+static bool take_about(void *host, const struct tl_db_row *row)
+{
+    const struct checking *c = host;
+    struct tl_db *db = c->records->db;
+    const struct tl_bytes key =
+        row->cell[4].kind == TL_CELL_BLOB ? row->cell[4].bytes : c->owner->key;
+    struct tl_hash hash;
+
+    tl_records_derive(&hash, key, "check", TL_BYTES_NONE);
+    if (!tl_bytes_eq(row->cell[1].bytes, tl_bytes(c->owner->ledger.b, TL_HASH_BYTES)) ||
+        !tl_bytes_eq(row->cell[2].bytes, tl_bytes_str(c->owner->member)))
+        tl_db_fail(db, TL_ERR_WRONG_CHAIN, "they belong to another ledger or member");
+    else if (key.len == 0)
+        tl_db_fail(db, TL_ERR_DENIED,
+                   "they need the member's records key, which its node gives to keys with the "
+                   "submit or vault right");
+    else if (!tl_bytes_eq(row->cell[3].bytes, tl_bytes(hash.b, TL_HASH_BYTES)))
+        tl_db_fail(db, TL_ERR_WRONG_CHAIN,
+                   "they were made with another records key; restore keys/records.key from a "
+                   "backup and restart the node");
+    tl_records_derive(&hash, key, "data", TL_BYTES_NONE);
+    (void)memcpy(c->records->key.b, hash.b, sizeof c->records->key.b);
+    (void)snprintf(c->records->id, sizeof c->records->id, "%.*s", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    return false;
+}
+
+static enum tl_status prepare(struct tl_records *records, const struct tl_records_owner *owner,
+                              struct tl_why *why)
+{
+    struct tl_db *db = records->db;
+    const struct tl_db_visitor check = {take_about, &(struct checking){records, owner}};
+    enum tl_status status;
+
+    if (tl_db_is_empty(db))
+        tl_db_make(db);
+    else if (!tl_db_has(db, "step") && tl_db_status(db, NULL) == TL_OK)
+        return tl_why_set(why, TL_ERR_ENCODING, "that database holds something else");
+    status = tl_records_need(records, &core, why);
+    if (status != TL_OK)
+        return status;
+    if (tl_db_number(db, "SELECT count(*) FROM about", NULL, 0, 0) == 0)
+        sign(db, owner);
+    tl_db_few(db, "SELECT id, ledger, member, key_check, own_key FROM about", NULL, 0, &check);
+    return tl_db_status(db, why);
+}
+
+enum tl_status tl_records_open(struct tl_records *records, const char *location,
+                               const struct tl_records_owner *owner, struct tl_why *why)
+{
+    enum tl_status status;
+
+    *records = (struct tl_records){0};
+    status = tl_records_connect(&records->db, location, why);
+    if (status == TL_OK)
+        status = prepare(records, owner, why);
+    if (status != TL_OK)
+        tl_records_close(records);
+    return status;
+}
+
+void tl_records_close(struct tl_records *records)
+{
+    tl_db_close(records->db);
+    tl_wipe(records, sizeof *records);
+}
+
+enum tl_status tl_records_scrub(struct tl_db *db, struct tl_why *why)
+{
+    if (tl_db_is_far(db))
+        return tl_db_status(db, why);
+    tl_db_script(db, "VACUUM");
+    if (tl_db_number(db, "PRAGMA wal_checkpoint(TRUNCATE)", NULL, 0, 0) != 0)
+        return tl_why_set(why, TL_ERR_FULL, "another program is reading it; try again later");
+    return tl_db_status(db, why);
+}
+
+enum tl_status tl_records_remove(const char *path, struct tl_why *why)
+{
+    static const char *const ends[] = {"-wal", "-shm", "-journal", ""};
+    char name[TL_PATH_MAX + 16u];
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < sizeof ends / sizeof ends[0] && status == TL_OK; i++) {
+        (void)snprintf(name, sizeof name, "%s%s", path, ends[i]);
+        status = tl_file_remove(name, why);
+    }
+    return status;
+}

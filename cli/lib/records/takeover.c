@@ -1,0 +1,233 @@
+/* Takes over files from a user's folder. */
+#include "takeover.h"
+
+#include "copy.h"
+#include "exported.h"
+#include "labels.h"
+
+#include "tl/records_place.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+
+/* File names hold this much of the ledger's id. */
+#define NAME_BYTES 8u
+
+struct ledger_name {
+    char text[2u * NAME_BYTES + 1u];
+};
+
+static struct ledger_name name_of(const struct tl_hash *ledger)
+{
+    struct ledger_name name;
+
+    tl_hex(name.text, tl_bytes(ledger->b, NAME_BYTES));
+    return name;
+}
+
+bool tl_takeover_apart_path(char out[TL_PATH_MAX], const char *home,
+                            const struct tl_records_owner *owner)
+{
+    const struct ledger_name ledger = name_of(&owner->ledger);
+
+    return snprintf(out, TL_PATH_MAX, "%s/records-%s-%s.db", home, ledger.text, owner->member) <
+           (int)TL_PATH_MAX;
+}
+
+static bool is_named(const char *file, const char *kind, const struct tl_hash *ledger)
+{
+    const struct ledger_name name = name_of(ledger);
+    const char *ending = strrchr(file, '.');
+    char begin[48];
+
+    (void)snprintf(begin, sizeof begin, "%s-%s", kind, name.text);
+    return strncmp(file, begin, strlen(begin)) == 0 && ending != NULL && strcmp(ending, ".db") == 0;
+}
+
+bool tl_takeover_is_due(const char *home, const struct tl_hash *ledger)
+{
+    DIR *dir = opendir(home);
+    const struct dirent *entry;
+    bool due = false;
+
+    if (dir == NULL)
+        return false;
+    while (!due && (entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
+        due = is_named(entry->d_name, "names", ledger) || is_named(entry->d_name, "book", ledger) ||
+              is_named(entry->d_name, "records", ledger);
+    (void)closedir(dir);
+    return due;
+}
+
+enum tl_status tl_takeover_file(const struct tl_takeover *plan, const char *path,
+                                struct tl_why *why)
+{
+    struct tl_records from;
+    enum tl_status status;
+
+    if (!tl_file_exists(path))
+        return TL_OK;
+    status = tl_records_open(&from, path, plan->owner, why);
+    if (status == TL_OK)
+        status = tl_records_merge(plan->records, &from, why);
+    tl_records_close(&from);
+    return status == TL_OK ? tl_records_remove(path, why) : status;
+}
+
+/* ---- release 0.2.0 ---- */
+
+static bool prefer_known(void *host, const struct tl_label *known)
+{
+    struct tl_label *label = host;
+
+    if (known->number.len > 0)
+        label->number = TL_BYTES_NONE;
+    if (known->customer.len > 0)
+        label->customer = TL_BYTES_NONE;
+    return false;
+}
+
+static bool take_name(void *host, const struct tl_db_row *row)
+{
+    struct tl_labeling *labeling = host;
+    struct tl_label label = {.number = row->cell[1].bytes, .customer = row->cell[2].bytes};
+
+    if (!tl_cell_to_case(&label.case_id, &row->cell[0])) {
+        tl_db_fail(labeling->records->db, TL_ERR_CORRUPT, "a case id in it is damaged");
+        return false;
+    }
+    tl_label_of(labeling->records, &label.case_id,
+                &(struct tl_label_visitor){prefer_known, &label});
+    tl_label_keep(labeling, &label);
+    return true;
+}
+
+static enum tl_status take_names(struct tl_records *records, const char *path, struct tl_why *why)
+{
+    struct tl_labeling labeling;
+    struct tl_db *old = NULL;
+    enum tl_status status = tl_exported_need(records, why);
+
+    if (status == TL_OK)
+        status = tl_db_open(&old, path, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(old);
+    tl_labels_begin(&labeling, records);
+    if (tl_db_has(old, "name"))
+        tl_db_each(old, "SELECT case_id, number, customer FROM name ORDER BY place", NULL, 0,
+                   &(struct tl_db_visitor){take_name, &labeling});
+    tl_exported_take(records, old);
+    tl_db_script(records->db, "DELETE FROM followed");
+    status = tl_db_status(old, why);
+    if (status == TL_OK)
+        status = tl_records_commit(records->db, why);
+    tl_db_rollback(records->db);
+    tl_db_close(old);
+    return status == TL_OK ? tl_records_remove(path, why) : status;
+}
+
+/* A node that has pruned cannot rebuild it, so it is moved.  Its labels come from the records. */
+static enum tl_status move_book(const struct tl_takeover *plan, struct tl_db *book,
+                                const char *name, struct tl_why *why)
+{
+    char draft_name[96];
+    char draft[TL_PATH_MAX];
+    char target[TL_PATH_MAX];
+    struct tl_db *moved = NULL;
+    struct tl_cell cell;
+    enum tl_status status;
+
+    (void)snprintf(draft_name, sizeof draft_name, "moving-%.80s", name);
+    if (!tl_path_join(draft, sizeof draft, plan->folder, draft_name) ||
+        !tl_path_join(target, sizeof target, plan->folder, name))
+        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", plan->folder);
+    if (tl_file_exists(target))
+        return TL_OK;
+    status = tl_records_remove(draft, why);
+    if (status == TL_OK)
+        status = tl_records_file_make(plan->folder, draft_name, why);
+    if (status != TL_OK)
+        return status;
+    cell = tl_cell_text(draft);
+    tl_db_script(book, "DELETE FROM name; PRAGMA synchronous = FULL");
+    tl_db_put(book, "VACUUM INTO ?", &cell, 1);
+    status = tl_db_status(book, why);
+    if (status == TL_OK)
+        status = tl_db_open(&moved, draft, why);
+    if (status == TL_OK) {
+        tl_db_make(moved);
+        status = tl_db_status(moved, why);
+    }
+    tl_db_close(moved);
+    return status == TL_OK ? tl_file_rename(draft, target, why) : status;
+}
+
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat x;
+    struct stat y;
+
+    return b != NULL && stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev &&
+           x.st_ino == y.st_ino;
+}
+
+/* One user may work for several members of a ledger. */
+static enum tl_status take_book(const struct tl_takeover *plan, const char *path, const char *name,
+                                struct tl_why *why)
+{
+    const struct tl_cell member = tl_cell_text(plan->owner->member);
+    struct tl_db *book = NULL;
+    enum tl_status status = tl_db_open(&book, path, why);
+    bool ours = true;
+
+    if (status == TL_OK && tl_db_has(book, "progress")) {
+        ours = tl_db_number(book, "SELECT count(*) FROM progress WHERE member <> ?", &member, 1,
+                            0) == 0;
+        status = ours ? move_book(plan, book, name, why) : TL_OK;
+    }
+    tl_db_close(book);
+    if (status == TL_ERR_CORRUPT) { /* it is of no use to anybody */
+        *why = (struct tl_why){0};
+        status = TL_OK;
+    }
+    return status == TL_OK && ours ? tl_records_remove(path, why) : status;
+}
+
+static enum tl_status take(const struct tl_takeover *plan, const char *name, struct tl_why *why)
+{
+    const struct tl_hash *ledger = &plan->owner->ledger;
+    char path[TL_PATH_MAX];
+    char apart[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    if (!tl_path_join(path, sizeof path, plan->home, name) || !tl_file_exists(path))
+        return TL_OK;
+    if (is_named(name, "names", ledger))
+        status = take_names(plan->records, path, why);
+    else if (is_named(name, "book", ledger) && plan->folder != NULL &&
+             !is_same_file(path, plan->spare))
+        status = take_book(plan, path, name, why);
+    else if (!plan->records->apart && tl_takeover_apart_path(apart, plan->home, plan->owner) &&
+             strcmp(path, apart) == 0)
+        status = tl_takeover_file(plan, path, why);
+    return tl_why_wrap(why, status, "cannot take over \"%s\"", path);
+}
+
+enum tl_status tl_takeover_home(const struct tl_takeover *plan, struct tl_why *why)
+{
+    DIR *dir = opendir(plan->home);
+    const struct dirent *entry;
+    enum tl_status status = TL_OK;
+
+    if (dir == NULL)
+        return TL_OK;
+    (void)flock(dirfd(dir), LOCK_EX); /* without it the work is only done twice */
+    while (status == TL_OK && (entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
+        status = take(plan, entry->d_name, why);
+    (void)closedir(dir);
+    return status;
+}

@@ -1,0 +1,380 @@
+/* Follows the vaults of the member's cases: learns labels there, and erases them. */
+#include "follow.h"
+
+#include "base/mem.h"
+#include "client/names.h"
+#include "records/books.h"
+#include "records/exported.h"
+#include "records/labels.h"
+
+#include "tl/clock.h"
+#include "tl/vault.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Cases read from the vault in one transaction. */
+#define WANTED_A_PAGE 512u
+/* Data that is not there is asked for by every command at first, and then less and less often. */
+#define EAGER_TRIES   20
+#define LAST_DOUBLING 16
+
+/* ---- how far ---- */
+
+struct stored {
+    uint64_t next;
+    struct tl_block_mark mark;
+};
+
+static bool take_stored(void *host, const struct tl_db_row *row)
+{
+    struct stored *stored = host;
+
+    if (row->cell[2].bytes.len == TL_HASH_BYTES) {
+        stored->next = (uint64_t)row->cell[0].number;
+        stored->mark.height = (uint64_t)row->cell[1].number;
+        (void)memcpy(stored->mark.hash.b, row->cell[2].bytes.ptr, TL_HASH_BYTES);
+    }
+    return false;
+}
+
+enum tl_status tl_followed_read(struct tl_workspace *ws, const char *what,
+                                struct tl_followed *followed, struct tl_why *why)
+{
+    const struct tl_cell cell = tl_cell_text(what);
+    struct stored stored = {0};
+    enum tl_status status;
+
+    *followed = (struct tl_followed){0};
+    tl_db_few(ws->records.db, "SELECT next, block_height, block_hash FROM followed WHERE what = ?",
+              &cell, 1, &(struct tl_db_visitor){take_stored, &stored});
+    status = tl_db_status(ws->records.db, why);
+    if (status == TL_OK)
+        status = tl_history_find(ws->client, &stored.mark, &followed->now, why);
+    if (status == TL_OK && followed->now.is == TL_HISTORY_SAME &&
+        stored.next >= followed->now.leaves_from)
+        followed->from = stored.next;
+    followed->behind = followed->now.is == TL_HISTORY_BEHIND;
+    return status;
+}
+
+enum tl_status tl_followed_write(struct tl_workspace *ws, const char *what,
+                                 const struct tl_followed *followed, struct tl_why *why)
+{
+    const struct tl_cell cells[] = {
+        tl_cell_text(what), tl_cell_int((int64_t)followed->now.log_size),
+        tl_cell_int((int64_t)followed->now.tip.height),
+        tl_cell_blob(tl_bytes(followed->now.tip.hash.b, TL_HASH_BYTES))};
+
+    tl_db_put(ws->records.db,
+              "INSERT INTO followed VALUES (?, ?, ?, ?) ON CONFLICT (what) DO UPDATE"
+              " SET next = excluded.next, block_height = excluded.block_height,"
+              " block_hash = excluded.block_hash",
+              cells, 4);
+    return tl_db_status(ws->records.db, why);
+}
+
+bool tl_workspace_may(struct tl_workspace *ws, uint16_t rights)
+{
+    struct tl_author author;
+
+    return !tl_genesis_author(tl_names(ws->client), &ws->key.pub, &author) ||
+           (author.rights & rights) == rights;
+}
+
+/* ---- vaults that changed ---- */
+
+static void erase(struct tl_labeling *labeling, const struct tl_id *id)
+{
+    tl_label_erase(labeling, id);
+    tl_exported_erase(labeling->records, id);
+}
+
+struct following {
+    struct tl_workspace *ws;
+    const struct tl_genesis *names;
+    uint32_t self;
+    bool erased;
+};
+
+static bool take_version(void *host, const struct tl_db_row *row)
+{
+    *(int64_t *)host = row->cell[0].number;
+    return false;
+}
+
+static void want(const struct following *f, const struct tl_vault *vault)
+{
+    struct tl_db *db = f->ws->records.db;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cells[] = {tl_cell_case(hex, &vault->case_id), tl_cell_text("")};
+    struct tl_member owner;
+    int64_t version = -1;
+
+    tl_db_few(db, "SELECT version FROM label WHERE case_id = ?", cells, 1,
+              &(struct tl_db_visitor){take_version, &version});
+    /* What the member put there itself came from these records, unless they lack the case. */
+    if (version >= (int64_t)vault->version || (version >= 0 && vault->put_by == f->self))
+        return;
+    if (vault->owner != f->self && tl_genesis_member(f->names, vault->owner, &owner))
+        cells[1] = tl_cell_bytes(owner.id);
+    tl_db_put(db,
+              "INSERT INTO wanted VALUES (?, ?, 0, 0) ON CONFLICT (case_id) DO UPDATE"
+              " SET tries = 0, due_ms = 0",
+              cells, 2);
+}
+
+static enum tl_status take_page(struct following *f, struct tl_list cases, struct tl_why *why)
+{
+    struct tl_records *records = &f->ws->records;
+    struct tl_labeling labeling;
+    struct tl_case_item item;
+    struct tl_vault vault;
+
+    if (cases.count == 0)
+        return TL_OK;
+    tl_labels_begin(&labeling, records);
+    while (tl_list_next(&cases, &tl_case_item_record, &item)) {
+        if (tl_record_decode(&tl_vault_record, &vault, item.value) != TL_OK)
+            tl_db_fail(records->db, TL_ERR_ENCODING, "cannot decode the node's reply to VAULTS");
+        else if (vault.stage != TL_VAULT_OPEN)
+            erase(&labeling, &item.case_id);
+        else if ((vault.entitled >> f->self & 1u) != 0)
+            want(f, &vault);
+    }
+    f->erased = f->erased || labeling.erased > 0;
+    return tl_records_commit(records->db, why);
+}
+
+static enum tl_status follow_vaults(struct following *f, struct tl_why *why)
+{
+    struct tl_followed followed;
+    struct tl_vaults_query query;
+    struct tl_vaults_page page = {.more = true};
+    const struct tl_exchange exchange = {TL_METHOD_VAULTS, &tl_vaults_query_record, &query,
+                                         &tl_vaults_page_record, &page};
+    enum tl_status status = tl_followed_read(f->ws, "vaults", &followed, why);
+
+    if (status != TL_OK || followed.behind || followed.from == followed.now.log_size)
+        return status;
+    query = (struct tl_vaults_query){.from = followed.from};
+    while (status == TL_OK && page.more) {
+        status = tl_client_call(f->ws->client, &exchange, why);
+        if (status == TL_OK)
+            status = take_page(f, page.cases, why);
+        query = (struct tl_vaults_query){page.from, page.after};
+    }
+    return status == TL_OK ? tl_followed_write(f->ws, "vaults", &followed, why) : status;
+}
+
+/* ---- reading the vault ---- */
+
+struct wanted {
+    struct tl_id id;
+    char owner[TL_MEMBER_ID_MAX + 1u];
+    int64_t tries;
+};
+
+struct wanted_page {
+    struct wanted item[WANTED_A_PAGE];
+    size_t count;
+    char after[2u * TL_ID_BYTES + 1u];
+};
+
+static bool take_wanted(void *host, const struct tl_db_row *row)
+{
+    struct wanted_page *page = host;
+    struct wanted *one = &page->item[page->count];
+
+    if (tl_cell_to_case(&one->id, &row->cell[0])) {
+        (void)snprintf(one->owner, sizeof one->owner, "%.*s", (int)row->cell[1].bytes.len,
+                       (const char *)row->cell[1].bytes.ptr);
+        one->tries = row->cell[2].number;
+        page->count++;
+    }
+    return page->count < WANTED_A_PAGE;
+}
+
+static void keep(struct tl_labeling *labeling, const struct wanted *one, struct tl_personal *person)
+{
+    struct tl_label label = {.case_id = one->id,
+                             .source = tl_bytes_str(one->owner),
+                             .learned = one->owner[0] != '\0',
+                             .version = person->version};
+    struct tl_personal_field field;
+
+    while (tl_list_next(&person->fields, &tl_personal_field_record, &field)) {
+        if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_NUMBER)))
+            label.number = field.value;
+        else if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_CUSTOMER)))
+            label.customer = field.value;
+        else if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_CREDITOR)))
+            label.creditor = field.value;
+    }
+    label.shared = label.number.len > 0;
+    tl_label_keep(labeling, &label);
+}
+
+static void take_answer(struct tl_labeling *labeling, const struct wanted *one,
+                        const struct tl_answer *answer)
+{
+    const int64_t late = one->tries - EAGER_TRIES;
+    const int64_t wait_ms =
+        late < 0 ? 0 : (int64_t)1000 << (late < LAST_DOUBLING ? late : LAST_DOUBLING);
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_int((int64_t)tl_clock_wall_ms() + wait_ms),
+                                    tl_cell_case(hex, &one->id)};
+    struct tl_personal person;
+    const bool read = answer->status == TL_OK &&
+                      tl_record_decode(&tl_personal_record, &person, answer->body) == TL_OK;
+
+    if (read)
+        keep(labeling, one, &person);
+    /* When custody comes back, so does the case. */
+    if (read || answer->status == TL_ERR_DENIED)
+        tl_db_put(labeling->records->db, "DELETE FROM wanted WHERE case_id = ?", &cells[1], 1);
+    else
+        tl_db_put(labeling->records->db,
+                  "UPDATE wanted SET tries = tries + 1, due_ms = ? WHERE case_id = ?", cells, 2);
+}
+
+static enum tl_status ask(struct tl_client *client, uint32_t slot, const struct tl_id *id)
+{
+    const struct tl_vault_query query = {*id, tl_bytes_str("account-number")};
+    uint8_t memory[128];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+
+    tl_record_write(&tl_vault_query_record, &query, &buf);
+    return tl_client_start(client, slot, TL_METHOD_VAULT_GET, tl_buf_bytes(&buf));
+}
+
+/* The node logs reads that arrive together with one write to disk. */
+static enum tl_status read_some(struct tl_client *client, struct tl_labeling *labeling,
+                                const struct wanted *first, size_t count, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    uint32_t asked = 0;
+
+    while (asked < count && asked < TL_CLIENT_SLOTS &&
+           (status = ask(client, asked, &first[asked].id)) == TL_OK)
+        asked++;
+    for (uint32_t i = 0; i < asked; i++) {
+        struct tl_why cause = {0};
+        const struct tl_answer answer = tl_client_finish(client, i, &cause);
+
+        if (answer.status == TL_ERR_UNREACHABLE || answer.status == TL_ERR_TIMEOUT)
+            status = tl_why_set(why, answer.status, "%s", cause.text);
+        else
+            take_answer(labeling, &first[i], &answer);
+    }
+    return status;
+}
+
+static enum tl_status read_wanted(struct tl_workspace *ws, struct wanted_page *page,
+                                  struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    do {
+        const struct tl_cell cells[] = {tl_cell_text(page->after),
+                                        tl_cell_int((int64_t)tl_clock_wall_ms())};
+        struct tl_labeling labeling;
+
+        page->count = 0;
+        tl_db_few(ws->records.db,
+                  "SELECT case_id, owner, tries FROM wanted WHERE case_id > ? AND due_ms <= ?"
+                  " ORDER BY case_id LIMIT 512",
+                  cells, 2, &(struct tl_db_visitor){take_wanted, page});
+        if (page->count == 0)
+            return tl_db_status(ws->records.db, why);
+        tl_hex(page->after, tl_bytes(page->item[page->count - 1u].id.b, TL_ID_BYTES));
+        tl_labels_begin(&labeling, &ws->records);
+        for (size_t at = 0; at < page->count && status == TL_OK; at += TL_CLIENT_SLOTS)
+            status = read_some(ws->client, &labeling, page->item + at, page->count - at, why);
+        if (status == TL_OK)
+            status = tl_records_commit(ws->records.db, why);
+        tl_db_rollback(ws->records.db);
+    } while (status == TL_OK);
+    return status;
+}
+
+static bool may_read_vault(struct tl_workspace *ws)
+{
+    struct tl_author author;
+
+    /* A refused read is logged, so a key that was granted later is not tried. */
+    return strcmp(tl_client_member(ws->client), ws->key.member) == 0 &&
+           tl_genesis_author(tl_names(ws->client), &ws->key.pub, &author) &&
+           (author.rights & TL_RIGHT_VAULT) != 0;
+}
+
+enum tl_status tl_workspace_learn(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct following f = {.ws = ws};
+    struct tl_records *records;
+    struct tl_why cause = {0};
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &records, why);
+    if (status == TL_OK)
+        status = tl_exported_need(records, why);
+    if (status != TL_OK)
+        return status;
+    f.names = tl_names(ws->client);
+    status = tl_client_place(ws->client, &f.self, &cause);
+    if (status == TL_OK)
+        status = follow_vaults(&f, &cause);
+    /* A key that only writes, and a node of 0.2.0. */
+    if (status == TL_ERR_DENIED || status == TL_ERR_ENCODING)
+        return tl_db_status(records->db, why);
+    if (status == TL_OK && f.erased)
+        status = tl_records_scrub(records->db, &cause);
+    if (status == TL_OK && may_read_vault(ws)) {
+        struct wanted_page *page = tl_mem_new(1, sizeof *page);
+
+        status = read_wanted(ws, page, &cause);
+        tl_mem_free(page);
+    }
+    return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", cause.text);
+}
+
+enum tl_status tl_workspace_level(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_why ignored = {0};
+
+    return tl_workspace_connect(ws, &ignored) == TL_OK ? tl_workspace_learn(ws, why)
+                                                       : tl_workspace_records(ws, &records, why);
+}
+
+/* ---- before an attestation ---- */
+
+enum tl_status tl_workspace_erase(struct tl_workspace *ws, const struct tl_id *ids, size_t count,
+                                  bool give_up, struct tl_why *why)
+{
+    struct tl_labeling labeling;
+    struct tl_records *records;
+    const char *folder;
+    enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status == TL_OK)
+        status = tl_exported_need(records, why);
+    if (status != TL_OK)
+        return status;
+    tl_labels_begin(&labeling, records);
+    for (size_t i = 0; i < count; i++)
+        erase(&labeling, &ids[i]);
+    status = tl_records_commit(records->db, why);
+    if (status == TL_OK)
+        status = tl_why_wrap(why, tl_records_scrub(records->db, why),
+                             "cannot erase from the member's records");
+    folder = ws->place.folder[0] != '\0' ? ws->place.folder : ws->config.data_dir;
+    if (status == TL_OK)
+        status = tl_books_erase(records, folder, give_up, why);
+    if (status == TL_OK && ws->place.exists && ws->place.folder[0] == '\0' && !give_up)
+        return tl_why_field(why, TL_ERR_UNREACHABLE, "unreachable",
+                            "the member's records folder is out of this user's reach; attest on "
+                            "the node's machine");
+    return status;
+}

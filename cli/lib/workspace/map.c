@@ -1,0 +1,188 @@
+/* Gives a mapping the member's salt, and leads its numbers to the cases that the records know. */
+#include "map.h"
+
+#include "follow.h"
+
+#include "base/mem.h"
+#include "records/labels.h"
+#include "records/on_ledger.h"
+
+#include <string.h>
+
+/* More cases than this with one number are "several" in any event. */
+#define RIVALS_MAX 8u
+
+struct rival {
+    struct tl_id id;
+    bool claimed;
+    bool learned;
+};
+
+/* A mapping's `known`; tl_map_free frees it. */
+struct known {
+    struct tl_workspace *ws;
+    const struct tl_map *map;
+    bool opens;        /* the mapping can open cases */
+    struct tl_id made; /* of the last number: most files have the rows of a case together */
+    struct tl_map_case found;
+    bool has_made;
+    struct rival rival[RIVALS_MAX];
+    size_t rivals;
+    uint8_t salt[TL_VAULT_VALUE_MAX];
+};
+
+bool tl_map_shares_numbers(const struct tl_map *map, const struct tl_label *label)
+{
+    return tl_bytes_eq(map->source, label->source) || (map->source.len == 0 && label->learned);
+}
+
+static bool take(void *host, const struct tl_label *label)
+{
+    struct known *k = host;
+
+    if (memcmp(label->case_id.b, k->made.b, TL_ID_BYTES) == 0)
+        k->has_made = true;
+    else if (tl_map_shares_numbers(k->map, label) && k->rivals < RIVALS_MAX)
+        k->rival[k->rivals++] =
+            (struct rival){label->case_id, tl_label_is_claimed(label), label->learned};
+    return true;
+}
+
+static bool take_salt(void *host, const struct tl_label *label)
+{
+    struct known *k = host;
+
+    if (label->salt.len > 0) {
+        (void)memcpy(k->salt, label->salt.ptr, label->salt.len);
+        k->found.salt = tl_bytes(k->salt, label->salt.len);
+    }
+    return false;
+}
+
+static bool is_case(const struct known *k, const struct tl_id *id)
+{
+    return k->ws->client == NULL || !tl_on_ledger_lacks(k->ws->client, id);
+}
+
+/* The records also have numbers whose rows the contract denied. */
+static void drop_unopened(struct known *k)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < k->rivals; i++)
+        if (k->rival[i].claimed || is_case(k, &k->rival[i].id))
+            k->rival[kept++] = k->rival[i];
+    k->rivals = kept;
+}
+
+static const char *decide(struct known *k)
+{
+    if (k->rivals == 0)
+        return NULL;
+    if (k->map->own_salt || k->has_made || k->rivals > 1) {
+        if (k->ws->client != NULL && tl_on_ledger_has(k->ws->client, &k->made))
+            return NULL;
+        drop_unopened(k);
+    }
+    if (k->rivals == 0)
+        return NULL;
+    if (k->map->own_salt)
+        return "this account number is already a case under another salt; remove the salt from the "
+               "mapping, or give it a \"source\" under \"case\" if this is another debt";
+    if (k->rivals > 1)
+        return "several cases have this account number; name the creditor as \"source\" under "
+               "\"case\", or use the mapping that opened the case";
+    if (k->rival[0].learned && k->opens)
+        return "another member's case has this account number; if this is another debt, give the "
+               "mapping a \"source\" under \"case\"";
+    k->found.id = k->rival[0].id;
+    tl_label_of(&k->ws->records, &k->found.id, &(struct tl_label_visitor){take_salt, k});
+    return NULL;
+}
+
+static void find(void *host, struct tl_bytes number, struct tl_map_case *found)
+{
+    struct known *k = host;
+
+    if (memcmp(found->id.b, k->made.b, TL_ID_BYTES) != 0) {
+        k->made = found->id;
+        k->found = *found;
+        k->has_made = false;
+        k->rivals = 0;
+        tl_labels_numbered(&k->ws->records, number, &(struct tl_label_visitor){take, k});
+        k->found.refusal = decide(k);
+        if (tl_db_status(k->ws->records.db, NULL) != TL_OK)
+            k->found.refusal = "cannot look up the account number in the member's records";
+    }
+    *found = k->found;
+}
+
+static bool opens_cases(const struct tl_map *map)
+{
+    for (uint32_t i = 0; i < map->event_count; i++)
+        for (uint32_t k = 0; k < map->events[i].entries; k++)
+            if (map->events[i].entry[k].type->code == TL_ENTRY_AGREEMENT)
+                return true;
+    return false;
+}
+
+static enum tl_status give_salt(struct tl_workspace *ws, struct tl_map *map, struct tl_why *why)
+{
+    struct tl_hash salt;
+    enum tl_status status = tl_workspace_place(ws, why);
+
+    if (status == TL_OK && !ws->place.has_key)
+        status = tl_workspace_connect(ws, why);
+    if (status != TL_OK)
+        return status;
+    if (!ws->place.has_key)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "the mapping uses the member's salt, which only the member's own node "
+                          "gives, from release 0.3.0 on, to a key with the submit or vault right");
+    tl_records_derive(&salt, tl_bytes(ws->place.key, sizeof ws->place.key), "salt", map->source);
+    tl_mem_free(map->salt);
+    map->salt = (uint8_t *)tl_mem_copy((const char *)salt.b, sizeof salt.b);
+    map->salt_len = sizeof salt.b;
+    return TL_OK;
+}
+
+static void give_cases(struct tl_workspace *ws, struct tl_map *map, bool importing)
+{
+    struct known *k = tl_mem_new(1, sizeof *k);
+
+    k->ws = ws;
+    k->map = map;
+    k->opens = importing && opens_cases(map);
+    map->known = (struct tl_map_known){find, k};
+}
+
+enum tl_status tl_workspace_map(struct tl_workspace *ws, struct tl_map *map, const char *path,
+                                struct tl_why *why)
+{
+    enum tl_status status = tl_map_load(map, path, why);
+
+    if (status != TL_OK || map->own_salt)
+        return status;
+    status = give_salt(ws, map, why);
+    if (status == TL_OK)
+        status = tl_workspace_level(ws, why);
+    if (status == TL_OK)
+        give_cases(ws, map, false);
+    else
+        tl_map_free(map);
+    return status;
+}
+
+enum tl_status tl_workspace_map_for_import(struct tl_workspace *ws, struct tl_map *map,
+                                           struct tl_why *why)
+{
+    enum tl_status status = map->own_salt ? TL_OK : give_salt(ws, map, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_level(ws, why);
+    if (status != TL_OK)
+        return status;
+    map->labels_seen = tl_labels_last(&ws->records);
+    give_cases(ws, map, true);
+    return TL_OK;
+}

@@ -1,0 +1,102 @@
+/* What clients need to keep the member's records: where they are, and which vaults changed. */
+#include "query.h"
+
+#include "tl/records_place.h"
+#include "tl/vault.h"
+
+#include <string.h>
+
+#define CASES_A_PAGE 1024u
+
+enum tl_status tl_query_records(struct tl_node *node, const struct tl_asking *asking,
+                                struct tl_buf *out)
+{
+    struct tl_records_place place;
+    struct tl_file_bytes file;
+    char folder[TL_PATH_MAX];
+    enum tl_status st;
+
+    if (!tl_path_join(folder, sizeof folder, node->config.dir, TL_RECORDS_FOLDER))
+        return TL_ERR_LIMIT;
+    st = tl_records_place_read(&place, &file, folder, NULL);
+    if ((asking->author->rights & (TL_RIGHT_SUBMIT | TL_RIGHT_VAULT)) == 0)
+        place.key = TL_BYTES_NONE;
+    if (st == TL_OK)
+        tl_record_write(&tl_records_place_record, &place, out);
+    tl_file_bytes_free(&file);
+    return st;
+}
+
+struct looking {
+    struct tl_vaults_page page;
+    struct tl_id id[CASES_A_PAGE];
+    uint32_t count;
+};
+
+static bool visit(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    struct looking *l = context;
+    const bool event = key.ptr[0] == TL_STATE_VAULT_EVENT;
+    const struct tl_bytes id = event ? value : tl_bytes(key.ptr + 1, key.len - 1u);
+
+    if (id.len != TL_ID_BYTES || (event && key.len != 9) ||
+        (!event && memcmp(id.ptr, l->page.after.b, TL_ID_BYTES) == 0))
+        return true;
+    l->page.more = l->count == CASES_A_PAGE;
+    if (l->page.more)
+        return false;
+    (void)memcpy(l->id[l->count].b, id.ptr, TL_ID_BYTES);
+    if (event)
+        l->page.from = tl_get_u64be(key.ptr + 1) + 1u;
+    else
+        l->page.after = l->id[l->count];
+    l->count++;
+    return true;
+}
+
+static enum tl_status add_reached(struct tl_node *node, struct looking *l, uint32_t member)
+{
+    struct tl_buf buf = query_list(node);
+    enum tl_status st = TL_OK;
+
+    for (uint32_t i = 0; st == TL_OK && i < l->count; i++) {
+        const struct tl_state_key key = tl_key_vault(&l->id[i]);
+        struct tl_case_item item = {.case_id = l->id[i]};
+        struct tl_vault vault;
+
+        st = tl_overlay_get(tl_chain_state(node->chain), tl_state_key_bytes(&key), &item.value);
+        if (st == TL_OK)
+            st = tl_record_decode(&tl_vault_record, &vault, item.value);
+        if (st == TL_OK && (vault.reached >> member & 1u) != 0)
+            tl_list_add(&l->page.cases, &buf, &tl_case_item_record, &item);
+    }
+    l->page.cases.raw = tl_buf_bytes(&buf);
+    return st;
+}
+
+enum tl_status tl_query_vaults(struct tl_node *node, const struct tl_asking *asking,
+                               struct tl_buf *out)
+{
+    struct looking l = {.count = 0};
+    struct tl_vaults_query q;
+    struct tl_state_key from;
+    uint8_t end;
+    enum tl_status st = tl_record_decode(&tl_vaults_query_record, &q, asking->request->body);
+
+    if (st != TL_OK)
+        return st;
+    /* A ledger that came as a snapshot has no events of before. */
+    if (q.from != 0 && q.from < tl_chain_kept(node->chain)->leaf)
+        return TL_ERR_PRUNED;
+    l.page.from = q.from;
+    l.page.after = q.after;
+    from = q.from == 0 ? tl_key_vault(&q.after) : tl_key_vault_event(q.from);
+    end = (uint8_t)((q.from == 0 ? TL_STATE_VAULT : TL_STATE_VAULT_EVENT) + 1);
+    st = tl_overlay_scan(tl_chain_state(node->chain), tl_state_key_bytes(&from), tl_bytes(&end, 1),
+                         visit, &l);
+    if (st == TL_OK)
+        st = add_reached(node, &l, asking->author->member);
+    if (st == TL_OK)
+        tl_record_write(&tl_vaults_page_record, &l.page, out);
+    return st;
+}
