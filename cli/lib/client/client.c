@@ -8,7 +8,6 @@
 #include "base/mem.h"
 #include "base/url.h"
 #include "epoch_walk.h"
-#include "requests.h"
 #include "tl/clock.h"
 
 #include <nng/nng.h>
@@ -380,7 +379,9 @@ static enum tl_status learn_member(struct tl_client *client, struct tl_member *m
     if (status == TL_OK)
         status = dial(client, NULL, why);
     if (status == TL_OK)
-        status = tl_ask_epochs(client, &blob, why);
+        status = tl_client_call(
+            client, &(struct tl_exchange){TL_METHOD_EPOCHS, NULL, NULL, &tl_blob_record, &blob},
+            why);
     if (status == TL_OK)
         status = adopt_epochs(client, blob.bytes, why);
     socket_close(client); /* nothing more is said to a stranger */
@@ -455,29 +456,6 @@ bool tl_client_has_written(const struct tl_client *client)
 const struct tl_listener *tl_client_listener(const struct tl_client *client)
 {
     return client->config.listener;
-}
-
-enum tl_status tl_client_place(struct tl_client *client, uint32_t *place, struct tl_why *why)
-{
-    const struct tl_client_config *config = &client->config;
-    struct tl_member_list list;
-    struct tl_author author;
-    struct tl_peer peer;
-    enum tl_status status;
-
-    *place = 0;
-    if (tl_genesis_author(&config->genesis->genesis, &config->key->pub, &author)) {
-        *place = author.member;
-        return TL_OK;
-    }
-    status = tl_ask_members(client, &list, why);
-    for (; status == TL_OK && tl_list_next(&list.members, &tl_peer_record, &peer); ++*place) {
-        if (tl_bytes_eq(peer.id, tl_bytes_str(config->key->member)))
-            return TL_OK;
-    }
-    return status != TL_OK ? status
-                           : tl_why_set(why, TL_ERR_DENIED, "\"%s\" is not a member of the ledger",
-                                        config->key->member);
 }
 
 void tl_client_close(struct tl_client *client)

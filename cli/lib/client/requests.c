@@ -149,12 +149,6 @@ enum tl_status tl_ask_permit(struct tl_client *client, const struct tl_permit_qu
                           why);
 }
 
-enum tl_status tl_ask_stop(struct tl_client *client, struct tl_why *why)
-{
-    return tl_client_call(client, &(struct tl_exchange){TL_METHOD_STOP, NULL, NULL, NULL, NULL},
-                          why);
-}
-
 enum tl_status tl_ask_epochs(struct tl_client *client, struct tl_blob *reply, struct tl_why *why)
 {
     return tl_client_call(

@@ -51,7 +51,6 @@ TL_MUST_USE enum tl_status tl_ask_policies(struct tl_client *client, struct tl_p
 TL_MUST_USE enum tl_status tl_ask_permit(struct tl_client *client,
                                          const struct tl_permit_query *query,
                                          struct tl_permit_reply *reply, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_ask_stop(struct tl_client *client, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_ask_epochs(struct tl_client *client, struct tl_blob *reply,
                                          struct tl_why *why);
 TL_MUST_USE enum tl_status tl_ask_motions(struct tl_client *client, struct tl_pair_list *reply,

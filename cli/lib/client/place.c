@@ -1,0 +1,25 @@
+/* Finds the place of the key's member among the members (client.h). */
+#include "requests.h"
+
+enum tl_status tl_client_place(struct tl_client *client, uint32_t *place, struct tl_why *why)
+{
+    const struct tl_client_config *config = tl_client_config(client);
+    struct tl_member_list list;
+    struct tl_author author;
+    struct tl_peer peer;
+    enum tl_status status;
+
+    *place = 0;
+    if (tl_genesis_author(&config->genesis->genesis, &config->key->pub, &author)) {
+        *place = author.member;
+        return TL_OK;
+    }
+    status = tl_ask_members(client, &list, why);
+    for (; status == TL_OK && tl_list_next(&list.members, &tl_peer_record, &peer); ++*place) {
+        if (tl_bytes_eq(peer.id, tl_bytes_str(config->key->member)))
+            return TL_OK;
+    }
+    return status != TL_OK ? status
+                           : tl_why_set(why, TL_ERR_DENIED, "\"%s\" is not a member of the ledger",
+                                        config->key->member);
+}
