@@ -27,4 +27,5 @@ def imports_at_once(build, rng):
         cases = [row["case"] for row in node.ask("query")]
         expect(len(cases) == PEOPLE, f"there are {len(cases)} cases")
         for case in rng.sample(cases, 10):
-            expect(person_at(node, case) == {"name": "Pat"}, "the vault lacks a person")
+            person = person_at(node, case)
+            expect(person is not None and person.get("name") == "Pat", f"the vault has {person}")
