@@ -36,6 +36,8 @@ struct tl_workspace {
     char book_path[TL_PATH_MAX];
 };
 
+/* tl_workspace_release frees a workspace whose reporting database is closed. */
+void tl_workspace_release(struct tl_workspace *ws);
 const struct tl_listener *tl_workspace_listener(const struct tl_workspace *ws);
 TL_MUST_USE enum tl_status tl_workspace_genesis(struct tl_workspace *ws,
                                                 const struct tl_genesis_file **genesis,

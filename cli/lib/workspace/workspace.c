@@ -44,11 +44,8 @@ struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config)
     return ws;
 }
 
-void tl_workspace_free(struct tl_workspace *ws)
+void tl_workspace_release(struct tl_workspace *ws)
 {
-    if (ws == NULL)
-        return;
-    tl_workspace_book_close(ws);
     tl_records_close(&ws->records);
     tl_wipe(&ws->place, sizeof ws->place);
     tl_client_close(ws->client);
