@@ -71,7 +71,7 @@ lint: ## house rules, layout, static checks, spelling; TIDY=all runs clang-tidy 
 	BASE=$(or $(BASE),$(LAST_RELEASE)) tests/tools/lint.sh
 
 # The unit tests, and the quicker ones of the simulator and of real nodes.
-SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector)$$)
+SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector|library)$$)
 asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer
 	$(call built,asan,fuzz)
 	cd build/asan && LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
@@ -79,9 +79,9 @@ asan: ## build all with the second compiler, clang; unit tests under AddressSani
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store host_tls host_yaml)
 tsan: ## the threaded tests under ThreadSanitizer
-	$(call built,tsan,,,$(THREADED))
+	$(call built,tsan,,,$(THREADED) library_user tally tallyd)
 	cd build/tsan && TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/tsan.supp" \
-	  $(CTEST) --tests-regex '^($(subst $() ,|,$(THREADED)))$$'
+	  $(CTEST) --tests-regex '^($(subst $() ,|,$(THREADED))|e2e_library)$$'
 
 valgrind: ## the unit tests under valgrind; ONLY=REGEX those alone
 	$(call built,release,valgrind)

@@ -182,8 +182,8 @@ def narrow(creditor):
     case = creditor.ask("query", stage="placed", limit=1)[0]["case"]
     creditor.consortium.environment["COLUMNS"] = "80"
     for words, kept in (("book cases", "owed"), ("book work_today", "owed"), ("query --sort owed --limit 9", "owed"),
-                        ("report vintage", "recovery"), ("report held", "reason"), ("vault log", "outcome"), ("feed", "what"),
-                        (f"case statement {case}", "balance  what"), (f"case why {case}", "fired"), ("book nosuch", ""),
+                        ("report vintage", "recovery"), ("report held", "reason"), ("vault log", "outcome"), ("feed", "details"),
+                        (f"case statement {case}", "balance  details"), (f"case why {case}", "fired"), ("book nosuch", ""),
                         ("decisions --type PLACEMENT_ACCEPTED", "…"), (f"case show {case[:12]}…", case), (f"case show {case[:12]}", case)):
         done = creditor.run(*words.split(), check=bool(kept))
         widest = max((done.stdout + done.stderr).splitlines(), key=len)
