@@ -1,6 +1,7 @@
 /* The rules a genesis file must keep.  See genesis.h.
  *
- * Each rule is a sentence; the first one broken is handed out as it stands. */
+ * Each rule is a sentence; the first one broken is handed out as it stands.  Never reword one:
+ * the contract copies it into the DENIED leaf of a bad plan, so replay depends on it. */
 #include "tl/genesis.h"
 
 #include "genesis_decode.h"

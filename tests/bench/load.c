@@ -11,6 +11,7 @@
  * life. */
 #include "client/client.h"
 
+#include "client/genesis_file.h"
 #include "tl/clock.h"
 #include "tl/entry.h"
 #include "tl/envelope.h"
@@ -224,9 +225,11 @@ int main(int argc, char **argv)
 
     contacts = argc == 9 && strcmp(argv[8], "contacts") == 0;
     if (argc != 8 && !contacts)
-        fail("usage",
-             &(struct tl_why){
-                 "load NODE GENESIS KEY_PREFIX CLIENTS PER_ENVELOPE SECONDS POLICY [contacts]"});
+        fail(
+            "usage",
+            &(struct tl_why){
+                .text =
+                    "load NODE GENESIS KEY_PREFIX CLIENTS PER_ENVELOPE SECONDS POLICY [contacts]"});
     node = argv[1];
     clients = strtoul(argv[4], NULL, 10);
     per_envelope = (uint32_t)strtoul(argv[5], NULL, 10);
@@ -237,7 +240,7 @@ int main(int argc, char **argv)
     if (clients < 1 || clients > CLIENTS_MAX || per_envelope < 1 ||
         per_envelope > TL_ENVELOPE_ENTRIES_MAX)
         fail("usage", &(struct tl_why){.text = "CLIENTS is 1 to 64, PER_ENVELOPE 1 to 4096"});
-    if (tl_genesis_file_load(&genesis, argv[2]) != TL_OK)
+    if (tl_genesis_file_read(&genesis, argv[2], NULL) != TL_OK)
         return 1;
     until_ms = UINT64_MAX;
     (void)pthread_barrier_init(&opened, NULL, (unsigned)clients + 1u);

@@ -73,14 +73,14 @@ static void there_are_many_ways_to_ask(void **state)
         int code;
         const char *text;
     } rows[] = {
-        {"", 2, "\nlook at cases\n  case show "},
-        {"help", 0, "\nlook at cases\n  case show "},
+        {"", 2, "\nlook up cases\n  case show "},
+        {"help", 0, "\nlook up cases\n  case show "},
         {"case", 2, "\n  case show "},
         {"case --help", 0, "\n  case show "},
         {"help case", 0, "\n  case show "},
         {"help case show", 0, "usage: tally case show CASE"},
         {"help options", 0, "\n  --timeout SECONDS "},
-        {"help exit-codes", 0, "\n  2    wrong usage"},
+        {"help exit-codes", 0, "\n  2    invalid arguments"},
         {"help --json", 0, "\"name\": \"case show\""},
         {"help nonsense", 2, "there is no command 'nonsense'"},
     };
@@ -245,7 +245,17 @@ static void errors_name_their_subject(void **state)
         {"submit PAYMENT --date 2020-01-01", 2, "fields: payment, amount_minor, method"},
         {"demo --tallyd /nowhere/tallyd", 3, "give --tallyd PATH"},
         {"demo --data /nowhere", 13, "cannot read \"/nowhere\""},
-        {"export /dev/null", 13, "there is such a file already"},
+        {"export /dev/null", 13, "the file already exists"},
+        {"export x --dir /nowhere --memory 4", 2, "--memory has no effect"},
+        {"export x --checkpoint /nowhere", 2, "--checkpoint has no effect"},
+        {"restore / /nowhere/x --secret k", 2, "--secret has no effect"},
+        {"audit /nowhere --once", 2, "--once has no effect"},
+        {"audit /nowhere --follow --memory 5", 2, "--memory has no effect"},
+        {"keygen /nowhere --rotate all --member a", 2, "--member has no effect"},
+        {"receipt verify /nowhere --strict", 2, "--strict has no effect"},
+        {"demo --policy strict", 2, "no effect without --data"},
+        {"metro2 acdv list --control 1", 2, "--control has no effect"},
+        {"metro2 show /nowhere --line 1 --limit 2", 2, "--limit has no effect"},
     };
     static struct said said;
 
@@ -267,7 +277,7 @@ static void a_dry_run_says_what_it_knows(void **state)
                  "/maps/portfolio.yaml");
     assert_int_equal(said.code, 0);
     assert_non_null(strstr(said.text, "entries made"));
-    assert_null(strstr(said.text, "on the ledger before"));
+    assert_null(strstr(said.text, "already on the ledger"));
 }
 
 static void an_audit_of_nothing_fails(void **state)

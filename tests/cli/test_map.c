@@ -68,7 +68,10 @@ static void batch_of(struct tl_batch *batch, struct tl_map *map, const char *csv
 
     assert_int_equal(tl_map_load(map, file_of("map.yaml", good), &why), TL_OK);
     assert_int_equal(
-        tl_batch_read(batch, map, file_of("rows.csv", csv), path_of("quarantine.csv"), &why),
+        tl_batch_read(batch, map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", csv),
+                                                .quarantine = path_of("quarantine.csv")},
+                      &why),
         TL_OK);
     assert_true(batch->rows == batch->mapped + batch->skipped + batch->rejected);
 }
@@ -124,12 +127,14 @@ static void numbers_are_written_as_words(void **state)
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("words.yaml", mapping), &why), TL_OK);
     assert_int_equal(tl_batch_read(&batch, &map,
-                                   file_of("rows.csv", "id,n,day,what,cur\n"
-                                                       "A,1,02/01/2020,row,eur\n"
-                                                       "A,2,03/01/2020,call,\n"
-                                                       "B,1,04/01/2020,row,840\n"
-                                                       "C,1,05/01/2020,row,Taler\n"),
-                                   path_of("quarantine.csv"), &why),
+                                   &(struct tl_batch_source){
+                                       .path = file_of("rows.csv", "id,n,day,what,cur\n"
+                                                                   "A,1,02/01/2020,row,eur\n"
+                                                                   "A,2,03/01/2020,call,\n"
+                                                                   "B,1,04/01/2020,row,840\n"
+                                                                   "C,1,05/01/2020,row,Taler\n"),
+                                       .quarantine = path_of("quarantine.csv")},
+                                   &why),
                      TL_OK);
     assert_int_equal(batch.mapped, 3);
     assert_int_equal(batch.rejected, 1);
@@ -177,9 +182,12 @@ static void above_reads_numbers_as_they_are_written(void **state)
                        rows[i].money);
         (void)snprintf(csv, sizeof csv, "id,day,sum\nA,2010-01-02,%s\n", rows[i].sum);
         assert_int_equal(tl_map_load(&map, file_of("above.yaml", text), &why), TL_OK);
-        assert_int_equal(tl_batch_read(&batch, &map, file_of("above.csv", csv),
-                                       path_of("above-quarantine.csv"), &why),
-                         TL_OK);
+        assert_int_equal(
+            tl_batch_read(&batch, &map,
+                          &(struct tl_batch_source){.path = file_of("above.csv", csv),
+                                                    .quarantine = path_of("above-quarantine.csv")},
+                          &why),
+            TL_OK);
         if (batch.mapped != rows[i].mapped || batch.rejected != rows[i].rejected)
             fail_msg("%s: %zu mapped, %zu refused", rows[i].sum, (size_t)batch.mapped,
                      (size_t)batch.rejected);
@@ -194,10 +202,10 @@ static void refused_rows_are_kept_with_line_column_reason(void **state)
         "line,column,reason,row\r\n"
         "2,sum,\"not a whole number of units, or too large: \"\"1.0005\"\"\","
         "\"A,1,paid,02/01/2010,1.0005,wire\"\r\n"
-        "3,day,\"there is no such day: \"\"31/02/2010\"\"\",\"A,2,paid,31/02/2010,5,wire\"\r\n"
-        "4,what,\"no event of the mapping for: \"\"lost\"\"\",\"A,3,lost,01/02/2010,5,wire\"\r\n"
+        "3,day,\"there is no such date: \"\"31/02/2010\"\"\",\"A,2,paid,31/02/2010,5,wire\"\r\n"
+        "4,what,\"the mapping has no event for: \"\"lost\"\"\",\"A,3,lost,01/02/2010,5,wire\"\r\n"
         "5,,row has 3 fields instead of 6,\"A,4,paid\"\r\n"
-        "6,,quote where none may be,\"A,5,pa\"\"id,01/02/2010,5,wire\"\r\n";
+        "6,,a quote is in the wrong place,\"A,5,pa\"\"id,01/02/2010,5,wire\"\r\n";
     struct tl_map map;
     struct tl_batch batch;
     size_t len = 0;
@@ -283,13 +291,15 @@ static void a_declared_date_format_is_the_only_one(void **state)
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", swapped), &why), TL_OK);
-    assert_int_equal(tl_batch_read(&batch, &map,
-                                   file_of("rows.csv", "id,what,day\n"
-                                                       "A,noted,2013-31-31\n"
-                                                       "B,noted,2013-05-06\n"
-                                                       "C,fixed,\n"),
-                                   path_of("quarantine.csv"), &why),
-                     TL_OK);
+    assert_int_equal(
+        tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", "id,what,day\n"
+                                                                            "A,noted,2013-31-31\n"
+                                                                            "B,noted,2013-05-06\n"
+                                                                            "C,fixed,\n"),
+                                                .quarantine = path_of("quarantine.csv")},
+                      &why),
+        TL_OK);
     assert_true(batch.rows == 3 && batch.rejected == 1 && batch.count == 2);
     assert_int_equal(batch.item[0].date, tl_date_from_civil((struct tl_civil){2013, 6, 5}));
     assert_int_equal(batch.item[1].date, tl_date_from_civil((struct tl_civil){2013, 12, 31}));
@@ -317,7 +327,10 @@ static int64_t called_at(const char *how, const char *time)
     (void)snprintf(rows, sizeof rows, "id,n,day,what,at,where\n7,1,01/09/2026,called,%s\n", time);
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", mapping), &why), TL_OK);
     assert_int_equal(
-        tl_batch_read(&batch, &map, file_of("rows.csv", rows), path_of("quarantine.csv"), &why),
+        tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", rows),
+                                                .quarantine = path_of("quarantine.csv")},
+                      &why),
         TL_OK);
     assert_int_equal(batch.mapped + batch.rejected, 1);
     if (batch.mapped == 1)
@@ -367,8 +380,10 @@ static size_t mapped_of(const char *money, const char *format, const char *rows,
                    format, money);
     why->text[0] = '\0';
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", text), why), TL_OK);
-    if (tl_batch_read(&batch, &map, file_of("rows.csv", rows), path_of("quarantine.csv"), why) ==
-        TL_OK) {
+    if (tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){.path = file_of("rows.csv", rows),
+                                                .quarantine = path_of("quarantine.csv")},
+                      why) == TL_OK) {
         mapped = batch.mapped;
         tl_batch_free(&batch);
     }
@@ -396,7 +411,7 @@ static void a_column_is_read_as_a_whole(void **state)
          "line 3"},
         {"minor", "%Y-%m-%d", "A,2024-01-02;1250.00\nB,2024-01-02;1250\n", 1, ""},
         {"major", "%m/%d/%Y", "A,03/11/2024;1\nB,24/11/2024;1\n", 0, "\"24/11/2024\""},
-        {"major", "%-m/%-d/%y", "A,3/11/24;1\nB,24/11/24;1\n", 0, "change places"},
+        {"major", "%-m/%-d/%y", "A,3/11/24;1\nB,24/11/24;1\n", 0, "be swapped"},
         {"major", "%d/%m/%Y", "A,03/11/2024;1\nB,31/02/2024;1\n", 1, ""},
         /* Saved again by a spreadsheet of another country. */
         {"major", "%Y-%m-%d", "A,06.02.2024;1\nB,31.12.2024;1\n", 2, ""},
@@ -482,10 +497,13 @@ static void a_column_that_is_not_there_is_said(void **state)
 
     (void)state;
     assert_int_equal(tl_map_load(&map, file_of("map.yaml", good), &why), TL_OK);
-    assert_int_not_equal(tl_batch_read(&batch, &map,
-                                       file_of("rows.csv", "id,n,what,day,how\nA,1,paid,x,y\n"),
-                                       path_of("quarantine.csv"), &why),
-                         TL_OK);
+    assert_int_not_equal(
+        tl_batch_read(&batch, &map,
+                      &(struct tl_batch_source){
+                          .path = file_of("rows.csv", "id,n,what,day,how\nA,1,paid,x,y\n"),
+                          .quarantine = path_of("quarantine.csv")},
+                      &why),
+        TL_OK);
     assert_non_null(strstr(why.text, "no column \"sum\""));
     tl_map_free(&map);
 }
@@ -539,7 +557,11 @@ static void the_shipped_files_give_the_same_entries_for_ever(void **state)
         (void)snprintf(path, sizeof path, "%s/docs/examples/maps/%s.yaml", source, shipped[i].map);
         assert_int_equal(tl_map_load(&map, path, &why), TL_OK);
         (void)snprintf(path, sizeof path, "%s/docs/examples/%s", source, shipped[i].file);
-        assert_int_equal(tl_batch_read(&batch, &map, path, path_of("quarantine.csv"), &why), TL_OK);
+        assert_int_equal(tl_batch_read(&batch, &map,
+                                       &(struct tl_batch_source){
+                                           .path = path, .quarantine = path_of("quarantine.csv")},
+                                       &why),
+                         TL_OK);
         assert_true(batch.mapped == batch.rows && batch.repeated == 0);
         assert_int_equal(batch.rows, shipped[i].rows);
         tl_hasher_init(&hasher);

@@ -82,6 +82,7 @@ def check_asked_twice(node, export, rng):
     asked += [("productivity", {"by": by, **some}) for by in ("actor", "agency", "strategy", "segment")]
     for name, options in rng.sample(asked, 3):
         mine, theirs = (node.ask("report", name, **options, **source) for source in ({}, {"ledger": export}))
+        mine = [{key: row[key] for key in row if key not in ("number", "customer")} for row in mine]  # not on the ledger
         expect(mine and mine == theirs, f"{name} {options}: the book says {mine[:3]}, the ledger {theirs[:3]}")
 
 
@@ -313,7 +314,7 @@ def ownreports(build, rng):
             for words in (("cure",), ("remittances",), ("ageing", "--height", "3")):
                 done = node.run("report", *words, key=key, check=False)
                 expect(done.returncode == 5 and "audit" in done.stderr, f"{words} without the right: {done.returncode}")
-                expect(len(words) > 1 or "of your own cases" in done.stderr, f"{words} names no other way: {done.stderr}")
+                expect(len(words) > 1 or "for your own cases" in done.stderr, f"{words} names no other way: {done.stderr}")
             seen[member] = len(cases)
         expect(0 < seen["agency-a"] < seen["creditor"], f"cases seen: {seen}")
         print(seen)

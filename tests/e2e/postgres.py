@@ -152,6 +152,7 @@ def commands(node, where, path):
     """What reads the book prints the same of both."""
     for words in (("book", "ageing"), ("book", "held"), ("report", "ageing"), ("report", "vintage"), ("report", "promises"),
                   ("report", "disputes"), ("report", "timers"), ("work",), ("work", "approvals"), ("query",),
+                  ("report", "aging", "--until", "2024-06-30"), ("report", "vintage", "--since", "2024-03-01"),
                   ("report", "productivity", "--since", "2024-03-01", "--until", "2024-06-30")):
         ours, theirs = (node.ask(*words, book=book_of) for book_of in (path, where))
         expect(ours == theirs, f"tally {' '.join(words)}: {len(ours)} rows of SQLite are not the {len(theirs)} of PostgreSQL")
@@ -205,7 +206,7 @@ def gone(server, node, where):
     said = run.communicate()[1]
     expect(run.returncode == 12 and "ask again" in said, f"the server went away: {run.returncode} {said}")
     done = node.run("book", book=where, check=False)
-    expect(done.returncode == 12 and "cannot open the book" in done.stderr, f"no server: {done.returncode} {done.stderr}")
+    expect(done.returncode == 12 and "cannot open the reporting database" in done.stderr, f"no server: {done.returncode} {done.stderr}")
     server.start()
 
 

@@ -1,0 +1,470 @@
+/* A member's directory put away, and put back.
+ *
+ * A signer's journal that is put back is an old one, and an old journal has forgotten
+ * votes: a backup never has one.  Nor has it the mark of a member that never voted, so
+ * what is restored cannot vote before a fenced rejoin (PROTOCOL A.8).  Keys go in only
+ * where asked, and those of the vault never: what was erased must stay erased.
+ *
+ * A member has its things where its tallyd.conf says, a backup by the names of
+ * memberdir.h; the configuration goes along, so each comes back to its place. */
+#include "afresh.h"
+#include "call/owner.h"
+#include "commands.h"
+#include "copy.h"
+#include "whole_restore.h"
+
+#include "tl/config.h"
+#include "tl/memberdir.h"
+#include "tl/tlscert.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+static const struct tl_opt backup_options[] = {
+    {"keys", NULL, "include the member's keys; protect the backup as you do the keys"}, TL_OPT_END};
+static const struct tl_opt restore_options[] = {
+    {"keys", "DIR", "take the keys from this directory instead of the backup"},
+    {"secret", "FILE", "the key that opens an encrypted backup (tally backup keygen)"},
+    {"alone", NULL, "this is the only voting member, and has been since the backup"},
+    TL_OPT_END};
+static const struct tl_hint restore_hints[] = {
+    {"secret", "give --secret FILE (from tally backup keygen), and leave out --keys"},
+    {NULL, NULL}};
+static const struct tl_opt rejoin_options[] = {
+    {"alone", NULL, "this is the only voting member, and has been since its last vote"},
+    TL_OPT_END};
+
+static bool is_lock(const char *name)
+{
+    return strcmp(name, "LOCK") == 0 || strcmp(name, "LOCK.tally") == 0;
+}
+
+static bool path(char out[TL_PATH_MAX], const char *dir, enum tl_memberdir_item item)
+{
+    return tl_memberdir_path(out, TL_PATH_MAX, dir, item);
+}
+
+static enum tl_status too_long(const char *dir, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+}
+
+/* Between a member's directory, that is there or to be made, and a backup. */
+struct trip {
+    struct tl_config config;
+    const char *backup;
+    bool back;
+};
+
+static enum tl_status make_above(const char *file, struct tl_why *why)
+{
+    const char *end = strrchr(file, '/');
+    char dir[TL_PATH_MAX];
+
+    if (end == NULL || end == file)
+        return TL_OK;
+    memcpy(dir, file, (size_t)(end - file));
+    dir[end - file] = '\0';
+    return tl_dir_make(dir, TL_FILE_SECRET, why);
+}
+
+/* What a configuration has elsewhere may have survived; that stays. */
+static enum tl_status put_back(const char *from, const char *to, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (tl_file_exists(to))
+        return TL_OK;
+    status = make_above(to, why);
+    return status == TL_OK ? tl_copy_file(from, to, why) : status;
+}
+
+static enum tl_status copy_file(const struct trip *t, const char *place,
+                                enum tl_memberdir_item item, struct tl_why *why)
+{
+    char kept[TL_PATH_MAX];
+
+    if (!path(kept, t->backup, item))
+        return too_long(t->backup, why);
+    return t->back ? put_back(kept, place, why) : tl_copy_file(place, kept, why);
+}
+
+static enum tl_status copy_folder(const struct trip *t, const char *place,
+                                  enum tl_memberdir_item item, struct tl_why *why)
+{
+    char kept[TL_PATH_MAX];
+
+    if (!path(kept, t->backup, item))
+        return too_long(t->backup, why);
+    return tl_copy_dir(t->back ? kept : place, t->back ? place : kept, is_lock, why);
+}
+
+/* In a backup the configuration has a name of its own, or whoever reads the backup would look
+ * for its ledger where the member has one.  Early backups have it by the member's name. */
+static bool kept_config(const struct trip *t, char out[TL_PATH_MAX])
+{
+    return path(out, t->backup, TL_MEMBERDIR_KEPT_CONFIG) &&
+           (!t->back || tl_file_exists(out) || path(out, t->backup, TL_MEMBERDIR_CONFIG));
+}
+
+static enum tl_status copy_config(const struct trip *t, struct tl_why *why)
+{
+    char place[TL_PATH_MAX];
+    char kept[TL_PATH_MAX];
+
+    if (!path(place, t->config.dir, TL_MEMBERDIR_CONFIG) || !kept_config(t, kept))
+        return too_long(t->config.dir, why);
+    if (!tl_file_exists(t->back ? kept : place))
+        return TL_OK;
+    return t->back ? put_back(kept, place, why) : tl_copy_file(place, kept, why);
+}
+
+static enum tl_status copy_public(const struct trip *t, struct tl_why *why)
+{
+    char place[TL_PATH_MAX];
+
+    return path(place, t->config.dir, TL_MEMBERDIR_PUBLIC)
+               ? copy_file(t, place, TL_MEMBERDIR_PUBLIC, why)
+               : too_long(t->config.dir, why);
+}
+
+/* Everything a backup has but for keys and their certificate, in this direction or the other. */
+static enum tl_status copy_all(const struct trip *t, struct tl_why *why)
+{
+    const struct tl_config *config = &t->config;
+    enum tl_status status = copy_config(t, why);
+
+    if (status == TL_OK)
+        status = copy_public(t, why);
+    if (status == TL_OK)
+        status = copy_file(t, config->genesis.text, TL_MEMBERDIR_GENESIS, why);
+    if (status == TL_OK && config->peers.text[0] != '\0')
+        status = copy_file(t, config->peers.text, TL_MEMBERDIR_PEERS, why);
+    return status == TL_OK ? copy_folder(t, config->data.text, TL_MEMBERDIR_DATA, why) : status;
+}
+
+static enum tl_status refuse_taken(const char *dir, struct tl_why *why)
+{
+    if (!tl_file_exists(dir))
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_CONFLICT, "\"%s\" already exists; choose another name", dir);
+}
+
+/* The ledger of a running node moves while it is copied. */
+static enum tl_status lock_data(struct tl_dirlock *lock, const struct tl_config *config,
+                                struct tl_why *why)
+{
+    lock->fd = -1;
+    if (!tl_file_exists(config->data.text))
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no ledger in \"%s\"", config->data.text);
+    return tl_dir_lock(lock, config->data.text, why);
+}
+
+/* That of the TLS key in use, and of one that an epoch is still to name. */
+static enum tl_status copy_certificates(const struct trip *t, struct tl_why *why)
+{
+    const char *cert = t->config.tls_cert.text;
+    char next[TL_PATH_MAX];
+    enum tl_status status = copy_file(t, cert, TL_MEMBERDIR_TLS_CERT, why);
+
+    if (status == TL_OK && !tl_memberdir_successor(next, cert))
+        return too_long(cert, why);
+    return status == TL_OK && tl_file_exists(next) ? copy_file(t, next, TL_MEMBERDIR_TLS_NEXT, why)
+                                                   : status;
+}
+
+static enum tl_status backup(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_dirlock lock = {-1};
+    enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup's");
+    const char *from = call->args.word[0];
+    const char *to = call->args.word[1];
+    struct trip t = {.backup = to};
+
+    if (status != TL_OK)
+        return status;
+    status = refuse_taken(to, why);
+    if (status == TL_OK)
+        status = tl_config_load(&t.config, from, NULL, why);
+    if (status == TL_OK)
+        status = lock_data(&lock, &t.config, why);
+    if (status == TL_OK)
+        status = tl_dir_make(to, TL_FILE_SECRET, why);
+    if (status == TL_OK)
+        status = copy_all(&t, why);
+    if (status == TL_OK)
+        status = copy_certificates(&t, why);
+    if (status == TL_OK && tl_opt_given(&call->args, "keys"))
+        status = copy_folder(&t, t.config.keys.text, TL_MEMBERDIR_KEYS, why);
+    if (status == TL_OK)
+        status = tl_dir_sync(to, why);
+    tl_dir_unlock(&lock);
+    return tl_why_wrap(why, status, "cannot back up '%s'", from);
+}
+
+static enum tl_status restore_keys(const struct trip *t, const char *keys, struct tl_why *why)
+{
+    char source[TL_PATH_MAX];
+
+    if (!path(source, t->backup, TL_MEMBERDIR_KEYS))
+        return too_long(t->backup, why);
+    if (keys == NULL && tl_file_exists(t->config.keys.text))
+        return TL_OK;
+    if (keys == NULL && !tl_file_exists(source))
+        return tl_why_set(why, TL_ERR_NOT_FOUND,
+                          "the backup has no keys; give their directory with --keys DIR");
+    return tl_copy_dir(keys != NULL ? keys : source, t->config.keys.text, NULL, why);
+}
+
+static enum tl_status check_pair(const char *key, const char *cert, struct tl_why *why)
+{
+    struct tl_tls_identity identity;
+    enum tl_status status = tl_tls_identity_load(&identity, key, cert, why);
+
+    tl_tls_identity_wipe(&identity);
+    return status;
+}
+
+static bool is_pair(const char *key, const char *cert)
+{
+    struct tl_why why = {0};
+
+    return check_pair(key, cert, &why) == TL_OK;
+}
+
+/* Certificates that a restore may take: of the backup, and of today, beside the keys. */
+struct certificates {
+    char key[TL_PATH_MAX];
+    char kept[TL_PATH_MAX];
+    char kept_next[TL_PATH_MAX];
+    char newer[TL_PATH_MAX];
+    char newer_next[TL_PATH_MAX];
+};
+
+static bool find_certificates(const struct trip *t, const char *keys, struct certificates *c)
+{
+    const char *beside = keys == NULL ? t->config.keys.text : keys;
+
+    return tl_path_join(c->key, sizeof c->key, t->config.keys.text, "tls.key") &&
+           path(c->kept, t->backup, TL_MEMBERDIR_TLS_CERT) &&
+           path(c->kept_next, t->backup, TL_MEMBERDIR_TLS_NEXT) &&
+           tl_path_join(c->newer, sizeof c->newer, beside, "tls.crt") &&
+           tl_path_join(c->newer_next, sizeof c->newer_next, beside, "tls.next.crt");
+}
+
+/* That of a TLS key which no epoch names yet, if there is one. */
+static enum tl_status restore_next(const struct trip *t, const struct certificates *c,
+                                   struct tl_why *why)
+{
+    char key[TL_PATH_MAX];
+    char place[TL_PATH_MAX];
+
+    if (!tl_memberdir_successor(key, c->key) ||
+        !tl_memberdir_successor(place, t->config.tls_cert.text))
+        return too_long(t->config.keys.text, why);
+    if (!tl_file_exists(key) || is_pair(key, place))
+        return TL_OK;
+    if (is_pair(key, c->newer_next))
+        return put_back(c->newer_next, place, why);
+    if (is_pair(key, c->kept_next))
+        return put_back(c->kept_next, place, why);
+    tl_warning("'%s' has no certificate: copy its tls.next.crt to '%s' before a membership change "
+               "activates it",
+               key, place);
+    return TL_OK;
+}
+
+/* The TLS key may have been changed since: its certificate then was the next one, or lies with
+ * the keys. */
+static enum tl_status restore_certificates(const struct trip *t, const char *keys,
+                                           struct tl_why *why)
+{
+    const char *place = t->config.tls_cert.text;
+    struct tl_why odd = {0};
+    struct certificates c;
+    enum tl_status status;
+
+    if (!find_certificates(t, keys, &c))
+        return too_long(t->config.keys.text, why);
+    status = put_back(tl_file_exists(c.newer)       ? c.newer
+                      : is_pair(c.key, c.kept_next) ? c.kept_next
+                                                    : c.kept,
+                      place, why);
+    if (status != TL_OK)
+        return status;
+    status = check_pair(c.key, place, &odd);
+    if (status != TL_OK)
+        return tl_why_set(why, status,
+                          "%s; if the TLS key changed after the backup, put the current tls.crt in "
+                          "the keys directory",
+                          odd.text);
+    return restore_next(t, &c, why);
+}
+
+/* By the configuration that is in the backup, as it will be in the new directory. */
+static enum tl_status plan_restore(struct trip *t, const char *to, struct tl_why *why)
+{
+    char conf[TL_PATH_MAX];
+    enum tl_status status = refuse_taken(to, why);
+
+    if (status == TL_OK && !kept_config(t, conf))
+        status = too_long(t->backup, why);
+    if (status == TL_OK)
+        status = tl_config_load(&t->config, to, tl_file_exists(conf) ? conf : NULL, why);
+    return status == TL_OK ? refuse_taken(t->config.data.text, why) : status;
+}
+
+static void print_restored(const struct tl_call *call, const struct tl_whole_restored *done)
+{
+    static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER),
+                                               TL_COLUMN("made", "backup made", TIME),
+                                               TL_COLUMN("height", "continues after block", NUMBER),
+                                               TL_COLUMN("files", "files", NUMBER), TL_COLUMN_END};
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "member", done->member);
+    tl_json_set_str(row, "made", done->made);
+    tl_json_set_int(row, "height", (int64_t)done->height);
+    tl_json_set_int(row, "files", (int64_t)done->files);
+    tl_out_one(&call->out, columns, row);
+    tl_json_free(row);
+}
+
+/* An encrypted backup is one file, and has its keys inside. */
+static enum tl_status restore_whole(struct tl_call *call, struct tl_why *why)
+{
+    const char *secret = tl_opt_value(&call->args, "secret");
+    struct tl_whole_restored done;
+    struct tl_keyfile key = {0};
+    const struct tl_whole_restore plan = {call->args.word[0], call->args.word[1], &key,
+                                          tl_opt_given(&call->args, "alone")};
+    enum tl_status status;
+
+    if (secret == NULL || tl_opt_given(&call->args, "keys"))
+        return tl_why_field(why, TL_ERR_USAGE, "secret", "it is an encrypted backup");
+    status = tl_keyfile_load(&key, secret, TL_KEY_BACKUP, why);
+    if (status == TL_OK)
+        status = tl_whole_restore(&plan, &done, why);
+    tl_keyfile_wipe(&key);
+    if (status == TL_OK)
+        print_restored(call, &done);
+    return status;
+}
+
+static bool is_file(const char *path)
+{
+    struct stat info;
+
+    return stat(path, &info) == 0 && S_ISREG(info.st_mode);
+}
+
+static enum tl_status restore_any(struct tl_call *call, struct tl_why *why)
+{
+    enum tl_status status;
+    const char *from = call->args.word[0];
+    const char *to = call->args.word[1];
+    const char *keys = tl_opt_value(&call->args, "keys");
+    struct trip t = {.backup = from, .back = true};
+
+    if (is_file(from))
+        return restore_whole(call, why);
+    if (tl_opt_given(&call->args, "secret"))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "it is not an encrypted backup file, so --secret has no effect");
+    status = plan_restore(&t, to, why);
+    /* The mark first: a restore that was cut off cannot vote either. */
+    if (status == TL_OK)
+        status = tl_dir_make(to, TL_FILE_SECRET, why);
+    if (status == TL_OK)
+        status = tl_afresh_mark(to, tl_opt_given(&call->args, "alone"), why);
+    if (status == TL_OK)
+        status = copy_all(&t, why);
+    if (status == TL_OK)
+        status = restore_keys(&t, keys, why);
+    if (status == TL_OK)
+        status = restore_certificates(&t, keys, why);
+    if (status == TL_OK)
+        status = tl_afresh_folders(&t.config, why);
+    if (status == TL_OK)
+        status = tl_dir_sync(to, why);
+    return status;
+}
+
+static enum tl_status restore(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_owner owner;
+    enum tl_status status = tl_cmd_words(call, 2, 2, "the backup and the directory to create");
+
+    if (status != TL_OK)
+        return status;
+    tl_owner_of_new(&owner, call->args.word[1]);
+    status = tl_owner_begin_making(&owner, why);
+    if (status == TL_OK)
+        status = restore_any(call, why);
+    tl_owner_end(&owner);
+    if (status == TL_OK)
+        status = tl_owner_give(call->args.word[1], why);
+    return tl_why_wrap(why, status, "cannot restore '%s'", call->args.word[0]);
+}
+
+static enum tl_status rejoin(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_dirlock lock = {-1};
+    char fresh[TL_PATH_MAX];
+    struct tl_config config;
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+    const char *dir = call->args.word[0];
+
+    if (status != TL_OK)
+        return status;
+    if (!path(fresh, dir, TL_MEMBERDIR_NEVER_VOTED))
+        return too_long(dir, why);
+    status = tl_owner_follow(dir, why);
+    if (status == TL_OK)
+        status = tl_config_load(&config, dir, NULL, why);
+    if (status == TL_OK)
+        status = lock_data(&lock, &config, why);
+    if (status == TL_OK)
+        status = tl_afresh_mark(dir, tl_opt_given(&call->args, "alone"), why);
+    if (status == TL_OK)
+        status = tl_file_remove(fresh, why);
+    tl_dir_unlock(&lock);
+    return tl_why_wrap(why, status, "cannot prepare '%s'", dir);
+}
+
+const struct tl_cmd tl_cmd_backup = {
+    .name = "backup",
+    .usage = "DIR BACKUP [--keys]",
+    .summary = "copy a stopped member's directory",
+    .more = "Copies a stopped member's ledger, genesis file, configuration, certificates and "
+            "`peers` plan to a new directory. The copy never includes the signer's journal or the "
+            "vault, and includes keys only with --keys. For a complete, encrypted backup, use "
+            "`tally backup make`.",
+    .example = "tally backup bank /mnt/backup/bank",
+    .options = backup_options,
+    .act = backup};
+const struct tl_cmd tl_cmd_restore = {
+    .name = "restore",
+    .usage = "BACKUP DIR [--secret FILE | --keys DIR] [--alone]",
+    .summary = "restore a member's directory from a backup",
+    .more = "Restores each file to the location in the member's tallyd.conf. An encrypted backup "
+            "(tally backup make) needs --secret, and is verified before anything is written. For a "
+            "copy made with `tally backup`, --keys gives the directory of the keys; a tls.crt in "
+            "that directory replaces the one in the copy.\n\nThe member follows the ledger at "
+            "once, and votes again after a quorum of the other members has reported its position. "
+            "If it is the only voting member, give --alone: it continues by itself, and whatever "
+            "it recorded after the backup is lost. Never run a second copy of the same member.",
+    .example = "tally restore bank-2026-09-01T0230Z.backup bank --secret backup.key --alone",
+    .options = restore_options,
+    .hints = restore_hints,
+    .act = restore};
+const struct tl_cmd tl_cmd_rejoin = {
+    .name = "rejoin",
+    .usage = "DIR [--alone]",
+    .summary = "let a member vote again after losing its signer's journal",
+    .more = "Sets aside what is left of the journal. At its next start the node asks a quorum of "
+            "the other members for their position, and starts a new journal above it. If it is the "
+            "only voting member, give --alone. Use this command only if no other copy of this "
+            "member is running.",
+    .options = rejoin_options,
+    .act = rejoin};

@@ -1,0 +1,123 @@
+/* The commands that look at one case. */
+#include "commands.h"
+
+#include "tl/cases.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+static const struct tl_opt options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
+static const struct tl_opt why_options[] = {TL_OPT_MAP, TL_PAST_OPTIONS, TL_OPT_END};
+static const struct tl_opt statement_options[] = {
+    TL_OPT_MAP,
+    {"since", "DATE", "postings from this day on, with the earlier balance brought forward"},
+    TL_PAST_OPTIONS,
+    TL_OPT_END};
+static const struct tl_hint hints[] = {
+    {"leaf", "the first column of `tally case history` has the record numbers"}, {NULL, NULL}};
+
+typedef enum tl_status case_operation(struct tl_workspace *, const struct tl_case_name *,
+                                      struct tl_sink *, struct tl_why *);
+
+static enum tl_status on_case(struct tl_call *call, case_operation *operation, struct tl_why *why)
+{
+    const struct tl_case_name name = tl_call_case(call, call->args.word[0]);
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? operation(call->ws, &name, call->sink, why) : status;
+}
+
+static enum tl_status show(struct tl_call *call, struct tl_why *why)
+{
+    return on_case(call, tl_cases_show, why);
+}
+
+static enum tl_status history(struct tl_call *call, struct tl_why *why)
+{
+    return on_case(call, tl_cases_history, why);
+}
+
+static enum tl_status leaf_read(const char *word, uint64_t *leaf, struct tl_why *why)
+{
+    char *end;
+
+    errno = 0;
+    *leaf = strtoull(word, &end, 10);
+    if (word[0] >= '0' && word[0] <= '9' && *end == '\0' && errno == 0)
+        return TL_OK;
+    return tl_why_field(why, TL_ERR_USAGE, "leaf", "'%s' is not a record number", word);
+}
+
+static enum tl_status explain(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_explain_request request = {.name = tl_call_case(call, call->args.word[0])};
+    enum tl_status status;
+
+    if (call->args.words != 2)
+        return on_case(call, tl_cases_why, why);
+    status = leaf_read(call->args.word[1], &request.leaf, why);
+    if (status == TL_OK)
+        status = tl_call_ledger_source(call, &request.source);
+    return status == TL_OK ? tl_cases_explain(call->ws, &request, call->sink, why) : status;
+}
+
+static enum tl_status statement(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_statement_request request = {.name = tl_call_case(call, call->args.word[0])};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
+    if (status == TL_OK)
+        status = tl_call_ledger_source(call, &request.source);
+    if (status == TL_OK)
+        status = tl_cases_statement(call->ws, &request, call->sink, why);
+    if (status == TL_OK && call->out.format == TL_OUT_TABLE)
+        tl_note("To get the proof of one line: tally receipt get RECORD");
+    return status;
+}
+
+const struct tl_cmd tl_cmd_case_show = {
+    .name = "case show",
+    .usage = "CASE [--map FILE]",
+    .summary = "show a case: stage, holder, balance, dates",
+    .more = "CASE is the client account number that was imported, or the case id (32 hex digits).",
+    .example = "tally case show 4711 --map portfolio.yaml",
+    .options = options,
+    .act = show};
+
+const struct tl_cmd tl_cmd_case_history = {
+    .name = "case history",
+    .usage = "CASE [--map FILE]",
+    .summary = "list every entry and decision of a case, oldest first",
+    .options = options,
+    .act = history};
+
+const struct tl_cmd tl_cmd_case_why = {
+    .name = "case why",
+    .usage = "CASE [RECORD] [--map FILE]",
+    .summary = "explain what the rules did to a case, or one decision",
+    .more =
+        "RECORD is the number of a decision in `tally case history`.  With it, the command shows\n"
+        "the facts behind that decision, the rule with its source and policy version, what the\n"
+        "rule found that day, and what would have prevented it.  To do so it replays the whole\n"
+        "ledger, from a node or from an export (--ledger).",
+    .example = "tally case why 4711 1302 --map portfolio.yaml",
+    .options = why_options,
+    .hints = hints,
+    .act = explain};
+
+const struct tl_cmd tl_cmd_case_statement = {
+    .name = "case statement",
+    .usage = "CASE [--since DATE] [--ledger PATH] [--height N]",
+    .summary = "print a case's account: every posting, with the balance",
+    .more =
+        "The statement shows the parties, terms and interest.  Each posting has its date, record\n"
+        "number, author or rule, its amounts by bucket, and the balance after it.  Other events\n"
+        "follow.  The command audits the ledger first, and fails if the postings do not add up\n"
+        "to the balances that the members agreed on.  --csv prints only the postings.",
+    .example = "tally case statement 4711 --map portfolio.yaml --since 2026-01-01 --csv",
+    .options = statement_options,
+    .act = statement};

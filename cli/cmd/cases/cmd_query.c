@@ -1,0 +1,104 @@
+/* tally query and tally case list. */
+#include "commands.h"
+
+#include "tl/query.h"
+
+static const struct tl_opt options[] = {
+    {"stage", "NAME", "cases in this stage (can be repeated)"},
+    {"holder", "MEMBER", "cases in this member's custody"},
+    {"past-due-min", "DAYS", "at least this many days past due"},
+    {"past-due-max", "DAYS", "at most this many days past due"},
+    {"owed-min", "MINOR", "at least this much owed, in minor units (cents)"},
+    {"owed-max", "MINOR", "at most this much owed, in minor units (cents)"},
+    {"opened-from", "DATE", "opened on or after this day"},
+    {"opened-to", "DATE", "opened on or before this day"},
+    {"sort", "KEY", "case, stage, owed, days or opened (default: case)"},
+    {"reverse", NULL, "largest first"},
+    {"limit", "N", "at most this many rows"},
+    {"offset", "N", "skip this many rows"},
+    TL_BOOK_OPTIONS,
+    TL_OPT_END};
+
+static const struct tl_hint hints[] = {{"holder", "see: tally members"}, {NULL, NULL}};
+
+static enum tl_status range_read(const struct tl_args *args, const char *min, const char *max,
+                                 struct tl_query_range *range)
+{
+    enum tl_status status = tl_opt_number(args, min, 0, &range->min);
+
+    range->has_min = tl_opt_given(args, min);
+    range->has_max = tl_opt_given(args, max);
+    return status == TL_OK ? tl_opt_number(args, max, 0, &range->max) : status;
+}
+
+static enum tl_status opened_read(const struct tl_args *args, struct tl_query_range *range)
+{
+    int32_t days[2] = {0, 0};
+    enum tl_status status = tl_opt_date(args, "opened-from", &range->has_min, &days[0]);
+
+    if (status == TL_OK)
+        status = tl_opt_date(args, "opened-to", &range->has_max, &days[1]);
+    range->min = days[0];
+    range->max = days[1];
+    return status;
+}
+
+static enum tl_status filter_read(const struct tl_args *args, struct tl_query_request *request,
+                                  struct tl_why *why)
+{
+    const char *stage;
+    enum tl_status status = range_read(args, "past-due-min", "past-due-max", &request->past_due);
+
+    request->holder = tl_opt_value(args, "holder");
+    for (size_t i = 0; status == TL_OK && (stage = tl_opt_nth(args, "stage", i)) != NULL; i++)
+        status = tl_query_add_stage(request, stage, why);
+    if (status == TL_OK)
+        status = range_read(args, "owed-min", "owed-max", &request->owed);
+    return status == TL_OK ? opened_read(args, &request->opened) : status;
+}
+
+static enum tl_status order_read(const struct tl_args *args, struct tl_query_request *request,
+                                 struct tl_why *why)
+{
+    const struct tl_bounds any = {0, INT64_MAX};
+    const char *sort = tl_opt_value(args, "sort");
+    enum tl_status status = sort != NULL ? tl_query_sort_by(request, sort, why) : TL_OK;
+
+    request->reverse = tl_opt_given(args, "reverse");
+    request->has_limit = tl_opt_given(args, "limit");
+    if (status == TL_OK)
+        status = tl_opt_between(args, "offset", any, 0, &request->offset);
+    return status == TL_OK ? tl_opt_between(args, "limit", any, 0, &request->limit) : status;
+}
+
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_query_request request = {.all_fields = call->out.format == TL_OUT_JSON};
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = filter_read(&call->args, &request, why);
+    if (status == TL_OK)
+        status = order_read(&call->args, &request, why);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_query(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_query = {
+    .name = "query",
+    .usage = "[filters]",
+    .summary = "list cases by stage, holder, days past due, amount, date",
+    .more = "A case must pass every filter.  --json gives every field of a case.  The command\n"
+            "updates your reporting database (tally book) and reads the cases from it.",
+    .example = "tally query --stage placed --past-due-min 90 --sort owed --reverse --limit 20",
+    .options = options,
+    .hints = hints,
+    .act = act};
+
+const struct tl_cmd tl_cmd_case_list = {.name = "case list",
+                                        .usage = "[filters]",
+                                        .summary = "the same as `tally query`",
+                                        .options = options,
+                                        .hints = hints,
+                                        .act = act};

@@ -1,0 +1,34 @@
+/* Closes business days. */
+#include "commands.h"
+
+#include "tl/post.h"
+
+static const struct tl_opt options[] = {
+    {"until", "DATE",
+     "close every open day through this one (default: one day, never after today)"},
+    TL_OPT_TO,
+    TL_OPT_END};
+
+static const struct tl_hint hints[] = {{"until", "a closed day cannot be reopened"}, {NULL, NULL}};
+
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_day_close_request request = {0};
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_day_close(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_day_close = {
+    .name = "day close",
+    .usage = "[--until DATE]",
+    .summary = "close a business day and run its timers",
+    .more = "A closed day cannot be reopened.  The command waits until all timers have run.",
+    .example = "tally day close --until 2026-03-31",
+    .options = options,
+    .hints = hints,
+    .act = act};

@@ -1,0 +1,36 @@
+/* `tally book names`: learns account numbers from a file, without importing it. */
+#include "commands.h"
+
+#include "tl/import.h"
+
+static const struct tl_opt options[] = {
+    {"map", "FILE", "the mapping that the file was imported with"},
+    {"sheet", "NAME", "the sheet of a workbook (default: the one that has the columns)"},
+    {"quarantine", "FILE", "where unreadable rows go (default: names.quarantine.csv)"},
+    TL_OPT_END};
+
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
+{
+    const char *quarantine = tl_opt_value(&call->args, "quarantine");
+    const struct tl_import_numbers_request request = {
+        .file = call->args.word[0],
+        .map = tl_opt_value(&call->args, "map"),
+        .sheet = tl_opt_value(&call->args, "sheet"),
+        .quarantine = quarantine != NULL ? quarantine : "names.quarantine.csv"};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the file that was imported");
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_import_numbers(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_book_names = {
+    .name = "book names",
+    .usage = "FILE --map MAP",
+    .summary = "learn account numbers from a file that was imported",
+    .more = "An import saves its account numbers in the member's records, and they travel with\n"
+            "the debt.  Use this command only if they were lost.  It records no facts.  Numbers\n"
+            "that match none of your cases are counted, and have no effect until one does.",
+    .example = "tally book names invoices.csv --map invoices.yaml",
+    .options = options,
+    .act = act};

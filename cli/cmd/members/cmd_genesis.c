@@ -1,0 +1,182 @@
+/* Genesis files: made of members' public files and a plan, and shown. */
+#include "commands.h"
+#include "genesis_make.h"
+#include "workspace/inside.h"
+
+#include "tl/memberdir.h"
+
+#include "base/date_read.h"
+
+static const struct tl_opt create_options[] = {
+    {"out", "FILE", "genesis file to write (never overwritten)"},
+    {"config", "YAML", "name, quorum, time, first_date, state_bits, ..."},
+    {"name", "NAME", "name of the ledger, and the origin line of its checkpoints"},
+    {"quorum", "Q", "signatures that make a block final (default: 2n/3+1)"},
+    {"first-date", "DATE", "the business date until the first day is closed"},
+    {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},
+    TL_OPT_END};
+
+static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_args *args,
+                                struct tl_why *why)
+{
+    const char *config = tl_opt_value(args, "config");
+    int64_t quorum = 0;
+    int32_t date = 0;
+    bool dated = false;
+    enum tl_status status = TL_OK;
+
+    tl_genesis_plan_init(plan);
+    if (config != NULL)
+        status = tl_genesis_plan_load(plan, config, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read the plan");
+    if (tl_opt_value(args, "name") != NULL)
+        plan->name = tl_opt_value(args, "name");
+    status = tl_opt_number(args, "quorum", plan->quorum, &quorum);
+    plan->quorum = quorum >= 0 && quorum <= (int64_t)TL_MEMBERS_MAX ? (uint32_t)quorum : UINT8_MAX;
+    if (status == TL_OK)
+        status = tl_opt_date(args, "first-date", &dated, &date);
+    if (dated)
+        plan->first_date = date;
+    if (tl_opt_given(args, "accept-weak-quorum"))
+        plan->accept_weak_quorum = true;
+    return status;
+}
+
+static struct tl_json *member_row(const struct tl_member *member, uint32_t index)
+{
+    struct tl_json *row = tl_json_object();
+    char words[256];
+
+    tl_json_set_int(row, "index", index);
+    tl_json_set(row, "id", tl_json_text(member->id));
+    tl_words_print(&tl_role_words, member->roles, words, sizeof words);
+    tl_json_set_str(row, "roles", words);
+    tl_json_set(row, "address", tl_json_text(member->address));
+    tl_json_set_int(row, "keys", member->keys.count);
+    tl_json_set(row, "consensus_key",
+                tl_json_hex(tl_bytes(member->consensus_key.b, TL_PUBKEY_BYTES)));
+    return row;
+}
+
+static struct tl_json *genesis_json(const struct tl_genesis_file *file)
+{
+    const struct tl_genesis *g = &file->genesis;
+    struct tl_json *all = tl_json_object();
+    char date[TL_DATE_TEXT];
+
+    tl_date_text(date, g->first_date);
+    tl_json_set(all, "name", tl_json_text(g->name));
+    tl_json_set(all, "chain_id", tl_json_hex(tl_bytes(file->chain_id.b, TL_HASH_BYTES)));
+    tl_json_set_str(all, "time", tl_name_of(&tl_time_source_names, g->time_source));
+    tl_json_set_str(all, "first_date", date);
+    tl_json_set_int(all, "state_bits", g->state_bits);
+    tl_json_set_int(all, "block_bytes", g->block_bytes);
+    tl_json_set_int(all, "rules", g->rules);
+    if (tl_record_has(&tl_genesis_record, "member_day_mib", g->rules))
+        tl_json_set_int(all, "member_day_mib", g->member_day_mib);
+    tl_json_set(all, "tolerance", tl_genesis_tolerance(g->members.count, g->quorum));
+    return all;
+}
+
+static const struct tl_column fact_columns[] = {
+    TL_COLUMN("name", "ledger", TEXT),
+    TL_COLUMN("chain_id", "chain id", TEXT),
+    TL_COLUMN("time", "time source", WORD),
+    TL_COLUMN("first_date", "first date", DATE),
+    TL_COLUMN("state_bits", "state bits", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("block_bytes", "block size limit", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("rules", "rules", NUMBER),
+    TL_COLUMN("member_day_mib", "daily limit per member, MiB", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("tolerance", "tolerance", TREE),
+    TL_COLUMN_END};
+static const struct tl_column member_columns[] = {
+    TL_COLUMN("index", "#", NUMBER),
+    TL_COLUMN("id", "member", MEMBER),
+    TL_COLUMN("roles", "roles", TEXT),
+    TL_COLUMN("address", "address", TEXT),
+    TL_COLUMN("keys", "keys", NUMBER),
+    TL_COLUMN("consensus_key", "consensus key", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN_END};
+static const struct tl_shape shape = {
+    "genesis.show",
+    "Genesis file",
+    {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = fact_columns},
+     {.in = TL_IN_TABLE, .columns = tl_tolerance_columns},
+     {.key = "members", .list = true, .columns = member_columns}}};
+
+static enum tl_status show(const struct tl_call *call, const struct tl_genesis_file *file,
+                           struct tl_why *why)
+{
+    const struct tl_genesis *g = &file->genesis;
+    struct tl_json *const take[] = {genesis_json(file),
+                                    tl_tolerance_row(g->members.count, g->quorum), tl_json_array()};
+    struct tl_member member;
+
+    for (uint32_t i = 0; tl_genesis_member(g, i, &member); i++)
+        tl_json_add(take[2], member_row(&member, i));
+    return tl_emit(call->sink, &shape, take, why);
+}
+
+static enum tl_status show_file(const struct tl_call *call, const char *path, struct tl_why *why)
+{
+    struct tl_genesis_file file;
+    enum tl_status status = tl_genesis_file_read(&file, path, why);
+
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot use genesis file '%s'", path);
+    status = show(call, &file, why);
+    tl_genesis_file_free(&file);
+    return status;
+}
+
+static enum tl_status run_create(struct tl_call *call, struct tl_why *why)
+{
+    const char *out = tl_opt_value(&call->args, "out");
+    struct tl_genesis_plan plan;
+    enum tl_status status = tl_cmd_words(call, 1, TL_MEMBERS_MAX, "the members' directories");
+
+    if (status == TL_OK)
+        status = plan_read(&plan, &call->args, why);
+    if (status != TL_OK)
+        return status;
+    if (out == NULL)
+        return tl_failed(why, TL_ERR_USAGE, "see: tally genesis create --help", "missing: --out");
+    status = tl_genesis_make(&plan, call->args.word, call->args.words, out, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot create genesis file '%s'", out);
+    tl_rules_note(plan.rules);
+    return show_file(call, out, why);
+}
+
+static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
+{
+    const struct tl_genesis_file *genesis;
+    enum tl_status status = tl_cmd_words(call, 0, 1, "the genesis file");
+
+    if (status != TL_OK)
+        return status;
+    if (call->args.words > 0)
+        return show_file(call, call->args.word[0], why);
+    status = tl_workspace_genesis(call->ws, &genesis, why);
+    return status == TL_OK ? show(call, genesis, why) : status;
+}
+
+const struct tl_cmd tl_cmd_genesis_create = {
+    .name = "genesis create",
+    .usage = "--out FILE [--config YAML] MEMBER...",
+    .summary = "create a genesis file from the members' public files",
+    .more =
+        "MEMBER is a member's directory or its member.txt. Members are numbered in the order "
+        "given. The YAML file can set name, quorum, accept_weak_quorum, time (block or calendar), "
+        "first_date, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, member_day_mib and "
+        "rules (the rules version to start with; default: the newest released one).",
+    .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
+    .options = create_options,
+    .act = run_create};
+
+const struct tl_cmd tl_cmd_genesis_show = {
+    .name = "genesis show",
+    .usage = "[FILE]",
+    .summary = "show a genesis file: members, quorum and fault tolerance",
+    .act = run_show};

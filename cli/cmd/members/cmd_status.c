@@ -1,0 +1,254 @@
+/* How a node is: its own words, and its peers. */
+#include "base/moment.h"
+#include "client/epoch_walk.h"
+#include "client/names.h"
+#include "client/requests.h"
+#include "commands.h"
+#include "genesis_make.h"
+#include "programs.h"
+#include "show/show.h"
+#include "workspace/inside.h"
+
+#include "tl/memberdir.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
+
+/* clang-format off */
+#define PEER_COLUMNS \
+    TL_COLUMN("id", "member", MEMBER, .rank = 1), TL_COLUMN("roles", "roles", TEXT), \
+    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", FLAG, .rank = 2), \
+    TL_COLUMN("height", "height", NUMBER, .rank = 3), TL_COLUMN("dropped", "dropped", NUMBER), \
+    TL_COLUMN("faults", "faults", NUMBER)
+/* clang-format on */
+
+static const struct tl_column member_columns[] = {PEER_COLUMNS, TL_COLUMN_END};
+static const struct tl_column program_columns[] = {
+    PEER_COLUMNS,
+    TL_COLUMN("program", "version", TEXT, .rank = 5),
+    TL_COLUMN("wire", "protocol", NUMBER),
+    TL_COLUMN("rules", "rules", TEXT, .rank = 4),
+    TL_COLUMN("rules_oldest", "oldest rules", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("rules_newest", "newest rules", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("heard_age_ms", "last seen (ms)", NUMBER),
+    TL_COLUMN_END};
+static const struct tl_shape members_shape = {
+    "members", "Members", {{.list = true, .columns = program_columns, .record = &tl_peer_record}}};
+
+/* `programs` may be NULL. */
+static struct tl_json *peers(struct tl_list list, const struct tl_programs *programs)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_peer peer;
+
+    while (tl_list_next(&list, &tl_peer_record, &peer)) {
+        struct tl_json *row = tl_show_record(&tl_peer_record, &peer);
+        char words[256];
+
+        tl_words_print(&tl_role_words, peer.roles, words, sizeof words);
+        tl_json_set_str(row, "roles", words);
+        if (programs != NULL)
+            tl_programs_show(programs, row);
+        tl_json_add(rows, row);
+    }
+    return rows;
+}
+
+static struct tl_json *counters(struct tl_list list)
+{
+    struct tl_json *object = tl_json_object();
+    struct tl_counter counter;
+
+    while (tl_list_next(&list, &tl_counter_record, &counter)) {
+        char name[64];
+
+        (void)snprintf(name, sizeof name, "%.*s", (int)counter.name.len,
+                       (const char *)counter.name.ptr);
+        tl_json_set_int(object, name, (int64_t)counter.value);
+    }
+    return object;
+}
+
+static bool begins(struct tl_bytes name, const char *with)
+{
+    size_t len = strlen(with);
+
+    return name.len > len && memcmp(name.ptr, with, len) == 0;
+}
+
+static uint64_t counter_of(struct tl_list list, const char *prefix, struct tl_bytes place)
+{
+    struct tl_counter counter;
+    size_t len = strlen(prefix);
+
+    while (tl_list_next(&list, &tl_counter_record, &counter)) {
+        if (begins(counter.name, prefix) &&
+            tl_bytes_eq(tl_bytes(counter.name.ptr + len, counter.name.len - len), place))
+            return counter.value;
+    }
+    return UINT64_MAX;
+}
+
+/* "ledger 79.3 GiB, vault 1.2 GiB (12 days)": each disk by what is first on it. */
+static void print_room(struct tl_list list, char *text, size_t cap)
+{
+    const size_t prefix = strlen(TL_COUNTER_FREE);
+    struct tl_list left = list;
+    struct tl_counter counter;
+    size_t len = 0;
+
+    text[0] = '\0';
+    while (tl_list_next(&left, &tl_counter_record, &counter) && len < cap) {
+        struct tl_bytes place = counter.name;
+        uint64_t days;
+
+        if (!begins(place, TL_COUNTER_FREE))
+            continue;
+        place = tl_bytes(place.ptr + prefix, place.len - prefix);
+        days = counter_of(list, TL_COUNTER_DAYS, place);
+        len += (size_t)snprintf(
+            text + len, cap - len, "%s%.*s %llu.%llu GiB", len == 0 ? "" : ", ", (int)place.len,
+            (const char *)place.ptr, (unsigned long long)(counter.value >> 30),
+            (unsigned long long)(((counter.value >> 20) % 1024u) * 10u / 1024u));
+        if (days != UINT64_MAX && len < cap)
+            len +=
+                (size_t)snprintf(text + len, cap - len, " (%llu days)", (unsigned long long)days);
+    }
+}
+
+/* What the members that vote, and their quorum, are good for: by the newest epoch that is
+ * proven.  A node that does not say leaves it out. */
+static void withstands(struct tl_json *row, const struct tl_workspace *ws)
+{
+    struct tl_why why = {0};
+    struct tl_bytes chain;
+    struct tl_epoch epoch;
+    uint32_t voters;
+    char text[TL_GENESIS_FAILURES_TEXT];
+
+    if (tl_epochs_ask(ws->client, &chain, &why) != TL_OK ||
+        tl_epoch_walk(&epoch, chain, &ws->genesis, &why) != TL_OK)
+        return;
+    voters = epoch.genesis.members.count - tl_popcount32(tl_epoch_silent(&epoch));
+    tl_genesis_withstands(voters, epoch.genesis.quorum, text, sizeof text);
+    tl_json_set_int(row, "voters", voters);
+    tl_json_set_int(row, "quorum", epoch.genesis.quorum);
+    tl_json_set_str(row, "withstands", text);
+    tl_genesis_failures(voters, epoch.genesis.quorum, text, sizeof text);
+    tl_json_set_str(row, "if_a_member_fails", text);
+}
+
+/* Every member needs one: personal data of accounts that are not placed has no other copy. */
+static void last_backup(struct tl_json *row)
+{
+    char when[TL_MOMENT_TEXT] = "none: tally backup make";
+    int64_t made_s;
+
+    if (tl_json_number(tl_json_get(tl_json_get(row, "counters"), TL_COUNTER_BACKUP), &made_s))
+        tl_moment_text(when, made_s, 0);
+    tl_json_set_str(row, "last_backup", when);
+}
+
+static const struct tl_column status_columns[] = {
+    TL_COLUMN("ledger", "ledger", TEXT),
+    TL_COLUMN("member", "member", MEMBER),
+    TL_COLUMN("version", "version", TEXT),
+    TL_COLUMN("height", "height", NUMBER),
+    TL_COLUMN("view", "view", NUMBER),
+    TL_COLUMN("log_size", "records", NUMBER),
+    TL_COLUMN("log_root", "log root", TEXT),
+    TL_COLUMN("state_root", "state root", TEXT),
+    TL_COLUMN("business_date", "days closed through", DATE),
+    TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
+    TL_COLUMN("uptime_ms", "uptime, ms", NUMBER),
+    TL_COLUMN("waiting_for", "waiting for", TEXT),
+    TL_COLUMN("voters", "voters", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("quorum", "quorum", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("withstands", "tolerates", TEXT),
+    TL_COLUMN("last_backup", "last backup", TEXT),
+    TL_COLUMN("room_left", "free disk space", TEXT),
+    TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
+    TL_COLUMN("leaves_from", "keeps records from", LEAF),
+    TL_COLUMN("elsewhere", "older records", TEXT),
+    TL_COLUMN("if_a_member_fails", "if a member fails", TEXT),
+    TL_COLUMN_END};
+static const struct tl_shape status_shape = {
+    "status",
+    "Node status",
+    {{.columns = status_columns, .record = &tl_node_status_record},
+     {.list = true, .in = TL_IN_TABLE, .columns = member_columns, .record = &tl_peer_record}}};
+
+static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_node_status status;
+    char room[256];
+    enum tl_status result = tl_cmd_words(call, 0, 0, "");
+
+    if (result == TL_OK)
+        result = tl_workspace_connect(call->ws, why);
+    if (result != TL_OK)
+        return result;
+    result =
+        tl_why_wrap(why, tl_ask_status(call->ws->client, &status, why), "cannot get the status");
+    if (result == TL_OK) {
+        struct tl_json *row = tl_show_record(&tl_node_status_record, &status);
+
+        tl_json_set(row, "members", peers(status.members, NULL));
+        tl_json_set(row, "counters", counters(status.counters));
+        print_room(status.counters, room, sizeof room);
+        tl_json_set_str(row, "room_left", room);
+        withstands(row, call->ws); /* last: the next answer takes the place of this one */
+        last_backup(row);
+        result =
+            tl_emit(call->sink, &status_shape,
+                    (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members"))}, why);
+    }
+    return result;
+}
+
+static enum tl_status ask_programs(struct tl_client *client, struct tl_programs *programs,
+                                   struct tl_why *why)
+{
+    enum tl_status status = tl_programs_ask(client, programs, why);
+
+    if (status != TL_OK)
+        (void)tl_why_wrap(why, status, "cannot get the members' versions");
+    else if (!programs->told)
+        tl_warning("this node is too old to report the members' versions");
+    return status;
+}
+
+static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_programs programs;
+    struct tl_member_list list;
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_workspace_connect(call->ws, why);
+    if (status != TL_OK)
+        return status;
+    status = ask_programs(call->ws->client, &programs, why);
+    if (status == TL_OK)
+        status = tl_why_wrap(why, tl_ask_members(call->ws->client, &list, why),
+                             "cannot get the members");
+    if (status == TL_OK)
+        status = tl_emit(call->sink, &members_shape,
+                         (struct tl_json *const[]){peers(list.members, &programs)}, why);
+    return status;
+}
+
+const struct tl_cmd tl_cmd_status = {.name = "status",
+                                     .usage = "",
+                                     .summary =
+                                         "show a node's height, health and what it is waiting for",
+                                     .options = options,
+                                     .act = run_status};
+
+const struct tl_cmd tl_cmd_members = {.name = "members",
+                                      .usage = "",
+                                      .summary = "list the members and the versions they run",
+                                      .options = options,
+                                      .act = run_members};

@@ -1,0 +1,36 @@
+/* plan_make.h -- the plan of a next epoch (epoch.h) out of the present one and
+ * what is to change. */
+#ifndef TL_PLAN_MAKE_H
+#define TL_PLAN_MAKE_H
+
+#include "call/opt.h"
+
+#include "tl/epoch.h"
+#include "tl/why.h"
+
+/* What may be changed; for a command's table of options. */
+#define TL_PLAN_OPTIONS                                                                            \
+    {"add", "MEMBER", "add a member, given its directory or member.txt"},                          \
+        {"replace", "MEMBER", "update a member's keys, given its directory or member.txt"},        \
+        {"suspend", "ID", "suspend a member's vote and its right to write"},                       \
+        {"resume", "ID", "end a member's suspension"},                                             \
+        {"remove", "ID", "remove a member permanently"},                                           \
+        {"quorum", "Q",                                                                            \
+         "signatures that make a block final (default: 2n/3+1 of the voting members)"},            \
+        {"block-bytes", "N", "the maximum block size"},                                            \
+        {"delta-ms", "N", "the network delay that timers assume"},                                 \
+        {"heartbeat-ms", "N", "propose an empty block after this much idle time; 0: never"},       \
+        {"member-day-mib", "N", "how much each member may add per day; 0: no limit (rules 14)"},   \
+        {"drift-ms", "N", "how far a block's time may be ahead of a node's clock"},                \
+        {"rules", "VERSION", "the rules version from then on"},                                    \
+        {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},        \
+    {                                                                                              \
+        "from-height", "H", "the change takes effect no earlier than this block"                   \
+    }
+
+/* tl_plan_make writes the plan into `out` (TL_EPOCH_PLAN_MAX) and has checked that
+ * it may follow `now`.  Each option may be given several times. */
+TL_MUST_USE enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
+                                        const struct tl_args *args, struct tl_why *why);
+
+#endif

@@ -1,0 +1,227 @@
+/* Fills in a tradeline's person from vault and side file, and says which fields are missing. */
+#include "metro2_people.h"
+#include "metro2_words.h"
+
+#include "tl/check.h"
+#include "tl/file.h"
+
+#include "base/mem.h"
+#include "client/requests.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+
+#define SAID_MAX 512u
+
+/* ---- out of the vault -------------------------------------------------- */
+
+struct person {
+    struct tl_metro2_export *export;
+    struct tl_metro2_line *line;
+    const struct tl_personal *data;
+    char missing[SAID_MAX / 2u]; /* names of the vault's fields */
+};
+
+static bool value_of(const struct person *p, struct tl_bytes name, struct tl_bytes *value)
+{
+    struct tl_list fields = p->data->fields;
+    struct tl_personal_field field;
+
+    while (tl_list_next(&fields, &tl_personal_field_record, &field)) {
+        if (tl_bytes_eq(field.name, name)) {
+            *value = field.value;
+            return field.value.len > 0;
+        }
+    }
+    return false;
+}
+
+static void miss(struct person *p, struct tl_bytes name)
+{
+    size_t len = strlen(p->missing);
+
+    (void)snprintf(p->missing + len, sizeof p->missing - len, "%s\"%.*s\"", len > 0 ? ", " : "",
+                   (int)name.len, (const char *)name.ptr);
+}
+
+/* One field; the side file may give what the vault has not. */
+static void take(struct person *p, const struct tl_metro2_wanted *wanted)
+{
+    const struct tl_metro2_side *side = p->export->side;
+    const struct tl_metro2_side_row *row =
+        tl_metro2_side_row(side, &p->line->case_id, wanted->kind);
+    struct tl_bytes value;
+    const char *misfit;
+
+    if (!value_of(p, wanted->name, &value)) {
+        if (tl_metro2_place(wanted->field)->required &&
+            !tl_metro2_side_gives(side, row, wanted->field))
+            miss(p, wanted->name);
+    } else if (p->line->left_out == NULL &&
+               (misfit = tl_metro2_side_put(&p->export->people, wanted->field, value)) != NULL) {
+        tl_metro2_leave_out(p->line, "what the vault has as \"%.*s\" does not fit %s: it %s",
+                            (int)wanted->name.len, (const char *)wanted->name.ptr,
+                            tl_metro2_place(wanted->field)->name, misfit);
+    }
+}
+
+/* A segment behind the base is there when the vault has anything for it. */
+static bool any_of(const struct person *p, enum tl_metro2_kind kind)
+{
+    const struct tl_metro2_profile_file *profile = p->export->profile;
+    struct tl_bytes value;
+
+    for (size_t i = 0; i < profile->wanteds; i++) {
+        if (profile->wanted[i].kind == kind && value_of(p, profile->wanted[i].name, &value))
+            return true;
+    }
+    return kind == TL_METRO2_BASE;
+}
+
+static void take_person(struct person *p)
+{
+    const struct tl_metro2_profile_file *profile = p->export->profile;
+
+    for (uint32_t k = TL_METRO2_BASE; k <= TL_METRO2_N1; k++) {
+        if (!any_of(p, (enum tl_metro2_kind)k))
+            continue;
+        tl_metro2_side_begin(&p->export->people, &p->line->case_id, (enum tl_metro2_kind)k);
+        for (size_t i = 0; i < profile->wanteds; i++) {
+            if (profile->wanted[i].kind == (enum tl_metro2_kind)k)
+                take(p, &profile->wanted[i]);
+        }
+    }
+    if (p->line->left_out == NULL && p->missing[0] != '\0')
+        tl_metro2_leave_out(p->line, "the vault has no %s of this person", p->missing);
+}
+
+static enum tl_status read_person(struct tl_metro2_export *export, struct tl_client *client,
+                                  struct tl_metro2_line *line, struct tl_why *why)
+{
+    struct tl_civil month = tl_date_to_civil(export->point.closed_on);
+    char purpose[TL_ACCESS_PURPOSE_MAX];
+    struct tl_personal data;
+    struct tl_vault_query query = {.case_id = line->case_id};
+    struct person person = {.export = export, .line = line, .data = &data};
+    struct tl_why said = {0};
+    enum tl_status status;
+
+    (void)snprintf(purpose, sizeof purpose, TL_METRO2_PURPOSE "-%04d%02d", (int)month.year,
+                   (int)month.month);
+    query.purpose = tl_bytes_str(purpose);
+    status = tl_ask_vault_get(client, &query, &data, &said);
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
+        tl_metro2_leave_out(line, "the vault: %s", said.text);
+        return TL_OK;
+    }
+    if (status != TL_OK)
+        return tl_why_set(why, status, "%s", said.text);
+    take_person(&person);
+    return TL_OK;
+}
+
+enum tl_status tl_metro2_people_read(struct tl_metro2_export *export, struct tl_client *client,
+                                     struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    export->asked_vault = true;
+    for (size_t i = 0; i < export->lines && status == TL_OK; i++) {
+        if (export->line[i].left_out == NULL)
+            status = read_person(export, client, &export->line[i], why);
+    }
+    return status;
+}
+
+/* ---- into the base segment --------------------------------------------- */
+
+/* The format wants to know who it is, by name, place and one number. */
+static void require_person(struct tl_metro2_line *line)
+{
+    int32_t born = TL_DATE_NONE;
+    uint64_t number = 0;
+
+    for (uint32_t f = TL_METRO2_BASE_SURNAME; f <= TL_METRO2_BASE_RESIDENCE_CODE; f++) {
+        const struct tl_metro2_place *place = tl_metro2_place((enum tl_metro2_field)f);
+
+        if (place->required && tl_metro2_trimmed(line->base, (enum tl_metro2_field)f).len == 0) {
+            tl_metro2_leave_out(line, "nothing gives its %s", place->name);
+            return;
+        }
+    }
+    if ((!tl_metro2_number(line->base, TL_METRO2_BASE_SOCIAL_SECURITY_NUMBER, &number) ||
+         number == 0) &&
+        (!tl_metro2_date(line->base, TL_METRO2_BASE_DATE_BIRTH, &born) || born == TL_DATE_NONE))
+        line->left_out = "nothing gives a social security number or a date of birth";
+}
+
+static bool put_row(struct tl_metro2_line *line, const struct tl_metro2_side *side,
+                    const struct tl_metro2_side_row *row)
+{
+    const char *field = "";
+
+    if (row == NULL || tl_metro2_side_set(line->base, side, row, &field)) {
+        tl_metro2_tell_row(line, side, row);
+        return true;
+    }
+    tl_metro2_leave_out(line, "%s of its row in the side file does not fit", field);
+    return false;
+}
+
+/* A row that cannot be written, of whichever segment. */
+static const char *wrong_row(const struct tl_metro2_export *export, const struct tl_id *id)
+{
+    size_t count;
+    const struct tl_metro2_side_row *row = tl_metro2_side_find(export->side, id, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (row[i].wrong != NULL)
+            return row[i].wrong;
+    return NULL;
+}
+
+/* A comment of the ledger's (sold, settled) and a death stay, whoever says else. */
+static void fill_person(const struct tl_metro2_export *export, struct tl_metro2_line *line)
+{
+    struct tl_bytes comment = tl_metro2_text(line->base, TL_METRO2_BASE_SPECIAL_COMMENT);
+    const uint8_t said[2] = {comment.ptr[0], comment.ptr[1]};
+    bool deceased = tl_metro2_text(line->base, TL_METRO2_BASE_ECOA_CODE).ptr[0] == 'X';
+    const struct tl_metro2_side_row *row =
+        tl_metro2_side_row(export->side, &line->case_id, TL_METRO2_BASE);
+    const char *wrong = wrong_row(export, &line->case_id);
+    struct tl_why why = {0};
+
+    if (wrong != NULL)
+        line->left_out = wrong;
+    else if (tl_metro2_fill(line->base, TL_METRO2_BASE, &export->profile->doc,
+                            export->profile->base, &why) != TL_OK)
+        line->left_out = "the profile does not fit";
+    else if (row == NULL && !export->asked_vault)
+        line->left_out = "the side file has no base row for it";
+    else if (!put_row(line, &export->people,
+                      tl_metro2_side_row(&export->people, &line->case_id, TL_METRO2_BASE)) ||
+             !put_row(line, export->side, row))
+        return;
+    else if ((said[0] != ' ' &&
+              !tl_metro2_set_text(line->base, TL_METRO2_BASE_SPECIAL_COMMENT, tl_bytes(said, 2))) ||
+             (deceased &&
+              !tl_metro2_set_text(line->base, TL_METRO2_BASE_ECOA_CODE, tl_bytes_str("X"))))
+        line->left_out = "a code does not fit";
+    else {
+        tl_metro2_tell_zip(line, line->base, TL_METRO2_BASE);
+        require_person(line);
+    }
+}
+
+void tl_metro2_people_fill(struct tl_metro2_export *export)
+{
+    for (size_t i = 0; i < export->lines; i++) {
+        struct tl_metro2_line *line = &export->line[i];
+
+        if (line->left_out == NULL)
+            fill_person(export, line);
+        if (line->left_out == NULL && !tl_metro2_export_finish(export, line))
+            line->left_out = "an amount does not fit";
+    }
+}

@@ -1,0 +1,474 @@
+/* Evidence for one thing: fetched from a node or made from an export, checked
+ * with neither. */
+#include "base/mem.h"
+#include "client/epoch_policy.h"
+#include "client/names.h"
+#include "client/requests.h"
+#include "commands.h"
+#include "receipt/receipt_check.h"
+#include "replay/rewind.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/case_receipt.h"
+#include "tl/file_stream.h"
+#include "tl/note.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <time.h>
+
+#define SCRATCH_BYTES ((size_t)32 << 20)
+#define MIB           ((size_t)1 << 20)
+
+static const struct tl_opt get_options[] = {
+    {"case", "CASE", "prove this case's state instead of one record"},
+    {"custody", NULL, "with --case: prove who had custody"},
+    {"absence", "TYPE", "with --case: prove that no entry of this type was recorded"},
+    {"height", "N",
+     "with --case: as of this block, by replaying the ledger (default: the last block)"},
+    {"ledger", "FILE", "with --case and --height: use an export instead of a node"},
+    {"memory", "MIB", "with --height: memory for the replayed state (default: 512)"},
+    TL_OPT_MAP,
+    {"out", "FILE", "where to write the receipt (default: RECORD.receipt or CASE.receipt)"},
+    {"tlog-proof", "FILE", "also write a C2SP tlog-proof to FILE, and the record to FILE.leaf"},
+    TL_OPT_TO,
+    TL_OPT_END};
+
+static const struct tl_opt verify_options[] = {
+    {"policy", "FILE", "check a tlog-proof against this tlog-policy"},
+    {"leaf", "FILE", "with --policy: the record, if the tlog-proof does not include it"},
+    {"strict", NULL, "with --policy: refuse signatures by keys that the policy does not list"},
+    TL_OPT_END};
+static const struct tl_hint verify_hints[] = {{"tlog_policy", "give it with --policy FILE"},
+                                              {"leaf", "give the record with --leaf FILE"},
+                                              {NULL, NULL}};
+
+static enum tl_status leaf_number(const char *word, uint64_t *leaf)
+{
+    uint64_t value = 0;
+
+    for (const char *at = word; *at != '\0'; at++) {
+        if (*at < '0' || *at > '9' || value > UINT64_MAX / 10u - 1u) {
+            (void)tl_fail(TL_ERR_USAGE, "find record numbers with: tally case history",
+                          "'%s' is not a valid record number", word);
+            return TL_ERR_USAGE;
+        }
+        value = value * 10u + (uint64_t)(*at - '0');
+    }
+    *leaf = value;
+    return TL_OK;
+}
+
+/* Prints what the receipt proves; says why when it proves nothing. */
+static enum tl_status show(const struct tl_call *call, enum tl_status status, struct tl_json *row,
+                           const char *file, struct tl_why *why)
+{
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "receipt '%s' is not valid", file);
+    tl_json_set_str(row, "file", file);
+    tl_out_one(&call->out, tl_receipt_columns, row);
+    tl_json_free(row);
+    return TL_OK;
+}
+
+/* A receipt is kept only after it has convinced us. */
+static enum tl_status keep(const struct tl_call *call, const struct tl_genesis_file *genesis,
+                           struct tl_bytes bytes, const char *unless, struct tl_why *why)
+{
+    const char *path = tl_opt_value(&call->args, "out");
+    struct tl_json *row;
+    enum tl_status status;
+
+    path = path != NULL ? path : unless;
+    status = tl_receipt_check_genesis(&row, bytes, genesis, why);
+    if (status == TL_OK) {
+        status = tl_why_wrap(why, tl_file_write(path, bytes, TL_FILE_SECRET, why),
+                             "cannot write receipt '%s'", path);
+        if (status != TL_OK) {
+            tl_json_free(row);
+            return status;
+        }
+    }
+    return show(call, status, row, path, why);
+}
+
+/* ---- the same for tools of others ---- */
+
+#define PROOF_TRIES 50u /* of 100 ms: members cosign soon after finality, not at once */
+
+static enum tl_status write_proof(const char *path, struct tl_bytes proof, struct tl_bytes leaf,
+                                  struct tl_why *why)
+{
+    char leaf_path[TL_PATH_MAX];
+    const struct tl_file_part parts[] = {{leaf_path, leaf}, {path, proof}};
+
+    if (snprintf(leaf_path, sizeof leaf_path, "%s.leaf", path) >= (int)sizeof leaf_path)
+        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    return tl_files_write(parts, 2, TL_FILE_SECRET, why);
+}
+
+/* What a node says is held to the leaf, and to the members of some epoch. */
+static enum tl_status check_proof(struct tl_bytes bytes, struct tl_bytes leaf, uint64_t index,
+                                  struct tl_bytes epochs, const struct tl_genesis_file *genesis,
+                                  struct tl_why *why)
+{
+    struct tl_epoch_policy policy;
+    struct tl_tlog_proof proof;
+    struct tl_checkpoint checkpoint;
+    struct tl_hash hash;
+    enum tl_status status = tl_tlog_proof_parse(&proof, bytes);
+
+    tl_merkle_leaf(&hash, leaf);
+    if (status == TL_OK)
+        status =
+            proof.index == index ? tl_tlog_proof_check(&proof, &hash, &checkpoint) : TL_ERR_PROOF;
+    if (status != TL_OK)
+        return tl_why_set(why, status, "the node's proof: %s", tl_status_text(status));
+    status = tl_epoch_policy_find(&policy, genesis, epochs, proof.checkpoint, why);
+    tl_epoch_policy_free(&policy);
+    return status;
+}
+
+/* Asks until a quorum has cosigned a log that has the leaf. */
+static enum tl_status fetch_proof(struct tl_client *client, uint64_t index, struct tl_bytes *proof,
+                                  struct tl_why *why)
+{
+    const struct timespec pause = {.tv_nsec = 100000000};
+    struct tl_leaf_query query = {index};
+    struct tl_blob blob;
+    enum tl_status status = tl_ask_proof(client, &query, &blob, why);
+
+    for (uint32_t i = 1; i < PROOF_TRIES && status == TL_ERR_EARLY; i++) {
+        (void)nanosleep(&pause, NULL);
+        status = tl_ask_proof(client, &query, &blob, why);
+    }
+    if (status == TL_ERR_EARLY)
+        return tl_why_set(why, TL_ERR_NO_QUORUM, "no quorum of the members has cosigned the log");
+    *proof = blob.bytes;
+    return status;
+}
+
+/* What a node said lies in memory that the next question to it reuses. */
+static struct tl_bytes keep_bytes(struct tl_bytes bytes)
+{
+    return tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
+}
+
+static enum tl_status save_proof(struct tl_workspace *ws, uint64_t index, struct tl_bytes leaf,
+                                 const char *path, struct tl_why *why)
+{
+    struct tl_bytes own = keep_bytes(leaf);
+    struct tl_bytes epochs = TL_BYTES_NONE;
+    struct tl_bytes proof = TL_BYTES_NONE;
+    enum tl_status status = tl_epochs_ask(ws->client, &epochs, why);
+
+    epochs = keep_bytes(epochs);
+    if (status == TL_OK)
+        status = fetch_proof(ws->client, index, &proof, why);
+    if (status == TL_OK)
+        status = check_proof(proof, own, index, epochs, &ws->genesis, why);
+    if (status == TL_OK)
+        status = write_proof(path, proof, own, why);
+    if (status != TL_OK)
+        (void)tl_why_wrap(why, status, "cannot make proof '%s'", path);
+    tl_mem_free((void *)(uintptr_t)epochs.ptr);
+    tl_mem_free((void *)(uintptr_t)own.ptr);
+    return status;
+}
+
+static enum tl_status get_leaf(const struct tl_call *call, struct tl_workspace *ws, uint64_t leaf,
+                               struct tl_why *why)
+{
+    struct tl_leaf_query query = {leaf};
+    struct tl_blob blob;
+    const char *path = tl_opt_value(&call->args, "tlog-proof");
+    struct tl_receipt receipt;
+    char name[64];
+    char what[64];
+    enum tl_status status;
+
+    (void)snprintf(what, sizeof what, "get the receipt of record '%" PRIu64 "'", leaf);
+    (void)snprintf(name, sizeof name, "%" PRIu64 ".receipt", leaf);
+    status = tl_opt_all_read(&call->args);
+    if (status != TL_OK)
+        return status;
+    status = tl_why_wrap(why, tl_ask_receipt(ws->client, &query, &blob, why), "cannot %s", what);
+    if (status == TL_OK)
+        status = keep(call, &ws->genesis, blob.bytes, name, why);
+    if (status != TL_OK || path == NULL)
+        return status;
+    status = tl_record_decode(&tl_receipt_record, &receipt, blob.bytes);
+    return status == TL_OK ? save_proof(ws, leaf, receipt.leaf, path, why) : status;
+}
+
+/* ---- about a case ---- */
+
+struct wanted {
+    struct tl_case_question question;
+    int64_t height; /* 0: the last */
+    int64_t memory; /* MiB */
+    char name[48];  /* of the receipt's file, unless --out */
+};
+
+static enum tl_status read_absence(const struct tl_args *args, struct tl_case_question *question)
+{
+    const char *word = tl_opt_value(args, "absence");
+    const struct tl_type_info *info = word == NULL ? NULL : tl_type_named(tl_bytes_str(word));
+
+    if (word == NULL)
+        return TL_OK;
+    if (info == NULL || info->derived || !info->about_case) {
+        (void)tl_fail(
+            TL_ERR_USAGE, "for the entry types, see: tally submit --help",
+            "--absence takes an entry type that applies to a case, such as PAYMENT, not '%s'",
+            word);
+        return TL_ERR_USAGE;
+    }
+    question->claim = TL_CLAIM_ABSENCE;
+    question->absent = info->code;
+    return TL_OK;
+}
+
+static enum tl_status read_wanted(struct wanted *wanted, const struct tl_call *call,
+                                  struct tl_why *why)
+{
+    const struct tl_args *args = &call->args;
+    const struct tl_case_name name = tl_call_case(call, tl_opt_value(args, "case"));
+    struct tl_case_question *question = &wanted->question;
+    char id[2u * TL_ID_BYTES + 1u];
+    enum tl_status status = tl_workspace_case(call->ws, &name, &question->case_id, why);
+
+    if (status != TL_OK)
+        return status;
+    if (tl_opt_given(args, "custody") && tl_opt_given(args, "absence"))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "a receipt proves one thing: give --custody or --absence");
+    question->claim = tl_opt_given(args, "custody") ? TL_CLAIM_CUSTODY : TL_CLAIM_STATE;
+    status = read_absence(args, question);
+    if (status == TL_OK)
+        status =
+            tl_opt_between(args, "height", (struct tl_bounds){0, INT64_MAX}, 0, &wanted->height);
+    if (status == TL_OK && wanted->height != 0)
+        status =
+            tl_opt_between(args, "memory", (struct tl_bounds){64, 1 << 20}, 512, &wanted->memory);
+    if (status == TL_OK)
+        status = tl_opt_all_read(args);
+    tl_hex(id, tl_bytes(question->case_id.b, TL_ID_BYTES));
+    (void)snprintf(wanted->name, sizeof wanted->name, "%s.receipt", id);
+    return status;
+}
+
+static enum tl_status cannot_make(enum tl_status status, const struct wanted *wanted,
+                                  struct tl_why *why)
+{
+    if (status == TL_ERR_CONFLICT)
+        (void)tl_why_set(why, status, "the case has an entry of that type");
+    return tl_why_wrap(why, status, "cannot make receipt '%s'", wanted->name);
+}
+
+static enum tl_status get_case_now(const struct tl_call *call, struct tl_workspace *ws,
+                                   const struct wanted *wanted, struct tl_why *why)
+{
+    struct tl_case_claim_query query = {wanted->question.case_id, (uint8_t)wanted->question.claim,
+                                        wanted->question.absent};
+    struct tl_blob blob;
+    enum tl_status status = tl_ask_case_receipt(ws->client, &query, &blob, why);
+
+    if (status != TL_OK)
+        return cannot_make(status, wanted, why);
+    return keep(call, &ws->genesis, blob.bytes, wanted->name, why);
+}
+
+/* From a ledger that has been played up to the height. */
+static enum tl_status make_case(const struct tl_call *call, struct tl_rewind *rewind,
+                                const struct tl_genesis_file *genesis, const struct wanted *wanted,
+                                struct tl_why *why)
+{
+    struct tl_case_question question = wanted->question;
+    struct tl_buf scratch = tl_buf(tl_mem_new(SCRATCH_BYTES, 1), SCRATCH_BYTES);
+    struct tl_buf out = tl_buf(tl_mem_new(TL_CASE_RECEIPT_BYTES_MAX, 1), TL_CASE_RECEIPT_BYTES_MAX);
+    enum tl_status status;
+
+    question.descent = &rewind->descent;
+    status = tl_case_receipt_make(rewind->replica.chain, &question, &scratch, &out);
+    if (status == TL_OK)
+        status = keep(call, genesis, tl_buf_bytes(&out), wanted->name, why);
+    else
+        (void)cannot_make(status, wanted, why);
+    tl_mem_free(out.ptr);
+    tl_mem_free(scratch.ptr);
+    return status;
+}
+
+static enum tl_status get_case_then(const struct tl_call *call, struct tl_workspace *ws,
+                                    const struct wanted *wanted, struct tl_why *why)
+{
+    struct tl_rewind rewind;
+    enum tl_status status = tl_rewind_node(&rewind, ws->client, (uint64_t)wanted->height,
+                                           (size_t)wanted->memory * MIB, why);
+
+    if (status != TL_OK)
+        return cannot_make(status, wanted, why);
+    status = make_case(call, &rewind, &ws->genesis, wanted, why);
+    tl_rewind_close(&rewind);
+    return status;
+}
+
+static enum tl_status get_case_from_export(const struct tl_call *call, const char *path,
+                                           const struct wanted *wanted, struct tl_why *why)
+{
+    const struct tl_genesis_file *genesis;
+    struct tl_rewind rewind;
+    enum tl_status status;
+
+    if (wanted->height == 0)
+        return tl_failed(why, TL_ERR_USAGE, "find its last height with: tally audit FILE",
+                         "give --height to choose a block of '%s'", path);
+    status = tl_workspace_genesis(call->ws, &genesis, why);
+    if (status != TL_OK)
+        return status;
+    status = tl_rewind_export(&rewind, path, genesis, (uint64_t)wanted->height,
+                              (size_t)wanted->memory * MIB, why);
+    if (status == TL_OK) {
+        status = make_case(call, &rewind, genesis, wanted, why);
+        tl_rewind_close(&rewind);
+    } else {
+        (void)cannot_make(status, wanted, why);
+    }
+    return status;
+}
+
+static enum tl_status get_case(const struct tl_call *call, struct tl_why *why)
+{
+    const char *ledger = tl_opt_value(&call->args, "ledger");
+    struct wanted wanted = {.height = 0};
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = read_wanted(&wanted, call, why);
+    if (status == TL_OK && ledger != NULL)
+        return get_case_from_export(call, ledger, &wanted, why);
+    if (status == TL_OK)
+        status = tl_workspace_connect(call->ws, why);
+    if (status != TL_OK)
+        return status;
+    if (wanted.height == 0)
+        status = get_case_now(call, call->ws, &wanted, why);
+    else
+        status = get_case_then(call, call->ws, &wanted, why);
+    return status;
+}
+
+static enum tl_status run_get(struct tl_call *call, struct tl_why *why)
+{
+    uint64_t leaf = 0;
+    enum tl_status status;
+
+    (void)tl_opt_given(&call->args, "out"); /* applies to every kind of receipt */
+    if (tl_opt_given(&call->args, "case"))
+        return get_case(call, why);
+    status = tl_cmd_words(call, 1, 1, "the record number");
+    if (status == TL_OK)
+        status = leaf_number(call->args.word[0], &leaf);
+    if (status == TL_OK)
+        status = tl_workspace_connect(call->ws, why);
+    if (status != TL_OK)
+        return status;
+    status = get_leaf(call, call->ws, leaf, why);
+    return status;
+}
+
+/* ---- verifying ---- */
+
+/* An option's file; empty when it is not given. */
+static enum tl_status read_option(const struct tl_args *args, const char *name, size_t max,
+                                  struct tl_file_bytes *out, struct tl_why *why)
+{
+    const char *path = tl_opt_value(args, name);
+    enum tl_status status;
+
+    *out = (struct tl_file_bytes){0};
+    if (path == NULL)
+        return TL_OK;
+    status = tl_file_read(path, max, out, why);
+    return tl_why_wrap(why, status, "cannot read '%s'", path);
+}
+
+static enum tl_status verify_by_policy(const struct tl_call *call, struct tl_bytes receipt,
+                                       struct tl_why *why)
+{
+    struct tl_file_bytes policy;
+    struct tl_file_bytes leaf = {0};
+    struct tl_proof_trust trust = {.strict = tl_opt_given(&call->args, "strict")};
+    struct tl_json *row;
+    enum tl_status status = read_option(&call->args, "policy", TL_TLOG_PROOF_MAX, &policy, why);
+
+    if (status == TL_OK)
+        status = read_option(&call->args, "leaf", TL_LEAF_BYTES_MAX, &leaf, why);
+    if (status == TL_OK) {
+        trust.policy = tl_bytes(policy.text, policy.len);
+        trust.leaf = tl_bytes(leaf.text, leaf.len);
+        status = tl_receipt_check_policy(&row, receipt, &trust, why);
+        status = show(call, status, row, call->args.word[0], why);
+    }
+    tl_file_bytes_free(&leaf);
+    tl_file_bytes_free(&policy);
+    return status;
+}
+
+static enum tl_status verify_by_genesis(const struct tl_call *call, struct tl_bytes receipt,
+                                        struct tl_why *why)
+{
+    const struct tl_genesis_file *genesis;
+    struct tl_json *row;
+    enum tl_status status = tl_workspace_genesis(call->ws, &genesis, why);
+
+    if (status != TL_OK)
+        return status;
+    status = tl_receipt_check_genesis(&row, receipt, genesis, why);
+    status = show(call, status, row, call->args.word[0], why);
+    return status;
+}
+
+static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_file_bytes bytes;
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the receipt's file");
+
+    if (status == TL_OK && !tl_opt_given(&call->args, "policy"))
+        status = tl_opt_all_read(&call->args);
+    if (status != TL_OK)
+        return status;
+    status = tl_file_read(call->args.word[0], TL_CASE_RECEIPT_BYTES_MAX, &bytes, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read receipt '%s'", call->args.word[0]);
+    if (tl_opt_given(&call->args, "policy"))
+        status = verify_by_policy(call, tl_bytes(bytes.text, bytes.len), why);
+    else
+        status = verify_by_genesis(call, tl_bytes(bytes.text, bytes.len), why);
+    tl_file_bytes_free(&bytes);
+    return status;
+}
+
+const struct tl_cmd tl_cmd_receipt_get = {
+    .name = "receipt get",
+    .usage = "RECORD | --case CASE [--custody | --absence TYPE] [--height N]",
+    .summary = "fetch and verify the receipt of a record or a case",
+    .more = "The receipt of a record proves that it is on the ledger, and who wrote it. The "
+            "receipt of a case proves its state, who had custody, or that it has no entry of a "
+            "given type. A node proves the state as of its last block. With --height, the command "
+            "replays the node's blocks, or an export, up to that block.",
+    .example = "tally receipt get 17\n"
+               "tally receipt get --case 4711 --map portfolio.yaml --height 900",
+    .options = get_options,
+    .act = run_get};
+
+const struct tl_cmd tl_cmd_receipt_verify = {
+    .name = "receipt verify",
+    .usage = "FILE --genesis FILE | FILE --policy FILE",
+    .summary = "verify a receipt with only a genesis file or a tlog-policy",
+    .example = "tally receipt verify 17.receipt --genesis genesis.tally",
+    .options = verify_options,
+    .hints = verify_hints,
+    .act = run_verify};

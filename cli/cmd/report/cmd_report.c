@@ -1,0 +1,88 @@
+/* tally report. */
+#include "commands.h"
+
+#include "tl/reports.h"
+
+static const struct tl_opt options[] = {
+    {"by", "WHAT", "productivity: actor (default), agency, strategy or segment"},
+    {"since", "DATE", "the first day to count; roll-rates and cure: the start"},
+    {"until", "DATE", "the last day to count; aging: as of the end of this day"},
+    {"within", "DAYS", "timers: due within this many days (default: 30)"},
+    {"book", "FILE", "the reporting database to read; see tally book (TALLY_BOOK)"},
+    TL_PAST_OPTIONS,
+    TL_OPT_END};
+
+static const struct tl_hint hints[] = {
+    {"by", "check --by; see: tally report --help"},
+    {"since", "check --since; see: tally report --help"},
+    {"until", "check --until; see: tally report --help"},
+    {"within", "check --within; see: tally report --help"},
+    {"book", "check --book; see: tally report --help"},
+    {"memory_mib", "leave out --memory, or add --ledger or --height"},
+    {NULL, NULL}};
+
+static enum tl_status days_read(const struct tl_args *args, struct tl_report_request *request)
+{
+    int64_t within = 0;
+    enum tl_status status =
+        tl_opt_between(args, "within", (struct tl_bounds){0, TL_REPORT_WITHIN_MAX}, 0, &within);
+
+    request->has_within = tl_opt_given(args, "within");
+    request->within = (uint32_t)within;
+    if (status == TL_OK)
+        status = tl_opt_date(args, "since", &request->has_since, &request->since);
+    return status == TL_OK ? tl_opt_date(args, "until", &request->has_until, &request->until)
+                           : status;
+}
+
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_report_request request = {.book = tl_opt_given(&call->args, "book")};
+    const char *by = tl_opt_value(&call->args, "by");
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the report's name");
+
+    if (status == TL_OK)
+        status = tl_report_named(call->args.word[0], &request.report, why);
+    if (status == TL_OK && by != NULL)
+        status = tl_report_by_named(by, &request.by, why);
+    if (status == TL_OK)
+        status = days_read(&call->args, &request);
+    if (status == TL_OK)
+        status = tl_call_ledger_source(call, &request.source);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_report(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_report = {
+    .name = "report",
+    .usage = "NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]",
+    .summary = "print a portfolio report, as of now or of any block",
+    .more =
+        "NAME is one of\n"
+        "  aging (ageing)   balances by days past due, now or as of --until\n"
+        "  roll-rates       how cases moved between aging buckets\n"
+        "  cure             past-due cases that became current or were paid\n"
+        "  vintage          agency recoveries by placement month\n"
+        "  promises         promises, settlements and plans: made, kept, broken\n"
+        "  disputes         open disputes by age, and outcomes\n"
+        "  violations       violations by rule and party\n"
+        "  timers           what falls due soon, case by case\n"
+        "  productivity     work done and money received, grouped with --by\n"
+        "  collection-time  days from due date to payment\n"
+        "  trial-balance    debits and credits by account and member\n"
+        "  remittances      monthly amounts due, remitted and invoiced\n"
+        "  held             policy steps that a compliance rule blocks\n"
+        "The last three take no dates, and aging takes no --since.\n\n"
+        "Most reports read your own cases from your reporting database (tally book).  With\n"
+        "--ledger or --height, the command audits a whole ledger and reports on that.  "
+        "roll-rates,\n"
+        "cure and remittances always do, so they need --ledger or a key with the audit right, and\n"
+        "take no --book.  Without that right, trial-balance shows only your own accounts.\n\n"
+        "docs/REPORTS.md defines each figure.  --csv and --json give amounts in minor units and\n"
+        "rates in basis points.",
+    .example = "tally report aging --until 2026-03-31\n"
+               "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",
+    .options = options,
+    .hints = hints,
+    .act = act};

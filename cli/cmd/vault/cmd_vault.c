@@ -1,0 +1,100 @@
+/* Stores and reads personal data, and lists who read it. */
+#include "call/entry_options.h"
+#include "commands.h"
+
+#include "tl/personal.h"
+
+static const struct tl_opt put_options[] = {
+    {"field", "NAME=VALUE", "a field of personal data (can be repeated)"},
+    {"file", "JSON", "an object of fields: {\"name\": \"...\", \"phone\": \"...\"}"},
+    {"add", NULL, "keep the stored fields that you do not name"},
+    TL_OPT_MAP,
+    TL_OPT_TO,
+    TL_OPT_END};
+static const struct tl_opt get_options[] = {
+    {"purpose", "WORD", "why you read it, for the read log: one word of a-z 0-9 - _"},
+    TL_OPT_MAP,
+    TL_OPT_TO,
+    TL_OPT_END};
+static const struct tl_opt log_options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
+
+static const struct tl_hint hints[] = {
+    {"fields", "give --field NAME=VALUE or --file JSON"},
+    {"purpose", "say why you read it, for example --purpose right-party-call"},
+    {NULL, NULL}};
+
+static enum tl_status act_put(struct tl_call *call, struct tl_why *why)
+{
+    const char *file = tl_opt_value(&call->args, "file");
+    struct tl_json *document = NULL;
+    struct tl_pairs pairs = {.count = 0};
+    struct tl_personal_put_request request = {.case_name = tl_call_case(call, call->args.word[0]),
+                                              .fields = pairs.item,
+                                              .add = tl_opt_given(&call->args, "add")};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+
+    if (status == TL_OK)
+        status = tl_opt_pairs(&call->args, "field", &pairs, why);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK && file != NULL)
+        status = tl_json_file_read(file, &document, why);
+    request.field_count = pairs.count;
+    request.object = document;
+    if (status == TL_OK)
+        status = tl_personal_put(call->ws, &request, call->sink, why);
+    tl_pairs_free(&pairs);
+    tl_json_free(document);
+    return status;
+}
+
+static enum tl_status act_get(struct tl_call *call, struct tl_why *why)
+{
+    const struct tl_personal_get_request request = {tl_call_case(call, call->args.word[0]),
+                                                    tl_opt_value(&call->args, "purpose")};
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_personal_get(call->ws, &request, call->sink, why) : status;
+}
+
+static enum tl_status act_log(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_personal_log_request request = {{NULL, NULL}};
+    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+
+    if (call->args.words > 0)
+        request.case_name = tl_call_case(call, call->args.word[0]);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_personal_log(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_vault_put = {
+    .name = "vault put",
+    .usage = "CASE --field NAME=VALUE... | --file JSON [--add]",
+    .summary = "store a consumer's personal data in the vault",
+    .more = "Your node stores the data encrypted and delivers it to the members that have custody\n"
+            "of the case.  The ledger gets only a salted commitment.  The command replaces all\n"
+            "fields, or with --add only those that you name.",
+    .example = "tally vault put 4711 --map portfolio.yaml --field 'name=Jane Doe'",
+    .options = put_options,
+    .hints = hints,
+    .act = act_put};
+
+const struct tl_cmd tl_cmd_vault_get = {
+    .name = "vault get",
+    .usage = "CASE --purpose WORD",
+    .summary = "read a consumer's personal data; the read is logged",
+    .example = "tally vault get 4711 --map portfolio.yaml --purpose call",
+    .options = get_options,
+    .hints = hints,
+    .act = act_get};
+
+const struct tl_cmd tl_cmd_vault_log = {
+    .name = "vault log",
+    .usage = "[CASE]",
+    .summary = "list who read what from this node, and who was refused",
+    .options = log_options,
+    .act = act_log};

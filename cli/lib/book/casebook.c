@@ -1,0 +1,133 @@
+/* Opens a book: makes it, upgrades it, or refuses one that is not this key's. */
+#include "casebook.h"
+
+#include "client/names.h"
+#include "policies.h"
+#include "schema.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+
+/* Keys of one member may see more or less than each other, so a book is one key's. */
+static void owner_of(const struct tl_casebook *book, struct tl_cell cells[3])
+{
+    const struct tl_client_config *config = tl_client_config(book->client);
+
+    cells[0] =
+        tl_cell_blob(tl_bytes(config->genesis->chain_id.b, sizeof config->genesis->chain_id.b));
+    cells[1] = tl_cell_blob(tl_bytes(config->key->pub.b, sizeof config->key->pub.b));
+    cells[2] = tl_cell_text(config->key->member);
+}
+
+/* Two programs may make it at the same time: one finds it made. */
+static void make(struct tl_casebook *book)
+{
+    struct tl_cell cells[4];
+
+    if (!tl_db_is_empty(book->db))
+        return;
+    owner_of(book, cells);
+    cells[3] = tl_cell_int(TL_BOOK_FORMAT);
+    tl_db_make(book->db);
+    tl_db_begin(book->db);
+    if (tl_db_is_empty(book->db)) {
+        tl_book_tables_make(book->db);
+        tl_db_put(book->db,
+                  "INSERT INTO progress (ledger, key, member, format, next, height, entry, author)"
+                  " VALUES (?, ?, ?, ?, 0, 0, -1, 0)",
+                  cells, 4);
+    }
+    tl_db_script(book->db, "COMMIT");
+}
+
+/* Other formats may have it elsewhere, or not at all. */
+static bool take_format(void *host, const struct tl_db_row *row)
+{
+    for (size_t i = 0; i < row->count; i++)
+        if (strcmp(row->name[i], "format") == 0)
+            *(int64_t *)host = row->cell[i].number;
+    return false;
+}
+
+static enum tl_status format_ok(struct tl_casebook *book, int64_t *format, struct tl_why *why)
+{
+    bool book_is_there = tl_db_has(book->db, "progress") && tl_db_has(book->db, "case_now");
+    enum tl_status status;
+
+    if (book_is_there)
+        tl_db_each(book->db, "SELECT * FROM progress", NULL, 0,
+                   &(struct tl_db_visitor){take_format, format});
+    status = tl_db_status(book->db, why);
+    if (status != TL_OK)
+        return status;
+    if (!book_is_there)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "it belongs to another program; use a different database");
+    if (*format != TL_BOOK_FORMAT && *format != TL_BOOK_FORMAT_0_2_0)
+        return tl_why_set(why, TL_ERR_ENCODING, "another release created it; to rebuild it, %s",
+                          tl_db_is_far(book->db) ? "use a new schema" : "remove it");
+    return TL_OK;
+}
+
+static enum tl_status is_ours(struct tl_casebook *book, int64_t *format, struct tl_why *why)
+{
+    struct tl_cell cells[3];
+    enum tl_status status = format_ok(book, format, why);
+    int64_t same;
+
+    if (status != TL_OK)
+        return status;
+    owner_of(book, cells);
+    same = tl_db_number(book->db, "SELECT count(*) FROM progress WHERE ledger = ? AND key = ?",
+                        cells, 2, 0);
+    status = tl_db_status(book->db, why);
+    if (status == TL_OK && same != 1)
+        status = tl_why_set(
+            why, TL_ERR_WRONG_CHAIN,
+            "it was created with another key or for another ledger; use a different database");
+    return status;
+}
+
+/* Two programs may upgrade it at the same time: one finds it done. */
+static enum tl_status upgrade(struct tl_db *db, struct tl_why *why)
+{
+    tl_db_begin(db);
+    if (tl_db_number(db, "SELECT format FROM progress", NULL, 0, 0) == TL_BOOK_FORMAT_0_2_0)
+        tl_book_upgrade(db);
+    tl_db_script(db, "COMMIT");
+    return tl_db_status(db, why);
+}
+
+enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
+                                struct tl_client *client, struct tl_why *why)
+{
+    int64_t format = 0;
+    enum tl_status status;
+
+    *book = (struct tl_casebook){.client = client, .names = tl_names(client)};
+    status = tl_db_open(&book->db, path, why);
+    if (status != TL_OK)
+        return status;
+    make(book);
+    status = is_ours(book, &format, why);
+    if (status == TL_OK && format != TL_BOOK_FORMAT)
+        status = upgrade(book->db, why);
+    if (status != TL_OK)
+        tl_casebook_close(book);
+    return status;
+}
+
+enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why)
+{
+    return tl_why_wrap(why, tl_db_status(book->db, why), "cannot read the reporting database");
+}
+
+void tl_casebook_close(struct tl_casebook *book)
+{
+    tl_book_policies_free(book);
+    tl_mem_free(book->records);
+    tl_db_close(book->db);
+    book->records = NULL;
+    book->db = NULL;
+}

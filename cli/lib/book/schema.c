@@ -1,0 +1,97 @@
+/* The book's tables, in the order in which they are made and a case is settled. */
+#include "schema.h"
+
+#include "tl/check.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
+ * `block_height`, `block_hash`: its mark (lineage.h).
+ */
+static const struct tl_table progress = {
+    .tables =
+        "CREATE TABLE progress (ledger BLOB NOT NULL, key BLOB NOT NULL, member TEXT NOT NULL,"
+        " format INTEGER NOT NULL, next INTEGER NOT NULL, height INTEGER NOT NULL, entry INTEGER "
+        "NOT NULL, author INTEGER"
+        " NOT NULL, closed_on TEXT, closed_day INTEGER, accounts_next INTEGER,"
+        " accounts_height INTEGER, block_height INTEGER, block_hash BLOB);"};
+
+static const struct tl_table figures = {.views = tl_book_figures};
+
+/* clang-format off */
+const struct tl_table *const tl_book_tables[] = {
+    &progress,
+    &tl_table_leaf,
+    &tl_table_case,
+    &tl_table_placement,
+    &tl_table_payment, /* after placement: says who had the case */
+    &tl_table_promise, /* after payment: says whether a debt was paid as promised */
+    &tl_table_charge,
+    &tl_table_contact,
+    &tl_table_day,
+    &tl_table_dispute,
+    &tl_table_violation,
+    &tl_table_timer,
+    &tl_table_action,
+    &tl_table_account,
+    &tl_table_name,
+    &figures,
+    NULL};
+/* clang-format on */
+
+static void declare_keyless(struct tl_db *db)
+{
+    static const char *const keyless[] = {"progress", "answer", "timer", "held_back"};
+
+    for (size_t i = 0; i < sizeof keyless / sizeof keyless[0]; i++)
+        tl_db_keyless(db, keyless[i]);
+}
+
+/* Views read several tables. */
+void tl_book_tables_make(struct tl_db *db)
+{
+    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
+        if ((*table)->tables != NULL)
+            tl_db_script(db, (*table)->tables);
+    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
+        if ((*table)->views != NULL)
+            tl_db_script(db, (*table)->views);
+    declare_keyless(db);
+}
+
+/* A server keeps the view's grants, and users' views that read it.  New columns must come last. */
+static void replace_view(struct tl_db *db, const char *name)
+{
+    char sql[4096];
+    const char *view;
+
+    (void)snprintf(sql, sizeof sql, "VIEW %s AS", name);
+    view = strstr(tl_book_figures, sql);
+    TL_CHECK(view != NULL && strcspn(view, ";") < sizeof sql - 128u);
+    if (tl_db_is_far(db))
+        (void)snprintf(sql, sizeof sql, "CREATE OR REPLACE %.*s", (int)strcspn(view, ";"), view);
+    else
+        (void)snprintf(sql, sizeof sql, "DROP VIEW IF EXISTS %s; CREATE %.*s", name,
+                       (int)strcspn(view, ";"), view);
+    tl_db_script(db, sql);
+}
+
+void tl_book_upgrade(struct tl_db *db)
+{
+    const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
+
+    declare_keyless(db);
+    tl_db_script(db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
+                     "ALTER TABLE progress ADD COLUMN block_hash BLOB");
+    replace_view(db, "promises");
+    replace_view(db, "vintage");
+    tl_db_put(db, "UPDATE progress SET format = ?", &format, 1);
+}
+
+void tl_book_restart(struct tl_db *db)
+{
+    tl_db_script(db, "UPDATE progress SET next = 0, height = 0, entry = -1, author = 0, closed_on ="
+                     " NULL, closed_day = NULL, accounts_next = NULL, accounts_height = NULL,"
+                     " block_height = NULL, block_hash = NULL");
+}

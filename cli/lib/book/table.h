@@ -1,0 +1,102 @@
+/* table.h -- one table of the book: what it is, and how leaves become its rows.
+ *
+ * Each has a file table_NAME.c; schema.c lists them.  The SQL is what SQLite 3.40 and
+ * PostgreSQL 15 both understand, the same text for both: a value in a body is read here, while the
+ * leaf is stored, and not by SQL.  Types are INTEGER (64 bits), TEXT and BLOB; days are text,
+ * YYYY-MM-DD, so that they compare as they read, and have a number beside them where somebody
+ * counts days; amounts are minor units; truth is 0 or 1. */
+#ifndef TL_BOOK_TABLE_H
+#define TL_BOOK_TABLE_H
+
+#include "tl/case.h"
+
+#include "tl/json.h"
+
+#include "casebook.h"
+
+/* A leaf as the tables take it. */
+struct tl_book_leaf {
+    uint64_t index;
+    const char *type;
+    bool entry;
+    bool is_void; /* denied, a repeat, deferred: it had no effect */
+    const struct tl_json *body;
+    struct tl_bytes stood; /* a tl_case_stood, where the feed has one */
+    struct tl_cell leaf;
+    struct tl_cell case_id;
+    struct tl_cell date;
+    struct tl_cell ref;
+    struct tl_cell rule;
+    struct tl_cell cause; /* a decision's first input */
+    struct tl_cell also;  /* and its second: of a reversal, the payment */
+    /* Whose key signed the entry; of a decision, the entry that led to it at once. */
+    struct tl_cell author;
+    const struct tl_book_leaf *from;     /* that entry, if it came with the same page */
+    char case_text[2 * TL_ID_BYTES + 1]; /* what cells point to */
+    char date_text[11];
+};
+
+struct tl_table {
+    const char *tables; /* CREATE TABLE, CREATE INDEX; NULL: only views */
+    const char *views;  /* made when all tables are there; NULL: none */
+    /* Each new leaf.  Where `forget` is set, those of a case come in order, and what they lead to
+     * can lean on what is there.  Else the past of a case that came later comes last, newest first.
+     */
+    void (*put)(struct tl_casebook *book, const struct tl_book_leaf *leaf);
+    /* DELETE of a case's rows: all its leaves come again, in order. */
+    const char *forget;
+    /* A case that has changed, once the book is level with the ledger. */
+    void (*stand)(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c);
+};
+
+extern const struct tl_table tl_table_leaf;
+extern const struct tl_table tl_table_case;
+extern const struct tl_table tl_table_placement;
+extern const struct tl_table tl_table_payment;
+extern const struct tl_table tl_table_charge;
+extern const struct tl_table tl_table_contact;
+extern const struct tl_table tl_table_day;
+extern const struct tl_table tl_table_dispute;
+extern const struct tl_table tl_table_promise;
+extern const struct tl_table tl_table_timer;
+extern const struct tl_table tl_table_violation;
+extern const struct tl_table tl_table_action;
+extern const struct tl_table tl_table_account;
+extern const struct tl_table tl_table_name;
+
+/* table_leaf.c: false: the book has it. */
+bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
+                       const struct tl_book_leaf *shown);
+
+/* The book has just the row that tl_table_leaf_put makes of it. */
+bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
+                       const struct tl_book_leaf *shown);
+
+/* These fail the operation (tl_db_fail): a record from the node does not decode, or one that the
+ * book has stored.  `what` and `which` name it: "case" and its id. */
+void tl_book_unreadable(struct tl_casebook *book, const char *what, const char *which);
+void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index);
+void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which);
+/* tl_book_body parses the stored body of a leaf, to be freed; NULL: it is damaged, and said so. */
+struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf);
+
+/* Decisions behind an entry that had no effect. */
+#define TL_BOOK_VOIDS "DENIED", "DUPLICATE", "DEFERRED"
+
+/* Values of a leaf's body, or of another object; none where it has none. */
+struct tl_cell tl_book_word(const struct tl_json *object, const char *key);
+struct tl_cell tl_book_number(const struct tl_json *object, const char *key);
+/* 0 where it has none. */
+int64_t tl_book_amount(const struct tl_json *object, const char *key);
+bool tl_book_truth(const struct tl_json *object, const char *key);
+/* The id of the member in that place; none where there is nobody. */
+struct tl_cell tl_book_member(struct tl_casebook *book, uint32_t place);
+/* The day's number since 1970-01-01 of YYYY-MM-DD. */
+struct tl_cell tl_book_day(const struct tl_cell *date);
+/* The word is one of a list that ends with NULL. */
+bool tl_book_is(const char *word, const char *const *list);
+
+#define TL_BOOK_RUN(book, sql, cells)                                                              \
+    tl_db_put((book)->db, sql, cells, sizeof(cells) / sizeof(cells)[0])
+
+#endif

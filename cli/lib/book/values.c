@@ -1,0 +1,112 @@
+/* Values of a leaf's body as the tables take them. */
+#include "rows.h"
+#include "table.h"
+
+#include "base/mem.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+struct tl_cell tl_book_word(const struct tl_json *object, const char *key)
+{
+    return tl_cell_text(tl_json_chars(tl_json_get(object, key)));
+}
+
+struct tl_cell tl_book_number(const struct tl_json *object, const char *key)
+{
+    int64_t value;
+
+    return tl_json_number(tl_json_get(object, key), &value) ? tl_cell_int(value)
+                                                            : tl_cell_text(NULL);
+}
+
+int64_t tl_book_amount(const struct tl_json *object, const char *key)
+{
+    int64_t value = 0;
+
+    (void)tl_json_number(tl_json_get(object, key), &value);
+    return value;
+}
+
+bool tl_book_truth(const struct tl_json *object, const char *key)
+{
+    bool value = false;
+
+    (void)tl_json_truth(tl_json_get(object, key), &value);
+    return value;
+}
+
+/* Members keep their places for ever, and finding one decodes all before it with their keys. */
+struct tl_cell tl_book_member(struct tl_casebook *book, uint32_t place)
+{
+    struct tl_member found;
+
+    if (place >= TL_MEMBERS_MAX)
+        return tl_cell_text(NULL);
+    if (book->member[place][0] == '\0' && tl_genesis_member(book->names, place, &found))
+        memcpy(book->member[place], found.id.ptr, found.id.len);
+    return tl_cell_text(book->member[place][0] == '\0' ? NULL : book->member[place]);
+}
+
+struct tl_cell tl_book_day(const struct tl_cell *date)
+{
+    int32_t day;
+
+    return date->kind == TL_CELL_TEXT && tl_date_parse(date->bytes, &day) ? tl_cell_int(day)
+                                                                          : tl_cell_text(NULL);
+}
+
+bool tl_book_is(const char *word, const char *const *list)
+{
+    while (*list != NULL && strcmp(*list, word) != 0)
+        list++;
+    return *list != NULL;
+}
+
+struct tl_bytes tl_book_keep(struct tl_bytes bytes)
+{
+    return bytes.len == 0 ? TL_BYTES_NONE
+                          : tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
+}
+
+void tl_book_drop(struct tl_bytes kept)
+{
+    tl_mem_free((void *)kept.ptr);
+}
+
+/* ---- what does not decode ---- */
+
+void tl_book_unreadable(struct tl_casebook *book, const char *what, const char *which)
+{
+    tl_db_fail(book->db, TL_ERR_ENCODING,
+               "cannot decode %s %s from the ledger: check that client and node versions match",
+               what, which);
+}
+
+void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index)
+{
+    char number[24];
+
+    (void)snprintf(number, sizeof number, "%" PRIu64, index);
+    tl_book_unreadable(book, "record", number);
+}
+
+void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which)
+{
+    tl_db_fail(book->db, TL_ERR_CORRUPT, "the stored copy of %s %.*s does not decode", what,
+               (int)which.len, (const char *)which.ptr);
+}
+
+struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf)
+{
+    struct tl_json *parsed =
+        body->kind == TL_CELL_TEXT ? tl_json_parse(body->bytes, NULL, 0) : NULL;
+    char number[24];
+
+    if (parsed != NULL)
+        return parsed;
+    (void)snprintf(number, sizeof number, "%" PRId64, leaf);
+    tl_book_damaged(book, "record", tl_bytes_str(number));
+    return NULL;
+}

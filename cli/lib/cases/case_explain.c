@@ -1,0 +1,390 @@
+/* Walks a ledger up to one decision, keeps what the rule saw there, and puts it into words. */
+#include "columns.h"
+
+#include "base/currency.h"
+#include "base/mem.h"
+#include "result/emit.h"
+#include "show/case_law.h"
+#include "show/plain.h"
+#include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/cases.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct tl_column answer_columns[] = {
+    TL_COLUMN("words", "explanation", PROSE, .in = TL_IN_TABLE),
+    TL_COLUMN("decision", "decision", TREE),
+    TL_COLUMN("policy", "policy", TREE),
+    TL_COLUMN("found", "the rule found", TREE),
+    TL_COLUMN("otherwise", "it would not have been decided", TREE),
+    TL_COLUMN("height", "as of height", NUMBER),
+    TL_COLUMN_END};
+static const struct tl_column fact_columns[] = {TL_COLUMN("leaf", "record", LEAF),
+                                                TL_COLUMN("date", "date", DATE),
+                                                TL_COLUMN("type", "type", WORD),
+                                                TL_COLUMN("author", "by", MEMBER),
+                                                TL_WHAT_COLUMNS(0),
+                                                TL_LEAF_COLUMNS,
+                                                TL_COLUMN_END};
+const struct tl_shape tl_case_explain_shape = {
+    "case.explain",
+    "One decision, explained",
+    {{.in = TL_IN_TABLE | TL_IN_JSON, .columns = answer_columns},
+     {.key = "facts", .list = true, .in = TL_IN_DATA, .columns = fact_columns}}};
+
+struct asking {
+    struct tl_id id;
+    uint64_t leaf;
+    int64_t currency;
+    const struct tl_genesis *genesis;
+    struct tl_json *facts; /* rows of every leaf a decision may follow from */
+    /* the case's last entry, where it is a contact: its findings follow it */
+    bool contacted;
+    struct tl_entry contact; /* its numbers; the texts are gone */
+    union tl_body contact_body;
+    uint32_t contact_by;
+    bool moved; /* later it was learnt where else the person is */
+    /* the rule that acted last on the case */
+    bool acted;
+    struct tl_case before;
+    uint32_t rule;
+    int32_t on;
+    /* the decision */
+    bool found;
+    bool by_rule; /* `before` is what its rule saw */
+    struct tl_json *row;
+    struct tl_hash policy;
+    struct tl_json *answer;
+};
+
+/* ---- while it is worked out again -------------------------------------- */
+
+static void on_rule(void *host, const struct tl_case *c, uint32_t rule, int32_t on)
+{
+    struct asking *asking = host;
+
+    if (asking->found || memcmp(c->id.b, asking->id.b, TL_ID_BYTES) != 0)
+        return;
+    asking->acted = true;
+    asking->before = *c;
+    asking->rule = rule;
+    asking->on = on;
+}
+
+static enum tl_status on_begin(void *host, const struct tl_genesis_file *genesis)
+{
+    ((struct asking *)host)->genesis = &genesis->genesis;
+    return TL_OK;
+}
+
+static void keep_fact(struct asking *asking, const struct tl_past_leaf *leaf)
+{
+    struct tl_json *row = tl_show_leaf(asking->genesis, leaf->index, leaf->bytes);
+
+    if (row == NULL)
+        return;
+    if (leaf->leaf.kind == TL_LEAF_ENTRY)
+        tl_json_set(row, "author", tl_show_member(asking->genesis, leaf->member));
+    tl_show_summary(row);
+    if (leaf->leaf.kind == TL_LEAF_ENTRY && leaf->entry.type == TL_ENTRY_AGREEMENT &&
+        asking->currency == 0)
+        asking->currency = leaf->body.agreement.currency;
+    tl_json_add(asking->facts, row);
+}
+
+static bool is_about_place(uint16_t type)
+{
+    return type == TL_ENTRY_PREFERENCES || type == TL_ENTRY_PREFERENCES_END ||
+           type == TL_ENTRY_ZONES_FOUND;
+}
+
+static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
+{
+    struct asking *asking = host;
+    bool decided = leaf->leaf.kind == TL_LEAF_DECISION;
+    const struct tl_id *id = decided ? &leaf->decision.case_id : &leaf->entry.case_id;
+
+    if (asking->found) {
+        asking->moved = asking->moved || (memcmp(id->b, asking->id.b, TL_ID_BYTES) == 0 &&
+                                          is_about_place(decided ? 0 : leaf->entry.type));
+        return TL_OK;
+    }
+    if (!decided && memcmp(id->b, asking->id.b, TL_ID_BYTES) == 0) {
+        asking->contacted = leaf->entry.type == TL_ENTRY_CONTACT_ATTEMPT;
+        asking->contact = leaf->entry;
+        asking->contact_body = leaf->body;
+        asking->contact_by = leaf->member;
+    }
+    if (memcmp(id->b, asking->id.b, TL_ID_BYTES) == 0 ||
+        (!decided && tl_id_is_zero(id) && leaf->entry.type != TL_ENTRY_POLICY_PUBLISH))
+        keep_fact(asking, leaf);
+    if (leaf->index != asking->leaf || memcmp(id->b, asking->id.b, TL_ID_BYTES) != 0)
+        return TL_OK;
+    asking->found = true;
+    asking->row = tl_json_keep(tl_json_at(asking->facts, tl_json_count(asking->facts) - 1u));
+    if (decided) {
+        asking->policy = leaf->decision.policy;
+        asking->by_rule = asking->acted;
+    }
+    return TL_OK;
+}
+
+/* ---- the answer -------------------------------------------------------- */
+
+static const struct tl_json *fact_at(const struct asking *asking, int64_t leaf)
+{
+    for (size_t i = tl_json_count(asking->facts); i-- > 0;) {
+        const struct tl_json *row = tl_json_at(asking->facts, i);
+        int64_t index;
+
+        if (tl_json_number(tl_json_get(row, "leaf"), &index) && index == leaf)
+            return row;
+    }
+    return NULL;
+}
+
+static struct tl_json *facts_of(const struct asking *asking)
+{
+    const struct tl_json *inputs = tl_json_get(asking->row, "inputs");
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(inputs); i++) {
+        int64_t leaf;
+        const struct tl_json *row;
+
+        if (!tl_json_number(tl_json_at(inputs, i), &leaf))
+            continue;
+        row = fact_at(asking, leaf);
+        if (row != NULL)
+            tl_json_add(rows, tl_json_keep(row));
+    }
+    return rows;
+}
+
+static void add_line(struct tl_json *lines, const char *text)
+{
+    tl_json_add(lines, tl_json_str(text));
+}
+
+/* What the rule found, and what would have kept it from acting. */
+static void rule_lines(const struct asking *asking, const struct tl_policy *policy,
+                       struct tl_json *found, struct tl_json *otherwise)
+{
+    const struct tl_rule *rule = &policy->rule[asking->rule];
+    const struct tl_case *c = &asking->before;
+    char text[TL_PLAIN_MAX];
+    char line[TL_PLAIN_MAX + 160u];
+    const struct tl_currency *currency = tl_currency_numbered(c->currency);
+    uint32_t decimals = currency != NULL ? currency->decimals : 0;
+
+    tl_plain_stages(text, rule->from_stages);
+    (void)snprintf(line, sizeof line, "the case is in stage %s, one of: %s",
+                   tl_name_of(&tl_stage_names, c->stage), text);
+    add_line(found, line);
+    tl_plain_rule(line, rule, c);
+    add_line(found, line);
+    for (uint32_t i = 0; i < rule->guard_count; i++) {
+        tl_plain_holds(text, &rule->guard[i], c, asking->on, decimals);
+        add_line(found, text);
+        tl_plain_otherwise(text, &rule->guard[i], c, asking->on, decimals);
+        add_line(otherwise, text);
+    }
+    if (rule->from_stages != TL_STAGES_ALL)
+        add_line(otherwise, "if the case had been in another stage");
+    tl_plain_stays(text, policy, rule);
+    if (text[0] != '\0') {
+        (void)snprintf(line, sizeof line, "as long as it had been held by one of: %s", text);
+        add_line(otherwise, line);
+    }
+}
+
+static void policy_set(struct tl_json *answer, const struct tl_policy *policy,
+                       const struct tl_hash *hash)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "name", policy->name);
+    tl_json_set_int(row, "version", policy->version);
+    tl_json_set_str(row, "title", policy->title);
+    tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash->b, TL_HASH_BYTES)));
+    tl_json_set(answer, "policy", row);
+}
+
+static void answer_make(struct asking *asking, const struct tl_policy *policy)
+{
+    struct tl_json *found = tl_json_array();
+    struct tl_json *otherwise = tl_json_array();
+    const char *rule = tl_json_chars(tl_json_get(asking->row, "rule"));
+    bool of_policy = policy != NULL && asking->by_rule && rule != NULL &&
+                     asking->rule < policy->rule_count &&
+                     strcmp(policy->rule[asking->rule].id, rule) == 0;
+
+    asking->answer = tl_json_object();
+    tl_json_set(asking->answer, "decision", tl_json_keep(asking->row));
+    if (policy != NULL)
+        policy_set(asking->answer, policy, &asking->policy);
+    if (of_policy)
+        rule_lines(asking, policy, found, otherwise);
+    else if (rule != NULL)
+        add_line(otherwise, "without the facts it follows from: the engine does this by itself");
+    tl_json_set(asking->answer, "found", found);
+    tl_json_set(asking->answer, "otherwise", otherwise);
+}
+
+/* What the rule of law saw that a contact broke. */
+static void figures_add(struct asking *asking, const struct tl_policy *policy, uint32_t rules,
+                        struct tl_overlay *state)
+{
+    struct tl_case_law *law = tl_mem_new(1, sizeof *law);
+    const char *rule = tl_json_chars(tl_json_get(asking->row, "rule"));
+    struct tl_json *found = tl_json_array();
+    char words[TL_FINDING_WORDS] = "";
+
+    law->policy = *policy;
+    law->member = asking->contact_by;
+    if (rule != NULL && tl_case_load(&law->c, state, &asking->id) == TL_OK) {
+        tl_facets_read(&law->facets, law->c.facets);
+        law->facets.fixes = tl_law_fixes(rules);
+        tl_case_law_words(words, law, tl_bytes_str(rule), TL_BROKEN, &asking->contact,
+                          &asking->contact_body);
+    }
+    if (words[0] != '\0') {
+        add_line(found, words);
+        tl_json_set(asking->answer, "found", found);
+    } else {
+        tl_json_free(found);
+    }
+    tl_case_law_free(law);
+}
+
+static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
+                                struct tl_overlay *state)
+{
+    struct asking *asking = host;
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    enum tl_status status = TL_ERR_NOT_FOUND;
+
+    if (asking->found && !tl_hash_is_zero(&asking->policy))
+        status = tl_policy_load(policy, state, &asking->policy);
+    if (asking->found)
+        answer_make(asking, status == TL_OK ? policy : NULL);
+    if (status == TL_OK && asking->contacted && !asking->moved)
+        figures_add(asking, policy, point->genesis->rules, state);
+    if (asking->answer != NULL)
+        tl_json_set_int(asking->answer, "height", (int64_t)point->height);
+    asking->genesis = NULL;
+    tl_mem_free(policy);
+    return TL_OK;
+}
+
+/* ---- in words ---------------------------------------------------------- */
+
+static const char *chars(const struct tl_json *row, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL ? text : "";
+}
+
+static void print_list(FILE *to, const char *heading, const struct tl_json *lines)
+{
+    if (tl_json_count(lines) == 0)
+        return;
+    (void)fprintf(to, "\n%s\n", heading);
+    for (size_t i = 0; i < tl_json_count(lines); i++)
+        (void)fprintf(to, "  - %s\n", tl_json_chars(tl_json_at(lines, i)));
+}
+
+/* The row itself goes into the JSON as it is, so the line is made on a copy. */
+static void write_details(FILE *to, const char *before, const struct tl_json *row, int64_t currency)
+{
+    static const char *const keys[] = {"body", "rule", "at"};
+    struct tl_json *copy = tl_json_object();
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (tl_json_get(row, keys[i]) != NULL)
+            tl_json_set(copy, keys[i], tl_json_keep(tl_json_get(row, keys[i])));
+    tl_show_words(copy, currency);
+    (void)fprintf(to, "%s%s\n", chars(copy, "words")[0] != '\0' ? before : "",
+                  chars(copy, "words"));
+    tl_json_free(copy);
+}
+
+static void write_words(FILE *to, const struct asking *asking, const struct tl_json *facts)
+{
+    const struct tl_json *answer = asking->answer;
+    const struct tl_json *row = tl_json_get(answer, "decision");
+    const struct tl_json *policy = tl_json_get(answer, "policy");
+    int64_t number = 0;
+
+    (void)fprintf(to, "%s on %s", chars(row, "type"), chars(row, "date"));
+    write_details(to, ": ", row, asking->currency);
+    if (chars(row, "citation")[0] != '\0')
+        (void)fprintf(to, "because of: %s\n", chars(row, "citation"));
+    if (chars(row, "rule")[0] != '\0')
+        (void)fprintf(to, "rule: %s\n", chars(row, "rule"));
+    if (policy != NULL && tl_json_number(tl_json_get(policy, "version"), &number))
+        (void)fprintf(to, "policy: %s, version %" PRId64 " (%s), %s\n", chars(policy, "name"),
+                      number, chars(policy, "title"), chars(policy, "hash"));
+    if (tl_json_count(facts) > 0)
+        (void)fputs("\nIt follows from\n", to);
+    for (size_t i = 0; i < tl_json_count(facts); i++) {
+        const struct tl_json *fact = tl_json_at(facts, i);
+        const char *author = chars(fact, "author");
+
+        (void)tl_json_number(tl_json_get(fact, "leaf"), &number);
+        (void)fprintf(to, "  - record %" PRId64 ", %s: %s%s%s", number, chars(fact, "date"),
+                      chars(fact, "type"), author[0] != '\0' ? " by " : "", author);
+        write_details(to, ", ", fact, asking->currency);
+    }
+    print_list(to, "The rule found", tl_json_get(answer, "found"));
+    print_list(to, "It would not have been decided", tl_json_get(answer, "otherwise"));
+}
+
+static void words_set(const struct asking *asking, const struct tl_json *facts)
+{
+    char *text = NULL;
+    size_t len = 0;
+    FILE *to = open_memstream(&text, &len);
+
+    if (to == NULL)
+        tl_mem_out();
+    write_words(to, asking, facts);
+    if (fclose(to) != 0)
+        tl_mem_out();
+    tl_json_set_str(asking->answer, "words", text);
+    free(text);
+}
+
+enum tl_status tl_cases_explain(struct tl_workspace *ws, const struct tl_explain_request *request,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    struct asking asking = {.leaf = request->leaf, .facts = tl_json_array()};
+    const struct tl_contract_watch watch = {on_rule, NULL, &asking};
+    const struct tl_past_visitor visitor = {on_begin, on_leaf, on_arrive, &asking, &watch};
+    struct tl_past_source past;
+    enum tl_status status = tl_workspace_case(ws, &request->name, &asking.id, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_past(ws, &request->source, &past, why);
+    if (status == TL_OK)
+        status = tl_past_walk(&past, &visitor, why);
+    if (status == TL_OK && !asking.found)
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "leaf",
+                              "record %" PRIu64 " is not of this case", request->leaf);
+    if (status == TL_OK) {
+        struct tl_json *const sections[] = {tl_json_keep(asking.answer), facts_of(&asking)};
+
+        words_set(&asking, sections[1]);
+        status = tl_emit(sink, &tl_case_explain_shape, sections, why);
+    }
+    tl_json_free(asking.answer);
+    tl_json_free(asking.row);
+    tl_json_free(asking.facts);
+    return status;
+}

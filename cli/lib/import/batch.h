@@ -1,0 +1,101 @@
+/* batch.h -- the entries of a whole file, in the order they go onto the ledger.
+ *
+ * Entries are held encoded in one block of memory (about 100 bytes each) and
+ * sorted by (date, place in the file).  Rows that cannot be read are written to
+ * a quarantine file with their line, the column, the reason and the row as it
+ * stood; the counts add up: rows = mapped + skipped + rejected. */
+#ifndef TL_BATCH_H
+#define TL_BATCH_H
+
+#include "batch_names.h"
+#include "batch_people.h"
+#include "client/repeats.h"
+#include "intake/table.h"
+#include "mapping/map.h"
+
+#include <stdio.h>
+
+enum tl_batch_known { TL_BATCH_NEW, TL_BATCH_IN_FILE, TL_BATCH_ON_LEDGER };
+
+struct tl_batch_item {
+    struct tl_id case_id;
+    int32_t date;
+    uint16_t type;
+    uint8_t known; /* enum tl_batch_known: earlier in the file, or on the ledger already */
+    uint32_t order;
+    uint32_t line; /* of the file */
+    uint32_t len;
+    size_t at;
+    struct tl_hash ref; /* of (type, case, reference) */
+};
+
+/* An entry that is not recorded: its reference is known, and it is no true repeat. */
+struct tl_batch_change {
+    uint32_t line;
+    uint16_t type;
+    uint8_t known; /* enum tl_batch_known */
+    char what[TL_REPEAT_TEXT];
+};
+
+struct tl_batch {
+    struct tl_batch_change *change;
+    size_t changes;
+    size_t change_cap;
+    struct tl_batch_item *item;
+    size_t count;
+    size_t cap;
+    uint8_t *bytes;
+    size_t used;
+    size_t room;
+    uint64_t rows;
+    uint64_t mapped;
+    uint64_t skipped;
+    uint64_t rejected;
+    size_t damaged;              /* first line a spreadsheet has cut a number of; 0: none */
+    uint64_t repeated;           /* entries whose reference stood earlier in the file */
+    uint64_t known;              /* entries the ledger has already */
+    struct tl_people people;     /* for the vault */
+    struct tl_batch_names names; /* for the member's books */
+    struct tl_table_found found; /* how the file was read */
+    const char *quarantine_path;
+};
+
+struct tl_batch_source {
+    const char *path;
+    const char *quarantine; /* must outlive the batch */
+    const char *temp_dir;   /* for the copy of a pipe; NULL: /tmp */
+    const struct tl_listener *listener;
+};
+
+/* tl_batch_read maps a file.  A row's troubles go to the quarantine; an error
+ * is one of the file or the mapping as a whole. */
+TL_MUST_USE enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
+                                         const struct tl_batch_source *source, struct tl_why *why);
+void tl_batch_free(struct tl_batch *batch);
+
+/* For readers that make entries without a mapping: tl_batch_add takes each with its line, into a
+ * batch that is zeroed at first; tl_batch_order marks repeats and brings them in order. */
+void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t line);
+void tl_batch_order(struct tl_batch *batch);
+
+/* tl_batch_changed notes an entry that is not recorded, and what differs. */
+void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
+                      enum tl_batch_known known, const char *what);
+
+/* An entry that is looked for in the file it came from. */
+struct tl_batch_wanted {
+    struct tl_hash ref; /* tl_batch_ref */
+    size_t place;       /* the caller's */
+    uint32_t line;      /* found; 0: not there */
+};
+void tl_batch_ref(struct tl_hash *out, uint16_t type, const struct tl_id *case_id,
+                  struct tl_bytes ref);
+/* tl_batch_lines finds the line of each; it orders them anew. */
+void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted, size_t count);
+
+static inline struct tl_bytes tl_batch_entry(const struct tl_batch *batch, size_t index)
+{
+    return tl_bytes(batch->bytes + batch->item[index].at, batch->item[index].len);
+}
+
+#endif

@@ -1,0 +1,373 @@
+/* Gathers what the rows say of each person, and sends to the vault what is new there. */
+#include "batch_people.h"
+
+#include "tl/clock.h"
+#include "tl/file.h"
+#include "tl/vault.h"
+
+#include "base/mem.h"
+#include "client/business_date.h"
+#include "client/faults.h"
+#include "client/requests.h"
+#include "client/vault_send.h"
+#include "holders.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Pauses between looks for a delivery.  They double while nothing arrives: 8 seconds in all. */
+#define PAUSE_FIRST_MS 250u
+#define PAUSE_LAST_MS  4000u
+
+/* The contract's reason when another writer was first (personal_data.c). */
+#define NOT_NEXT "the version is not the next one"
+#define ATTEMPTS 4u
+
+void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
+                   const struct tl_vault_text *text)
+{
+    size_t need = text->name.len + text->value.len;
+
+    people->item =
+        tl_mem_grow(people->item, &people->cap, people->count + 1u, sizeof *people->item);
+    if (people->used + need > people->room) {
+        /* By hand: what was there is personal data, and is wiped. */
+        size_t room = 2u * people->room + need + 65536u;
+        uint8_t *bytes = tl_mem_new(room, 1);
+
+        if (people->used > 0)
+            memcpy(bytes, people->bytes, people->used);
+        if (people->bytes != NULL)
+            tl_wipe(people->bytes, people->used);
+        tl_mem_free(people->bytes);
+        people->bytes = bytes;
+        people->room = room;
+    }
+    people->item[people->count] =
+        (struct tl_person_text){*case_id, (uint32_t)people->count, (uint32_t)text->name.len,
+                                (uint32_t)text->value.len, people->used};
+    people->count++;
+    memcpy(people->bytes + people->used, text->name.ptr, text->name.len);
+    memcpy(people->bytes + people->used + text->name.len, text->value.ptr, text->value.len);
+    people->used += need;
+}
+
+void tl_people_free(struct tl_people *people)
+{
+    if (people->bytes != NULL)
+        tl_wipe(people->bytes, people->used);
+    tl_mem_free(people->bytes);
+    tl_mem_free(people->item);
+    *people = (struct tl_people){0};
+}
+
+/* ---- by case ----------------------------------------------------------- */
+
+static int by_case(const void *a, const void *b)
+{
+    const struct tl_person_text *x = a;
+    const struct tl_person_text *y = b;
+    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
+
+    if (order != 0)
+        return order;
+    return x->order < y->order ? 1 : -1; /* the last word first */
+}
+
+static struct tl_vault_text text_at(const struct tl_people *people, size_t i)
+{
+    const struct tl_person_text *item = &people->item[i];
+
+    return (struct tl_vault_text){
+        tl_bytes(people->bytes + item->at, item->name_len),
+        tl_bytes(people->bytes + item->at + item->name_len, item->value_len)};
+}
+
+/* Fields of one case while they are put together. */
+struct person {
+    struct tl_list fields;
+    struct tl_buf buf;
+    bool changed;
+    uint32_t missing; /* the data is not here: the members entitled to it; else 0 */
+};
+
+static void add_field(struct person *person, struct tl_bytes name, struct tl_bytes value)
+{
+    const struct tl_vault_text text = {name, value};
+
+    if (!tl_vault_text_has(person->fields, name) && person->fields.count < TL_VAULT_FIELDS_MAX)
+        tl_list_add(&person->fields, &person->buf, &tl_vault_text_record, &text);
+}
+
+static size_t gather(const struct tl_people *people, size_t from, struct person *person)
+{
+    size_t to = from;
+
+    person->fields = (struct tl_list){TL_BYTES_NONE, 0};
+    person->buf.len = 0;
+    person->changed = true;
+    person->missing = 0;
+    while (to < people->count &&
+           memcmp(people->item[to].case_id.b, people->item[from].case_id.b, TL_ID_BYTES) == 0) {
+        struct tl_vault_text text = text_at(people, to++);
+
+        add_field(person, text.name, text.value);
+    }
+    return to;
+}
+
+/* ---- what is there already --------------------------------------------- */
+
+static bool same_value(struct tl_list kept, const struct tl_vault_text *text)
+{
+    struct tl_personal_field field;
+
+    while (tl_list_next(&kept, &tl_personal_field_record, &field)) {
+        if (tl_bytes_eq(field.name, text->name))
+            return tl_bytes_eq(field.value, text->value);
+    }
+    return false;
+}
+
+static enum tl_status find_vault(struct tl_client *client, const struct tl_id *id,
+                                 struct tl_vault *vault, struct tl_why *why)
+{
+    struct tl_erasure_query query = {.case_id = *id};
+    struct tl_case_page page;
+    struct tl_case_item item;
+    const enum tl_status status = tl_ask_erasures(client, &query, &page, why);
+
+    if (status != TL_OK)
+        return status;
+    return tl_list_next(&page.cases, &tl_case_item_record, &item)
+               ? tl_record_decode(&tl_vault_record, vault, item.value)
+               : TL_ERR_NOT_FOUND;
+}
+
+/* Adds what is kept and not named now; nothing changed: nothing is put. */
+static enum tl_status compare(struct person *person, struct tl_client *client,
+                              const struct tl_id *id, struct tl_why *why)
+{
+    struct tl_vault_query query = {*id, tl_bytes_str("import")};
+    struct tl_personal now;
+    struct tl_list fields = person->fields;
+    struct tl_personal_field field;
+    struct tl_vault_text text;
+    struct tl_vault vault;
+    enum tl_status status;
+
+    status = find_vault(client, id, &vault, why);
+    if (status != TL_OK) /* a key that only writes cannot look; the node refuses erased cases */
+        return status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED ? TL_OK : status;
+    person->changed = false;
+    if (vault.stage != TL_VAULT_OPEN)
+        return TL_OK; /* erased, or about to be: it does not come back by a file */
+    status = tl_ask_vault_get(client, &query, &now, why);
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_CORRUPT) {
+        person->changed = true;
+        person->missing = vault.entitled;
+        return TL_OK;
+    }
+    if (status != TL_OK)
+        return status;
+    while (tl_list_next(&fields, &tl_vault_text_record, &text))
+        person->changed = person->changed || !same_value(now.fields, &text);
+    while (tl_list_next(&now.fields, &tl_personal_field_record, &field))
+        add_field(person, field.name, field.value);
+    return TL_OK;
+}
+
+/* ---- sending ----------------------------------------------------------- */
+
+static enum tl_status submit(void *context, struct tl_bytes entry, struct tl_why *why)
+{
+    return tl_submitter_add(context, entry, why);
+}
+
+struct sending {
+    struct tl_client *client;
+    struct tl_submitter *submitter;
+    struct tl_vault_batch batch;
+    int32_t date;
+    const struct tl_people *people;
+    struct person person;
+    uint64_t put;
+    bool overtaken; /* another writer stored a version between our look and our entry */
+    struct tl_holders holders;
+    size_t *waiting; /* cases that another member may deliver, by their first item */
+    size_t waiting_count;
+    size_t waiting_cap;
+};
+
+static enum tl_status flush(struct sending *s, struct tl_why *why)
+{
+    const struct tl_vault_each each = {submit, s->submitter};
+
+    return tl_vault_batch_send(&s->batch, s->client, s->date, &each, why);
+}
+
+static enum tl_status send_one(struct sending *s, const struct tl_id *id,
+                               const struct person *person, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    if (tl_vault_batch_add(&s->batch, id, person->fields))
+        return TL_OK;
+    status = flush(s, why);
+    if (status == TL_OK && !tl_vault_batch_add(&s->batch, id, person->fields))
+        status = tl_why_set(why, TL_ERR_LIMIT, "the personal data of one case is too long");
+    return status;
+}
+
+/* Sends the case that begins at *at and moves *at past it.  If its data is missing and one of the
+ * members `awaited` may have it, the case joins those that wait. */
+static enum tl_status send_case(struct sending *s, size_t *at, uint32_t awaited, struct tl_why *why)
+{
+    const size_t from = *at;
+    const struct tl_id *id = &s->people->item[from].case_id;
+    enum tl_status status;
+
+    *at = gather(s->people, from, &s->person);
+    status = compare(&s->person, s->client, id, why);
+    if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
+        status = tl_holders_look(&s->holders, s->client, why);
+    if (status != TL_OK || !s->person.changed)
+        return status;
+    if ((s->person.missing & s->holders.others & awaited) == 0) {
+        s->put++;
+        return send_one(s, id, &s->person, why);
+    }
+    s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
+    s->waiting[s->waiting_count++] = from;
+    return TL_OK;
+}
+
+/* The list is rewritten in place: it only shrinks. */
+static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
+{
+    const size_t count = s->waiting_count;
+    enum tl_status status = TL_OK;
+
+    s->waiting_count = 0;
+    for (size_t i = 0; i < count && status == TL_OK; i++) {
+        size_t at = s->waiting[i];
+
+        status = send_case(s, &at, awaited, why);
+    }
+    return status;
+}
+
+/* Each failed read makes the node ask the others.  A reachable member that stays silent has no
+ * copy. */
+static enum tl_status await_deliveries(struct sending *s, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    uint32_t pause_ms = PAUSE_FIRST_MS;
+
+    while (status == TL_OK && s->waiting_count > 0 && pause_ms <= PAUSE_LAST_MS) {
+        const size_t before = s->waiting_count;
+
+        tl_clock_sleep_ms(pause_ms);
+        status = send_waiting(s, UINT32_MAX, why);
+        pause_ms = s->waiting_count < before ? PAUSE_FIRST_MS : 2u * pause_ms;
+    }
+    if (status != TL_OK || s->waiting_count == 0)
+        return status;
+    status = tl_holders_look(&s->holders, s->client, why);
+    return status == TL_OK ? send_waiting(s, ~s->holders.reachable, why) : status;
+}
+
+static enum tl_status send_all(struct sending *s, struct tl_why *why)
+{
+    uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
+    enum tl_status status = TL_OK;
+
+    s->person.buf = tl_buf(memory, TL_VAULT_RECORD_BYTES);
+    for (size_t at = 0; at < s->people->count && status == TL_OK;)
+        status = send_case(s, &at, UINT32_MAX, why);
+    if (status == TL_OK)
+        status = await_deliveries(s, why);
+    if (status == TL_OK)
+        status = flush(s, why);
+    tl_wipe(memory, TL_VAULT_RECORD_BYTES);
+    tl_mem_free(memory);
+    return status;
+}
+
+static enum tl_status left_out(const struct sending *s, struct tl_why *why)
+{
+    char id[2 * TL_ID_BYTES + 1];
+
+    tl_hex(id, tl_bytes(s->people->item[s->waiting[0]].case_id.b, TL_ID_BYTES));
+    return tl_why_field(
+        why, TL_ERR_NOT_FOUND, "vault",
+        "personal data of %zu cases, such as %s, is missing here, and a member that "
+        "may have it is down or behind; import again when it is back",
+        s->waiting_count, id);
+}
+
+/* A person whose VAULT_PUT was denied is in no vault. */
+static enum tl_status taken(struct sending *s, struct tl_why *why)
+{
+    struct tl_faults faults;
+    size_t refused = 0;
+    size_t first = 0;
+    enum tl_status status = tl_faults_find(&faults, s->submitter, why);
+
+    for (size_t i = faults.count; i-- > 0;)
+        if (faults.item[i].about == TL_ENTRY_VAULT_PUT) {
+            refused++;
+            first = i;
+            s->overtaken |= strstr(faults.item[i].why, NOT_NEXT) != NULL;
+        }
+    if (status == TL_OK && refused > 0)
+        status = tl_why_set(why, TL_ERR_REFUSED,
+                            "personal data of %zu cases was not stored in the vault: %s", refused,
+                            faults.item[first].why);
+    s->put -= refused < s->put ? refused : s->put;
+    tl_faults_free(&faults);
+    return status;
+}
+
+static enum tl_status attempt(struct sending *s, struct tl_why *why)
+{
+    enum tl_status status = tl_business_date(s->client, &s->date, why);
+
+    if (status == TL_OK)
+        status = tl_submitter_open(&s->submitter, s->client, 256, why);
+    if (status != TL_OK)
+        return status;
+    s->date++;
+    tl_vault_batch_init(&s->batch);
+    status = send_all(s, why);
+    if (status == TL_OK)
+        status = tl_submitter_flush(s->submitter, why);
+    if (status == TL_OK)
+        status = taken(s, why);
+    if (status == TL_OK && s->waiting_count > 0)
+        status = left_out(s, why);
+    tl_mem_free(s->waiting);
+    tl_vault_batch_free(&s->batch);
+    tl_submitter_close(s->submitter);
+    return status;
+}
+
+/* After another writer was first, the next attempt compares with what that one stored.  If it
+ * imported the same file, nothing is left to put. */
+enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client, uint64_t *put,
+                              struct tl_why *why)
+{
+    *put = 0;
+    if (people->count == 0)
+        return TL_OK;
+    qsort(people->item, people->count, sizeof *people->item, by_case);
+    for (uint32_t tried = 1;; tried++) {
+        struct sending s = {.client = client, .people = people};
+        enum tl_status status = attempt(&s, why);
+
+        *put += s.put;
+        if (!s.overtaken || tried == ATTEMPTS)
+            return status;
+        *why = (struct tl_why){0};
+    }
+}

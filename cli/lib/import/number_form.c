@@ -1,0 +1,61 @@
+/* Compares the member's own numbers with each other. */
+#include "number_form.h"
+
+#include "records/labels.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+#define DIGITS_LEAST 6u /* where there are no letters: a year has four, a short date too */
+
+struct form {
+    char *text;
+    bool differ;
+};
+
+static bool compare(void *host, const struct tl_label *label)
+{
+    struct form *form = host;
+    struct tl_bytes number = label->number;
+    char own[TL_NUMBER_FORM];
+
+    if (label->erased)
+        return true;
+    if (number.len >= sizeof own) {
+        form->differ = true;
+        return false;
+    }
+    for (size_t i = 0; i < number.len; i++)
+        own[i] = number.ptr[i] >= '0' && number.ptr[i] <= '9' ? '#' : (char)number.ptr[i];
+    own[number.len] = '\0';
+    if (form->text[0] == '\0')
+        (void)memcpy(form->text, own, sizeof own);
+    form->differ = strcmp(form->text, own) != 0;
+    return !form->differ;
+}
+
+static bool is_telling(const char *text)
+{
+    size_t digits = 0;
+    bool letters = false;
+
+    for (; *text != '\0'; text++) {
+        digits += *text == '#' ? 1u : 0u;
+        letters = letters || (*text >= 'A' && *text <= 'Z') || (*text >= 'a' && *text <= 'z');
+    }
+    return digits >= DIGITS_LEAST || (letters && digits > 0);
+}
+
+void tl_number_form(char out[TL_NUMBER_FORM], struct tl_workspace *ws)
+{
+    struct form form = {.text = out};
+    struct tl_records *records;
+    struct tl_why why = {0};
+
+    out[0] = '\0';
+    if (tl_workspace_records(ws, &records, &why) != TL_OK)
+        return;
+    tl_labels_after(records, 0, &(struct tl_label_visitor){compare, &form});
+    if (tl_db_status(records->db, &why) != TL_OK || form.differ || !is_telling(out))
+        out[0] = '\0';
+}

@@ -1,0 +1,678 @@
+/* The text of a suggested mapping, line by line. */
+#include "suggest_write.h"
+
+#include "base/date_read.h"
+#include "base/personal_lint.h"
+#include "base/today.h"
+#include "base/words.h"
+#include "map_open.h"
+
+#include <string.h>
+
+struct writing {
+    const struct tl_suggest *s;
+    const struct tl_suggest_told *told;
+    FILE *to;
+    size_t open;
+};
+
+/* ---- pieces ---- */
+
+/* What stands between double quotes, as YAML has it. */
+static void escaped(const struct writing *w, const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++) {
+        if (*at == '"' || *at == '\\')
+            (void)fprintf(w->to, "\\%c", *at);
+        else if ((uint8_t)*at < ' ')
+            (void)fprintf(w->to, "\\x%02x", (unsigned)(uint8_t)*at);
+        else
+            (void)fputc(*at, w->to);
+    }
+}
+
+static void quoted(const struct writing *w, const char *text)
+{
+    (void)fputc('"', w->to);
+    escaped(w, text);
+    (void)fputc('"', w->to);
+}
+
+static void column(const struct writing *w, const struct tl_list_column *c)
+{
+    (void)fputs("{column: ", w->to);
+    quoted(w, c->name);
+    (void)fputc('}', w->to);
+}
+
+/* A line that a person has to fill in. */
+static void ask(struct writing *w, const char *wanted)
+{
+    (void)fprintf(w->to, "\"%s%s\"\n", TL_MAP_OPEN, wanted);
+    w->open++;
+}
+
+static void known_or_ask(struct writing *w, const char *known, const char *wanted)
+{
+    if (known[0] == '\0') {
+        ask(w, wanted);
+        return;
+    }
+    quoted(w, known);
+    (void)fputc('\n', w->to);
+}
+
+static const struct tl_list_column *of(const struct writing *w, enum tl_list_role role)
+{
+    return tl_suggest_column(w->s, role);
+}
+
+/* ---- what was found ---- */
+
+static const char *role_words(const struct writing *w, enum tl_list_role role)
+{
+    static const char *const words[TL_LIST_ROLES] = {[TL_LIST_REFERENCE] = "invoice number",
+                                                     [TL_LIST_CUSTOMER_NUMBER] = "customer number",
+                                                     [TL_LIST_CUSTOMER_NAME] = "customer name",
+                                                     [TL_LIST_ISSUED_ON] = "date",
+                                                     [TL_LIST_DUE_ON] = "due on",
+                                                     [TL_LIST_VALUE_ON] = "value date",
+                                                     [TL_LIST_AMOUNT] = "amount",
+                                                     [TL_LIST_OPEN_AMOUNT] = "open amount",
+                                                     [TL_LIST_PAID_AMOUNT] = "amount paid",
+                                                     [TL_LIST_BALANCE] = "account balance",
+                                                     [TL_LIST_DEBIT] = "money going out",
+                                                     [TL_LIST_CREDIT] = "money coming in",
+                                                     [TL_LIST_CURRENCY] = "currency",
+                                                     [TL_LIST_TEXT] = "text",
+                                                     [TL_LIST_IBAN] = "bank account",
+                                                     [TL_LIST_EMAIL] = "email address",
+                                                     [TL_LIST_PHONE] = "phone number",
+                                                     [TL_LIST_STREET] = "street",
+                                                     [TL_LIST_POSTCODE] = "postcode",
+                                                     [TL_LIST_CITY] = "town",
+                                                     [TL_LIST_STATE] = "state",
+                                                     [TL_LIST_REMINDED_ON] = "last reminder",
+                                                     [TL_LIST_REMINDER_LEVEL] = "reminders"};
+
+    if (w->s->bank && role == TL_LIST_REFERENCE)
+        return "transaction number";
+    return w->s->bank && role == TL_LIST_CUSTOMER_NAME ? "payer name" : words[role];
+}
+
+/* What nobody reads may be what matters: it is said. */
+static void left_out(const struct writing *w)
+{
+    size_t said = 0;
+
+    for (size_t i = 0; i < w->s->columns; i++) {
+        if (!tl_suggest_unused(w->s, i))
+            continue;
+        (void)fputs(said++ == 0 ? "# Left out:\n#   " : ", ", w->to);
+        quoted(w, w->s->column[i].name);
+    }
+    if (said > 0)
+        (void)fputc('\n', w->to);
+}
+
+static void head(struct writing *w)
+{
+    (void)fputs("# How ", w->to);
+    quoted(w, w->told->file);
+    (void)fprintf(w->to,
+                  " becomes entries: %s, based on column names and values.\n"
+                  "# Columns found:\n",
+                  w->s->bank ? "payments to a bank account" : "debts");
+    for (size_t role = 0; role < TL_LIST_ROLES; role++) {
+        const struct tl_list_column *c = of(w, (enum tl_list_role)role);
+
+        if (c == NULL)
+            continue;
+        (void)fprintf(w->to, "#   %-24s", role_words(w, (enum tl_list_role)role));
+        quoted(w, c->name);
+        (void)fputc('\n', w->to);
+    }
+    left_out(w);
+    (void)fputs("# Correct what is wrong, then try it:  tally import FILE --map THIS --dry-run\n"
+                "format: 1\n"
+                "name: ",
+                w->to);
+    quoted(w, w->s->bank ? "payments" : "debts");
+    (void)fputc('\n', w->to);
+}
+
+static void table(const struct writing *w)
+{
+    char delimiter = w->s->found.delimiter;
+    bool workbook = delimiter == '\0';
+
+    if (workbook && !w->s->headless && w->told->sheet == NULL)
+        return;
+    (void)fputs("csv: {delimiter: ", w->to);
+    quoted(w, delimiter == '\t' ? "tab" : workbook ? "," : (const char[]){delimiter, '\0'});
+    if (w->told->sheet != NULL) {
+        (void)fputs(", sheet: ", w->to);
+        quoted(w, w->told->sheet);
+    }
+    if (w->s->headless) {
+        (void)fputs(", header: false, columns: [", w->to);
+        for (size_t i = 0; i < w->s->columns; i++)
+            (void)fprintf(w->to, "%s%s", i > 0 ? ", " : "", w->s->column[i].name);
+        (void)fputc(']', w->to);
+    }
+    (void)fputs("}\n", w->to);
+}
+
+static const struct tl_currency *currency_of(const struct writing *w)
+{
+    return w->told->currency != NULL ? w->told->currency : w->s->currency;
+}
+
+/* Amounts named for cents are in cents. */
+static bool is_minor(const struct tl_list_column *c)
+{
+    return c != NULL && c->values.decimals == 0 &&
+           tl_name_has_word(tl_bytes_str(c->name), "cents|cent|minor|pence|centimes|centavos");
+}
+
+static void money(struct writing *w, const struct tl_list_column *amount)
+{
+    const struct tl_currency *currency = currency_of(w);
+
+    if (is_minor(amount)) {
+        (void)fputs("money: minor\n", w->to);
+        return;
+    }
+    (void)fprintf(w->to, "money: {unit: major, decimals: %u, point: ",
+                  currency != NULL ? currency->decimals : 2u);
+    if (w->s->point != 0) {
+        (void)fprintf(w->to, "\"%c\"}\n", w->s->point);
+        return;
+    }
+    (void)fprintf(w->to, "\"%s\\\",\\\" or \\\".\\\", whichever is before the decimals\"}\n",
+                  TL_MAP_OPEN);
+    w->open++;
+}
+
+static void format(struct writing *w, const struct tl_list_column *day)
+{
+    char text[32];
+
+    tl_suggest_format(w->s, day, text);
+    if (w->s->order != TL_ORDER_UNKNOWN || day->values.day.year_first ||
+        strstr(text, "%b") != NULL) {
+        quoted(w, text);
+        return;
+    }
+    (void)fprintf(w->to, "\"%s%s, or with day and month swapped\"", TL_MAP_OPEN, text);
+    w->open++;
+}
+
+/* A date of an entry's body; its format only where it is not the file's. */
+static void day_field(struct writing *w, const struct tl_list_column *day,
+                      const struct tl_list_column *first)
+{
+    char own[32];
+    char files[32] = "";
+
+    tl_suggest_format(w->s, day, own);
+    if (first != NULL)
+        tl_suggest_format(w->s, first, files);
+    (void)fputs("{column: ", w->to);
+    quoted(w, day->name);
+    if (strcmp(own, files) != 0) {
+        (void)fputs(", format: ", w->to);
+        format(w, day);
+    }
+    (void)fputs(", empty: none}\n", w->to);
+}
+
+/* ---- people ---- */
+
+static void person(const struct writing *w, const char *field, enum tl_list_role role, bool *begun)
+{
+    const struct tl_list_column *c = of(w, role);
+
+    if (c == NULL)
+        return;
+    if (!*begun)
+        (void)fputs("\n# Kept in your node's vault; the ledger gets none of it.\nvault:\n", w->to);
+    *begun = true;
+    (void)fprintf(w->to, "  %s: ", field);
+    column(w, c);
+    (void)fputc('\n', w->to);
+}
+
+/* An American code, which tells the person's time zones (client/person_zones.h). */
+static bool is_zip(const struct tl_list_column *c)
+{
+    static const char *const names[] = {"zip", "zip code", "zip_code", "zipcode"};
+
+    for (size_t i = 0; c != NULL && i < sizeof names / sizeof names[0]; i++)
+        if (tl_word_same(tl_bytes_str(c->name), tl_bytes_str(names[i])))
+            return true;
+    return false;
+}
+
+static void people(const struct writing *w)
+{
+    bool begun = false;
+
+    person(w, w->s->bank ? "payer" : "name", TL_LIST_CUSTOMER_NAME, &begun);
+    person(w, w->s->bank ? "payer_iban" : "iban", TL_LIST_IBAN, &begun);
+    person(w, w->s->bank ? "payment_text" : "text", TL_LIST_TEXT, &begun);
+    if (w->s->bank)
+        return;
+    person(w, "customer_number", TL_LIST_CUSTOMER_NUMBER, &begun);
+    person(w, "email", TL_LIST_EMAIL, &begun);
+    person(w, "phone", TL_LIST_PHONE, &begun);
+    person(w, "street", TL_LIST_STREET, &begun);
+    person(w, is_zip(of(w, TL_LIST_POSTCODE)) ? "zip" : "postcode", TL_LIST_POSTCODE, &begun);
+    person(w, "city", TL_LIST_CITY, &begun);
+    person(w, "state", TL_LIST_STATE, &begun);
+}
+
+/* Columns whose values stand on the ledger although they sound like people's: numbers of
+ * invoices, amounts and days name nobody. */
+static void not_personal(const struct writing *w, const enum tl_list_role *roles, size_t count)
+{
+    size_t said = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        const struct tl_list_column *c = of(w, roles[i]);
+
+        if (c == NULL || tl_lint_column(tl_bytes_str(c->name)) == NULL)
+            continue;
+        (void)fputs(said++ == 0 ? "not_personal: [" : ", ", w->to);
+        quoted(w, c->name);
+    }
+    if (said > 0)
+        (void)fputs("] # numbers, dates and amounts\n", w->to);
+}
+
+/* ---- debts ---- */
+
+static void case_line(struct writing *w, const struct tl_list_column *c, const char *wanted)
+{
+    (void)fputs("case:\n  column: ", w->to);
+    if (c == NULL) {
+        ask(w, wanted);
+        return;
+    }
+    quoted(w, c->name);
+    (void)fputc('\n', w->to);
+}
+
+static void ref_line(struct writing *w, const struct tl_list_column *c, const char *wanted)
+{
+    (void)fputs("ref: ", w->to);
+    if (c == NULL) {
+        ask(w, wanted);
+        return;
+    }
+    column(w, c);
+    (void)fputc('\n', w->to);
+}
+
+/* Without a column for it, a person says the day. */
+static void date_line(struct writing *w, const struct tl_list_column *day)
+{
+    const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
+    char today[TL_DATE_TEXT];
+
+    if (day != NULL) {
+        (void)fputs("date: {column: ", w->to);
+        quoted(w, day->name);
+        (void)fputs(", format: ", w->to);
+        format(w, day);
+        (void)fputs("}\n", w->to);
+        return;
+    }
+    if (due == NULL) {
+        (void)fputs("date: ", w->to);
+        ask(w, "the date of these rows, like 2026-11-30");
+        return;
+    }
+    tl_date_text(today, tl_today());
+    (void)fprintf(w->to,
+                  "# The file has no invoice date: this is when the mapping was written.\n"
+                  "date: {text: \"%s\", format: ",
+                  today);
+    format(w, due);
+    (void)fputs("}\n", w->to);
+}
+
+/* Amounts in another currency are refused. */
+static void currency_map(const struct writing *w, const struct tl_list_column *c,
+                         const struct tl_currency *currency)
+{
+    (void)fputs("{column: ", w->to);
+    quoted(w, c->name);
+    (void)fprintf(w->to, ", map: {%s: %u}}\n", currency->code, currency->number);
+}
+
+static void currency_line(struct writing *w)
+{
+    const struct tl_list_column *c = of(w, TL_LIST_CURRENCY);
+    const struct tl_currency *currency = currency_of(w);
+
+    (void)fputs("        currency: ", w->to);
+    if (currency == NULL)
+        ask(w, "the currency's ISO 4217 code, such as USD or EUR");
+    else if (c != NULL && w->told->currency == NULL)
+        currency_map(w, c, currency);
+    else
+        (void)fprintf(w->to, "%u # %s\n", currency->number, currency->code);
+}
+
+static void due_line(struct writing *w, const struct tl_list_column *first)
+{
+    const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
+
+    (void)fputs("        due_on: ", w->to);
+    if (due != NULL)
+        day_field(w, due, first);
+    else
+        ask(w, "the due date: a column, or {column: the date, plus_days: 30}");
+}
+
+static void subject_line(const struct writing *w)
+{
+    const struct tl_list_column *who = of(w, TL_LIST_CUSTOMER_NUMBER);
+
+    who = who != NULL ? who : of(w, TL_LIST_CUSTOMER_NAME);
+    if (who == NULL)
+        return;
+    (void)fputs("        subject: ", w->to);
+    column(w, who);
+    (void)fputs(" # a salted hash: the same for all debts of one customer\n", w->to);
+}
+
+/* Without these lines a mapping uses the member's salt and numbers. */
+static void salt_line(const struct writing *w)
+{
+    if (w->told->salt[0] != '\0') {
+        (void)fputs("  salt: ", w->to);
+        quoted(w, w->told->salt);
+        (void)fputs(" # keep this file private\n", w->to);
+    }
+    if (w->told->source[0] != '\0') {
+        (void)fputs("  source: ", w->to);
+        quoted(w, w->told->source);
+        (void)fputc('\n', w->to);
+    }
+}
+
+static void above_zero(const struct writing *w, const struct tl_list_column *amount)
+{
+    if (amount == NULL)
+        return;
+    (void)fputs("      when: {", w->to);
+    quoted(w, amount->name);
+    (void)fputs(": {above: 0}}\n", w->to);
+}
+
+/* The word of a new debt; NULL: the file tells what happened to debts, and begins none. */
+static const char *opening(const struct writing *w)
+{
+    for (size_t i = 0; i < w->s->events; i++)
+        if (tl_name_has_word(tl_bytes_str(w->s->event[i]),
+                             "open|opened|opening|invoice|invoiced|create|created|new|rechnung|"
+                             "neu|facture|ouverture|factura|apertura|nueva"))
+            return w->s->event[i];
+    return w->s->event_column >= 0 ? NULL : "open";
+}
+
+/* What else happened is for a person to say. */
+static void other_events(struct writing *w)
+{
+    const char *first = opening(w);
+
+    for (size_t i = 0; w->s->event_column >= 0 && i < w->s->events; i++) {
+        if (first != NULL && strcmp(w->s->event[i], first) == 0)
+            continue;
+        (void)fputs("  ", w->to);
+        quoted(w, w->s->event[i]);
+        (void)fputs(": ", w->to);
+        ask(w, "skip, or the entries it makes");
+    }
+}
+
+/* A debt that has no place is one that no rule of law allows anything on (JU-01), so American ones
+ * get theirs; which laws apply elsewhere a person says. */
+static void place_line(const struct writing *w)
+{
+    const struct tl_list_column *state = of(w, TL_LIST_STATE);
+    const char *policy = w->told->policy;
+
+    if (policy == NULL || strncmp(policy, "us-", 3) != 0) {
+        (void)fputs("        # jurisdiction: US-NY # where the customer lives: no letter, call or "
+                    "agency without it\n",
+                    w->to);
+    } else if (state == NULL || state->values.pairs < w->s->rows) {
+        (void)fputs("        jurisdiction: US # name the state if you can, as in US-NY, so that "
+                    "its rules apply\n",
+                    w->to);
+    } else {
+        (void)fputs("        jurisdiction: {text: \"US-{", w->to);
+        escaped(w, state->name);
+        (void)fputs("}\"}\n", w->to);
+    }
+}
+
+static void agreement(struct writing *w, const struct tl_list_column *amount)
+{
+    const struct tl_list_column *day = of(w, TL_LIST_ISSUED_ON);
+
+    if (amount != NULL && amount->values.negative > 0)
+        (void)fprintf(
+            w->to,
+            "# %zu row%s below zero, credit notes or payments: such rows are skipped here.\n",
+            amount->values.negative, amount->values.negative > 1 ? "s are" : " is");
+    (void)fputs("  ", w->to);
+    quoted(w, opening(w));
+    (void)fputs(":\n    - entry: AGREEMENT\n", w->to);
+    above_zero(w, amount);
+    (void)fprintf(w->to, "      body:\n        debt_class: %s\n",
+                  w->told->policy != NULL && strstr(w->told->policy, "commercial") != NULL
+                      ? "commercial # or consumer, public; consumers are protected most"
+                      : "consumer # or commercial, public; consumers are protected most");
+    place_line(w);
+    currency_line(w);
+    (void)fputs("        policy: ", w->to);
+    if (w->told->policy == NULL) {
+        ask(w, "the policy these debts are under, by its name in 'tally policy show'");
+    } else {
+        quoted(w, w->told->policy);
+        (void)fputc('\n', w->to);
+    }
+    if (day != NULL) {
+        (void)fputs("        opened_on: ", w->to);
+        day_field(w, day, day);
+    }
+    due_line(w, day != NULL ? day : of(w, TL_LIST_DUE_ON));
+    (void)fputs("        principal_minor: ", w->to);
+    if (amount == NULL) {
+        ask(w, "the column with the amount, as {column: NAME}");
+    } else {
+        column(w, amount);
+        (void)fputs(amount == of(w, TL_LIST_OPEN_AMOUNT) ? " # what is still open\n" : "\n", w->to);
+    }
+    subject_line(w);
+}
+
+/* A list that says what was paid, or how often the customer was reminded, is of debts that have
+ * a past. */
+static bool has_past(const struct writing *w)
+{
+    return w->s->event_column < 0 &&
+           (of(w, TL_LIST_REMINDED_ON) != NULL || of(w, TL_LIST_REMINDER_LEVEL) != NULL ||
+            of(w, TL_LIST_PAID_AMOUNT) != NULL);
+}
+
+/* The step a debt stands at, by how often the customer was reminded or when he was last. */
+static void past_stage(const struct writing *w)
+{
+    const struct tl_list_column *level = of(w, TL_LIST_REMINDER_LEVEL);
+    const struct tl_list_column *last = of(w, TL_LIST_REMINDED_ON);
+
+    if (level == NULL && last == NULL) {
+        (void)fputs("        stage: current\n", w->to);
+        return;
+    }
+    (void)fputs("        stage: {column: ", w->to);
+    quoted(w, level != NULL ? level->name : last->name);
+    if (level == NULL) {
+        (void)fputs(", empty: current, map: {\"-\": current}, otherwise: reminding}\n", w->to);
+        return;
+    }
+    (void)fputs(", empty: current, map: {0: current, 1: reminding, 2: reminding}, "
+                "otherwise: demand}\n        reminders: {column: ",
+                w->to);
+    quoted(w, level->name);
+    (void)fputs(", empty: \"0\"}\n", w->to);
+}
+
+static void past(struct writing *w, const struct tl_list_column *amount)
+{
+    const struct tl_list_column *open = of(w, TL_LIST_OPEN_AMOUNT);
+    const struct tl_list_column *paid = of(w, TL_LIST_PAID_AMOUNT);
+    const struct tl_list_column *last = of(w, TL_LIST_REMINDED_ON);
+    const struct tl_list_column *day = of(w, TL_LIST_ISSUED_ON);
+
+    (void)fputs("    # The debt as it stands: the policy goes on from there.\n"
+                "    - entry: TAKEN_OVER\n",
+                w->to);
+    above_zero(w, amount);
+    (void)fputs("      body:\n", w->to);
+    if (open != NULL && open != amount) {
+        (void)fputs("        owed_minor: ", w->to);
+        column(w, open);
+        (void)fputc('\n', w->to);
+    } else if (paid != NULL) {
+        (void)fputs("        paid_minor: {column: ", w->to);
+        quoted(w, paid->name);
+        (void)fputs(", empty: \"0\"}\n", w->to);
+    }
+    past_stage(w);
+    if (last != NULL) {
+        (void)fputs("        step_on: ", w->to);
+        day_field(w, last, day != NULL ? day : of(w, TL_LIST_DUE_ON));
+    }
+}
+
+static void debts(struct writing *w)
+{
+    static const enum tl_list_role shown[] = {TL_LIST_REFERENCE,   TL_LIST_ISSUED_ON,
+                                              TL_LIST_DUE_ON,      TL_LIST_OPEN_AMOUNT,
+                                              TL_LIST_PAID_AMOUNT, TL_LIST_AMOUNT};
+    const struct tl_list_column *amount = of(w, TL_LIST_OPEN_AMOUNT);
+    const struct tl_list_column *reference = of(w, TL_LIST_REFERENCE);
+
+    if (amount == NULL || (has_past(w) && of(w, TL_LIST_AMOUNT) != NULL))
+        amount = of(w, TL_LIST_AMOUNT);
+    (void)fputs("\n# One case for each invoice or debt.\n", w->to);
+    case_line(w, reference, "the column with the invoice's number");
+    salt_line(w);
+    date_line(w, of(w, TL_LIST_ISSUED_ON));
+    if (w->s->event_column >= 0) {
+        ref_line(w, NULL, "what distinguishes the rows of one case, as {case}/{number}");
+        (void)fputs("event: ", w->to);
+        column(w, &w->s->column[w->s->event_column]);
+        (void)fputc('\n', w->to);
+    } else {
+        ref_line(w, reference, "the column with the invoice's number, as {column: NAME}");
+        (void)fputs("event: open\n", w->to);
+    }
+    money(w, amount);
+    (void)fputs("calendar: none # business days are closed by 'tally day close'\n", w->to);
+    people(w);
+    not_personal(w, shown, sizeof shown / sizeof shown[0]);
+    (void)fputs("\nevents:\n", w->to);
+    if (opening(w) != NULL)
+        agreement(w, amount);
+    if (has_past(w))
+        past(w, amount);
+    other_events(w);
+}
+
+/* ---- payments ---- */
+
+/* A movement's own number; else what tells it from others of one case. */
+static void payment_ref(const struct writing *w, const struct tl_list_column *amount)
+{
+    static const enum tl_list_role parts[] = {TL_LIST_ISSUED_ON, TL_LIST_BALANCE};
+    const struct tl_list_column *id = of(w, TL_LIST_REFERENCE);
+
+    if (id != NULL) {
+        column(w, id);
+        return;
+    }
+    (void)fputs("{text: \"", w->to);
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        if (of(w, parts[i]) != NULL) {
+            (void)fputc('{', w->to);
+            escaped(w, of(w, parts[i])->name);
+            (void)fputs("}/", w->to);
+        }
+    (void)fputc('{', w->to);
+    escaped(w, amount != NULL ? amount->name : "");
+    (void)fputs("}\"}", w->to);
+}
+
+static void payments(struct writing *w)
+{
+    static const enum tl_list_role shown[] = {TL_LIST_REFERENCE, TL_LIST_ISSUED_ON, TL_LIST_BALANCE,
+                                              TL_LIST_CREDIT, TL_LIST_AMOUNT};
+    const struct tl_list_column *amount = of(w, TL_LIST_AMOUNT);
+
+    amount = amount != NULL ? amount : of(w, TL_LIST_CREDIT);
+    (void)fputs(
+        "\n"
+        "# A payment goes to the case of the one invoice whose number it names.  Those that name\n"
+        "# none, or several, go to the quarantine file for you to review.\n",
+        w->to);
+    case_line(w, of(w, TL_LIST_TEXT), "the column with the invoice's number");
+    if (of(w, TL_LIST_TEXT) != NULL) {
+        (void)fputs("  find: ", w->to);
+        known_or_ask(w, w->told->find,
+                     "what your invoices' numbers look like, with # for each digit, as RE-26-####");
+    }
+    salt_line(w);
+    date_line(w, of(w, TL_LIST_ISSUED_ON));
+    (void)fputs("ref: ", w->to);
+    payment_ref(w, amount);
+    (void)fputs("\nevent: movement\n", w->to);
+    money(w, amount);
+    (void)fputs("calendar: none # business days are closed by 'tally day close'\n", w->to);
+    people(w);
+    not_personal(w, shown, sizeof shown / sizeof shown[0]);
+    (void)fputs("\n# Money that comes in; what goes out is skipped.\n"
+                "events:\n  movement:\n    - entry: PAYMENT\n",
+                w->to);
+    above_zero(w, amount);
+    (void)fputs("      body:\n        payment: ", w->to);
+    payment_ref(w, amount);
+    (void)fputs("\n        amount_minor: ", w->to);
+    if (amount == NULL) {
+        ask(w, "the column with the amount, as {column: NAME}");
+    } else {
+        column(w, amount);
+        (void)fputc('\n', w->to);
+    }
+    (void)fputs("        method: transfer\n", w->to);
+}
+
+size_t tl_suggest_write(const struct tl_suggest *suggest, const struct tl_suggest_told *told,
+                        FILE *to)
+{
+    struct writing w = {.s = suggest, .told = told, .to = to};
+
+    head(&w);
+    table(&w);
+    if (suggest->bank)
+        payments(&w);
+    else
+        debts(&w);
+    return w.open;
+}

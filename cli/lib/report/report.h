@@ -1,0 +1,83 @@
+/* report.h -- the parts of the reports (tl/reports.h).
+ *
+ * Most reports are a view of the reporting database (book/figures.sql).  What no such database has
+ * comes from an audited ledger: the accounts (balances.h), and the cases as of past days (stood.h).
+ */
+#ifndef TL_REPORT_H
+#define TL_REPORT_H
+
+#include "book/casebook.h"
+
+#include "tl/reports.h"
+
+struct tl_question {
+    const char *sql; /* its columns have the keys of the shape's */
+    const struct tl_shape *shape;
+};
+
+/* One run, of a request that is checked. */
+struct tl_report_job {
+    struct tl_workspace *ws;
+    const struct tl_report_request *request;
+    const struct tl_question *question;
+    struct tl_sink *sink;
+    struct tl_why *why;
+};
+
+struct tl_report {
+    struct tl_report_info info;
+    const struct tl_question *questions; /* one, or one for each grouping from ACTOR on */
+    enum tl_status (*run)(const struct tl_report_job *job);
+};
+extern const struct tl_report tl_report_aging;
+extern const struct tl_report tl_report_roll_rates;
+extern const struct tl_report tl_report_cure;
+extern const struct tl_report tl_report_vintage;
+extern const struct tl_report tl_report_promises;
+extern const struct tl_report tl_report_disputes;
+extern const struct tl_report tl_report_violations;
+extern const struct tl_report tl_report_timers;
+extern const struct tl_report tl_report_held;
+extern const struct tl_report tl_report_productivity;
+extern const struct tl_report tl_report_collection_time;
+extern const struct tl_report tl_report_trial_balance;
+extern const struct tl_report tl_report_remittances;
+
+/* A report's result is one list. */
+#define TL_REPORT_SHAPE(NAME, TITLE, COLUMNS)                                                      \
+    {                                                                                              \
+        "report." NAME, TITLE,                                                                     \
+        {                                                                                          \
+            {                                                                                      \
+                .list = true, .columns = (COLUMNS)                                                 \
+            }                                                                                      \
+        }                                                                                          \
+    }
+
+/* source.c: where the figures come from. */
+/* The request names an export, a directory or a height. */
+bool tl_report_is_of_past(const struct tl_report_job *job);
+/* The key has the audit right, or the request needs none. */
+TL_MUST_USE enum tl_status tl_report_may_read_all(const struct tl_report_job *job, bool *all);
+/* tl_report_own_book updates the member's database.  *book is NULL if there cannot be one. */
+TL_MUST_USE enum tl_status tl_report_own_book(const struct tl_report_job *job,
+                                              struct tl_casebook **book);
+/* tl_report_no_memory refuses a memory limit, for a run that does not read the whole ledger. */
+TL_MUST_USE enum tl_status tl_report_no_memory(const struct tl_report_job *job);
+/* tl_report_from_book answers from the member's database, or else from one of the whole ledger. */
+TL_MUST_USE enum tl_status tl_report_from_book(const struct tl_report_job *job);
+/* tl_report_instead adds, to TL_ERR_DENIED, what the key can get. */
+TL_MUST_USE enum tl_status tl_report_instead(const struct tl_report_job *job, enum tl_status status,
+                                             const char *closest);
+void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t closed_on);
+
+/* ask.c: tl_report_ask sends the answer to the job's question, as a whole result.  It does not use
+ * the job's workspace. */
+TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book);
+/* Reports give a currency as its three digits. */
+void tl_report_set_currency(struct tl_json *row, int64_t currency);
+
+/* report_days.c */
+TL_MUST_USE enum tl_status tl_report_run_aging(const struct tl_report_job *job);
+
+#endif

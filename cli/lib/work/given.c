@@ -1,0 +1,325 @@
+/* Tracks exported steps in the member's records. */
+#include "given.h"
+
+#include "base/today.h"
+#include "records/exported.h"
+
+#include "tl/hash.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static int64_t last_tick(struct tl_db *db)
+{
+    return tl_db_number(db, "SELECT coalesce(max(changed), 0) FROM given_claim", NULL, 0, 0);
+}
+
+enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records, struct tl_why *why)
+{
+    enum tl_status status = tl_exported_need(records, why);
+
+    given->db = records->db;
+    if (status != TL_OK)
+        return status;
+    given->since = last_tick(given->db);
+    return tl_db_status(given->db, why);
+}
+
+void tl_given_begin(struct tl_given *given)
+{
+    tl_db_begin(given->db);
+    given->tick = last_tick(given->db) + 1;
+}
+
+enum tl_status tl_given_end(struct tl_given *given, struct tl_why *why)
+{
+    tl_db_script(given->db, "COMMIT");
+    tl_db_rollback(given->db); /* after a failure, so that other programs do not wait */
+    return tl_db_status(given->db, why);
+}
+
+/* Of an address so little is kept that many have the same; one that is mistaken for the old one is
+ * only left out. */
+#define ADDRESS_BYTES 3u
+#define SAID_BYTES    7u
+
+/* Salted with the case, so that it does not tell who lives with whom. */
+static struct tl_cell mark_of(const struct tl_due *due, const struct tl_hash *hash, size_t bytes)
+{
+    struct tl_hasher hasher;
+    struct tl_hash salted;
+    int64_t mark = 0;
+
+    tl_hasher_domain(&hasher, "given");
+    tl_hasher_put(&hasher, tl_bytes(due->case_id.b, TL_ID_BYTES));
+    tl_hasher_put(&hasher, tl_bytes(hash->b, TL_HASH_BYTES));
+    tl_hasher_done(&hasher, &salted);
+    for (size_t i = 0; i < bytes; i++)
+        mark = mark * 256 + salted.b[i];
+    return tl_cell_int(mark);
+}
+
+static struct tl_cell case_of(const struct tl_due *due)
+{
+    return tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES));
+}
+
+static struct tl_cell step_of(const struct tl_due *due)
+{
+    return mark_of(due, &due->step, SAID_BYTES);
+}
+
+static void copy_text(char out[TL_GIVEN_REFERENCE], struct tl_bytes text)
+{
+    (void)snprintf(out, TL_GIVEN_REFERENCE, "%.*s", (int)text.len, (const char *)text.ptr);
+}
+
+/* ---- references ---- */
+
+static const char *suffix_of(const char *reference)
+{
+    const char *day = strchr(reference, '-');
+    const char *more = day != NULL ? strchr(day + 1, '-') : NULL;
+
+    return more != NULL ? more : "";
+}
+
+void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char *reference,
+                        int32_t day)
+{
+    const struct tl_civil date = tl_date_to_civil(day);
+
+    (void)snprintf(out, TL_GIVEN_ENTRY_REF, "work-%llu-%04d%02d%02d%.12s", (unsigned long long)leaf,
+                   (int)date.year, (int)date.month, (int)date.day, suffix_of(reference));
+}
+
+struct counting {
+    bool email;
+    uint32_t times;
+};
+
+static bool count_reference(void *host, const struct tl_db_row *row)
+{
+    struct counting *counting = host;
+    char reference[TL_GIVEN_REFERENCE];
+    const char *more;
+    uint32_t times;
+
+    copy_text(reference, row->cell[0].bytes);
+    more = suffix_of(reference);
+    times = (uint32_t)strtoul(more + strspn(more, "-m"), NULL, 10);
+    if ((strchr(more, 'm') != NULL) == counting->email && times >= counting->times)
+        counting->times = times > 0 ? times : 1;
+    return true;
+}
+
+/* By leaf alone: after a restore, another case's reference may begin with the same leaf. */
+uint32_t tl_given_times(struct tl_given *given, const struct tl_due *due, enum tl_way way)
+{
+    const struct tl_cell cells[] = {tl_cell_int((int64_t)due->leaf), tl_cell_text(given->today)};
+    struct counting counting = {way == TL_WAY_EMAIL, 0};
+
+    tl_db_few(given->db, "SELECT reference FROM given WHERE leaf = ? AND given_on = ?", cells, 2,
+              &(struct tl_db_visitor){count_reference, &counting});
+    return counting.times;
+}
+
+static bool take_reference(void *host, const struct tl_db_row *row)
+{
+    copy_text(host, row->cell[0].bytes);
+    return false;
+}
+
+bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struct tl_hash *said,
+                   char reference[TL_GIVEN_REFERENCE])
+{
+    const struct tl_cell cells[] = {case_of(due), tl_cell_text(given->today),
+                                    mark_of(due, said, SAID_BYTES)};
+
+    reference[0] = '\0';
+    tl_db_few(given->db,
+              "SELECT reference FROM given_mark JOIN given USING (reference, leaf)"
+              " WHERE case_id = ? AND given_on = ? AND said = ? AND result IS NULL",
+              cells, 3, &(struct tl_db_visitor){take_reference, reference});
+    return reference[0] != '\0';
+}
+
+/* ---- what earlier exports did ---- */
+
+bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
+                        const struct tl_hash *address)
+{
+    const struct tl_cell cells[] = {case_of(due), mark_of(due, address, ADDRESS_BYTES)};
+
+    return tl_db_number(given->db,
+                        "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf)"
+                        " WHERE case_id = ? AND address = ? AND result = 'returned'",
+                        cells, 2, 0) > 0;
+}
+
+enum { WAY, GIVEN_ON, RESULT, WRITTEN, CLAIMED, CHANGED, HELD, TAKER, REFERENCE, LEAF };
+
+struct looking {
+    const struct tl_given *given;
+    const struct tl_due *due;
+    enum tl_way way;
+    struct tl_given_status status;
+    bool settled; /* a newer row has a result */
+};
+
+static bool cell_is(const struct tl_cell *cell, const char *text)
+{
+    return cell->kind == TL_CELL_TEXT && tl_bytes_eq(cell->bytes, tl_bytes_str(text));
+}
+
+/* A restore can take the ledger back to before a result, and leave the records as they are. */
+static bool is_lost(const struct looking *l, const struct tl_cell *cell)
+{
+    char id[2u * TL_ID_BYTES + 1u];
+    char reference[TL_GIVEN_REFERENCE];
+    char ref[TL_GIVEN_ENTRY_REF];
+    int32_t day;
+
+    if (!cell_is(&cell[RESULT], "sent") || !tl_date_parse(cell[GIVEN_ON].bytes, &day))
+        return false;
+    copy_text(reference, cell[REFERENCE].bytes);
+    tl_given_entry_ref(ref, (uint64_t)cell[LEAF].number, reference, day);
+    tl_hex(id, tl_bytes(l->due->case_id.b, TL_ID_BYTES));
+    return tl_db_number(l->given->book, "SELECT count(*) FROM leaf WHERE case_id = ? AND ref = ?",
+                        (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(ref)}, 2, 0) == 0;
+}
+
+static enum tl_given_state state_of(const struct looking *l, const struct tl_cell *cell)
+{
+    bool same_way = cell_is(&cell[WAY], tl_way_names[l->way]);
+    bool today = cell_is(&cell[GIVEN_ON], l->given->today);
+    bool answered = cell[RESULT].kind != TL_CELL_NONE;
+    bool taken = answered || cell[HELD].number != 0 || cell[WRITTEN].number != 0;
+
+    if (taken && cell[CHANGED].number > l->given->since)
+        return TL_GIVEN_RACED;
+    if (l->settled)
+        return TL_GIVEN_FREE;
+    if (answered)
+        return is_lost(l, cell) ? TL_GIVEN_LOST : TL_GIVEN_FREE;
+    if (same_way && !today && l->way == TL_WAY_CALLS) /* a consumer not reached is called again */
+        return TL_GIVEN_FREE;
+    if (!taken)
+        return TL_GIVEN_FAILED;
+    if (cell[HELD].number != 0)
+        return TL_GIVEN_CLAIMED;
+    return same_way && today && l->given->taker != 0 && cell[TAKER].number == l->given->taker
+               ? TL_GIVEN_MINE
+               : TL_GIVEN_EXPORTED;
+}
+
+static bool look(void *host, const struct tl_db_row *row)
+{
+    struct looking *l = host;
+    enum tl_given_state state = state_of(l, row->cell);
+
+    l->settled = l->settled || row->cell[RESULT].kind != TL_CELL_NONE;
+    if (state <= l->status.state)
+        return true;
+    l->status.state = state;
+    for (uint32_t way = 0; way < TL_WAYS; way++)
+        if (cell_is(&row->cell[WAY], tl_way_names[way]))
+            l->status.way = (enum tl_way)way;
+    return true;
+}
+
+/* Newest first.  Rows of 0.2.0 name their step only by its leaf, and have no order within a day:
+ * there a row without a result counts as the newer one. */
+struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_due *due,
+                                       enum tl_way way)
+{
+    const struct tl_cell cells[] = {case_of(due), step_of(due), tl_cell_int((int64_t)due->leaf),
+                                    case_of(due)};
+    struct looking looking = {.given = given, .due = due, .way = way};
+
+    tl_db_few(given->db,
+              "SELECT * FROM (SELECT way, given_on, result, written, claimed, changed, held, taker,"
+              " reference, leaf FROM given_mark JOIN given_claim USING (reference, leaf)"
+              " JOIN given USING (reference, leaf) WHERE case_id = ? AND step = ?"
+              " UNION ALL SELECT way, given_on, result, coalesce(written, 1), 0, 0, 0, 0,"
+              " reference, leaf FROM given LEFT JOIN given_mark USING (reference, leaf)"
+              " LEFT JOIN given_claim USING (reference, leaf)"
+              " WHERE leaf = ? AND step IS NULL AND (case_id IS NULL OR case_id = ?)) AS export"
+              " ORDER BY claimed DESC, given_on DESC, result IS NOT NULL",
+              cells, 4, &(struct tl_db_visitor){look, &looking});
+    return looking.status;
+}
+
+/* ---- claims ---- */
+
+void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
+                   const struct tl_hash *said, const struct tl_hash *address)
+{
+    const struct tl_cell key[] = {tl_cell_text(reference), tl_cell_int((int64_t)due->leaf),
+                                  step_of(due)};
+    const struct tl_cell cells[] = {key[0],
+                                    key[1],
+                                    case_of(due),
+                                    mark_of(due, said, SAID_BYTES),
+                                    mark_of(due, address, ADDRESS_BYTES),
+                                    tl_cell_int(tl_today())};
+
+    tl_db_put(given->db,
+              "INSERT INTO given_mark (reference, leaf, case_id, said, address, made_day, written)"
+              " VALUES (?, ?, ?, ?, ?, ?, 0)",
+              cells, 6);
+    tl_db_put(given->db,
+              "INSERT INTO given_claim VALUES (?, ?, ?, 0, 0, 0, 0) ON CONFLICT (reference, leaf)"
+              " DO UPDATE SET step = excluded.step, taker = 0",
+              key, 3);
+}
+
+void tl_given_claim(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cells[] = {tl_cell_int(given->tick), tl_cell_int(given->tick),
+                                    tl_cell_text(reference)};
+
+    tl_db_put(given->db,
+              "UPDATE given_claim SET held = 1, claimed = ?, changed = ? WHERE reference = ?",
+              cells, 3);
+}
+
+void tl_given_confirm(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cells[] = {tl_cell_int(given->taker), tl_cell_int(given->tick),
+                                    tl_cell_text(reference)};
+
+    tl_db_put(given->db, "UPDATE given_mark SET written = 1 WHERE reference = ?", cells + 2, 1);
+    tl_db_put(given->db,
+              "UPDATE given_claim SET held = 0, taker = ?, changed = ? WHERE reference = ?", cells,
+              3);
+}
+
+void tl_given_release(struct tl_given *given, const char *reference, int64_t claimed)
+{
+    const struct tl_cell cells[] = {tl_cell_text(reference), tl_cell_int(claimed)};
+
+    tl_db_put(given->db, "UPDATE given_claim SET held = 0 WHERE reference = ? AND claimed = ?",
+              cells, 2);
+}
+
+void tl_given_result(struct tl_given *given, const char *reference, const char *result,
+                     int32_t sent_on)
+{
+    struct tl_cell cells[] = {tl_cell_text(result), tl_cell_text(reference)};
+
+    tl_db_put(
+        given->db,
+        "UPDATE given SET result = ? WHERE reference = ? AND result IS DISTINCT FROM 'returned'",
+        cells, 2);
+    cells[0] = tl_cell_int(given->tick);
+    tl_db_put(given->db, "UPDATE given_claim SET held = 0, changed = ? WHERE reference = ?", cells,
+              2);
+    cells[0] = tl_cell_int(sent_on);
+    if (sent_on != TL_DATE_NONE)
+        tl_db_put(given->db,
+                  "INSERT INTO given_sent (day, reference) VALUES (?, ?) ON CONFLICT (reference)"
+                  " DO UPDATE SET day = excluded.day",
+                  cells, 2);
+}

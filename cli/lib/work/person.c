@@ -1,0 +1,210 @@
+/* Reads a person from the vault, and says what tells one person from another. */
+#include "person.h"
+
+#include "tl/hash.h"
+#include "tl/vault_record.h"
+
+#include "base/words.h"
+#include "client/requests.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FIELD(member)                                                                              \
+    offsetof(struct tl_work_person, member), sizeof((struct tl_work_person *)0)->member
+
+/* The first name that the vault has counts. */
+static const struct {
+    size_t at;
+    size_t cap;
+    const char *names[5];
+} fields[] = {
+    {FIELD(name), {"name", "full_name", "company"}},
+    {FIELD(street), {"street", "address", "address1", "address_line_1"}},
+    {FIELD(postcode), {"zip", "postcode", "postal_code", "zipcode"}},
+    {FIELD(city), {"city", "town"}},
+    {FIELD(state), {"state", "province"}},
+    {FIELD(country), {"country"}},
+    {FIELD(phone), {"phone", "telephone", "mobile", "cell"}},
+    {FIELD(email), {"email", "e_mail", "mail"}},
+};
+
+static struct tl_bytes value_of(const struct tl_personal *data, const char *name)
+{
+    struct tl_list list = data->fields;
+    struct tl_personal_field field;
+
+    while (tl_list_next(&list, &tl_personal_field_record, &field))
+        if (tl_word_same(field.name, tl_bytes_str(name)))
+            return field.value;
+    return TL_BYTES_NONE;
+}
+
+/* False: there is no room for all of it. */
+static bool take(char *out, size_t cap, struct tl_bytes value)
+{
+    (void)snprintf(out, cap, "%.*s", (int)value.len, value.len > 0 ? (const char *)value.ptr : "");
+    return value.len < cap;
+}
+
+/* ---- one person ---- */
+
+#define PLAIN_MAX 400u
+
+/* Letters and digits, small: "12 Elm St." and "12 ELM ST" are one place. */
+static size_t plain_of(char out[PLAIN_MAX], const char *text)
+{
+    size_t len = 0;
+
+    for (; *text != '\0' && len < PLAIN_MAX; text++) {
+        unsigned char c = (unsigned char)*text;
+
+        if (c >= 'A' && c <= 'Z')
+            out[len++] = (char)(c - 'A' + 'a');
+        else if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c >= 0x80)
+            out[len++] = (char)c;
+    }
+    return len;
+}
+
+static int by_byte(const void *a, const void *b)
+{
+    return *(const unsigned char *)a - *(const unsigned char *)b;
+}
+
+/* "Able, Ann" is Ann Able: only which letters there are counts. */
+static void hash_name(struct tl_hash *out, const char *name)
+{
+    char plain[PLAIN_MAX];
+    size_t len = plain_of(plain, name);
+
+    if (len > 0) {
+        qsort(plain, len, 1, by_byte);
+        tl_hash_domain(out, "name", tl_bytes(plain, len));
+    }
+    tl_wipe(plain, sizeof plain);
+}
+
+static void hash_key(struct tl_work_person *person, uint32_t which, const struct tl_hash *name,
+                     const char *more)
+{
+    static const struct tl_hash none = {{0}};
+    struct tl_hasher hasher;
+    char plain[PLAIN_MAX];
+    size_t len = plain_of(plain, more);
+
+    if (len > 0 && (name == NULL || !tl_hash_eq(name, &none))) {
+        tl_hasher_init(&hasher);
+        tl_hasher_u64(&hasher, which);
+        tl_hasher_put(&hasher, tl_bytes(name != NULL ? name->b : none.b, TL_HASH_BYTES));
+        tl_hasher_put(&hasher, tl_bytes(plain, len));
+        tl_hasher_done(&hasher, &person->key[which]);
+    }
+    tl_wipe(plain, sizeof plain);
+}
+
+/* Not "-", "unknown", 000-00-0000, nor the last four digits alone: many people have those. */
+static bool is_number(const char *text)
+{
+    size_t digits = 0;
+    char first = '\0';
+    bool differ = false;
+
+    for (; *text != '\0'; text++) {
+        if (*text < '0' || *text > '9')
+            continue;
+        first = digits++ == 0 ? *text : first;
+        differ = differ || *text != first;
+    }
+    return digits >= 6 && differ;
+}
+
+/* A street without a number, or in no town, is no house. */
+static bool is_place(const struct tl_work_person *person)
+{
+    return strpbrk(person->street, "0123456789") != NULL &&
+           (person->postcode[0] != '\0' || person->city[0] != '\0');
+}
+
+static void take_keys(struct tl_work_person *person, const struct tl_personal *data)
+{
+    static const char *const numbers[] = {"ssn", "social_security_number", "tax_id"};
+    char place[sizeof person->street + sizeof person->city];
+    char number[64] = "";
+
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0] && number[0] == '\0'; i++)
+        (void)take(number, sizeof number, value_of(data, numbers[i]));
+    (void)snprintf(place, sizeof place, "%s%s", person->street,
+                   person->postcode[0] != '\0' ? person->postcode : person->city);
+    hash_name(&person->called, person->name);
+    if (is_number(number))
+        hash_key(person, 0, NULL, number);
+    if (is_place(person))
+        hash_key(person, 1, &person->called, place);
+    if (strchr(person->email, '@') != NULL)
+        hash_key(person, 2, &person->called, person->email);
+    if (is_number(person->phone))
+        hash_key(person, 3, &person->called, person->phone);
+    tl_wipe(number, sizeof number);
+    tl_wipe(place, sizeof place);
+}
+
+void tl_work_person_address(struct tl_hash *out, const struct tl_work_person *person, bool mail)
+{
+    const char *const parts[] = {person->street, person->postcode, person->city, person->state,
+                                 person->country};
+    struct tl_hasher hasher;
+    char plain[PLAIN_MAX];
+
+    tl_hasher_domain(&hasher, "address");
+    if (mail) /* where a dot counts */
+        tl_hasher_put(&hasher, tl_bytes_str(person->email));
+    for (size_t i = 0; !mail && i < sizeof parts / sizeof parts[0]; i++)
+        tl_hasher_put(&hasher, tl_bytes(plain, plain_of(plain, parts[i])));
+    tl_hasher_done(&hasher, out);
+    tl_wipe(plain, sizeof plain);
+}
+
+/* ---- reading ---- */
+
+void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)
+{
+    char first[90];
+    char last[90];
+
+    *person = (struct tl_work_person){.name = ""};
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        char *out = (char *)person + fields[i].at;
+
+        for (size_t n = 0; n < 5 && fields[i].names[n] != NULL && out[0] == '\0'; n++)
+            person->cut =
+                !take(out, fields[i].cap, value_of(data, fields[i].names[n])) || person->cut;
+    }
+    if (person->name[0] == '\0') {
+        person->cut = !take(first, sizeof first, value_of(data, "first_name")) || person->cut;
+        person->cut = !take(last, sizeof last, value_of(data, "surname")) || person->cut;
+        if (last[0] == '\0')
+            person->cut = !take(last, sizeof last, value_of(data, "last_name")) || person->cut;
+        (void)snprintf(person->name, sizeof person->name, "%s%s%s", first,
+                       first[0] != '\0' && last[0] != '\0' ? " " : "", last);
+        tl_wipe(first, sizeof first);
+        tl_wipe(last, sizeof last);
+    }
+    take_keys(person, data);
+}
+
+enum tl_status tl_work_person_read(struct tl_work_person *out, struct tl_client *client,
+                                   const struct tl_id *case_id, const char *purpose,
+                                   struct tl_why *why)
+{
+    struct tl_vault_query query = {*case_id, tl_bytes_str(purpose)};
+    struct tl_personal data;
+    enum tl_status status = tl_ask_vault_get(client, &query, &data, why);
+
+    *out = (struct tl_work_person){.name = ""};
+    if (status == TL_OK)
+        tl_work_person_take(out, &data);
+    return status;
+}

@@ -1,0 +1,551 @@
+/* Reads a file of results, and makes of each row the entries that say what was done. */
+#include "results.h"
+
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/today.h"
+#include "base/words.h"
+#include "intake/table.h"
+#include "tl/json.h"
+
+#include "tl/check.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* ---- words ---- */
+
+#define SENT     100u
+#define RETURNED 101u
+/* As letter houses and dialers say it; blanks and dashes are as good as underlines. */
+static const struct {
+    const char *word;
+    uint8_t outcome; /* enum tl_contact_outcome, SENT or RETURNED */
+} words[] = {{"sent", SENT},
+             {"printed", SENT},
+             {"posted", SENT},
+             {"mailed", SENT},
+             {"delivered", SENT},
+             {"ok", SENT},
+             {"returned", RETURNED},
+             {"undeliverable", RETURNED},
+             {"bounced", RETURNED},
+             {"no_answer", TL_CONTACT_NO_ANSWER},
+             {"unanswered", TL_CONTACT_NO_ANSWER},
+             {"busy", TL_CONTACT_BUSY},
+             {"not_in_service", TL_CONTACT_NOT_IN_SERVICE},
+             {"disconnected", TL_CONTACT_NOT_IN_SERVICE},
+             {"invalid_number", TL_CONTACT_NOT_IN_SERVICE},
+             {"voicemail", TL_CONTACT_VOICEMAIL},
+             {"left_message", TL_CONTACT_VOICEMAIL},
+             {"left_voicemail", TL_CONTACT_VOICEMAIL},
+             {"answering_machine", TL_CONTACT_VOICEMAIL},
+             {"wrong_person", TL_CONTACT_WRONG_PERSON},
+             {"wrong_number", TL_CONTACT_WRONG_PERSON},
+             {"conversation", TL_CONTACT_CONVERSATION},
+             {"talked", TL_CONTACT_CONVERSATION},
+             {"answered", TL_CONTACT_CONVERSATION},
+             {"connected", TL_CONTACT_CONVERSATION}};
+
+static bool outcome_of(struct tl_bytes text, uint8_t *outcome)
+{
+    char word[32];
+
+    if (text.len >= sizeof word)
+        return false;
+    for (size_t i = 0; i < text.len; i++)
+        word[i] = (char)(text.ptr[i] == ' ' || text.ptr[i] == '-' ? '_' : text.ptr[i]);
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (tl_word_same(tl_bytes(word, text.len), tl_bytes_str(words[i].word))) {
+            *outcome = words[i].outcome;
+            return true;
+        }
+    return false;
+}
+
+/* ---- a row ---- */
+
+/* What a row says. */
+struct said {
+    size_t line;
+    char reference[TL_GIVEN_REFERENCE];
+    uint8_t outcome;
+    struct tl_result_when when;
+    int32_t sent_on; /* of a letter or mail; TL_DATE_NONE: not known yet */
+};
+
+struct tl_result_taken {
+    size_t line;
+    char reference[TL_GIVEN_REFERENCE];
+    uint8_t outcome;
+    int32_t sent_on;
+};
+
+struct reading {
+    struct tl_results *results;
+    struct tl_result_columns columns;
+    bool headed;
+    struct tl_why *why;
+    struct tl_json *attempts; /* how many calls without a time had an entry's reference */
+    struct tl_json *sent_on;  /* the first day that the file has for a reference */
+    struct said *back;        /* returns wait for the end: any row may say when they were sent */
+    size_t backs;
+    size_t backs_cap;
+    /* Of the row: */
+    struct said said;
+    size_t found;
+    struct tl_why reason; /* why it is refused */
+};
+
+static struct tl_bytes cell(const struct reading *r, const struct tl_csv_row *row, uint32_t which)
+{
+    int at = r->columns.at[which];
+
+    return at >= 0 && (size_t)at < row->count ? row->field[at] : TL_BYTES_NONE;
+}
+
+static void reject(struct tl_results *results, size_t line, const struct tl_why *reason)
+{
+    struct tl_json *row = tl_json_object();
+
+    results->rejected++;
+    tl_json_set_int(row, "line", (int64_t)line);
+    tl_json_set_str(row, "reason", reason->text);
+    if (reason->field != NULL)
+        tl_json_set_str(row, "field", reason->field);
+    tl_json_add(results->rejects, row);
+}
+
+static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
+{
+    struct tl_result_when *when = &r->said.when;
+    enum tl_status status =
+        tl_result_when_add(when, cell(r, row, TL_AT_DATE), r->results->order, &r->reason);
+
+    if (status == TL_OK)
+        status = tl_result_when_add(when, cell(r, row, TL_AT_TIME), r->results->order, &r->reason);
+    if (status != TL_OK)
+        return status;
+    if (r->columns.date_back && r->said.outcome != RETURNED && when->date != TL_DATE_NONE)
+        return tl_why_set(&r->reason, TL_ERR_ENCODING,
+                          "it has a return date, but its result is not \"returned\"");
+    if (r->columns.date_sent && r->said.outcome == RETURNED) {
+        r->said.sent_on = when->date;
+        when->date = TL_DATE_NONE;
+    }
+    if (when->date == TL_DATE_NONE)
+        when->date = r->results->date;
+    return TL_OK;
+}
+
+static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *row)
+{
+    struct tl_bytes said = cell(r, row, TL_AT_RESULT);
+
+    if (r->columns.asks_back && tl_word_same(said, tl_bytes_str("yes")))
+        said = tl_bytes_str("returned");
+    else if (r->columns.asks_back && tl_word_same(said, tl_bytes_str("no")))
+        said = TL_BYTES_NONE;
+    if (said.len == 0 && r->results->result != NULL)
+        said = tl_bytes_str(r->results->result);
+    else if (said.len == 0 && r->columns.own)
+        said = tl_bytes_str("sent");
+    if (said.len == 0)
+        return tl_why_field(&r->reason, TL_ERR_ENCODING, "result", "the row has no result");
+    if (!outcome_of(said, &r->said.outcome))
+        return tl_why_set(&r->reason, TL_ERR_ENCODING,
+                          "unknown result \"%.*s\": use sent, returned, no_answer, busy, voicemail,"
+                          " wrong_person, not_in_service, conversation",
+                          (int)(said.len < 40 ? said.len : 40), (const char *)said.ptr);
+    return TL_OK;
+}
+
+/* ---- entries ---- */
+
+/* work-LEAF-DAY, and what the reference has more; what is said of it stands behind. */
+#define REF_MAX  TL_GIVEN_ENTRY_REF
+#define MORE_MAX (TL_EXT_REF_MAX + 1u)
+
+/* A step that the row answers. */
+struct step {
+    uint64_t leaf;
+    bool first; /* what the letter or call was about */
+    bool letter;
+    bool call;
+    int32_t given_on;
+    int32_t earliest; /* the day before, where the list was made ahead */
+    bool placed;
+    int16_t place;
+    struct tl_entry entry;
+    union tl_body body;
+};
+
+static void add_entry(struct reading *r, struct tl_entry *entry, const union tl_body *body,
+                      const char *ref)
+{
+    uint8_t bytes[2048];
+    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
+    struct tl_map_made made = {.type = tl_type_find(entry->type),
+                               .case_id = entry->case_id,
+                               .date = entry->value_date,
+                               .ref = tl_bytes_str(ref)};
+
+    entry->ext_ref = made.ref;
+    TL_CHECK(tl_entry_encode(&buf, entry, body));
+    made.bytes = tl_buf_bytes(&buf);
+    tl_batch_add(&r->results->batch, &made, r->said.line);
+}
+
+/* It came back on the row's day; that it was sent may not be recorded yet. */
+static void add_return(struct reading *r, const struct step *s, const char sent[REF_MAX])
+{
+    struct tl_entry entry = {.case_id = s->entry.case_id, .value_date = r->said.when.date};
+    union tl_body body;
+    char ref[MORE_MAX];
+
+    (void)memset(&body, 0, sizeof body);
+    (void)snprintf(ref, sizeof ref, "%.47s-back", sent);
+    if (!s->letter) {
+        entry.type = TL_ENTRY_CONTACT_ATTEMPT;
+        body.contact = s->body.contact;
+        body.contact.outcome = TL_CONTACT_BOUNCED;
+    } else if (r->results->collector) {
+        entry.type = TL_ENTRY_DELIVERY_RESULT;
+        body.delivery = (struct tl_body_delivery){tl_bytes_str(sent), false};
+    } else {
+        entry.type = TL_ENTRY_NOTICE;
+        body.notice =
+            (struct tl_body_notice){TL_NOTICE_UNDELIVERABLE, tl_bytes_str("letter"), TL_BYTES_NONE};
+    }
+    add_entry(r, &entry, &body, ref);
+}
+
+/* Can it have happened on that day? */
+static enum tl_status check_day(struct reading *r, int32_t day, int32_t earliest, const char *what)
+{
+    char text[TL_DATE_TEXT];
+    char bound[TL_DATE_TEXT];
+
+    tl_date_text(text, day);
+    tl_date_text(bound, earliest);
+    if (day > tl_today_anywhere())
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is in the future", text);
+    if (day < earliest)
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", text, bound,
+                          what);
+    return TL_OK;
+}
+
+/* Where nobody says a day it is the list's, once that has begun. */
+static enum tl_status settle_day(struct reading *r, const struct step *s, int32_t *day)
+{
+    char text[TL_DATE_TEXT];
+
+    if (*day != TL_DATE_NONE)
+        return check_day(r, *day, s->earliest, "exported");
+    *day = s->given_on;
+    tl_date_text(text, *day);
+    if (*day > tl_today())
+        return tl_why_field(&r->reason, TL_ERR_RANGE, "date",
+                            "the row has no date, and its list is for %s, which is in the future",
+                            text);
+    return TL_OK;
+}
+
+/* The day of sending that the ledger has or gets: an earlier file's, else the first of this one. */
+static int32_t sent_day(const struct reading *r, int32_t unless)
+{
+    const struct tl_cell reference = tl_cell_text(r->said.reference);
+    int64_t day = 0;
+
+    if (!tl_json_number(tl_json_get(r->sent_on, r->said.reference), &day) ||
+        (unless != TL_DATE_NONE && unless < day))
+        day = unless;
+    return (int32_t)tl_db_number(
+        r->results->given.db, "SELECT day FROM given_sent WHERE reference = ?", &reference, 1, day);
+}
+
+static enum tl_status add_sent(struct reading *r, struct step *s, const char *ref)
+{
+    bool back = r->said.outcome == RETURNED;
+    int32_t day = back ? r->said.sent_on : r->said.when.date;
+    enum tl_status status;
+
+    if (day == TL_DATE_NONE)
+        day = sent_day(r, TL_DATE_NONE);
+    if (day == TL_DATE_NONE && r->said.when.date == s->earliest)
+        day = s->earliest;
+    status = settle_day(r, s, &day);
+    r->said.sent_on = s->entry.value_date = sent_day(r, day);
+    if (r->said.when.date == TL_DATE_NONE)
+        r->said.when.date = r->said.sent_on;
+    if (status == TL_OK && back)
+        status = check_day(r, r->said.when.date, r->said.sent_on, "sent");
+    if (status != TL_OK)
+        return status;
+    tl_json_set_int(r->sent_on, r->said.reference, r->said.sent_on);
+    add_entry(r, &s->entry, &s->body, ref);
+    if (back)
+        add_return(r, s, ref);
+    return TL_OK;
+}
+
+/* Attempts of one day are told apart by what came of them and by their time; without one they are
+ * counted through the file. */
+static void name_attempt(struct reading *r, char ref[MORE_MAX], const char day_ref[REF_MAX])
+{
+    const struct tl_clock_time *time = &r->said.when.time;
+    size_t len = (size_t)snprintf(ref, MORE_MAX, "%.47s-r%u", day_ref, (unsigned)r->said.outcome);
+    int64_t before = 0;
+
+    if (r->said.when.timed) {
+        (void)snprintf(ref + len, MORE_MAX - len, "-%02d%02d%02d", (int)time->hour,
+                       (int)time->minute, (int)time->second);
+        return;
+    }
+    (void)tl_json_number(tl_json_get(r->attempts, ref), &before);
+    tl_json_set_int(r->attempts, ref, before + 1);
+    if (before > 0)
+        (void)snprintf(ref + len, MORE_MAX - len, "-n%u", (unsigned)before + 1u);
+}
+
+/* One call about several debts: who was reached heard of all, who was not was called for one. */
+static enum tl_status add_call(struct reading *r, struct step *s, const char day_ref[REF_MAX])
+{
+    struct tl_body_contact *contact = &s->body.contact;
+    struct tl_moment moment;
+    char ref[MORE_MAX];
+
+    contact->outcome = r->said.outcome;
+    contact->marks = r->said.outcome == TL_CONTACT_CONVERSATION ? TL_MARK_DISCLOSED
+                     : s->first                                 ? 0u
+                                                                : TL_MARK_OTHER_DEBT;
+    s->entry.value_date = r->said.when.date;
+    if (r->said.when.timed && s->placed &&
+        tl_moment_local(&moment, s->entry.value_date, &r->said.when.time, s->place)) {
+        enum tl_status status = tl_moment_set(&s->entry, &moment, &r->reason);
+
+        if (status != TL_OK)
+            return status;
+    }
+    name_attempt(r, ref, day_ref);
+    add_entry(r, &s->entry, &s->body, ref);
+    return TL_OK;
+}
+
+static enum tl_status answer(struct reading *r, struct step *s)
+{
+    char ref[REF_MAX];
+
+    tl_given_entry_ref(ref, s->leaf, r->said.reference,
+                       s->call && r->said.when.date != TL_DATE_NONE ? r->said.when.date
+                                                                    : s->given_on);
+    if (s->call != (r->said.outcome < SENT))
+        return tl_why_set(&r->reason, TL_ERR_ENCODING,
+                          s->call ? "the row is a call, but its result is for a letter or email"
+                                  : "the row is a letter or email, but its result is for a call");
+    if (!s->call)
+        return add_sent(r, s, ref);
+    return settle_day(r, s, &r->said.when.date) == TL_OK ? add_call(r, s, ref) : TL_ERR_RANGE;
+}
+
+/* leaf, way, given_on, place, entry, made_day */
+static bool take_step(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    struct step step = {.leaf = (uint64_t)row->cell[0].number,
+                        .first = r->found++ == 0,
+                        .letter = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("letters")),
+                        .call = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("calls")),
+                        .placed = row->cell[3].kind == TL_CELL_INT,
+                        .place = (int16_t)row->cell[3].number};
+
+    if (!tl_date_parse(row->cell[2].bytes, &step.given_on) ||
+        tl_entry_decode(&step.entry, &step.body, NULL, row->cell[4].bytes) != TL_OK) {
+        (void)tl_why_set(&r->reason, TL_ERR_CORRUPT, "the record of its export is damaged");
+        return false;
+    }
+    step.earliest =
+        step.given_on - (row->cell[5].kind == TL_CELL_INT && row->cell[5].number < step.given_on);
+    return answer(r, &step) == TL_OK;
+}
+
+static void read_reference(struct reading *r, const struct tl_csv_row *row)
+{
+    struct tl_bytes text = cell(r, row, TL_AT_REFERENCE);
+
+    (void)snprintf(r->said.reference, sizeof r->said.reference, "%.*s", (int)text.len,
+                   text.len > 0 ? (const char *)text.ptr : "");
+}
+
+/* Believed once the entries are on the ledger: until then tl_results_done has it. */
+static void note_result(const struct reading *r)
+{
+    struct tl_results *results = r->results;
+    struct tl_result_taken *row;
+
+    results->taken = tl_mem_grow(results->taken, &results->taken_cap, results->taken_count + 1u,
+                                 sizeof *results->taken);
+    row = &results->taken[results->taken_count++];
+    *row = (struct tl_result_taken){
+        .line = r->said.line, .outcome = r->said.outcome, .sent_on = r->said.sent_on};
+    (void)memcpy(row->reference, r->said.reference, sizeof row->reference);
+}
+
+static enum tl_status take_said(struct reading *r)
+{
+    const struct tl_cell reference = tl_cell_text(r->said.reference);
+
+    r->found = 0;
+    r->reason = (struct tl_why){0};
+    tl_db_each(r->results->given.db,
+               "SELECT leaf, way, given_on, place, entry, made_day FROM given"
+               " LEFT JOIN given_mark USING (reference, leaf) WHERE reference = ?"
+               " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
+               &reference, 1, &(struct tl_db_visitor){take_step, r});
+    if (r->found == 0)
+        (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "no export has the reference \"%.40s\"",
+                         r->said.reference);
+    if (r->reason.text[0] != '\0')
+        reject(r->results, r->said.line, &r->reason);
+    else
+        note_result(r);
+    return tl_db_status(r->results->given.db, r->why);
+}
+
+static size_t names(void *context, const struct tl_csv_row *row)
+{
+    const struct tl_results *results = context;
+
+    return tl_result_columns_count(row, results->column);
+}
+
+static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *row)
+{
+    enum tl_status status =
+        tl_result_columns_find(&r->columns, row, r->results->column, r->results->listener, r->why);
+
+    r->headed = true;
+    if (status == TL_OK && r->columns.at[TL_AT_RESULT] < 0 && !r->columns.own &&
+        r->results->result == NULL)
+        return tl_why_field(r->why, TL_ERR_ENCODING, "result", "no column is called \"result\"");
+    return status;
+}
+
+static enum tl_status take_row(void *context, const struct tl_csv_row *row)
+{
+    struct reading *r = context;
+
+    if (!r->headed)
+        return take_headings(r, row);
+    r->results->rows++;
+    r->reason = (struct tl_why){0};
+    r->said = (struct said){.line = row->line, .when.date = TL_DATE_NONE, .sent_on = TL_DATE_NONE};
+    read_reference(r, row);
+    if (read_outcome(r, row) != TL_OK || read_when(r, row) != TL_OK) {
+        reject(r->results, row->line, &r->reason);
+        return TL_OK;
+    }
+    if (r->said.outcome != RETURNED)
+        return take_said(r);
+    r->back = tl_mem_grow(r->back, &r->backs_cap, r->backs + 1u, sizeof *r->back);
+    r->back[r->backs++] = r->said;
+    return TL_OK;
+}
+
+static enum tl_status take_bad(void *context, const struct tl_csv_row *row, const char *reason)
+{
+    struct reading *r = context;
+
+    r->results->rows++;
+    r->reason = (struct tl_why){0};
+    (void)tl_why_set(&r->reason, TL_ERR_ENCODING, "%s", reason);
+    reject(r->results, row->line, &r->reason);
+    return TL_OK;
+}
+
+/* ---- the file ---- */
+
+enum tl_status tl_results_read(struct tl_results *results, const char *path, struct tl_why *why)
+{
+    struct reading *r = tl_mem_new(1, sizeof *r);
+    const struct tl_table_wants wants = {.listener = results->listener,
+                                         .sheet = results->sheet,
+                                         .style = {NULL, '.'},
+                                         .lines_max = TL_RESULTS_LINES_MAX,
+                                         .names = names,
+                                         .context = results};
+    const struct tl_csv_sink sink = {take_row, take_bad, r};
+    enum tl_status status;
+
+    r->results = results;
+    r->why = why;
+    r->attempts = tl_json_object();
+    r->sent_on = tl_json_object();
+    results->rejects = tl_json_array();
+    /* One snapshot for all rows: else each query locks and unlocks the file. */
+    if (!tl_db_is_far(results->given.db))
+        tl_db_script(results->given.db, "BEGIN");
+    status = tl_table_read(path, &wants, &sink, NULL, why);
+    if (status == TL_OK && !r->headed)
+        status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
+    for (size_t i = 0; i < r->backs && status == TL_OK; i++) {
+        r->said = r->back[i];
+        status = take_said(r);
+    }
+    tl_db_rollback(results->given.db);
+    if (status == TL_OK)
+        tl_batch_order(&results->batch);
+    tl_json_free(r->attempts);
+    tl_json_free(r->sent_on);
+    tl_mem_free(r->back);
+    tl_mem_free(r);
+    return status;
+}
+
+/* By line: what the contract denied of it is not on the ledger. */
+static bool *denied_lines(const struct tl_faults *faults, size_t last)
+{
+    bool *denied = tl_mem_new(last + 1u, sizeof *denied);
+
+    for (size_t i = 0; i < faults->count; i++)
+        if (faults->item[i].type == TL_DECISION_DENIED && faults->item[i].line <= last)
+            denied[faults->item[i].line] = true;
+    return denied;
+}
+
+static void keep_result(struct tl_given *given, const struct tl_result_taken *row)
+{
+    const char *result = row->outcome == RETURNED ? "returned"
+                         : row->outcome == SENT   ? "sent"
+                                                  : "called";
+
+    tl_given_result(given, row->reference, result,
+                    row->outcome < SENT ? TL_DATE_NONE : row->sent_on);
+}
+
+enum tl_status tl_results_done(struct tl_results *results, const struct tl_faults *faults,
+                               struct tl_why *why)
+{
+    size_t last = 0;
+    bool *denied;
+
+    for (size_t i = 0; i < results->taken_count; i++)
+        if (results->taken[i].line > last)
+            last = results->taken[i].line;
+    denied = denied_lines(faults, last);
+    tl_given_begin(&results->given);
+    for (size_t i = 0; i < results->taken_count; i++)
+        if (!denied[results->taken[i].line])
+            keep_result(&results->given, &results->taken[i]);
+    tl_mem_free(denied);
+    return tl_given_end(&results->given, why);
+}
+
+void tl_results_free(struct tl_results *results)
+{
+    tl_batch_free(&results->batch);
+    tl_json_free(results->rejects);
+    tl_mem_free(results->taken);
+}

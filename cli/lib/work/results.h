@@ -1,0 +1,45 @@
+/* results.h -- what vendors and dialers send back, as entries.
+ *
+ * A table with a column for the reference, and maybe one each for the result, the day and the time.
+ * Each row is looked up in what was given out (given.h): all steps that the letter or call answered
+ * get the entry that was kept for them.  References of entries follow from the file alone, so a
+ * file that comes twice adds nothing. */
+#ifndef TL_WORK_RESULTS_H
+#define TL_WORK_RESULTS_H
+
+#include "client/faults.h"
+#include "import/batch.h"
+
+#include "given.h"
+#include "result_columns.h"
+#include "result_when.h"
+
+struct tl_results {
+    const char *result; /* of rows that say none; NULL: sent, if the file is the list itself */
+    const char *sheet;  /* of a workbook */
+    int32_t date;       /* of rows that say none; TL_DATE_NONE: the day it was given out for */
+    bool collector;     /* the member collects for others */
+    const char *column[TL_RESULT_COLUMNS]; /* headings that options name, or NULL */
+    enum tl_results_order order;
+    const struct tl_listener *listener;
+    struct tl_given given;
+    struct tl_batch batch; /* what is to be recorded */
+    uint64_t rows;
+    uint64_t rejected;
+    struct tl_json *rejects;       /* line, reason and field of each */
+    struct tl_result_taken *taken; /* the rows that were accepted */
+    size_t taken_count;
+    size_t taken_cap;
+};
+
+/* tl_results_read makes the batch; owned until tl_results_free.  TL_ERR_LIMIT: the file has more
+ * than TL_RESULTS_LINES_MAX rows. */
+TL_MUST_USE enum tl_status tl_results_read(struct tl_results *results, const char *path,
+                                           struct tl_why *why);
+/* tl_results_done notes that the rows' steps have their result, once the batch is on the ledger;
+ * where the contract denied an entry the step goes on waiting for one. */
+TL_MUST_USE enum tl_status tl_results_done(struct tl_results *results,
+                                           const struct tl_faults *faults, struct tl_why *why);
+void tl_results_free(struct tl_results *results);
+
+#endif

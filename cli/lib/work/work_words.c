@@ -1,0 +1,59 @@
+/* Writes kinds of work, currencies and phone numbers. */
+#include "work_words.h"
+
+#include "base/currency.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+void tl_work_count_text(char out[64], int64_t count, const char *kind)
+{
+    static const struct {
+        const char *kind;
+        const char *one;
+        const char *several;
+    } words[] = {
+        {"reminder", "reminder", "reminders"},
+        {"predue_reminder", "reminder before the due date", "reminders before the due date"},
+        {"call", "call", "calls"},
+        {"demand", "demand letter", "demand letters"},
+        {"notice", "notice", "notices"},
+        {"legal_review", "legal review", "legal reviews"},
+        {"campaign", "campaign", "campaigns"},
+        {"review", "review", "reviews"},
+        {"dispute_answer", "answer to a dispute", "answers to disputes"},
+        {"debit", "debit", "debits"}};
+    const char *word = kind;
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(words[i].kind, kind) == 0)
+            word = count == 1 ? words[i].one : words[i].several;
+    (void)snprintf(out, 64, "%" PRId64 " %s", count, word);
+}
+
+void tl_work_currency(char out[12], int64_t currency)
+{
+    const struct tl_currency *known = tl_currency_numbered(currency);
+
+    if (known != NULL)
+        (void)snprintf(out, 12, "%s", known->code);
+    else
+        (void)snprintf(out, 12, "%03d", (int)(currency % 1000));
+}
+
+void tl_work_phone(char out[80], const char *phone)
+{
+    bool plain = phone[0] == '+' && phone[strspn(phone, "+0123456789 ()-./")] == '\0';
+    size_t len = 0;
+
+    while (*phone != '\0' && len < 79u) {
+        if (plain && strncmp(phone, "(0)", 3) == 0) /* only within the country */
+            phone += 3;
+        else if (plain && strchr(" ()-./", *phone) != NULL)
+            phone++;
+        else
+            out[len++] = *phone++;
+    }
+    out[len] = '\0';
+}

@@ -1,0 +1,184 @@
+/* Finds a workspace's reporting database, opens it and brings it up to date. */
+#include "inside.h"
+
+#include "base/tell.h"
+#include "follow.h"
+#include "records/books.h"
+
+#include <stdio.h>
+
+/* Enough of the ledger's and the key's hash to tell files apart; the database holds all of both. */
+#define NAME_BYTES 8u
+
+/* It lies with the member's records, where an erasure finds it.  Opening those first moves one of
+ * release 0.2.0 there. */
+enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *why)
+{
+    char ledger[2 * NAME_BYTES + 1];
+    char key[2 * NAME_BYTES + 1];
+    char name[sizeof ledger + sizeof key + 16];
+    struct tl_records *records;
+    struct tl_why ignored = {0}; /* the update warns of it */
+    const bool beside =
+        (tl_workspace_records(ws, &records, &ignored) == TL_OK || ws->place.exists) &&
+        ws->place.folder[0] != '\0';
+    const char *folder = beside ? ws->place.folder : ws->config.data_dir;
+
+    if (folder == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "data_dir", "there is no folder for it");
+    tl_hex(ledger, tl_bytes(ws->genesis.chain_id.b, NAME_BYTES));
+    tl_hex(key, tl_bytes(ws->key.pub.b, NAME_BYTES));
+    (void)snprintf(name, sizeof name, "book-%s-%s.db", ledger, key);
+    if (!tl_path_join(ws->book_path, sizeof ws->book_path, folder, name))
+        return tl_why_set(why, TL_ERR_LIMIT, "the path of its folder is too long");
+    return beside ? tl_records_file_make(folder, name, why)
+                  : tl_dir_make(folder, TL_FILE_SECRET, why);
+}
+
+/* All of it follows from the ledger, so one that is damaged or of another release is replaced. */
+static enum tl_status open_default(struct tl_workspace *ws, struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_book_path(ws, why);
+
+    if (status == TL_OK)
+        status = tl_casebook_open(&ws->book, ws->book_path, ws->client, why);
+    if (status != TL_ERR_ENCODING && status != TL_ERR_CORRUPT)
+        return status;
+    *why = (struct tl_why){0};
+    status = tl_records_remove(ws->book_path, why);
+    if (status == TL_OK)
+        status = tl_workspace_book_path(ws, why);
+    return status == TL_OK ? tl_casebook_open(&ws->book, ws->book_path, ws->client, why) : status;
+}
+
+static bool is_damaged(const struct tl_workspace *ws)
+{
+    return ws->book.db != NULL && tl_db_status(ws->book.db, NULL) == TL_ERR_CORRUPT;
+}
+
+/* Only some queries may reach the damage, so it is dealt with after the operation that met it. */
+void tl_workspace_book_close(struct tl_workspace *ws)
+{
+    const struct tl_listener *listener = tl_workspace_listener(ws);
+    bool damaged = is_damaged(ws);
+    char title[TL_PATH_MAX];
+
+    tl_casebook_close(&ws->book);
+    if (!damaged)
+        return;
+    tl_db_title(title, sizeof title, ws->book_path);
+    if (ws->config.book == NULL && tl_records_remove(ws->book_path, NULL) == TL_OK)
+        tl_warn(listener, NULL,
+                "the reporting database was damaged and is removed; try again to rebuild it");
+    else
+        tl_warn(listener, NULL, "the reporting database is damaged; to rebuild it, %s \"%s\"",
+                tl_db_is_server(ws->book_path) ? "name a new schema in place of that of" : "remove",
+                title);
+}
+
+static enum tl_status open_book(struct tl_workspace *ws, struct tl_why *why)
+{
+    if (is_damaged(ws))
+        tl_workspace_book_close(ws);
+    if (ws->book.db != NULL)
+        return TL_OK;
+    if (ws->config.book == NULL)
+        return open_default(ws, why);
+    (void)snprintf(ws->book_path, sizeof ws->book_path, "%s", ws->config.book);
+    return tl_casebook_open(&ws->book, ws->book_path, ws->client, why);
+}
+
+enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws, struct tl_casebook **book,
+                                       struct tl_why *why)
+{
+    char title[TL_PATH_MAX];
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    *book = &ws->book;
+    if (status != TL_OK)
+        return status;
+    status = open_book(ws, why);
+    if (status == TL_OK)
+        return TL_OK;
+    if (ws->config.book == NULL && why->field == NULL)
+        why->field = "book";
+    tl_db_title(title, sizeof title, ws->book_path);
+    return tl_why_wrap(why, status, "cannot open the reporting database \"%s\"", title);
+}
+
+void tl_workspace_book_warn(const struct tl_workspace *ws)
+{
+    const struct tl_listener *listener = tl_workspace_listener(ws);
+
+    if (ws->book.rebuilt)
+        tl_warn(listener, NULL,
+                "the reporting database was rebuilt: it did not match the ledger's history, as "
+                "after a restore of an older backup");
+    if (ws->book.ahead)
+        tl_warn(listener, NULL,
+                "this node is behind your reporting database; the answer is as of the database's "
+                "last update");
+    if (ws->book.past_missing)
+        tl_warn(
+            listener, "member",
+            "history is incomplete for cases transferred to you: this node lacks older records");
+}
+
+void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book)
+{
+    /* On a machine without the folder, an erasure finds a default one only by the list. */
+    const char *named =
+        ws->config.book != NULL || ws->place.folder[0] != '\0' ? ws->config.book : ws->book_path;
+    struct tl_why why = {0};
+    enum tl_status status = tl_workspace_learn(ws, &why);
+
+    tl_db_reset(book->db);
+    if (status == TL_OK)
+        status = tl_books_copy(&ws->records, book->db, named, &why);
+    if (status != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL, "client account numbers are missing: %s",
+                why.text);
+}
+
+static enum tl_status update(struct tl_workspace *ws, struct tl_why *why)
+{
+    enum tl_status status = tl_casebook_update(&ws->book, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_workspace_book_warn(ws);
+    tl_workspace_book_name(ws, &ws->book);
+    return TL_OK;
+}
+
+enum tl_status tl_workspace_book(struct tl_workspace *ws, struct tl_casebook **book,
+                                 struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_book_as_is(ws, book, why);
+
+    if (status != TL_OK)
+        return status;
+    return tl_why_wrap(why, update(ws, why), "cannot update the reporting database");
+}
+
+enum tl_status tl_workspace_book_if_any(struct tl_workspace *ws, struct tl_casebook **book,
+                                        struct tl_why *absent, struct tl_why *why)
+{
+    enum tl_status status = ws->config.book != NULL ? tl_workspace_book_as_is(ws, book, why)
+                                                    : tl_workspace_connect(ws, why);
+
+    if (status != TL_OK)
+        return status;
+    status = open_book(ws, absent);
+    if (status == TL_OK)
+        status = update(ws, absent);
+    *book = status == TL_OK ? &ws->book : NULL;
+    if (status == TL_OK)
+        return TL_OK;
+    tl_workspace_book_close(ws);
+    /* No other way works without the node either. */
+    if (status != TL_ERR_UNREACHABLE && status != TL_ERR_TIMEOUT && status != TL_ERR_NO_QUORUM)
+        return TL_OK;
+    *why = *absent;
+    return tl_why_wrap(why, status, "cannot update the reporting database");
+}

@@ -1,0 +1,164 @@
+/* Finds a case by what the member calls it. */
+#include "find_case.h"
+
+#include "follow.h"
+#include "map.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "mapping/case_name.h"
+#include "records/labels.h"
+#include "records/on_ledger.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Two are enough to say that there are several. */
+struct found {
+    char id[2][2u * TL_ID_BYTES + 1u];
+    size_t count;
+    struct tl_client *client; /* asked which of them are cases; NULL: all count */
+};
+
+static bool take(void *host, const struct tl_label *label)
+{
+    struct found *found = host;
+
+    if (found->client != NULL && tl_on_ledger_lacks(found->client, &label->case_id))
+        return true;
+    tl_hex(found->id[found->count], tl_bytes(label->case_id.b, TL_ID_BYTES));
+    return ++found->count < 2;
+}
+
+static enum tl_status search(struct found *found, const char *word, struct tl_workspace *ws,
+                             struct tl_why *why)
+{
+    tl_labels_numbered(&ws->records, tl_bytes_str(word), &(struct tl_label_visitor){take, found});
+    return tl_db_status(ws->records.db, why);
+}
+
+/* A mapping with another salt gives the same numbers to ids that are not cases. */
+static enum tl_status search_ledger(struct found *found, struct tl_workspace *ws, const char *word,
+                                    struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    if (status != TL_OK)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "account number \"%s\" has several ids, such as %s and %s, and no node "
+                          "is available to say which is a case",
+                          word, found->id[0], found->id[1]);
+    *found = (struct found){.client = ws->client};
+    status = search(found, word, ws, why);
+    if (status == TL_OK && found->count == 0)
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "the ledger has no case \"%s\"", word);
+    return status;
+}
+
+/* An id as a narrow table shows it, with or without the mark. */
+static enum tl_status search_short(struct found *found, struct tl_workspace *ws, const char *word,
+                                   struct tl_why *why)
+{
+    char digits[TL_SHORT_ID_DIGITS + 1u];
+    uint8_t begin[TL_SHORT_ID_DIGITS / 2u];
+    struct tl_id id[2];
+    enum tl_status status;
+
+    (void)snprintf(digits, sizeof digits, "%.*s", (int)TL_SHORT_ID_DIGITS, word);
+    word += strlen(digits);
+    if ((*word != '\0' && strcmp(word, TL_SHORT_ID_MARK) != 0) ||
+        !tl_unhex(begin, sizeof begin, digits))
+        return TL_OK;
+    if (tl_workspace_connect(ws, why) != TL_OK)
+        return tl_why_set(
+            why, TL_ERR_USAGE,
+            "no node is available to say which id begins with \"%s\"; give all 32 hex digits",
+            digits);
+    status = tl_on_ledger_begun(ws->client, tl_bytes(begin, sizeof begin), id, &found->count, why);
+    for (size_t i = 0; i < found->count; i++)
+        tl_hex(found->id[i], tl_bytes(id[i].b, TL_ID_BYTES));
+    return status;
+}
+
+static enum tl_status by_number(struct tl_workspace *ws, const char *word, struct tl_id *id,
+                                struct tl_why *why)
+{
+    struct found found = {.count = 0};
+    /* A case with the same number may have come from another creditor. */
+    enum tl_status status = tl_workspace_level(ws, why);
+
+    if (status == TL_OK)
+        status = search(&found, word, ws, why);
+    if (status == TL_OK && found.count > 1)
+        status = search_ledger(&found, ws, word, why);
+    else if (status == TL_OK && found.count == 0)
+        status = search_short(&found, ws, word, why);
+    if (status != TL_OK)
+        return status;
+    if (found.count > 1)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "\"%s\" is the number of several cases, such as %s and %s", word,
+                          found.id[0], found.id[1]);
+    if (found.count == 1)
+        return tl_case_named(id, found.id[0], why);
+    return tl_why_field(why, TL_ERR_USAGE, "map",
+                        "\"%s\" is neither 32 hex digits nor an account number that was imported",
+                        word);
+}
+
+static enum tl_status by_mapping(struct tl_workspace *ws, const struct tl_case_name *name,
+                                 struct tl_id *id, struct tl_why *why)
+{
+    struct tl_map *map = tl_mem_new(1, sizeof *map);
+    const enum tl_status status = tl_workspace_map(ws, map, name->map, why);
+
+    if (status == TL_OK) {
+        tl_map_case_id(id, map, tl_bytes_str(name->name));
+        tl_map_free(map);
+    }
+    tl_mem_free(map);
+    return status;
+}
+
+enum tl_status tl_workspace_case(struct tl_workspace *ws, const struct tl_case_name *name,
+                                 struct tl_id *id, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (name->name == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "case", "no case is named");
+    if (name->map != NULL)
+        status = by_mapping(ws, name, id, why);
+    else if (tl_case_named(id, name->name, NULL) == TL_OK)
+        status = TL_OK;
+    else
+        status = by_number(ws, name->name, id, why);
+    return tl_why_wrap(why, status, "cannot tell which case is meant");
+}
+
+static bool add(void *host, const struct tl_label *label)
+{
+    if (label->number.len > 0)
+        tl_json_set(host, "number", tl_json_text(label->number));
+    if (label->customer.len > 0)
+        tl_json_set(host, "customer", tl_json_text(label->customer));
+    return false;
+}
+
+void tl_workspace_add_numbers(struct tl_workspace *ws, const struct tl_id *id, struct tl_json *row)
+{
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    /* An export can be read without a key, and so without a member. */
+    if (ws->config.key == NULL || ws->config.genesis == NULL)
+        return;
+    status = tl_workspace_level(ws, &why);
+    if (status == TL_OK) {
+        tl_label_of(&ws->records, id, &(struct tl_label_visitor){add, row});
+        status = tl_db_status(ws->records.db, &why);
+    }
+    if (status != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL, "cannot read the client account numbers: %s",
+                why.text);
+}
