@@ -29,48 +29,16 @@ static const struct tl_column rule_columns[] = {TL_COLUMN("id", "rule", TEXT),
                                                 TL_COLUMN("citation", "citation", TEXT),
                                                 TL_COLUMN_END};
 
-/* One side of a comparison as a policy writes it: "balance + balance". */
-static size_t side_text(char *out, size_t cap, const uint8_t *term, uint32_t count)
-{
-    size_t at = 0;
-
-    for (uint32_t i = 0; i < count && at < cap; i++)
-        at += (size_t)snprintf(out + at, cap - at, "%s%s", i > 0 ? " + " : "",
-                               tl_name_of(&tl_feature_names, term[i]));
-    return at < cap ? at : cap - 1u;
-}
-
-static void clause_text(char *out, size_t cap, const struct tl_clause *clause)
-{
-    size_t at = side_text(out, cap, clause->left, clause->left_count);
-
-    at += (size_t)snprintf(out + at, cap - at, "%s %s ", clause->left_count == 0 ? "0" : "",
-                           tl_name_of(&tl_op_names, clause->op));
-    if (at < cap)
-        at += side_text(out + at, cap - at, clause->right, clause->right_count);
-    if (at >= cap || (clause->right_count > 0 && clause->constant == 0))
-        return;
-    if (clause->right_count == 0 && clause->left_count > 0 && cap - at > 10 &&
-        tl_feature_kind((enum tl_feature)clause->left[0]) == TL_FEATURE_IS_DATE) {
-        tl_date_text(out + at, (int32_t)clause->constant);
-        return;
-    }
-    (void)snprintf(out + at, cap - at, "%s%lld",
-                   clause->right_count > 0 && clause->constant > 0 ? " + " : "",
-                   (long long)clause->constant);
-}
-
 static void guard_text(char *out, size_t cap, const struct tl_rule *rule)
 {
-    size_t at = 0;
+    struct tl_buf text = tl_buf(out, cap - 1u);
 
-    out[0] = '\0';
-    for (uint32_t i = 0; i < rule->guard_count && at < cap; i++) {
-        char clause[640] = "";
-
-        clause_text(clause, sizeof clause, &rule->guard[i]);
-        at += (size_t)snprintf(out + at, cap - at, "%s%s", i > 0 ? ", " : "", clause);
+    for (uint32_t i = 0; i < rule->guard_count; i++) {
+        if (i > 0)
+            tl_buf_put(&text, ", ", 2);
+        tl_clause_text(&text, &rule->guard[i]);
     }
+    out[text.len] = '\0';
 }
 
 static int64_t unreviewed(const struct tl_policy *policy)

@@ -1,5 +1,6 @@
 /* Policies that the members adopt together: proposing, approving, what is open. */
 #include "base/mem.h"
+#include "client/names.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
 #include "commands.h"
@@ -8,6 +9,7 @@
 
 #include "tl/case.h"
 #include "tl/hash.h"
+#include "tl/policy_yaml.h"
 
 static const struct tl_opt propose_options[] = {
     {"from-height", "H", "apply it from this block on (default: the next)"}, TL_OPT_TO, TL_OPT_END};
@@ -67,7 +69,9 @@ static enum tl_status propose(struct tl_call *call, const struct tl_body_policy_
 
     if (status != TL_OK)
         return status;
-    status = tl_submit_today(call->ws->client, TL_ENTRY_POLICY_PROPOSE, NULL, body, why);
+    status = tl_policy_fits_rules(policy, tl_names(call->ws->client)->rules, why);
+    if (status == TL_OK)
+        status = tl_submit_today(call->ws->client, TL_ENTRY_POLICY_PROPOSE, NULL, body, why);
     if (status != TL_OK)
         return tl_failed(why, status, "see: tally policy changes", "cannot propose policy '%s': %s",
                          call->args.word[0], why->text);

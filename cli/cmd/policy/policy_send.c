@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "client/business_date.h"
+#include "client/names.h"
 #include "client/outcome.h"
 #include "intake/text.h"
 
@@ -52,6 +53,8 @@ enum tl_status tl_policy_publish(struct tl_client *client, const char *path,
     int32_t closed_on = 0;
     enum tl_status status = tl_policy_file_encode(path, policy, &bytes, why);
 
+    if (status == TL_OK)
+        status = tl_policy_fits_rules(policy, tl_names(client)->rules, why);
     if (status == TL_OK)
         status = tl_business_date(client, &closed_on, why);
     if (status == TL_OK)
