@@ -31,6 +31,7 @@ struct tl_table_wants {
     char delimiter;                     /* the likely one, tried first; 0: a comma */
     size_t lines_max;                   /* 0: TL_TABLE_LINES_MAX */
     bool headless;                      /* no row names the columns: all are handed over */
+    bool whole;                         /* titles above the header, totals and notes come too */
     bool quiet;                         /* no warnings: the file is read once more */
     const struct tl_listener *listener; /* may be NULL */
     /* How many of the wanted columns a row names; of a headless file: 1 when a row has as many

@@ -77,7 +77,7 @@ static void header_take(struct tl_table_rows *r, const struct tl_csv_row *row)
 
 static bool is_none(const struct tl_table_rows *r, const struct tl_csv_row *row)
 {
-    return !r->wants->headless &&
+    return !r->wants->headless && !r->wants->whole &&
            (tl_fnv(TL_FNV_START, row->raw) == r->header || tl_total_row(row, &r->table));
 }
 
@@ -104,8 +104,10 @@ enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
     struct tl_table_rows *r = rows;
     enum tl_status status = count_row(r, row);
 
-    if (status != TL_OK || row->line < r->found->header_line || tl_total_blank(row))
+    if (status != TL_OK || tl_total_blank(row))
         return status;
+    if (row->line < r->found->header_line)
+        return r->wants->whole ? r->sink->row(r->sink->context, row) : TL_OK;
     if (r->text != NULL && tl_text_broken(r->text) && !tl_utf8_ok(row->raw))
         return r->sink->bad(r->sink->context, row,
                             "invalid bytes in a file that is otherwise UTF-8");

@@ -12,7 +12,7 @@
  *     dates = mdy                  or dmy
  *     decimals = point             or comma
  *     type ZK = credit             or invoice, payment, skip
- *     status Parked = open         or closed
+ *     status Parked = open         or paid, void
  *
  * Time and memory are linear in the file.  One thread per call.  The list owns all that it points
  * to, until tl_open_list_free.  No text in it is NULL: what the file does not state is "". */
@@ -31,7 +31,7 @@ struct tl_open_list_request {
     const char *path;
     const char *sheet;          /* of a workbook; NULL: the one that has the table */
     const char *customers_path; /* addresses, by customer number or name; may be NULL */
-    uint32_t currency;          /* ISO 4217 number, where the file states none; 0: ask */
+    uint32_t currency;          /* ISO 4217 number, where the file states none; or 0 */
     const char *answers;        /* may be NULL; they win over a remembered layout */
     /* Returns the layout that was stored under this fingerprint, or NULL.  May be NULL itself. */
     const char *(*recall)(void *context, const char *fingerprint);

@@ -93,14 +93,17 @@ static void words_of(struct words *w, struct tl_bytes name)
 static const struct {
     const char *key;
     const char *names[TL_LANGUAGES];
-} roles[TL_LIST_ROLES] = {
+} roles[TL_LIST_ALL_ROLES] = {
     [TL_LIST_REFERENCE] =
         {"reference",
          {"invoice number|invoice no|invoice num|invoice nr|invoice id|invoice ref|inv no|inv "
           "number|invoice|bill number|bill no|document number|document no|doc no|doc number|"
+          "transaction number|transaction no|trx number|trans no|invoice cm|voucher "
+          "no|~transaction|~id no|~ref no|"
           "transaction id|case id|case number|case no|debt id|~num|~number|~no|~reference|~ref|"
           "~document|~reference number|~id",
-          "rechnungsnummer|rechnungsnr|rechnungs nr|rechnung nr|rechnung|re nr|belegnummer|"
+          "rechnungsnummer|rechnungsnr|belegfeld 1|rechnungs nr|rechnung nr|rechnung|re "
+          "nr|belegnummer|"
           "belegnr|beleg nr|~aktenzeichen|~vorgang|~vorgangsnummer|~opos nr",
           "n facture|no facture|num facture|numero facture|facture|n piece|no piece|numero piece|"
           "~piece|~numero|~reference facture",
@@ -110,7 +113,7 @@ static const struct {
         {"customer_number",
          {"customer number|customer no|customer id|customer code|customer nr|client number|client "
           "no|client id|client code|account number|account no|debtor number|debtor no|debtor id|"
-          "~customer|~account|~client",
+          "cust no|cust id|card id|customer account|~customer|~account|~client",
           "kundennummer|kundennr|kunden nr|kunden nummer|kunde nr|debitorennummer|debitorennr|"
           "debitor nr|debitoren "
           "nr|debitornummer|debitorenkonto|~debitor|~konto|~kunde|~kontonummer",
@@ -122,10 +125,11 @@ static const struct {
         {"customer_name",
          {"customer|customer name|client|client name|debtor|debtor name|contact name|company|"
           "company name|business name|account name|bill to|payer|payer name|full name|name|"
-          "~contact|~payee|~counterparty|~last name",
+          "customer full name|partner|partner display "
+          "name|organization|~contact|~payee|~counterparty|~last name",
           "kunde|kundenname|name kunde|debitor|debitorname|schuldner|firma|firmenname|auftraggeber|"
           "zahlungspflichtig*|beguenstigt* zahlungspflichtig*|name zahlungsbeteiligt*|name|"
-          "~nachname|~rechnungsempfanger|~empfanger",
+          "~beschriftung|~nachname|~rechnungsempfanger|~empfanger",
           "client|nom client|nom|raison sociale|intitule|debiteur|societe|tiers|donneur ordre|"
           "~intitule compte|~emetteur",
           "cliente|nombre cliente|nombre|razon social|nombre empresa|empresa|deudor|ordenante|"
@@ -133,7 +137,8 @@ static const struct {
     [TL_LIST_ISSUED_ON] =
         {"issued_on",
          {"date|invoice date|issue date|date issued|issued|issued on|document date|doc date|bill "
-          "date|posting date|posted date|booking date|transaction date|~opened|~created|~posted",
+          "date|posting date|posted date|booking date|transaction date|trx date|inv "
+          "date|~opened|~created|~posted",
           "datum|rechnungsdatum|belegdatum|buchungsdatum|buchungstag|ausstellungsdatum|~buchung|"
           "~*datum",
           "date|date facture|date facturation|date piece|date emission|date comptabilisation|date "
@@ -154,7 +159,8 @@ static const struct {
     [TL_LIST_AMOUNT] =
         {"amount",
          {"amount|invoice amount|total|invoice total|total amount|gross|gross amount|original "
-          "amount|~sum|~value|~principal|~debt",
+          "amount|amount due original|original amt|amount in local currency|amount in doc "
+          "curr|amount in document currency|~sum|~value|~principal|~debt",
           "betrag|rechnungsbetrag|bruttobetrag|gesamtbetrag|summe|~brutto|~umsatz|~*betrag|"
           "~forderung",
           "montant|montant ttc|total ttc|montant operation|montant facture|~total|~ttc",
@@ -163,7 +169,10 @@ static const struct {
         {"open_amount",
          {"open amount|open balance|open|outstanding|amount outstanding|outstanding amount|"
           "outstanding balance|balance due|amount due|amount open|remaining|remaining amount|"
-          "unpaid|~owed|~amount owed",
+          "amount remaining|remaining amt|amount due remaining|remaining balance|total due|due "
+          "amount|amt due|open amt|unpaid amount|amount unpaid|invoice balance|residual|amount "
+          "residual|"
+          "unpaid|~due|~owing|~owed|~amount owed",
           "offen|offener betrag|offener posten|offener saldo|restbetrag|restforderung|rest|noch "
           "offen|~offen*",
           "solde du|reste payer|reste du|restant du|montant du|solde restant|~restant",
@@ -180,18 +189,21 @@ static const struct {
                          {"balance|running balance|running bal|account balance|~bal",
                           "saldo|kontostand|saldo nach buchung", "solde|solde compte",
                           "saldo|saldo disponible|saldo cuenta"}},
-    [TL_LIST_DEBIT] = {"debit",
-                       {"debit|debit amount|money out|paid out|withdrawal|withdrawals",
-                        "soll|ausgang|ausgabe|ausgaben|lastschrift", "debit|montant debit",
-                        "debe|cargo|cargos|adeudo"}},
-    [TL_LIST_CREDIT] = {"credit",
-                        {"credit|credit amount|money in|paid in|deposit|deposits",
-                         "haben|eingang|einnahme|einnahmen|gutschrift", "credit|montant credit",
-                         "haber|abono|abonos|ingreso|ingresos"}},
-    [TL_LIST_CURRENCY] = {"currency",
-                          {"currency|currency code|ccy|iso currency|~curr",
-                           "wahrung|waehrung|*wahrung|*waehrung|~whg|~wkz",
-                           "devise|monnaie|code devise", "moneda|divisa"}},
+    [TL_LIST_DEBIT] =
+        {"debit",
+         {"debit|debit amount|money out|paid out|withdrawal|withdrawals",
+          "soll|betrag soll|sollbetrag|umsatz soll|ausgang|ausgabe|ausgaben|lastschrift",
+          "debit|montant debit", "debe|cargo|cargos|adeudo"}},
+    [TL_LIST_CREDIT] =
+        {"credit",
+         {"credit|credit amount|money in|paid in|deposit|deposits",
+          "haben|betrag haben|habenbetrag|umsatz haben|eingang|einnahme|einnahmen|gutschrift",
+          "credit|montant credit", "haber|abono|abonos|ingreso|ingresos"}},
+    [TL_LIST_CURRENCY] =
+        {"currency",
+         {"currency|currency code|ccy|iso currency|local currency|document currency|~curr",
+          "wahrung|waehrung|*wahrung|*waehrung|~whg|~wkz", "devise|monnaie|code devise",
+          "moneda|divisa"}},
     [TL_LIST_TEXT] =
         {"text",
          {"description|memo|narrative|purpose|payment purpose|payment details|transaction "
@@ -210,28 +222,67 @@ static const struct {
                        {"phone|telephone|phone number|tel|mobile|cell|mobile phone",
                         "telefon|telefonnummer|tel|handy|mobil|rufnummer", "telephone|tel|portable",
                         "telefono|tel|movil"}},
-    [TL_LIST_STREET] = {"street",
-                        {"address|street|address line 1|street address|~address line",
-                         "strasse|anschrift|adresse|strasse hausnummer|strase",
-                         "adresse|rue|~adresse 1", "direccion|calle|domicilio"}},
+    [TL_LIST_STREET] =
+        {"street",
+         {"address|street|address line 1|street address|address 1|street 1|~address line",
+          "strasse|anschrift|adresse|strasse hausnummer|strase", "adresse|rue|~adresse 1",
+          "direccion|calle|domicilio"}},
     [TL_LIST_POSTCODE] = {"postcode",
-                          {"postcode|postal code|zip|zip code|zipcode", "plz|postleitzahl",
-                           "code postal|cp", "codigo postal|cp"}},
+                          {"postcode|postal code|zip|zip code|zipcode|billing code|post code",
+                           "plz|postleitzahl", "code postal|cp", "codigo postal|cp"}},
     [TL_LIST_CITY] = {"city",
                       {"city|town", "ort|stadt|wohnort", "ville|commune",
                        "ciudad|poblacion|localidad"}},
-    [TL_LIST_STATE] = {"state", {"state|state province|province", "bundesland", "", "provincia"}},
+    [TL_LIST_STATE] = {"state",
+                       {"state|state province|province|region", "bundesland", "", "provincia"}},
     [TL_LIST_REMINDED_ON] = {"reminded_on",
                              {"last reminder|last reminder date|last reminded|last dunning|last "
                               "dunning date|reminder date|reminded on|dunning date",
                               "letzte mahnung|mahndatum|datum letzte mahnung|gemahnt am",
                               "derniere relance|date derniere relance|date relance",
                               "ultimo aviso|fecha ultimo aviso|ultima reclamacion"}},
-    [TL_LIST_REMINDER_LEVEL] = {
-        "reminder_level",
-        {"dunning level|reminder level|dunning stage|reminders|reminders sent|dunning block level",
-         "mahnstufe|mahnebene|anzahl mahnungen|mahnungen", "niveau relance|relances|nb relances",
-         "nivel reclamacion|nivel aviso|avisos|nivel recordatorio"}}};
+    [TL_LIST_REMINDER_LEVEL] =
+        {"reminder_level",
+         {"dunning level|reminder level|dunning stage|reminders|reminders sent|dunning block level",
+          "mahnstufe|mahnebene|anzahl mahnungen|mahnungen", "niveau relance|relances|nb relances",
+          "nivel reclamacion|nivel aviso|avisos|nivel recordatorio"}},
+    [TL_LIST_KIND] = {"type",
+                      {"type|transaction type|document type|doc type|trx type|txn type|invoice "
+                       "type|entry type|~class|~kind|~source",
+                       "belegart|art|typ", "type|type piece|nature", "tipo|tipo documento"}},
+    [TL_LIST_STATUS] = {"status",
+                        {"status|invoice status|~state", "status", "statut|etat", "estado"}},
+    [TL_LIST_PAYMENT_STATUS] = {"payment_status",
+                                {"payment status|payment state|paid status",
+                                 "zahlungsstatus|zahlstatus", "statut paiement", "estado pago"}},
+    [TL_LIST_CLEARED] = {"cleared",
+                         {"clearing document|clearing date|clrng doc|paid|is paid|paid on|paid "
+                          "at|date paid|paid date|cleared|closed",
+                          "ausgleichsbeleg|ausgleichsdatum|ausgeglichen|bezahlt|bezahlt am",
+                          "lettrage|paye", "pagado"}},
+    [TL_LIST_SIDE] = {"side",
+                      {"debit credit|debit credit ind|debit credit indicator|dr cr",
+                       "s h|soll haben|soll haben kennzeichen|s h saldo", "sens", "debe haber"}},
+    [TL_LIST_APPLIES_TO] = {"applies_to",
+                            {"invoice reference|invoice ref|applies|applies doc no|applied|applied "
+                             "invoice|apply|apply number",
+                             "rechnungsbezug"}},
+    [TL_LIST_LINE_AMOUNT] =
+        {"line_amount",
+         {"line amount|line total|item total|item amount|extended amount|extended price",
+          "positionsbetrag", "montant ligne", "importe linea"}},
+    [TL_LIST_LINE_DETAIL] = {"line_detail",
+                             {"quantity|qty|item|item name|item code|product|product "
+                              "service|sku|line|line no|unit price",
+                              "menge|artikel", "quantite|article", "cantidad|articulo"}},
+    [TL_LIST_AGE] = {"age",
+                     {"past due|days past due|days overdue|days "
+                      "late|overdue|aging|ageing|age|days|arrears after net due date",
+                      "verzugstage|tage", "jours|retard", "dias"}},
+    [TL_LIST_STREET_2] = {"street_2",
+                          {"address line 2|address 2|street 2", "adresszusatz", "adresse 2",
+                           "direccion 2"}},
+    [TL_LIST_COUNTRY] = {"country", {"country|country code", "land", "pays", "pais"}}};
 
 const char *tl_role_key(enum tl_list_role role)
 {
@@ -282,14 +333,12 @@ static size_t phrase_at(const struct words *w, size_t at, const char *phrase, si
     return count;
 }
 
-static bool is_other(const char *word)
+static bool is_among(const char *word, const char *words)
 {
-    const char *at = others;
-
-    while (at != NULL) {
+    for (const char *at = words; at != NULL;) {
         size_t len = strcspn(at, "|");
 
-        if (strlen(word) == len && memcmp(at, word, len) == 0)
+        if (word_fits(word, at, len))
             return true;
         at = at[len] == '|' ? at + len + 1u : NULL;
     }
@@ -300,7 +349,7 @@ static bool is_other(const char *word)
 static bool says_other(const struct words *w, size_t at, size_t words)
 {
     for (size_t i = 0; i < w->count; i++) {
-        if ((i < at || i >= at + words) && is_other(w->word[i]))
+        if ((i < at || i >= at + words) && is_among(w->word[i], others))
             return true;
     }
     return false;
@@ -355,13 +404,19 @@ bool tl_name_has_word(struct tl_bytes name, const char *words)
     struct words w = {.all = true};
 
     words_of(&w, name);
-    for (const char *at = words; at != NULL;) {
-        size_t len = strcspn(at, "|");
-
-        for (size_t i = 0; i < w.count; i++)
-            if (word_fits(w.word[i], at, len))
-                return true;
-        at = at[len] == '|' ? at + len + 1u : NULL;
-    }
+    for (size_t i = 0; i < w.count; i++)
+        if (is_among(w.word[i], words))
+            return true;
     return false;
+}
+
+bool tl_name_only_words(struct tl_bytes name, const char *words)
+{
+    struct words w = {.all = true};
+
+    words_of(&w, name);
+    for (size_t i = 0; i < w.count; i++)
+        if (w.word[i][0] > '9' && !is_among(w.word[i], words))
+            return false;
+    return w.count > 0;
 }

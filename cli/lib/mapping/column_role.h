@@ -30,10 +30,22 @@ enum tl_list_role {
     TL_LIST_STREET, /* from here to TL_LIST_STATE: an address */
     TL_LIST_POSTCODE,
     TL_LIST_CITY,
-    TL_LIST_STATE,          /* in two letters, as in IL */
-    TL_LIST_REMINDED_ON,    /* last */
-    TL_LIST_REMINDER_LEVEL, /* how many, or the step of dunning */
-    TL_LIST_ROLES
+    TL_LIST_STATE,                /* in two letters, as in IL */
+    TL_LIST_REMINDED_ON,          /* last */
+    TL_LIST_REMINDER_LEVEL,       /* how many, or the step of dunning */
+    TL_LIST_ROLES,                /* those above are what a suggested mapping uses */
+    TL_LIST_KIND = TL_LIST_ROLES, /* invoice, credit memo, payment */
+    TL_LIST_STATUS,
+    TL_LIST_PAYMENT_STATUS,
+    TL_LIST_CLEARED,    /* filled, or "yes", once the row is paid */
+    TL_LIST_SIDE,       /* debit or credit, beside amounts without a sign */
+    TL_LIST_APPLIES_TO, /* the invoice that a payment or credit is for */
+    TL_LIST_LINE_AMOUNT,
+    TL_LIST_LINE_DETAIL, /* a product or quantity: rows are line items */
+    TL_LIST_AGE,         /* in days */
+    TL_LIST_STREET_2,
+    TL_LIST_COUNTRY,
+    TL_LIST_ALL_ROLES
 };
 
 enum tl_language { TL_ENGLISH, TL_GERMAN, TL_FRENCH, TL_SPANISH, TL_LANGUAGES };
@@ -50,5 +62,7 @@ const char *tl_role_key(enum tl_list_role role);
 
 /* tl_name_has_word: one of the words, parted by "|", is among those of the name. */
 bool tl_name_has_word(struct tl_bytes name, const char *words);
+/* tl_name_only_words: the name has a word, and each of its words is a number or one of these. */
+bool tl_name_only_words(struct tl_bytes name, const char *words);
 
 #endif

@@ -8,6 +8,7 @@
 #include "base/fnv.h"
 #include "base/words.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* ---- days ---- */
@@ -116,6 +117,91 @@ static bool day_add(struct tl_day_shapes *shapes, struct tl_bytes text)
     shapes->second = day.number[one + 1u] > shapes->second ? day.number[one + 1u] : shapes->second;
     shapes->count++;
     return true;
+}
+
+static bool is_letter(uint8_t c)
+{
+    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c >= 0x80;
+}
+
+/* 1 to 12, or 0. */
+static uint32_t month_take(struct tl_bytes *text)
+{
+    static const char *const months[] = {"jan|january|januar|janv|ene",
+                                         "feb|february|februar|fevr",
+                                         "mar|march|marz|mrz|mars",
+                                         "apr|april|avr|abr",
+                                         "may|mai",
+                                         "jun|june|juni|juin",
+                                         "jul|july|juli|juil",
+                                         "aug|august|aout|ago",
+                                         "sep|sept|september",
+                                         "oct|october|okt|oktober",
+                                         "nov|november",
+                                         "dec|december|dez|dezember|dic"};
+    struct tl_bytes word = tl_bytes(text->ptr, 0);
+
+    while (word.len < text->len && is_letter(text->ptr[word.len]))
+        word.len++;
+    *text = tl_bytes(text->ptr + word.len, text->len - word.len);
+    for (uint32_t i = 0; i < 12 && word.len >= 3 && word.len <= 9; i++)
+        if (tl_name_only_words(word, months[i]))
+            return i + 1u;
+    return 0;
+}
+
+static void gap_take(struct tl_bytes *text)
+{
+    while (text->len > 0 && tl_is_one_of(text->ptr[0], " ,.-/"))
+        *text = tl_bytes(text->ptr + 1, text->len - 1u);
+}
+
+/* 30 November 2026, 30-NOV-26, Nov. 30, 2026: as day, month and year. */
+static bool day_worded(struct tl_bytes text, struct day *day)
+{
+    *day = (struct day){0};
+    if (text.len < 7 || !(tl_is_digit(text.ptr[text.len - 1u]) || memchr(text.ptr, ':', text.len)))
+        return false;
+    day->digits[0] = number_take(&text, &day->number[0], 2);
+    gap_take(&text);
+    day->number[1] = month_take(&text);
+    gap_take(&text);
+    if (day->digits[0] == 0) {
+        day->digits[0] = number_take(&text, &day->number[0], 2);
+        if (text.len == 0 || tl_is_digit(text.ptr[0]))
+            return false;
+        gap_take(&text);
+    }
+    day->digits[2] = number_take(&text, &day->number[2], 4);
+    return (day->digits[2] == 2 || day->digits[2] == 4) && day_fits(day) &&
+           (text.len == 0 || tl_is_one_of(text.ptr[0], " ,"));
+}
+
+static int32_t day_of(uint32_t year, uint32_t month, uint32_t day)
+{
+    char text[40];
+    int32_t days;
+
+    year += year >= 100 ? 0u : year < 70 ? 2000u : 1900u;
+    (void)snprintf(text, sizeof text, "%04u-%02u-%02u", year, month, day);
+    return tl_date_read(tl_bytes_str(text), "%Y-%m-%d", &days) == TL_OK ? days : TL_DATE_NONE;
+}
+
+bool tl_value_day(struct tl_bytes text, struct tl_day_readings *out)
+{
+    struct day day;
+    const uint32_t *n = day.number;
+    bool in_digits = day_read(text, &day);
+
+    *out = (struct tl_day_readings){TL_DATE_NONE, TL_DATE_NONE};
+    if (!in_digits && !day_worded(text, &day))
+        return false;
+    out->day_first = day.digits[0] == 4 ? day_of(n[0], n[1], n[2]) : day_of(n[2], n[1], n[0]);
+    if (!in_digits || day.digits[0] == 4)
+        out->month_first = out->day_first;
+    else if (day.mark != '.' || out->day_first == TL_DATE_NONE)
+        out->month_first = day_of(n[2], n[0], n[1]);
+    return out->day_first != TL_DATE_NONE || out->month_first != TL_DATE_NONE;
 }
 
 /* ---- amounts ---- */
@@ -329,7 +415,23 @@ bool tl_values_fit(const struct tl_column_values *v, enum tl_list_role role, siz
         return v->phones * 2u >= v->filled && v->filled > 0;
     case TL_LIST_POSTCODE:
         return v->filled > 0 && v->day.count == 0 && v->emails == 0;
-    case TL_LIST_ROLES:
+    case TL_LIST_LINE_AMOUNT:
+        return most(v->numbers, v->filled);
+    case TL_LIST_AGE:
+        return v->decimals == 0 && v->day.count == 0;
+    case TL_LIST_KIND:
+    case TL_LIST_STATUS:
+    case TL_LIST_PAYMENT_STATUS:
+    case TL_LIST_SIDE:
+    case TL_LIST_COUNTRY:
+        return v->day.count == 0 && v->numbers * 2u <= v->filled;
+    case TL_LIST_CLEARED:
+    case TL_LIST_APPLIES_TO:
+        return v->decimals == 0;
+    case TL_LIST_LINE_DETAIL:
+    case TL_LIST_STREET_2:
+        return true;
+    case TL_LIST_ALL_ROLES:
         break;
     }
     return false;

@@ -1,0 +1,142 @@
+/* Customers' addresses, from the list's own columns or from a file of customers. */
+#include "reader.h"
+
+#include "base/tell.h"
+
+#include <string.h>
+
+#define SEVERAL SIZE_MAX
+
+static const char *cell(const struct tl_cells *cells, size_t row, enum tl_list_role role)
+{
+    return tl_cell(&cells->rows[row], cells->of[role]);
+}
+
+static void fill(const char **field, const char *text)
+{
+    *field = (*field)[0] != '\0' ? *field : text;
+}
+
+void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer)
+{
+    const char *street = cell(cells, row, TL_LIST_STREET);
+    const char *more = cell(cells, row, TL_LIST_STREET_2);
+
+    fill(&customer->name, cell(cells, row, TL_LIST_CUSTOMER_NAME));
+    fill(&customer->email, cell(cells, row, TL_LIST_EMAIL));
+    fill(&customer->phone, cell(cells, row, TL_LIST_PHONE));
+    if (customer->street[0] != '\0' || (street[0] == '\0' && more[0] == '\0' &&
+                                        (customer->city[0] != '\0' || customer->state[0] != '\0')))
+        return;
+    customer->street = street[0] == '\0' ? more
+                       : more[0] == '\0' ? street
+                                         : tl_texts_print(cells->texts, "%s, %s", street, more);
+    customer->city = cell(cells, row, TL_LIST_CITY);
+    customer->state = cell(cells, row, TL_LIST_STATE);
+    customer->postcode = cell(cells, row, TL_LIST_POSTCODE);
+    customer->country = cell(cells, row, TL_LIST_COUNTRY);
+}
+
+static bool same_contact(const struct tl_cells *cells, size_t a, size_t b)
+{
+    for (size_t role = TL_LIST_EMAIL; role <= TL_LIST_STATE; role++)
+        if (strcmp(cell(cells, a, (enum tl_list_role)role),
+                   cell(cells, b, (enum tl_list_role)role)))
+            return false;
+    return true;
+}
+
+static void index_add(struct tl_index *index, const struct tl_cells *cells, size_t row,
+                      enum tl_list_role role)
+{
+    size_t *at;
+
+    if (cell(cells, row, role)[0] == '\0')
+        return;
+    at = tl_index_at(index, tl_digest_of(cell(cells, row, role), tl_role_key(role)));
+    if (*at == 0)
+        *at = row + 1u;
+    else if (*at != SEVERAL && !same_contact(cells, *at - 1u, row))
+        *at = SEVERAL;
+}
+
+/* The row plus 1, 0 or SEVERAL.  Where both files have numbers, a name proves nothing. */
+static size_t row_of(const struct tl_index *index, const struct tl_cells *cells,
+                     const struct tl_open_customer *customer)
+{
+    const char *by_name = tl_role_key(TL_LIST_CUSTOMER_NAME);
+    const char *job = strchr(customer->name, ':');
+    size_t at;
+
+    if (customer->number[0] != '\0' && cells->of[TL_LIST_CUSTOMER_NUMBER] != TL_NO_COLUMN)
+        return tl_index_get(index,
+                            tl_digest_of(customer->number, tl_role_key(TL_LIST_CUSTOMER_NUMBER)));
+    at = tl_index_get(index, tl_digest_of(customer->name, by_name));
+    if (at > 0 || job == NULL)
+        return at;
+    return tl_index_get(index, tl_digest_of(tl_texts_copy(cells->texts, customer->name,
+                                                          (size_t)(job - customer->name)),
+                                            by_name));
+}
+
+static void join(struct tl_open_reader *r, const struct tl_cells *cells)
+{
+    struct tl_index index = {0};
+    size_t missing = 0;
+    size_t doubtful = 0;
+
+    for (size_t i = 0; i < cells->count; i++) {
+        index_add(&index, cells, i, TL_LIST_CUSTOMER_NUMBER);
+        index_add(&index, cells, i, TL_LIST_CUSTOMER_NAME);
+    }
+    for (size_t i = 0; i < r->list->customer_count; i++) {
+        size_t at = row_of(&index, cells, &r->list->customers[i]);
+
+        missing += at == 0;
+        doubtful += at == SEVERAL;
+        if (at != 0 && at != SEVERAL)
+            tl_addresses_take(cells, at - 1u, &r->list->customers[i]);
+    }
+    tl_index_free(&index);
+    if (missing > 0)
+        tl_warn(r->request->listener, "customers_path",
+                "the file of customers lacks %zu of the list's %zu customers", missing,
+                r->list->customer_count);
+    if (doubtful > 0)
+        tl_warn(r->request->listener, "customers_path",
+                "the file of customers has different addresses for %zu of the list's customers; "
+                "none of those addresses is used",
+                doubtful);
+}
+
+static enum tl_status columns_check(const struct tl_cells *cells, struct tl_why *why)
+{
+    const size_t *of = cells->of;
+
+    if (of[TL_LIST_CUSTOMER_NAME] == TL_NO_COLUMN && of[TL_LIST_CUSTOMER_NUMBER] == TL_NO_COLUMN)
+        return tl_why_set(why, TL_ERR_ENCODING, "it has no column \"Customer\" or \"Customer No\"");
+    if (of[TL_LIST_STREET] == TL_NO_COLUMN && of[TL_LIST_EMAIL] == TL_NO_COLUMN &&
+        of[TL_LIST_PHONE] == TL_NO_COLUMN)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "it has no column \"Street\", \"Email\" or \"Phone\"");
+    return TL_OK;
+}
+
+enum tl_status tl_addresses_read(struct tl_open_reader *r)
+{
+    struct tl_cells cells = {.texts = &r->list->texts};
+    bool fixed[TL_LIST_ALL_ROLES] = {[TL_LIST_REFERENCE] = true, [TL_LIST_STATUS] = true};
+    enum tl_status status;
+
+    if (r->request->customers_path == NULL)
+        return TL_OK;
+    status = tl_cells_read(&cells, r->request->customers_path, NULL, r->why);
+    if (status == TL_OK) {
+        tl_columns_assign(&cells, fixed);
+        status = columns_check(&cells, r->why);
+    }
+    if (status == TL_OK)
+        join(r, &cells);
+    tl_cells_free(&cells);
+    return tl_why_wrap(r->why, status, "the file of customers \"%s\"", r->request->customers_path);
+}

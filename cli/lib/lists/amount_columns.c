@@ -1,0 +1,263 @@
+/* Decides where a row's open amount comes from: a column of its own, the aging bands, debit less
+ * credit, or the amount less what was paid. */
+#include "reader.h"
+
+#include <string.h>
+
+#define HOME_WORDS    "lcy|local|home|base|functional|accounted|company|signed|hauswahrung"
+#define FOREIGN_WORDS "foreign|fcy|entered|transaction|currency|fremdwahrung"
+
+static const char open_question[] = "which column has the amount that is still open?";
+
+static const char *name_of(const struct tl_open_reader *r, enum tl_list_role role)
+{
+    return tl_open_has(r, role) ? r->cells.column[r->cells.of[role]].name : "";
+}
+
+static int64_t rough(const struct tl_open_reader *r, size_t row, enum tl_list_role role)
+{
+    return tl_forms_rough(r, row, r->cells.of[role]);
+}
+
+static bool is_money(const struct tl_cells_column *column)
+{
+    return column->values.numbers * 2u > column->values.filled &&
+           column->days * 2u < column->values.filled;
+}
+
+/* Amounts whose heading does not rule out that they are what is open. */
+static bool is_unexplained(const struct tl_open_reader *r, size_t c)
+{
+    const struct tl_cells_column *column = &r->cells.column[c];
+
+    return !column->band && tl_columns_unused(&r->cells, c) && is_money(column) &&
+           column->values.decimals > 0 &&
+           !tl_says(column->name, "tax|vat|gst|untaxed|net|subtotal|sub|discount|rate|price|unit|"
+                                  "quantity|qty|shipping|freight|limit|netto*|*steuer|mwst|ust|"
+                                  "ht|tva|iva|" HOME_WORDS);
+}
+
+static size_t bands(const struct tl_open_reader *r)
+{
+    size_t count = 0;
+
+    for (size_t c = 0; c < r->cells.columns; c++)
+        count += r->cells.column[c].band;
+    return count;
+}
+
+static enum tl_status ask_open(struct tl_open_reader *r)
+{
+    for (size_t c = 0; c < r->cells.columns; c++) {
+        bool amount = is_unexplained(r, c);
+
+        for (size_t role = TL_LIST_AMOUNT; role <= TL_LIST_CREDIT; role++)
+            amount = amount || (r->cells.of[role] == c && role != TL_LIST_PAID_AMOUNT) ||
+                     (role == TL_LIST_OPEN_AMOUNT &&
+                      tl_columns_score(&r->cells, TL_LIST_OPEN_AMOUNT, c) > 0);
+        if (amount)
+            tl_layout_offer_column(r, c);
+    }
+    if (bands(r) > 1)
+        tl_layout_offer(r, "aging", "the sum of the aging columns");
+    for (size_t c = 0, known = r->list->question.count; c < r->cells.columns && known == 0; c++)
+        if (tl_columns_unused(&r->cells, c) && is_money(&r->cells.column[c]))
+            tl_layout_offer_column(r, c);
+    if (r->list->question.count == 0)
+        return tl_why_set(r->why, TL_ERR_ENCODING,
+                          "it has no column of amounts; export it with the open balance");
+    return tl_layout_ask(r, "open_amount", open_question);
+}
+
+/* Each balance is the one above plus the row's amount, except where a customer begins. */
+static bool balance_runs(const struct tl_open_reader *r)
+{
+    size_t runs = 0;
+    size_t breaks = 0;
+    int64_t above = 0;
+
+    for (size_t i = 0; i < r->cells.count; i++) {
+        int64_t balance = rough(r, i, TL_LIST_BALANCE);
+        int64_t amount = tl_open_has(r, TL_LIST_OPEN_AMOUNT) ? rough(r, i, TL_LIST_OPEN_AMOUNT)
+                                                             : rough(r, i, TL_LIST_AMOUNT);
+
+        if (!r->cells.rows[i].dated)
+            continue;
+        if (balance != amount && balance == above + amount)
+            runs++;
+        else if (balance != amount)
+            breaks++;
+        above = balance;
+    }
+    return runs > breaks || tl_says(name_of(r, TL_LIST_BALANCE), "running");
+}
+
+static bool bands_add_up_to(const struct tl_open_reader *r, enum tl_list_role role)
+{
+    for (size_t i = 0; i < r->cells.count; i++) {
+        int64_t sum = 0;
+
+        if (!r->cells.rows[i].dated || tl_open_cell(r, i, role)[0] == '\0')
+            continue;
+        for (size_t c = 0; c < r->cells.columns; c++)
+            sum += r->cells.column[c].band ? tl_forms_rough(r, i, c) : 0;
+        if (sum != rough(r, i, role))
+            return false;
+    }
+    return tl_open_has(r, role);
+}
+
+static void make_open(struct tl_open_reader *r, enum tl_list_role role)
+{
+    r->cells.of[TL_LIST_OPEN_AMOUNT] = r->cells.of[role];
+    r->cells.of[role] = TL_NO_COLUMN;
+}
+
+static bool any_unexplained(const struct tl_open_reader *r)
+{
+    for (size_t c = 0; c < r->cells.columns; c++)
+        if (is_unexplained(r, c))
+            return true;
+    return false;
+}
+
+/* A list in several currencies may state each amount twice; the currency column is of one. */
+static enum tl_status open_check(struct tl_open_reader *r)
+{
+    const struct tl_cells *cells = &r->cells;
+    size_t open = cells->of[TL_LIST_OPEN_AMOUNT];
+
+    for (size_t c = 0; c < cells->columns; c++) {
+        const char *name = cells->column[c].name;
+
+        if (c != open && tl_says(name, FOREIGN_WORDS) && !tl_says(name, HOME_WORDS) &&
+            tl_columns_score(cells, TL_LIST_OPEN_AMOUNT, c) > 0 &&
+            tl_columns_differ(cells, open, c))
+            return ask_open(r);
+    }
+    if (tl_open_has(r, TL_LIST_BALANCE) && !tl_says(name_of(r, TL_LIST_OPEN_AMOUNT), "open") &&
+        tl_columns_score(cells, TL_LIST_BALANCE, cells->of[TL_LIST_BALANCE]) >= 100u &&
+        tl_columns_differ(cells, open, cells->of[TL_LIST_BALANCE]) && !balance_runs(r))
+        return ask_open(r);
+    return tl_columns_unrivaled(r, TL_LIST_OPEN_AMOUNT, 10, open_question);
+}
+
+static enum tl_status source_find(struct tl_open_reader *r)
+{
+    if (tl_open_has(r, TL_LIST_OPEN_AMOUNT))
+        return open_check(r);
+    if (bands(r) > 1) {
+        if (bands_add_up_to(r, TL_LIST_BALANCE))
+            make_open(r, TL_LIST_BALANCE);
+        else if (bands_add_up_to(r, TL_LIST_AMOUNT) && tl_says(name_of(r, TL_LIST_AMOUNT), "total"))
+            make_open(r, TL_LIST_AMOUNT);
+        else
+            r->by_bands = true;
+        return r->by_bands && any_unexplained(r) ? ask_open(r) : TL_OK;
+    }
+    if (tl_open_has(r, TL_LIST_DEBIT) && tl_open_has(r, TL_LIST_CREDIT))
+        return TL_OK;
+    if (tl_open_has(r, TL_LIST_BALANCE) && balance_runs(r))
+        return tl_why_set(r->why, TL_ERR_ENCODING,
+                          "\"%s\" is a running balance, so it does not tell what is open of each "
+                          "invoice; export a report of open invoices or the aging detail",
+                          name_of(r, TL_LIST_BALANCE));
+    if (tl_open_has(r, TL_LIST_BALANCE)) {
+        make_open(r, TL_LIST_BALANCE);
+        return TL_OK;
+    }
+    if (any_unexplained(r) || tl_open_has(r, TL_LIST_CREDIT) ||
+        (!tl_open_has(r, TL_LIST_AMOUNT) && !tl_open_has(r, TL_LIST_LINE_AMOUNT)))
+        return ask_open(r);
+    return tl_columns_unrivaled(r, TL_LIST_AMOUNT, 0, "which column has the invoice's amount?");
+}
+
+/* Some systems keep "Amount Due" at what was billed, whatever has been paid since. */
+static enum tl_status paid_check(struct tl_open_reader *r)
+{
+    bool has_amount = tl_open_has(r, TL_LIST_AMOUNT);
+    size_t paid_rows = 0;
+    size_t gross = 0;
+    size_t net = 0;
+
+    for (size_t i = 0; i < r->cells.count; i++) {
+        int64_t paid = rough(r, i, TL_LIST_PAID_AMOUNT);
+        int64_t open = rough(r, i, TL_LIST_OPEN_AMOUNT);
+
+        if (!r->cells.rows[i].dated || paid <= 0 || open < 0)
+            continue;
+        paid_rows++;
+        if (open < paid || (has_amount && open + paid <= rough(r, i, TL_LIST_AMOUNT)))
+            net++;
+        else if (has_amount)
+            gross++;
+    }
+    if ((gross > 0) != (net > 0))
+        tl_layout_found(r, "subtract_paid", gross > 0 ? "yes" : "no");
+    if (paid_rows == 0 || tl_layout_get(r, "subtract_paid") != NULL)
+        return TL_OK;
+    tl_layout_offer(r, "yes", "it is what was billed");
+    tl_layout_offer(r, "no", "it is what is left to pay");
+    return tl_layout_ask(r, "subtract_paid",
+                         tl_texts_print(&r->list->texts, "must \"%s\" be subtracted from \"%s\"?",
+                                        name_of(r, TL_LIST_PAID_AMOUNT),
+                                        name_of(r, TL_LIST_OPEN_AMOUNT)));
+}
+
+static enum tl_status currency_check(struct tl_open_reader *r)
+{
+    enum tl_list_role role =
+        tl_open_has(r, TL_LIST_OPEN_AMOUNT) ? TL_LIST_OPEN_AMOUNT : TL_LIST_AMOUNT;
+    size_t column = r->cells.of[TL_LIST_CURRENCY];
+    bool foreign = false;
+
+    if (column == TL_NO_COLUMN || r->fixed[TL_LIST_CURRENCY] ||
+        !tl_says(name_of(r, role), HOME_WORDS) || tl_says(name_of(r, TL_LIST_CURRENCY), HOME_WORDS))
+        return TL_OK;
+    for (size_t i = 0; i < r->cells.count && !foreign; i++) {
+        const struct tl_currency *stated = tl_says_currency(tl_cell(&r->cells.rows[i], column));
+
+        foreign = stated != NULL && stated->number != r->request->currency;
+    }
+    if (!foreign)
+        return TL_OK;
+    tl_layout_offer_column(r, column);
+    tl_layout_offer(r, "none", "all amounts are in your own currency");
+    return tl_layout_ask(r, "currency",
+                         tl_texts_print(&r->list->texts, "which column has the currency of \"%s\"?",
+                                        name_of(r, role)));
+}
+
+/* What plays no part leaves the layout, so that the user sees only what counts. */
+static void drop_idle(struct tl_open_reader *r)
+{
+    size_t *of = r->cells.of;
+
+    of[TL_LIST_BALANCE] = of[TL_LIST_AGE] = TL_NO_COLUMN;
+    if (tl_open_states_open(r) || !tl_open_has(r, TL_LIST_DEBIT) || !tl_open_has(r, TL_LIST_CREDIT))
+        of[TL_LIST_DEBIT] = of[TL_LIST_CREDIT] = TL_NO_COLUMN;
+    if (tl_open_states_open(r))
+        of[TL_LIST_APPLIES_TO] = TL_NO_COLUMN;
+    if (tl_open_states_open(r) || tl_open_has(r, TL_LIST_PAID_AMOUNT))
+        of[TL_LIST_CLEARED] = r->fixed[TL_LIST_CLEARED] ? of[TL_LIST_CLEARED] : TL_NO_COLUMN;
+    if (tl_open_has(r, TL_LIST_DEBIT))
+        of[TL_LIST_SIDE] = of[TL_LIST_AMOUNT] = TL_NO_COLUMN;
+}
+
+enum tl_status tl_amount_columns_find(struct tl_open_reader *r)
+{
+    enum tl_status status = TL_OK;
+
+    r->by_bands = tl_layout_is(r, "open_amount", "aging");
+    if (!r->fixed[TL_LIST_OPEN_AMOUNT] || !tl_open_states_open(r))
+        status = source_find(r);
+    if (status == TL_OK && tl_open_has(r, TL_LIST_PAID_AMOUNT) &&
+        tl_says(name_of(r, TL_LIST_OPEN_AMOUNT), "due|total|amount") &&
+        !tl_says(name_of(r, TL_LIST_OPEN_AMOUNT), "balance|remaining|open|outstanding|unpaid"))
+        status = paid_check(r);
+    if (status == TL_OK)
+        status = currency_check(r);
+    r->subtract_paid = !tl_open_states_open(r) || tl_layout_is(r, "subtract_paid", "yes");
+    drop_idle(r);
+    return status;
+}

@@ -1,0 +1,190 @@
+/* Loads a table with its titles and totals, and samples what its columns hold. */
+#include "reader.h"
+
+#include "base/mem.h"
+#include "base/words.h"
+#include "intake/table.h"
+
+#include <string.h>
+
+#define BYTES_MAX   (UINT64_C(2) << 30)
+#define SAMPLE_ROWS 2000u
+/* A line break in a cell becomes two bytes, and a composed letter may be three times as long. */
+#define GROWTH 3u
+
+struct loading {
+    struct tl_cells *cells;
+    struct tl_table_found found;
+    struct tl_why *why;
+    size_t count;
+    size_t cap;
+    uint64_t bytes;
+    uint8_t *scratch;
+    size_t scratch_cap;
+};
+
+const char *tl_cell(const struct tl_cells_row *row, size_t column)
+{
+    return column < row->count ? row->text + row->start[column] : "";
+}
+
+static bool is_day(struct tl_bytes text)
+{
+    struct tl_day_readings readings;
+
+    return tl_value_day(text, &readings);
+}
+
+static bool is_heading(struct tl_bytes name)
+{
+    for (size_t role = 0; role < TL_LIST_ALL_ROLES && name.len > 0; role++)
+        if (tl_role_by_name((enum tl_list_role)role, name).score >= 50)
+            return true;
+    return false;
+}
+
+/* Aging bands may be headed by bare numbers, so only a date rules a row out. */
+static size_t header_names(void *context, const struct tl_csv_row *row)
+{
+    size_t known = 0;
+
+    (void)context;
+    for (size_t i = 0; i < row->count; i++)
+        if (is_day(row->field[i]))
+            return 0;
+    for (size_t i = 0; i < row->count; i++) {
+        char name[64] = {0};
+
+        if (row->field[i].len == 0 || row->field[i].len >= sizeof name)
+            continue;
+        (void)memcpy(name, row->field[i].ptr, row->field[i].len);
+        known +=
+            is_heading(row->field[i]) || (!tl_value_plain(row->field[i]) && tl_says_band(name));
+    }
+    return known;
+}
+
+static struct tl_cells_row row_pack(struct loading *l, const struct tl_csv_row *row)
+{
+    struct tl_cells_row packed = {.line = (uint32_t)row->line, .width = (uint16_t)row->count};
+    uint32_t start[TL_CSV_FIELDS_MAX];
+    size_t need = 1;
+    size_t filled = 0;
+    struct tl_buf text;
+
+    for (size_t i = 0; i < row->count; i++)
+        need += row->field[i].len * GROWTH + 1u;
+    l->scratch = tl_mem_grow(l->scratch, &l->scratch_cap, need, 1);
+    text = tl_buf(l->scratch, need);
+    for (size_t i = 0; i < row->count; i++) {
+        struct tl_bytes cell;
+
+        start[i] = (uint32_t)text.len;
+        cell = tl_word_clean(&text, row->field[i]);
+        tl_buf_byte(&text, 0);
+        if (cell.len == 0)
+            continue;
+        filled++;
+        packed.count = (uint16_t)(i + 1u);
+        packed.dated = packed.dated || is_day(cell);
+    }
+    packed.dated = packed.dated && filled > 1;
+    packed.text = tl_texts_copy(l->cells->texts, (const char *)text.ptr, text.len);
+    packed.start = (const void *)tl_texts_copy(l->cells->texts, (const char *)start,
+                                               packed.count * sizeof *start);
+    l->bytes += text.len + packed.count * sizeof *start;
+    return packed;
+}
+
+static enum tl_status on_row(void *context, const struct tl_csv_row *row)
+{
+    struct loading *l = context;
+    struct tl_cells *cells = l->cells;
+
+    cells->all = tl_mem_grow(cells->all, &l->cap, l->count + 1u, sizeof *cells->all);
+    cells->all[l->count++] = row_pack(l, row);
+    cells->titles += row->line < l->found.header_line;
+    if (l->bytes > BYTES_MAX)
+        return tl_why_set(l->why, TL_ERR_LIMIT,
+                          "its cells take more than 2 GiB; export fewer columns");
+    return TL_OK;
+}
+
+static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
+{
+    struct loading *l = context;
+
+    return tl_why_set(l->why, TL_ERR_ENCODING, "line %zu: %s", row->line, reason);
+}
+
+static void sample_row(struct tl_cells *cells, const struct tl_cells_row *row)
+{
+    cells->sampled++;
+    for (size_t c = 0; c < cells->columns; c++) {
+        struct tl_cells_column *column = &cells->column[c];
+        const char *text = tl_cell(row, c);
+
+        tl_values_add(&column->values, tl_bytes_str(text));
+        column->days += is_day(tl_bytes_str(text));
+        if (column->example[0] == '\0')
+            column->example = text;
+    }
+}
+
+/* Totals and headings would blur the picture, so only dated rows count, where there are any. */
+static void sample(struct tl_cells *cells)
+{
+    size_t seen = 0;
+    size_t step;
+
+    for (size_t i = 0; i < cells->count; i++)
+        cells->dated += cells->rows[i].dated;
+    step = (cells->dated > 0 ? cells->dated : cells->count) / SAMPLE_ROWS + 1u;
+    for (size_t i = 0; i < cells->count; i++)
+        if ((cells->dated == 0 || cells->rows[i].dated) && seen++ % step == 0)
+            sample_row(cells, &cells->rows[i]);
+}
+
+static void columns_begin(struct tl_cells *cells, const struct tl_cells_row *header)
+{
+    cells->columns = header->width;
+    cells->column = tl_mem_new(cells->columns, sizeof *cells->column);
+    for (size_t c = 0; c < cells->columns; c++) {
+        cells->column[c].name = tl_cell(header, c);
+        cells->column[c].example = "";
+        cells->column[c].band = tl_says_band(cells->column[c].name);
+    }
+    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
+        cells->of[role] = TL_NO_COLUMN;
+}
+
+enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,
+                             struct tl_why *why)
+{
+    const struct tl_table_wants wants = {.sheet = sheet,
+                                         .lines_max = TL_OPEN_LIST_ROWS_MAX,
+                                         .whole = true,
+                                         .quiet = true,
+                                         .names = header_names};
+    struct loading l = {.cells = cells, .why = why};
+    const struct tl_csv_sink sink = {on_row, on_bad, &l};
+    enum tl_status status = tl_table_read(path, &wants, &sink, &l.found, why);
+
+    tl_mem_free(l.scratch);
+    if (status != TL_OK)
+        return status;
+    if (l.found.header_line == 0 || cells->titles >= l.count)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "no row names its columns; export it with the column headings");
+    columns_begin(cells, &cells->all[cells->titles]);
+    cells->rows = cells->all + cells->titles + 1u;
+    cells->count = l.count - cells->titles - 1u;
+    sample(cells);
+    return TL_OK;
+}
+
+void tl_cells_free(struct tl_cells *cells)
+{
+    tl_mem_free(cells->all);
+    tl_mem_free(cells->column);
+}

@@ -1,0 +1,76 @@
+/* Runs the steps that read a list of open items. */
+#include "reader.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+
+const char *tl_open_kind_word(enum tl_open_kind kind)
+{
+    static const char *const words[] = {"invoice", "credit memo", "unapplied payment"};
+
+    return words[kind];
+}
+
+const char *tl_open_skip_word(enum tl_open_skip reason)
+{
+    static const char *const words[TL_SKIP_REASONS] = {
+        [TL_SKIP_HEADING] = "heading",     [TL_SKIP_NOTE] = "note",
+        [TL_SKIP_SUBTOTAL] = "subtotal",   [TL_SKIP_TOTAL] = "total",
+        [TL_SKIP_PAID] = "paid",           [TL_SKIP_VOID] = "void",
+        [TL_SKIP_DRAFT] = "draft",         [TL_SKIP_WRITTEN_OFF] = "written off",
+        [TL_SKIP_ZERO] = "nothing open",   [TL_SKIP_NOT_RECEIVABLE] = "not a receivable",
+        [TL_SKIP_LINE_ITEM] = "line item", [TL_SKIP_APPLIED] = "applied to its invoice"};
+
+    return words[reason];
+}
+
+static enum tl_status steps_run(struct tl_open_reader *r)
+{
+    static enum tl_status (*const steps[])(struct tl_open_reader *) = {
+        tl_layout_read, tl_columns_find,  tl_forms_find_point, tl_amount_columns_find,
+        tl_forms_find,  tl_rows_classify, tl_groups_follow,    tl_kinds_read,
+        tl_merge_rows,  tl_addresses_read};
+    enum tl_status status = TL_OK;
+
+    r->entries = tl_mem_new(r->cells.count, sizeof *r->entries);
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0] && status == TL_OK; i++)
+        status = steps[i](r);
+    if (status != TL_OK)
+        return status;
+    tl_totals_check(r);
+    tl_items_write(r);
+    tl_layout_write(r);
+    if (!tl_open_has(r, TL_LIST_DUE_ON))
+        tl_warn(r->request->listener, NULL, "the list has no due dates");
+    return TL_OK;
+}
+
+enum tl_status tl_open_list_read(struct tl_open_list *list,
+                                 const struct tl_open_list_request *request, struct tl_why *why)
+{
+    struct tl_open_reader r = {
+        .request = request, .list = list, .why = why, .cells = {.texts = &list->texts}};
+    enum tl_status status;
+
+    *list = (struct tl_open_list){
+        .as_of = TL_DATE_NONE, .layout = "", .question = {.key = "", .text = ""}};
+    status = tl_cells_read(&r.cells, request->path, request->sheet, why);
+    if (status == TL_OK)
+        status = steps_run(&r);
+    tl_cells_free(&r.cells);
+    tl_index_free(&r.setting_index);
+    tl_index_free(&r.customer_index);
+    tl_mem_free(r.settings);
+    tl_mem_free(r.entries);
+    return status;
+}
+
+void tl_open_list_free(struct tl_open_list *list)
+{
+    tl_mem_free(list->items);
+    tl_mem_free(list->customers);
+    tl_mem_free(list->skipped);
+    tl_mem_free(list->closed);
+    tl_texts_free(list->texts);
+    *list = (struct tl_open_list){0};
+}

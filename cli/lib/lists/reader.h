@@ -1,0 +1,214 @@
+/* reader.h -- what the steps of tl_open_list_read share.  Private to this folder.
+ *
+ * The steps, in order: cells.c loads the file; columns.c and amount_columns.c find what each column
+ * is; forms.c finds how dates and amounts are written; rows.c finds what each row is; groups.c
+ * finds its customer; kinds.c reads types and statuses; merge.c joins the rows of one invoice;
+ * totals.c checks the file's own sums; items.c writes the result; addresses.c adds the file of
+ * customers. */
+#ifndef TL_LISTS_READER_H
+#define TL_LISTS_READER_H
+
+#include "open_list.h"
+#include "texts.h"
+
+#include "base/currency.h"
+#include "mapping/column_values.h"
+
+#define TL_NO_COLUMN SIZE_MAX
+
+/* ---- cells.c ---- */
+
+struct tl_cells_row {
+    const uint32_t *start; /* of each cell in `text` */
+    const char *text;
+    uint32_t line;
+    uint16_t count; /* up to the last cell that is filled */
+    uint16_t width; /* as the file has it */
+    bool dated;     /* it has a date and more: most likely an item */
+};
+
+struct tl_cells_column {
+    const char *name;
+    const char *example;
+    struct tl_column_values values; /* of a sample of the dated rows */
+    size_t days;                    /* values in that sample that are dates */
+    bool band;                      /* an aging band, such as "31 - 60" */
+};
+
+struct tl_cells {
+    struct tl_texts **texts;
+    struct tl_cells_row *all; /* titles, the header, then `rows` */
+    size_t titles;
+    const struct tl_cells_row *rows;
+    size_t count;
+    size_t sampled;
+    size_t dated;
+    struct tl_cells_column *column;
+    size_t columns;
+    size_t of[TL_LIST_ALL_ROLES]; /* the column of a role, or TL_NO_COLUMN */
+};
+
+TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
+                                         const char *sheet, struct tl_why *why);
+void tl_cells_free(struct tl_cells *cells);
+/* Trimmed and on one line; "" for TL_NO_COLUMN and past the end of the row. */
+const char *tl_cell(const struct tl_cells_row *row, size_t column);
+
+/* ---- vocabulary.c ---- */
+
+enum tl_row_type {
+    TL_TYPE_UNKNOWN, /* or none: the sign tells */
+    TL_TYPE_INVOICE,
+    TL_TYPE_CREDIT,
+    TL_TYPE_PAYMENT,
+    TL_TYPE_SKIP,
+    TL_TYPE_DOUBTFUL,
+    TL_TYPE_OTHER /* a journal entry or refund, with either sign */
+};
+enum tl_row_status {
+    TL_ROW_UNKNOWN,
+    TL_ROW_OPEN,
+    TL_ROW_PAID,
+    TL_ROW_VOID,
+    TL_ROW_DRAFT,
+    TL_ROW_WRITTEN_OFF,
+    TL_ROW_PARTLY_PAID
+};
+bool tl_says(const char *text, const char *words);
+bool tl_says_band(const char *text);
+enum tl_row_type tl_says_type(const char *text);
+enum tl_row_status tl_says_status(const char *text);
+/* Whether the text labels a total; `of` is what is left: "Alder" of "Total for Alder". */
+bool tl_says_total(const char *text, struct tl_bytes *of);
+/* The currency that a sign or code in the text names, or NULL. */
+const struct tl_currency *tl_says_currency(const char *text);
+
+/* ---- the reader ---- */
+
+struct tl_setting {
+    const char *key;
+    const char *value;
+    bool answered; /* in this request; else remembered, or found in the file */
+};
+
+enum tl_row_class { TL_IS_ITEM, TL_IS_HEADING, TL_IS_NOTE, TL_IS_SUM, TL_IS_LEADING_SUM };
+
+#define TL_GROUPS_MAX 8u /* headings inside headings */
+
+/* What became of a row. */
+struct tl_entry_row {
+    enum tl_row_class class;
+    bool skipped; /* always, unless it is an item */
+    enum tl_open_skip reason;
+    enum tl_row_type type;
+    bool has_amount;
+    bool named;    /* a sum that names its customer or heading */
+    bool grand;    /* a sum whose label says that it is of the whole list */
+    bool earlier;  /* an installment before the last one of its invoice */
+    uint8_t depth; /* from 1: of the group that a heading opens or a sum closes; 0: none */
+    const struct tl_currency *currency; /* NULL: a sum that states none */
+    int64_t written_minor;              /* as the row has it */
+    int64_t signed_minor;               /* what the row adds to the list */
+    int64_t open_minor;                 /* of the item, with the rows that were merged into it */
+    int64_t original_minor;
+    int32_t issued_on;
+    int32_t due_on;
+    size_t customer;
+};
+
+struct tl_open_reader {
+    const struct tl_open_list_request *request;
+    struct tl_open_list *list;
+    struct tl_why *why;
+    struct tl_cells cells;
+    struct tl_setting *settings;
+    size_t setting_count;
+    size_t setting_cap;
+    struct tl_index setting_index;
+    bool by_bands;                 /* the open amount is spread over the aging bands */
+    bool fixed[TL_LIST_ALL_ROLES]; /* by the layout */
+    bool subtract_paid;
+    bool month_first;
+    char point;
+    const struct tl_currency *currency; /* where a row states none; may be NULL */
+    struct tl_entry_row *entries;       /* one for each of cells.rows */
+    struct tl_index customer_index;
+    size_t customer_cap;
+};
+
+static inline bool tl_open_has(const struct tl_open_reader *r, enum tl_list_role role)
+{
+    return r->cells.of[role] != TL_NO_COLUMN;
+}
+
+static inline const char *tl_open_cell(const struct tl_open_reader *r, size_t row,
+                                       enum tl_list_role role)
+{
+    return tl_cell(&r->cells.rows[row], r->cells.of[role]);
+}
+
+/* True: the amounts already allow for payments. */
+static inline bool tl_open_states_open(const struct tl_open_reader *r)
+{
+    return r->by_bands || tl_open_has(r, TL_LIST_OPEN_AMOUNT);
+}
+
+/* ---- layout.c: settings and questions ---- */
+
+TL_MUST_USE enum tl_status tl_layout_read(struct tl_open_reader *r);
+void tl_layout_write(struct tl_open_reader *r);
+/* Gives roles the columns that the layout names, and marks those roles as fixed. */
+void tl_layout_fix_columns(struct tl_open_reader *r, bool fixed[TL_LIST_ALL_ROLES]);
+const char *tl_layout_key(size_t role);
+/* The value, or NULL. */
+const char *tl_layout_get(const struct tl_open_reader *r, const char *key);
+bool tl_layout_is(const struct tl_open_reader *r, const char *key, const char *value);
+/* Keeps what the file proves, in place of what was remembered but not of an answer. */
+void tl_layout_found(struct tl_open_reader *r, const char *key, const char *value);
+/* The column that a value names, or TL_NO_COLUMN. */
+size_t tl_layout_column(const struct tl_open_reader *r, const char *value);
+/* A question is its choices, then tl_layout_ask, which returns TL_ERR_ENCODING. */
+void tl_layout_offer(struct tl_open_reader *r, const char *value, const char *example);
+void tl_layout_offer_column(struct tl_open_reader *r, size_t column);
+TL_MUST_USE enum tl_status tl_layout_ask(struct tl_open_reader *r, const char *key,
+                                         const char *text);
+
+/* ---- columns.c, amount_columns.c ---- */
+
+/* Gives each role that has no column its best one. */
+void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES]);
+uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column);
+bool tl_columns_unused(const struct tl_cells *cells, size_t column);
+bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b);
+/* Asks which column has the role when another one is named within `margin` as well. */
+TL_MUST_USE enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum tl_list_role role,
+                                                uint32_t margin, const char *question);
+TL_MUST_USE enum tl_status tl_columns_find(struct tl_open_reader *r);
+TL_MUST_USE enum tl_status tl_amount_columns_find(struct tl_open_reader *r);
+
+/* ---- forms.c ---- */
+
+TL_MUST_USE enum tl_status tl_forms_find_point(struct tl_open_reader *r);
+TL_MUST_USE enum tl_status tl_forms_find(struct tl_open_reader *r);
+/* With four decimals; 0 for what is no amount.  For comparing columns. */
+int64_t tl_forms_rough(const struct tl_open_reader *r, size_t row, size_t column);
+/* Sets the entry's currency, has_amount and written_minor. */
+TL_MUST_USE enum tl_status tl_forms_amount(struct tl_open_reader *r, size_t row);
+/* Sets the entry's dates and original amount, and checks its currency. */
+TL_MUST_USE enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row);
+
+/* ---- the other steps ---- */
+
+TL_MUST_USE enum tl_status tl_rows_classify(struct tl_open_reader *r);
+TL_MUST_USE enum tl_status tl_groups_follow(struct tl_open_reader *r);
+TL_MUST_USE enum tl_status tl_kinds_read(struct tl_open_reader *r);
+TL_MUST_USE enum tl_status tl_merge_rows(struct tl_open_reader *r);
+void tl_totals_check(struct tl_open_reader *r);
+void tl_items_write(struct tl_open_reader *r);
+/* The first cell that labels a total, or NULL. */
+const char *tl_rows_total_label(const struct tl_cells_row *row, struct tl_bytes *of);
+/* Fills the fields of the customer that are empty from the row; the address only as a whole. */
+void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer);
+TL_MUST_USE enum tl_status tl_addresses_read(struct tl_open_reader *r);
+
+#endif

@@ -1,0 +1,147 @@
+/* The words that accounting systems use for types, statuses, aging bands and totals. */
+#include "reader.h"
+
+#include "base/words.h"
+
+#include <string.h>
+#include <strings.h>
+
+bool tl_says(const char *text, const char *words)
+{
+    return text[0] != '\0' && tl_name_has_word(tl_bytes_str(text), words);
+}
+
+bool tl_says_band(const char *text)
+{
+    static const char words[] =
+        "day|days|week|weeks|month|months|period|over|to|past|due|overdue|and|or|more|less|than|"
+        "above|under|plus|aged|amount|balance|current|older|future|not|yet|at|date|before|after|"
+        "tage|tagen|bis|uber|nicht|fallig|jours|a|de|non|echu|dias|mas|no|vencido";
+
+    return tl_name_only_words(tl_bytes_str(text), words) &&
+           (strpbrk(text, "0123456789") != NULL ||
+            tl_says(text, "current|older|future|not|at|before|nicht|non"));
+}
+
+/* The first line that has a word of the text decides: a "Sales credit note" is no sale. */
+enum tl_row_type tl_says_type(const char *text)
+{
+    static const struct {
+        const char *words;
+        enum tl_row_type type;
+    } types[] = {
+        {"estimate|quote|quotation|order|proforma|forma|accpay*|vendor|supplier|purchase|angebot|"
+         "devis",
+         TL_TYPE_SKIP},
+        {"refund|journal|adjustment|reversal|returned|nsf|bounced|check|cheque|ab", TL_TYPE_OTHER},
+        {"payment|pmt|pymt|overpayment|prepayment|receipt|unapplied|deposit|cash|dz|sa|sr|*zahlung|"
+         "zahlungseingang|paiement|reglement|pago|cobro",
+         TL_TYPE_PAYMENT},
+        {"credit|credits|creditmemo|creditnote|accreccredit|cm|cn|crn|dg|sc|gutschrift|avoir|abono",
+         TL_TYPE_CREDIT},
+        {"invoice|inv|debit|charge|chargeback|fee|interest|reminder|sale|accrec|rv|dr|dm|si|"
+         "*rechnung|facture|factura",
+         TL_TYPE_INVOICE},
+        {"bill|return", TL_TYPE_DOUBTFUL}};
+
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
+        if (tl_says(text, types[i].words))
+            return types[i].type;
+    return TL_TYPE_UNKNOWN;
+}
+
+enum tl_row_status tl_says_status(const char *text)
+{
+    static const struct {
+        const char *words;
+        enum tl_row_status status;
+    } statuses[] = {
+        {"partial|partially|partly|part|teil*|partiel*|parcial*", TL_ROW_PARTLY_PAID},
+        {"draft|approval|entwurf|brouillon|borrador", TL_ROW_DRAFT},
+        {"not|unpaid|non|nicht|no", TL_ROW_OPEN},
+        {"void|voided|cancel*|deleted|reversed|storn*|annul*|anulad*", TL_ROW_VOID},
+        {"uncollect*|written|writeoff|write|forgiven|ausgebucht|incobrable", TL_ROW_WRITTEN_OFF},
+        {"paid|closed|settled|cleared|bezahlt|ausgeglichen|paye|payee|reglee|pagad*|cobrad*",
+         TL_ROW_PAID},
+        {"open|overdue|due|late|sent|unsent|viewed|awaiting|outstanding|pending|authorised|"
+         "authorized|approved|posted|issued|current|active|disputed|unapplied|op|offen|*fallig|"
+         "impaye*|retard|pendiente|vencid*",
+         TL_ROW_OPEN}};
+
+    for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++)
+        if (tl_says(text, statuses[i].words))
+            return statuses[i].status;
+    return TL_ROW_UNKNOWN;
+}
+
+static bool is_gap(uint8_t c)
+{
+    return c == ' ' || c == ':' || c == '*' || c == '-';
+}
+
+static struct tl_bytes without_gaps(struct tl_bytes text)
+{
+    while (text.len > 0 && is_gap(text.ptr[0]))
+        text = tl_bytes(text.ptr + 1, text.len - 1u);
+    while (text.len > 0 && is_gap(text.ptr[text.len - 1u]))
+        text.len--;
+    return text;
+}
+
+static bool take_front(struct tl_bytes *text, const char *word)
+{
+    size_t len = strlen(word);
+
+    if (text->len < len || strncasecmp((const char *)text->ptr, word, len) != 0 ||
+        (text->len > len && !is_gap(text->ptr[len])))
+        return false;
+    *text = without_gaps(tl_bytes(text->ptr + len, text->len - len));
+    return true;
+}
+
+static bool take_back(struct tl_bytes *text, const char *word)
+{
+    size_t len = strlen(word);
+
+    if (text->len <= len || !is_gap(text->ptr[text->len - len - 1u]) ||
+        strncasecmp((const char *)text->ptr + text->len - len, word, len) != 0)
+        return false;
+    *text = without_gaps(tl_bytes(text->ptr, text->len - len));
+    return true;
+}
+
+bool tl_says_total(const char *text, struct tl_bytes *of)
+{
+    static const char *const words[] = {
+        "total for", "totals for", "subtotal for", "sub-total",     "sub total", "subtotal",
+        "total",     "totals",     "sum",          "zwischensumme", "summe",     "gesamtsumme",
+        "gesamt",    "endsumme",   "sous-total",   "totaux",        "suma",      "totales"};
+
+    *of = without_gaps(tl_bytes_str(text));
+    for (size_t i = 0; i < sizeof words / sizeof words[0] && of->len > 0; i++)
+        if (take_front(of, words[i]) || take_back(of, words[i]))
+            return true;
+    return false;
+}
+
+static bool is_capital(char c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+const struct tl_currency *tl_says_currency(const char *text)
+{
+    const struct tl_currency *currency = NULL;
+
+    for (struct tl_bytes rest = tl_bytes_str(text); rest.len > 0 && currency == NULL;) {
+        const char *at = (const char *)rest.ptr;
+        uint32_t letter = tl_word_next(&rest);
+
+        if (letter >= 0x80 && tl_word_letter(letter) == TL_LETTER_MONEY)
+            currency = tl_currency_find(tl_bytes(at, (size_t)((const char *)rest.ptr - at)));
+        else if (is_capital(at[0]) && is_capital(at[1]) && is_capital(at[2]) &&
+                 !is_capital(at[3]) && (at == text || !is_capital(at[-1])))
+            currency = tl_currency_find(tl_bytes(at, 3));
+    }
+    return currency;
+}
