@@ -39,6 +39,8 @@ target_link_options(test_breach PRIVATE LINKER:--wrap=tl_client_config LINKER:--
     LINKER:--wrap=tl_client_call)
 tl_test(test_lists SOURCES test_lists.c LINK tl_commands LABELS cli)
 target_compile_definitions(test_lists PRIVATE TL_TEST_LISTS="${CMAKE_CURRENT_SOURCE_DIR}/lists")
+tl_test(test_open_list SOURCES test_open_list.c LINK tl_commands LABELS cli)
+target_compile_definitions(test_open_list PRIVATE TL_TEST_OPEN_LISTS="${CMAKE_CURRENT_SOURCE_DIR}/open_lists")
 
 # The tables of law that are shipped can be used.
 file(GLOB law_tables CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/examples/law/*.yaml)

@@ -221,6 +221,23 @@ static void dates_since_1904_in_the_readers_own_form(void **state)
     assert_string_equal(said, "1:case|balance;2:04.11.2024|1250,5;");
 }
 
+static void what_excel_and_libraries_leave_behind(void **state)
+{
+    (void)state;
+    workbook("<workbookPr date1904=\"1\"/><calcPr fullCalcOnLoad=\"1\"/>"
+             "<x15:workbookPr xmlns:x15=\"urn:x15\" chartTrackingRefBase=\"1\"/>",
+             ONE_SHEET);
+    part("xl/worksheets/sheet1.xml",
+         SHEET(HEAD("1")
+                   ROW("2", VALUE("A2", "s=\"1\"", "44138") VALUE("B2", "", "34.559999999999945"))
+                       ROW("3", WORD("A3", "a_x000D_b_x005F_x000D_")
+                                    VALUE("B3", "", "-5.6843418860808015E-14"))
+                           ROW("4", "<c><f>-12.5</f><v>0</v></c><c><f>B2+B3</f><v>0</v></c>")));
+    assert_int_equal(read_as((struct tl_table_wants){0}), TL_OK);
+    assert_string_equal(said,
+                        "1:case|balance;2:2024-11-04|34.56;3:a\rb_x000D_|0;4:-12.5|#UNCOMPUTED;");
+}
+
 static void the_sheet_with_the_table_is_read(void **state)
 {
     static const char notes[] = SHEET(ROW("1", WORD("A1", "balance of the year")));
@@ -275,6 +292,7 @@ int main(void)
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(cells_are_what_they_hold),
         cmocka_unit_test(dates_since_1904_in_the_readers_own_form),
+        cmocka_unit_test(what_excel_and_libraries_leave_behind),
         cmocka_unit_test(the_sheet_with_the_table_is_read),
         cmocka_unit_test(other_archives_are_named_and_bombs_refused),
     };

@@ -48,6 +48,8 @@ tl_fuzz(member tl_host)
 tl_fuzz(inventory tl_commands)
 tl_fuzz(csv tl_commands)
 tl_fuzz(table tl_commands)
+tl_fuzz(open_list tl_commands)
+target_compile_definitions(replay_open_list PRIVATE SEEDS=100u MUTATIONS=10u)
 tl_fuzz(map tl_commands)
 tl_fuzz(step tl_bft)
 # A whole history each, so the replay tries fewer.

@@ -2,6 +2,7 @@
 #include "currency.h"
 
 #include "ascii.h"
+#include "words.h"
 
 #include <string.h>
 
@@ -273,4 +274,41 @@ const struct tl_currency *tl_currency_numbered(int64_t number)
         if (currencies[i].number == number)
             return &currencies[i];
     return NULL;
+}
+
+static size_t capitals(struct tl_bytes text)
+{
+    size_t len = 0;
+
+    while (len < text.len && text.ptr[len] >= 'A' && text.ptr[len] <= 'Z')
+        len++;
+    return len;
+}
+
+/* Codes that a title or heading more likely has as words. */
+static bool is_word(const uint8_t *code)
+{
+    for (const char *word = "ALLTOPCUPSTDSIT"; *word != 0; word += 3)
+        if (memcmp(code, word, 3) == 0)
+            return true;
+    return false;
+}
+
+const struct tl_currency *tl_currency_in(struct tl_bytes text)
+{
+    const struct tl_currency *currency = NULL;
+
+    while (text.len > 0 && currency == NULL) {
+        const uint8_t *at = text.ptr;
+        size_t len = capitals(text);
+
+        if (len > 0 || at[0] < 0x80) {
+            currency = len == 3 && !is_word(at) ? tl_currency_coded(tl_bytes(at, 3)) : NULL;
+            len += len == 0;
+            text = tl_bytes(at + len, text.len - len);
+        } else if (tl_word_letter(tl_word_next(&text)) == TL_LETTER_MONEY) {
+            currency = tl_currency_find(tl_bytes(at, (size_t)(text.ptr - at)));
+        }
+    }
+    return currency;
 }

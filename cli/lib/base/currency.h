@@ -16,6 +16,8 @@ struct tl_currency {
 const struct tl_currency *tl_currency_find(struct tl_bytes text);
 /* tl_currency_coded takes only the code, in capitals. */
 const struct tl_currency *tl_currency_coded(struct tl_bytes code);
+/* tl_currency_in finds a code or sign within a text: "900.00 EUR", "Amount (€)". */
+const struct tl_currency *tl_currency_in(struct tl_bytes text);
 /* tl_currency_numbered takes the number the ledger keeps. */
 const struct tl_currency *tl_currency_numbered(int64_t number);
 

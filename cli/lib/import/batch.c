@@ -10,6 +10,7 @@
 #include "base/spool.h"
 #include "base/tell.h"
 #include "intake/table.h"
+#include "row_currency.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -27,6 +28,7 @@ struct reading {
     struct tl_why *why;
     struct tl_progress progress;
     struct tl_file_writer quarantine;
+    struct tl_row_currency currency;
 };
 
 static void quarantine_field(struct tl_file_writer *to, struct tl_bytes field, bool last)
@@ -147,6 +149,7 @@ static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool
     if (r->bound)
         return TL_OK;
     r->bound = true;
+    tl_row_currency_bind(&r->currency, r->map->header ? row : NULL);
     return tl_map_bind(r->map, r->map->header ? row : NULL, r->why);
 }
 
@@ -202,10 +205,13 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
             r->batch->damaged = row->line;
         return quarantine(r, row, r->result.column, r->result.why.text);
     }
+    status = tl_row_currency_check(&r->currency, row, &r->result, r->why);
+    if (status != TL_OK)
+        return status == TL_ERR_REFUSED ? quarantine(r, row, "", r->result.why.text) : status;
     if (r->result.skipped)
-        r->batch->skipped++;
-    else
-        r->batch->mapped++;
+        tl_skips_add(&r->batch->skips, r->map, row, &r->result);
+    r->batch->skipped += r->result.skipped;
+    r->batch->mapped += !r->result.skipped;
     for (uint32_t i = 0; i < r->result.count; i++)
         tl_batch_add(r->batch, &r->result.made[i], row->line);
     for (uint32_t i = 0; i < r->result.texts; i++)
@@ -229,14 +235,15 @@ static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const 
 static enum tl_status read_rows(struct reading *r, const char *path, const struct tl_csv_sink *sink,
                                 bool quiet)
 {
-    const struct tl_table_wants wants = {.sheet = r->map->sheet,
-                                         .style = {r->map->date_format, r->map->money.point},
-                                         .delimiter = r->map->delimiter,
-                                         .headless = !r->map->header,
-                                         .quiet = quiet,
-                                         .listener = r->source->listener,
-                                         .names = tl_map_names,
-                                         .context = r->map};
+    const struct tl_table_wants wants = {
+        .sheet = r->map->sheet,
+        .style = {r->map->date_format, r->map->money.point, r->map->column_format},
+        .delimiter = r->map->delimiter,
+        .headless = !r->map->header,
+        .quiet = quiet,
+        .listener = r->source->listener,
+        .names = tl_map_names,
+        .context = r->map};
     enum tl_status status;
 
     r->bound = false;
@@ -333,6 +340,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     r->batch = batch;
     r->map = map;
     r->source = source;
+    r->currency.client = source->client;
     r->why = why;
     r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);
     r->result.text = tl_buf(r->text, TL_MAP_TEXT_BYTES);
@@ -341,6 +349,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     tl_progress_end(&r->progress);
     status = tl_file_writer_end(&r->quarantine, status, why);
     tl_wipe(r->text, TL_MAP_TEXT_BYTES);
+    tl_row_currency_free(&r->currency);
     tl_mem_free(r->text);
     tl_mem_free(r);
     if (status == TL_OK && batch->rejected == 0)

@@ -9,9 +9,11 @@
 
 #include "batch_names.h"
 #include "batch_people.h"
+#include "client/client.h"
 #include "client/repeats.h"
 #include "intake/table.h"
 #include "mapping/map.h"
+#include "skips.h"
 
 #include <stdio.h>
 
@@ -50,6 +52,7 @@ struct tl_batch {
     uint64_t rows;
     uint64_t mapped;
     uint64_t skipped;
+    struct tl_skips skips;
     uint64_t rejected;
     size_t damaged;              /* first line a spreadsheet has cut a number of; 0: none */
     uint64_t repeated;           /* entries whose reference stood earlier in the file */
@@ -65,6 +68,7 @@ struct tl_batch_source {
     const char *quarantine; /* must outlive the batch */
     const char *temp_dir;   /* for the copy of a pipe; NULL: /tmp */
     const struct tl_listener *listener;
+    struct tl_client *client; /* to look up the currency of a case; may be NULL */
 };
 
 /* tl_batch_read maps a file.  A row's troubles go to the quarantine; an error

@@ -110,7 +110,9 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
     if (snprintf(job->quarantine, sizeof job->quarantine, "%s.quarantine.csv", request->file) >=
         (int)sizeof job->quarantine)
         return tl_why_field(why, TL_ERR_USAGE, "file", "the path is too long");
-    status = tl_batch_read(&job->batch, &job->map, &source, why);
+    status = job->mode == SEND ? tl_workspace_client(job->ws, &source.client, why) : TL_OK;
+    if (status == TL_OK)
+        status = tl_batch_read(&job->batch, &job->map, &source, why);
     if (status == TL_OK && request->sheet != NULL && job->batch.found.sheet[0] == '\0')
         return tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
     if (status == TL_OK && job->mode == SEND && job->batch.damaged != 0)

@@ -51,7 +51,7 @@ static enum tl_status read_file(struct tl_workspace *ws,
                                 struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_batch_source source = {request->file, request->quarantine, ws->config.temp_dir,
-                                           tl_workspace_listener(ws)};
+                                           tl_workspace_listener(ws), NULL};
     struct tl_batch batch;
     enum tl_status status;
     bool partial;

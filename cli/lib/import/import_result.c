@@ -31,6 +31,7 @@ static const struct tl_column summary[] = {
     TL_COLUMN("business_date", "days are closed until", DATE),
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN("time_ms", "milliseconds", NUMBER),
     TL_COLUMN("read_as", "how the file was read", TREE),
+    TL_COLUMN("skipped_rows", "skipped rows, by reason", TREE),
     TL_COLUMN("faults", "denials and violations, by reason", TREE),
     TL_COLUMN("changes", "known references with other content, by type", TREE),
     TL_COLUMN("differences", "known references with other content, by line", TREE),
@@ -277,6 +278,7 @@ static struct tl_json *summary_of(const struct tl_import_report *report)
     if (batch->rejected > 0)
         tl_json_set_str(row, "quarantine", batch->quarantine_path);
     add_found(row, &batch->found);
+    tl_skips_report(row, &batch->skips, report->listener);
     tl_json_set_int(row, "entries", (int64_t)batch->count);
     tl_json_set_int(row, "repeated", (int64_t)batch->repeated);
     if (result == NULL) /* a dry run does not ask what the ledger has */

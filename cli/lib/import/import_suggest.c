@@ -2,11 +2,13 @@
 #include "tl/import.h"
 
 #include "base/mem.h"
+#include "base/spool.h"
 #include "base/tell.h"
 #include "mapping/map.h"
 #include "mapping/suggest_write.h"
 #include "number_form.h"
 #include "result/emit.h"
+#include "suggest_check.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
@@ -164,6 +166,28 @@ static enum tl_status salt_known(struct tl_suggest_told *told, const char *path,
     return status;
 }
 
+static enum tl_status file_read(struct draft *draft, const char *temp_dir, struct tl_why *why)
+{
+    const struct tl_import_suggest_request *request = draft->request;
+    struct tl_spool spool;
+    enum tl_status status = tl_spool_open(&spool, request->file, temp_dir, why);
+
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read '%s'", request->file);
+    status = tl_why_wrap(
+        why, tl_suggest_read(&draft->suggest, spool.path, request->sheet, temp_dir, why),
+        "cannot read '%s'", request->file);
+    if (status == TL_OK)
+        status = tl_why_wrap(
+            why,
+            tl_suggest_check(&draft->suggest, spool.path, request->sheet, draft->listener, why),
+            "cannot suggest a mapping for '%s'", request->file);
+    if (status != TL_OK)
+        tl_suggest_free(&draft->suggest);
+    tl_spool_close(&spool);
+    return status;
+}
+
 static enum tl_status look(struct draft *draft, const char *temp_dir, struct tl_why *why)
 {
     const struct tl_import_suggest_request *request = draft->request;
@@ -177,9 +201,13 @@ static enum tl_status look(struct draft *draft, const char *temp_dir, struct tl_
             return tl_why_field(why, TL_ERR_USAGE, "currency", "no such currency: '%s'",
                                 request->currency);
     }
-    status = tl_suggest_read(&draft->suggest, request->file, request->sheet, temp_dir, why);
+    status = file_read(draft, temp_dir, why);
     if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot read '%s'", request->file);
+        return status;
+    if (draft->told.currency != NULL && draft->suggest.currency != NULL &&
+        draft->told.currency != draft->suggest.currency)
+        tl_warn(draft->listener, NULL, "'%s' has amounts in %s, which are never recorded as %s",
+                request->file, draft->suggest.currency->code, draft->told.currency->code);
     if (request->sheet != NULL && draft->suggest.found.sheet[0] == '\0') {
         tl_suggest_free(&draft->suggest);
         return tl_why_field(why, TL_ERR_USAGE, "sheet", "'%s' is a text file, which has no sheets",

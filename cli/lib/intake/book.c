@@ -4,8 +4,10 @@
 #include "base/expansion.h"
 #include "base/mem.h"
 #include "book_parts.h"
+#include "column.h"
 #include "xml_part.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -83,7 +85,9 @@ struct reading {
     char kind[KIND_MAX];
     bool in_value;
     bool formula;
-    const char *fault; /* why the row cannot be taken, or NULL */
+    bool in_formula;
+    char formula_text[32]; /* its beginning */
+    const char *fault;     /* why the row cannot be taken, or NULL */
     size_t count;
     size_t end[TL_CSV_FIELDS_MAX];
     size_t value_at; /* where the cell's text begins in `text` */
@@ -146,6 +150,7 @@ static void cell_begin(struct reading *r, const char *const *attributes)
     if (kind != NULL && strlen(kind) < KIND_MAX)
         (void)memcpy(r->kind, kind, strlen(kind) + 1u);
     r->formula = false;
+    r->formula_text[0] = '\0';
     r->value_at = r->len;
 }
 
@@ -162,13 +167,44 @@ static struct tl_bytes shared_text(const struct tl_book *book, const char *index
     return i < book->texts ? tl_bytes(book->text + from, book->text_end[i] - from) : TL_BYTES_NONE;
 }
 
+static void number_put(struct reading *r, const char *value)
+{
+    char out[TL_BOOK_NUMBER_MAX];
+    struct tl_book_style style = *r->style;
+    bool date = r->cell_style < r->book->styles && r->book->is_date[r->cell_style];
+
+    if (style.column_format != NULL && r->column < TL_CSV_FIELDS_MAX &&
+        style.column_format[r->column] != NULL)
+        style.date_format = style.column_format[r->column];
+    tl_workbook_number(out, value, date, r->book->since_1904, &style);
+    put(r, tl_bytes_str(out));
+}
+
+/* Programs that write formulas compute none, and store 0 for each.  Some write even a plain number
+ * as a formula.  False: the cell has a value of its own. */
+static bool formula_settle(struct reading *r)
+{
+    const char *text = r->formula_text;
+    struct tl_bytes value = tl_bytes(r->text + r->value_at, r->len - r->value_at);
+
+    if (!r->formula || !r->book->uncomputed ||
+        !(tl_bytes_eq(value, tl_bytes_str("0")) || tl_bytes_eq(value, tl_bytes_str("0.0"))))
+        return false;
+    r->len = r->value_at;
+    if (text[0] != '\0' && strlen(text) + 1u < sizeof r->formula_text &&
+        text[1u + strspn(text + 1, "0123456789.")] == '\0' &&
+        strchr("-0123456789", text[0]) != NULL)
+        number_put(r, text);
+    else
+        put(r, tl_bytes_str(TL_CELL_UNCOMPUTED));
+    return true;
+}
+
 /* What stands in <v> becomes what the cell says; texts in place stay as they are. */
 static void value_settle(struct reading *r)
 {
     char value[TL_BOOK_NUMBER_MAX];
-    char out[TL_BOOK_NUMBER_MAX];
     size_t len = r->len - r->value_at;
-    bool date = r->cell_style < r->book->styles && r->book->is_date[r->cell_style];
 
     if (len == 0 || len >= sizeof value || is_kind(r, "str") || is_kind(r, "inlineStr") ||
         is_kind(r, "e") || is_kind(r, "d"))
@@ -181,15 +217,38 @@ static void value_settle(struct reading *r)
     } else if (is_kind(r, "b")) {
         put(r, tl_bytes_str(value[0] == '1' ? "TRUE" : "FALSE"));
     } else {
-        tl_workbook_number(out, value, date, r->book->since_1904, r->style);
-        put(r, tl_bytes_str(out));
+        number_put(r, value);
     }
+}
+
+/* A text has _x000D_ for a character that XML cannot hold (ST_Xstring). */
+static void text_unescape(struct reading *r)
+{
+    size_t to = r->value_at;
+
+    for (size_t at = to; at < r->len;) {
+        const char *text = (const char *)r->text + at;
+        char digits[5] = {0};
+        uint8_t code[2];
+
+        if (r->len - at >= 7 && text[0] == '_' && text[1] == 'x' && text[6] == '_')
+            (void)memcpy(digits, text + 2, 4);
+        if (digits[0] == '0' && tl_unhex(code, 2, digits) && code[0] == 0 && code[1] < 0x80) {
+            r->text[to++] = code[1] != 0 ? code[1] : (uint8_t)' ';
+            at += 7;
+        } else {
+            r->text[to++] = r->text[at++];
+        }
+    }
+    r->len = to;
 }
 
 /* Cells that are not in the file are empty. */
 static void cell_end(struct reading *r)
 {
-    value_settle(r);
+    if (!formula_settle(r))
+        value_settle(r);
+    text_unescape(r);
     r->xml->status = expansion_check(r);
     if (r->formula && r->len == r->value_at && !is_kind(r, "str"))
         r->fault = "a formula has no value: open the workbook, save it and try again";
@@ -240,7 +299,7 @@ static void on_open(void *context, const char *name, const char *const *attribut
     else if (strcmp(name, "c") == 0)
         cell_begin(r, attributes);
     else if (strcmp(name, "f") == 0)
-        r->formula = true;
+        r->formula = r->in_formula = true;
     else if (strcmp(name, "v") == 0 || strcmp(name, "t") == 0)
         r->in_value = true;
 }
@@ -253,6 +312,8 @@ static void on_close(void *context, const char *name)
         row_end(r);
     else if (strcmp(name, "c") == 0)
         cell_end(r);
+    else if (strcmp(name, "f") == 0)
+        r->in_formula = false;
     else if (strcmp(name, "v") == 0 || strcmp(name, "t") == 0)
         r->in_value = false;
 }
@@ -260,9 +321,13 @@ static void on_close(void *context, const char *name)
 static void on_text(void *context, struct tl_bytes text)
 {
     struct reading *r = context;
+    size_t len = strlen(r->formula_text);
 
     if (r->in_value)
         put(r, text);
+    else if (r->in_formula && text.len > 0)
+        (void)snprintf(r->formula_text + len, sizeof r->formula_text - len, "%.*s", (int)text.len,
+                       (const char *)text.ptr);
 }
 
 enum tl_status tl_book_rows(struct tl_book *book, size_t sheet, const struct tl_book_style *style,

@@ -3,9 +3,9 @@
  * A cell is given as it holds its value, not as it looks: a number with all its digits and no
  * grouping, a date as a date, whatever colour, width or format hides of it.  Excel keeps dates
  * as days since 1900 or 1904, told from numbers by the format of the cell alone.  Formulas
- * have the value that was saved with them.  Whole numbers of more than 15 digits have lost
- * some of them in the cell; they come with an exponent, 4.91712345678901E+15, for the reader to
- * refuse.
+ * have the value that was saved with them, or TL_CELL_UNCOMPUTED (column.h).  Whole numbers of more
+ * than 15 digits have lost some of them in the cell; they come with an
+ * exponent, 4.91712345678901E+15, for the reader to refuse.
  *
  * The archive lies in memory, its sheets are streamed; texts that cells share are held.
  * TL_ERR_LIMIT: the workbook is past one of tl/input_limits.h.
@@ -21,6 +21,9 @@
 struct tl_book_style {
     const char *date_format; /* as in date_read.h; NULL: 2024-11-04 */
     char point;              /* of decimals; 0: a point */
+    /* NULL, or TL_CSV_FIELDS_MAX formats for the columns that have their own, NULL for the others.
+     * The sink may fill them in when it gets the header. */
+    const char *const *column_format;
 };
 
 struct tl_book;

@@ -19,7 +19,10 @@ static void number_write(char out[TL_BOOK_NUMBER_MAX], double value, char point)
 {
     char *at;
 
-    (void)snprintf(out, TL_BOOK_NUMBER_MAX, "%.15g", value);
+    /* A difference loses leading digits and keeps the error: 1234.56 - 1200 is 34.5599999999999. */
+    if (snprintf(out, TL_BOOK_NUMBER_MAX, "%.15g", value) >= 13 && fabs(value) < 1e9 &&
+        fabs(value - round(value * 1e4) / 1e4) < 2e-7)
+        (void)snprintf(out, TL_BOOK_NUMBER_MAX, "%.15g", round(value * 1e4) / 1e4 + 0.0);
     if (strchr(out, 'e') != NULL && fabs(value) < 1.0) {
         (void)snprintf(out, TL_BOOK_NUMBER_MAX, "%.20f", value);
         for (at = out + strlen(out); at[-1] == '0'; at--)

@@ -50,8 +50,11 @@ static void on_workbook(void *context, const char *name, const char *const *attr
     struct tl_book *book = p->book;
     const char *state = tl_xml_get(attributes, "state");
 
-    if (strcmp(name, "workbookPr") == 0)
-        book->since_1904 = says_yes(tl_xml_get(attributes, "date1904"));
+    /* Excel writes a second workbookPr, of another namespace, without this attribute. */
+    if (strcmp(name, "workbookPr") == 0 && says_yes(tl_xml_get(attributes, "date1904")))
+        book->since_1904 = true;
+    if (strcmp(name, "calcPr") == 0 && says_yes(tl_xml_get(attributes, "fullCalcOnLoad")))
+        book->uncomputed = true;
     if (strcmp(name, "sheet") != 0 || tl_xml_get(attributes, "name") == NULL ||
         !has_space(p, book->sheets, TL_BOOK_SHEETS_MAX, "sheets"))
         return;

@@ -20,6 +20,7 @@ struct tl_book {
     size_t sheets;
     size_t sheets_cap;
     bool since_1904;
+    bool uncomputed;    /* its writer left the formulas for Excel to compute */
     char *strings_part; /* or NULL */
     char *styles_part;  /* or NULL */
     /* Formats that show a date: by their number, and by a cell's style. */

@@ -44,3 +44,19 @@ int tl_column_find(const struct tl_csv_row *header, struct tl_bytes name)
     }
     return found;
 }
+
+const char *tl_cell_error(struct tl_bytes cell)
+{
+    static const char *const errors[] = {"#N/A",   "#REF!",   "#VALUE!", "#DIV/0!", "#NAME?",
+                                         "#NUM!",  "#NULL!",  "#SPILL!", "#CALC!",  "#NV",
+                                         "#WERT!", "#BEZUG!", "#ERROR!"};
+
+    if (cell.len < 3 || cell.ptr[0] != '#')
+        return NULL;
+    if (tl_bytes_eq(cell, tl_bytes_str(TL_CELL_UNCOMPUTED)))
+        return "a formula was never computed: open the workbook, save it and try again";
+    for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++)
+        if (tl_bytes_eq(cell, tl_bytes_str(errors[i])))
+            return "the cell holds a spreadsheet's error: correct its formula";
+    return NULL;
+}

@@ -10,4 +10,10 @@
 /* tl_column_find gives the place in the header row, or -1. */
 int tl_column_find(const struct tl_csv_row *header, struct tl_bytes name);
 
+/* What a workbook's cell reads as when its formula was never computed. */
+#define TL_CELL_UNCOMPUTED "#UNCOMPUTED"
+/* tl_cell_error says how to mend a cell that holds a spreadsheet's error, such as #N/A; NULL: it
+ * holds none.  Such a cell is at fault only where it is read. */
+const char *tl_cell_error(struct tl_bytes cell);
+
 #endif

@@ -4,6 +4,7 @@
 #include "base/ascii.h"
 #include "base/decimal.h"
 #include "base/words.h"
+#include "column.h"
 
 #include <string.h>
 
@@ -104,6 +105,8 @@ static bool is_amount(struct tl_bytes text)
     struct tl_decimal_style style = {.point = '.', .group = TL_GROUP_ANY, .exponent = 4};
     int64_t amount;
 
+    if (tl_cell_error(text) != NULL)
+        return true;
     if (text.len == 3 && text.ptr[0] >= 'A' && text.ptr[0] <= 'Z') /* EUR */
         return true;
     if (tl_decimal_parse(text, &style, &amount) != TL_ERR_ENCODING)

@@ -2,6 +2,7 @@
 #include "reader.h"
 
 #include "base/tell.h"
+#include "intake/column.h"
 
 #include <string.h>
 
@@ -9,7 +10,9 @@
 
 static const char *cell(const struct tl_cells *cells, size_t row, enum tl_list_role role)
 {
-    return tl_cell(&cells->rows[row], cells->of[role]);
+    const char *text = tl_cell(&cells->rows[row], cells->of[role]);
+
+    return tl_cell_error(tl_bytes_str(text)) == NULL ? text : ""; /* a lookup that found nothing */
 }
 
 static void fill(const char **field, const char *text)

@@ -277,8 +277,10 @@ static enum tl_status customer_check(struct tl_open_reader *r)
 
     if (*number != TL_NO_COLUMN && !r->fixed[TL_LIST_CUSTOMER_NUMBER] &&
         !tl_says(r->cells.column[*number].name, "customer|cust|client|debtor|kunde*|debitor*") &&
-        number_is_shared(r))
+        number_is_shared(r)) {
         *number = TL_NO_COLUMN;
+        tl_layout_found(r, "customer_number", "none");
+    }
     return tl_columns_unrivaled(r, TL_LIST_CUSTOMER_NAME, 0,
                                 "which column has the customer's name?");
 }

@@ -207,7 +207,7 @@ static bool sum_close(struct walk *w, size_t row)
 
     while (depth > 0 && !same(w->group[depth - 1u].label, of))
         depth--;
-    if (depth == 0 && !entry->has_amount)
+    if (depth == 0 && !entry->has_amount && (label == NULL || of.len > 0))
         return false;
     entry->class = TL_IS_SUM;
     entry->reason = TL_SKIP_SUBTOTAL;

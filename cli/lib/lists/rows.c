@@ -1,6 +1,8 @@
 /* Tells items from headings, notes and sums, and reads their amounts and dates. */
 #include "reader.h"
 
+#include "intake/column.h"
+
 #include <string.h>
 
 const char *tl_rows_total_label(const struct tl_cells_row *row, struct tl_bytes *of)
@@ -82,6 +84,13 @@ static enum tl_status item_read(struct tl_open_reader *r, size_t row)
                           "line %u has %u cells, but there are %zu columns; put quotes around text "
                           "that has a separator in it",
                           cells->line, cells->count, r->cells.columns);
+    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++) {
+        const char *fault = tl_cell_error(tl_bytes_str(tl_cell(cells, r->cells.of[role])));
+
+        if (fault != NULL && (role < TL_LIST_EMAIL || role > TL_LIST_STATE))
+            return tl_why_set(r->why, TL_ERR_ENCODING, "line %u, column \"%s\": %s", cells->line,
+                              r->cells.column[r->cells.of[role]].name, fault);
+    }
     if (is_rounded(tl_open_cell(r, row, TL_LIST_REFERENCE)) ||
         is_rounded(tl_open_cell(r, row, TL_LIST_CUSTOMER_NUMBER)))
         return tl_why_set(r->why, TL_ERR_ENCODING,

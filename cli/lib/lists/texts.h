@@ -1,4 +1,4 @@
-/* texts.h -- texts that are freed together, and an index by text.  Private to this folder. */
+/* texts.h -- texts that are freed together, and an index by text. */
 #ifndef TL_TEXTS_H
 #define TL_TEXTS_H
 

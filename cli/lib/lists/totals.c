@@ -1,12 +1,14 @@
 /* Checks the file's subtotals and its total against its rows. */
 #include "reader.h"
 
+#include "base/mem.h"
 #include "base/money_text.h"
 
 #include <stdio.h>
+#include <string.h>
 
-#define CURRENCIES_MAX 64u /* more than currency.c knows */
-#define LEVELS         3u  /* sums of sums, where no heading tells what they cover */
+#define CURRENCIES_MAX 1000u /* their numbers have three digits */
+#define LEVELS         3u    /* sums of sums, where no heading tells what they cover */
 
 /* A file adds up its rows as it prints them, or as they count. */
 struct sum {
@@ -34,6 +36,11 @@ struct check {
     size_t subtotals;
     bool plain_subtotals; /* some name neither a customer nor a heading */
 };
+
+static void mark_set(const struct check *c, struct mark *mark)
+{
+    (void)memcpy(mark->of, c->now.of, c->currencies * sizeof *mark->of);
+}
 
 static void add(struct check *c, const struct tl_entry_row *entry)
 {
@@ -151,7 +158,7 @@ static void sum_take(struct check *c, size_t row)
         c->plain_subtotals = c->plain_subtotals || !entry->named;
     }
     for (size_t i = 0; i <= c->streak && i < LEVELS; i++)
-        c->level[i] = c->now;
+        mark_set(c, &c->level[i]);
     c->streak++;
 }
 
@@ -160,7 +167,7 @@ static void leading_end(struct check *c)
     if (c->leading == SIZE_MAX)
         return;
     verify(c, c->leading, &c->level[0]);
-    c->level[0] = c->now;
+    mark_set(c, &c->level[0]);
     c->leading = SIZE_MAX;
 }
 
@@ -207,32 +214,35 @@ static void conclude(struct check *c)
 
 void tl_totals_check(struct tl_open_reader *r)
 {
-    struct check c = {.r = r, .last_item = SIZE_MAX, .leading = SIZE_MAX};
+    struct check *c = tl_mem_new(1, sizeof *c);
     size_t on_top = SIZE_MAX;
 
+    c->r = r;
+    c->last_item = c->leading = SIZE_MAX;
     for (size_t i = 0; i < r->cells.count; i++)
-        c.last_item = r->entries[i].class == TL_IS_ITEM ? i : c.last_item;
+        c->last_item = r->entries[i].class == TL_IS_ITEM ? i : c->last_item;
     for (size_t i = 0; i < r->cells.count; i++) {
         const struct tl_entry_row *entry = &r->entries[i];
 
         if (entry->class == TL_IS_ITEM) {
-            add(&c, entry);
-            c.streak = 0;
+            add(c, entry);
+            c->streak = 0;
         } else if (entry->class == TL_IS_HEADING) {
-            c.group[entry->depth - 1u] = c.now;
+            mark_set(c, &c->group[entry->depth - 1u]);
         } else if (entry->class == TL_IS_LEADING_SUM) {
-            leading_end(&c);
-            c.group[entry->depth - 1u] = c.now;
-            c.leading = i;
-        } else if (entry->class == TL_IS_SUM && i == 0 && c.last_item != SIZE_MAX) {
+            leading_end(c);
+            mark_set(c, &c->group[entry->depth - 1u]);
+            c->leading = i;
+        } else if (entry->class == TL_IS_SUM && i == 0 && c->last_item != SIZE_MAX) {
             on_top = i;
         } else if (entry->class == TL_IS_SUM) {
-            leading_end(&c);
-            sum_take(&c, i);
+            leading_end(c);
+            sum_take(c, i);
         }
     }
-    leading_end(&c);
+    leading_end(c);
     if (on_top != SIZE_MAX)
-        total_take(&c, on_top);
-    conclude(&c);
+        total_take(c, on_top);
+    conclude(c);
+    tl_mem_free(c);
 }

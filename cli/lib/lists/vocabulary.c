@@ -1,8 +1,6 @@
 /* The words that accounting systems use for types, statuses, aging bands and totals. */
 #include "reader.h"
 
-#include "base/words.h"
-
 #include <string.h>
 #include <strings.h>
 
@@ -124,24 +122,7 @@ bool tl_says_total(const char *text, struct tl_bytes *of)
     return false;
 }
 
-static bool is_capital(char c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
 const struct tl_currency *tl_says_currency(const char *text)
 {
-    const struct tl_currency *currency = NULL;
-
-    for (struct tl_bytes rest = tl_bytes_str(text); rest.len > 0 && currency == NULL;) {
-        const char *at = (const char *)rest.ptr;
-        uint32_t letter = tl_word_next(&rest);
-
-        if (letter >= 0x80 && tl_word_letter(letter) == TL_LETTER_MONEY)
-            currency = tl_currency_find(tl_bytes(at, (size_t)((const char *)rest.ptr - at)));
-        else if (is_capital(at[0]) && is_capital(at[1]) && is_capital(at[2]) &&
-                 !is_capital(at[3]) && (at == text || !is_capital(at[-1])))
-            currency = tl_currency_find(tl_bytes(at, 3));
-    }
-    return currency;
+    return tl_currency_in(tl_bytes_str(text));
 }

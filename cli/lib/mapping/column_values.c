@@ -241,6 +241,8 @@ static bool number_add(struct tl_column_values *values, struct tl_bytes text)
     if (memchr(text.ptr, '.', text.len) != NULL || memchr(text.ptr, ',', text.len) != NULL)
         values->decimals++;
     values->negative += (by_point == TL_OK ? point : comma) < 0 ? 1u : 0u;
+    values->above_zero[0] += point > 0 ? (uint64_t)point : 0u;
+    values->above_zero[1] += comma > 0 ? (uint64_t)comma : 0u;
     sign_keep(values, text);
     return true;
 }
@@ -400,7 +402,7 @@ bool tl_values_fit(const struct tl_column_values *v, enum tl_list_role role, siz
     case TL_LIST_CUSTOMER_NAME:
         return text && v->emails == 0 && !is_constant(v, rows);
     case TL_LIST_CURRENCY:
-        return most(v->currencies, v->filled);
+        return v->currencies > 0 && v->decimals == 0;
     case TL_LIST_TEXT:
     case TL_LIST_STREET:
     case TL_LIST_CITY:

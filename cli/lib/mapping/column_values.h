@@ -33,10 +33,11 @@ struct tl_column_values {
     size_t by_comma; /* ... only with a comma */
     size_t either;   /* that would be two different amounts */
     size_t negative;
-    size_t tokens;     /* without a blank between */
-    size_t codes;      /* tokens with a digit, as numbers of invoices are */
-    size_t letters;    /* that have a word in them */
-    size_t currencies; /* EUR */
+    uint64_t above_zero[2]; /* their sum with four decimals, modulo 2^64: by point, by comma */
+    size_t tokens;          /* without a blank between */
+    size_t codes;           /* tokens with a digit, as numbers of invoices are */
+    size_t letters;         /* that have a word in them */
+    size_t currencies;      /* EUR */
     size_t emails;
     size_t ibans;
     size_t phones;

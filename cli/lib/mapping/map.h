@@ -20,6 +20,7 @@
 #include "tl/yaml.h"
 
 #include "base/csv_rows.h"
+#include "base/currency.h"
 #include "base/decimal.h"
 #include "map_column.h"
 
@@ -135,6 +136,7 @@ struct tl_map {
     uint32_t event_count;
     const struct tl_yaml_node *columns; /* named here when there is no header */
     size_t column_count;
+    const char *column_format[TL_CSV_FIELDS_MAX]; /* of dates, where it is not date_format */
     char *point;                       /* how each column writes decimals; map_column.h */
     char (*day_form)[TL_DAY_FORM_MAX]; /* and days, where not as they are stated */
 };
@@ -173,7 +175,11 @@ struct tl_map_result {
     struct tl_id case_id;
     struct tl_bytes number; /* the source's, which the case's id is made of */
     bool skipped;
-    const char *column; /* of a refused row */
+    /* Of a skipped row: the last condition that failed, or NULL when its event is skipped. */
+    const struct tl_map_when *unmet;
+    struct tl_bytes event;
+    const struct tl_currency *currency; /* that stands beside the amounts read; or NULL */
+    const char *column;                 /* of a refused row */
     char column_name[64];
     bool damaged; /* it is refused for what a spreadsheet did to it */
     /* Set for a first look at all rows: their amounts and days are told there, and the

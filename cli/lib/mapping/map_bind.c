@@ -64,7 +64,23 @@ static enum tl_status when_bind(const struct tl_map *map, struct tl_map_when *wh
     return is_missing(columns, when->column) ? no_column(map, at->key_line, at->key, why) : TL_OK;
 }
 
-static enum tl_status entry_bind(const struct tl_map *map, struct tl_map_entry *entry,
+/* A workbook's date cells have no format, so they come in the one that their column is read by. */
+static void format_note(struct tl_map *map, const struct tl_map_value *value)
+{
+    if (value->parts == 1 && value->part[0].name.ptr != NULL && value->part[0].column >= 0 &&
+        value->part[0].column < (int)TL_CSV_FIELDS_MAX && value->date != map->date_format)
+        map->column_format[value->part[0].column] = value->date;
+}
+
+static void formats_note(struct tl_map *map, const struct tl_map_entry *entry)
+{
+    format_note(map, &entry->date);
+    for (uint32_t i = 0; i < entry->fields; i++)
+        if (entry->field[i].field->kind == TL_FIELD_I32)
+            format_note(map, &entry->field[i].value);
+}
+
+static enum tl_status entry_bind(struct tl_map *map, struct tl_map_entry *entry,
                                  const struct tl_yaml_node *node, const struct columns *columns,
                                  struct tl_why *why)
 {
@@ -78,6 +94,8 @@ static enum tl_status entry_bind(const struct tl_map *map, struct tl_map_entry *
         status = when_bind(map, &entry->when[i], at, columns, why);
     for (uint32_t i = 0; i < entry->fields && status == TL_OK; i++)
         status = value_bind(map, &entry->field[i].value, columns, why);
+    if (status == TL_OK && columns->named == NULL)
+        formats_note(map, entry);
     return status;
 }
 

@@ -10,6 +10,7 @@
 #include "base/words.h"
 #include "base/zone_names.h"
 #include "case_find.h"
+#include "intake/column.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -86,6 +87,9 @@ static enum tl_status text_of(struct work *w, const struct tl_map_value *value,
         if (part->column < 0) {
             if (part->literal.len > 0)
                 tl_buf_put(buf, part->literal.ptr, part->literal.len);
+        } else if (value->words == NULL && tl_cell_error(w->row->field[part->column]) != NULL) {
+            return refuse(w, value, TL_ERR_ENCODING, tl_cell_error(w->row->field[part->column]),
+                          w->row->field[part->column]);
         } else if (is_cut(tl_word_clean(buf, w->row->field[part->column])) && !w->number) {
             w->result->damaged = true;
             return refuse(w, value, TL_ERR_ENCODING,
@@ -174,6 +178,8 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
     if (status != TL_OK)
         return status;
     look_at_amount(w, style, column_of(w, value), value->part[0].name, text);
+    if (w->result->currency == NULL)
+        w->result->currency = tl_currency_in(text);
     as_written = style_of(w, style, column_of(w, value));
     status = tl_decimal_parse(text, &as_written, out);
     return status == TL_OK || w->result->columns != NULL
@@ -702,8 +708,10 @@ static enum tl_status event_make(struct work *w, const struct tl_map_event *even
     for (uint32_t i = 0; i < event->entries && status == TL_OK; i++) {
         bool wanted = true;
 
-        for (uint32_t c = 0; c < event->entry[i].whens && wanted && status == TL_OK; c++)
+        for (uint32_t c = 0; c < event->entry[i].whens && wanted && status == TL_OK; c++) {
             status = when_holds(w, &event->entry[i].when[c], &wanted);
+            w->result->unmet = wanted ? w->result->unmet : &event->entry[i].when[c];
+        }
         if (wanted && status == TL_OK)
             status = entry_make(w, &event->entry[i]);
         if (wanted && status == TL_OK && w->map->takes_over &&
@@ -729,6 +737,8 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     result->texts = 0;
     result->skipped = false;
     result->damaged = false;
+    result->unmet = NULL;
+    result->currency = NULL;
     result->column = "";
     result->text.len = 0;
     result->text.full = false;
@@ -754,6 +764,7 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     if (event == NULL)
         return refuse(&w, &map->event, TL_ERR_ENCODING, "the mapping has no event for", text);
     result->skipped = event->skip;
+    result->event = event->name;
     status = event_make(&w, event);
     /* A row that makes nothing needs none. */
     if (status == TL_OK && no_case && result->count > 0)

@@ -161,6 +161,8 @@ static void by_values(struct tl_suggest *s, enum tl_list_role role,
 {
     for (size_t c = 0; c < s->columns && !is_known(s, role); c++)
         if (is_free(s, c) && tl_values_fit(&s->column[c].values, role, s->rows) &&
+            (role == TL_LIST_AMOUNT ||
+             tl_role_by_name(TL_LIST_AGE, tl_bytes_str(s->column[c].name)).score == 0) &&
             is_one(&s->column[c].values))
             s->of[role] = (int)c;
 }
@@ -175,6 +177,11 @@ static bool are_money(const struct tl_column_values *values)
     return values->decimals * 2u >= values->filled;
 }
 
+static bool are_currencies(const struct tl_column_values *values)
+{
+    return values->currencies * 10u >= values->filled * 9u;
+}
+
 static bool are_single(const struct tl_column_values *values)
 {
     return values->kinds == values->looked;
@@ -185,7 +192,7 @@ static void fill_by_values(struct tl_suggest *s)
 {
     by_values(s, TL_LIST_EMAIL, are_any);
     by_values(s, TL_LIST_IBAN, are_any);
-    by_values(s, TL_LIST_CURRENCY, are_any);
+    by_values(s, TL_LIST_CURRENCY, are_currencies);
     if (!is_known(s, TL_LIST_DUE_ON))
         by_values(s, TL_LIST_ISSUED_ON, are_any);
     if (s->bank && s->headless)

@@ -40,6 +40,7 @@ struct tl_suggest {
     int event_column; /* what happened to a debt that has several rows; -1: each has one */
     char *event[TL_SUGGEST_EVENTS_MAX];
     size_t events;
+    bool amount_in_doubt; /* set by the caller: the mapping asks for its column */
 };
 
 /* tl_suggest_read: errors are those of the file itself. */

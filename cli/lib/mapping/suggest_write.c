@@ -163,9 +163,14 @@ static void table(const struct writing *w)
     (void)fputs("}\n", w->to);
 }
 
+/* What the file says wins.  Where it has several currencies, the user's is the one to take. */
 static const struct tl_currency *currency_of(const struct writing *w)
 {
-    return w->told->currency != NULL ? w->told->currency : w->s->currency;
+    const struct tl_list_column *c = of(w, TL_LIST_CURRENCY);
+    bool several = c != NULL && (c->values.kinds > 1 || c->values.filled < w->s->rows);
+
+    return w->told->currency != NULL && (several || w->s->currency == NULL) ? w->told->currency
+                                                                            : w->s->currency;
 }
 
 /* Amounts named for cents are in cents. */
@@ -348,7 +353,13 @@ static void currency_map(const struct writing *w, const struct tl_list_column *c
 {
     (void)fputs("{column: ", w->to);
     quoted(w, c->name);
-    (void)fprintf(w->to, ", map: {%s: %u}}\n", currency->code, currency->number);
+    if (currency == w->told->currency)
+        (void)fprintf(w->to, ", empty: \"%u\"", currency->number);
+    (void)fprintf(w->to, ", map: {%s: %u", currency->code, currency->number);
+    if (currency == w->s->currency &&
+        !tl_word_same(tl_bytes_str(c->values.code), tl_bytes_str(currency->code)))
+        (void)fprintf(w->to, ", \"%s\": %u", c->values.code, currency->number);
+    (void)fputs("}} # rows in other currencies are rejected\n", w->to);
 }
 
 static void currency_line(struct writing *w)
@@ -359,7 +370,7 @@ static void currency_line(struct writing *w)
     (void)fputs("        currency: ", w->to);
     if (currency == NULL)
         ask(w, "the currency's ISO 4217 code, such as USD or EUR");
-    else if (c != NULL && w->told->currency == NULL)
+    else if (c != NULL)
         currency_map(w, c, currency);
     else
         (void)fprintf(w->to, "%u # %s\n", currency->number, currency->code);
@@ -492,8 +503,9 @@ static void agreement(struct writing *w, const struct tl_list_column *amount)
     }
     due_line(w, day != NULL ? day : of(w, TL_LIST_DUE_ON));
     (void)fputs("        principal_minor: ", w->to);
-    if (amount == NULL) {
-        ask(w, "the column with the amount, as {column: NAME}");
+    if (amount == NULL || w->s->amount_in_doubt) {
+        ask(w, amount == NULL ? "the column with the amount, as {column: NAME}"
+                              : "the column with what each row owes, as {column: NAME}");
     } else {
         column(w, amount);
         (void)fputs(amount == of(w, TL_LIST_OPEN_AMOUNT) ? " # what is still open\n" : "\n", w->to);

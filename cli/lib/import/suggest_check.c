@@ -1,0 +1,149 @@
+/* Reads the file as a list of open items, and compares that with what the mapping would record. */
+#include "suggest_check.h"
+
+#include "base/tell.h"
+#include "lists/open_list.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define TRIES 8u
+#define USD   840u /* any currency with cents will do to compare sums */
+
+/* The mapping asks for these by itself, or does not depend on them. */
+static bool is_harmless(const char *key)
+{
+    static const char *const keys[] = {"dates",  "decimals",      "number",        "currency",
+                                       "due_on", "customer_name", "blank_customer"};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (strcmp(key, keys[i]) == 0)
+            return true;
+    return false;
+}
+
+static enum tl_status list_read(struct tl_open_list *list, struct tl_open_list_request request,
+                                struct tl_why *why)
+{
+    char answers[2048] = "";
+    enum tl_status status;
+
+    request.answers = answers;
+    for (size_t tries = 1;; tries++) {
+        const struct tl_open_question *q = &list->question;
+        size_t len = strlen(answers);
+
+        status = tl_open_list_read(list, &request, why);
+        if (status == TL_OK || tries == TRIES || !is_harmless(q->key))
+            return status;
+        /* The last choice is "none", which claims the least. */
+        (void)snprintf(answers + len, sizeof answers - len, "%s = %s\n", q->key,
+                       q->choice[strcmp(q->key, "decimals") == 0 ? 0 : q->count - 1u].value);
+        tl_open_list_free(list);
+    }
+}
+
+static uint64_t above_zero(const struct tl_suggest *s, enum tl_list_role role)
+{
+    const struct tl_list_column *column = tl_suggest_column(s, role);
+
+    return column != NULL ? column->values.above_zero[s->point == ','] : 0;
+}
+
+static bool sums_agree(const struct tl_suggest *s, const struct tl_open_list *list)
+{
+    uint64_t sum = 0;
+
+    for (size_t i = 0; i < list->item_count; i++) {
+        uint64_t amount = list->items[i].open_minor > 0 ? (uint64_t)list->items[i].open_minor : 0;
+
+        for (uint32_t d = tl_currency_numbered(list->items[i].currency)->decimals; d < 4; d++)
+            amount *= 10u;
+        sum += amount;
+    }
+    if (s->of[TL_LIST_OPEN_AMOUNT] >= 0)
+        return sum == above_zero(s, TL_LIST_OPEN_AMOUNT);
+    return s->of[TL_LIST_AMOUNT] < 0 || /* the mapping asks */
+           sum == above_zero(s, TL_LIST_AMOUNT) - above_zero(s, TL_LIST_PAID_AMOUNT);
+}
+
+static bool customers_lost(const struct tl_suggest *s, const struct tl_open_list *list)
+{
+    const struct tl_list_column *name = tl_suggest_column(s, TL_LIST_CUSTOMER_NAME);
+
+    if (name != NULL)
+        return strstr(list->layout, "blank_customer = above") != NULL;
+    return s->of[TL_LIST_CUSTOMER_NUMBER] < 0 && list->customer_count > 0 &&
+           list->customers[0].name[0] != '\0' && strstr(list->layout, "customer_name = ") == NULL;
+}
+
+/* A column of numbers may have gaps, where payments have none. */
+static void number_adopt(struct tl_suggest *s, const struct tl_open_list *list)
+{
+    static const char key[] = "number = ";
+    const char *name = list->layout + sizeof key - 1u;
+
+    if (strncmp(list->layout, key, sizeof key - 1u) != 0 || s->of[TL_LIST_REFERENCE] >= 0)
+        return;
+    for (size_t c = 0; c < s->columns; c++)
+        if (s->column[c].named && strlen(s->column[c].name) == strcspn(name, "\n") &&
+            strncmp(s->column[c].name, name, strcspn(name, "\n")) == 0)
+            s->of[TL_LIST_REFERENCE] = (int)c;
+}
+
+static enum tl_status refuse(const struct tl_open_list *list, struct tl_why *why)
+{
+    char kinds[200] = "";
+
+    for (size_t i = 0; i < list->skipped_count; i++) {
+        const struct tl_open_skipped *skipped = &list->skipped[i];
+        size_t len = strlen(kinds);
+
+        if (skipped->sum_minor != 0)
+            (void)snprintf(kinds + len, sizeof kinds - len, "%s%s: %zu", len > 0 ? ", " : "",
+                           tl_open_skip_word(skipped->reason), skipped->rows);
+    }
+    return tl_why_field(why, TL_ERR_USAGE, "open_items",
+                        "one debt for each row would not add up to what is open (%s)",
+                        kinds[0] != '\0' ? kinds : "credits, or amounts in other columns");
+}
+
+static enum tl_status compare(struct tl_suggest *s, const struct tl_open_list *list,
+                              const struct tl_listener *listener, struct tl_why *why)
+{
+    if (customers_lost(s, list))
+        return tl_why_field(why, TL_ERR_USAGE, "open_items",
+                            "it names each customer once, above or beside the first of its rows");
+    if (!sums_agree(s, list))
+        return refuse(list, why);
+    if (list->totals.text[0] != '\0')
+        tl_warn(listener, NULL, "%s", list->totals.text);
+    number_adopt(s, list);
+    return TL_OK;
+}
+
+enum tl_status tl_suggest_check(struct tl_suggest *suggest, const char *path, const char *sheet,
+                                const struct tl_listener *listener, struct tl_why *why)
+{
+    const struct tl_open_list_request request = {
+        .path = path,
+        .sheet = sheet,
+        .currency = suggest->currency != NULL ? suggest->currency->number : USD};
+    struct tl_open_list list;
+    struct tl_why cause = {0};
+    enum tl_status status;
+
+    if (suggest->bank || suggest->headless || suggest->event_column >= 0)
+        return TL_OK;
+    status = list_read(&list, request, &cause);
+    if (status == TL_OK) {
+        status = compare(suggest, &list, listener, why);
+    } else {
+        suggest->amount_in_doubt = list.question.key[0] != '\0';
+        tl_warn(listener, suggest->amount_in_doubt ? "open_items" : NULL,
+                "check the mapping's amounts against the file: %s", cause.text);
+        status = TL_OK;
+    }
+    tl_open_list_free(&list);
+    return status;
+}

@@ -1,0 +1,342 @@
+/* Lists of open items in many layouts: what is owed, what is skipped, and what is asked. */
+#include "lists/open_list.h"
+
+#include <inttypes.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+static struct tl_open_list list;
+static struct tl_why why;
+static const char *remembered;
+
+static const char *recall(void *context, const char *fingerprint)
+{
+    (void)context;
+    assert_int_equal(strlen(fingerprint), 16);
+    return remembered;
+}
+
+static enum tl_status read_file(const char *path, const char *answers, const char *customers)
+{
+    const struct tl_open_list_request request = {.path = path,
+                                                 .customers_path = customers,
+                                                 .currency = 840,
+                                                 .answers = answers,
+                                                 .recall = recall};
+
+    tl_open_list_free(&list);
+    why = (struct tl_why){0};
+    return tl_open_list_read(&list, &request, &why);
+}
+
+static const char *saved(char path[32], const char *text)
+{
+    int fd = mkstemp(strcpy(path, "/tmp/test_open_list_XXXXXX"));
+
+    assert_true(fd >= 0);
+    assert_int_equal(write(fd, text, strlen(text)), (ssize_t)strlen(text));
+    (void)close(fd);
+    return path;
+}
+
+static enum tl_status read_text(const char *text, const char *answers)
+{
+    char path[32];
+    enum tl_status status = read_file(saved(path, text), answers, NULL);
+
+    (void)unlink(path);
+    return status;
+}
+
+/* "A-1 Oak 100000;" for each item, then "paid 1 8000;" for each kind of skipped row. */
+static const char *summary(void)
+{
+    static char text[1024];
+    size_t rows = list.item_count;
+    int at = 0;
+
+    text[0] = '\0';
+    for (size_t i = 0; i < list.item_count; i++)
+        at += snprintf(text + at, sizeof text - (size_t)at, "%s %.3s %" PRId64 ";",
+                       list.items[i].number, list.customers[list.items[i].customer].name,
+                       list.items[i].open_minor);
+    for (size_t i = 0; i < list.skipped_count; i++) {
+        rows += list.skipped[i].rows;
+        if (list.skipped[i].reason > TL_SKIP_TOTAL)
+            at += snprintf(text + at, sizeof text - (size_t)at, "%s %zu %" PRId64 ";",
+                           tl_open_skip_word(list.skipped[i].reason), list.skipped[i].rows,
+                           list.skipped[i].sum_minor);
+    }
+    assert_int_equal(rows, list.rows);
+    return text;
+}
+
+static void assert_day(int32_t day, const char *expected)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    assert_string_equal(text, expected);
+}
+
+#define OAK    "A-1 Oak 100000;"
+#define CREDIT "C-7 Oak -5000;"
+#define WINE   "A-2 Tot 25050;"
+
+static void layouts_need_no_answers(void **state)
+{
+    static const struct {
+        const char *name;
+        enum tl_open_tie tie;
+        const char *summary;
+    } layouts[] = {
+        {"amount-less-paid", TL_TIE_AGREES, OAK WINE "paid 1 8000;"},
+        {"customer-on-first-row", TL_TIE_AGREES, OAK CREDIT WINE},
+        {"debit-and-credit", TL_TIE_NO_TOTALS, OAK CREDIT WINE "applied to its invoice 1 -50000;"},
+        {"heading-with-card", TL_TIE_AGREES, OAK CREDIT WINE},
+        {"installments", TL_TIE_NO_TOTALS, "A-1 Oak 25000;A-1 Oak 75000;5521 Oak -5000;" WINE},
+        {"jobs-inside-customers", TL_TIE_AGREES,
+         OAK " Oak -5000;" WINE "not a receivable 1 90000;"},
+        {"ledger-entries", TL_TIE_NO_TOTALS, OAK CREDIT WINE "nothing open 1 -50000;"},
+        {"line-items", TL_TIE_NO_TOTALS,
+         OAK CREDIT WINE "line item 1 100000;paid 1 8000;draft 1 7000;"},
+        {"line-items-with-ids", TL_TIE_NO_TOTALS, OAK WINE "line item 1 100000;void 1 8000;"},
+        {"line-totals-only", TL_TIE_NO_TOTALS, OAK WINE "line item 1 50000;paid 1 8000;"},
+        {"sums-above", TL_TIE_AGREES, OAK CREDIT "A-2 Pin 25050;"},
+        {"two-statuses", TL_TIE_NO_TOTALS, OAK CREDIT WINE "nothing open 1 8000;void 1 7000;"}};
+    char path[512];
+    char layout[1024];
+
+    (void)state;
+    for (size_t i = 0; i < 2u * (sizeof layouts / sizeof layouts[0]); i++) {
+        (void)snprintf(path, sizeof path, "%s/%s.csv", TL_TEST_OPEN_LISTS, layouts[i / 2u].name);
+        remembered = i % 2u == 1 ? layout : NULL; /* the second time by its own layout */
+        assert_int_equal(read_file(path, NULL, NULL), TL_OK);
+        assert_string_equal(summary(), layouts[i / 2u].summary);
+        assert_int_equal(list.totals.tie, layouts[i / 2u].tie);
+        assert_day(list.items[0].issued_on, "2026-01-14");
+        assert_day(list.items[0].due_on, "2026-02-13");
+        (void)snprintf(layout, sizeof layout, "%s", list.layout);
+    }
+    remembered = NULL;
+}
+
+static void shared_layouts_give_their_sums(void **state)
+{
+    static const struct {
+        const char *name;
+        int64_t credits;
+    } files[] = {{"qbo-aging", -65000}, {"qbd-open", -65000},
+                 {"xero-aged", -40000}, {"netsuite-search", -40000},
+                 {"sage50", -40000},    {"sap", -40000},
+                 {"stripe", 0}};
+    const char *shared = getenv("TALLY_SHARED");
+    char path[512];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        int64_t sum[2] = {0};
+
+        (void)snprintf(path, sizeof path, "%s/data/receivables-layouts/%s.csv",
+                       shared != NULL ? shared : "", files[i].name);
+        if (access(path, R_OK) != 0)
+            skip();
+        assert_int_equal(read_file(path, NULL, NULL), TL_OK);
+        for (size_t k = 0; k < list.item_count; k++)
+            sum[list.items[k].kind != TL_OPEN_INVOICE] += list.items[k].open_minor;
+        assert_int_equal(sum[0], 668075);
+        assert_int_equal(sum[1], files[i].credits);
+        assert_string_equal(list.totals.text, "");
+    }
+}
+
+#define HEAD "Invoice,Customer,Due Date,"
+
+static void doubts_are_questions(void **state)
+{
+    static const struct {
+        const char *text;
+        const char *key;
+        const char *answer;
+        const char *summary;
+    } doubts[] = {
+        {HEAD "Balance\n1,Oak,03/04/2026,5.00\n", "dates", "dmy", "1 Oak 500;"},
+        {HEAD "Balance\n1,Oak,2026-03-04,\"1,250\"\n", "decimals", "point", "1 Oak 125000;"},
+        {HEAD "Amount,Left\n1,Oak,2026-03-04,9.00,5.00\n", "open_amount", "Left", "1 Oak 500;"},
+        {HEAD "Amount Due,Paid\n1,Oak,2026-03-04,9.00,4.00\n", "subtract_paid", "yes",
+         "1 Oak 500;"},
+        {HEAD "Open Balance,Foreign Open Balance,Currency\n1,Oak,2026-03-04,6.00,5.00,EUR\n",
+         "open_amount", "Foreign Open Balance", "1 Oak 500;"},
+        {HEAD "Balance,Status\n1,Oak,2026-03-04,5.00,Parked\n", "status Parked", "void",
+         "void 1 500;"},
+        {HEAD "Balance,Type\n1,Oak,2026-03-04,5.00,RV\n2,Oak,2026-03-04,1.00,ZK\n", "type ZK",
+         "credit", "1 Oak 500;2 Oak -100;"},
+        {HEAD "Balance\nCM2,Oak,2026-03-04,1.00\n", "type CM", "credit", "CM2 Oak -100;"},
+        {HEAD "Balance\n1,Oak,2026-03-04,5.00\n1,Oak,2026-03-04,5.00\n", "repeated_rows", "add",
+         "1 Oak 1000;line item 1 500;"},
+        {HEAD "Balance\n1,Oak,2026-03-04,5.00\n2,,2026-03-04,1.00\n", "blank_customer", "above",
+         "1 Oak 500;2 Oak 100;"},
+        {"Key,Customer,Due Date,Past due,Balance\nK1,Oak,2026-03-04,46,5.00\n", "number", "Key",
+         "K1 Oak 500;"},
+        {"Invoice,Customer,Date,Limit,Balance\n1,Oak,2026-02-02,2026-03-04,5.00\n", "due_on",
+         "Limit", "1 Oak 500;"}};
+    char answer[128];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof doubts / sizeof doubts[0]; i++) {
+        bool offered = false;
+
+        assert_int_equal(read_text(doubts[i].text, NULL), TL_ERR_ENCODING);
+        assert_string_equal(list.question.key, doubts[i].key);
+        for (size_t k = 0; k < list.question.count; k++)
+            offered = offered || strcmp(list.question.choice[k].value, doubts[i].answer) == 0;
+        assert_true(offered);
+        (void)snprintf(answer, sizeof answer, "%s = %s", doubts[i].key, doubts[i].answer);
+        assert_int_equal(read_text(doubts[i].text, answer), TL_OK);
+        assert_string_equal(summary(), doubts[i].summary);
+        remembered = strdup(list.layout);
+        assert_int_equal(read_text(doubts[i].text, NULL), TL_OK);
+        assert_string_equal(summary(), doubts[i].summary);
+        free((void *)(uintptr_t)remembered);
+        remembered = NULL;
+    }
+}
+
+static void refusals_name_the_cause(void **state)
+{
+    static const char *const refusals[][2] = {
+        {",Current,1 - 30,31 - 60,Total\nOak,1.00,2.00,,3.00\nTOTAL,1.00,2.00,,3.00\n",
+         "Aging Detail"},
+        {HEAD "Amount,Balance\n1,Oak,2026-03-04,5.00,5.00\n2,Oak,2026-03-04,1.00,6.00\n",
+         "running balance"},
+        {HEAD "Amount,Status\n1,Oak,2026-03-04,5.00,Partially paid\n", "line 2 is partly paid"},
+        {HEAD "Balance\n1,Oak,2026-03-04,5.00\n2,Oak,2026-03-04,five\n", "line 3: \"five\""},
+        {HEAD "Balance\n1,Oak,2026-03-04,5.00\n2,Oak,2026-02-30,1.00\n", "line 3: \"2026-02-30\""},
+        {HEAD "Balance\n1,Oak,46085,5.00\n", "day number"},
+        {HEAD "Balance\n#N/A,Oak,2026-03-04,5.00\n", "spreadsheet's error"},
+        {HEAD "Balance\n1.2E+11,Oak,2026-03-04,5.00\n", "rounded"},
+        {HEAD "Balance\n1,Oak,2026-03-04,1,250.00\n", "5 cells"},
+        {HEAD "Balance\n1,Oak,2026-03-04,5.00\n1,Elm,2026-03-04,1.00\n", "lines 2 and 3"},
+        {HEAD "Balance,Currency\n1,Oak,2026-03-04,5.00,Euros\n", "not a known currency"},
+        {HEAD "Balance,Currency\n1,Oak,2026-03-04,$5.00,EUR\n", "is not in EUR"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof refusals / sizeof refusals[0]; i++) {
+        assert_int_equal(read_text(refusals[i][0], NULL), TL_ERR_ENCODING);
+        if (strstr(why.text, refusals[i][1]) == NULL)
+            fail_msg("\"%s\" lacks \"%s\"", why.text, refusals[i][1]);
+        assert_string_equal(list.question.key, "");
+    }
+    assert_int_equal(read_text(HEAD "Balance\n", "open_amount = Rest"), TL_ERR_ENCODING);
+    assert_string_equal(why.field, "answers");
+}
+
+#define GROUPED                                                                                    \
+    "As of March 31, 2026\n,Date,Type,Num,Due date,Open "                                          \
+    "balance\nOak\n,01/14/2026,Invoice,1,02/13/2026,5.00\n,01/20/2026,Payment,,,-1.00\nTotal for " \
+    "Oak,,,,,4.00\n"
+#define ELM "Elm\n,01/14/2026,Invoice,2,02/13/2026,3.00\n"
+
+static void totals_are_checked(void **state)
+{
+    (void)state;
+    assert_int_equal(read_text(GROUPED ELM "Total for Elm,,,,,3.00\nTOTAL,,,,,7.00\n", NULL),
+                     TL_OK);
+    assert_int_equal(list.totals.tie, TL_TIE_AGREES);
+    assert_int_equal(list.totals.checked, 3);
+    assert_int_equal(read_text(GROUPED "TOTAL,,,,,7.00\n", NULL), TL_OK);
+    assert_string_equal(list.totals.text,
+                        "the total on line 7 is 7.00 USD, but its rows add up to 4.00 USD");
+    assert_int_equal(read_text(GROUPED ELM "Total for Elm,,,,,9.00\nTOTAL,,,,,7.00\n", NULL),
+                     TL_OK);
+    assert_int_equal(list.totals.tie, TL_TIE_DIFFERS);
+    assert_int_equal(read_text(GROUPED ELM, NULL), TL_OK);
+    assert_int_equal(list.totals.tie, TL_TIE_CUT_OFF);
+    assert_int_equal(read_text(GROUPED, NULL), TL_OK);
+    assert_int_equal(list.totals.tie, TL_TIE_CUT_OFF);
+    assert_int_equal(read_text(GROUPED, "has_total = no"), TL_OK);
+    assert_int_equal(list.totals.tie, TL_TIE_AGREES);
+    remembered = "has_total = yes\n";
+    assert_int_equal(read_text(HEAD "Balance\n1,Oak,2026-03-04,5.00\n", NULL), TL_OK);
+    assert_int_equal(list.totals.tie, TL_TIE_CUT_OFF);
+    remembered = NULL;
+}
+
+static void currencies_are_the_files_own(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        read_text(HEAD
+                  "Balance,Currency\n1,Oak,2026-03-04,5.00,eur\n2,Oak,2026-03-04,150.00,JPY\n3,Oak,"
+                  "2026-03-04,£2.00,\n4,Oak,2026-03-04,1.00,\nTotal,,,5.00,EUR\nTotal,,,150,JPY\n",
+                  NULL),
+        TL_OK);
+    assert_string_equal(summary(), "1 Oak 500;2 Oak 150;3 Oak 200;4 Oak 100;");
+    assert_int_equal(list.items[0].currency, 978);
+    assert_int_equal(list.items[1].currency, 392);
+    assert_int_equal(list.items[2].currency, 826);
+    assert_int_equal(list.items[3].currency, 840);
+    assert_int_equal(list.totals.tie, TL_TIE_AGREES);
+}
+
+/* Keys are stored, so a release must make the same ones as the last. */
+static void keys_hold_from_week_to_week(void **state)
+{
+    (void)state;
+    assert_int_equal(read_text(HEAD "Type,Balance\n,Oak Dental,2026-01-20,Payment,-50.00\nC-7,Oak "
+                                    "Dental,2026-01-20,Credit,-5.00\n",
+                               NULL),
+                     TL_OK);
+    assert_string_equal(list.items[0].key, "payment-2026-01-20-a45b7146");
+    assert_string_equal(list.items[1].key, "credit-C-7-a45b7146");
+    assert_int_equal(
+        read_text(
+            HEAD
+            "Type,Balance\n,Elm,2026-01-20,Payment,-50.00\n,OAK DENTAL,2026-01-20,Payment,-20.00\n",
+            NULL),
+        TL_OK);
+    assert_string_equal(list.items[1].key, "payment-2026-01-20-a45b7146");
+}
+
+static void addresses_come_from_their_own_file(void **state)
+{
+    char path[32];
+    char customers[32];
+
+    (void)state;
+    (void)saved(path, GROUPED ELM);
+    (void)saved(
+        customers,
+        "Customer;Street;City;State;ZIP;Email\nOAK;1 Oak St;Tulsa;OK;74103;ap@oak.example\nElm;1 "
+        "Elm St;Reno;NV;89501;\nElm;2 Elm St;Reno;NV;89501;\n");
+    assert_int_equal(read_file(path, NULL, customers), TL_OK);
+    assert_string_equal(list.customers[0].street, "1 Oak St");
+    assert_string_equal(list.customers[0].postcode, "74103");
+    assert_string_equal(list.customers[0].email, "ap@oak.example");
+    assert_string_equal(list.customers[1].street, "");
+    (void)unlink(path);
+    (void)unlink(customers);
+    tl_open_list_free(&list);
+}
+
+int main(void)
+{
+    static const struct CMUnitTest tests[] = {
+        cmocka_unit_test(layouts_need_no_answers),
+        cmocka_unit_test(shared_layouts_give_their_sums),
+        cmocka_unit_test(doubts_are_questions),
+        cmocka_unit_test(refusals_name_the_cause),
+        cmocka_unit_test(totals_are_checked),
+        cmocka_unit_test(currencies_are_the_files_own),
+        cmocka_unit_test(keys_hold_from_week_to_week),
+        cmocka_unit_test(addresses_come_from_their_own_file),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,131 @@
+"""A suggested mapping of an accounting export is right, asks, or is refused; no amount changes its currency."""
+import json
+import os
+import tempfile
+import zipfile
+
+from consortium import Consortium, expect
+
+HEAD = "Invoice No,Customer,Invoice Date,Due Date,"
+POLICY = os.path.join(os.path.dirname(__file__), "../../docs/examples/policies/us-commercial.yaml")
+DAYS = "2025-01-02,2025-02-01"
+
+
+def workbook(path, sheets):
+    """Sheets of texts and, as whole numbers, date cells."""
+    def cell(value):
+        if isinstance(value, int):
+            return f'<c s="1"><v>{value}</v></c>'
+        return f'<c t="inlineStr"><is><t>{value}</t></is></c>'
+
+    kind = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/"
+    with zipfile.ZipFile(path, "w") as book:
+        book.writestr("xl/workbook.xml", '<workbook xmlns:r="urn:r"><sheets>' + "".join(
+            f'<sheet name="{name}" r:id="{name}"/>' for name in sheets) + "</sheets></workbook>")
+        book.writestr("xl/_rels/workbook.xml.rels", "<Relationships>" + "".join(
+            f'<Relationship Id="{name}" Type="{kind}worksheet" Target="{name}.xml"/>' for name in sheets)
+            + f'<Relationship Id="s" Type="{kind}styles" Target="styles.xml"/></Relationships>')
+        book.writestr("xl/styles.xml", '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>')
+        for name, rows in sheets.items():
+            book.writestr(f"xl/{name}.xml", "<worksheet><sheetData>" + "".join(
+                "<row>" + "".join(map(cell, row)) + "</row>" for row in rows) + "</sheetData></worksheet>")
+
+
+class Clerk:
+    def __init__(self, member, folder):
+        self.member, self.folder = member, folder
+
+    def path(self, name, text=None):
+        path = os.path.join(self.folder, name)
+        if text is not None:
+            with open(path, "w", encoding="utf-8") as file:
+                file.write(text)
+        return path
+
+    def suggest(self, path, *more):
+        return self.member.run("import", path, "--suggest-map", "--policy", "us-commercial", "--currency", "USD", "--json",
+                               *more, check=False)
+
+    def mapping(self, path, *more):
+        done = self.suggest(path, *more)
+        expect(done.returncode == 0, done.stderr)
+        return json.loads(done.stdout)["map"]
+
+    def take(self, path, mapping, *more):
+        """The answer, what was said beside it, and the rejected rows."""
+        rejected = self.path("rejected.csv")
+        done = self.member.run("import", path, "--map", self.path("map.yaml", mapping), "--quarantine", rejected, "--json",
+                               *more, check=False)
+        expect(done.returncode in (0, 8), done.stderr)
+        answer = json.loads(done.stdout)
+        if not answer["rejected"]:
+            return answer, done.stderr, ""
+        with open(rejected, encoding="utf-8") as file:
+            return answer, done.stderr, file.read()
+
+
+def suggestions(clerk):
+    for text in (f"{HEAD}Total,Amount Due,Amount Paid,Status\nA1,Oak,{DAYS},9.00,9.00,4.00,open\nA2,Elm,{DAYS},5.00,5.00,0,void\n",
+                 f"{HEAD}Type,Open Balance\nA1,Oak,{DAYS},Invoice,9.00\nA2,Elm,{DAYS},Credit Memo,4.00\n",
+                 f",Date,Due Date,Num,Open Balance\nOak\n,{DAYS},A1,9.00\nTotal Oak,,,,9.00\nTOTAL,,,,9.00\n"):
+        done = clerk.suggest(clerk.path("a.csv", text))
+        expect(done.returncode == 2 and "tally reconcile" in done.stdout + done.stderr, f"{text}: {done}")
+    asking = clerk.mapping(clerk.path("a.csv", f"{HEAD}Amount,Left\nA1,Oak,{DAYS},9.00,5.00\n"))
+    expect('principal_minor: "???' in asking, asking)
+
+    path = clerk.path("a.csv", "Date,Due Date,Type,Num,Customer,Past due,Open Balance\n"
+                      f"{DAYS},Invoice,1001,Oak,46,9.00\n{DAYS},Payment,,Elm,30,-2.50\n{DAYS},Credit Memo,1003,Oak,11,-4.00\n")
+    answer, said, _ = clerk.take(path, clerk.mapping(path), "--dry-run")
+    expect([row["ref"] for row in answer["examples"]] == ["1001"], f"the number is another column: {answer}")
+    expect([(row["count"], row["sum_minor"]) for row in answer["skipped_rows"]] == [(2, -650)], answer)
+    expect("2 rows for -6.50" in said and "credit" in said, said)
+
+
+def workbooks(clerk):
+    path = clerk.path("a.xlsx")
+    head = (HEAD + "Amount").split(",")
+    workbook(path, {"May": [head, ["M1", "Oak", 45708, 45750, "1.00"]],
+                    "June": [head, ["J1", "Oak", 45708, 45750, "2.00"], ["#N/A", "Elm", 45708, 45750, "3.00"]]})
+    mapping = clerk.mapping(path, "--sheet", "May").replace("%Y-%m-%d", "%m/%d/%Y")
+    mapping = mapping.replace('{column: "Due Date", empty', '{column: "Due Date", format: "%d/%m/%Y", empty')
+    expect("%d/%m/%Y" in mapping and 'sheet: "May"' in mapping, mapping)
+    answer, _, rejected = clerk.take(path, mapping, "--dry-run", "--sheet", "June")
+    expect([row["ref"] for row in answer["examples"]] == ["J1"] and "spreadsheet's error" in rejected, answer)
+    expect("due_on 2025-04-03" in answer["examples"][0]["what"], answer)
+
+
+def currencies(clerk):
+    path = clerk.path("a.csv", f"{HEAD}Amount,Currency\nA1,Oak,{DAYS},9.00,USD\nA2,Elm,{DAYS},5.00,EUR\n")
+    mapping = clerk.mapping(path)
+    answer, _, _ = clerk.take(path, mapping)
+    expect((answer["sent"], answer["rejected"]) == (1, 1), answer)
+    fixed = "\n".join("        currency: USD" if line.startswith("        currency:") else line for line in mapping.split("\n"))
+    expect("is in EUR, but its debt is in USD" in clerk.take(path, fixed)[2], "a mapping overrode the column")
+
+    path = clerk.path("b.csv", "id,invoice,day,amount,Currency\nP1,A1,2025-02-03,1.00,USD\nP2,A1,2025-02-03,2.00,EUR\n"
+                      "P3,A1,2025-02-03,£3.00,\n")
+    answer, _, rejected = clerk.take(path, """format: 1
+name: payments
+case: {column: invoice}
+date: {column: day}
+ref: "{id}"
+event: paid
+money: major
+calendar: none
+events:
+  paid:
+    - entry: PAYMENT
+      body: {payment: "{id}", amount_minor: {column: amount}, method: transfer}
+""")
+    expect(answer["sent"] == 1 and "is in EUR" in rejected and "is in GBP" in rejected, f"{answer}: {rejected}")
+
+
+def list_imports(build, _rng):
+    """Imports of accounting exports never make a wrong debt or post a foreign payment without saying so."""
+    with Consortium(build, members=(("creditor", "creditor,servicer"),)) as consortium, \
+            tempfile.TemporaryDirectory() as folder:
+        clerk = Clerk(consortium.start()["creditor"], folder)
+        clerk.member.run("policy", "publish", POLICY)
+        suggestions(clerk)
+        workbooks(clerk)
+        currencies(clerk)
