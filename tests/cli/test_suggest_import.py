@@ -70,7 +70,8 @@ def dry_runs(tally):
         counts = json.loads(done.stdout)
         name = os.path.basename(path)
         expect(counts.get("rows") == answer["rows"], f"{name}: not all rows are read: {counts}")
-        expect(counts["mapped"] > 0 and counts["rejected"] == 0, f"{name}: rows are refused: {counts}")
+        foreign = 15 if name == "receivables-uk-xero.csv" else 0  # its rows that are not in euros
+        expect(counts["mapped"] > 0 and counts["rejected"] == foreign, f"{name}: rows are refused: {counts}")
         made = sum(row["entries"] for row in counts["sums"] if row["entry"] != "TAKEN_OVER")
         expect(made == counts["mapped"] and counts["repeated"] == 0, f"{name}: {counts}")
 

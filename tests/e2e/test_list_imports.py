@@ -7,7 +7,13 @@ import zipfile
 from consortium import Consortium, expect
 
 HEAD = "Invoice No,Customer,Invoice Date,Due Date,"
-POLICY = os.path.join(os.path.dirname(__file__), "../../docs/examples/policies/us-commercial.yaml")
+POLICY = """policy: us-commercial
+version: 1
+title: Trade debts
+allocation: [cost, fee, tax, interest, principal]
+rules:
+  - {id: overdue, citation: the invoice, stages: [current], when: {since: due_on, days: 1}, do: {set_stage: overdue}}
+"""
 DAYS = "2025-01-02,2025-02-01"
 
 
@@ -125,7 +131,7 @@ def list_imports(build, _rng):
     with Consortium(build, members=(("creditor", "creditor,servicer"),)) as consortium, \
             tempfile.TemporaryDirectory() as folder:
         clerk = Clerk(consortium.start()["creditor"], folder)
-        clerk.member.run("policy", "publish", POLICY)
+        clerk.member.run("policy", "publish", clerk.path("policy.yaml", POLICY))
         suggestions(clerk)
         workbooks(clerk)
         currencies(clerk)

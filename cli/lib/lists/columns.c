@@ -86,7 +86,7 @@ static bool fits(const struct tl_cells *cells, enum tl_list_role role, size_t c,
     bool money = v->numbers * 2u > v->filled && v->decimals > 0;
 
     if (v->filled == 0)
-        return outright || cells->sampled == 0;
+        return outright || (cells->dated == 0 && cells->sampled <= 1);
     if (role == TL_LIST_ISSUED_ON || role == TL_LIST_DUE_ON)
         return days ||
                (outright && !money && (v->numbers < v->filled || says(column->name, "date")));
@@ -224,6 +224,8 @@ static bool may_be_number(const struct tl_cells *cells, size_t c)
 {
     const struct tl_column_values *v = &cells->column[c].values;
 
+    if (tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(cells->column[c].name)).score >= SCORE_FAIR)
+        return true;
     return !cells->column[c].band && v->codes * 2u > cells->sampled && v->decimals == 0 &&
            v->emails == 0 && cells->column[c].days * 2u < v->filled && v->kinds * 2u > v->looked;
 }
@@ -236,8 +238,13 @@ static enum tl_status number_check(struct tl_open_reader *r)
 
     if (r->fixed[TL_LIST_REFERENCE])
         return TL_OK;
-    if (chosen != TL_NO_COLUMN && tl_columns_score(cells, TL_LIST_REFERENCE, chosen) >= 35u)
-        return tl_columns_unrivaled(r, TL_LIST_REFERENCE, 0, question);
+    if (chosen != TL_NO_COLUMN &&
+        (cells->dated == 0 || tl_columns_score(cells, TL_LIST_REFERENCE, chosen) >= 35u))
+        /* A bare "No" may count transactions, beside a "Ref" that customers know. */
+        return tl_columns_unrivaled(
+            r, TL_LIST_REFERENCE,
+            tl_name_only_words(tl_bytes_str(cells->column[chosen].name), "no") ? 15u : 0u,
+            question);
     for (size_t c = 0; c < cells->columns; c++)
         if (c == chosen || (tl_columns_unused(cells, c) && may_be_number(cells, c)))
             tl_layout_offer_column(r, c);

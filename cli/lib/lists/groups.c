@@ -87,7 +87,7 @@ static const char *without_caption(const char *text)
 
     if (colon == NULL ||
         !tl_name_only_words(tl_bytes(text, (size_t)(colon - text)),
-                            "customer|client|account|debtor|name|no|number|id|kunde|cliente"))
+                            "customer|client|account|debtor|a|c|name|no|number|id|kunde|cliente"))
         return text;
     return colon + 1 + strspn(colon + 1, " ");
 }
@@ -262,7 +262,8 @@ static enum tl_status blank_customer(struct walk *w, size_t row)
 
     if (!has_column && !r->fixed[TL_LIST_CUSTOMER_NAME])
         return ask_column(r);
-    if (has_column && !w->repeats && w->sums > 1 && tl_layout_get(r, "blank_customer") == NULL)
+    if (has_column && !w->repeats && w->sums > 1 && w->above != SIZE_MAX &&
+        tl_layout_get(r, "blank_customer") == NULL)
         tl_layout_found(r, "blank_customer", "above");
     if (has_column && tl_layout_get(r, "blank_customer") == NULL) {
         tl_layout_offer(r, "above", "the customer of the row above");

@@ -149,7 +149,8 @@ struct tl_open_list {
 
 /* Call tl_open_list_free afterward, whatever this returns.
  * TL_ERR_ENCODING with a `question` (why->field is "answers"): add the answer and read again.
- * TL_ERR_ENCODING without one: the file is no such list, or a row or an answer cannot be read.
+ * TL_ERR_ENCODING with the field "currency": neither the file nor the request states one.
+ * TL_ERR_ENCODING otherwise: the file is no such list, or a row or an answer cannot be read.
  * TL_ERR_LIMIT: more than TL_OPEN_LIST_ROWS_MAX rows.  Other errors are those of the file. */
 TL_MUST_USE enum tl_status tl_open_list_read(struct tl_open_list *list,
                                              const struct tl_open_list_request *request,

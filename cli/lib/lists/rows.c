@@ -60,7 +60,7 @@ static bool is_item(const struct tl_open_reader *r, size_t row)
         return label == NULL || (of.len > 0 && !tl_name_only_words(of, "grand|report"));
     if (label != NULL || filled(&r->cells.rows[row]) < 2)
         return false;
-    return (numbered && !tl_says_band(number) && strchr(number, ' ') == NULL) ||
+    return (numbered && strchr(number, ' ') == NULL) ||
            (numbered && r->cells.of[TL_LIST_REFERENCE] > 0) ||
            (r->cells.of[TL_LIST_KIND] > 0 &&
             tl_says_type(tl_open_cell(r, row, TL_LIST_KIND)) != TL_TYPE_UNKNOWN);

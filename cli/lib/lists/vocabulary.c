@@ -116,6 +116,7 @@ bool tl_says_total(const char *text, struct tl_bytes *of)
         "gesamt",    "endsumme",   "sous-total",   "totaux",        "suma",      "totales"};
 
     *of = without_gaps(tl_bytes_str(text));
+    (void)(take_back(of, "with sub-customers") || take_back(of, "with subs"));
     for (size_t i = 0; i < sizeof words / sizeof words[0] && of->len > 0; i++)
         if (take_front(of, words[i]) || take_back(of, words[i]))
             return true;

@@ -96,7 +96,8 @@ static const struct {
 } roles[TL_LIST_ALL_ROLES] = {
     [TL_LIST_REFERENCE] =
         {"reference",
-         {"invoice number|invoice no|invoice num|invoice nr|invoice id|invoice ref|inv no|inv "
+         {"invoice nbr|reference nbr|inv num|invoice number|invoice no|invoice num|invoice "
+          "nr|invoice id|invoice ref|inv no|inv "
           "number|invoice|bill number|bill no|document number|document no|doc no|doc number|"
           "transaction number|transaction no|trx number|trans no|invoice cm|voucher "
           "no|~transaction|~id no|~ref no|"
@@ -123,7 +124,8 @@ static const struct {
           "~cliente|~codigo"}},
     [TL_LIST_CUSTOMER_NAME] =
         {"customer_name",
-         {"customer|customer name|client|client name|debtor|debtor name|contact name|company|"
+         {"cust name|customer|customer name|client|client name|debtor|debtor name|contact "
+          "name|company|"
           "company name|business name|account name|bill to|payer|payer name|full name|name|"
           "customer full name|partner|partner display "
           "name|organization|~contact|~payee|~counterparty|~last name",
@@ -158,7 +160,8 @@ static const struct {
                            "date valeur|valeur", "fecha valor|f valor|valor"}},
     [TL_LIST_AMOUNT] =
         {"amount",
-         {"amount|invoice amount|total|invoice total|total amount|gross|gross amount|original "
+         {"orig amount|orig amt|invoice amt|inv amt|amount|invoice amount|total|invoice "
+          "total|total amount|gross|gross amount|original "
           "amount|amount due original|original amt|amount in local currency|amount in doc "
           "curr|amount in document currency|~sum|~value|~principal|~debt",
           "betrag|rechnungsbetrag|bruttobetrag|gesamtbetrag|summe|~brutto|~umsatz|~*betrag|"
@@ -167,9 +170,11 @@ static const struct {
           "importe|total|importe total|importe factura|monto|~total factura"}},
     [TL_LIST_OPEN_AMOUNT] =
         {"open_amount",
-         {"open amount|open balance|open|outstanding|amount outstanding|outstanding amount|"
+         {"bal due|open bal|open amount|open balance|open|outstanding|amount "
+          "outstanding|outstanding amount|"
           "outstanding balance|balance due|amount due|amount open|remaining|remaining amount|"
-          "amount remaining|remaining amt|amount due remaining|remaining balance|total due|due "
+          "invoice amount due|amount remaining|remaining amt|amount due remaining|remaining "
+          "balance|total due|due "
           "amount|amt due|open amt|unpaid amount|amount unpaid|invoice balance|residual|amount "
           "residual|"
           "unpaid|~due|~owing|~owed|~amount owed",
@@ -180,7 +185,8 @@ static const struct {
           "~resta"}},
     [TL_LIST_PAID_AMOUNT] =
         {"paid_amount",
-         {"paid|amount paid|paid amount|paid to date|total paid|already paid|amount received|"
+         {"paid|invoice amount paid|amount paid|paid amount|paid to date|total paid|already "
+          "paid|amount received|"
           "received|payments|payments received",
           "bezahlt|gezahlt|bereits bezahlt|bezahlter betrag|zahlungen|zahlungseingang",
           "regle|deja regle|montant regle|paye|montant paye|reglements",
@@ -355,6 +361,17 @@ static bool says_other(const struct words *w, size_t at, size_t words)
     return false;
 }
 
+/* "DUEDATE" and "duedate" do not show where their words end. */
+static bool is_run_together(const struct words *w, const char *phrase, size_t len)
+{
+    const char *word = w->count == 1 ? w->word[0] : "";
+
+    for (size_t i = 0; i < len; i++)
+        if (phrase[i] != ' ' && phrase[i] != *word++)
+            return false;
+    return len > 0 && *word == '\0';
+}
+
 /* A phrase that is all of the name says it; one that is a part of it hints. */
 static uint32_t phrase_score(const struct words *w, const char *phrase, size_t len)
 {
@@ -363,6 +380,8 @@ static uint32_t phrase_score(const struct words *w, const char *phrase, size_t l
 
     phrase += weak ? 1 : 0;
     len -= weak ? 1u : 0u;
+    if (is_run_together(w, phrase, len))
+        return weak ? 50u : 100u;
     for (size_t at = 0; at < w->count; at++) {
         size_t words = phrase_at(w, at, phrase, len);
         size_t left = w->count - words;
