@@ -126,6 +126,22 @@ events:
     expect(answer["sent"] == 1 and "is in EUR" in rejected and "is in GBP" in rejected, f"{answer}: {rejected}")
 
 
+def untidy_files(clerk):
+    mapping = clerk.mapping(clerk.path("a.csv", f"{HEAD}Amount\nB1,Oak,{DAYS},9.00\n"))
+    path = clerk.path("a.csv", f"{HEAD}Amount,Note,\nB1,Oak,{DAYS},€9.00\nB2,Elm,2025-01-02 00:00:00,2025-02-01T00:00:00,1.00,x\n")
+    answer, said, _ = clerk.take(path, mapping, "--dry-run")
+    expect(answer["mapped"] == 2 and "line 2 has an amount in EUR" in said, f"{answer}: {said}")
+    path = clerk.path("a.csv", f"{HEAD}Amount\nB1,Oak,{DAYS},-9.00\n")
+    rejected = clerk.take(path, mapping.replace('when: {"Amount": {above: 0}}', ""), "--dry-run")[2]
+    expect('2,Amount,"the amount is below zero' in rejected, rejected)
+    path = clerk.path("a.csv", f"{HEAD}Amount,Amount\nB1,Oak,{DAYS},9.00,8.00\n")
+    done = clerk.member.run("import", path, "--map", clerk.path("map.yaml", mapping), "--dry-run", check=False)
+    expect(done.returncode != 0 and "columns 5 and 6" in done.stderr, done.stderr)
+    done = clerk.member.run("metro2", "check", clerk.path("m.txt", "0426HEADER".ljust(426) + "\n" + "04261É".ljust(426) + "\n"),
+                            check=False)
+    expect("record 2 " in done.stderr and "UTF-8" in done.stderr, done.stderr)
+
+
 def list_imports(build, _rng):
     """Imports of accounting exports never make a wrong debt or post a foreign payment without saying so."""
     with Consortium(build, members=(("creditor", "creditor,servicer"),)) as consortium, \
@@ -135,3 +151,4 @@ def list_imports(build, _rng):
         suggestions(clerk)
         workbooks(clerk)
         currencies(clerk)
+        untidy_files(clerk)

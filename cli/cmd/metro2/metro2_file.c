@@ -42,6 +42,7 @@ static void window_settle(struct tl_metro2_file *file, size_t from)
         file->at = 3;
     if (!file->begun)
         file->returns = !packed && file->len > 0 && memchr(text, '\n', file->len) == NULL;
+    file->may_be_utf8 = file->begun ? file->may_be_utf8 : !packed;
     file->begun = true;
     for (size_t i = from; file->returns && i < file->len; i++)
         if (file->window[i] == '\r')
@@ -73,6 +74,21 @@ static enum tl_status refill(struct tl_metro2_file *file)
     return TL_OK;
 }
 
+/* Fields are counted in bytes, so the findings would blame the fields behind such a letter. */
+static void utf8_warn(struct tl_metro2_file *file, size_t len)
+{
+    const uint8_t *text = file->window + file->at;
+
+    for (size_t i = 0; i + 1u < len && file->may_be_utf8; i++)
+        if (text[i] >= 0xc2 && text[i] <= 0xf4 && (text[i + 1u] & 0xc0) == 0x80) {
+            file->may_be_utf8 = false;
+            tl_warning("record %" PRIu64
+                       " of '%s' has a letter in UTF-8, such as one with an accent; it takes "
+                       "several bytes and shifts the fields behind it; save the file as ASCII",
+                       file->reader.number, file->path);
+        }
+}
+
 enum tl_status tl_metro2_file_next(struct tl_metro2_file *file, struct tl_metro2_record *record)
 {
     enum tl_status status = TL_ERR_EARLY;
@@ -86,6 +102,7 @@ enum tl_status tl_metro2_file_next(struct tl_metro2_file *file, struct tl_metro2
         status =
             tl_metro2_read(&file->reader, tl_bytes(file->window + file->at, file->len - file->at),
                            file->ended, &used, record);
+        utf8_warn(file, used);
         file->at += used;
     }
     if (status == TL_ERR_ENCODING)

@@ -19,7 +19,8 @@ struct tl_metro2_file {
     size_t len;
     bool ended;
     bool begun;
-    bool returns; /* carriage returns alone end its lines */
+    bool may_be_utf8; /* it is text, and no letter in UTF-8 has come up yet */
+    bool returns;     /* carriage returns alone end its lines */
     uint8_t *window;
 };
 

@@ -189,6 +189,24 @@ static const char *why_no_date(enum tl_status status, struct tl_bytes text)
                                : "not a date of this format";
 }
 
+/* Databases and spreadsheets write a day as its midnight. */
+static struct tl_bytes without_midnight(struct tl_bytes text)
+{
+    static const char *const times[] = {"00:00:00",      "00:00:00.000", "00:00:00Z",
+                                        "00:00:00.000Z", "00:00",        "0:00",
+                                        "0:00:00",       "12:00:00 AM",  "12:00 AM"};
+
+    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
+        size_t len = strlen(times[i]);
+        size_t at = text.len > len ? text.len - len - 1u : 0;
+
+        if (at > 0 && (text.ptr[at] == ' ' || text.ptr[at] == 'T') &&
+            memcmp(text.ptr + at + 1u, times[i], len) == 0)
+            return tl_bytes(text.ptr, at);
+    }
+    return text;
+}
+
 enum tl_status tl_map_date(const struct tl_map_value *value, const char *form, struct tl_bytes text,
                            bool constant, int32_t *days, const char **reason)
 {
@@ -200,6 +218,8 @@ enum tl_status tl_map_date(const struct tl_map_value *value, const char *form, s
         return TL_OK;
     if (!constant || !tl_date_parse(text, days))
         status = tl_date_read(text, form, days);
+    if (status == TL_ERR_ENCODING)
+        status = tl_date_read(without_midnight(text), form, days);
     if (status != TL_OK) {
         *reason = why_no_date(status, text);
         return status;

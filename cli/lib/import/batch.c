@@ -340,6 +340,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     r->batch = batch;
     r->map = map;
     r->source = source;
+    r->currency.listener = source->listener;
     r->currency.client = source->client;
     r->why = why;
     r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);

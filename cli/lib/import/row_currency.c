@@ -1,6 +1,7 @@
 /* Compares the currency that a row states with that of its debt. */
 #include "row_currency.h"
 
+#include "base/tell.h"
 #include "client/requests.h"
 #include "mapping/column_role.h"
 
@@ -61,26 +62,42 @@ static enum tl_status refuse(struct tl_map_result *result, size_t number)
                       result->currency->code, debt != NULL ? debt->code : "another currency");
 }
 
+/* A spreadsheet's format may add its own country's sign, so for a new debt the mapping decides. */
+static enum tl_status warn_once(struct tl_row_currency *check, const struct tl_csv_row *row,
+                                const struct tl_map_result *result)
+{
+    if (!check->warned)
+        tl_warn(check->listener, NULL,
+                "line %zu has an amount in %s, but its debt gets the mapping's currency, which is "
+                "another",
+                row->line, result->currency->code);
+    check->warned = true;
+    return TL_OK;
+}
+
 enum tl_status tl_row_currency_check(struct tl_row_currency *check, const struct tl_csv_row *row,
                                      struct tl_map_result *result, struct tl_why *why)
 {
     const struct tl_digest key = {tl_get_u64be(result->case_id.b),
                                   tl_get_u64be(result->case_id.b + 8) | 1u};
-    struct tl_bytes cell = check->column >= 0 ? row->field[check->column] : TL_BYTES_NONE;
+    struct tl_bytes cell = check->column >= 0 && (size_t)check->column < row->count
+                               ? row->field[check->column]
+                               : TL_BYTES_NONE;
+    const struct tl_currency *stated = cell.len > 0 ? tl_currency_find(cell) : NULL;
     bool has_amount = false;
     enum tl_status status = TL_OK;
     uint32_t named;
     size_t *known;
 
-    if (result->currency == NULL && cell.len > 0)
-        result->currency = tl_currency_find(cell);
+    if (stated != NULL)
+        result->currency = stated;
     if (result->currency == NULL)
         return TL_OK;
     named = entries_currency(result, &has_amount);
     if (!has_amount)
         return TL_OK;
     if (named != 0 && named != result->currency->number)
-        return refuse(result, named);
+        return stated != NULL ? refuse(result, named) : warn_once(check, row, result);
     known = tl_index_at(&check->cases, key);
     if (*known == 0 && named == 0 && check->client != NULL)
         status = ledger_currency(check->client, &result->case_id, known, why);

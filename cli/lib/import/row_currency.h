@@ -10,8 +10,10 @@
 
 struct tl_row_currency {
     struct tl_client *client; /* NULL: only the cases of this file are known */
-    int column;               /* of currencies; -1: none */
-    struct tl_index cases;    /* the currency of each that was seen */
+    const struct tl_listener *listener;
+    bool warned;
+    int column;            /* of currencies; -1: none */
+    struct tl_index cases; /* the currency of each that was seen */
 };
 
 /* `header` is NULL where the file has none. */

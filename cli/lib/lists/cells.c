@@ -28,6 +28,14 @@ const char *tl_cell(const struct tl_cells_row *row, size_t column)
     return column < row->count ? row->text + row->start[column] : "";
 }
 
+bool tl_columns_unused(const struct tl_cells *cells, size_t column)
+{
+    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
+        if (cells->of[role] == column)
+            return false;
+    return true;
+}
+
 static bool is_day(struct tl_bytes text)
 {
     struct tl_day_readings readings;

@@ -125,14 +125,6 @@ uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, 
     return score - (cells->column[column].values.filled == 0 ? 20u : 0u);
 }
 
-bool tl_columns_unused(const struct tl_cells *cells, size_t column)
-{
-    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
-        if (cells->of[role] == column)
-            return false;
-    return true;
-}
-
 /* The strongest pair of a role and a column first, until none is left. */
 void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES])
 {

@@ -4,26 +4,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
-const char *tl_open_kind_word(enum tl_open_kind kind)
-{
-    static const char *const words[] = {"invoice", "credit memo", "unapplied payment"};
-
-    return words[kind];
-}
-
-const char *tl_open_skip_word(enum tl_open_skip reason)
-{
-    static const char *const words[TL_SKIP_REASONS] = {
-        [TL_SKIP_HEADING] = "heading",     [TL_SKIP_NOTE] = "note",
-        [TL_SKIP_SUBTOTAL] = "subtotal",   [TL_SKIP_TOTAL] = "total",
-        [TL_SKIP_PAID] = "paid",           [TL_SKIP_VOID] = "void",
-        [TL_SKIP_DRAFT] = "draft",         [TL_SKIP_WRITTEN_OFF] = "written off",
-        [TL_SKIP_ZERO] = "nothing open",   [TL_SKIP_NOT_RECEIVABLE] = "not a receivable",
-        [TL_SKIP_LINE_ITEM] = "line item", [TL_SKIP_APPLIED] = "applied to its invoice"};
-
-    return words[reason];
-}
-
 static enum tl_status steps_run(struct tl_open_reader *r)
 {
     static enum tl_status (*const steps[])(struct tl_open_reader *) = {

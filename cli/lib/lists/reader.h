@@ -51,6 +51,7 @@ struct tl_cells {
 TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
                                          const char *sheet, struct tl_why *why);
 void tl_cells_free(struct tl_cells *cells);
+bool tl_columns_unused(const struct tl_cells *cells, size_t column);
 /* Trimmed and on one line; "" for TL_NO_COLUMN and past the end of the row. */
 const char *tl_cell(const struct tl_cells_row *row, size_t column);
 
@@ -178,7 +179,6 @@ TL_MUST_USE enum tl_status tl_layout_ask(struct tl_open_reader *r, const char *k
 /* Gives each role that has no column its best one. */
 void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES]);
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column);
-bool tl_columns_unused(const struct tl_cells *cells, size_t column);
 bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b);
 /* Asks which column has the role when another one is named within `margin` as well. */
 TL_MUST_USE enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum tl_list_role role,

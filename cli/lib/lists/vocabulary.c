@@ -127,3 +127,23 @@ const struct tl_currency *tl_says_currency(const char *text)
 {
     return tl_currency_in(tl_bytes_str(text));
 }
+
+const char *tl_open_kind_word(enum tl_open_kind kind)
+{
+    static const char *const words[] = {"invoice", "credit memo", "unapplied payment"};
+
+    return words[kind];
+}
+
+const char *tl_open_skip_word(enum tl_open_skip reason)
+{
+    static const char *const words[TL_SKIP_REASONS] = {
+        [TL_SKIP_HEADING] = "heading",     [TL_SKIP_NOTE] = "note",
+        [TL_SKIP_SUBTOTAL] = "subtotal",   [TL_SKIP_TOTAL] = "total",
+        [TL_SKIP_PAID] = "paid",           [TL_SKIP_VOID] = "void",
+        [TL_SKIP_DRAFT] = "draft",         [TL_SKIP_WRITTEN_OFF] = "written off",
+        [TL_SKIP_ZERO] = "nothing open",   [TL_SKIP_NOT_RECEIVABLE] = "not a receivable",
+        [TL_SKIP_LINE_ITEM] = "line item", [TL_SKIP_APPLIED] = "applied to its invoice"};
+
+    return words[reason];
+}

@@ -136,6 +136,7 @@ struct tl_map {
     uint32_t event_count;
     const struct tl_yaml_node *columns; /* named here when there is no header */
     size_t column_count;
+    size_t columns_used; /* up to the last one that is read: a row may end there */
     const char *column_format[TL_CSV_FIELDS_MAX]; /* of dates, where it is not date_format */
     char *point;                       /* how each column writes decimals; map_column.h */
     char (*day_form)[TL_DAY_FORM_MAX]; /* and days, where not as they are stated */

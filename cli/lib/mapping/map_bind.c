@@ -9,6 +9,7 @@ struct columns {
     const struct tl_csv_row *header;
     const struct tl_yaml_node *list;
     size_t *named; /* counts what is there, and misses nothing; or NULL */
+    size_t *used;  /* columns up to the last one that is read; or NULL */
 };
 
 static int column_find(const struct columns *columns, struct tl_bytes name)
@@ -31,27 +32,45 @@ static enum tl_status no_column(const struct tl_map *map, uint32_t line, struct 
                       map->doc.name, line, (int)name.len, (const char *)name.ptr);
 }
 
-/* True when a column that is not there is an error. */
-static bool is_missing(const struct columns *columns, int column)
+/* A column must be there, and only once. */
+static enum tl_status column_check(const struct tl_map *map, const struct columns *columns,
+                                   struct tl_map_place place, struct tl_why *why)
 {
-    if (columns->named != NULL && column >= 0)
-        ++*columns->named;
-    return columns->named == NULL && column < 0;
+    const struct tl_csv_row *header = columns->header;
+    size_t next = (size_t)place.column + 1u;
+
+    if (columns->named != NULL) {
+        *columns->named += place.column >= 0;
+        return TL_OK;
+    }
+    if (place.column < 0)
+        return no_column(map, (uint32_t)place.line, place.name, why);
+    *columns->used = next > *columns->used ? next : *columns->used;
+    for (size_t i = next; header != NULL && i < header->count; i++)
+        if (tl_bytes_eq(header->field[i], place.name))
+            return tl_why_set(
+                why, TL_ERR_ENCODING,
+                "%s:%zu: columns %zu and %zu are both called \"%.*s\"; rename one in the file",
+                map->doc.name, place.line, next, i + 1u, (int)place.name.len,
+                (const char *)place.name.ptr);
+    return TL_OK;
 }
 
 static enum tl_status value_bind(const struct tl_map *map, struct tl_map_value *value,
                                  const struct columns *columns, struct tl_why *why)
 {
-    for (uint32_t i = 0; i < value->parts; i++) {
+    enum tl_status status = TL_OK;
+
+    for (uint32_t i = 0; i < value->parts && status == TL_OK; i++) {
         struct tl_map_part *part = &value->part[i];
 
         if (part->name.ptr == NULL)
             continue;
         part->column = column_find(columns, part->name);
-        if (is_missing(columns, part->column))
-            return no_column(map, value->line, part->name, why);
+        status = column_check(map, columns,
+                              (struct tl_map_place){part->column, part->name, value->line}, why);
     }
-    return TL_OK;
+    return status;
 }
 
 /* The condition's column is the key of its node. */
@@ -61,7 +80,8 @@ static enum tl_status when_bind(const struct tl_map *map, struct tl_map_when *wh
 {
     TL_CHECK(at != NULL);
     when->column = column_find(columns, at->key);
-    return is_missing(columns, when->column) ? no_column(map, at->key_line, at->key, why) : TL_OK;
+    return column_check(map, columns, (struct tl_map_place){when->column, at->key, at->key_line},
+                        why);
 }
 
 /* A workbook's date cells have no format, so they come in the one that their column is read by. */
@@ -136,8 +156,9 @@ static enum tl_status all_bind(struct tl_map *map, const struct columns *columns
 
 enum tl_status tl_map_bind(struct tl_map *map, const struct tl_csv_row *header, struct tl_why *why)
 {
-    struct columns columns = {header, map->columns, NULL};
+    struct columns columns = {header, map->columns, NULL, &map->columns_used};
 
+    map->columns_used = 0;
     map->column_count = header != NULL ? header->count : map->columns->count;
     return all_bind(map, &columns, why);
 }
@@ -146,7 +167,7 @@ size_t tl_map_names(void *map, const struct tl_csv_row *row)
 {
     struct tl_map *m = map;
     size_t count = 0;
-    struct columns columns = {row, NULL, &count};
+    struct columns columns = {row, NULL, &count, NULL};
 
     if (!m->header)
         return row->count == m->columns->count;

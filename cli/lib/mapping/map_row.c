@@ -26,6 +26,7 @@ struct work {
     bool number;             /* it is to be read as one */
     int64_t principal_minor; /* of the agreement the row made */
     int32_t opened_on;
+    const struct tl_map_value *odd_amount; /* of this entry: below zero or too large */
 };
 
 static enum tl_status refuse(struct work *w, const struct tl_map_value *value,
@@ -225,6 +226,8 @@ static enum tl_status set_number(struct work *w, const struct tl_map_field *f, v
 
     if (status != TL_OK)
         return status;
+    if (money && (value < 0 || value > TL_AMOUNT_MAX))
+        w->odd_amount = &f->value;
     if (!money && (value < 0 || (uint64_t)value > f->field->max))
         return refuse(w, &f->value, TL_ERR_RANGE, "number is out of range for",
                       tl_bytes_str(f->field->name));
@@ -641,6 +644,7 @@ static enum tl_status entry_make(struct work *w, const struct tl_map_entry *plan
     enum tl_status status;
 
     body_init(&body, plan->type->body);
+    w->odd_amount = NULL;
     if (plan->type->about_case)
         entry.case_id = w->case_id;
     status = date_of(w, &plan->date, &entry.value_date);
@@ -668,7 +672,9 @@ static enum tl_status entry_make(struct work *w, const struct tl_map_entry *plan
                                  tl_bytes(result->text.ptr + start, result->text.len - start)};
     /* What the ledger would refuse is refused here, with the row's number. */
     if (tl_entry_decode(&entry, NULL, NULL, made->bytes) != TL_OK)
-        return refuse(w, NULL, TL_ERR_RANGE, "an amount, date or text is out of range for",
+        return refuse(w, w->odd_amount, TL_ERR_RANGE,
+                      w->odd_amount != NULL ? "the amount is below zero or too large for"
+                                            : "an amount, date or text is out of range for",
                       tl_bytes_str(plan->type->name));
     result->count++;
     return TL_OK;
@@ -742,7 +748,8 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     result->column = "";
     result->text.len = 0;
     result->text.full = false;
-    if (row->count != map->column_count)
+    if (row->count > map->column_count ||
+        row->count < (map->header ? map->columns_used : map->column_count))
         return tl_why_set(&result->why, TL_ERR_ENCODING, "row has %zu fields instead of %zu",
                           row->count, map->column_count);
     status = text_of(&w, &map->case_from, &text);

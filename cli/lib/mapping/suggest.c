@@ -35,10 +35,10 @@ static size_t header_names(void *context, const struct tl_csv_row *row)
     return known < 2 ? known : known * TL_CSV_FIELDS_MAX + cells;
 }
 
-static bool is_taken(const struct tl_suggest *s, size_t before, const char *name)
+static bool is_taken(const struct tl_suggest *s, size_t column, const char *name)
 {
-    for (size_t i = 0; i < before; i++)
-        if (strcmp(s->column[i].name, name) == 0)
+    for (size_t i = 0; i < s->columns; i++)
+        if (i != column && strcmp(s->column[i].name, name) == 0)
             return true;
     return false;
 }
@@ -55,8 +55,9 @@ static void columns_begin(struct tl_suggest *s, const struct tl_csv_row *row)
         column->name = s->headless
                            ? tl_mem_copy(number, strlen(number))
                            : tl_mem_copy((const char *)row->field[i].ptr, row->field[i].len);
-        column->named = column->name[0] != '\0' && !is_taken(s, i, column->name);
     }
+    for (size_t i = 0; i < row->count; i++)
+        s->column[i].named = s->column[i].name[0] != '\0' && !is_taken(s, i, s->column[i].name);
 }
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)

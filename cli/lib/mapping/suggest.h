@@ -17,7 +17,7 @@
 
 struct tl_list_column {
     char *name;
-    bool named; /* a mapping can name it: it has a name, and no column before has the same */
+    bool named; /* a mapping can name it: it has a name, and no other column has the same */
     struct tl_column_values values;
 };
 
