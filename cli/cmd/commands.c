@@ -50,7 +50,11 @@ const struct tl_subject tl_subjects[] = {
      }},
     {"record entries",
      {
+         &tl_cmd_reconcile,
+         &tl_cmd_reconcile_undo,
          &tl_cmd_import,
+         &tl_cmd_import_list,
+         &tl_cmd_import_undo,
          &tl_cmd_interchange,
          &tl_cmd_submit,
          &tl_cmd_payment_split,

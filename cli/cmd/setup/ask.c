@@ -9,32 +9,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define NAME_MAX_SHOWN 64
 #define POLICIES_MAX   32
-
-bool tl_ask_can(void)
-{
-    return isatty(STDIN_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
-}
-
-bool tl_ask_line(const char *question, char *answer, size_t cap)
-{
-    size_t from;
-    size_t len;
-
-    (void)fprintf(stderr, "%s ", question);
-    if (fgets(answer, (int)cap, stdin) == NULL)
-        return false;
-    from = strspn(answer, " \t\r\n");
-    len = strlen(answer + from);
-    while (len > 0 && strchr(" \t\r\n", answer[from + len - 1u]) != NULL)
-        len--;
-    (void)memmove(answer, answer + from, len);
-    answer[len] = '\0';
-    return true;
-}
 
 static int by_name(const void *a, const void *b)
 {

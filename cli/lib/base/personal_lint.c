@@ -222,15 +222,15 @@ static bool is_phone(struct tl_bytes v)
     return digits >= 7 && digits <= 15 && (plus || (groups >= 3 && digits != 8));
 }
 
-static bool is_word(enum tl_letter letter)
+static bool is_word(enum tl_letter_kind letter)
 {
     return letter == TL_LETTER_CAPITAL || letter == TL_LETTER_SMALL || letter == TL_LETTER_CASELESS;
 }
 
 /* The letter after the one just taken, past the marks that belong to that. */
-static enum tl_letter next_letter(struct tl_bytes rest)
+static enum tl_letter_kind next_letter(struct tl_bytes rest)
 {
-    enum tl_letter letter = TL_LETTER_MARK;
+    enum tl_letter_kind letter = TL_LETTER_MARK;
 
     while (rest.len > 0 && letter == TL_LETTER_MARK)
         letter = tl_word_letter(tl_word_next(&rest));
@@ -247,7 +247,7 @@ static bool is_name(struct tl_bytes v)
 
     while (v.len > 0) {
         uint32_t character = tl_word_next(&v);
-        enum tl_letter letter = tl_word_letter(character);
+        enum tl_letter_kind letter = tl_word_letter(character);
 
         if (begins && letter == TL_LETTER_CASELESS)
             return true;

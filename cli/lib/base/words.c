@@ -20,7 +20,7 @@ uint32_t tl_word_next(struct tl_bytes *rest)
     return (uint32_t)character;
 }
 
-enum tl_letter tl_word_letter(uint32_t character)
+enum tl_letter_kind tl_word_letter(uint32_t character)
 {
     if (character == '\t' || character == '\r' || character == '\n')
         return TL_LETTER_BLANK;

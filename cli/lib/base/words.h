@@ -9,7 +9,7 @@
 
 #include "tl/bytes.h"
 
-enum tl_letter {
+enum tl_letter_kind {
     TL_LETTER_OTHER, /* signs, and what is no UTF-8 */
     TL_LETTER_CAPITAL,
     TL_LETTER_SMALL,
@@ -23,7 +23,7 @@ enum tl_letter {
 /* tl_word_next takes the first character off `rest`, which is not empty; 0xfffd stands for
  * a byte that begins none. */
 uint32_t tl_word_next(struct tl_bytes *rest);
-enum tl_letter tl_word_letter(uint32_t character);
+enum tl_letter_kind tl_word_letter(uint32_t character);
 
 /* tl_word_clean appends `text` in its one form, in one line (with a comma where one ended),
  * without blanks around it, and gives what it appended.  What is no UTF-8 stays as it is. */

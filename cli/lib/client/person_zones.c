@@ -194,15 +194,33 @@ static void by_phone(struct tl_bytes text, struct tl_buf *out)
 
 /* ---- addresses -------------------------------------------------------------- */
 
+#define STATES (sizeof states / sizeof states[0])
+
+/* STATES: there is none. */
+static size_t state_find(struct tl_bytes text)
+{
+    size_t i = 0;
+
+    while (i < STATES && !tl_word_same(tl_bytes_str(states[i].code), text) &&
+           !tl_word_same(tl_bytes_str(states[i].name), text))
+        i++;
+    return i;
+}
+
+const char *tl_state_code(struct tl_bytes text)
+{
+    const size_t i = state_find(text);
+
+    return i < STATES ? states[i].code : NULL;
+}
+
 static bool state_named(struct tl_bytes text, struct tl_buf *out)
 {
-    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
-        if (tl_word_same(tl_bytes_str(states[i].code), text) ||
-            tl_word_same(tl_bytes_str(states[i].name), text)) {
-            add(out, states[i].zones);
-            return true;
-        }
-    return false;
+    const size_t i = state_find(text);
+
+    if (i < STATES)
+        add(out, states[i].zones);
+    return i < STATES;
 }
 
 static bool is_zip(struct tl_bytes text)

@@ -142,6 +142,29 @@ void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t
     batch->count++;
 }
 
+bool tl_batch_add_encoded(struct tl_batch *batch, struct tl_bytes bytes, size_t line)
+{
+    const struct tl_type_info *type;
+    struct tl_entry entry;
+
+    if (tl_entry_decode(&entry, NULL, &type, bytes) != TL_OK)
+        return false;
+    tl_batch_add(batch,
+                 &(struct tl_map_made){type, entry.case_id, entry.value_date, entry.ext_ref, bytes},
+                 line);
+    return true;
+}
+
+bool tl_batch_add_entry(struct tl_batch *batch, const struct tl_entry *entry, const void *body,
+                        size_t line)
+{
+    uint8_t memory[2048];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+
+    return tl_entry_encode(&buf, entry, body) &&
+           tl_batch_add_encoded(batch, tl_buf_bytes(&buf), line);
+}
+
 /* The first row, where it names the columns, is done with. */
 static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool *header)
 {

@@ -81,6 +81,10 @@ void tl_batch_free(struct tl_batch *batch);
  * batch that is zeroed at first; tl_batch_order marks repeats and brings them in order. */
 void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t line);
 void tl_batch_order(struct tl_batch *batch);
+/* The same for an entry with its body, or an encoded one.  False: the ledger would refuse it. */
+TL_MUST_USE bool tl_batch_add_entry(struct tl_batch *batch, const struct tl_entry *entry,
+                                    const void *body, size_t line);
+TL_MUST_USE bool tl_batch_add_encoded(struct tl_batch *batch, struct tl_bytes bytes, size_t line);
 
 /* tl_batch_changed notes an entry that is not recorded, and what differs. */
 void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,

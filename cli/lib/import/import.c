@@ -86,6 +86,8 @@ static enum tl_status pass(struct tl_submitter *s, struct tl_batch *batch,
 
     if (status == TL_OK)
         status = tl_known_mark(batch, plan->client, result->deferred == 0, why);
+    if (status == TL_OK && plan->run != NULL && result->deferred == 0)
+        status = tl_run_note(plan->run, batch, why);
     if (status == TL_OK)
         status = send_all(s, batch, plan, result, why);
     deferred = tl_submitter_counts(s)->deferred - before;

@@ -17,10 +17,12 @@
 #include "batch.h"
 #include "client/faults.h"
 #include "client/submit.h"
+#include "runs.h"
 
 struct tl_import_plan {
     struct tl_client *client;
-    uint32_t batch; /* entries per envelope */
+    struct tl_import_run *run; /* notes what is sent; or NULL */
+    uint32_t batch;            /* entries per envelope */
     bool close_days;
     bool has_until;
     const char *promises; /* directory for inclusion promises, or NULL */

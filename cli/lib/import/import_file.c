@@ -22,6 +22,8 @@ struct job {
     struct tl_map map;
     struct tl_batch batch;
     struct tl_json *next;
+    struct tl_import_run run;
+    char *source;
     char quarantine[TL_PATH_MAX];
 };
 
@@ -174,6 +176,22 @@ static void release_names(struct job *job, bool in_vault)
                 why.text);
 }
 
+/* A pipe cannot be read again, so its entries stand for it. */
+static enum tl_status run_prepare(struct job *job, struct tl_why *why)
+{
+    const struct tl_bytes source = job->map.source;
+
+    job->source = tl_mem_copy(source.len > 0 ? (const char *)source.ptr : "", source.len);
+    job->run = (struct tl_import_run){.records = &job->ws->records,
+                                      .kind = TL_RUN_IMPORT,
+                                      .source = job->source,
+                                      .path = job->request->file,
+                                      .list_on = TL_DATE_NONE};
+    if (!tl_run_hash_file(&job->run.file_hash, job->request->file))
+        tl_hash_plain(&job->run.file_hash, tl_bytes(job->batch.bytes, job->batch.used));
+    return tl_runs_need(job->run.records, why);
+}
+
 static enum tl_status stopped(enum tl_status status, const char *file, uint64_t final,
                               struct tl_why *why)
 {
@@ -193,12 +211,17 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
 
     if (status == TL_OK)
         status = tl_why_wrap(why, claim_names(job, why), "cannot import '%s'", job->request->file);
+    if (status == TL_OK)
+        status = run_prepare(job, why);
     if (status != TL_OK)
         return status;
+    plan.run = &job->run;
     if (job->next != NULL)
         tl_ahead_note(job->next, tl_workspace_listener(job->ws));
     status = tl_import_run(&result, &job->batch, &plan, why);
     release_names(job, status == TL_OK && result.people > 0);
+    if (status == TL_OK)
+        status = tl_run_end(&job->run, why);
     if (status == TL_OK) {
         status = emit(job, &result, sink, why);
     } else {
@@ -244,6 +267,7 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_import_reques
     if (status == TL_OK) {
         status = run_mapped(job, sink, why);
         tl_json_free(job->next);
+        tl_mem_free(job->source);
         tl_batch_free(&job->batch);
         tl_map_free(&job->map);
     } else {

@@ -28,7 +28,7 @@ static size_t filled(const struct tl_csv_row *row, struct tl_bytes *first)
 static bool has_letter(struct tl_bytes text)
 {
     while (text.len > 0) {
-        enum tl_letter letter = tl_word_letter(tl_word_next(&text));
+        enum tl_letter_kind letter = tl_word_letter(tl_word_next(&text));
 
         if (letter != TL_LETTER_OTHER && letter != TL_LETTER_BLANK && letter != TL_LETTER_MONEY)
             return true;

@@ -52,9 +52,9 @@ static void word_end(struct words *w, size_t *at, size_t *start)
 }
 
 /* "InvoiceDate", "POAddress" and "Name1" are two words each. */
-static bool is_joint(enum tl_letter before, enum tl_letter now, struct tl_bytes rest)
+static bool is_joint(enum tl_letter_kind before, enum tl_letter_kind now, struct tl_bytes rest)
 {
-    enum tl_letter next = rest.len > 0 ? tl_word_letter(tl_word_next(&rest)) : TL_LETTER_OTHER;
+    enum tl_letter_kind next = rest.len > 0 ? tl_word_letter(tl_word_next(&rest)) : TL_LETTER_OTHER;
 
     if ((now == TL_LETTER_DIGIT) != (before == TL_LETTER_DIGIT))
         return true;
@@ -64,14 +64,14 @@ static bool is_joint(enum tl_letter before, enum tl_letter now, struct tl_bytes 
 
 static void words_of(struct words *w, struct tl_bytes name)
 {
-    enum tl_letter before = TL_LETTER_OTHER;
+    enum tl_letter_kind before = TL_LETTER_OTHER;
     size_t at = 0;
     size_t start = 0;
 
     w->count = 0;
     while (name.len > 0 && at + 2u < TEXT_MAX) {
         uint32_t c = tl_word_next(&name);
-        enum tl_letter letter = tl_word_letter(c);
+        enum tl_letter_kind letter = tl_word_letter(c);
         char plain = plain_letter(c);
         bool word = (plain >= 'a' && plain <= 'z') || (plain >= '0' && plain <= '9');
 

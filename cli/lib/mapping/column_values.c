@@ -308,7 +308,7 @@ static void text_add(struct tl_column_values *values, struct tl_bytes text)
     size_t letters = 0;
 
     for (struct tl_bytes rest = text; rest.len > 0;) {
-        enum tl_letter letter = tl_word_letter(tl_word_next(&rest));
+        enum tl_letter_kind letter = tl_word_letter(tl_word_next(&rest));
 
         blanks += letter == TL_LETTER_BLANK ? 1u : 0u;
         digits += letter == TL_LETTER_DIGIT ? 1u : 0u;

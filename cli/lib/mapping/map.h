@@ -204,6 +204,10 @@ TL_MUST_USE enum tl_status tl_map_settled(struct tl_map *map, const struct tl_ma
 /* tl_map_declared: the mapping says that a column names nobody. */
 bool tl_map_declared(const struct tl_map *map, struct tl_bytes column);
 
+/* tl_map_commit gives the salted commitment to a text, for the field named `what`. */
+void tl_map_commit(struct tl_hash *out, struct tl_bytes salt, const char *what,
+                   struct tl_bytes text);
+
 /* tl_map_case_id derives a case's id: SHA-256 over salt and source value under
  * "tallystick/import-case/v1", cut to 16 bytes. */
 void tl_map_case_id(struct tl_id *out, const struct tl_map *map, struct tl_bytes source);

@@ -191,9 +191,8 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
                         text);
 }
 
-/* A salted commitment: of a person, a debt, a document. */
-static void commit(struct tl_bytes salt, const char *what, struct tl_bytes text,
-                   struct tl_hash *out)
+void tl_map_commit(struct tl_hash *out, struct tl_bytes salt, const char *what,
+                   struct tl_bytes text)
 {
     struct tl_hasher hasher;
 
@@ -386,7 +385,7 @@ static enum tl_status set_commitment(struct work *w, const struct tl_map_field *
 
     if (status != TL_OK || text.len == 0)
         return status;
-    commit(w->salt, f->field->name, text, &hash);
+    tl_map_commit(&hash, w->salt, f->field->name, text);
     if (f->field->kind == TL_FIELD_ID) {
         (void)memcpy(at, hash.b, TL_ID_BYTES);
     } else if (f->field->kind == TL_FIELD_BIN) {

@@ -1,0 +1,150 @@
+/* Stores runs and the hashes of their entries. */
+#include "runs.h"
+
+#include "records/labels.h"
+
+#include "tl/clock.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+static const char *const steps[] = {
+    "CREATE TABLE run (number INTEGER PRIMARY KEY, kind TEXT NOT NULL, source TEXT NOT NULL,"
+    " file TEXT NOT NULL, file_hash BLOB NOT NULL, list_on INTEGER, began_s INTEGER NOT NULL,"
+    " state TEXT NOT NULL);"
+    "CREATE TABLE run_entry (hash BLOB PRIMARY KEY, run INTEGER NOT NULL, case_id TEXT NOT NULL,"
+    " type INTEGER NOT NULL);"
+    "CREATE INDEX run_entry_of ON run_entry (run, case_id);"};
+static const struct tl_records_part part = {"runs", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_runs_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+bool tl_run_hash_file(struct tl_hash *out, const char *path)
+{
+    uint8_t block[16384];
+    struct tl_hasher hasher;
+    struct stat about;
+    FILE *file;
+    size_t len;
+    bool whole;
+
+    if (stat(path, &about) != 0 || !S_ISREG(about.st_mode) || (file = fopen(path, "rb")) == NULL)
+        return false;
+    tl_hasher_init(&hasher);
+    do {
+        len = fread(block, 1, sizeof block, file);
+        tl_hasher_put(&hasher, tl_bytes(block, len));
+    } while (len == sizeof block);
+    tl_hasher_done(&hasher, out);
+    whole = ferror(file) == 0;
+    (void)fclose(file);
+    return whole;
+}
+
+/* Records that are kept apart join the member's later, so their numbers start far from those. */
+static int64_t next_number(const struct tl_records *records)
+{
+    const int64_t before =
+        records->apart ? (int64_t)(strtoull(records->id, NULL, 16) % 9000u + 1000u) * 10000 : 0;
+
+    return tl_db_number(records->db, "SELECT number FROM run ORDER BY number DESC LIMIT 1", NULL, 0,
+                        before) +
+           1;
+}
+
+/* A list that is reconciled again only completes its run.  An import that is repeated has new
+ * entries only by another mapping, and those are a run of their own. */
+static int64_t continued(const struct tl_import_run *run, const struct tl_cell cells[4])
+{
+    if (strcmp(run->kind, TL_RUN_IMPORT) == 0)
+        return tl_db_number(run->records->db,
+                            "SELECT number FROM run WHERE kind = ? AND source = ? AND file_hash = ?"
+                            " AND state = '" TL_RUN_UNFINISHED "'",
+                            cells, 3, 0);
+    return tl_db_number(
+        run->records->db,
+        "SELECT number FROM (SELECT * FROM run WHERE kind = ? AND source = ? AND " TL_RUN_STANDS
+        " ORDER BY number DESC LIMIT 1) AS newest"
+        " WHERE file_hash = ? AND list_on = ?",
+        cells, 4, 0);
+}
+
+void tl_run_begin(struct tl_import_run *run)
+{
+    const char *slash = strrchr(run->path, '/');
+    const char *name = slash != NULL ? slash + 1 : run->path;
+    struct tl_cell cells[] = {tl_cell_text(run->kind),
+                              tl_cell_text(run->source),
+                              tl_cell_blob(tl_bytes(run->file_hash.b, TL_HASH_BYTES)),
+                              run->list_on != TL_DATE_NONE ? tl_cell_int(run->list_on)
+                                                           : tl_cell_text(NULL),
+                              tl_cell_text(tl_utf8_ok(tl_bytes_str(name)) ? name : "?"),
+                              tl_cell_int((int64_t)(tl_clock_wall_ms() / 1000u)),
+                              tl_cell_int(0)};
+
+    run->number = continued(run, cells);
+    if (run->number != 0)
+        return;
+    run->number = next_number(run->records);
+    cells[6] = tl_cell_int(run->number);
+    tl_db_put(run->records->db,
+              "INSERT INTO run (kind, source, file_hash, list_on, file, began_s, number, state)"
+              " VALUES (?, ?, ?, ?, ?, ?, ?, '" TL_RUN_UNFINISHED "')",
+              cells, sizeof cells / sizeof cells[0]);
+}
+
+static void note_entry(const struct tl_import_run *run, const struct tl_batch_item *item,
+                       struct tl_bytes entry)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_hash hash;
+    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES)),
+                                    tl_cell_int(run->number), tl_cell_case(hex, &item->case_id),
+                                    tl_cell_int(item->type)};
+
+    tl_hash_plain(&hash, entry);
+    tl_db_put(run->records->db,
+              "INSERT INTO run_entry VALUES (?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE"
+              " SET run = excluded.run",
+              cells, 4);
+}
+
+enum tl_status tl_run_note(struct tl_import_run *run, const struct tl_batch *batch,
+                           struct tl_why *why)
+{
+    tl_db_begin(run->records->db);
+    for (size_t i = 0; i < batch->count; i++) {
+        if (batch->item[i].known != 0)
+            continue;
+        if (run->number == 0)
+            tl_run_begin(run);
+        note_entry(run, &batch->item[i], tl_batch_entry(batch, i));
+    }
+    return tl_why_wrap(why, tl_records_commit(run->records->db, why),
+                       "cannot note the run in the member's records");
+}
+
+enum tl_status tl_run_end(const struct tl_import_run *run, struct tl_why *why)
+{
+    const struct tl_cell cells[] = {tl_cell_text(run->kind), tl_cell_text(run->source),
+                                    tl_cell_blob(tl_bytes(run->file_hash.b, TL_HASH_BYTES))};
+
+    tl_db_put(run->records->db,
+              "UPDATE run SET state = '" TL_RUN_RECORDED "' WHERE kind = ? AND source = ?"
+              " AND file_hash = ? AND state = '" TL_RUN_UNFINISHED "'",
+              cells, 3);
+    return tl_db_status(run->records->db, why);
+}
+
+enum tl_status tl_run_mark(struct tl_records *records, int64_t number, const char *state,
+                           struct tl_why *why)
+{
+    const struct tl_cell cells[] = {tl_cell_text(state), tl_cell_int(number)};
+
+    tl_db_put(records->db, "UPDATE run SET state = ? WHERE number = ?", cells, 2);
+    return tl_db_status(records->db, why);
+}

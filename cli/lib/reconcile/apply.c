@@ -1,0 +1,247 @@
+/* Records a plan: first the member's records, then the entries, then the vault.  Each step can be
+ * repeated, so after a crash the next plan has what is left. */
+#include "plan.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "import/import.h"
+#include "records/labels.h"
+#include "workspace/follow.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define BATCH 1024u
+
+/* ---- entries ---- */
+
+struct making {
+    const struct tl_reconcile *r;
+    struct tl_batch batch;
+    size_t debt;
+    uint32_t entries; /* that its case has had */
+    bool fits;
+};
+
+/* The reference follows from the case's state, so two programs that saw the same send the same. */
+static void add(struct making *m, uint16_t type, const void *body)
+{
+    char ref[TL_EXT_REF_MAX];
+    char day[11];
+    struct tl_entry entry = {
+        .type = type, .case_id = m->r->debt[m->debt].id, .value_date = m->r->run.list_on};
+
+    tl_date_text(day, entry.value_date);
+    (void)snprintf(ref, sizeof ref, "list/%s/%" PRIu32, day, m->entries++);
+    entry.ext_ref = tl_bytes_str(ref);
+    m->fits = m->fits && tl_batch_add_entry(&m->batch, &entry, body, m->debt + 1u);
+}
+
+static int32_t first_of(int32_t a, int32_t b)
+{
+    return a != TL_DATE_NONE ? a : b;
+}
+
+static void add_new(struct making *m, const struct tl_list_debt *debt)
+{
+    const struct tl_reconcile *r = m->r;
+    const struct tl_open_item *item = debt->item;
+    const struct tl_list_customer *customer = tl_list_customer_of(r, debt);
+    const int32_t due_by_now = item->due_on < r->as_of ? item->due_on : TL_DATE_NONE;
+    char jurisdiction[TL_JURISDICTION_TEXT];
+    struct tl_hash subject;
+    struct tl_body_agreement body = {.debt_class = r->debt_class,
+                                     .currency = (uint16_t)item->currency,
+                                     .policy = tl_bytes_str(r->terms.policy),
+                                     .opened_on =
+                                         first_of(item->issued_on, first_of(due_by_now, r->as_of)),
+                                     .due_on = TL_DATE_NONE};
+
+    tl_list_jurisdiction(jurisdiction, r, customer);
+    body.jurisdiction = tl_bytes_str(jurisdiction);
+    if (customer->key[0] != '\0') {
+        tl_map_commit(&subject, tl_bytes(r->map->salt, r->map->salt_len), "subject",
+                      tl_bytes_str(customer->key));
+        body.subject = tl_bytes(subject.b, TL_HASH_BYTES);
+    }
+    if (item->open_minor > 0) {
+        body.due_on = first_of(item->due_on, body.opened_on);
+        body.principal_minor =
+            item->original_minor > item->open_minor ? item->original_minor : item->open_minor;
+    }
+    add(m, TL_ENTRY_AGREEMENT, &body);
+    if (body.principal_minor != item->open_minor)
+        add(m, TL_ENTRY_LISTED, &debt->difference.body);
+}
+
+static void add_debt(struct making *m, const struct tl_list_debt *debt)
+{
+    const struct tl_difference *d = &debt->difference;
+
+    m->entries = d->entries;
+    if (d->charge_off)
+        add(m, TL_ENTRY_CHARGE_OFF, &(struct tl_body_charge_off){TL_CHARGE_OFF_OTHER});
+    if (d->kind == TL_CHANGE_NEW)
+        add_new(m, debt);
+    else if (d->kind == TL_CHANGE_VOID)
+        add(m, TL_ENTRY_CANCEL_DEBT, &(struct tl_body_cancel){TL_CANCEL_ERROR});
+    else
+        add(m, TL_ENTRY_LISTED, &d->body);
+}
+
+static enum tl_status entries_make(struct making *m, struct tl_why *why)
+{
+    for (m->debt = 0; m->debt < m->r->debts; m->debt++) {
+        const struct tl_list_debt *debt = &m->r->debt[m->debt];
+
+        if (tl_list_debt_differs(debt) && !tl_list_debt_is_held(debt))
+            add_debt(m, debt);
+        if (!m->fits)
+            return tl_why_set(why, TL_ERR_RANGE, "line %zu has an amount or date out of range",
+                              debt->item != NULL ? debt->item->line : 0);
+    }
+    return TL_OK;
+}
+
+static void fault_set(struct tl_reconcile *r, uint32_t line, const char *text)
+{
+    if (line > 0 && r->debt[line - 1u].fault == NULL)
+        r->debt[line - 1u].fault = tl_mem_copy(text, strlen(text));
+}
+
+static enum tl_status entries_send(struct tl_reconcile *r, struct tl_batch *batch,
+                                   struct tl_why *why)
+{
+    const struct tl_import_plan plan = {.client = r->ws->client, .batch = BATCH, .run = &r->run};
+    struct tl_import_result result;
+    enum tl_status status;
+
+    if (batch->count == 0)
+        return TL_OK;
+    status = tl_import_run(&result, batch, &plan, why);
+    r->entries = result.sent;
+    for (size_t i = 0; i < result.faults.count; i++)
+        fault_set(r, result.faults.item[i].line, result.faults.item[i].why);
+    for (size_t i = 0; i < batch->changes; i++)
+        fault_set(r, batch->change[i].line, "another list changed it at the same time");
+    tl_faults_free(&result.faults);
+    return status;
+}
+
+/* ---- the member's records ---- */
+
+static void label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+                       const struct tl_list_debt *debt)
+{
+    const char *customer = tl_list_customer_of(r, debt)->key;
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell id = tl_cell_case(hex, &debt->id);
+
+    if (debt->number[0] == '\0' || debt->source != NULL || strcmp(debt->customer, customer) != 0)
+        tl_label_keep(labeling, &(struct tl_label){.case_id = debt->id,
+                                                   .number = tl_bytes_str(debt->item->key),
+                                                   .customer = tl_bytes_str(customer),
+                                                   .source = tl_bytes_str(r->run.source)});
+    if (!debt->listed)
+        tl_db_put(r->records->db,
+                  "INSERT INTO list_case VALUES (?, 0, 0, 0) ON CONFLICT DO NOTHING", &id, 1);
+}
+
+static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
+{
+    struct tl_labeling labeling;
+
+    tl_labels_begin(&labeling, r->records);
+    if (tl_list_last_run(r) != r->last_run)
+        tl_db_fail(r->records->db, TL_ERR_CONFLICT,
+                   "another list was recorded or undone meanwhile; reconcile this one again");
+    tl_run_begin(&r->run);
+    tl_list_terms_keep(r);
+    for (size_t i = 0; i < r->debts; i++)
+        if (tl_list_debt_is_named(&r->debt[i]))
+            label_keep(r, &labeling, &r->debt[i]);
+    r->ws->labeled = r->ws->labeled || labeling.changed > 0;
+    return tl_records_commit(r->records->db, why);
+}
+
+/* ---- the whole ---- */
+
+/* The user may have taken long to agree. */
+static enum tl_status refresh(struct tl_reconcile *r, struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_records(r->ws, &r->records, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(r->ws, &r->book, why);
+    return status == TL_OK && r->book->next != r->book_next ? tl_list_compare(r, why) : status;
+}
+
+static enum tl_status verdict(const struct tl_reconcile *r)
+{
+    const struct tl_listener *listener = tl_workspace_listener(r->ws);
+    size_t held = 0;
+    size_t faults = 0;
+    size_t unrecorded = 0;
+    const char *reason = "";
+
+    for (size_t i = 0; i < r->debts; i++) {
+        held += tl_list_debt_is_held(&r->debt[i]);
+        unrecorded += r->debt[i].difference.news;
+        if (r->debt[i].fault != NULL && faults++ == 0)
+            reason = r->debt[i].fault;
+    }
+    if (held > 0)
+        tl_warn(listener, "allow_protected", "changes to protected debts that were held back: %zu",
+                held);
+    if (unrecorded > 0)
+        tl_warn(listener, NULL, "rows that cannot be recorded: %zu; the note on each says why",
+                unrecorded);
+    if (faults > 0)
+        tl_warn(listener, NULL, "changes that the contract denied or flagged: %zu, such as: %s",
+                faults, reason);
+    return held + unrecorded + faults > 0 ? TL_ERR_PARTIAL : TL_OK;
+}
+
+static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, struct tl_why *why)
+{
+    enum tl_status status = records_write(r, why);
+
+    if (status != TL_OK)
+        return status;
+    status = entries_send(r, batch, why);
+    if (status == TL_OK)
+        status = tl_list_people_send(r, why);
+    if (status == TL_OK)
+        status = tl_run_end(&r->run, why);
+    return tl_why_wrap(why, status, "run %" PRId64 " is unfinished; reconcile the file again",
+                       r->run.number);
+}
+
+enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
+{
+    const struct tl_reconcile_counts counts = tl_reconcile_counts(plan);
+    struct making m = {.r = plan, .fits = true};
+    enum tl_status status;
+
+    if (plan->customer == NULL || plan->run.number != 0)
+        return tl_why_set(why, TL_ERR_USAGE, "the plan is incomplete, or was applied already");
+    if (counts.stops != 0)
+        return tl_why_set(why, TL_ERR_REFUSED, "the list is stopped, and nothing was recorded");
+    if (counts.people > 0 && !tl_workspace_may(plan->ws, TL_RIGHT_VAULT))
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "the key needs the vault right to store customers' names and addresses");
+    status = refresh(plan, why);
+    if (status == TL_OK)
+        status = entries_make(&m, why);
+    if (status == TL_OK)
+        status = record(plan, &m.batch, why);
+    tl_batch_free(&m.batch);
+    if (status != TL_OK)
+        return status;
+    plan->applied = true;
+    *why = (struct tl_why){0};
+    tl_inform(tl_workspace_listener(plan->ws), NULL,
+              "recorded as run %" PRId64 ": %" PRIu64 " entries, %" PRIu64 " names and addresses",
+              plan->run.number, plan->entries, plan->people);
+    return verdict(plan);
+}

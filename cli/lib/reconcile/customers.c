@@ -1,0 +1,242 @@
+/* Keeps each customer's name and address in the vault, for all of that customer's open debts.
+ *
+ * The records hold keyed hashes of what each case was last given.  So what is unchanged costs no
+ * request, and a list does not overwrite a correction until its own address changes. */
+#include "plan.h"
+
+#include "base/mem.h"
+#include "base/words.h"
+#include "client/requests.h"
+#include "records/labels.h"
+
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define AT(member) offsetof(struct tl_open_customer, member)
+
+/* The vault's names are those that work lists prefer. */
+static const struct {
+    const char *name;
+    size_t at;
+    bool postal;
+} parts[] = {{"street", AT(street), true},   {"city", AT(city), true},
+             {"state", AT(state), true},     {"zip", AT(postcode), true},
+             {"country", AT(country), true}, {"email", AT(email), false},
+             {"phone", AT(phone), false}};
+#define PARTS (sizeof parts / sizeof parts[0])
+
+static const char *part_of(const struct tl_open_customer *customer, size_t part)
+{
+    const char *text;
+
+    (void)memcpy(&text, (const char *)customer + parts[part].at, sizeof text);
+    return text;
+}
+
+/* 0: all are empty. */
+static int64_t hash_of(const struct tl_reconcile *r, const char *const *texts, size_t count)
+{
+    struct tl_hash hash = {{0}};
+    struct tl_hasher hasher;
+    size_t len = 0;
+
+    tl_hasher_init(&hasher);
+    for (size_t i = 0; i < count; i++) {
+        len += strlen(texts[i]);
+        tl_hasher_put(&hasher, tl_bytes(texts[i], strlen(texts[i]) + 1u));
+    }
+    tl_hasher_done(&hasher, &hash);
+    tl_records_derive(&hash, tl_bytes(r->records->key.b, sizeof r->records->key.b), "person",
+                      tl_bytes(hash.b, TL_HASH_BYTES));
+    return len > 0 ? (int64_t)(tl_get_u64be(hash.b) >> 1 | 1u) : 0;
+}
+
+static struct tl_list_customer customer_from(const struct tl_reconcile *r,
+                                             const struct tl_open_customer *row)
+{
+    const char *address[PARTS];
+
+    for (size_t i = 0; i < PARTS; i++)
+        address[i] = part_of(row, i);
+    return (struct tl_list_customer){.key = tl_list_customer_key(row),
+                                     .row = row,
+                                     .name_hash =
+                                         hash_of(r, (const char *[]){row->number, row->name}, 2),
+                                     .address_hash = hash_of(r, address, PARTS)};
+}
+
+static int by_key(const void *a, const void *b)
+{
+    const struct tl_list_customer *x = a;
+    const struct tl_list_customer *y = b;
+
+    return strcmp(x->key, y->key);
+}
+
+static struct tl_list_customer *find(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    const struct tl_list_customer key = {
+        .key = debt->item != NULL ? tl_list_customer_key(&r->list.customers[debt->item->customer])
+                                  : debt->customer};
+
+    if (debt->item == NULL && (debt->source != NULL || key.key[0] == '\0'))
+        return NULL;
+    return bsearch(&key, r->customer, r->list.customer_count, sizeof key, by_key);
+}
+
+const struct tl_list_customer *tl_list_customer_of(const struct tl_reconcile *r,
+                                                   const struct tl_list_debt *debt)
+{
+    return find(r, debt);
+}
+
+void tl_list_customers_find(struct tl_reconcile *r)
+{
+    r->customer = tl_mem_new(r->list.customer_count + 1u, sizeof *r->customer);
+    for (size_t i = 0; i < r->list.customer_count; i++)
+        r->customer[i] = customer_from(r, &r->list.customers[i]);
+    qsort(r->customer, r->list.customer_count, sizeof *r->customer, by_key);
+    for (size_t i = 0; i < r->debts; i++) {
+        const struct tl_list_debt *debt = &r->debt[i];
+        struct tl_list_customer *customer = find(r, debt);
+
+        if (customer == NULL || customer->key[0] == '\0' || debt->stored.address == 0 ||
+            debt->erased || strcmp(debt->customer, customer->key) != 0)
+            continue;
+        if (customer->addressed == NULL ||
+            debt->stored.address_run > customer->addressed->stored.address_run)
+            customer->addressed = debt;
+    }
+}
+
+/* ---- what is due ---- */
+
+/* A debt of a list without addresses gets the one that its customer's other debts have. */
+static int64_t address_wanted(const struct tl_list_customer *customer)
+{
+    if (customer->address_hash != 0 || customer->addressed == NULL)
+        return customer->address_hash;
+    return customer->addressed->stored.address;
+}
+
+static bool address_is_due(const struct tl_list_customer *customer, const struct tl_list_debt *debt)
+{
+    return address_wanted(customer) != 0 && address_wanted(customer) != debt->stored.address;
+}
+
+static bool name_is_due(const struct tl_list_customer *customer, const struct tl_list_debt *debt)
+{
+    return customer->name_hash != 0 && customer->name_hash != debt->stored.name;
+}
+
+static bool stays_open(const struct tl_list_debt *debt)
+{
+    const struct tl_difference *d = &debt->difference;
+
+    if (debt->item != NULL)
+        return tl_list_debt_is_named(debt) && (d->kind != TL_CHANGE_NEW || debt->fault == NULL);
+    return debt->open && d->kind != TL_CHANGE_OUTSIDE &&
+           (tl_list_debt_is_held(debt) || d->net_minor + d->change_minor != 0);
+}
+
+bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    const struct tl_list_customer *customer = stays_open(debt) ? find(r, debt) : NULL;
+
+    return customer != NULL && !debt->erased &&
+           (name_is_due(customer, debt) || address_is_due(customer, debt));
+}
+
+/* ---- sending ---- */
+
+static void add(struct tl_people *people, const struct tl_list_debt *debt, const char *name,
+                struct tl_bytes value)
+{
+    tl_people_add(people, &debt->id, &(struct tl_vault_text){tl_bytes_str(name), value});
+}
+
+static void add_listed(struct tl_people *people, const struct tl_list_debt *debt,
+                       const struct tl_open_customer *row)
+{
+    /* No part of the old address may stay in the new one. */
+    const bool moves = debt->stored.address != 0 && row->street[0] != '\0';
+
+    for (size_t i = 0; i < PARTS; i++)
+        if (part_of(row, i)[0] != '\0' || (moves && parts[i].postal))
+            add(people, debt, parts[i].name, tl_bytes_str(part_of(row, i)));
+}
+
+static enum tl_status add_known(struct tl_reconcile *r, struct tl_people *people,
+                                const struct tl_list_debt *debt, const struct tl_id *from,
+                                struct tl_why *why)
+{
+    const struct tl_vault_query query = {*from, tl_bytes_str("import")};
+    struct tl_personal known;
+    struct tl_personal_field field;
+    const enum tl_status status = tl_ask_vault_get(r->ws->client, &query, &known, why);
+
+    while (status == TL_OK && tl_list_next(&known.fields, &tl_personal_field_record, &field))
+        for (size_t i = 0; i < PARTS; i++)
+            if (tl_bytes_eq(field.name, tl_bytes_str(parts[i].name)))
+                add(people, debt, parts[i].name, field.value);
+    return tl_why_wrap(why, status, "cannot read a customer's address from the vault");
+}
+
+static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
+                             const struct tl_list_debt *debt, struct tl_why *why)
+{
+    const struct tl_list_customer *customer = find(r, debt);
+    const struct tl_open_customer *row = customer->row;
+
+    if (name_is_due(customer, debt) && row->name[0] != '\0')
+        add(people, debt, "name", tl_bytes_str(row->name));
+    if (name_is_due(customer, debt) && row->number[0] != '\0')
+        add(people, debt, TL_LABEL_CUSTOMER, tl_bytes_str(row->number));
+    if (!address_is_due(customer, debt))
+        return TL_OK;
+    if (customer->address_hash == 0)
+        return add_known(r, people, debt, &customer->addressed->id, why);
+    add_listed(people, debt, row);
+    return TL_OK;
+}
+
+static void note_stored(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    const struct tl_list_customer *customer = find(r, debt);
+    const bool moved = address_is_due(customer, debt);
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {
+        tl_cell_case(hex, &debt->id), tl_cell_int(customer->name_hash),
+        tl_cell_int(moved ? address_wanted(customer) : debt->stored.address),
+        tl_cell_int(moved ? r->run.number : debt->stored.address_run)};
+
+    tl_db_put(r->records->db,
+              "INSERT INTO list_case VALUES (?, ?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
+              " name_hash = excluded.name_hash, address_hash = excluded.address_hash,"
+              " address_run = excluded.address_run",
+              cells, 4);
+}
+
+enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why)
+{
+    struct tl_people people = {0};
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < r->debts && status == TL_OK; i++)
+        if (tl_list_person_is_due(r, &r->debt[i]))
+            status = gather(r, &people, &r->debt[i], why);
+    if (status == TL_OK)
+        status = tl_people_send(&people, r->ws->client, &r->people, why);
+    tl_people_free(&people);
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(r->records->db);
+    for (size_t i = 0; i < r->debts; i++)
+        if (tl_list_person_is_due(r, &r->debt[i]))
+            note_stored(r, &r->debt[i]);
+    tl_db_script(r->records->db,
+                 "UPDATE list_case SET name_hash = 0, address_hash = 0 WHERE case_id IN"
+                 " (SELECT case_id FROM label WHERE sealed IS NULL)");
+    return tl_records_commit(r->records->db, why);
+}

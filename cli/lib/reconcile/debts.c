@@ -1,0 +1,333 @@
+/* Loads the cases that the member's records know, and leads each row of the list to one. */
+#include "plan.h"
+
+#include "base/mem.h"
+#include "base/words.h"
+#include "records/labels.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static char *text_new(struct tl_bytes text)
+{
+    uint8_t memory[TL_VAULT_VALUE_MAX];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    const struct tl_bytes clean = tl_word_clean(&buf, text);
+    const struct tl_bytes kept = buf.full ? text : clean;
+
+    return tl_mem_copy(kept.len > 0 ? (const char *)kept.ptr : "", kept.len);
+}
+
+static struct tl_list_debt *debt_add(struct tl_reconcile *r, const struct tl_label *label)
+{
+    struct tl_list_debt *debt;
+
+    r->debt = tl_mem_grow(r->debt, &r->debt_cap, r->debts + 1u, sizeof *r->debt);
+    debt = &r->debt[r->debts++];
+    *debt = (struct tl_list_debt){.id = label->case_id,
+                                  .number = text_new(label->number),
+                                  .customer = text_new(label->customer),
+                                  .erased = label->erased};
+    if (!tl_bytes_eq(label->source, tl_bytes_str(r->run.source)))
+        debt->source = text_new(label->source);
+    return debt;
+}
+
+static int by_id(const void *a, const void *b)
+{
+    const struct tl_list_debt *x = a;
+    const struct tl_list_debt *y = b;
+
+    return memcmp(x->id.b, y->id.b, TL_ID_BYTES);
+}
+
+static void debts_sort(struct tl_reconcile *r)
+{
+    if (r->debts > 0)
+        qsort(r->debt, r->debts, sizeof *r->debt, by_id);
+}
+
+/* Among the first `count`, which are in order. */
+static struct tl_list_debt *debt_find(const struct tl_reconcile *r, size_t count,
+                                      const struct tl_id *id)
+{
+    const struct tl_list_debt key = {.id = *id};
+
+    return count > 0 ? bsearch(&key, r->debt, count, sizeof *r->debt, by_id) : NULL;
+}
+
+static struct tl_list_debt *debt_of(const struct tl_reconcile *r, const struct tl_cell *cell)
+{
+    struct tl_id id;
+
+    return tl_cell_to_case(&id, cell) ? debt_find(r, r->debts, &id) : NULL;
+}
+
+void tl_list_debts_free(struct tl_reconcile *r)
+{
+    for (size_t i = 0; i < r->debts; i++) {
+        tl_mem_free(r->debt[i].number);
+        tl_mem_free(r->debt[i].customer);
+        tl_mem_free(r->debt[i].source);
+        tl_mem_free(r->debt[i].fault);
+    }
+    tl_mem_free(r->debt);
+}
+
+/* ---- loading ---- */
+
+struct walk {
+    struct tl_reconcile *r;
+    tl_list_case_visit *visit;
+    struct tl_case c;
+};
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct walk *walk = host;
+    struct tl_list_debt *debt = debt_of(walk->r, &row->cell[0]);
+
+    if (debt == NULL)
+        return true;
+    if (tl_case_decode(&walk->c, row->cell[1].bytes) != TL_OK) {
+        tl_db_fail(walk->r->book->db, TL_ERR_CORRUPT, "a case's record does not decode");
+        return false;
+    }
+    walk->visit(walk->r, debt, &walk->c);
+    return true;
+}
+
+enum tl_status tl_list_cases_each(struct tl_reconcile *r, tl_list_case_visit *visit,
+                                  struct tl_why *why)
+{
+    struct walk walk = {.r = r, .visit = visit};
+
+    tl_db_each(r->book->db, "SELECT case_id, record FROM case_now WHERE party <> 0", NULL, 0,
+               &(struct tl_db_visitor){take_case, &walk});
+    return tl_casebook_status(r->book, why);
+}
+
+static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
+{
+    debt->exists = !c->undone && c->owner == r->self;
+    debt->open = debt->exists && tl_listing_follows(c) && tl_case_net(c) != 0;
+    debt->has_terms = c->debt_class == r->debt_class &&
+                      tl_bytes_eq(c->policy_name, tl_bytes_str(r->terms.policy));
+    debt->currency = c->currency;
+    debt->due_on = c->list_begun ? c->list_due_on : c->due_on;
+    if (c->jurisdiction.len > 0)
+        (void)memcpy(debt->jurisdiction, c->jurisdiction.ptr, c->jurisdiction.len);
+}
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    if (!label->learned)
+        (void)debt_add(host, label);
+    return true;
+}
+
+static bool take_listed(void *host, const struct tl_db_row *row)
+{
+    struct tl_list_debt *debt = debt_of(host, &row->cell[0]);
+
+    if (debt != NULL) {
+        debt->listed = true;
+        debt->stored = (struct tl_stored_person){row->cell[1].number, row->cell[2].number,
+                                                 row->cell[3].number};
+    }
+    return true;
+}
+
+static enum tl_status load(struct tl_reconcile *r, struct tl_why *why)
+{
+    enum tl_status status;
+
+    tl_labels_after(r->records, 0, &(struct tl_label_visitor){take_label, r});
+    debts_sort(r);
+    tl_db_each(r->records->db,
+               "SELECT case_id, name_hash, address_hash, address_run FROM list_case", NULL, 0,
+               &(struct tl_db_visitor){take_listed, r});
+    status = tl_db_status(r->records->db, why);
+    return status == TL_OK ? tl_list_cases_each(r, take_facts, why) : status;
+}
+
+/* ---- matching ---- */
+
+struct numbered {
+    const char *number;
+    size_t debt;
+};
+
+struct matching {
+    struct tl_reconcile *r;
+    size_t known; /* debts before the first that a row added */
+    struct numbered *index;
+    size_t count;
+    bool any_erased;
+    struct tl_list_debt *erased;
+};
+
+static int by_number(const void *a, const void *b)
+{
+    const struct numbered *x = a;
+    const struct numbered *y = b;
+    const int order = strcmp(x->number, y->number);
+
+    return order != 0 ? order : (x->debt > y->debt) - (x->debt < y->debt);
+}
+
+static void index_make(struct matching *m)
+{
+    m->index = tl_mem_new(m->known + 1u, sizeof *m->index);
+    for (size_t i = 0; i < m->known; i++) {
+        m->any_erased = m->any_erased || m->r->debt[i].erased;
+        if (m->r->debt[i].exists)
+            m->index[m->count++] = (struct numbered){m->r->debt[i].number, i};
+    }
+    qsort(m->index, m->count, sizeof *m->index, by_number);
+}
+
+/* The existing debts with one number, as places in the index. */
+struct range {
+    size_t from;
+    size_t to;
+};
+
+static struct range range_of(const struct matching *m, const char *number)
+{
+    char *clean = text_new(tl_bytes_str(number));
+    struct range range = {0, m->count};
+
+    while (range.from < range.to) {
+        const size_t middle = range.from + (range.to - range.from) / 2u;
+
+        if (strcmp(m->index[middle].number, clean) < 0)
+            range.from = middle + 1u;
+        else
+            range.to = middle;
+    }
+    while (range.to < m->count && strcmp(m->index[range.to].number, clean) == 0)
+        range.to++;
+    tl_mem_free(clean);
+    return range;
+}
+
+static struct tl_list_debt *in_source(const struct matching *m, struct range range)
+{
+    struct tl_list_debt *found = NULL;
+
+    for (size_t i = range.from; i < range.to; i++) {
+        struct tl_list_debt *debt = &m->r->debt[m->index[i].debt];
+
+        if (debt->source == NULL && found != NULL)
+            debt->ambiguous = found->ambiguous = true;
+        else if (debt->source == NULL)
+            found = debt;
+    }
+    return found;
+}
+
+/* An invoice that was imported without a source joins the first source that lists it. */
+static struct tl_list_debt *in_other_source(const struct matching *m, struct range range,
+                                            const struct tl_open_item *item)
+{
+    const char *customer = tl_list_customer_key(&m->r->list.customers[item->customer]);
+
+    for (size_t i = range.from; i < range.to; i++) {
+        struct tl_list_debt *debt = &m->r->debt[m->index[i].debt];
+        const bool same_customer =
+            tl_word_same(tl_bytes_str(debt->customer), tl_bytes_str(customer));
+        const bool same_due = item->due_on == TL_DATE_NONE || item->due_on == debt->due_on;
+
+        if (debt->currency != item->currency || !same_due)
+            continue;
+        if (debt->source[0] == '\0' && !debt->listed &&
+            (same_customer || (debt->has_terms && item->due_on != TL_DATE_NONE)))
+            return debt;
+        if (same_customer) {
+            m->r->twins++;
+            m->r->twin_source = debt->source;
+            break;
+        }
+    }
+    return NULL;
+}
+
+static bool take_erased(void *host, const struct tl_label *label)
+{
+    struct matching *m = host;
+
+    if (label->erased && tl_bytes_eq(label->source, tl_bytes_str(m->r->run.source)))
+        m->erased = debt_find(m->r, m->known, &label->case_id);
+    return m->erased == NULL;
+}
+
+/* Only the records can find the number of a person who was erased. */
+static struct tl_list_debt *of_erased(struct matching *m, const char *number)
+{
+    m->erased = NULL;
+    if (m->any_erased)
+        tl_labels_numbered(m->r->records, tl_bytes_str(number),
+                           &(struct tl_label_visitor){take_erased, m});
+    return m->erased;
+}
+
+static enum tl_status match(struct matching *m, const struct tl_open_item *item, struct tl_why *why)
+{
+    const struct range range = range_of(m, item->key);
+    struct tl_list_debt *debt = in_source(m, range);
+    struct tl_label label = {.source = tl_bytes_str(m->r->run.source)};
+
+    if (debt == NULL)
+        debt = in_other_source(m, range, item);
+    if (debt == NULL)
+        debt = of_erased(m, item->key);
+    if (debt == NULL) {
+        tl_map_case_id(&label.case_id, m->r->map, tl_bytes_str(item->key));
+        debt = debt_find(m->r, m->known, &label.case_id);
+    }
+    if (debt == NULL)
+        debt = debt_add(m->r, &label);
+    if (debt->item != NULL)
+        return tl_why_set(why, TL_ERR_ENCODING, "lines %zu and %zu are the same invoice",
+                          debt->item->line, item->line);
+    debt->item = item;
+    return TL_OK;
+}
+
+static enum tl_status match_all(struct matching *m, struct tl_why *why)
+{
+    const struct tl_open_list *list = &m->r->list;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < list->item_count && status == TL_OK; i++)
+        status = match(m, &list->items[i], why);
+    for (size_t i = 0; i < list->closed_count; i++) {
+        struct tl_list_debt *debt = list->closed[i].number[0] != '\0'
+                                        ? in_source(m, range_of(m, list->closed[i].number))
+                                        : NULL;
+
+        if (debt != NULL && debt->item == NULL)
+            debt->closed = &list->closed[i];
+    }
+    return status == TL_OK ? tl_db_status(m->r->records->db, why) : status;
+}
+
+enum tl_status tl_list_debts_find(struct tl_reconcile *r, struct tl_why *why)
+{
+    struct matching m = {.r = r};
+    enum tl_status status = load(r, why);
+
+    if (status != TL_OK)
+        return status;
+    m.known = r->debts;
+    index_make(&m);
+    status = match_all(&m, why);
+    tl_mem_free(m.index);
+    debts_sort(r);
+    for (size_t i = 1; i < r->debts && status == TL_OK; i++)
+        if (by_id(&r->debt[i - 1u], &r->debt[i]) == 0)
+            status = tl_why_set(why, TL_ERR_ENCODING, "lines %zu and %zu are the same invoice",
+                                r->debt[i - 1u].item->line, r->debt[i].item->line);
+    return status;
+}

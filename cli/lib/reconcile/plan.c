@@ -1,0 +1,294 @@
+/* Reads a list, settles its day, and makes the plan. */
+#include "plan.h"
+
+#include "base/mem.h"
+#include "base/spool.h"
+#include "base/tell.h"
+#include "base/today.h"
+#include "client/names.h"
+#include "workspace/map.h"
+
+#include "tl/contract.h"
+
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#define SOURCE_MAX 64u
+
+static enum tl_status request_check(const struct tl_reconcile_request *request, struct tl_why *why)
+{
+    if (request->file == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "file", "a list of open items is needed");
+    if (request->source != NULL &&
+        (request->source[0] == '\0' || strlen(request->source) > SOURCE_MAX ||
+         !tl_utf8_ok(tl_bytes_str(request->source))))
+        return tl_why_field(why, TL_ERR_USAGE, "source", "a source's name has 1 to %u characters",
+                            SOURCE_MAX);
+    return TL_OK;
+}
+
+enum tl_status tl_reconcile_rules_check(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_client *client;
+    const enum tl_status status = tl_workspace_client(ws, &client, why);
+
+    if (status != TL_OK || tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_LISTED))
+        return status;
+    return tl_why_field(why, TL_ERR_REFUSED, "rules",
+                        "this needs rules 15, and the ledger runs rules %u",
+                        (unsigned)tl_names(client)->rules);
+}
+
+static enum tl_status open_all(struct tl_reconcile *r, struct tl_why *why)
+{
+    enum tl_status status = tl_reconcile_rules_check(r->ws, why);
+
+    r->map->source = tl_bytes_str(r->run.source);
+    if (status == TL_OK)
+        status = tl_client_place(r->ws->client, &r->self, why);
+    if (status == TL_OK)
+        status = tl_workspace_map_for_import(r->ws, r->map, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(r->ws, &r->records, why);
+    if (status != TL_OK)
+        return status;
+    r->run.records = r->records;
+    tl_workspace_warn_apart(r->ws, "the lists and imports of other users are not known here");
+    return tl_runs_need(r->records, why);
+}
+
+/* ---- the file ---- */
+
+static enum tl_status pass_question(struct tl_reconcile *r, struct tl_why *why)
+{
+    const struct tl_open_question *asked = &r->list.question;
+
+    r->question =
+        (struct tl_reconcile_question){.field = "answers", .key = asked->key, .text = asked->text};
+    for (size_t i = 0; i < asked->count && i < TL_RECONCILE_CHOICES_MAX; i++) {
+        r->question.choice[i].value = asked->choice[i].value;
+        r->question.choice[r->question.count++].example = asked->choice[i].example;
+    }
+    return tl_why_field(why, TL_ERR_USAGE, "answers", "%s", asked->text);
+}
+
+static enum tl_status list_read(struct tl_reconcile *r, struct tl_why *why)
+{
+    struct tl_open_list_request request = {.sheet = r->request->sheet,
+                                           .customers_path = r->request->customers,
+                                           .currency = r->terms.currency,
+                                           .answers = r->request->answers,
+                                           .recall = tl_list_layout_recall,
+                                           .context = r,
+                                           .listener = tl_workspace_listener(r->ws)};
+    struct tl_spool spool;
+    enum tl_status status = tl_spool_open(&spool, r->request->file, r->ws->config.temp_dir, why);
+
+    if (status != TL_OK)
+        return status;
+    request.path = spool.path;
+    status = tl_open_list_read(&r->list, &request, why);
+    if (status == TL_OK && !tl_run_hash_file(&r->run.file_hash, spool.path))
+        status = tl_why_errno(why, TL_ERR_IO, "it cannot be read a second time");
+    tl_spool_close(&spool);
+    if (status == TL_ERR_ENCODING && r->list.question.key != NULL &&
+        r->list.question.key[0] != '\0')
+        return pass_question(r, why);
+    for (size_t i = 0; status == TL_OK && i < r->list.item_count; i++)
+        r->terms.with_credits = r->terms.with_credits || r->list.items[i].open_minor < 0;
+    return tl_why_wrap(why, status, "cannot read '%s'", r->request->file);
+}
+
+/* ---- the day ---- */
+
+static int32_t saved_on(const struct tl_reconcile *r)
+{
+    const int32_t today = tl_today();
+    int32_t day = today;
+    struct stat about;
+    struct tm saved;
+
+    if (stat(r->request->file, &about) == 0 && S_ISREG(about.st_mode) &&
+        localtime_r(&about.st_mtime, &saved) != NULL && saved.tm_year < 300)
+        day = tl_date_from_civil(
+            (struct tl_civil){saved.tm_year + 1900, saved.tm_mon + 1, saved.tm_mday});
+    for (size_t i = 0; i < r->list.item_count; i++)
+        if (r->list.items[i].issued_on != TL_DATE_NONE && r->list.items[i].issued_on > day)
+            day = r->list.items[i].issued_on;
+    return day < today ? day : today;
+}
+
+#define OF_SOURCE                                                                                  \
+    " FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS " AND source = ?"
+
+int64_t tl_list_last_run(const struct tl_reconcile *r)
+{
+    const struct tl_cell cells[] = {tl_cell_text(r->run.source),
+                                    tl_cell_blob(tl_bytes(r->run.file_hash.b, TL_HASH_BYTES))};
+
+    return tl_db_number(
+        r->records->db,
+        "SELECT number" OF_SOURCE " AND file_hash <> ? ORDER BY number DESC LIMIT 1", cells, 2, 0);
+}
+
+/* `sql` may compare the file's hash. */
+static int32_t run_day(const struct tl_reconcile *r, const char *sql, size_t cell_count)
+{
+    const struct tl_cell cells[] = {tl_cell_text(r->run.source),
+                                    tl_cell_blob(tl_bytes(r->run.file_hash.b, TL_HASH_BYTES))};
+
+    return (int32_t)tl_db_number(r->records->db, sql, cells, cell_count, TL_DATE_NONE);
+}
+
+#define NEWEST " ORDER BY list_on DESC LIMIT 1"
+
+static void day_choose(struct tl_reconcile *r)
+{
+    const int32_t before = run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash = ?" NEWEST, 2);
+
+    if (r->request->as_of.given) {
+        r->as_of = r->request->as_of.days;
+        r->as_of_from = "as given";
+    } else if (r->list.as_of != TL_DATE_NONE) {
+        r->as_of = r->list.as_of;
+        r->as_of_from = "as the list states";
+    } else if (before != TL_DATE_NONE) {
+        r->as_of = before;
+        r->as_of_from = "as when this file was reconciled before";
+    } else {
+        r->as_of = saved_on(r);
+        r->as_of_from = "when the file was saved; it states no day";
+    }
+}
+
+static enum tl_status day_find(struct tl_reconcile *r, struct tl_why *why)
+{
+    char day[11];
+
+    day_choose(r);
+    if (r->as_of < TL_DATE_MIN + (int32_t)r->terms.lag_days || r->as_of > tl_today_anywhere())
+        return tl_why_field(why, TL_ERR_USAGE, "as_of",
+                            "the list's day must be today or a past day, after 1900");
+    if (r->list.as_of != TL_DATE_NONE && r->list.as_of != r->as_of) {
+        tl_date_text(day, r->list.as_of);
+        tl_warn(tl_workspace_listener(r->ws), NULL,
+                "the list says it is as of %s; the day that was given counts instead", day);
+    }
+    r->last_on = run_day(r, "SELECT list_on" OF_SOURCE NEWEST, 1);
+    r->before_on = run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash <> ?" NEWEST, 2);
+    r->last_run = tl_list_last_run(r);
+    r->run.list_on = r->last_on != TL_DATE_NONE && r->last_on > r->as_of ? r->last_on : r->as_of;
+    return tl_db_status(r->records->db, why);
+}
+
+/* ---- the plan ---- */
+
+static void warn_of_rows(const struct tl_reconcile *r)
+{
+    const struct tl_listener *listener = tl_workspace_listener(r->ws);
+    size_t undated = 0;
+    size_t reopened = 0;
+
+    for (size_t i = 0; i < r->debts; i++) {
+        const struct tl_difference *d = &r->debt[i].difference;
+
+        undated +=
+            d->kind == TL_CHANGE_NEW && d->change_minor > 0 && d->body.due_on == TL_DATE_NONE;
+        reopened += d->reopens;
+    }
+    if (undated > 0)
+        tl_warn(listener, NULL,
+                "new invoices without a due date: %zu; each counts as due on its own date, or on "
+                "the list's day if it has none",
+                undated);
+    if (reopened > 0)
+        tl_warn(listener, "lag_days",
+                "invoices with a payment that the lists still lack after %u days: %zu; the list "
+                "makes them owed again",
+                (unsigned)r->terms.lag_days, reopened);
+}
+
+static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_book(r->ws, &r->book, why);
+
+    if (status == TL_OK && r->book->ahead)
+        return tl_why_set(why, TL_ERR_STALE, "the node is behind; try again when it has caught up");
+    if (status == TL_OK)
+        status = tl_list_debts_find(r, why);
+    if (status == TL_OK)
+        status = tl_list_compare(r, why);
+    if (status != TL_OK)
+        return status;
+    tl_list_customers_find(r);
+    if ((r->request->allow & TL_RECONCILE_PROTECTED) != 0)
+        tl_reconcile_release(r);
+    warn_of_rows(r);
+    tl_list_stops_find(r);
+    return TL_OK;
+}
+
+enum tl_status tl_reconcile_plan(struct tl_workspace *ws,
+                                 const struct tl_reconcile_request *request,
+                                 struct tl_reconcile **plan, struct tl_why *why)
+{
+    struct tl_reconcile *r = *plan = tl_mem_new(1, sizeof *r);
+    enum tl_status status = request_check(request, why);
+
+    r->ws = ws;
+    r->request = request;
+    r->map = tl_mem_new(1, sizeof *r->map);
+    r->run = (struct tl_import_run){.kind = TL_RUN_RECONCILE,
+                                    .source = request->source != NULL ? request->source : "",
+                                    .path = request->file};
+    if (status == TL_OK)
+        status = open_all(r, why);
+    if (status == TL_OK)
+        status = tl_list_terms_recall(r, why);
+    if (status == TL_OK)
+        status = list_read(r, why);
+    if (status == TL_OK)
+        status = day_find(r, why);
+    return status == TL_OK ? compare_all(r, why) : status;
+}
+
+const struct tl_reconcile_question *tl_reconcile_question(const struct tl_reconcile *plan)
+{
+    return plan->question.field != NULL ? &plan->question : NULL;
+}
+
+void tl_reconcile_free(struct tl_reconcile *plan)
+{
+    if (plan == NULL)
+        return;
+    tl_list_debts_free(plan);
+    tl_open_list_free(&plan->list);
+    tl_map_free(plan->map);
+    tl_mem_free(plan->map);
+    tl_mem_free(plan->customer);
+    tl_mem_free(plan->recalled);
+    tl_mem_free(plan);
+}
+
+void tl_reconcile_release(struct tl_reconcile *plan)
+{
+    for (size_t i = 0; i < plan->debts; i++)
+        plan->debt[i].released = plan->debt[i].difference.protection != NULL;
+}
+
+struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan)
+{
+    struct tl_reconcile_counts counts = {0};
+
+    for (size_t i = 0; i < plan->debts; i++) {
+        const struct tl_list_debt *debt = &plan->debt[i];
+
+        counts.held += tl_list_debt_is_held(debt);
+        counts.changes += tl_list_debt_differs(debt) && !tl_list_debt_is_held(debt);
+        counts.people += tl_list_person_is_due(plan, debt);
+    }
+    for (size_t i = 0; i < plan->stops; i++)
+        counts.stops |= plan->stop[i].check & ~plan->request->allow;
+    return counts;
+}

@@ -1,0 +1,190 @@
+/* plan.h -- a plan of tl/reconcile.h, and the steps that make it (ADR 44). */
+#ifndef TL_RECONCILE_PLAN_H
+#define TL_RECONCILE_PLAN_H
+
+#include "import/runs.h"
+#include "lists/open_list.h"
+#include "workspace/inside.h"
+
+#include "tl/listing.h"
+#include "tl/reconcile.h"
+
+#define TL_JURISDICTION_TEXT 9u
+
+/* In the order in which they are shown. */
+enum tl_change_kind {
+    TL_CHANGE_NEW,
+    TL_CHANGE_GONE,
+    TL_CHANGE_PAID, /* this and the next two: by the row's own status */
+    TL_CHANGE_VOID,
+    TL_CHANGE_WRITTEN_OFF,
+    TL_CHANGE_LOWER,
+    TL_CHANGE_HIGHER,
+    TL_CHANGE_DUE_DATE,
+    TL_CHANGE_CAUGHT_UP, /* the list now shows what the ledger had */
+    TL_CHANGE_UNRECORDED,
+    TL_CHANGE_NONE,
+    TL_CHANGE_NEWER,  /* opened after the list's day */
+    TL_CHANGE_OUTSIDE /* the list does not speak for it */
+};
+
+/* What the list does to one debt: net + change - ahead - own is the row, if it is recorded. */
+struct tl_difference {
+    enum tl_change_kind kind;
+    const char *note;       /* static, or NULL */
+    const char *protection; /* why it needs consent; static, or NULL */
+    struct tl_body_listed body;
+    int64_t net_minor;
+    int64_t change_minor;
+    int64_t ahead_minor;
+    int64_t own_minor;
+    uint32_t entries; /* that the case has had */
+    bool due_moves;
+    bool charge_off;
+    bool reopens; /* a payment that no list has shown is owed again */
+    bool news;    /* of an unrecorded row: it differs from the list before */
+};
+
+/* Keyed hashes of what the vault was last given; 0: nothing. */
+struct tl_stored_person {
+    int64_t name;
+    int64_t address;
+    int64_t address_run;
+};
+
+/* A case that the records know, or that a row opens. */
+struct tl_list_debt {
+    struct tl_id id;
+    char *number; /* these two are the label's, or "" */
+    char *customer;
+    char *source; /* NULL: the list's */
+    struct tl_stored_person stored;
+    bool erased;
+    bool listed; /* on an earlier list of some source */
+
+    bool exists; /* on the ledger, and not undone */
+    bool open;
+    bool has_terms; /* the policy and class of the list's new cases */
+    uint16_t currency;
+    int32_t due_on;
+    char jurisdiction[TL_JURISDICTION_TEXT];
+
+    const struct tl_open_item *item;     /* its row, or NULL */
+    const struct tl_open_closed *closed; /* or the row that shows it as closed */
+    bool ambiguous;                      /* another case has its number */
+    struct tl_difference difference;
+    bool released;
+    char *fault; /* the contract's reason for not taking its entry */
+};
+
+/* A customer of the list. */
+struct tl_list_customer {
+    const char *key;
+    const struct tl_open_customer *row;
+    const struct tl_list_debt *addressed; /* the debt with the newest address, or NULL */
+    int64_t name_hash;
+    int64_t address_hash; /* 0: the list has no address */
+};
+
+struct tl_list_terms {
+    char policy[TL_POLICY_NAME_MAX + 1u];
+    char debt_class[16];
+    char jurisdiction[TL_JURISDICTION_TEXT];
+    uint32_t currency;
+    uint32_t lag_days;
+    bool with_credits;
+};
+
+struct tl_reconcile {
+    struct tl_workspace *ws;
+    const struct tl_reconcile_request *request;
+    struct tl_records *records;
+    struct tl_casebook *book;
+    uint64_t book_next; /* when the debts were compared */
+    uint32_t self;
+    struct tl_map *map; /* has the source's salt */
+    struct tl_import_run run;
+    struct tl_open_list list;
+    char *recalled; /* layout */
+
+    struct tl_list_terms terms;
+    uint8_t debt_class;
+    char policies[TL_RECONCILE_CHOICES_MAX][TL_POLICY_NAME_MAX + 1u];
+    struct tl_reconcile_question question;
+
+    int32_t as_of;
+    const char *as_of_from;
+    int32_t last_on;   /* of the source's newest list; or none */
+    int32_t before_on; /* of the newest that is another file; or none */
+    int64_t last_run;
+
+    struct tl_list_debt *debt; /* by id */
+    size_t debts;
+    size_t debt_cap;
+    struct tl_list_customer *customer; /* by key */
+    size_t twins;                      /* new rows that another source has */
+    const char *twin_source;
+
+    struct {
+        enum tl_reconcile_check check;
+        const char *field;
+        char text[TL_WHY_MAX];
+    } stop[4];
+    size_t stops;
+
+    bool applied;
+    uint64_t entries; /* recorded */
+    uint64_t people;
+};
+
+static inline const char *tl_list_customer_key(const struct tl_open_customer *customer)
+{
+    return customer->number[0] != '\0' ? customer->number : customer->name;
+}
+
+/* plan.c */
+/* Connects.  TL_ERR_REFUSED: the ledger's rules have no lists and no undo. */
+TL_MUST_USE enum tl_status tl_reconcile_rules_check(struct tl_workspace *ws, struct tl_why *why);
+/* The source's newest run of another file, or 0. */
+int64_t tl_list_last_run(const struct tl_reconcile *r);
+
+/* terms.c */
+/* tl_list_terms_recall reads what is remembered, with the request over it. */
+TL_MUST_USE enum tl_status tl_list_terms_recall(struct tl_reconcile *r, struct tl_why *why);
+/* For tl_open_list_request. */
+const char *tl_list_layout_recall(void *plan, const char *fingerprint);
+/* In a transaction. */
+void tl_list_terms_keep(const struct tl_reconcile *r);
+void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconcile *r,
+                          const struct tl_list_customer *customer);
+
+/* debts.c */
+/* tl_list_debts_find gives every row its debt. */
+TL_MUST_USE enum tl_status tl_list_debts_find(struct tl_reconcile *r, struct tl_why *why);
+typedef void tl_list_case_visit(struct tl_reconcile *r, struct tl_list_debt *debt,
+                                const struct tl_case *c);
+/* tl_list_cases_each shows each debt that the reporting database has a case for. */
+TL_MUST_USE enum tl_status tl_list_cases_each(struct tl_reconcile *r, tl_list_case_visit *visit,
+                                              struct tl_why *why);
+void tl_list_debts_free(struct tl_reconcile *r);
+
+/* customers.c */
+void tl_list_customers_find(struct tl_reconcile *r);
+/* NULL: the debt's customer is not on the list. */
+const struct tl_list_customer *tl_list_customer_of(const struct tl_reconcile *r,
+                                                   const struct tl_list_debt *debt);
+bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+TL_MUST_USE enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why);
+
+/* compare.c */
+TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);
+/* It has entries to send, which may wait for consent. */
+bool tl_list_debt_differs(const struct tl_list_debt *debt);
+bool tl_list_debt_is_held(const struct tl_list_debt *debt);
+/* Its row is surely about this debt. */
+bool tl_list_debt_is_named(const struct tl_list_debt *debt);
+
+/* stops.c */
+void tl_list_stops_find(struct tl_reconcile *r);
+
+#endif

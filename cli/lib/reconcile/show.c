@@ -1,0 +1,404 @@
+/* Describes a plan: the list, its differences from the ledger, and the sums between the two. */
+#include "plan.h"
+
+#include "base/currency.h"
+#include "base/mem.h"
+#include "base/money_text.h"
+#include "result/emit.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define NOT_CSV (TL_IN_TABLE | TL_IN_JSON)
+
+static const struct tl_column summary_columns[] = {
+    TL_COLUMN("file", "file", TEXT),
+    TL_COLUMN("source", "source", TEXT),
+    TL_COLUMN("as_of", "as of", DATE, .in = TL_IN_JSON),
+    TL_COLUMN("as_of_from", "as of", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("day", "as of", TEXT, .in = TL_IN_TABLE),
+    TL_COLUMN("rows", "rows", NUMBER),
+    TL_COLUMN("items", "open items", NUMBER),
+    TL_COLUMN("customers", "customers", NUMBER),
+    TL_COLUMN("totals", "file's totals", WORD),
+    TL_COLUMN("terms", "new cases", TEXT, .in = TL_IN_TABLE),
+    TL_COLUMN("policy", "policy", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("debt_class", "class", WORD, .in = TL_IN_JSON),
+    TL_COLUMN("jurisdiction", "jurisdiction", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("layout", "layout", TEXT, .in = TL_IN_JSON),
+    TL_COLUMN("remembered", "remembered", FLAG, .in = TL_IN_JSON),
+    TL_COLUMN("outside", "other open debts", NUMBER),
+    TL_COLUMN("people", "names and addresses", NUMBER),
+    TL_COLUMN("recorded", "recorded", FLAG, .in = TL_IN_JSON),
+    TL_COLUMN("run", "run", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("entries", "entries", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN_END};
+static const struct tl_column layout_columns[] = {TL_COLUMN("text", "layout", PROSE),
+                                                  TL_COLUMN_END};
+static const struct tl_column skipped_columns[] = {
+    TL_COLUMN("reason", "reason", WORD),
+    TL_COLUMN("rows", "rows", NUMBER),
+    TL_COLUMN("sum_minor", "sum", MONEY),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("line", "first line", NUMBER),
+    TL_COLUMN_END};
+static const struct tl_column change_columns[] = {
+    TL_COLUMN("change", "change", WORD, .rank = 1),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("number", "number", TEXT, .rank = 2, .personal = true),
+    TL_COLUMN("customer", "customer", TEXT, .personal = true),
+    TL_COLUMN("kind", "kind", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("ledger_minor", "ledger", MONEY, .rank = 4),
+    TL_COLUMN("list_minor", "list", MONEY, .rank = 3),
+    TL_COLUMN("change_minor", "difference", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("currency", "cur.", CURRENCY),
+    TL_COLUMN("due_on", "due", DATE, .in = TL_IN_DATA),
+    TL_COLUMN("line", "line", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("held", "held back", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("note", "note", TEXT, .rank = 5),
+    TL_COLUMN_END};
+static const struct tl_column bridge_columns[] = {
+    TL_COLUMN("step", "step", WORD), TL_COLUMN("items", "items", NUMBER),
+    TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA), TL_COLUMN_END};
+static const struct tl_column stop_columns[] = {
+    TL_COLUMN("check", "check", WORD), TL_COLUMN("reason", "reason", TEXT),
+    TL_COLUMN("allowed", "allowed", FLAG), TL_COLUMN_END};
+
+enum { SUMMARY, LAYOUT, SKIPPED, CHANGES, BRIDGE, STOPS };
+
+const struct tl_shape tl_reconcile_shape = {
+    .name = "reconcile",
+    .title = "A list of open items, compared with the ledger",
+    .section = {{.in = NOT_CSV, .columns = summary_columns},
+                {.key = "layout_text",
+                 .title = "How the file was read",
+                 .in = TL_IN_TABLE,
+                 .columns = layout_columns},
+                {.key = "skipped",
+                 .title = "Rows that are not open items",
+                 .list = true,
+                 .in = NOT_CSV,
+                 .columns = skipped_columns},
+                {.key = "changes",
+                 .title = "Differences",
+                 .empty = "None.",
+                 .list = true,
+                 .columns = change_columns},
+                {.key = "bridge",
+                 .title = "From the ledger to the list",
+                 .list = true,
+                 .in = NOT_CSV,
+                 .columns = bridge_columns},
+                {.key = "stops", .list = true, .in = TL_IN_JSON, .columns = stop_columns}}};
+
+/* The steps of the bridge begin with the kinds of change. */
+enum { HELD = TL_CHANGE_NONE, NEWER, AHEAD, OWN, LEDGER, LIST, STEPS };
+static const char *const words[STEPS] = {[TL_CHANGE_NEW] = "new",
+                                         [TL_CHANGE_GONE] = "gone",
+                                         [TL_CHANGE_PAID] = "marked paid",
+                                         [TL_CHANGE_VOID] = "void",
+                                         [TL_CHANGE_WRITTEN_OFF] = "written off",
+                                         [TL_CHANGE_LOWER] = "lower",
+                                         [TL_CHANGE_HIGHER] = "higher",
+                                         [TL_CHANGE_DUE_DATE] = "due date",
+                                         [TL_CHANGE_CAUGHT_UP] = "caught up",
+                                         [TL_CHANGE_UNRECORDED] = "not recorded",
+                                         [HELD] = "held back",
+                                         [NEWER] = "newer than the list",
+                                         [AHEAD] = "not on the list yet",
+                                         [OWN] = "only on the ledger",
+                                         [LEDGER] = "ledger",
+                                         [LIST] = "list"};
+
+static void set_date(struct tl_json *row, const char *key, int32_t date)
+{
+    char text[11];
+
+    tl_date_text(text, date);
+    if (date != TL_DATE_NONE)
+        tl_json_set_str(row, key, text);
+}
+
+static void set_currency(struct tl_json *row, uint32_t number)
+{
+    const struct tl_currency *currency = tl_currency_numbered(number);
+
+    if (currency != NULL)
+        tl_json_set_str(row, "currency", currency->code);
+    else
+        tl_json_set_int(row, "currency", number);
+}
+
+/* ---- the list ---- */
+
+static void set_terms(struct tl_json *row, const struct tl_reconcile *r)
+{
+    const struct tl_list_terms *terms = &r->terms;
+    char text[TL_WHY_MAX];
+    char day[11];
+
+    tl_date_text(day, r->as_of);
+    (void)snprintf(text, sizeof text, "%s (%s)", day, r->as_of_from);
+    tl_json_set_str(row, "day", text);
+    (void)snprintf(text, sizeof text, "policy %s, %s debts, %s%s", terms->policy, terms->debt_class,
+                   terms->jurisdiction[0] != '\0' ? "" : "no jurisdiction", terms->jurisdiction);
+    tl_json_set_str(row, "terms", text);
+    tl_json_set_str(row, "policy", terms->policy);
+    tl_json_set_str(row, "debt_class", terms->debt_class);
+    tl_json_set_str(row, "jurisdiction", terms->jurisdiction);
+}
+
+static struct tl_json *summary_of(const struct tl_reconcile *r)
+{
+    static const char *const ties[] = {[TL_TIE_NO_TOTALS] = "none",
+                                       [TL_TIE_AGREES] = "agree",
+                                       [TL_TIE_DIFFERS] = "differ",
+                                       [TL_TIE_CUT_OFF] = "cut off"};
+    struct tl_json *row = tl_json_object();
+    int64_t outside = 0;
+
+    for (size_t i = 0; i < r->debts; i++)
+        outside += r->debt[i].open && r->debt[i].difference.kind == TL_CHANGE_OUTSIDE;
+    tl_json_set_str(row, "file", r->request->file);
+    tl_json_set_str(row, "source", r->run.source);
+    set_date(row, "as_of", r->as_of);
+    tl_json_set_str(row, "as_of_from", r->as_of_from);
+    tl_json_set_int(row, "rows", (int64_t)r->list.rows);
+    tl_json_set_int(row, "items", (int64_t)r->list.item_count);
+    tl_json_set_int(row, "customers", (int64_t)r->list.customer_count);
+    tl_json_set_str(row, "totals", ties[r->list.totals.tie]);
+    set_terms(row, r);
+    tl_json_set_str(row, "layout", r->list.layout);
+    tl_json_set(row, "remembered", tl_json_bool(r->list.remembered));
+    if (outside > 0)
+        tl_json_set_int(row, "outside", outside);
+    tl_json_set_int(row, "people",
+                    (int64_t)(r->applied ? r->people : tl_reconcile_counts(r).people));
+    tl_json_set(row, "recorded", tl_json_bool(r->applied));
+    if (r->applied) {
+        tl_json_set_int(row, "run", r->run.number);
+        tl_json_set_int(row, "entries", (int64_t)r->entries);
+    }
+    return row;
+}
+
+static enum tl_status list_emit(const struct tl_reconcile *r, struct tl_sink *sink,
+                                struct tl_why *why)
+{
+    enum tl_status status = tl_emit_row(sink, SUMMARY, summary_of(r), why);
+
+    if (status == TL_OK && (r->recalled == NULL || strcmp(r->recalled, r->list.layout) != 0)) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_str(row, "text", r->list.layout);
+        status = tl_emit_row(sink, LAYOUT, row, why);
+    }
+    for (size_t i = 0; i < r->list.skipped_count && status == TL_OK; i++) {
+        const struct tl_open_skipped *skipped = &r->list.skipped[i];
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_str(row, "reason", tl_open_skip_word(skipped->reason));
+        tl_json_set_int(row, "rows", (int64_t)skipped->rows);
+        if (skipped->currency != 0) {
+            tl_json_set_int(row, "sum_minor", skipped->sum_minor);
+            set_currency(row, skipped->currency);
+        }
+        tl_json_set_int(row, "line", (int64_t)skipped->first_line);
+        status = tl_emit_row(sink, SKIPPED, row, why);
+    }
+    return status;
+}
+
+/* ---- the differences ---- */
+
+static uint32_t currency_of(const struct tl_list_debt *debt)
+{
+    return debt->item != NULL ? debt->item->currency : debt->currency;
+}
+
+static const char *number_of(const struct tl_list_debt *debt)
+{
+    if (debt->item == NULL)
+        return debt->number;
+    return debt->item->number[0] != '\0' ? debt->item->number : tl_open_kind_word(debt->item->kind);
+}
+
+static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
+{
+    const struct tl_difference *d = &debt->difference;
+    char text[TL_WHY_MAX] = "";
+    char day[11];
+
+    tl_date_text(day, d->body.due_on);
+    if (debt->fault != NULL)
+        (void)snprintf(text, sizeof text, "denied or flagged: %s", debt->fault);
+    else if (d->protection != NULL)
+        (void)snprintf(text, sizeof text, "%s%s", debt->released ? "" : "held: ", d->protection);
+    else if (d->note != NULL)
+        (void)snprintf(text, sizeof text, "%s", d->note);
+    if (d->due_moves)
+        (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
+                       text[0] != '\0' ? ", " : "", day);
+    tl_json_set_str(row, "note", text);
+}
+
+static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    const struct tl_open_item *item = debt->item;
+    const struct tl_list_customer *customer = tl_list_customer_of(r, debt);
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "change", words[debt->difference.kind]);
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(debt->id.b, TL_ID_BYTES)));
+    tl_json_set_str(row, "number", number_of(debt));
+    tl_json_set_str(row, "customer", customer != NULL ? customer->key : debt->customer);
+    if (debt->difference.kind != TL_CHANGE_NEW)
+        tl_json_set_int(row, "ledger_minor", debt->difference.net_minor);
+    if (item != NULL) {
+        tl_json_set_str(row, "kind", tl_open_kind_word(item->kind));
+        tl_json_set_int(row, "list_minor", item->open_minor);
+        set_date(row, "due_on", item->due_on);
+        tl_json_set_int(row, "line", (int64_t)item->line);
+    }
+    tl_json_set_int(row, "change_minor", debt->difference.change_minor);
+    set_currency(row, currency_of(debt));
+    tl_json_set(row, "held", tl_json_bool(tl_list_debt_is_held(debt)));
+    set_note(row, debt);
+    return row;
+}
+
+struct shown {
+    const struct tl_list_debt *debt;
+};
+
+static int by_kind(const void *a, const void *b)
+{
+    const struct tl_list_debt *x = ((const struct shown *)a)->debt;
+    const struct tl_list_debt *y = ((const struct shown *)b)->debt;
+    const int order = strcmp(number_of(x), number_of(y));
+
+    if (x->difference.kind != y->difference.kind)
+        return x->difference.kind < y->difference.kind ? -1 : 1;
+    return order != 0 ? order : memcmp(x->id.b, y->id.b, TL_ID_BYTES);
+}
+
+static enum tl_status changes_emit(const struct tl_reconcile *r, struct tl_sink *sink,
+                                   struct tl_why *why)
+{
+    struct shown *shown = tl_mem_new(r->debts + 1u, sizeof *shown);
+    enum tl_status status = TL_OK;
+    size_t count = 0;
+
+    for (size_t i = 0; i < r->debts; i++)
+        if (r->debt[i].difference.kind < TL_CHANGE_NONE)
+            shown[count++].debt = &r->debt[i];
+    qsort(shown, count, sizeof *shown, by_kind);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = tl_emit_row(sink, CHANGES, change_of(r, shown[i].debt), why);
+    tl_mem_free(shown);
+    return status;
+}
+
+/* ---- the bridge ---- */
+
+struct bridge {
+    int64_t items[STEPS];
+    int64_t minor[STEPS];
+    bool overflow;
+};
+
+static void step_add(struct bridge *b, size_t step, int64_t minor, bool counts)
+{
+    b->items[step] += counts || minor != 0;
+    b->overflow = __builtin_add_overflow(b->minor[step], minor, &b->minor[step]) || b->overflow;
+}
+
+static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)
+{
+    const struct tl_difference *d = &debt->difference;
+    const int64_t listed = debt->item != NULL ? debt->item->open_minor : 0;
+
+    step_add(b, LEDGER, d->net_minor, false);
+    step_add(b, LIST, listed, false);
+    step_add(b, AHEAD, -d->ahead_minor, false);
+    step_add(b, OWN, -d->own_minor, false);
+    if (d->kind == TL_CHANGE_NEWER)
+        step_add(b, NEWER, -d->net_minor, false);
+    else if (d->kind == TL_CHANGE_UNRECORDED)
+        step_add(b, d->kind, listed - d->net_minor + d->ahead_minor + d->own_minor, true);
+    else if (tl_list_debt_is_held(debt))
+        step_add(b, HELD, d->change_minor, true);
+    else if (d->kind != TL_CHANGE_NONE)
+        step_add(b, debt->fault != NULL ? TL_CHANGE_UNRECORDED : d->kind, d->change_minor, true);
+}
+
+static enum tl_status step_emit(const struct bridge *b, size_t step, uint32_t currency,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "step", words[step]);
+    tl_json_set_int(row, "items", b->items[step]);
+    tl_json_set_int(row, "amount_minor", b->minor[step]);
+    set_currency(row, currency);
+    return tl_emit_row(sink, BRIDGE, row, why);
+}
+
+static enum tl_status bridge_emit(const struct tl_reconcile *r, uint32_t currency,
+                                  struct tl_sink *sink, struct tl_why *why)
+{
+    struct bridge b = {.overflow = false};
+    enum tl_status status;
+
+    for (size_t i = 0; i < r->debts; i++)
+        if (r->debt[i].difference.kind != TL_CHANGE_OUTSIDE && currency_of(&r->debt[i]) == currency)
+            bridge_add(&b, &r->debt[i]);
+    if (b.overflow)
+        return tl_why_set(why, TL_ERR_RANGE, "the sum of the list is too large");
+    status = step_emit(&b, LEDGER, currency, sink, why);
+    for (size_t step = 0; step < LEDGER && status == TL_OK; step++)
+        if (b.items[step] > 0)
+            status = step_emit(&b, step, currency, sink, why);
+    return status == TL_OK ? step_emit(&b, LIST, currency, sink, why) : status;
+}
+
+static enum tl_status bridges_emit(const struct tl_reconcile *r, struct tl_sink *sink,
+                                   struct tl_why *why)
+{
+    bool used[1000] = {false};
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < r->debts; i++)
+        if (r->debt[i].difference.kind != TL_CHANGE_OUTSIDE)
+            used[currency_of(&r->debt[i]) % sizeof used] = true;
+    for (uint32_t currency = 0; currency < sizeof used && status == TL_OK; currency++)
+        if (used[currency])
+            status = bridge_emit(r, currency, sink, why);
+    return status;
+}
+
+enum tl_status tl_reconcile_show(const struct tl_reconcile *plan, struct tl_sink *sink,
+                                 struct tl_why *why)
+{
+    enum tl_status status = plan->customer != NULL
+                                ? tl_emit_begin(sink, &tl_reconcile_shape, why)
+                                : tl_why_set(why, TL_ERR_USAGE, "the plan is incomplete");
+
+    if (status == TL_OK)
+        status = list_emit(plan, sink, why);
+    if (status == TL_OK)
+        status = changes_emit(plan, sink, why);
+    if (status == TL_OK)
+        status = bridges_emit(plan, sink, why);
+    for (size_t i = 0; i < plan->stops && status == TL_OK; i++) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_str(row, "check", plan->stop[i].field + strlen("allow_"));
+        tl_json_set_str(row, "reason", plan->stop[i].text);
+        tl_json_set(row, "allowed",
+                    tl_json_bool((plan->request->allow & plan->stop[i].check) != 0));
+        status = tl_emit_row(sink, STOPS, row, why);
+    }
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
+}

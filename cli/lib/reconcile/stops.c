@@ -1,0 +1,98 @@
+/* Finds the reasons not to believe a list. */
+#include "plan.h"
+
+#include "base/tell.h"
+
+#include <stdarg.h>
+
+/* The share of the open invoices that a list may close grows with the days since the last list. */
+#define CLOSING_PERCENT     30
+#define CLOSING_PERCENT_MAX 75
+#define CLOSING_FIRST_DAYS  20
+#define CLOSING_LEAST       3u
+
+TL_PRINTF(4, 5)
+static void stop(struct tl_reconcile *r, enum tl_reconcile_check check, const char *field,
+                 const char *format, ...)
+{
+    char *text = r->stop[r->stops].text;
+    va_list args;
+
+    va_start(args, format);
+    (void)vsnprintf(text, TL_WHY_MAX, format, args);
+    va_end(args);
+    r->stop[r->stops].check = check;
+    r->stop[r->stops++].field = field;
+}
+
+static void check_closing(struct tl_reconcile *r)
+{
+    const int32_t days =
+        r->before_on == TL_DATE_NONE ? CLOSING_FIRST_DAYS : r->run.list_on - r->before_on;
+    const int32_t percent =
+        days < CLOSING_PERCENT_MAX - CLOSING_PERCENT ? CLOSING_PERCENT + days : CLOSING_PERCENT_MAX;
+    size_t open = 0;
+    size_t gone = 0;
+
+    for (size_t i = 0; i < r->debts; i++) {
+        const struct tl_difference *d = &r->debt[i].difference;
+
+        if (d->net_minor <= 0 || d->kind >= TL_CHANGE_NEWER)
+            continue;
+        open++;
+        gone += d->kind == TL_CHANGE_GONE && r->debt[i].closed == NULL;
+    }
+    if (gone >= CLOSING_LEAST && gone * 100u > open * (size_t)percent)
+        stop(r, TL_RECONCILE_CLOSING, "allow_closing",
+             "the list would close %zu of %zu open invoices; it may be filtered, cut off, or from "
+             "another source",
+             gone, open);
+}
+
+static void check_older(struct tl_reconcile *r)
+{
+    char day[11];
+    char last[11];
+
+    if (r->as_of >= r->last_on)
+        return;
+    tl_date_text(day, r->as_of);
+    tl_date_text(last, r->last_on);
+    stop(r, TL_RECONCILE_OLDER, "allow_older",
+         "the list is as of %s, which is before the last list, of %s", day, last);
+}
+
+static void check_duplicates(struct tl_reconcile *r)
+{
+    size_t fresh = 0;
+
+    for (size_t i = 0; i < r->debts; i++)
+        fresh += r->debt[i].difference.kind == TL_CHANGE_NEW;
+    if (r->twins == 0 || r->twins * 4u < fresh)
+        return;
+    if (r->twin_source[0] == '\0')
+        stop(r, TL_RECONCILE_DUPLICATES, "allow_duplicates",
+             "%zu of the %zu new items are on the ledger already, without a source", r->twins,
+             fresh);
+    else
+        stop(r, TL_RECONCILE_DUPLICATES, "allow_duplicates",
+             "%zu of the %zu new items are on the ledger already, in source \"%s\"", r->twins,
+             fresh, r->twin_source);
+}
+
+void tl_list_stops_find(struct tl_reconcile *r)
+{
+    const struct tl_open_totals *totals = &r->list.totals;
+
+    if (totals->tie == TL_TIE_DIFFERS || totals->tie == TL_TIE_CUT_OFF)
+        stop(r, TL_RECONCILE_TOTALS, "allow_totals", "%s", totals->text);
+    check_older(r);
+    check_closing(r);
+    check_duplicates(r);
+    for (size_t i = 0; i < r->stops; i++) {
+        const bool allowed = (r->request->allow & r->stop[i].check) != 0;
+
+        tl_warn(tl_workspace_listener(r->ws), allowed ? NULL : r->stop[i].field, "%s: %s",
+                allowed ? "allowed" : "stopped", r->stop[i].text);
+    }
+}

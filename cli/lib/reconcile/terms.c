@@ -1,0 +1,269 @@
+/* Finds and remembers what a list does not say: its layout, and the terms of new cases. */
+#include "plan.h"
+
+#include "base/currency.h"
+#include "base/mem.h"
+#include "base/words.h"
+#include "client/person_zones.h"
+#include "client/requests.h"
+
+#include "tl/policy.h"
+
+#include <string.h>
+
+#define LAG_DAYS     7u
+#define LAG_DAYS_MAX 365u
+#define USD          840u
+
+/* list_case: each case that a list has named, with struct tl_stored_person. */
+static const char *const steps[] = {
+    "CREATE TABLE list_source (source TEXT PRIMARY KEY, policy TEXT NOT NULL, debt_class TEXT"
+    " NOT NULL, jurisdiction TEXT NOT NULL, currency INTEGER NOT NULL, lag_days INTEGER NOT NULL,"
+    " with_credits INTEGER NOT NULL);"
+    "CREATE TABLE list_layout (source TEXT NOT NULL, fingerprint TEXT NOT NULL, layout TEXT"
+    " NOT NULL, PRIMARY KEY (source, fingerprint));"
+    "CREATE TABLE list_case (case_id TEXT PRIMARY KEY, name_hash INTEGER NOT NULL, address_hash"
+    " INTEGER NOT NULL, address_run INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"lists", steps, sizeof steps / sizeof steps[0]};
+
+static void text_take(char *out, size_t cap, const struct tl_cell *cell)
+{
+    (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len,
+                   cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "");
+}
+
+static bool take_terms(void *host, const struct tl_db_row *row)
+{
+    struct tl_list_terms *terms = host;
+
+    text_take(terms->policy, sizeof terms->policy, &row->cell[0]);
+    text_take(terms->debt_class, sizeof terms->debt_class, &row->cell[1]);
+    text_take(terms->jurisdiction, sizeof terms->jurisdiction, &row->cell[2]);
+    terms->currency = (uint32_t)row->cell[3].number;
+    terms->lag_days = (uint32_t)row->cell[4].number;
+    terms->with_credits = row->cell[5].number != 0;
+    return false;
+}
+
+/* ---- the policy ---- */
+
+static void offer(struct tl_reconcile_question *question, const char *value)
+{
+    for (size_t i = 0; i < question->count; i++)
+        if (strcmp(question->choice[i].value, value) == 0)
+            return;
+    question->choice[question->count].value = value;
+    question->choice[question->count++].example = "";
+}
+
+static enum tl_status ask(struct tl_reconcile *r, struct tl_reconcile_question question,
+                          struct tl_why *why)
+{
+    r->question = question;
+    return tl_why_field(why, TL_ERR_USAGE, question.field, "%s", question.text);
+}
+
+/* The question offers the published policies; *found: `wanted` is among them. */
+static enum tl_status policies_read(struct tl_reconcile *r, const char *wanted, bool *found,
+                                    struct tl_reconcile_question *question, struct tl_why *why)
+{
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    struct tl_pair_list list;
+    struct tl_pair pair;
+    enum tl_status status = tl_ask_policies(r->ws->client, &list, why);
+
+    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
+        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_POLICY)
+            continue;
+        if (tl_policy_decode(policy, pair.value) != TL_OK) {
+            status = tl_undecodable("POLICIES", why);
+            break;
+        }
+        *found = *found || strcmp(policy->name, wanted) == 0;
+        if (question->count < TL_RECONCILE_CHOICES_MAX) {
+            (void)memcpy(r->policies[question->count], policy->name, sizeof policy->name);
+            offer(question, r->policies[question->count]);
+        }
+    }
+    tl_mem_free(policy);
+    return status;
+}
+
+static enum tl_status policy_find(struct tl_reconcile *r, struct tl_why *why)
+{
+    const char *wanted = r->request->policy != NULL ? r->request->policy : r->terms.policy;
+    struct tl_reconcile_question question = {
+        .field = "policy", .key = "policy", .text = "which policy applies to these invoices?"};
+    bool found = false;
+    enum tl_status status = policies_read(r, wanted, &found, &question, why);
+
+    if (status != TL_OK)
+        return status;
+    if (question.count == 0)
+        return tl_why_field(why, TL_ERR_USAGE, "no_policy", "the ledger has no policy yet");
+    if (!found && r->request->policy != NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "policy",
+                            "no policy \"%s\" is published; one that is: %s", wanted,
+                            question.choice[0].value);
+    if (!found && question.count > 1)
+        return ask(r, question, why);
+    if (!found)
+        wanted = question.choice[0].value;
+    if (strcmp(wanted, r->terms.policy) != 0) { /* what the old one implied goes with it */
+        (void)snprintf(r->terms.policy, sizeof r->terms.policy, "%s", wanted);
+        r->terms.debt_class[0] = '\0';
+    }
+    return TL_OK;
+}
+
+/* ---- the other terms ---- */
+
+static enum tl_status class_find(struct tl_reconcile *r, struct tl_why *why)
+{
+    const struct tl_reconcile_question question = {
+        .field = "debt_class",
+        .key = "class",
+        .text = "who owes these invoices?",
+        .count = 3,
+        .choice = {{"commercial", "businesses"},
+                   {"consumer", "people, for personal or household purposes"},
+                   {"public", "those who owe fines, fees or taxes"}}};
+    const char *name =
+        r->request->debt_class != NULL ? r->request->debt_class : r->terms.debt_class;
+
+    if (r->request->debt_class == NULL && name[0] == '\0') {
+        if (strstr(r->terms.policy, "consumer") != NULL)
+            name = "consumer";
+        else if (strstr(r->terms.policy, "commercial") != NULL)
+            name = "commercial";
+        else
+            return ask(r, question, why);
+    }
+    if (!tl_name_find(&tl_debt_class_names, tl_bytes_str(name), &r->debt_class))
+        return tl_why_field(why, TL_ERR_USAGE, "debt_class", "\"%s\" is not a class of debt", name);
+    (void)snprintf(r->terms.debt_class, sizeof r->terms.debt_class, "%s",
+                   tl_debt_class_names.at[r->debt_class]);
+    return TL_OK;
+}
+
+static bool is_jurisdiction(const char *text)
+{
+    static const char capitals[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    const size_t len = strlen(text);
+
+    return strspn(text, capitals) == 2 && len < TL_JURISDICTION_TEXT &&
+           (len == 2 || (len > 3 && text[2] == '-' &&
+                         strspn(text + 3, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789") == len - 3u));
+}
+
+static enum tl_status rest_find(struct tl_reconcile *r, struct tl_why *why)
+{
+    const struct tl_reconcile_request *request = r->request;
+    const bool american = strncmp(r->terms.policy, "us-", 3) == 0;
+    const struct tl_currency *currency =
+        request->currency != NULL ? tl_currency_find(tl_bytes_str(request->currency)) : NULL;
+
+    if (request->currency != NULL && currency == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "currency", "\"%s\" is not a currency",
+                            request->currency);
+    if (request->jurisdiction != NULL && !is_jurisdiction(request->jurisdiction))
+        return tl_why_field(why, TL_ERR_USAGE, "jurisdiction",
+                            "\"%s\" is not a jurisdiction, such as US or US-NY",
+                            request->jurisdiction);
+    if (request->lag_days > LAG_DAYS_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "lag_days", "the lag is at most %u days",
+                            LAG_DAYS_MAX);
+    if (currency != NULL || (r->terms.currency == 0 && american))
+        r->terms.currency = currency != NULL ? currency->number : USD;
+    if (request->jurisdiction != NULL || (r->terms.jurisdiction[0] == '\0' && american))
+        (void)snprintf(r->terms.jurisdiction, sizeof r->terms.jurisdiction, "%s",
+                       request->jurisdiction != NULL ? request->jurisdiction : "US");
+    if (request->lag_days != 0)
+        r->terms.lag_days = request->lag_days;
+    return TL_OK;
+}
+
+enum tl_status tl_list_terms_recall(struct tl_reconcile *r, struct tl_why *why)
+{
+    const struct tl_cell source = tl_cell_text(r->run.source);
+    enum tl_status status = tl_records_need(r->records, &part, why);
+
+    if (status != TL_OK)
+        return status;
+    r->terms.lag_days = LAG_DAYS;
+    tl_db_few(r->records->db,
+              "SELECT policy, debt_class, jurisdiction, currency, lag_days, with_credits"
+              " FROM list_source WHERE source = ?",
+              &source, 1, &(struct tl_db_visitor){take_terms, &r->terms});
+    status = tl_db_status(r->records->db, why);
+    if (status == TL_OK)
+        status = policy_find(r, why);
+    if (status == TL_OK)
+        status = class_find(r, why);
+    return status == TL_OK ? rest_find(r, why) : status;
+}
+
+static bool is_american(const struct tl_reconcile *r, const char *country)
+{
+    static const char *const names[] = {"US",     "USA",           "U.S.",
+                                        "U.S.A.", "United States", "United States of America"};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (tl_word_same(tl_bytes_str(country), tl_bytes_str(names[i])))
+            return true;
+    return country[0] == '\0' && strncmp(r->terms.jurisdiction, "US", 2) == 0;
+}
+
+void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconcile *r,
+                          const struct tl_list_customer *customer)
+{
+    const char *state = tl_state_code(tl_bytes_str(customer->row->state));
+    const bool as_before = customer->address_hash == 0 && customer->addressed != NULL &&
+                           customer->addressed->jurisdiction[0] != '\0';
+
+    if (state != NULL && is_american(r, customer->row->country))
+        (void)snprintf(out, TL_JURISDICTION_TEXT, "US-%.2s", state);
+    else
+        (void)memcpy(out, as_before ? customer->addressed->jurisdiction : r->terms.jurisdiction,
+                     TL_JURISDICTION_TEXT);
+}
+
+/* ---- the layout ---- */
+
+static bool take_layout(void *host, const struct tl_db_row *row)
+{
+    struct tl_reconcile *r = host;
+
+    tl_mem_free(r->recalled);
+    r->recalled = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+    return false;
+}
+
+const char *tl_list_layout_recall(void *plan, const char *fingerprint)
+{
+    struct tl_reconcile *r = plan;
+    const struct tl_cell cells[] = {tl_cell_text(r->run.source), tl_cell_text(fingerprint)};
+
+    tl_mem_free(r->recalled);
+    r->recalled = NULL;
+    tl_db_few(r->records->db, "SELECT layout FROM list_layout WHERE source = ? AND fingerprint = ?",
+              cells, 2, &(struct tl_db_visitor){take_layout, r});
+    return r->recalled;
+}
+
+void tl_list_terms_keep(const struct tl_reconcile *r)
+{
+    const struct tl_list_terms *t = &r->terms;
+    const struct tl_cell terms[] = {tl_cell_text(r->run.source), tl_cell_text(t->policy),
+                                    tl_cell_text(t->debt_class), tl_cell_text(t->jurisdiction),
+                                    tl_cell_int(t->currency),    tl_cell_int(t->lag_days),
+                                    tl_cell_int(t->with_credits)};
+    const struct tl_cell layout[] = {terms[0], tl_cell_text(r->list.fingerprint),
+                                     tl_cell_text(r->list.layout)};
+    struct tl_db *db = r->records->db;
+
+    tl_db_put(db, "DELETE FROM list_source WHERE source = ?", terms, 1);
+    tl_db_put(db, "INSERT INTO list_source VALUES (?, ?, ?, ?, ?, ?, ?)", terms, 7);
+    tl_db_put(db, "DELETE FROM list_layout WHERE source = ? AND fingerprint = ?", layout, 2);
+    tl_db_put(db, "INSERT INTO list_layout VALUES (?, ?, ?)", layout, 3);
+}

@@ -1,0 +1,387 @@
+/* Lists runs, and plans, shows and records the undo of one. */
+#include "undo.h"
+
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/tell.h"
+#include "import/import.h"
+#include "plan.h"
+#include "records/labels.h"
+#include "result/emit.h"
+#include "workspace/find_case.h"
+
+#include "tl/check.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* The contract's reason when another program was first (undo.c). */
+#define UNDONE_ALREADY "this member has no entry of that type and reference on the case"
+#define BATCH          1024u
+
+static const struct tl_column run_columns[] = {
+    TL_COLUMN("run", "run", NUMBER, .rank = 1),
+    TL_COLUMN("began", "began", TIME),
+    TL_COLUMN("kind", "kind", WORD),
+    TL_COLUMN("file", "file", TEXT, .rank = 2),
+    TL_COLUMN("file_hash", "hash", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("source", "source", TEXT),
+    TL_COLUMN("as_of", "as of", DATE, .rank = 4),
+    TL_COLUMN("entries", "entries", NUMBER, .rank = 5),
+    TL_COLUMN("state", "state", WORD, .rank = 3),
+    TL_COLUMN_END};
+static const struct tl_column step_columns[] = {
+    TL_COLUMN("case", "case", CASE, .rank = 1),
+    TL_COLUMN("number", "number", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("leaf", "record", LEAF, .in = TL_IN_DATA),
+    TL_COLUMN("type", "entry", WORD, .rank = 2),
+    TL_COLUMN("date", "date", DATE),
+    TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("stays", "stays", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("reason", "stays because", TEXT, .rank = 3),
+    TL_COLUMN_END};
+static const struct tl_column total_columns[] = {
+    TL_COLUMN("reversed", "entries to reverse", NUMBER),
+    TL_COLUMN("staying", "entries that stay", NUMBER), TL_COLUMN("recorded", "recorded", FLAG),
+    TL_COLUMN_END};
+
+const struct tl_shape tl_runs_shape = {
+    .name = "import.list",
+    .title = "Imports and reconciled lists",
+    .section = {{.empty = "Nothing has been imported or reconciled.",
+                 .list = true,
+                 .columns = run_columns}}};
+const struct tl_shape tl_undo_shape = {
+    .name = "import.undo",
+    .title = "The undo of a run",
+    .section = {{.key = "run", .in = TL_IN_TABLE | TL_IN_JSON, .columns = run_columns},
+                {.key = "entries",
+                 .empty = "No entry of this run is in effect.",
+                 .list = true,
+                 .columns = step_columns},
+                {.in = TL_IN_TABLE | TL_IN_JSON, .columns = total_columns}}};
+
+/* ---- runs ---- */
+
+#define RUNS                                                                                       \
+    "SELECT number, began_s, kind, file, file_hash, source, list_on, (SELECT count(*) FROM"        \
+    " run_entry WHERE run_entry.run = run.number), state FROM run"
+
+static bool take_run(void *host, const struct tl_db_row *row)
+{
+    const struct tl_cell *cell = row->cell;
+    struct tl_json *run = tl_json_object();
+    char text[TL_MOMENT_TEXT];
+
+    tl_json_set_int(run, "run", cell[0].number);
+    tl_moment_text(text, cell[1].number, 0);
+    tl_json_set_str(run, "began", text);
+    tl_json_set(run, "kind", tl_json_text(cell[2].bytes));
+    tl_json_set(run, "file", tl_json_text(cell[3].bytes));
+    tl_json_set(run, "file_hash", tl_json_hex(cell[4].bytes));
+    tl_json_set(run, "source", tl_json_text(cell[5].bytes));
+    if (cell[6].kind != TL_CELL_NONE) {
+        tl_date_text(text, (int32_t)cell[6].number);
+        tl_json_set_str(run, "as_of", text);
+    }
+    tl_json_set_int(run, "entries", cell[7].number);
+    tl_json_set(run, "state", tl_json_text(cell[8].bytes));
+    tl_json_add(host, run);
+    return true;
+}
+
+static enum tl_status runs_open(struct tl_workspace *ws, struct tl_records **records,
+                                struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_records(ws, records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_workspace_warn_apart(ws, "the runs of other users are not known here");
+    return tl_runs_need(*records, why);
+}
+
+enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *runs;
+    enum tl_status status = runs_open(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    runs = tl_json_array();
+    tl_db_each(records->db, RUNS " ORDER BY number", NULL, 0,
+               &(struct tl_db_visitor){take_run, runs});
+    status = tl_db_status(records->db, why);
+    if (status == TL_OK)
+        return tl_emit(sink, &tl_runs_shape, (struct tl_json *[]){runs}, why);
+    tl_json_free(runs);
+    return status;
+}
+
+static enum tl_status run_read(struct tl_undo *undo, struct tl_why *why)
+{
+    const struct tl_cell number = tl_cell_int(undo->request.run);
+    struct tl_json *runs = tl_json_array();
+    enum tl_status status;
+
+    tl_db_few(undo->records->db, RUNS " WHERE number = ?", &number, 1,
+              &(struct tl_db_visitor){take_run, runs});
+    status = tl_db_status(undo->records->db, why);
+    if (tl_json_count(runs) > 0) {
+        tl_json_free(undo->run);
+        undo->run = tl_json_keep(tl_json_at(runs, 0));
+    } else if (status == TL_OK) {
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "run", "there is no run %" PRId64,
+                              undo->request.run);
+    }
+    tl_json_free(runs);
+    return status;
+}
+
+/* ---- the plan ---- */
+
+/* The run's entries, a case at a time. */
+struct reading {
+    struct tl_undo *undo;
+    struct tl_id id;
+    struct tl_hash *hash;
+    size_t count;
+    size_t cap;
+    enum tl_status status;
+    struct tl_why *why;
+};
+
+static void case_end(struct reading *r)
+{
+    if (r->count > 0 && r->status == TL_OK)
+        r->status = tl_undo_case(r->undo, &r->id, r->hash, r->count, r->why);
+    r->count = 0;
+}
+
+static bool take_entry(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    struct tl_id id;
+
+    if (!tl_cell_to_case(&id, &row->cell[0]) || row->cell[1].bytes.len != TL_HASH_BYTES) {
+        r->status = tl_why_set(r->why, TL_ERR_CORRUPT, "the records of the run are damaged");
+        return false;
+    }
+    if (tl_id_is_zero(&id)) {
+        (void)tl_undo_step_add(r->undo, &id, (uint16_t)row->cell[2].number,
+                               "it is not about a case");
+        return true;
+    }
+    if (memcmp(id.b, r->id.b, TL_ID_BYTES) != 0)
+        case_end(r);
+    r->id = id;
+    r->hash = tl_mem_grow(r->hash, &r->cap, r->count + 1u, sizeof *r->hash);
+    (void)memcpy(r->hash[r->count++].b, row->cell[1].bytes.ptr, TL_HASH_BYTES);
+    return r->status == TL_OK;
+}
+
+static int newest_first(const void *a, const void *b)
+{
+    const struct tl_undo_step *x = a;
+    const struct tl_undo_step *y = b;
+
+    return (x->leaf < y->leaf) - (x->leaf > y->leaf);
+}
+
+static void warn_of_plan(const struct tl_undo *undo)
+{
+    const struct tl_cell number = tl_cell_int(undo->request.run);
+    const int64_t later = tl_db_number(
+        undo->records->db,
+        "SELECT number FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS
+        " AND (number, source) IN (SELECT later.number, later.source FROM run AS later, run AS this"
+        " WHERE this.number = ? AND later.number > this.number AND later.source = this.source)"
+        " ORDER BY number DESC LIMIT 1",
+        &number, 1, 0);
+    size_t waiting = 0;
+
+    for (size_t i = 0; i < undo->steps; i++)
+        waiting += undo->step[i].waits && undo->step[i].type == TL_ENTRY_AGREEMENT;
+    if (waiting > 0)
+        tl_warn(tl_workspace_listener(undo->ws), "allow_later",
+                "cases that stay because they have later entries: %zu", waiting);
+    if (later > 0 && tl_undo_count(undo) > 0)
+        tl_warn(tl_workspace_listener(undo->ws), NULL,
+                "run %" PRId64 " is a later list; reconcile its file again after this undo", later);
+}
+
+static enum tl_status steps_find(struct tl_undo *undo, struct tl_why *why)
+{
+    const struct tl_cell number = tl_cell_int(undo->request.run);
+    struct reading r = {.undo = undo, .why = why};
+
+    tl_db_each(undo->records->db,
+               "SELECT case_id, hash, type FROM run_entry WHERE run = ? ORDER BY case_id", &number,
+               1, &(struct tl_db_visitor){take_entry, &r});
+    case_end(&r);
+    tl_mem_free(r.hash);
+    if (r.status != TL_OK)
+        return r.status;
+    if (undo->steps > 0)
+        qsort(undo->step, undo->steps, sizeof *undo->step, newest_first);
+    warn_of_plan(undo);
+    return tl_db_status(undo->records->db, why);
+}
+
+enum tl_status tl_undo_plan(struct tl_workspace *ws, const struct tl_undo_request *request,
+                            struct tl_undo **plan, struct tl_why *why)
+{
+    struct tl_undo *undo = *plan = tl_mem_new(1, sizeof *undo);
+    enum tl_status status = tl_reconcile_rules_check(ws, why);
+
+    undo->ws = ws;
+    undo->request = *request;
+    if (status == TL_OK)
+        status = runs_open(ws, &undo->records, why);
+    if (status == TL_OK)
+        status = run_read(undo, why);
+    if (status == TL_OK)
+        status = steps_find(undo, why);
+    undo->planned = status == TL_OK;
+    return status;
+}
+
+uint64_t tl_undo_count(const struct tl_undo *plan)
+{
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < plan->steps; i++)
+        count += plan->step[i].reason == NULL;
+    return count;
+}
+
+void tl_undo_free(struct tl_undo *plan)
+{
+    if (plan == NULL)
+        return;
+    for (size_t i = 0; i < plan->steps; i++) {
+        tl_mem_free(plan->step[i].entry);
+        tl_mem_free(plan->step[i].reason);
+    }
+    tl_mem_free(plan->step);
+    tl_json_free(plan->run);
+    tl_mem_free(plan);
+}
+
+/* ---- recording ---- */
+
+static enum tl_status steps_send(struct tl_undo *undo, struct tl_why *why)
+{
+    const struct tl_import_plan plan = {.client = undo->ws->client, .batch = BATCH};
+    struct tl_batch batch = {0};
+    struct tl_import_result result;
+    enum tl_status status;
+
+    for (size_t i = 0; i < undo->steps; i++)
+        if (undo->step[i].entry != NULL)
+            TL_CHECK(tl_batch_add_encoded(
+                &batch, tl_bytes(undo->step[i].entry, undo->step[i].entry_len), i + 1u));
+    status = tl_import_run(&result, &batch, &plan, why);
+    for (size_t i = 0; i < result.faults.count; i++) {
+        const struct tl_entry_fault *fault = &result.faults.item[i];
+
+        if (fault->line > 0 && fault->type == TL_DECISION_DENIED &&
+            undo->step[fault->line - 1u].reason == NULL && strcmp(fault->why, UNDONE_ALREADY) != 0)
+            undo->step[fault->line - 1u].reason = tl_mem_copy(fault->why, strlen(fault->why));
+    }
+    tl_faults_free(&result.faults);
+    tl_batch_free(&batch);
+    return status;
+}
+
+static enum tl_status reverse(struct tl_undo *undo, struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_records(undo->ws, &undo->records, why);
+
+    if (status == TL_OK && tl_undo_count(undo) > 0)
+        status = tl_run_mark(undo->records, undo->request.run, TL_RUN_PARTLY_UNDONE, why);
+    if (status == TL_OK && tl_undo_count(undo) > 0)
+        status = tl_why_wrap(why, steps_send(undo, why), "the undo is unfinished; run it again");
+    if (status == TL_OK && tl_undo_count(undo) == undo->steps)
+        status = tl_run_mark(undo->records, undo->request.run, TL_RUN_UNDONE, why);
+    return status == TL_OK ? run_read(undo, why) : status;
+}
+
+enum tl_status tl_undo_apply(struct tl_undo *plan, struct tl_why *why)
+{
+    enum tl_status status;
+    uint64_t staying;
+
+    if (!plan->planned || plan->begun)
+        return tl_why_set(why, TL_ERR_USAGE, "the plan is incomplete, or was applied already");
+    plan->begun = true;
+    status = reverse(plan, why);
+    if (status != TL_OK)
+        return status;
+    plan->applied = true;
+    *why = (struct tl_why){0};
+    staying = plan->steps - tl_undo_count(plan);
+    tl_inform(tl_workspace_listener(plan->ws), NULL,
+              "reversed %" PRIu64 " entries; names and addresses stay in the vault",
+              tl_undo_count(plan));
+    if (staying == 0)
+        return TL_OK;
+    tl_warn(tl_workspace_listener(plan->ws), NULL, "entries that could not be undone: %" PRIu64,
+            staying);
+    return TL_ERR_PARTIAL;
+}
+
+/* ---- showing ---- */
+
+static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_step *step)
+{
+    const struct tl_type_info *type = tl_type_find(step->type);
+    struct tl_json *row = tl_json_object();
+    char day[11];
+
+    if (!tl_id_is_zero(&step->case_id)) {
+        tl_json_set(row, "case", tl_json_hex(tl_bytes(step->case_id.b, TL_ID_BYTES)));
+        tl_workspace_add_numbers(undo->ws, &step->case_id, row);
+    }
+    tl_json_set_str(row, "type", type != NULL ? type->name : "");
+    if (step->on != TL_DATE_NONE) {
+        tl_date_text(day, step->on);
+        tl_json_set_str(row, "date", day);
+        tl_json_set_int(row, "leaf", (int64_t)step->leaf);
+    }
+    if (step->has_amount) {
+        tl_json_set_int(row, "amount_minor", step->amount_minor);
+        tl_json_set_int(row, "currency", step->currency);
+    }
+    tl_json_set(row, "stays", tl_json_bool(step->reason != NULL));
+    tl_json_set_str(row, "reason", step->reason != NULL ? step->reason : "");
+    return row;
+}
+
+static struct tl_json *totals_of(const struct tl_undo *undo)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_int(row, "reversed", (int64_t)tl_undo_count(undo));
+    tl_json_set_int(row, "staying", (int64_t)(undo->steps - tl_undo_count(undo)));
+    tl_json_set(row, "recorded", tl_json_bool(undo->applied));
+    return row;
+}
+
+enum tl_status tl_undo_show(const struct tl_undo *plan, struct tl_sink *sink, struct tl_why *why)
+{
+    enum tl_status status = plan->planned ? tl_emit_begin(sink, &tl_undo_shape, why)
+                                          : tl_why_set(why, TL_ERR_USAGE, "the plan is incomplete");
+
+    if (status == TL_OK)
+        status = tl_emit_row(sink, 0, tl_json_keep(plan->run), why);
+    for (size_t i = 0; i < plan->steps && status == TL_OK; i++)
+        status = tl_emit_row(sink, 1, row_of(plan, &plan->step[i]), why);
+    if (status == TL_OK)
+        status = tl_emit_row(sink, 2, totals_of(plan), why);
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
+}
