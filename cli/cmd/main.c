@@ -53,12 +53,12 @@ static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
     enum tl_status status = tl_call_open(call);
     int code;
 
-    if (status == TL_OK && cmd->act != NULL)
+    if (status == TL_OK)
         status = cmd->act(call, &why);
     /* Too late to refuse it, but an option is never dropped without a word. */
-    if (status == TL_OK && cmd->act != NULL)
+    if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
-    code = status == TL_OK && cmd->act == NULL ? cmd->run(call) : tl_call_ended(call, status, &why);
+    code = tl_call_ended(call, status, &why);
     if (call->ws != NULL)
         tl_workspace_settle(call->ws);
     tl_call_close(call);

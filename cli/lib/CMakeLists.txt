@@ -23,6 +23,3 @@ tl_room(tl_library
     LINK tl_ledger tl_contracts tl_host tl_policy_yaml
     PRIVATE_LINK tl_library_inside tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP
         PkgConfig::EXPAT PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng)
-
-# Until every operation is free of the command line.
-target_link_libraries(tl_library PRIVATE tl_commands)

@@ -22,245 +22,250 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 ; commands: begin
 # COMMANDS
 
-*tally* _COMMAND_ --help also lists the command's own options.
+*tally* _COMMAND_ --help lists that command's options and examples.
 
 ## TRY IT ON THIS MACHINE
 
 *tally demo* [--data FILE [--map MAP] [--policy NAME]] [--keep]
-	Run a consortium of four on this machine, keys to audit.
+	Run a four-member consortium on this machine.
 
-	Makes a creditor, two agencies and a bureau with keys and genesis, runs four nodes, publishes policies,
-	imports, runs the calendar, prints what the contract did, checks a receipt, audits a node's ledger offline,
-	and stops. Without --data it imports the portfolio shipped with the project.
+	Creates a creditor, two agencies and a credit bureau, and runs their four nodes. Then it publishes policies,
+	imports accounts, closes the business days, and prints what the contract did. Finally it verifies a receipt,
+	audits one node's ledger offline, and stops the nodes. Without --data it imports the sample portfolio.
 
-## BEGIN, AND SAY WHICH NODE IS ASKED
+## SET UP AND CHOOSE A NODE
 
 *tally init* [NAME] [--policy NAME] [options]
-	Begin a ledger as its first member.
+	Create a ledger and its first member.
 
-	Makes the member's directory with keys, genesis file and policies, and a context, so that tally asks its node.
-	What no option says is asked at the terminal. Run by root where the package is installed, the member lives in
-	/var/lib/tallystick/NAME, belongs to the user tallystick, and systemd runs its node. Others join later: see
-	tally members propose.
+	Creates the member's directory with its keys, genesis file and policies, and a context that points tally at
+	its node. At a terminal, the command prompts for a missing name or policy.
+	If root runs it on a machine with the package installed, the directory is /var/lib/tallystick/NAME, its owner
+	is the user tallystick, and systemd runs the node. To add members later, see: tally members propose.
 
 *tally context add* NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE
-	Name a node, its ledger and your key, once.
+	Save a node, its ledger and your key under a name.
 
-	The first one is used from then on. For each of them counts: its option, its variable (TALLY\_NODE and so on),
-	the context you use, the machine's. Whoever exported variables until now keeps them by: tally context add NAME
+	Your first context becomes the one in use. Each setting comes from the first of these that has it: its option,
+	its environment variable (TALLY\_NODE and so on), your context, this machine's context. To save the variables
+	that you have exported as a context, run: tally context add NAME
 
 *tally context use* NAME
-	Have tally ask another node from now on.
+	Switch to another context.
 
 *tally context list*
 	List your contexts and this machine's.
 
 *tally context show* [NAME]
-	Print what a context names (default: the one in use).
+	Show a context (default: the one in use).
 
 *tally context remove* NAME
-	Forget a context; node, ledger and key stay.
+	Remove a context, but not its node, ledger or key.
 
-## MEMBERS, THEIR KEYS AND NODES
+## MEMBERS, KEYS AND NODES
 
 *tally keygen* DIR --member ID --address HOST:PORT --roles LIST [options]
-	Make a member's directory with its keys.
+	Create a member's directory and keys.
 
-	Makes DIR with a key for every role, a TLS identity, and member.txt: the public file the other members need
-	for \`tally genesis create\`. Secrets stay in DIR/keys, readable by their owner only. Nothing that is there is
-	overwritten. Without --rights a key gets all of them, but audit only where a role of the member is auditor or
-	admin: it shows the whole ledger, not only the member's cases. --rotate puts successors beside the keys in use
-	(NAME.next.key) and into member.txt; the node takes them up when the members have agreed on them (tally
-	members propose).
+	Creates DIR with a key for each purpose, a TLS identity, and member.txt, the public file that the other
+	members need for \`tally genesis create\`. Secret keys stay in DIR/keys, readable only by their owner. Existing
+	files are never overwritten.
+	Without --rights, a key gets every right except \`audit\`, which shows the whole ledger and not only the
+	member's cases. Members with the role auditor or admin get that one too.
+	\--rotate writes replacement keys next to the current ones (NAME.next.key) and adds them to member.txt. The
+	node switches to them once the members approve (tally members propose).
 
 *tally genesis create* --out FILE [--config YAML] MEMBER...
-	Gather members' public files into a genesis file.
+	Create a genesis file from the members' public files.
 
-	MEMBER is a member's directory or its member.txt. Members are numbered in the order given. The plan (YAML) may
+	MEMBER is a member's directory or its member.txt. Members are numbered in the order given. The YAML file can
 	set name, quorum, accept\_weak\_quorum, time (block or calendar), first\_date, state\_bits, block\_bytes, delta\_ms,
-	heartbeat\_ms, drift\_ms, rules (the version of the contract's rules to begin by; default: the newest).
+	heartbeat\_ms, drift\_ms, member\_day\_mib and rules (the rules version to start with; default: the newest
+	released one).
 
 *tally genesis show* [FILE]
-	Print a genesis file: members, quorum, what it tolerates.
+	Show a genesis file: members, quorum and fault tolerance.
 
 *tally key grant* NAME [--dir DIR] [--rights LIST] [--expires DATE]
-	Make a key that may ask your node, known to the ledger.
+	Create a key that can query your node.
 
-	A granted key reads and operates; it writes nothing. Keys that write stand in the genesis file or come with an
-	epoch. Your own key needs the right keys. health (status and members) and readers (who read what) are rights
-	at your own node: they stand in DIR/keys/watchers.txt, and no other member hears of them.
+	A granted key can read and operate, but cannot write entries. Signing keys for entries come from the genesis
+	file or a membership change. Your own key must have the \`keys\` right.
+	The rights \`health\` (status and members) and \`readers\` (the access log) apply only to your own node. They are
+	stored in DIR/keys/watchers.txt, and other members do not see them.
 
 *tally key revoke* KEY
-	Take a key of your member back, for good.
+	Permanently revoke one of your member's keys.
 
-	Every node refuses it from the block on in which the entry is final; what it still writes is recorded and has
-	no effect.
+	Every node refuses the key from the block in which the revocation is final. Entries signed with it after that
+	are recorded, but have no effect.
 
 *tally status*
-	Print where a node stands and what it waits for.
+	Show a node's height, health and what it is waiting for.
 
 *tally members*
-	Print the members, and what their programs know.
+	List the members and the versions they run.
 
 *tally members propose* [--add MEMBER] [--replace MEMBER] [--remove ID] [options]
 	Propose a change of members, keys, limits or rules.
 
-	Everything given is one change: the plan of the next epoch. It is in force when as many members as the quorum
-	have approved it by its hash. To propose is to approve. A newcomer starts its node with the plan as "peers" in
-	tallyd.conf.
+	The options together make one change: the plan for the next epoch. It takes effect once a quorum of the
+	members has approved its hash. Proposing counts as your approval. A new member starts its node with the plan
+	as "peers" in tallyd.conf.
 
 *tally members approve* PLAN
-	Approve a change that is proposed.
+	Approve a proposed change.
 
 *tally members changes*
-	Print changes that are proposed.
+	List the proposed changes.
 
 *tally members history* [--out FILE]
-	Print the epochs, each proven by the one before it.
+	List the epochs, each verified against the one before.
 
 *tally members verify* FILE [--checkpoint NOTE]
-	Verify an epoch file, and a checkpoint by it, offline.
+	Verify an epoch file and a checkpoint offline.
 
 *tally version*
-	Say which version this is.
+	Show the version of this program.
 
-## THE RULES OF COLLECTION
+## POLICIES AND COMPLIANCE RULES
 
 *tally policy check* FILE
-	Check a policy document and print its hash and rules.
+	Check a policy file and print its hash and rules.
 
 *tally policy show*
-	List the policies on a ledger, all versions.
+	List every version of the policies on the ledger.
 
 *tally policy publish* FILE
-	Put a policy on the ledger.
+	Publish a policy on the ledger.
 
-	New cases of that policy's name follow the latest version; cases keep the one they were opened under.
+	New cases under this policy name use its latest version. Existing cases keep the version they were opened
+	under.
 
 *tally policy diff* A B [--about ASPECT] [--ledger PATH] [--height N]
 	List the decisions that would change under another policy.
 
-	A and B are files, NAME or NAME@VERSION of policies on the ledger, or shipped policies (us-consumer,
-	us-commercial, conservative, strict). The whole history is played twice by the same rules the members run,
-	here and in memory: nothing is sent, the ledger is not touched. Cases of A's name follow A in one run and B in
-	the other, from where on a policy of that name was in force, published or adopted. NAME is its newest version,
-	NAME@VERSION may also be one that is only proposed. Listed are the cases that end differently in ASPECT, each
-	with the decisions of it that only one run has; how many differ otherwise is told on standard error.
+	A and B are files, policies on the ledger (NAME for the newest version, or NAME@VERSION, which can also be a
+	proposed one), or included policies (us-consumer, us-commercial, conservative, strict).
+	The command replays the whole ledger twice in memory, and does not change it. Cases under A's name follow A in
+	one run and B in the other, starting when a policy of that name first took effect. It lists the cases whose
+	ASPECT ends up different, each with the decisions that only one run made. Counts of the other differences go
+	to standard error.
 
 *tally policy propose* FILE [--from-height H]
 	Propose a policy for the members to adopt together.
 
-	It is in force for new cases of its name when as many members as the quorum have approved it by the change's
-	hash, from height H on. To propose is to approve. A name that was adopted once is never published by one
-	member alone again.
+	The policy applies to new cases under its name once a quorum of the members approves the change's hash, from
+	height H on. Proposing counts as your approval. After a policy name has been adopted this way, no single
+	member can publish under it.
 
 *tally policy approve* CHANGE
-	Approve a policy that is proposed.
+	Approve a proposed policy.
 
 *tally policy changes*
-	Print policies that are proposed.
+	List the proposed policies.
 
 *tally law check* FILE...
-	Check tables of law and print their hashes.
+	Check state rule tables and print their hashes.
 
 *tally law show*
-	List the tables of law on a ledger, and what is proposed.
+	List the state rule tables and proposed changes.
 
 *tally law propose* FILE... [--accept-unreviewed]
-	Publish tables of law and propose to adopt them together.
+	Publish state rule tables and propose adopting them.
 
-	They bind every case in their places, open ones too, from the day after as many members as the quorum have
-	approved the change by its hash. To propose is to approve. Rows beside those of a case's policy can only add
-	to them.
+	The tables apply to every case in their jurisdictions, including open cases, from the day after a quorum of
+	the members approves the change's hash. Proposing counts as your approval. A table can only add to the
+	compliance rules in a case's policy.
 
 *tally law approve* CHANGE
-	Approve tables of law that are proposed.
+	Approve proposed state rule tables.
 
 *tally scorecard check* FILE
 	Check a scorecard and print its hash and points.
 
 *tally scorecard publish* FILE --policy NAME [--shadow]
-	Put a scorecard on the ledger, for the cases of a policy.
+	Publish a scorecard for a policy's cases.
 
-	From then on \`do: score\` of that policy's rules scores by it. With --shadow it is scored beside the card in
-	force, and what it says is only recorded.
+	From then on, the policy's \`do: score\` rules use this scorecard. With --shadow it runs alongside the current
+	scorecard, and its scores are only recorded.
 
-## PUT ENTRIES ON THE LEDGER
+## RECORD ENTRIES
 
 *tally import* FILE --map MAP | --suggest-map [options]
 	Turn the rows of a CSV file or workbook into entries.
 
-	FILE is a CSV, also gzip, or a workbook (.xlsx). Rows that cannot be read go to the quarantine file with line,
-	column, reason and the row as it stood; everything else is recorded. What the contract then denies or finds at
-	fault is told by line, and so is a reference that comes again with other content. If there was any of this,
-	the exit code is 8. A second import of the same file adds nothing.
+	FILE is a CSV file, which can be gzipped, or a workbook (.xlsx). Rows that cannot be read go to the quarantine
+	file with their line, column and reason; the rest are recorded. The command lists the lines that the contract
+	denied or flagged as violations, and those that repeat a reference with different content. In any of these
+	cases it exits with status 8. Importing the same file again adds nothing.
 
 *tally interchange* FILE [--record KIND] [--csv]
-	Turn records of Latitude AIM or YGC into rows to import.
+	Turn Latitude AIM or YGC records into rows to import.
 
-	FILE has fixed records, one a line or one behind the other. With --csv the rows go into a file for \`tally
-	import\`; days are YYYY-MM-DD, amounts as they stand. Records of other kinds are counted. A line that is no
-	record, or a field that is not what its place wants, ends the reading with its line.
+	FILE holds fixed-width records, with or without line breaks. With --csv the output is a file for \`tally
+	import\`: dates become YYYY-MM-DD and amounts are unchanged. Records of other types are only counted. The
+	command stops at the first line that is not a record or has an invalid field, and names that line.
 
 *tally submit* TYPE --case ID --date DATE [--at MOMENT] [--ref TEXT] [--set FIELD=VALUE]...
 	Write one entry and wait until it is final.
 
-	TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, DISPUTE\_OPENED, ... (docs/RECORDS.md). A list has a semicolon
-	between its elements and commas between an element's fields:
+	TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/RECORDS.md). A list has semicolons between its
+	elements and commas between their fields:
 	```
 	--set 'rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0'
 	```
-	A settlement in parts (SETTLEMENT\_OFFER\_PARTS) is for an amount or a share:
+	A settlement in installments (SETTLEMENT\_OFFER\_PARTS) is for an amount or a share:
 	```
 	--set share_bp=6000 --set grace_days=5 --set 'days=2024-07-01;2024-08-01'
 	```
-	A contact is judged by its hour: state it with --at, or it counts as one at night. The ledger forgets nothing,
-	so words that may name a person are refused: they belong into the vault (tally vault put). --not-personal says
-	that they name nobody; e-mail addresses, phone and social security numbers are refused all the same.
+	Give the time of a contact with --at, or it counts as a contact at night. Nothing can be erased from the
+	ledger, so the command refuses text that may name a person: store that with tally vault put. --not-personal
+	overrides the check, except for email addresses, phone numbers and Social Security numbers. Exits with status
+	6 if the entry is denied, and 8 if it is flagged as a violation.
 
 *tally payment split* CASE... --amount CENTS --date DATE --ref TEXT [--direct CASE[=CENTS]]...
 	Record one payment on several debts.
 
-	What the consumer directs comes first, then the oldest debt; a disputed one gets nothing (12 CFR 1006.30(c)).
-	Each debt's share is an entry of its own (PAYMENT\_SHARE), all in one envelope. What is more than is owed
-	stands with the first debt, to be refunded.
+	The payment goes first where the consumer directs it, then to the oldest debt. A disputed debt gets nothing
+	(12 CFR 1006.30(c)). Each share is a PAYMENT\_SHARE entry, and all are recorded in one batch. An overpayment is
+	recorded on the first undisputed debt, to be refunded.
 
 *tally day close* [--until DATE]
-	Say that a business day is over: its timers run.
+	Close a business day and run its timers.
 
-	A day that is closed stays closed. The command ends when all that falls due is done.
+	A closed day cannot be reopened. The command waits until all timers have run.
 
-## LOOK AT CASES
+## LOOK UP CASES
 
 *tally case show* CASE [--map FILE]
-	Print a case: stage, holder, money, dates.
+	Show a case: stage, holder, balance, dates.
 
-	CASE is your own number for it, as imports named it, or the 32 hex digits of its id.
+	CASE is the client account number that was imported, or the case id (32 hex digits).
 
 *tally case history* CASE [--map FILE]
-	Print every entry and decision of a case, oldest first.
+	List every entry and decision of a case, oldest first.
 
-*tally case why* CASE [LEAF] [--map FILE]
+*tally case why* CASE [RECORD] [--map FILE]
 	Explain what the rules did to a case, or one decision.
 
-	With LEAF, the number of a decision in \`tally case history\`, that decision is explained in words: the facts it
-	follows from, the rule, its citation and the policy's version, what the rule found on that day, and what would
-	have had to be otherwise. For that the whole ledger is worked out again: of a node, or of an export with
-	\--ledger.
+	RECORD is the number of a decision in \`tally case history\`. With it, the command shows the facts behind that
+	decision, the rule with its source and policy version, what the rule found that day, and what would have
+	prevented it. To do so it replays the whole ledger, from a node or from an export (--ledger).
 
 *tally case statement* CASE [--since DATE] [--ledger PATH] [--height N]
 	Print a case's account: every posting, with the balance.
 
-	Parties, terms and interest; each posting with its day, leaf, author or rule and clause, what it moved in each
-	bucket, and the balance after it; other events; the height and checkpoint all of it stands under. The ledger
-	is audited first, and the postings must add up to the balances of the agreed state. --csv gives the postings
-	alone.
+	The statement shows the parties, terms and interest. Each posting has its date, record number, author or rule,
+	its amounts by bucket, and the balance after it. Other events follow. The command audits the ledger first, and
+	fails if the postings do not add up to the balances that the members agreed on. --csv prints only the
+	postings.
 
 *tally case dossier* CASE --out PATH | --verify PATH --genesis FILE
-	Write what a court or a debtor needs of a case, or check it.
+	Write or check a case's file for a court or a consumer.
 
-	A page that reads and prints well, with statement, timeline and proof; the evidence is inside. It holds every
-	leaf of the case and nothing about any other.
+	A dossier is a printable page with the statement, the timeline and the proof. It holds its own evidence: every
+	record of the case, and nothing about any other case.
 
 *tally case list* [filters]
 	The same as \`tally query\`.
@@ -268,162 +273,165 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally query* [filters]
 	List cases by stage, holder, days past due, amount, date.
 
-	Filters are combined. --json has every field of a case. The cases are those of your book (tally book), which
-	is brought up to date first.
+	A case must pass every filter. --json gives every field of a case. The command updates your reporting database
+	(tally book) and reads the cases from it.
 
 *tally inventory show* [--with MEMBER]
 	List what is placed between your member and others.
 
-	As the ledger has it now. --csv writes a file that \`tally inventory state\` reads; --json has every field of a
-	case.
+	This is the ledger's inventory. --csv writes a file that \`tally inventory state\` can read; --json has every
+	field of a case.
 
 *tally inventory state* FILE.csv --with MEMBER [--map MAP]
-	Put your own list of what is placed on record; compare it.
+	Record your own list of placed accounts, and compare it.
 
-	FILE is out of your own system: a first row with the columns \`case\` and \`balance\`, others are left alone. The
-	ledger compares each case with its own, and the list with what the other member stated on the same day. A line
-	for each case that differs says what you have and what the ledger has, also for cases that your list lacks. If
-	any does, or the other member's list is another, the exit code is 8.
+	FILE comes from your own system and has the columns \`case\` and \`balance\`; the command ignores other columns.
+	The ledger compares each case with its own, and the whole list with the one that the other member recorded on
+	the same day. The command lists each case that differs or that your file lacks. If there is one, or if the
+	other member's list differs, it exits with status 8.
 
 *tally permit* CASE --act ACT [--at MOMENT] [--set FIELD=VALUE]...
-	Ask whether the rules of law allow an act on a case.
+	Check whether compliance rules permit an action on a case.
 
-	Answers ALLOW or DENY with the ids of the rules that forbid it (docs/RULES.md) and a hash that proves the
-	answer as of a block. Nothing is recorded: submit a PERMIT\_REQUEST to have the question and the answer on the
-	ledger. The act itself is judged again when it is recorded. Ends with the exit code of a denial on DENY.
+	Answers ALLOW, or DENY with the rules that forbid it (docs/reference/RULES.md), and a hash that proves the
+	answer as of a block. Nothing is recorded: to put the request and its answer on the ledger, submit a
+	PERMIT\_REQUEST. The contract checks the action again when you record it. Exits with status 6 on DENY.
 
 *tally decisions* [--type TYPE] [--rule RULE] [--count]
-	List what the rules did, to all cases.
+	List what the rules did, on all cases.
 
-	The leaf is the first the decision follows from; \`tally case history\` shows both in their place. --json has
-	every field of a decision.
+	"caused by" is the number of the first record that led to the decision; \`tally case history\` shows both in
+	order. --json has every field of a decision.
 
 *tally feed* [--from N [--block BLOCK]] [--follow]
 	Follow the ledger: what is new on your cases, in order.
 
-	Each entry and decision has a number, its leaf, which is final and the same at every node. A key sees the
-	leaves of cases that its member was a party to when they were written, also the one that ended that; with the
-	right "audit" all.
-	\--json gives \`leaves\`, the \`cases\` they touched as they are now (\`party\` is false where yours is none any
-	more), and \`next\`. A program that keeps \`next\` in one transaction with what it made of the leaves has each of
-	them once, whatever is switched off in between. Keep \`block\` too and give it back: after a restore of an older
-	backup the numbers mean other leaves, and the command exits with status 20 or 21. --follow checks by itself.
-	What happened to a case before it came to you is in \`tally case history\`.
+	Each entry and decision is a record with a number that is final and the same on every node. A key sees what
+	was recorded while its member was a party to the case, including the record that ended that. A key with the
+	"audit" right sees everything.
+	\--json gives the records (\`leaves\`), the current state of the \`cases\` they touched (\`party\` is false if your
+	member no longer is one), and \`next\`. To process each record exactly once, even across crashes, store \`next\`
+	in the same transaction as your results. Store \`block\` too, and pass it back. After a restore of an older
+	backup, the numbers refer to different records, and the command exits with status 20 or 21. --follow checks
+	this by itself. For a case's records from before it came to you, use \`tally case history\`.
 
 *tally totals*
 	Print the trial balance by account and member.
 
-## THE DAY'S WORK
+## DAILY WORK
 
-*tally work* [--kind KIND]...
-	What is due today and was not done, by your own numbers.
+*tally work* [--kind KIND]... [--for CHANNEL]
+	List the work that is due, or export it for a vendor.
 
-	The list of what your policies ask of you, by kind, as of the last day that is over. What was done leaves it
-	once it is on the ledger. Whom nobody answered is to be called again the next day. Cases that an agency has
-	are in that agency's list.
+	Lists what your policies require, by kind, as of the last closed business day. An item leaves the list once
+	the ledger records it as done. An unanswered call is due again the next day. A case that is placed with an
+	agency is on that agency's list. With --for and --csv or --json, the rows are exported: other users do not get
+	them.
 
 *tally work done* FILE [--result WORD] [--date DATE]
-	Record what came of letters, mails and calls.
+	Record the results of letters, emails and calls.
 
-	FILE is a table with the columns \`reference\`, as \`tally work --for\` gave it, \`result\` and, where they are
-	known, \`date\` and \`time\`. Where headings leave a doubt, an option has to name the column. The list that was
-	given out will do: its letters were sent. The same file twice adds nothing. Rows that are not taken are told
-	by line; then the exit code is 8.
+	FILE is a table with the columns \`reference\` (from \`tally work --for\`) and \`result\`, and optionally \`date\` and
+	\`time\`. If a heading is ambiguous, name the column with an option. You can also give the exported list itself,
+	to record its letters as sent. Loading the same file twice adds nothing. If rows are rejected, the command
+	lists them by line and exits with status 8.
 
 *tally work approvals*
-	What waits for your approval: proposals, suits, offers.
+	List proposals, suits and offers that need your approval.
 
-	Policies, tables of law and changes of members that others proposed and your member has not approved; debts
-	that may be sued on once a person releases them; debtors who offer less; debts that are offered to you. --json
-	has the command that answers each.
+	Lists policies, state rule tables and membership changes that other members proposed; debts that a person may
+	release for suit; consumers' counteroffers; and debts offered to you. With --json, each item has the command
+	that answers it.
 
 *tally book names* FILE --map MAP
-	Learn your own numbers from a file that was imported.
+	Learn account numbers from a file that was imported.
 
-	Imports tell the book your own numbers by themselves. This is for those that were made elsewhere, or before:
-	nothing is recorded. Numbers for which the ledger has no case of yours are counted, and name nothing until it
-	has one.
+	An import saves its account numbers in the member's records, and they travel with the debt. Use this command
+	only if they were lost. It records no facts. Numbers that match none of your cases are counted, and have no
+	effect until one does.
 
-## FIGURES OF A PORTFOLIO
+## PORTFOLIO REPORTS
 
 *tally report* NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]
-	Count what a portfolio did, at any height of the ledger.
+	Print a portfolio report, as of now or of any block.
 
 	NAME is one of
 	```
-	ageing           what is owed, by days past due
-	roll-rates       from which band into which cases moved between two days
-	cure             late cases of one day that are current or paid on another
-	vintage          what agencies recovered, by month of placement
+	aging (ageing)   balances by days past due, now or as of --until
+	roll-rates       how cases moved between aging buckets
+	cure             past-due cases that became current or were paid
+	vintage          agency recoveries by placement month
 	promises         promises, settlements and plans: made, kept, broken
-	disputes         disputes open, by age, and how they were answered
+	disputes         open disputes by age, and outcomes
 	violations       violations by rule and party
-	timers           what falls due in the next days, case by case
-	productivity     what was done and came in, --by actor, agency, strategy
-	collection-time  days from due to paid, weighted by amount
-	trial-balance    debits and credits of every account and member
-	remittances      months between agencies and owners: due, remitted, invoiced
-	held             what was due and is held back, and by what
+	timers           what falls due soon, case by case
+	productivity     work done and money received, grouped with --by
+	collection-time  days from due date to payment
+	trial-balance    debits and credits by account and member
+	remittances      monthly amounts due, remitted and invoiced
+	held             policy steps that a compliance rule blocks
 	```
-	Reports read your book (tally book): your own cases, now. With --ledger or --height a whole ledger is audited
-	first; so it is, with a key that has the right audit, for roll-rates, cure, trial-balance and remittances.
-	Without that right trial-balance has your own accounts.
-	docs/REPORTS.md says how each figure is made; amounts are minor units in --csv and --json, rates are basis
-	points.
+	The last three take no dates, and aging takes no --since.
+	Most reports read your own cases from your reporting database (tally book). With --ledger or --height, the
+	command audits a whole ledger and reports on that. roll-rates, cure and remittances always do, so they need
+	\--ledger or a key with the audit right, and take no --book. Without that right, trial-balance shows only your
+	own accounts.
+	docs/REPORTS.md defines each figure. --csv and --json give amounts in minor units and rates in basis points.
 
 *tally book* [VIEW]
-	Your own cases in a local database, brought up to date.
+	Update your reporting database, or print one of its views.
 
-	The book is an SQLite file on your side; without --book there is one for each ledger and key. Each call first
-	brings it up to date with the ledger. With a VIEW its rows are printed: ageing, promises, work\_today and more.
-	Other programs can ask it more; one that is lost is made anew.
+	The reporting database is an SQLite file with the cases that your key may see. Without --book there is one for
+	each ledger and key. The command updates it from the ledger, or rebuilds it if it is lost. With VIEW it then
+	prints that view: aging, promises, work\_today and others. Other programs can query it too:
 	```
 	sqlite3 mine.db 'select * from work_today limit 20'
 	```
 	Several people and programs can share one in PostgreSQL, in the schema tallystick.
-	It has what your key may see; people's data stay in the vault.
+	Personal data stays in the vault.
 
 *tally book check*
-	Hold the book to what your node has of every case.
+	Compare your reporting database with the node.
 
-	Each case is compared byte by byte, and the payments of each with their sum on the ledger. Ends with 8 when
-	something differs: remove the file, and it is made anew.
+	Compares each case byte by byte, and its payments with their total on the ledger. Exits with status 8 if
+	anything differs. Delete the file then, and tally book rebuilds it.
 
 ## PERSONAL DATA
 
 *tally vault put* CASE --field NAME=VALUE... | --file JSON [--add]
-	Keep a person's data in the vault, stated on the ledger.
+	Store a consumer's personal data in the vault.
 
-	The data goes to your own node, which keeps it encrypted and delivers it to the members that have custody; the
-	ledger gets a salted commitment. A put replaces all fields; with --add only those named.
+	Your node stores the data encrypted and delivers it to the members that have custody of the case. The ledger
+	gets only a salted commitment. The command replaces all fields, or with --add only those that you name.
 
 *tally vault get* CASE --purpose WORD
-	Read a person's data; the read is logged.
+	Read a consumer's personal data; the read is logged.
 
 *tally vault log* [CASE]
-	List who read what of this node, and who was refused.
+	List who read what from this node, and who was refused.
 
 *tally vault heal* DIR
-	Make a lost part of a stopped member's vault anew.
+	Replace a lost part of a stopped member's vault.
 
-	A node does not start while its vault or a copy of its keys is missing: the disk may not be mounted. Mount it;
-	only if it will never come back, run this. The next start fills a copy of the keys from the other, and what no
-	copy has is asked of the other members. You say with it that the lost disk gives nothing away: erasures are
-	attested from then on.
+	A node does not start while its vault or a copy of its keys is missing, because the disk may just not be
+	mounted. Run this only if the disk is permanently lost. At its next start, the node fills a copy of the keys
+	from the other copy, and requests the rest from the other members. By running it you confirm that nobody can
+	read the lost disk, so the node attests erasures again.
 
 *tally erasure request* CASE --ground WORD
-	Ask that a person's data be destroyed by every holder.
+	Ask every holder to destroy a case's personal data.
 
-	The contract looks for a legal hold and at the policy's term of retention. If it orders the erasure, every
-	node that ever had the data destroys key and blob.
+	The contract checks for a legal hold and the policy's retention period. If it orders the erasure, every node
+	that ever had the data destroys it and its key.
 
 *tally erasure attest* CASE | --all
-	Sign that this member's key and blob are destroyed.
+	Attest that this member has destroyed the personal data.
 
-	The node looks first whether they are, in both copies of its keys.
+	The node first checks both copies of its vault keys. The command then erases the person from the member's
+	records and from every reporting database.
 
 *tally erasure list* [CASE]
-	List erasures that are ordered, and who has yet to attest.
+	List erasures that are ordered, and who has not attested.
 
 *tally erasure receipt* CASE [--out FILE]
 	Fetch the receipt that every holder attested the erasure.
@@ -433,231 +441,236 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 ## CREDIT BUREAUS
 
 *tally metro2 check* FILE
-	Check a credit reporting file: line, field, rule.
+	Check a Metro 2 credit reporting file for errors.
 
-	Reads one record per line, records by their descriptor words, and packed files; gzip too. With --previous each
-	account is compared with its last cycle: a date of first delinquency that moved, a history that did not move
-	on by a month, a charge-off that became plain lateness. docs/METRO2.md lists the rules. Exit code 8: there are
-	findings; 4: the file cannot be read.
+	Reads files with one record per line, blocked files and packed files, plain or gzipped. With --previous, it
+	compares each account with its last cycle, and reports a changed date of first delinquency, a payment history
+	that did not advance by one month, or a charge-off that became merely late. docs/METRO2.md lists the rules.
+	Exits with status 8 if there are findings, and 4 if the file cannot be parsed.
 
 *tally metro2 show* FILE
-	Print the fields of a credit reporting file by name.
+	Show the fields of a Metro 2 file by name.
 
 *tally metro2 export* FILE --profile FILE --vault | --side FILE [--previous FILE] [--height N]
-	Write a cycle's credit reporting file from the ledger.
+	Write a Metro 2 credit reporting file from the ledger.
 
-	The ledger is audited up to its end, then each case the profile's reporter may report becomes a tradeline as
-	of --height. People come from your node's vault (--vault) or from the side file, account numbers and further
-	segments from the side file, never from the ledger. With --previous the payment history and the date of first
-	delinquency go on from the file sent last. FILE.sources.csv names the ledger's leaves each record rests on,
-	with their hashes (tally receipt get). Exit code 8: some accounts were left out; the list says why.
+	Audits the ledger, then writes a tradeline, as of --height, for each case that the profile's reporter may
+	report. Personal data comes from your node's vault (--vault) or the side file. Account numbers and extra
+	segments come from the side file. With --previous, the payment history and the date of first delinquency
+	continue from the last file sent.
+	FILE.sources.csv lists the ledger records behind each tradeline, with their hashes (see tally receipt get).
+	Exits with status 8 if some accounts were skipped; the list says why.
 
 *tally metro2 acdv* [list | ask CASE | answer CASE] [--control NUMBER] [--date DATE]
-	List and answer the disputes that a bureau sends on.
+	List, record and answer bureau disputes (ACDV).
 
-	list shows requests nobody has answered, with the last day to do so. A bureau asks: that opens a dispute,
-	flags what is furnished and starts the term of 15 USC 1681s-2(b). The furnisher answers: verified, modified
-	(with --corrected), delete or delete\_fraud. The correction goes out with: tally metro2 export --aud --only
-	CASE.
+	\`list\` shows the unanswered requests and their deadlines. A bureau uses \`ask\`, which opens a dispute, flags
+	the tradeline and starts the deadline of 15 USC 1681s-2(b). The furnisher uses \`answer\` with the outcome
+	verified, modified (with --corrected), delete or delete\_fraud. To send the correction, run: tally metro2
+	export --aud --only CASE.
 
 *tally metro2 answers* FILE --date DATE [--map FILE]
-	Record what a bureau says of the records it was sent.
+	Record a bureau's responses to furnished tradelines.
 
-	FILE is CSV with the columns case, cycle (yyyymm) and code: an empty code acknowledges the record, any other
-	rejects it. Written with a bureau's key.
+	FILE is a CSV file with the columns case, cycle (YYYYMM) and code. An empty code acknowledges the tradeline,
+	and any other code rejects it. Run this command with a bureau's key.
 
-## PROVE ONE THING
+## RECEIPTS AND PROOFS
 
-*tally receipt get* LEAF | --case CASE [--custody | --absence TYPE] [--height N]
-	Fetch the receipt of a leaf or about a case, and check it.
+*tally receipt get* RECORD | --case CASE [--custody | --absence TYPE] [--height N]
+	Fetch and verify the receipt of a record or a case.
 
-	Of a leaf: that it is in the log, and who wrote it. Of a case: its state, who held it, or that there is no
-	entry of a type. A node proves the state after its last block; with --height its blocks, or those of an
-	export, are replayed up to that one.
+	The receipt of a record proves that it is on the ledger, and who wrote it. The receipt of a case proves its
+	state, who had custody, or that it has no entry of a given type. A node proves the state as of its last block.
+	With --height, the command replays the node's blocks, or an export, up to that block.
 
 *tally receipt verify* FILE --genesis FILE | FILE --policy FILE
-	Check a receipt with the genesis file or a policy alone.
+	Verify a receipt with only a genesis file or a tlog-policy.
 
 *tally promise verify* FILE --genesis FILE [--epochs FILE]
-	Check an inclusion promise, or the proof of a broken one.
+	Verify an inclusion commitment, or the proof of its breach.
 
-	\`tally submit --promises DIR\` and \`tally import --promises DIR\` keep promises. A member promises that an
-	envelope is final before a moment and a number of blocks after it. A promise made in a later epoch needs the
-	epoch file that leads to its keys; the proof of a breach has it inside.
+	An inclusion commitment is a member's signed statement that a batch will be final by a deadline, plus a number
+	of blocks of grace. \`tally submit --promises DIR\` and \`tally import --promises DIR\` save them. A commitment
+	made in a later epoch needs the epoch file; the proof of a breach already includes it.
 
 *tally promise breach* FILE [--out PROOF] [--to MEMBER]
-	Prove that an inclusion promise was broken.
+	Prove that an inclusion commitment was broken.
 
-	Asks a node for the author's sequence after the deadline, with proof. PROOF verifies with nothing but the
-	genesis file: tally promise verify PROOF. Ends with 3 when the promise was kept and with 12 when it is not due
-	yet.
+	Asks a node to prove the author's sequence number after the deadline. Anyone can verify PROOF with only the
+	genesis file: tally promise verify PROOF. Exits with status 3 if the commitment was kept, and 12 if it is not
+	due yet.
 
-## AUDIT A LEDGER AND WATCH IT
+## AUDIT AND MONITOR A LEDGER
 
 *tally audit* PATH [--genesis FILE] | DIR --follow
-	Check a whole ledger: signatures, chain, decisions, books.
+	Verify a ledger: signatures, chain, decisions and balances.
 
-	PATH is an export, the directory of a stopped node, or tiles or an archive. Every entry is executed again and
-	every decision compared. With --genesis the ledger must be that one; without, compare the chain id printed
-	with the one you trust. On failure the first thing that is wrong is named.
-	With --follow DIR is an auditor's replica: blocks are fetched from a node and replayed as they become final,
-	from where the last run ended. It ends with 20 when the node was rolled back, 21 when it forked, 22 when its
-	results are not those of the rules, 23 when a promise of --promises was broken; the evidence is in DIR/alarms.
+	PATH is an export, a stopped node's directory, tiles or an archive. The audit replays every entry and compares
+	every decision, and reports the first thing that is wrong. With --genesis, the ledger must match that file.
+	Without it, compare the printed chain id with one that you trust.
+	With --follow, DIR is an auditor's replica. The command fetches blocks from a node and replays them as they
+	become final, starting where the last run ended. It exits with status 20 if the node was rolled back, 21 if it
+	forked, 22 if its decisions differ from the rules, and 23 if a commitment in --promises was broken. The
+	evidence is saved in DIR/alarms.
 
 *tally audit replay* PATH [--from DIR] [--genesis FILE]
-	Derive every decision again; show the first that differs.
+	Replay every decision and show the first that differs.
 
-	PATH is an export or the directory of a stopped node. A decision that is recorded otherwise than the rules
-	give it is shown in both versions, with its leaf; the exit code is 22, or 4 where only the file has it so.
-	With --from the replay begins after the last block in DIR, whose state is first held to that block's
-	certificate: what was decided before is not derived again.
+	PATH is an export or a stopped node's directory. If a recorded decision differs from what the rules give, the
+	command shows both versions with the record number, and exits with status 22 (or 4 if only the file was
+	altered). With --from, it checks the state in DIR against the certificate of DIR's last block, and replays
+	only the later blocks.
 
 *tally audit blame* A B
-	Name who signed two contradictory exports or receipts.
+	Find who signed two contradictory exports or receipts.
 
-	Works offline, with the genesis file alone. Every signature in both files is verified; then each member that
-	signed what an honest one never signs is printed with the pair of signatures. Two receipts suffice if their
-	certificates are of one view.
+	Works offline, and needs only the genesis file. Verifies the signatures in both files, then lists each member
+	that signed two conflicting messages, with both signatures. Two receipts are enough if their certificates are
+	from the same view.
 
 *tally evidence list*
-	Print which members contradicted themselves.
+	List members that signed conflicting messages.
 
-	Nodes that see two messages of one member that no honest one signs put them on record by themselves, once for
-	a member and view. It names a member and takes nothing from it: what follows is for the members to decide.
+	A node that sees two conflicting messages from one member records them automatically, once per member and
+	view. The record has no other effect: the members decide what to do about it.
 
-*tally evidence show* LEAF
-	Print the two messages on record at a leaf.
+*tally evidence show* RECORD
+	Show the two conflicting messages in an evidence record.
 
 *tally checkpoint*
 	Print a node's signed checkpoint.
 
-	A C2SP signed note: origin, size and root of the log, and the signatures of the members so far. It covers all
-	that was final when it was asked for.
+	The output is a C2SP signed note: the origin, size and root of the log, and the members' signatures so far. It
+	covers everything that was final when you ran the command.
 
 *tally witness serve* DIR --log POLICY [--listen URL] [--name NAME]
-	Cosign the checkpoints of logs that only ever grow.
+	Cosign checkpoints of append-only logs.
 
-	Answers POST /add-checkpoint. DIR holds the witness's key and what it cosigned last of each log, which is on
-	disk before a cosignature leaves. POLICY is a tlog-policy with \`log\` lines: \`tally tiles\` writes one. Prints
-	the verifier key; ends on SIGTERM.
+	Serves POST /add-checkpoint. DIR holds the witness's key and the last checkpoint it cosigned for each log,
+	which it writes to disk before it replies. POLICY is a tlog-policy with \`log\` lines; \`tally tiles\` writes one.
+	The command prints the verifier key, and runs until it gets SIGTERM.
 
 *tally witness ask* URL --witness VKEY [--out FILE]
 	Have a witness cosign a node's checkpoint.
 
-	The node's checkpoint goes to URL/add-checkpoint with the proof that it continues what the witness cosigned
-	last. Ends with 20 when the node's log is shorter than that, with 21 when it is another one.
+	Sends the node's checkpoint to URL/add-checkpoint, with proof that it extends the last one that the witness
+	cosigned. Exits with status 20 if the node's log is shorter than that, and 21 if it is a different log.
+	Redirects and proxy settings are not followed.
 
-## COPIES OF A LEDGER, AND OLD BLOCKS
+## EXPORTS, BACKUPS AND RECOVERY
 
 *tally export* FILE | --tiles OUT | --archive OUT | --stick OUT
-	Write a whole ledger into one file anybody can audit.
+	Write the whole ledger to a file that anyone can audit.
 
-	Blocks come from a node and are executed again here; with --dir they come from a stopped node's directory.
-	FILE is never overwritten. An archive is a directory with the export, tiles, a cosigned checkpoint, policy,
-	the source of a verifier and a README for a stranger; \`tally audit OUT\` reads all of it back. A stick holds
-	the same as docs/AUDITOR.md walks through it.
+	Fetches the blocks from a node and replays them, or reads them from a stopped node's directory with --dir.
+	FILE is never overwritten.
+	An archive is a directory with the export, tiles, a cosigned checkpoint, the signing policy, the source of an
+	independent verifier and a README. \`tally audit OUT\` verifies all of it. A stick has the same content, in the
+	layout that docs/AUDITOR.md describes.
 
 *tally tiles* DIR
-	Write the log as static files any web server can serve.
+	Write the log as static files for a web server.
 
-	DIR gets checkpoint, tile/ and policy in the formats of C2SP (tlog-tiles, tlog-policy), and the genesis file;
-	tools of others verify them. Run it again to bring DIR up to date: full tiles never change.
+	Writes checkpoint, tile/ and policy in the C2SP formats (tlog-tiles, tlog-policy), and the genesis file.
+	Third-party tools can verify them. Run the command again to update DIR; full tiles never change.
 
 *tally backup keygen* FILE
 	Make the key that opens encrypted backups.
 
-	FILE is the secret half: keep it elsewhere. FILE.pub is what backups are made for.
+	FILE is the secret key: keep it elsewhere. Backups are encrypted with FILE.pub.
 
 *tally backup make* DIR TARGET --for FILE.pub [--keep NUMBER]
-	Back up all of a member while it runs, encrypted.
+	Make an encrypted backup of a running member.
 
-	Writes ledger, personal data, keys and configuration, as they are at one moment, into one file that only the
-	secret half of the key opens. TARGET is a directory, in which each backup gets a new name, or a file, which
-	must be new or this member's earlier backup. The command verifies the new backup before it removes an older
-	one. Run it as the node's user or as root. It asks the node with DIR's author-main.key or --key (right
-	operate).
+	Writes the ledger, personal data, the member's records, keys and configuration into one file that only the
+	secret key can decrypt. TARGET is a directory, in which each backup gets a new name, or a file, which must be
+	new or this member's earlier backup. The command verifies the new backup before it removes an older one. Run
+	it as the node's user or as root. It asks the node with DIR's author-main.key or --key (right operate).
 
 *tally backup verify* FILE [--secret FILE]
-	Tell whether an encrypted backup is whole.
+	Check that an encrypted backup is intact.
 
-	Without the secret key its sum is checked; with it everything is opened and read.
+	Without the secret key, the command checks only the checksum.
 
 *tally backup* DIR BACKUP [--keys]
-	Put a stopped member's directory away.
+	Copy a stopped member's directory.
 
-	Copies ledger, genesis file, configuration, certificates and the plan that \`peers\` names of a stopped member
-	to a new directory, from where its tallyd.conf has them. The signer's journal is never part of it, nor is the
-	vault; keys only with --keys.
+	Copies a stopped member's ledger, genesis file, configuration, certificates and \`peers\` plan to a new
+	directory. The copy never includes the signer's journal or the vault, and includes keys only with --keys. For
+	a complete, encrypted backup, use \`tally backup make\`.
 
 *tally restore* BACKUP DIR [--secret FILE | --keys DIR] [--alone]
-	Make a member's directory from a backup.
+	Restore a member's directory from a backup.
 
-	Puts everything where the member's tallyd.conf has it. An encrypted backup (tally backup make) is checked
-	before anything is written, and needs --secret. For a copy that tally backup made, --keys says where the keys
-	are; a certificate tls.crt beside them is taken before the copy's.
-	The member votes again when a quorum of others has said where they stand; until then it follows. Where no
-	other has a vote, say so with --alone: it goes on by itself, and what it recorded after the backup is lost.
-	Run no other copy of this member.
+	Restores each file to the location in the member's tallyd.conf. An encrypted backup (tally backup make) needs
+	\--secret, and is verified before anything is written. For a copy made with \`tally backup\`, --keys gives the
+	directory of the keys; a tls.crt in that directory replaces the one in the copy.
+	The member follows the ledger at once, and votes again after a quorum of the other members has reported its
+	position. If it is the only voting member, give --alone: it continues by itself, and whatever it recorded
+	after the backup is lost. Never run a second copy of the same member.
 
 *tally rejoin* DIR [--alone]
-	Let a member vote again whose signer journal is lost.
+	Let a member vote again after losing its signer's journal.
 
-	Sets what there is of the journal aside. The next start of the node asks a quorum of the others where they
-	stand and begins a new journal above that. Where no other member has a vote there is nobody to ask: say so
-	with --alone. Run it only if no other copy of this member runs anywhere.
+	Sets aside what is left of the journal. At its next start the node asks a quorum of the other members for
+	their position, and starts a new journal above it. If it is the only voting member, give --alone. Use this
+	command only if no other copy of this member is running.
 
 *tally resume* DIR [--rebuild]
-	Let a member vote again that was stopped for a wrong state.
+	Let a member vote again after its state diverged.
 
-	The node says so in its status and writes DIR/divergence.txt, whose last line says what to blame. Read it
-	first. Where the program was wrong, install the right one and resume. Where the disk was, replace it and
-	resume with --rebuild: the ledger is put aside, journals stay, and the node takes a new one from the others.
+	A node whose state differs from the other members' stops voting, shows this in its status, and writes
+	DIR/divergence.txt. Read that file first: its last line names the likely cause. If the cause is the program,
+	install the right version and resume. If it is the disk, replace the disk and resume with --rebuild, which
+	sets the ledger aside, keeps the journals, and fetches the ledger from the other members.
 
 *tally clock accept* DIR
 	Confirm that this machine's clock is right.
 
-	A node proposes no blocks when its clock is more than 14 days past the last time it saw: after a long
-	shutdown, or because the clock is wrong. Check the date first. The ledger's time never goes back, so a wrong
-	date that you accept stays on it. Run the command on the node's machine; a running node goes on within
-	seconds.
+	A node stops proposing blocks when its clock is more than 14 days past the last time it saw, either after a
+	long shutdown or because the clock is wrong. Check the date first: ledger time never goes back, so accepting a
+	wrong date is permanent. Run this command on the node's machine. A running node continues within seconds.
 
 *tally prune* DIR --archive DIR | --without-archive --where TEXT [--keep BLOCKS]
-	Drop old blocks of a stopped member, keep what proves.
+	Remove old blocks of a stopped member; proofs still work.
 
-	Bodies of blocks and leaves that are older than --keep go, and their room is given back. Headers, certificates
-	and the log's tree stay, so every proof can still be made and every receipt verifies; so does all of a case
-	under a legal hold, and of a person whose erasure was ordered. Nothing goes above the last certificate. A node
-	that is asked for what is gone says so, and where it can be had. Cut off at any moment, the ledger is whole;
-	the same command does the rest.
+	Removes block bodies and records older than --keep, and frees their disk space. Headers, certificates and the
+	Merkle tree stay, so every proof and receipt still verifies. So do all records of a case under a legal hold or
+	an erasure order, and every block after the last certificate. When a client asks for a pruned record, the node
+	says where to get it. An interruption leaves the ledger intact: run the command again to finish.
 
 # OPTIONS OF EVERY COMMAND
 
 *--help*
-	say what the command does and end
+	show this help and exit
 
 *--json*
-	answer in JSON, errors too
+	print JSON, also for errors
 
 *--csv*
-	answer tables in CSV
+	print tables as CSV
 
 *--quiet*
-	no notes, no progress
+	print no notes, warnings or progress
 
 *--node* _ADDRESS_
-	node to ask: ipc:///path or tls+tcp://host:port (TALLY\_NODE)
+	the node: ipc:///path or tls+tcp://host:port (TALLY\_NODE)
 
 *--genesis* _FILE_
 	genesis file of the ledger (TALLY\_GENESIS)
 
 *--epochs* _FILE_
-	epoch file: who the members are since genesis (TALLY\_EPOCHS)
+	epoch file that lists the current members (TALLY\_EPOCHS)
 
 *--key* _FILE_
 	key file that signs requests and entries (TALLY\_KEY)
 
 *--context* _NAME_
-	where they are named together: tally context (TALLY\_CONTEXT)
+	a saved node, ledger and key: tally context (TALLY\_CONTEXT)
+
+*--records* _FILE_
+	the member's records, if not where its node says (TALLY\_RECORDS)
 
 *--timeout* _SECONDS_
 	how long to wait for an answer (TALLY\_TIMEOUT, default 30)
@@ -668,28 +681,28 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	success
 
 *2*
-	wrong usage, or a stated limit would be exceeded
+	invalid arguments, or a documented limit would be exceeded
 
 *3*
 	no such record
 
 *4*
-	what was read does not verify
+	verification failed
 
 *5*
-	the key does not have the right
+	the key lacks the required right
 
 *6*
 	refused by the contract, or already recorded
 
 *7*
-	the node's queue is full, try again
+	the node's queue is full; try again
 
 *8*
-	some rows were rejected, found at fault, or differ
+	some rows were rejected, flagged as violations, or do not match
 
 *9*
-	not kept there any more: ask another member, or an archive
+	the data was pruned; ask another member, or use an archive
 
 *10*
 	out of memory
@@ -698,13 +711,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	storage failed or is damaged
 
 *12*
-	no answer from the node, or no quorum, in time
+	timed out waiting for the node or for a quorum
 
 *13*
-	a file or device failed
+	a file or device operation failed
 
 *14*
-	signing would contradict the journal
+	signing would contradict the signer's journal
 
 *20*
 	alarm: a ledger was rolled back
@@ -713,10 +726,10 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	alarm: two ledgers contradict each other
 
 *22*
-	alarm: what the rules give differs from what is recorded
+	alarm: a recorded decision differs from what the rules give
 
 *23*
-	alarm: a promise of inclusion was broken
+	alarm: an inclusion commitment was broken
 ; commands: end
 
 # ENVIRONMENT

@@ -242,7 +242,7 @@ static void errors_name_their_subject(void **state)
         {"import /nowhere --map " TL_TEST_EXAMPLES "/maps/portfolio.yaml", 13, "'/nowhere'"},
         {"import /dev/null --map " TL_TEST_EXAMPLES "/maps/portfolio.yaml", 4, "the file is empty"},
         {"import /dev/null --map /nowhere", 3, "\"/nowhere\""},
-        {"submit PAYMENT --date 2020-01-01", 2, "fields: payment, amount_minor, method"},
+        {"submit PAYMENT --date 2020-01-01", 2, "is about a case"},
         {"demo --tallyd /nowhere/tallyd", 3, "give --tallyd PATH"},
         {"demo --data /nowhere", 13, "cannot read \"/nowhere\""},
         {"export /dev/null", 13, "the file already exists"},

@@ -148,6 +148,7 @@ static const char *told_of(enum tl_context_value which, const char *options,
     static struct tl_args args;
     const char *value = NULL;
     const char *genesis = NULL;
+    struct tl_why why = {0};
 
     (void)snprintf(line, sizeof line, "%s", options);
     for (char *at = line; *at != '\0'; argc++) {
@@ -159,10 +160,10 @@ static const char *told_of(enum tl_context_value which, const char *options,
     assert_int_equal(tl_opt_parse(&args, NULL, argc, argv), TL_OK);
     told = (struct tl_told){.args = &args};
     if (which >= TL_CONTEXT_EPOCHS)
-        assert_int_equal(tl_told(&told, TL_CONTEXT_GENESIS, &genesis), TL_OK);
+        assert_int_equal(tl_context_value(&told, TL_CONTEXT_GENESIS, &genesis, &why), TL_OK);
     if (which == TL_CONTEXT_BOOK)
-        assert_int_equal(tl_told(&told, TL_CONTEXT_KEY, &genesis), TL_OK);
-    assert_int_equal(tl_told(&told, which, &value), expected);
+        assert_int_equal(tl_context_value(&told, TL_CONTEXT_KEY, &genesis, &why), TL_OK);
+    assert_int_equal(tl_context_value(&told, which, &value, &why), expected);
     return value;
 }
 

@@ -3,6 +3,7 @@
 #include "base/date_read.h"
 #include "base/decimal.h"
 #include "base/moment.h"
+#include "base/money_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -155,16 +156,14 @@ static void totals_print_whole(void **state)
                 {UINT64_MAX, UINT64_MAX, "340282366920938463463374607431768211455",
                  "3402823669209384634633746074317682114.55"}};
     char digits[TL_DECIMAL_TEXT];
-    char money[TL_DECIMAL_TEXT];
+    char money[TL_MONEY_TEXT];
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         tl_decimal_whole(digits, rows[i].hi, rows[i].lo);
         assert_string_equal(digits, rows[i].digits);
-        tl_decimal_point(money, digits, 2);
+        tl_money_digits(money, digits, tl_currency_numbered(840), TL_MONEY_PLAIN);
         assert_string_equal(money, rows[i].money);
-        tl_decimal_point(money, digits, 0);
-        assert_string_equal(money, rows[i].digits);
     }
 }
 

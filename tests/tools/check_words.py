@@ -11,9 +11,7 @@ import re
 import sys
 from collections.abc import Iterator
 
-FOLDERS = ["README.md", "docs", "ledger", "contracts", "node", "cli/verify"]
-# The commands, and the pages that copy their help and exit codes.  Checked with --cli.
-CLI = ["cli", "docs/man/tally.1.scd", "docs/reference/COMMANDS.md", "docs/operating/clients.md"]
+FOLDERS = ["README.md", "docs", "ledger", "contracts", "node", "cli"]
 # A decision record is not edited once it is written.  Later ones are checked.
 OLD_DECISIONS = re.compile(r"docs/adr/00([0-3]\d|4[01])-")
 
@@ -104,11 +102,8 @@ def files(root: pathlib.Path, names: list[str]) -> set[pathlib.Path]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("root", nargs="?", type=pathlib.Path, default=pathlib.Path(__file__).resolve().parents[2])
-    parser.add_argument("--cli", action="store_true", help="also check cli/ and the pages generated from it")
     args = parser.parse_args()
-    paths = files(args.root, FOLDERS + CLI)
-    if not args.cli:
-        paths = files(args.root, FOLDERS) - {args.root / name for name in CLI}
+    paths = files(args.root, FOLDERS)
     if not paths:
         parser.error(f"'{args.root}' is not the root of the source tree")
     frozen = frozen_text()

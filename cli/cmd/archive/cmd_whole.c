@@ -10,73 +10,70 @@
 #define NODE_MS 600000u
 
 static const struct tl_opt make_options[] = {
-    {"for", "FILE", "public key of the backup: only its secret half opens it"},
+    {"for", "FILE", "the public key to encrypt with, from tally backup keygen"},
     {"keep", "NUMBER", "in a directory: keep this many backups of this ledger and member; 0: all"},
     TL_OPT_END};
 static const struct tl_opt verify_options[] = {
-    {"secret", "FILE", "open the backup too, and read all of it"}, TL_OPT_END};
+    {"secret", "FILE", "also decrypt the backup and read all of it"}, TL_OPT_END};
 
-static int run_keygen(struct tl_call *call)
+static enum tl_status keygen(struct tl_call *call, struct tl_why *why)
 {
     struct tl_keyfile key = {0};
-    struct tl_why why = {0};
     enum tl_status status = tl_cmd_words(call, 1, 1, "the key's file");
     const char *path = call->args.word[0];
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_keyfile_generate(&key, TL_KEY_BACKUP, "any", "backup", &why);
+        return status;
+    status = tl_keyfile_generate(&key, TL_KEY_BACKUP, "any", "backup", why);
     if (status == TL_OK)
-        status = tl_keyfile_save(&key, path, &why);
+        status = tl_keyfile_save(&key, path, why);
     tl_keyfile_wipe(&key);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot make the key '%s': %s", path, why.text);
-    tl_note("keep '%s' away from the machines that are backed up, in two places: without it no "
-            "backup opens; they need '%s.pub' only",
+        return tl_why_wrap(why, status, "cannot make the key '%s'", path);
+    tl_note("Store '%s' in two places, away from the machines that you back up: you cannot restore "
+            "without it.  Those machines need only '%s.pub'.",
             path, path);
-    return 0;
+    return TL_OK;
 }
 
-static enum tl_status read_public(const char *path, struct tl_pubkey *to)
+static enum tl_status read_public(const char *path, struct tl_pubkey *to, struct tl_why *why)
 {
-    struct tl_keyfile key;
-    struct tl_why why = {0};
+    struct tl_keyfile key = {0};
     enum tl_status status;
 
     if (path == NULL) {
         (void)tl_fail(TL_ERR_USAGE, "give --for FILE.pub, made by tally backup keygen FILE",
-                      "a backup needs a key to be encrypted to");
+                      "a backup needs a public key to encrypt it with");
         return TL_ERR_USAGE;
     }
-    status = tl_keyfile_load_public(&key, path, &why);
+    status = tl_keyfile_load_public(&key, path, why);
     if (status == TL_OK && key.role != TL_KEY_BACKUP)
-        status = tl_why_set(&why, TL_ERR_DENIED,
-                            "it has another role; make one with tally backup "
-                            "keygen");
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot encrypt to '%s': %s", path, why.text);
+        status = tl_why_set(why, TL_ERR_DENIED,
+                            "it is not a backup key; make one with tally backup keygen");
     *to = key.pub;
-    return status;
+    return tl_why_wrap(why, status, "cannot encrypt to '%s'", path);
 }
 
 static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_whole_made *made)
 {
     if (plan->keep != 0 && !made->in_dir)
-        tl_note("--keep has no effect: '%s' is not a directory", plan->target);
+        tl_warning("--keep has no effect: '%s' is not a directory", plan->target);
     if (made->aside[0] != '\0')
-        tl_note("the earlier '%s' is now '%s': it was written by 0.2.0 or is not readable, so it "
-                "may be another ledger's; delete it when you no longer need it",
-                made->path, made->aside);
+        tl_warning(
+            "the earlier '%s' is now '%s': it was written by 0.2.0 or is not readable, so it "
+            "may be another ledger's; delete it when you no longer need it",
+            made->path, made->aside);
     if (made->old.unknown != 0)
-        tl_note("--keep left %u files in '%s' that were written by 0.2.0 or are not readable, so "
-                "they may be another ledger's; delete them when you no longer need them",
-                made->old.unknown, plan->target);
+        tl_warning(
+            "--keep left %u files in '%s' that were written by 0.2.0 or are not readable, so "
+            "they may be another ledger's; delete them when you no longer need them",
+            made->old.unknown, plan->target);
     if (made->old.damaged != 0)
-        tl_note("%u earlier backups are damaged and do not count for --keep, such as '%s'",
-                made->old.damaged, made->old.a_damaged);
+        tl_warning("%u earlier backups are damaged and do not count for --keep, such as '%s'",
+                   made->old.damaged, made->old.a_damaged);
 }
 
-static int run_make(struct tl_call *call)
+static enum tl_status make(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("file", "backup", TEXT), TL_COLUMN("bytes", "bytes", NUMBER),
@@ -84,7 +81,6 @@ static int run_make(struct tl_call *call)
         TL_COLUMN_END};
     struct tl_whole_plan plan = {.timeout_ms = NODE_MS};
     struct tl_whole_made made;
-    struct tl_why why = {0};
     struct tl_json *row;
     int64_t keep = 0;
     enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup");
@@ -92,19 +88,19 @@ static int run_make(struct tl_call *call)
     if (status == TL_OK)
         status = tl_opt_between(&call->args, "keep", (struct tl_bounds){0, 100000}, 0, &keep);
     if (status == TL_OK)
-        status = read_public(tl_opt_value(&call->args, "for"), &plan.to);
+        status = read_public(tl_opt_value(&call->args, "for"), &plan.to, why);
     if (status != TL_OK)
-        return tl_status_exit(status);
+        return status;
     plan.dir = call->args.word[0];
     plan.target = call->args.word[1];
     plan.key = tl_opt_value(&call->args, "key");
     plan.home = call->ws->config.data_dir;
     plan.keep = (uint32_t)keep;
-    status = tl_whole_make(&plan, &made, &why);
+    status = tl_whole_make(&plan, &made, why);
     if (status != TL_OK && made.written)
-        return tl_fail(status, NULL, "the backup '%s' is complete, but: %s", made.path, why.text);
+        return tl_why_wrap(why, status, "the backup '%s' is complete, but", made.path);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot back up '%s': %s", plan.dir, why.text);
+        return tl_why_wrap(why, status, "cannot back up '%s'", plan.dir);
     tell_what_stays(&plan, &made);
     row = tl_json_object();
     tl_json_set_str(row, "file", made.path);
@@ -115,7 +111,7 @@ static int run_make(struct tl_call *call)
     tl_json_set_int(row, "kept_damaged", made.old.damaged);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return 0;
+    return TL_OK;
 }
 
 static enum tl_status open_too(const char *file, const char *secret, struct tl_whole_restored *read,
@@ -130,14 +126,13 @@ static enum tl_status open_too(const char *file, const char *secret, struct tl_w
     return status;
 }
 
-static int run_verify(struct tl_call *call)
+static enum tl_status verify(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {
         TL_COLUMN("key", "opens with the key", TEXT), TL_COLUMN("member", "member", TEXT),
         TL_COLUMN("made", "made", TEXT), TL_COLUMN("files", "files in it", NUMBER), TL_COLUMN_END};
     const char *secret = tl_opt_value(&call->args, "secret");
     struct tl_whole_restored read = {0};
-    struct tl_why why = {0};
     struct tl_pubkey to;
     char hex[2 * TL_PUBKEY_BYTES + 1];
     struct tl_json *row;
@@ -145,12 +140,12 @@ static int run_verify(struct tl_call *call)
     const char *file = call->args.word[0];
 
     if (status != TL_OK)
-        return tl_status_exit(status);
-    status = tl_backup_check(file, &to, &why);
+        return status;
+    status = tl_backup_check(file, &to, why);
     if (status == TL_OK && secret != NULL)
-        status = open_too(file, secret, &read, &why);
+        status = open_too(file, secret, &read, why);
     if (status != TL_OK)
-        return tl_fail(status, NULL, "cannot verify '%s': %s", file, why.text);
+        return tl_why_wrap(why, status, "cannot verify '%s'", file);
     tl_hex(hex, tl_bytes(to.b, sizeof to.b));
     row = tl_json_object();
     tl_json_set_str(row, "key", hex);
@@ -161,36 +156,35 @@ static int run_verify(struct tl_call *call)
     }
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return 0;
+    return TL_OK;
 }
 
 const struct tl_cmd tl_cmd_backup_keygen = {
     .name = "backup keygen",
     .usage = "FILE",
     .summary = "make the key that opens encrypted backups",
-    .more = "FILE is the secret half: keep it elsewhere.  FILE.pub is what backups are made for.",
+    .more = "FILE is the secret key: keep it elsewhere.  Backups are encrypted with FILE.pub.",
     .example = "tally backup keygen backup.key",
-    .run = run_keygen};
+    .act = keygen};
 const struct tl_cmd tl_cmd_backup_make = {
     .name = "backup make",
     .usage = "DIR TARGET --for FILE.pub [--keep NUMBER]",
-    .summary = "back up all of a member while it runs, encrypted",
+    .summary = "make an encrypted backup of a running member",
     .more =
-        "Writes ledger, personal data, keys and configuration, as they are at one moment, into "
-        "one\n"
-        "file that only the secret half of the key opens.  TARGET is a directory, in which each\n"
+        "Writes the ledger, personal data, the member's records, keys and configuration into one\n"
+        "file that only the secret key can decrypt.  TARGET is a directory, in which each\n"
         "backup gets a new name, or a file, which must be new or this member's earlier backup.\n"
         "The command verifies the new backup before it removes an older one.  Run it as the\n"
         "node's user or as root.  It asks the node with DIR's author-main.key or --key (right\n"
         "operate).",
     .example = "tally backup make bank /mnt/backups --for backup.key.pub --keep 14",
     .options = make_options,
-    .run = run_make};
+    .act = make};
 const struct tl_cmd tl_cmd_backup_verify = {
     .name = "backup verify",
     .usage = "FILE [--secret FILE]",
-    .summary = "tell whether an encrypted backup is whole",
-    .more = "Without the secret key its sum is checked; with it everything is opened and read.",
+    .summary = "check that an encrypted backup is intact",
+    .more = "Without the secret key, the command checks only the checksum.",
     .example = "tally backup verify /mnt/backups/bank-2026-09-01T0230Z.backup",
     .options = verify_options,
-    .run = run_verify};
+    .act = verify};

@@ -5,6 +5,7 @@
 #include "call/owner.h"
 #include "call/say.h"
 #include "client/client.h"
+#include "client/requests.h"
 #include "records/copy.h"
 #include "records/takeover.h"
 #include "replay/stopped.h"
@@ -62,8 +63,6 @@ static enum tl_status load_key(const struct making *m, struct tl_keyfile *key, s
 
 static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, struct tl_why *why)
 {
-    const struct tl_exchange exchange = {TL_METHOD_BACKUP, &tl_backup_query_record, &m->request,
-                                         NULL, NULL};
     struct tl_keyfile key = {0};
     struct tl_client *client;
     char address[TL_PATH_MAX + 8];
@@ -75,7 +74,7 @@ static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, stru
     if (status == TL_OK)
         status = tl_client_open(&client, &config, why);
     if (status == TL_OK) {
-        status = tl_client_call(client, &exchange, why);
+        status = tl_ask_backup(client, &m->request, why);
         tl_client_close(client);
     }
     tl_keyfile_wipe(&key);

@@ -38,8 +38,8 @@ static enum tl_status too_long(const char *path, struct tl_why *why)
 static enum tl_status no_place(const char *name, struct tl_why *why)
 {
     return tl_why_set(why, TL_ERR_ENCODING,
-                      "the backup has \"%s\", which is nothing of a member's; a later program may "
-                      "know it",
+                      "the backup has \"%s\", which this release does not know; a later one may "
+                      "restore it",
                       name);
 }
 

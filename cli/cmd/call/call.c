@@ -2,7 +2,6 @@
 #include "cmd.h"
 #include "owner.h"
 
-#include "workspace/find_case.h"
 #include "workspace/inside.h"
 
 #include <stdio.h>
@@ -23,23 +22,6 @@ enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t mos
 struct tl_case_name tl_call_case(const struct tl_call *call, const char *word)
 {
     return (struct tl_case_name){word, tl_opt_value(&call->args, "map")};
-}
-
-enum tl_status tl_cmd_case_named(const struct tl_call *call, struct tl_id *id)
-{
-    const struct tl_case_name name = tl_call_case(call, call->args.word[0]);
-    struct tl_why why = {0};
-    enum tl_status status = tl_workspace_case(call->ws, &name, id, &why);
-
-    (void)tl_call_ended(call, status, &why);
-    return status;
-}
-
-enum tl_status tl_cmd_case(const struct tl_call *call, struct tl_id *id)
-{
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
-
-    return status == TL_OK ? tl_cmd_case_named(call, id) : status;
 }
 
 enum tl_status tl_call_ledger_source(const struct tl_call *call, struct tl_ledger_source *source)

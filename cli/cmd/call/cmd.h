@@ -36,7 +36,6 @@ struct tl_cmd {
     const struct tl_opt *options;
     const struct tl_hint *hints; /* for fields that the library's messages name; or NULL */
     enum tl_status (*act)(struct tl_call *call, struct tl_why *why);
-    int (*run)(struct tl_call *call); /* the old form: it returns an exit code */
 };
 
 /* What leaves room for the longest name on a line of 80 columns. */
@@ -81,10 +80,6 @@ struct tl_past_source;
 TL_MUST_USE enum tl_status tl_call_past(const struct tl_call *call, struct tl_past_source *past,
                                         struct tl_why *why);
 
-/* tl_cmd_case_named takes the first word as a case (option --map);
- * says what is wrong otherwise.  tl_cmd_case wants that word and no other. */
-TL_MUST_USE enum tl_status tl_cmd_case_named(const struct tl_call *call, struct tl_id *id);
-TL_MUST_USE enum tl_status tl_cmd_case(const struct tl_call *call, struct tl_id *id);
 /* tl_cmd_words checks how many plain words were given and says what is missing
  * otherwise. */
 TL_MUST_USE enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t most,

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "say.h"
 
-#include "old.h"
 #include "tl/config.h"
 #include "tl/memberdir.h"
 #include "tl/yaml.h"
@@ -314,16 +313,6 @@ enum tl_status tl_context_value(struct tl_told *told, enum tl_context_value whic
     return status;
 }
 
-enum tl_status tl_told(struct tl_told *told, enum tl_context_value which, const char **value)
-{
-    struct tl_why why = {0};
-    enum tl_status status = tl_context_value(told, which, value, &why);
-
-    if (status != TL_OK)
-        (void)tl_fail(status, tl_say_hint(why.field), "%s", why.text);
-    return status;
-}
-
 void tl_context_variables_note(void)
 {
     static const char *const names[] = {"TALLY_NODE", "TALLY_GENESIS", "TALLY_KEY",
@@ -332,19 +321,4 @@ void tl_context_variables_note(void)
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (getenv(names[i]) != NULL)
             tl_note("%s is set and overrides the chosen context: unset %s", names[i], names[i]);
-}
-
-enum tl_status tl_genesis_told(struct tl_genesis_file *file, const struct tl_args *args)
-{
-    struct tl_told *told = tl_mem_new(1, sizeof *told);
-    const char *path = NULL;
-    enum tl_status status;
-
-    *file = (struct tl_genesis_file){0};
-    told->args = args;
-    status = tl_told(told, TL_CONTEXT_GENESIS, &path);
-    if (status == TL_OK)
-        status = tl_genesis_file_load(file, path);
-    tl_mem_free(told);
-    return status;
 }

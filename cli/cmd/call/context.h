@@ -83,15 +83,8 @@ struct tl_told {
  * first. The context is read only when it is needed.  Values borrow from *told. */
 TL_MUST_USE enum tl_status tl_context_value(struct tl_told *told, enum tl_context_value which,
                                             const char **value, struct tl_why *why);
-/* The old form, which reports the failure itself. */
-TL_MUST_USE enum tl_status tl_told(struct tl_told *told, enum tl_context_value which,
-                                   const char **value);
 
 /* tl_context_variables_note tells who exported variables why a context does nothing. */
 void tl_context_variables_note(void);
-
-/* tl_genesis_told loads the genesis file a command was told of; says why on failure. */
-TL_MUST_USE enum tl_status tl_genesis_told(struct tl_genesis_file *file,
-                                           const struct tl_args *args);
 
 #endif

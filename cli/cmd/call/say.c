@@ -15,7 +15,6 @@
 static struct {
     bool json;
     bool quiet;
-    bool trying;
     const struct tl_hint *hints;
 } say;
 
@@ -27,11 +26,6 @@ void tl_say_json(bool on)
 void tl_say_quiet(bool on)
 {
     say.quiet = on;
-}
-
-void tl_say_trying(bool on)
-{
-    say.trying = on;
 }
 
 static void fail_as_json(enum tl_status status, const char *text, const char *hint)
@@ -54,8 +48,6 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     va_list args;
     char *shown;
 
-    if (say.trying)
-        return tl_status_exit(status);
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);

@@ -21,9 +21,6 @@
 void tl_say_json(bool on);
 /* tl_say_quiet keeps notes and progress back. */
 void tl_say_quiet(bool on);
-/* tl_say_trying: meanwhile failures are not said, as the caller has another way or its own words.
- */
-void tl_say_trying(bool on);
 
 /* tl_fail reports an error and gives the exit code of `status`.  `hint` is the
  * next thing to try, or NULL. */

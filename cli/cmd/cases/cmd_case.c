@@ -16,10 +16,11 @@ static const struct tl_opt statement_options[] = {
 static const struct tl_hint hints[] = {
     {"leaf", "the first column of `tally case history` has the record numbers"}, {NULL, NULL}};
 
-typedef enum tl_status case_operation(struct tl_workspace *, const struct tl_case_name *,
-                                      struct tl_sink *, struct tl_why *);
-
-static enum tl_status on_case(struct tl_call *call, case_operation *operation, struct tl_why *why)
+static enum tl_status on_case(struct tl_call *call,
+                              enum tl_status (*operation)(struct tl_workspace *,
+                                                          const struct tl_case_name *,
+                                                          struct tl_sink *, struct tl_why *),
+                              struct tl_why *why)
 {
     const struct tl_case_name name = tl_call_case(call, call->args.word[0]);
     enum tl_status status = tl_cmd_words(call, 1, 1, "the case");

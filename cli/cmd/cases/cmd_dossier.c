@@ -3,6 +3,7 @@
 #include "cases/dossier.h"
 #include "client/requests.h"
 #include "commands.h"
+#include "workspace/find_case.h"
 #include "workspace/inside.h"
 
 #include "tl/file_stream.h"
@@ -133,6 +134,7 @@ static enum tl_status get(const struct tl_call *call, const struct tl_id *id, co
 static enum tl_status act_get(struct tl_call *call, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "out");
+    const struct tl_case_name name = tl_call_case(call, call->args.word[0]);
     struct tl_id id;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
 
@@ -140,7 +142,7 @@ static enum tl_status act_get(struct tl_call *call, struct tl_why *why)
         return tl_why_set(why, TL_ERR_USAGE,
                           "missing: --out, a file that ends in .html or a directory");
     if (status == TL_OK)
-        status = tl_cmd_case_named(call, &id);
+        status = tl_workspace_case(call->ws, &name, &id, why);
     if (status == TL_OK)
         status = tl_workspace_connect(call->ws, why);
     return status == TL_OK ? get(call, &id, path, why) : status;

@@ -1,6 +1,7 @@
 /* Erasure: asked for, ordered by the contract, attested by every holder, proven. */
 #include "base/mem.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "receipt/receipt_check.h"
@@ -88,8 +89,6 @@ static enum tl_status each_vault(struct tl_client *client, const struct tl_id *o
 {
     struct tl_erasure_query query = {.limit = 256};
     struct tl_case_page page = {.more = true};
-    struct tl_exchange exchange = {TL_METHOD_ERASURES, &tl_erasure_query_record, &query,
-                                   &tl_case_page_record, &page};
     enum tl_status status = TL_OK;
 
     if (only != NULL)
@@ -100,7 +99,8 @@ static enum tl_status each_vault(struct tl_client *client, const struct tl_id *o
         struct tl_list list;
         char *copy;
 
-        status = tl_why_wrap(why, tl_client_call(client, &exchange, why), "cannot list erasures");
+        status =
+            tl_why_wrap(why, tl_ask_erasures(client, &query, &page, why), "cannot list erasures");
         if (status != TL_OK)
             break;
         copy = tl_mem_copy((const char *)page.cases.raw.ptr, page.cases.raw.len);
@@ -154,7 +154,8 @@ static enum tl_status request(struct tl_call *call, struct tl_why *why)
         return status;
     status = tl_submit_today(client, TL_ENTRY_ERASURE_REQUEST, &id, &body, why);
     if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot have case '%s' erased", call->args.word[0]);
+        return tl_why_wrap(why, status, "cannot request the erasure of case '%s'",
+                           call->args.word[0]);
     row = tl_json_object();
     tl_json_set(row, "case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "stage", "ordered");
@@ -203,9 +204,7 @@ static enum tl_status destroyed(struct tl_client *client, const struct tl_id *id
 {
     const struct tl_case_id query = {*id};
     struct tl_vault_destroyed gone;
-    const struct tl_exchange exchange = {TL_METHOD_VAULT_DESTROYED, &tl_case_id_record, &query,
-                                         &tl_vault_destroyed_record, &gone};
-    const enum tl_status status = tl_client_call(client, &exchange, why);
+    const enum tl_status status = tl_ask_vault_destroyed(client, &query, &gone, why);
 
     if (status == TL_OK)
         *body = (struct tl_body_attestation){gone.commitment, gone.destroyed_ms, gone.copies};
@@ -322,10 +321,8 @@ static enum tl_status save_receipt(const struct tl_call *call, struct tl_client 
 {
     struct tl_leaf_query query = {leaf};
     struct tl_blob blob;
-    struct tl_exchange exchange = {TL_METHOD_RECEIPT, &tl_leaf_query_record, &query,
-                                   &tl_blob_record, &blob};
     struct tl_json *row = NULL;
-    enum tl_status status = tl_client_call(client, &exchange, why);
+    enum tl_status status = tl_ask_receipt(client, &query, &blob, why);
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot get the erasure receipt");
@@ -369,7 +366,7 @@ static const struct tl_hint hints[] = {
 const struct tl_cmd tl_cmd_erasure_request = {
     .name = "erasure request",
     .usage = "CASE --ground WORD",
-    .summary = "ask that a person's data be destroyed by every holder",
+    .summary = "ask every holder to destroy a case's personal data",
     .more = "The contract checks for a legal hold and the policy's retention period.  If it\n"
             "orders the erasure, every node that ever had the data destroys it and its key.",
     .example = "tally erasure request 4711 --map portfolio.yaml --ground not_needed",
@@ -380,7 +377,7 @@ const struct tl_cmd tl_cmd_erasure_request = {
 const struct tl_cmd tl_cmd_erasure_attest = {
     .name = "erasure attest",
     .usage = "CASE | --all",
-    .summary = "attest that this member has destroyed a person's data",
+    .summary = "attest that this member has destroyed the personal data",
     .more = "The node first checks both copies of its vault keys.  The command then erases the\n"
             "person from the member's records and from every reporting database.",
     .options = attest_options,

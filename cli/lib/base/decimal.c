@@ -316,16 +316,3 @@ void tl_decimal_whole(char out[TL_DECIMAL_TEXT], uint64_t hi, uint64_t lo)
         out[i] = backwards[len - 1u - i];
     out[len] = '\0';
 }
-
-void tl_decimal_point(char out[TL_DECIMAL_TEXT], const char *digits, uint32_t exponent)
-{
-    size_t len = strlen(digits);
-    size_t whole = len > exponent ? len - exponent : 0;
-    int zeros = (int)(len < exponent ? exponent - len : 0);
-
-    if (exponent == 0)
-        (void)snprintf(out, TL_DECIMAL_TEXT, "%.47s", digits);
-    else
-        (void)snprintf(out, TL_DECIMAL_TEXT, "%.*s%s.%.*s%.8s", (int)whole, digits,
-                       whole == 0 ? "0" : "", zeros, "00000000", digits + whole);
-}

@@ -8,6 +8,7 @@
 #include "base/tell.h"
 #include "client/any_case.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "records/labels.h"
 #include "records/takeover.h"
 #include "workspace/follow.h"
@@ -78,13 +79,11 @@ static enum tl_status share_all(struct sharing *s, struct tl_why *why)
 {
     struct tl_scan_query query;
     struct tl_case_page page = {.more = true};
-    const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
-                                         &tl_case_page_record, &page};
     enum tl_status status = TL_OK;
 
     tl_scan_any(&query);
     while (status == TL_OK && page.more) {
-        status = tl_client_call(s->ws->client, &exchange, why);
+        status = tl_ask_scan(s->ws->client, &query, &page, why);
         if (status == TL_OK)
             status = send_page(s, page.cases, why);
         query.after = page.next;
@@ -97,12 +96,10 @@ static enum tl_status share_changed(struct sharing *s, const struct tl_followed 
 {
     struct tl_feed_query query = {.from = followed->from};
     struct tl_feed_page page = {0};
-    const struct tl_exchange exchange = {TL_METHOD_FEED, &tl_feed_query_record, &query,
-                                         &tl_feed_page_record, &page};
     enum tl_status status = TL_OK;
 
     while (status == TL_OK && query.from < followed->now.log_size) {
-        status = tl_client_call(s->ws->client, &exchange, why);
+        status = tl_ask_feed(s->ws->client, &query, &page, why);
         if (status == TL_OK)
             status = send_page(s, page.cases, why);
         query.from = page.next;

@@ -11,8 +11,8 @@
 
 #include "tl/why.h"
 
-#include "call/out.h"
 #include "client/genesis_file.h"
+#include "tl/result.h"
 
 extern const struct tl_column tl_receipt_columns[];
 

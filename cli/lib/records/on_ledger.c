@@ -2,6 +2,7 @@
 #include "on_ledger.h"
 
 #include "client/any_case.h"
+#include "client/requests.h"
 
 #include <string.h>
 
@@ -11,11 +12,9 @@ static enum tl_status ask_case(struct tl_client *client, const struct tl_id *id)
 {
     const struct tl_case_query query = {.case_id = *id};
     struct tl_case_reply reply;
-    const struct tl_exchange exchange = {TL_METHOD_CASE, &tl_case_query_record, &query,
-                                         &tl_case_reply_record, &reply};
     struct tl_why why = {0};
 
-    return tl_client_call(client, &exchange, &why);
+    return tl_ask_case(client, &query, &reply, &why);
 }
 
 bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id)
@@ -34,14 +33,12 @@ static enum tl_status ask_refs(struct tl_client *client, const struct tl_id *ids
     uint8_t memory[CASES_PER_QUESTION * (TL_ID_BYTES + 4u)];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
     struct tl_refs_query query = {0};
-    const struct tl_exchange exchange = {TL_METHOD_REFS, &tl_refs_query_record, &query,
-                                         &tl_refs_reply_record, reply};
     enum tl_status status;
 
     for (size_t i = 0; i < count && i < CASES_PER_QUESTION; i++)
         tl_list_add(&query.cases, &buf, &tl_case_id_record, &(struct tl_case_id){ids[i]});
     query.cases.raw = tl_buf_bytes(&buf);
-    status = tl_client_call(client, &exchange, why);
+    status = tl_ask_refs(client, &query, reply, why);
     if (status == TL_OK && reply->cases.count == 0)
         return tl_why_set(why, TL_ERR_ENCODING, "the node answered about no case");
     return status;
@@ -88,15 +85,13 @@ enum tl_status tl_on_ledger_begun(struct tl_client *client, struct tl_bytes begi
     struct tl_scan_query query;
     struct tl_case_page page;
     struct tl_case_item item;
-    const struct tl_exchange exchange = {TL_METHOD_SCAN, &tl_scan_query_record, &query,
-                                         &tl_case_page_record, &page};
     size_t found = 0;
 
     tl_scan_any(&query);
     query.after = id_before(begin);
     query.limit = 2;
     do {
-        enum tl_status status = tl_client_call(client, &exchange, why);
+        enum tl_status status = tl_ask_scan(client, &query, &page, why);
 
         if (status != TL_OK)
             return status;
