@@ -35,10 +35,14 @@ LAYERS = {
 KNOWN_CIRCLES = {}
 # What only tests call and stays all the same: the name, and why.
 KNOWN_DOORS = {
+    "tl_report_shape": "public: a program can describe a report without running it",
+    "tl_section_lacks": "public: a sink can check rows against their shape",
     "tl_policy_yaml_load": "the published policies, for tests and benchmarks of the contract; tally reads files by cli/lib/intake",
     "tl_type_at": "what goes through all types of entries: the tables of docs/FORMAT.md, tests, fuzzers",
     "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/lib/intake)",
 }
+# Defaults of the library that a program replaces with its own.
+REPLACED = {"tl_mem_out"}
 # Defines libpq's own names, as calls into the library that it loads.
 FORWARDER = "/db/libpq.c"
 
@@ -76,7 +80,7 @@ class Program:
             kind, name = rest.split()[-2:]
             if kind == "U":
                 self.needs[found[path]].add(name)
-            else:
+            elif name not in REPLACED or found[path].startswith("cli/lib/"):
                 self.home[name] = found[path]
 
     def code(self, path):

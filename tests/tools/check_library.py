@@ -22,8 +22,8 @@ INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*san
 MAY_KEEP_STATE = {"cli/lib/db/libpq.c", "cli/lib/http/http_curl.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.S)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
-# Text that is not a message: frozen in dossiers, or a comment in a file that a person edits.
-MAY_NAME_COMMANDS = re.compile(r"cli/lib/(cases/dossier_\w+|mapping/suggest_write)\.c")
+# Text that is not a message: frozen in dossiers, a comment in a file that a person edits, a released JSON value.
+MAY_NAME_COMMANDS = re.compile(r"cli/lib/(cases/dossier_\w+|mapping/suggest_write|work/approvals)\.c")
 
 
 def objects(build: pathlib.Path, folder: str) -> dict[str, str]:
