@@ -19,6 +19,9 @@ rules:
   - {id: late, citation: ours, stages: [current], when: {since: due_on, days: 1}, do: {set_stage: overdue}}
   - {id: remind, citation: ours, stages: [overdue], when: {since: due_on, days: 5}, do: {action_due: reminder}}
 """
+# These replay the whole ledger, so a round has only one.
+REPLAYS = [({"op": "statement", "case": "INV-2"}, ["case", "statement", "INV-2"]),
+           *(({"op": "report", "name": name}, ["report", name]) for name in ("trial-balance", "roll-rates"))]
 MAPPING = """format: 1
 name: invoices
 case: {column: invoice, salt: library-test}
@@ -62,7 +65,7 @@ def probes(rng):
     since = FIRST + datetime.timedelta(rng.randrange(50))
     found = [({"op": op, "case": case}, ["case", op, case]) for op in ("show", "history", "why")]
     found += [({"op": "report", "name": name}, ["report", name])
-              for name in ("aging", "productivity", "timers", "trial-balance", "roll-rates")]
+              for name in ("aging", "productivity", "timers", "promises")]
     return [*found, a_query(rng), a_query(rng),
             ({"op": "show", "case": "no such number"}, ["case", "show", "no such number"]),
             ({"op": "report", "name": "productivity", "since": days(since)}, ["report", "productivity", "--since", str(since)]),
@@ -109,7 +112,7 @@ class Program:
 def write_and_read(program, rng, count, paid):
     """Payments between queries that are each asked once; and an email address, which must be refused."""
     ops = [a_query(rng)[0] for _ in range(count - 1)]
-    for at in range(0, len(ops), 4):
+    for at in range(0, len(ops), 8):
         case, amount = f"INV-{rng.randrange(DEBTS)}", rng.randint(1, 99)
         ops[at] = payment(case, f"p{len(paid)}", amount)
         paid.append((case, amount))
@@ -120,7 +123,7 @@ def write_and_read(program, rng, count, paid):
 
 def compare(program, node, rng, count):
     asked = probes(rng)
-    picked = [*asked, *rng.choices(asked, k=count - len(asked) - 1), ({"op": "statement", "case": "INV-2"}, ["case", "statement", "INV-2"])]
+    picked = [*asked, *rng.choices(asked, k=count - len(asked) - 1), rng.choice(REPLAYS)]
     rng.shuffle(picked)
     right = {}
     for (op, words), result in zip(picked, program.run([op for op, _ in picked])):
