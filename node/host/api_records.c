@@ -1,5 +1,6 @@
 /* The tables of the API's records, and how a reply that is too long is cut. */
 #include "tl/api.h"
+#include "tl/records_place.h"
 
 static const char *const method_words[] = {
     NULL,        "STATUS",    "GENESIS",         "MEMBERS",  "SEQUENCE",
@@ -81,3 +82,7 @@ void tl_reply_write(struct tl_buf *out, const struct tl_reply *reply)
     small.reason = tl_bytes_str("the result is too large for one reply; request less data");
     tl_record_write(&tl_reply_record, &small, out);
 }
+
+TL_DEFINE_RECORD(tl_records_place, TL_RECORDS_PLACE_FIELDS)
+TL_DEFINE_RECORD(tl_vaults_query, TL_VAULTS_QUERY_FIELDS)
+TL_DEFINE_RECORD(tl_vaults_page, TL_VAULTS_PAGE_FIELDS)

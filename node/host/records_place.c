@@ -12,10 +12,6 @@
 
 #define PLACE_BYTES 4096u
 
-TL_DEFINE_RECORD(tl_records_place, TL_RECORDS_PLACE_FIELDS)
-TL_DEFINE_RECORD(tl_vaults_query, TL_VAULTS_QUERY_FIELDS)
-TL_DEFINE_RECORD(tl_vaults_page, TL_VAULTS_PAGE_FIELDS)
-
 static enum tl_status join(char out[TL_PATH_MAX], const char *dir, const char *name,
                            struct tl_why *why)
 {

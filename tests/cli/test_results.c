@@ -1,6 +1,6 @@
 /* What letter houses and dialers send back: noted once it is on the ledger, and nothing of it lost.
  */
-#include "names/own_names.h"
+#include "records/records.h"
 #include "work/results.h"
 
 #include <setjmp.h>

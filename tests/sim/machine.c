@@ -7,6 +7,7 @@
 #include "tl/clock.h"
 #include "tl/clock_mark.h"
 #include "tl/memberdir.h"
+#include "tl/records_place.h"
 #include "tl/watchers.h"
 
 #include <stdio.h>
@@ -437,6 +438,33 @@ bool tl_path_join(char *out, size_t cap, const char *dir, const char *name)
     int len = snprintf(out, cap, "%s/%s", dir, name);
 
     return len > 0 && (size_t)len < cap;
+}
+
+/* Machines here have no clients that keep records. */
+enum tl_status tl_records_place_make(const struct tl_config *config, const struct tl_hash *ledger,
+                                     const char *member, struct tl_why *why)
+{
+    (void)config;
+    (void)ledger;
+    (void)member;
+    (void)why;
+    return TL_OK;
+}
+
+enum tl_status tl_records_place_read(struct tl_records_place *place, struct tl_file_bytes *file,
+                                     const char *folder, struct tl_why *why)
+{
+    (void)folder;
+    (void)why;
+    *place = (struct tl_records_place){0};
+    *file = (struct tl_file_bytes){0};
+    return TL_ERR_NOT_FOUND;
+}
+
+bool tl_records_are_shared(const struct tl_config *config)
+{
+    (void)config;
+    return false;
 }
 
 /* Machines here keep no vault: nothing asks for these. */

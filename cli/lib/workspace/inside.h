@@ -31,7 +31,7 @@ struct tl_workspace {
     struct tl_workspace_place place;
     struct tl_records records;
     bool asked_node; /* for the place, before the records were opened */
-    bool labeled;    /* labels came that the vault may lack */
+    bool labeled;    /* an import saved labels that the vault may lack */
     struct tl_casebook book;
     char book_path[TL_PATH_MAX];
 };

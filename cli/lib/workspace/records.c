@@ -149,7 +149,6 @@ static enum tl_status take_over(struct tl_workspace *ws, struct tl_why *why)
         status = tl_takeover_file(&plan, file, why);
     if (status != TL_OK || plan.home == NULL || !tl_takeover_is_due(plan.home, &owner.ledger))
         return status;
-    ws->labeled = ws->labeled || !ws->records.apart;
     return tl_takeover_home(&plan, why);
 }
 
