@@ -83,6 +83,12 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_work_approvals,
          &tl_cmd_book_names,
      }},
+    {"customers",
+     {
+         &tl_cmd_customer_list,
+         &tl_cmd_customer_show,
+         &tl_cmd_customer_statement,
+     }},
     {"portfolio reports",
      {
          &tl_cmd_report,

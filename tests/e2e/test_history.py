@@ -17,7 +17,14 @@ from begin import Ledger
 from consortium import Consortium, expect, wait_until
 
 REBUILT = "the reporting database was rebuilt"
-AS_0_2_0 = ("ALTER TABLE progress DROP COLUMN block_height; ALTER TABLE progress DROP COLUMN block_hash;"
+LATER_VIEWS = ("collected", "cases", "productivity_by_strategy", "productivity_by_segment", "productivity_by_agency",
+               "productivity", "done", "collection_time", "payment_time")
+LATER_COLUMNS = (("case_now", "due_day"), ("case_now", "credit_minor"), ("case_now", "unexplained_minor"),
+                 ("case_now", "undone"), ("payment", "received_by"), ("payment", "earlier_minor"))
+AS_0_2_0 = ("".join(f"DROP VIEW {view}; " for view in LATER_VIEWS) + "DROP TABLE posting; "
+            + "".join(f"ALTER TABLE {table} DROP COLUMN {column}; " for table, column in LATER_COLUMNS) +
+            "CREATE VIEW cases AS SELECT case_id AS number FROM case_now; "
+            "ALTER TABLE progress DROP COLUMN block_height; ALTER TABLE progress DROP COLUMN block_hash;"
             " UPDATE progress SET format = 12")
 
 

@@ -26,7 +26,8 @@ LAYERS = {
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
     "cli/lib": ("base", "result", "db", "intake", "client", "replay", "mapping", "lists", "records", "show", "book",
-                "workspace", "policy", "import", "reconcile", "post", "receipt", "cases", "report", "vault", "work"),
+                "workspace", "policy", "import", "reconcile", "post", "receipt", "cases", "report", "vault", "work",
+                "customer"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "setup", "demo", ""),
 }

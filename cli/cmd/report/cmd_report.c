@@ -1,12 +1,16 @@
 /* tally report. */
+#include "bands.h"
 #include "commands.h"
 
 #include "tl/reports.h"
 
 static const struct tl_opt options[] = {
-    {"by", "WHAT", "productivity: actor (default), agency, strategy or segment"},
+    {"by", "WHAT",
+     "aging: customer or invoice; productivity: actor (default), agency, strategy or segment"},
+    TL_OPT_BANDS,
     {"since", "DATE", "the first day to count; roll-rates and cure: the start"},
     {"until", "DATE", "the last day to count; aging: as of the end of this day"},
+    {"as-of", "DATE", "the same as --until"},
     {"within", "DAYS", "timers: due within this many days (default: 30)"},
     {"book", "FILE", "the reporting database to read; see tally book (TALLY_BOOK)"},
     TL_PAST_OPTIONS,
@@ -18,6 +22,8 @@ static const struct tl_hint hints[] = {
     {"until", "check --until; see: tally report --help"},
     {"within", "check --within; see: tally report --help"},
     {"book", "check --book; see: tally report --help"},
+    {"source", "leave out --ledger and --height; for a past day, use --until"},
+    TL_HINT_BANDS,
     {"memory_mib", "leave out --memory, or add --ledger or --height"},
     {NULL, NULL}};
 
@@ -31,7 +37,9 @@ static enum tl_status days_read(const struct tl_args *args, struct tl_report_req
     request->within = (uint32_t)within;
     if (status == TL_OK)
         status = tl_opt_date(args, "since", &request->has_since, &request->since);
-    return status == TL_OK ? tl_opt_date(args, "until", &request->has_until, &request->until)
+    /* With both names, the second stays unread and is refused. */
+    return status == TL_OK ? tl_opt_date(args, tl_opt_given(args, "until") ? "until" : "as-of",
+                                         &request->has_until, &request->until)
                            : status;
 }
 
@@ -48,6 +56,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = days_read(&call->args, &request);
     if (status == TL_OK)
+        status = tl_opt_bands(&call->args, &request.bands, why);
+    if (status == TL_OK)
         status = tl_call_ledger_source(call, &request.source);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
@@ -60,7 +70,9 @@ const struct tl_cmd tl_cmd_report = {
     .summary = "print a portfolio report, as of now or of any block",
     .more =
         "NAME is one of\n"
-        "  aging (ageing)   balances by days past due, now or as of --until\n"
+        "  aging (ageing)   balances by days past due, also --by customer\n"
+        "  collected        money collected by month and by who received it\n"
+        "  dso              days sales outstanding\n"
         "  roll-rates       how cases moved between aging buckets\n"
         "  cure             past-due cases that became current or were paid\n"
         "  vintage          agency recoveries by placement month\n"
@@ -73,7 +85,8 @@ const struct tl_cmd tl_cmd_report = {
         "  trial-balance    debits and credits by account and member\n"
         "  remittances      monthly amounts due, remitted and invoiced\n"
         "  held             policy steps that a compliance rule blocks\n"
-        "The last three take no dates, and aging takes no --since.\n\n"
+        "  call-first       whom to call first, and why\n"
+        "The last four take no dates, and aging takes no --since.\n\n"
         "Most reports read your own cases from your reporting database (tally book).  With\n"
         "--ledger or --height, the command audits a whole ledger and reports on that.  "
         "roll-rates,\n"
@@ -81,7 +94,7 @@ const struct tl_cmd tl_cmd_report = {
         "take no --book.  Without that right, trial-balance shows only your own accounts.\n\n"
         "docs/REPORTS.md defines each figure.  --csv and --json give amounts in minor units and\n"
         "rates in basis points.",
-    .example = "tally report aging --until 2026-03-31\n"
+    .example = "tally report aging --by customer --as-of 2026-03-31\n"
                "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",
     .options = options,
     .hints = hints,

@@ -134,7 +134,8 @@ enum tl_status tl_casebook_check(struct tl_casebook *book, struct tl_casebook_ch
         book->db,
         "SELECT count(*) FROM case_now c WHERE c.party <> 0 AND NOT EXISTS (SELECT 1 FROM leaf l"
         " WHERE l.case_id = c.case_id AND l.type = 'REFUND_PAID') AND c.paid_minor <>"
-        " (SELECT coalesce(sum(p.amount_minor), 0) FROM payment p WHERE p.case_id = c.case_id)",
+        " (SELECT coalesce(sum(p.amount_minor + p.earlier_minor), 0) FROM payment p WHERE p.case_id"
+        " = c.case_id)",
         NULL, 0, 0);
     out->accounts_height = tl_casebook_accounts(book);
     out->refunded =

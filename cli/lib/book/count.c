@@ -64,11 +64,25 @@ static void stand(struct tl_casebook *book, const struct tl_cell *id, const stru
             (*table)->stand(book, id, c);
 }
 
+/* The history of a case that was undone and opened again begins with its first AGREEMENT. */
+static bool has_gap(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
+{
+    int64_t first;
+
+    if (count_leaves(book, id, c->opened_leaf) >= c->leaves)
+        return false;
+    first = tl_db_number(book->db,
+                         "SELECT min(leaf) FROM leaf WHERE case_id = ? AND type = 'AGREEMENT' AND"
+                         " void = 0",
+                         id, 1, (int64_t)c->opened_leaf);
+    return (uint64_t)first >= c->opened_leaf || count_leaves(book, id, (uint64_t)first) < c->leaves;
+}
+
 /* What was written before a case came to the member, or while it was away, the feed has not. */
 static void count_changed(struct count *count, const struct tl_cell *id, const struct tl_case *c)
 {
     struct tl_casebook *book = count->book;
-    bool gap = book->client != NULL && count_leaves(book, id, c->opened_leaf) < c->leaves;
+    bool gap = book->client != NULL && has_gap(book, id, c);
     bool lacks_policy = book->client != NULL && !tl_book_policy_known(book, &c->policy);
 
     count->lacks_policy = count->lacks_policy || lacks_policy;

@@ -25,27 +25,65 @@ SELECT currency,
  GROUP BY currency, band
  ORDER BY currency, min(days_past_due);
 
--- What came in, by month and by who had the case.
+-- What came in, by the month it was paid in and by who had the case.
 CREATE VIEW recoveries AS
-SELECT substr(p.date, 1, 7) AS month,
+SELECT substr(p.paid_on, 1, 7) AS month,
        coalesce(p.agency, c.owner) AS collected_by,
        c.currency,
-       count(*) AS payments,
+       CAST(sum(CASE WHEN p.amount_minor < 0 THEN -1 ELSE 1 END) AS BIGINT) AS payments,
        CAST(sum(p.amount_minor) AS BIGINT) AS amount_minor
   FROM payment p JOIN case_now c ON c.case_id = p.case_id
  WHERE p.amount_minor <> 0
- GROUP BY substr(p.date, 1, 7), coalesce(p.agency, c.owner), c.currency
+ GROUP BY substr(p.paid_on, 1, 7), coalesce(p.agency, c.owner), c.currency
  ORDER BY month, collected_by, currency;
+
+-- The same money by who received it.  Refunds and what the owner's lists left unexplained stand
+-- beside it.
+CREATE VIEW collected AS
+SELECT substr(m.date, 1, 7) AS month,
+       coalesce(m.member, '(before you)') AS received_by,
+       c.currency,
+       CAST(sum(m.payments) AS BIGINT) AS payments,
+       CAST(sum(m.collected) AS BIGINT) AS collected_minor,
+       CAST(sum(m.reversed) AS BIGINT) AS reversed_minor,
+       CAST(sum(m.refunded) AS BIGINT) AS refunded_minor,
+       CAST(sum(CASE WHEN m.unexplained < 0 THEN -m.unexplained ELSE 0 END) AS BIGINT)
+           AS unexplained_decrease_minor,
+       CAST(sum(CASE WHEN m.unexplained > 0 THEN m.unexplained ELSE 0 END) AS BIGINT)
+           AS unexplained_increase_minor
+  FROM (SELECT case_id, paid_on AS date, received_by AS member,
+               CASE WHEN amount_minor < 0 THEN -1 ELSE 1 END AS payments,
+               amount_minor AS collected, 0 AS reversed, 0 AS refunded, 0 AS unexplained
+          FROM payment WHERE amount_minor <> 0
+        UNION ALL
+        SELECT p.case_id, p.paid_on, p.received_by, 0, 0, r.amount_minor, 0, 0
+          FROM posting r JOIN payment p ON p.leaf = r.leaf
+         WHERE r.kind = 'returned_payment' AND p.amount_minor <> 0
+        UNION ALL
+        SELECT r.case_id, r.date, l.author, 0, 0, 0, r.amount_minor, 0
+          FROM posting r JOIN leaf l ON l.leaf = r.leaf
+         WHERE r.kind = 'refund' AND r.amount_minor <> 0
+        UNION ALL
+        SELECT r.case_id, r.date, o.owner, 0, 0, 0, 0, sum(r.amount_minor)
+          FROM posting r JOIN case_now o ON o.case_id = r.case_id
+         WHERE r.kind = 'unexplained' AND o.party <> 0
+         GROUP BY r.case_id, r.date, o.owner
+        HAVING sum(r.amount_minor) <> 0) m
+  JOIN case_now c ON c.case_id = m.case_id
+ CROSS JOIN asked a
+ WHERE m.date BETWEEN a.since AND a.until
+ GROUP BY 1, 2, 3
+ ORDER BY 1, 2, 3;
 
 -- Of each time a case was with an agency: what came in meanwhile, by days since.
 CREATE VIEW placement_recovery AS
 SELECT l.leaf, l.case_id, l.agency, l.placed_on, c.currency, l.placed_minor,
        CASE WHEN l.ended_leaf IS NULL THEN 0 ELSE 1 END AS recalled,
-       max(CASE WHEN p.amount_minor > 0 THEN 1 ELSE 0 END) AS paying,
-       sum(CASE WHEN p.day - l.placed_day <= 30 THEN p.amount_minor ELSE 0 END) AS within_30_minor,
-       sum(CASE WHEN p.day - l.placed_day <= 60 THEN p.amount_minor ELSE 0 END) AS within_60_minor,
-       sum(CASE WHEN p.day - l.placed_day <= 90 THEN p.amount_minor ELSE 0 END) AS within_90_minor,
-       sum(CASE WHEN p.day - l.placed_day <= 180 THEN p.amount_minor ELSE 0 END) AS within_180_minor,
+       CASE WHEN sum(p.amount_minor) > 0 THEN 1 ELSE 0 END AS paying,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 30 THEN p.amount_minor ELSE 0 END) AS within_30_minor,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 60 THEN p.amount_minor ELSE 0 END) AS within_60_minor,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 90 THEN p.amount_minor ELSE 0 END) AS within_90_minor,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 180 THEN p.amount_minor ELSE 0 END) AS within_180_minor,
        coalesce(sum(p.amount_minor), 0) AS collected_minor
   FROM placement l
   JOIN case_now c ON c.case_id = l.case_id
@@ -71,17 +109,26 @@ SELECT substr(placed_on, 1, 7) AS month, agency, currency,
  GROUP BY substr(placed_on, 1, 7), agency, currency
  ORDER BY month, agency, currency;
 
--- Of each payment: how many days after the case's first charge was due.  One that was taken back
--- goes back at its own days.
+-- Of each payment: how many days after the case's first charge was due, or after the new due date of
+-- an invoice that got one.  A reversal counts where its payment did, which is no first payment then.
 CREATE VIEW payment_time AS
 SELECT p.leaf, p.case_id, p.date, c.debt_class, c.product, c.currency, p.amount_minor,
-       p.paid_day - (SELECT min(d.due_day) FROM charge d WHERE d.case_id = p.case_id) AS days,
-       CASE WHEN p.leaf = (SELECT min(f.leaf) FROM payment f
+       p.paid_day - (SELECT CASE WHEN count(*) = 1 AND min(d.due_day) <> c.due_day
+                                  AND EXISTS (SELECT 1 FROM leaf l
+                                               WHERE l.case_id = p.case_id AND l.void = 0
+                                                 AND l.type IN ('DUE_DATE', 'LISTED'))
+                                 THEN c.due_day ELSE min(d.due_day) END
+                       FROM charge d WHERE d.case_id = p.case_id AND d.amount_minor > 0) AS days,
+       CASE WHEN p.leaf = (SELECT f.leaf FROM payment f
                             WHERE f.case_id = p.case_id AND f.amount_minor > 0
-                              AND f.date BETWEEN a.since AND a.until)
+                              AND f.paid_on BETWEEN a.since AND a.until
+                              AND NOT EXISTS (SELECT 1 FROM payment r
+                                               WHERE r.case_id = f.case_id AND r.entry = f.entry
+                                                 AND r.amount_minor < 0)
+                            ORDER BY f.paid_day, f.leaf LIMIT 1)
             THEN 1 ELSE 0 END AS first_payment
   FROM payment p JOIN case_now c ON c.case_id = p.case_id CROSS JOIN asked a
- WHERE p.amount_minor <> 0 AND p.date BETWEEN a.since AND a.until;
+ WHERE p.amount_minor <> 0 AND p.paid_on BETWEEN a.since AND a.until;
 
 -- Averages in whole days, cut down.
 CREATE VIEW collection_time AS
@@ -208,7 +255,7 @@ SELECT leaf, case_id, date, author, 0, CASE kind WHEN 'attempt' THEN 1 ELSE 0 EN
 UNION ALL
 SELECT leaf, case_id, made_on, party, 0, 0, 0, 0, 1, 0, 0, 0 FROM promise WHERE kind = 'promise'
 UNION ALL
-SELECT leaf, case_id, date, author, 0, 0, 0, 0, 0, 0, amount_minor, 0
+SELECT leaf, case_id, paid_on, received_by, 0, 0, 0, 0, 0, 0, amount_minor, 0
   FROM payment WHERE amount_minor <> 0
 UNION ALL
 SELECT leaf, case_id, date, party, 0, 0, 0, 0, 0, 0, 0, 1 FROM violation WHERE case_id IS NOT NULL
@@ -249,10 +296,12 @@ SELECT p.agency, c.currency,
        CAST(sum(d.violations) AS BIGINT) AS violations
   FROM placement p
   JOIN case_now c ON c.case_id = p.case_id
-  JOIN done d ON d.case_id = p.case_id AND d.leaf >= p.leaf
-             AND (p.ended_leaf IS NULL OR d.leaf <= p.ended_leaf)
+  JOIN done d ON d.case_id = p.case_id
  CROSS JOIN asked a
  WHERE d.date BETWEEN a.since AND a.until
+   AND CASE WHEN d.received_minor <> 0
+            THEN p.leaf = (SELECT m.placement FROM payment m WHERE m.leaf = d.leaf)
+            ELSE d.leaf >= p.leaf AND (p.ended_leaf IS NULL OR d.leaf <= p.ended_leaf) END
  GROUP BY p.agency, c.currency
  ORDER BY p.agency, c.currency;
 
@@ -273,25 +322,35 @@ SELECT h.since, h.case_id, h.place, h.what, h.law, h.why, h.tried,
  WHERE c.party <> 0
  ORDER BY h.case_id, h.since, h.what;
 
--- A strategy is a policy's version; a segment, the band of its score.
+-- A strategy is a policy's version; a segment, the band of its score.  What was paid before a
+-- take-over counts as neither charged nor paid.  A case that only holds credit is no debt, but
+-- money received on it counts.
 CREATE VIEW productivity_by_segment AS
 SELECT strategy, currency, segment,
-       count(*) AS cases,
+       count(debt) AS cases,
        CAST(sum(charged_minor) AS BIGINT) AS charged_minor,
        CAST(sum(paid_minor) AS BIGINT) AS paid_minor,
        CASE WHEN sum(charged_minor) = 0 THEN 0
             ELSE CAST(sum(paid_minor) AS BIGINT) * 10000 / CAST(sum(charged_minor) AS BIGINT)
        END AS liquidation_bp,
        CAST(sum(owed_minor) AS BIGINT) AS owed_minor,
-       count(CASE WHEN stage = 'paid' THEN 1 END) AS paid_cases,
+       count(CASE WHEN stage = 'paid' THEN debt END) AS paid_cases,
        count(CASE WHEN stage = 'settled' THEN 1 END) AS settled,
        CAST(sum(charged_off) AS BIGINT) AS charged_off,
-       count(CASE WHEN disputes > 0 THEN 1 END) AS disputed,
-       count(CASE WHEN disputes > 0 THEN 1 END) * 10000 / count(*) AS disputed_bp,
+       count(CASE WHEN disputes > 0 THEN debt END) AS disputed,
+       coalesce(count(CASE WHEN disputes > 0 THEN debt END) * 10000 / nullif(count(debt), 0), 0)
+           AS disputed_bp,
        CAST(sum(violations) AS BIGINT) AS violations
-  FROM case_now CROSS JOIN asked a
- WHERE party <> 0 AND opened_on BETWEEN a.since AND a.until
+  FROM (SELECT c.strategy, c.currency, c.segment, c.stage, c.owed_minor, c.charged_off, c.disputes,
+               c.violations, c.charged_minor - coalesce(e.earlier, 0) AS charged_minor,
+               c.paid_minor - coalesce(e.earlier, 0) AS paid_minor,
+               CASE WHEN c.charged_minor <> 0 OR c.stage <> 'paid' THEN 1 END AS debt
+          FROM case_now c CROSS JOIN asked a
+          LEFT JOIN (SELECT case_id, sum(earlier_minor) AS earlier FROM payment
+                      WHERE earlier_minor <> 0 GROUP BY case_id) e ON e.case_id = c.case_id
+         WHERE c.party <> 0 AND c.undone = 0 AND c.opened_on BETWEEN a.since AND a.until) t
  GROUP BY strategy, currency, segment
+HAVING count(debt) > 0 OR sum(paid_minor) <> 0
  ORDER BY strategy, currency, segment;
 
 CREATE VIEW productivity_by_strategy AS
@@ -307,7 +366,8 @@ SELECT strategy, currency,
        CAST(sum(settled) AS BIGINT) AS settled,
        CAST(sum(charged_off) AS BIGINT) AS charged_off,
        CAST(sum(disputed) AS BIGINT) AS disputed,
-       CAST(sum(disputed) AS BIGINT) * 10000 / CAST(sum(cases) AS BIGINT) AS disputed_bp,
+       coalesce(CAST(sum(disputed) AS BIGINT) * 10000 / nullif(CAST(sum(cases) AS BIGINT), 0), 0)
+           AS disputed_bp,
        CAST(sum(violations) AS BIGINT) AS violations
   FROM productivity_by_segment
  GROUP BY strategy, currency
@@ -317,9 +377,10 @@ SELECT strategy, currency,
 CREATE VIEW cases AS
 SELECT coalesce(n.number, c.case_id) AS number, n.customer, c.case_id, c.stage, c.owner, c.holder,
        c.debt_class, c.product, c.jurisdiction, c.currency, c.opened_on, c.due_on, c.days_past_due,
-       c.owed_minor, c.paid_minor, c.charged_off, c.ended
+       c.owed_minor, c.paid_minor, c.charged_off, c.ended, c.credit_minor,
+       c.owed_minor - c.credit_minor AS net_minor, c.unexplained_minor
   FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id
- WHERE c.party <> 0;
+ WHERE c.party <> 0 AND coalesce(c.undone, 0) = 0;
 
 CREATE VIEW trial_balance AS
 SELECT currency, account, member, debit_minor, credit_minor

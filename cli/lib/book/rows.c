@@ -89,12 +89,32 @@ static bool voids(const struct tl_book_leaf *leaf)
     return !leaf->entry && leaf->cause.kind == TL_CELL_INT && tl_book_is(leaf->type, findings);
 }
 
+static bool undoes_debt(const struct tl_book_leaf *leaf)
+{
+    const char *about;
+
+    if (leaf->is_void || strcmp(leaf->type, "UNDO") != 0)
+        return false;
+    about = tl_json_chars(tl_json_get(leaf->body, "about"));
+    return about != NULL ? strcmp(about, "AGREEMENT") == 0
+                         : tl_book_amount(leaf->body, "about") == TL_ENTRY_AGREEMENT;
+}
+
+static void put_in_table(struct tl_casebook *book, const struct tl_table *table,
+                         const struct tl_book_leaf *leaf)
+{
+    if (table->of_debt && undoes_debt(leaf))
+        tl_db_put(book->db, table->forget, &leaf->case_id, 1);
+    else
+        table->put(book, leaf);
+}
+
 /* `late`: it is the past, which comes when other leaves of the case are there. */
 static void put_in_tables(struct tl_casebook *book, const struct tl_book_leaf *leaf, bool late)
 {
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
         if ((*table)->put != NULL && !(late && (*table)->forget != NULL))
-            (*table)->put(book, leaf);
+            put_in_table(book, *table, leaf);
 }
 
 void tl_book_put_past(struct tl_casebook *book, const struct tl_feed_leaf *leaf)
@@ -195,10 +215,20 @@ void tl_book_put_page(struct tl_casebook *book, struct tl_list fed, struct tl_bo
 
 /* ---- a case ---- */
 
+#define STORED_LEAVES                                                                              \
+    "SELECT leaf, type, CASE kind WHEN 'entry' THEN 1 ELSE 0 END, void, date, ref, rule, cause,"   \
+    " also, author, body, case_id FROM leaf WHERE "
+
+struct again {
+    struct tl_casebook *book;
+    const struct tl_table *const *tables;
+};
+
 static bool put_again(void *host, const struct tl_db_row *row)
 {
+    const struct again *again = host;
     const struct tl_cell *cell = row->cell;
-    struct tl_json *body = tl_book_body(host, &cell[10], cell[0].number);
+    struct tl_json *body = tl_book_body(again->book, &cell[10], cell[0].number);
     char type[64];
     const struct tl_book_leaf leaf = {.index = (uint64_t)cell[0].number,
                                       .type = type,
@@ -218,9 +248,9 @@ static bool put_again(void *host, const struct tl_db_row *row)
         return false;
     (void)snprintf(type, sizeof type, "%.*s", (int)cell[1].bytes.len,
                    (const char *)cell[1].bytes.ptr);
-    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
+    for (const struct tl_table *const *table = again->tables; *table != NULL; table++)
         if ((*table)->forget != NULL)
-            (*table)->put(host, &leaf);
+            put_in_table(again->book, *table, &leaf);
     tl_json_free(body);
     return true;
 }
@@ -239,8 +269,12 @@ void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id)
                 "UPDATE leaf SET void = 1 WHERE case_id = ? AND leaf IN (SELECT cause FROM leaf"
                 " WHERE case_id = ? AND type IN ('DENIED', 'DUPLICATE', 'DEFERRED'))",
                 cells);
-    tl_db_each(book->db,
-               "SELECT leaf, type, CASE kind WHEN 'entry' THEN 1 ELSE 0 END, void, date, ref, rule,"
-               " cause, also, author, body, case_id FROM leaf WHERE case_id = ? ORDER BY leaf",
-               cells, 1, &(struct tl_db_visitor){put_again, book});
+    tl_db_each(book->db, STORED_LEAVES "case_id = ? ORDER BY leaf", cells, 1,
+               &(struct tl_db_visitor){put_again, &(struct again){book, tl_book_tables}});
+}
+
+void tl_book_fill(struct tl_casebook *book, const struct tl_table *const *tables)
+{
+    tl_db_each(book->db, STORED_LEAVES "case_id IS NOT NULL ORDER BY leaf", NULL, 0,
+               &(struct tl_db_visitor){put_again, &(struct again){book, tables}});
 }

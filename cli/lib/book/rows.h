@@ -6,6 +6,7 @@
 
 struct tl_account;
 struct tl_case;
+struct tl_table;
 
 /* Cases whose rows have to be made anew: a leaf has turned out to be void. */
 struct tl_book_anew {
@@ -17,6 +18,8 @@ void tl_book_put_page(struct tl_casebook *book, struct tl_list fed, struct tl_bo
 /* tl_book_put_past takes a leaf of a case that came later; tl_book_make_anew follows the last. */
 void tl_book_put_past(struct tl_casebook *book, const struct tl_feed_leaf *leaf);
 void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id);
+/* tl_book_fill gives all stored leaves, in order, to these tables (NULL ends the list). */
+void tl_book_fill(struct tl_casebook *book, const struct tl_table *const *tables);
 
 /* tl_book_has_leaf: the book has this leaf, from the same block. */
 bool tl_book_has_leaf(struct tl_casebook *book, const struct tl_feed_leaf *fed);
@@ -34,6 +37,9 @@ void tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item)
 void tl_book_put_currency(struct tl_casebook *book, const struct tl_cell *id, uint16_t currency);
 /* tl_book_much: while it is true many pages bring the same records. */
 void tl_book_much(struct tl_casebook *book, bool much);
+/* The columns that format 14 added. */
+void tl_book_put_credit(struct tl_casebook *book, const struct tl_cell *id,
+                        const struct tl_case *c);
 void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c);
 /* count.c: tl_book_count works out what follows from the records of cases that changed, and what is
  * owed as of the last day that is over. */

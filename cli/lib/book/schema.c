@@ -1,11 +1,6 @@
 /* The book's tables, in the order in which they are made and a case is settled. */
 #include "schema.h"
 
-#include "tl/check.h"
-
-#include <stdio.h>
-#include <string.h>
-
 /* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
  * `block_height`, `block_hash`: its mark (lineage.h).
  */
@@ -17,7 +12,7 @@ static const struct tl_table progress = {
         " NOT NULL, closed_on TEXT, closed_day INTEGER, accounts_next INTEGER,"
         " accounts_height INTEGER, block_height INTEGER, block_hash BLOB);"};
 
-static const struct tl_table figures = {.views = tl_book_figures};
+static const struct tl_table figures = {.tables = TL_BOOK_NUMBER_INDEX, .views = tl_book_figures};
 
 /* clang-format off */
 const struct tl_table *const tl_book_tables[] = {
@@ -27,6 +22,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_placement,
     &tl_table_payment, /* after placement: says who had the case */
     &tl_table_promise, /* after payment: says whether a debt was paid as promised */
+    &tl_table_posting,
     &tl_table_charge,
     &tl_table_contact,
     &tl_table_day,
@@ -40,7 +36,7 @@ const struct tl_table *const tl_book_tables[] = {
     NULL};
 /* clang-format on */
 
-static void declare_keyless(struct tl_db *db)
+void tl_book_declare_keyless(struct tl_db *db)
 {
     static const char *const keyless[] = {"progress", "answer", "timer", "held_back"};
 
@@ -57,36 +53,7 @@ void tl_book_tables_make(struct tl_db *db)
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
         if ((*table)->views != NULL)
             tl_db_script(db, (*table)->views);
-    declare_keyless(db);
-}
-
-/* A server keeps the view's grants, and users' views that read it.  New columns must come last. */
-static void replace_view(struct tl_db *db, const char *name)
-{
-    char sql[4096];
-    const char *view;
-
-    (void)snprintf(sql, sizeof sql, "VIEW %s AS", name);
-    view = strstr(tl_book_figures, sql);
-    TL_CHECK(view != NULL && strcspn(view, ";") < sizeof sql - 128u);
-    if (tl_db_is_far(db))
-        (void)snprintf(sql, sizeof sql, "CREATE OR REPLACE %.*s", (int)strcspn(view, ";"), view);
-    else
-        (void)snprintf(sql, sizeof sql, "DROP VIEW IF EXISTS %s; CREATE %.*s", name,
-                       (int)strcspn(view, ";"), view);
-    tl_db_script(db, sql);
-}
-
-void tl_book_upgrade(struct tl_db *db)
-{
-    const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
-
-    declare_keyless(db);
-    tl_db_script(db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
-                     "ALTER TABLE progress ADD COLUMN block_hash BLOB");
-    replace_view(db, "promises");
-    replace_view(db, "vintage");
-    tl_db_put(db, "UPDATE progress SET format = ?", &format, 1);
+    tl_book_declare_keyless(db);
 }
 
 void tl_book_restart(struct tl_db *db)

@@ -45,6 +45,8 @@ struct tl_table {
     void (*put)(struct tl_casebook *book, const struct tl_book_leaf *leaf);
     /* DELETE of a case's rows: all its leaves come again, in order. */
     const char *forget;
+    /* Its rows are about the debt, so they are forgotten when the AGREEMENT is undone. */
+    bool of_debt;
     /* A case that has changed, once the book is level with the ledger. */
     void (*stand)(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c);
 };
@@ -53,6 +55,7 @@ extern const struct tl_table tl_table_leaf;
 extern const struct tl_table tl_table_case;
 extern const struct tl_table tl_table_placement;
 extern const struct tl_table tl_table_payment;
+extern const struct tl_table tl_table_posting;
 extern const struct tl_table tl_table_charge;
 extern const struct tl_table tl_table_contact;
 extern const struct tl_table tl_table_day;
@@ -93,6 +96,9 @@ bool tl_book_truth(const struct tl_json *object, const char *key);
 struct tl_cell tl_book_member(struct tl_casebook *book, uint32_t place);
 /* The day's number since 1970-01-01 of YYYY-MM-DD. */
 struct tl_cell tl_book_day(const struct tl_cell *date);
+int32_t tl_book_date(struct tl_cell date, int32_t unless);
+/* YYYY-MM-DD, written into `room`; none for TL_DATE_NONE. */
+struct tl_cell tl_book_date_cell(char room[11], int32_t date);
 /* The word is one of a list that ends with NULL. */
 bool tl_book_is(const char *word, const char *const *list);
 

@@ -15,16 +15,6 @@
 
 #define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
 
-struct day {
-    char text[11];
-};
-
-static struct tl_cell day(struct day *room, int32_t date)
-{
-    tl_date_text(room->text, date);
-    return tl_cell_text(date == TL_DATE_NONE ? NULL : room->text);
-}
-
 static int64_t charged(const struct tl_case *c, int32_t closed_on)
 {
     int64_t amount;
@@ -195,14 +185,27 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
     return out;
 }
 
+void tl_book_put_credit(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
+{
+    const struct tl_cell cells[] = {c->due_on == TL_DATE_NONE ? tl_cell_text(NULL)
+                                                              : tl_cell_int(c->due_on),
+                                    tl_cell_int(c->credit_minor + c->unapplied_minor),
+                                    tl_cell_int(c->unexplained_minor), tl_cell_int(c->undone), *id};
+
+    TL_BOOK_RUN(book,
+                "UPDATE case_now SET due_day = ?, credit_minor = ?, unexplained_minor = ?, undone ="
+                " ? WHERE case_id = ?",
+                cells);
+}
+
 static void put_case(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
 {
     const struct strategy strategy = strategy_of(book, c);
-    struct day opened;
-    struct day due;
-    struct day promise;
-    struct day next;
-    struct day counted;
+    char opened[11];
+    char due[11];
+    char promise[11];
+    char next[11];
+    char counted[11];
     const struct tl_cell cells[] = {tl_cell_int(tl_case_ended(c)),
                                     tl_cell_text(tl_name_of(&tl_stage_names, c->stage)),
                                     tl_cell_int(c->currency),
@@ -212,14 +215,14 @@ static void put_case(struct tl_casebook *book, const struct tl_cell *id, const s
                                     tl_book_member(book, c->owner),
                                     tl_book_member(book, c->holder),
                                     tl_cell_text(tl_name_of(&tl_placement_names, c->placement)),
-                                    day(&opened, c->opened_on),
-                                    day(&due, c->due_on),
+                                    tl_book_date_cell(opened, c->opened_on),
+                                    tl_book_date_cell(due, c->due_on),
                                     tl_cell_int(c->charged_off),
                                     tl_cell_int(c->principal_minor),
                                     tl_cell_int(c->paid_minor),
                                     tl_cell_text(tl_name_of(&tl_deal_names, c->deal)),
-                                    day(&promise, c->promise_on),
-                                    day(&next, c->next_due),
+                                    tl_book_date_cell(promise, c->promise_on),
+                                    tl_book_date_cell(next, c->next_due),
                                     tl_cell_text(strategy.name),
                                     tl_cell_text(strategy.segment),
                                     tl_cell_int(c->disputes_opened),
@@ -227,7 +230,7 @@ static void put_case(struct tl_casebook *book, const struct tl_cell *id, const s
                                     tl_cell_int(tl_case_owed(c, book->closed_on)),
                                     tl_cell_int(days_late(c, book->closed_on)),
                                     tl_cell_int(charged(c, book->closed_on)),
-                                    day(&counted, book->closed_on),
+                                    tl_book_date_cell(counted, book->closed_on),
                                     *id};
 
     TL_BOOK_RUN(
@@ -239,14 +242,15 @@ static void put_case(struct tl_casebook *book, const struct tl_cell *id, const s
         " owed_minor = ?, days_past_due = ?, charged_minor = ?, counted_on = ? WHERE case_id"
         " = ?",
         cells);
+    tl_book_put_credit(book, id, c);
 }
 
 void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
 {
-    struct day counted;
+    char counted[11];
     const struct tl_cell cells[] = {
         tl_cell_int(tl_case_owed(c, book->closed_on)), tl_cell_int(days_late(c, book->closed_on)),
-        tl_cell_int(charged(c, book->closed_on)), day(&counted, book->closed_on), *id};
+        tl_cell_int(charged(c, book->closed_on)), tl_book_date_cell(counted, book->closed_on), *id};
 
     TL_BOOK_RUN(book,
                 "UPDATE case_now SET owed_minor = ?, days_past_due = ?, charged_minor = ?,"
@@ -256,7 +260,8 @@ void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const
 
 const struct tl_table tl_table_case = {
     /* `party`: 0 once it is the member's no more.  owed_minor and days_past_due are as of the last
-     * day that is over.  next_on: when a rule looks at it again. */
+     * day that is over.  next_on: when a rule looks at it again.  credit_minor: overpaid money too.
+     */
     .stand = put_case,
     .tables = "CREATE TABLE case_now (case_id TEXT PRIMARY KEY, party INTEGER NOT NULL, height"
               " INTEGER, leaves INTEGER, ended INTEGER, stage TEXT, currency INTEGER, debt_class"
@@ -264,7 +269,8 @@ const struct tl_table tl_table_case = {
               " opened_on TEXT, due_on TEXT, charged_off INTEGER, owed_minor INTEGER,"
               " principal_minor INTEGER, paid_minor INTEGER, days_past_due INTEGER, deal TEXT,"
               " promise_on TEXT, next_on TEXT, strategy TEXT, segment TEXT, charged_minor INTEGER,"
-              " disputes INTEGER, violations INTEGER, counted_on TEXT, record BLOB);"
+              " disputes INTEGER, violations INTEGER, counted_on TEXT, record BLOB, due_day"
+              " INTEGER, credit_minor INTEGER, unexplained_minor INTEGER, undone INTEGER);"
               "CREATE INDEX case_next ON case_now (next_on) WHERE party <> 0;"
               "CREATE INDEX case_changed ON case_now (case_id) WHERE party <> 0 AND counted_on IS"
               " NULL;"};

@@ -30,4 +30,5 @@ const struct tl_table tl_table_charge = {
               " NULL, bucket TEXT, amount_minor INTEGER, due_on TEXT, due_day INTEGER);"
               "CREATE INDEX charge_of_case ON charge (case_id, due_day);",
     .forget = "DELETE FROM charge WHERE case_id = ?",
+    .of_debt = true,
     .put = put};

@@ -1,58 +1,115 @@
-/* Table payment: each payment that counted, and each that was taken back, with a minus.
+/* Table payment: each payment that counted, and each that was reversed, with a minus.
  *
- * Where money that was over pays a later charge, amount_minor is 0: it came in before.  What was
- * paid out to debtors is not here. */
-#include "table.h"
+ * amount_minor is money collected.  It is 0 where an overpayment pays a later charge, and for what
+ * was paid before the debt came to the ledger (earlier_minor).  Refunds are not here. */
+#include "posting.h"
+
+#include "base/mem.h"
 
 #include <string.h>
 
 #define PARTS 5u
 
-/* ---- what was paid ---- */
-
-static void name_it(struct tl_casebook *book, const struct tl_cell *leaf,
-                    const struct tl_book_leaf *entry)
-{
-    const char *payment = tl_json_chars(tl_json_get(entry->body, "payment"));
-    const struct tl_cell cells[] = {
-        payment == NULL || payment[0] == '\0' ? entry->ref : tl_cell_text(payment),
-        tl_book_word(entry->body, "method"), entry->date, tl_book_day(&entry->date), *leaf};
-
-    TL_BOOK_RUN(book,
-                "UPDATE payment SET payment = ?, method = ?, paid_on = ?, paid_day = ? WHERE leaf ="
-                " ?",
-                cells);
-}
-
-struct naming {
-    struct tl_casebook *book;
-    const struct tl_cell *leaf;
+/* What a payment's reversal and its restoration have in common with it.  The texts are owned. */
+struct origin {
+    char *payment;
+    char *method;
+    char *received_by;
+    char *agency;
+    struct tl_cell placement;
+    int32_t paid_on;
+    bool earlier;
 };
 
-static bool name_from_row(void *host, const struct tl_db_row *row)
+static char *copy_of(struct tl_cell cell)
 {
-    const struct naming *naming = host;
-    struct tl_json *body = tl_book_body(naming->book, &row->cell[2], row->cell[3].number);
-    const struct tl_book_leaf entry = {.body = body, .date = row->cell[0], .ref = row->cell[1]};
+    return cell.kind == TL_CELL_TEXT ? tl_mem_copy((const char *)cell.bytes.ptr, cell.bytes.len)
+                                     : NULL;
+}
 
-    if (body != NULL)
-        name_it(naming->book, naming->leaf, &entry);
-    tl_json_free(body);
+static void origin_free(struct origin *origin)
+{
+    tl_mem_free(origin->payment);
+    tl_mem_free(origin->method);
+    tl_mem_free(origin->received_by);
+    tl_mem_free(origin->agency);
+}
+
+static bool take_origin(void *host, const struct tl_db_row *row)
+{
+    const struct tl_cell *cell = row->cell;
+
+    *(struct origin *)host = (struct origin){
+        .payment = copy_of(cell[0]),
+        .method = copy_of(cell[1]),
+        .received_by = copy_of(cell[2]),
+        .agency = copy_of(cell[3]),
+        .placement = {.kind = cell[4].kind, .number = cell[4].number},
+        .paid_on = cell[5].kind == TL_CELL_INT ? (int32_t)cell[5].number : TL_DATE_NONE,
+        .earlier = cell[6].number != 0};
     return false;
 }
 
-static void name_payment(struct tl_casebook *book, const struct tl_book_leaf *leaf)
-{
-    struct naming naming = {book, &leaf->leaf};
+#define ORIGIN                                                                                     \
+    "SELECT payment, method, received_by, agency, placement, paid_day, earlier_minor FROM payment" \
+    " WHERE case_id = ? AND leaf < ? AND amount_minor + earlier_minor > 0 AND "
 
-    if (leaf->from != NULL)
-        name_it(book, &leaf->leaf, leaf->from);
-    else
-        tl_db_few(book->db, "SELECT date, ref, body, leaf FROM leaf WHERE leaf = ?", &leaf->cause,
-                  1, &(struct tl_db_visitor){name_from_row, &naming});
+static void origin_find(struct tl_casebook *book, const struct tl_book_leaf *leaf, const char *sql,
+                        struct tl_cell key, struct origin *origin)
+{
+    const struct tl_cell cells[] = {leaf->case_id, leaf->leaf, key};
+
+    tl_db_few(book->db, sql, cells, 3, &(struct tl_db_visitor){take_origin, origin});
+}
+
+/* A payment without a name of its own goes by its entry's reference. */
+static struct tl_cell name_in(const struct tl_book_entry *entry)
+{
+    const char *payment = tl_json_chars(tl_json_get(entry->body, "payment"));
+
+    if (payment != NULL && payment[0] != '\0')
+        return tl_cell_text(payment);
+    return tl_book_entry_is(entry, "UNDO") ? tl_book_word(entry->body, "entry_ref")
+                                           : tl_cell_text(entry->ref);
+}
+
+/* Without a date, the contract counts it from the day the debt began. */
+static int32_t paid_before_on(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                              const struct tl_book_entry *entry)
+{
+    int32_t on = tl_book_date(tl_book_word(entry->body, "paid_on"), TL_DATE_NONE);
+
+    if (on != TL_DATE_NONE)
+        return on;
+    return (int32_t)tl_db_number(book->db, "SELECT min(day) FROM posting WHERE case_id = ?",
+                                 &leaf->case_id, 1, entry->on);
+}
+
+static void origin_new(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                       const struct tl_book_entry *entry, struct origin *origin)
+{
+    bool earlier = tl_book_entry_is(entry, "TAKEN_OVER");
+
+    *origin = (struct origin){.payment = copy_of(name_in(entry)),
+                              .method = copy_of(tl_book_word(entry->body, "method")),
+                              .received_by = copy_of(leaf->author),
+                              .paid_on = earlier ? paid_before_on(book, leaf, entry) : entry->on,
+                              .earlier = earlier};
 }
 
 /* ---- rows ---- */
+
+/* It counts for the agency that had the case on the day it was paid, or that received it. */
+static void place(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
+    tl_db_put(book->db,
+              "UPDATE payment SET (placement, agency) = (SELECT p.leaf, p.agency FROM placement p"
+              " WHERE p.case_id = payment.case_id AND p.leaf < payment.leaf AND (p.agency ="
+              " payment.received_by OR (p.placed_on <= payment.paid_on AND (p.ended_leaf IS NULL OR"
+              " p.ended_leaf > payment.leaf OR p.ended_on > payment.paid_on))) ORDER BY p.leaf DESC"
+              " LIMIT 1) WHERE leaf = ?",
+              &leaf->leaf, 1);
+}
 
 /* What was paid earlier and was over pays what falls due now. */
 static bool is_credit(const struct tl_book_leaf *leaf)
@@ -60,72 +117,113 @@ static bool is_credit(const struct tl_book_leaf *leaf)
     return tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.credit"));
 }
 
-static void place(struct tl_casebook *book, const struct tl_book_leaf *leaf)
-{
-    const struct tl_cell cells[] = {leaf->case_id, leaf->leaf};
+static const char *const parts[PARTS] = {"principal_minor", "interest_minor", "fee_minor",
+                                         "cost_minor", "tax_minor"};
 
+static int64_t money_of(const struct tl_book_leaf *leaf)
+{
+    int64_t sum = tl_book_amount(leaf->body, "unapplied_minor");
+
+    for (size_t i = 0; i < PARTS; i++)
+        sum += tl_book_amount(leaf->body, parts[i]);
+    return is_credit(leaf) ? 0 : tl_book_truth(leaf->body, "reversed") ? -sum : sum;
+}
+
+/* An upgrade finds the row there. */
+static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                   const struct origin *origin)
+{
+    bool reversed = tl_book_truth(leaf->body, "reversed");
+    char text[11];
+    const struct tl_cell paid_on = tl_book_date_cell(text, origin->paid_on);
+    struct tl_cell cells[15 + PARTS] = {leaf->leaf,
+                                        leaf->case_id,
+                                        leaf->date,
+                                        tl_book_day(&leaf->date),
+                                        reversed ? leaf->also : leaf->cause,
+                                        leaf->author,
+                                        tl_cell_text(origin->payment),
+                                        tl_cell_text(origin->method),
+                                        paid_on,
+                                        tl_book_day(&paid_on),
+                                        origin->placement,
+                                        tl_cell_text(origin->agency),
+                                        tl_cell_text(origin->received_by),
+                                        tl_cell_int(origin->earlier ? 0 : money_of(leaf)),
+                                        tl_cell_int(origin->earlier ? money_of(leaf) : 0)};
+
+    for (size_t i = 0; i < PARTS; i++)
+        cells[15 + i] = tl_cell_int((reversed ? -1 : 1) * tl_book_amount(leaf->body, parts[i]));
     TL_BOOK_RUN(book,
-                "UPDATE payment SET (placement, agency) = (SELECT p.leaf, p.agency FROM placement p"
-                " WHERE p.case_id = ? AND p.ended_leaf IS NULL) WHERE leaf = ?",
+                "INSERT INTO payment (leaf, case_id, date, day, entry, author, payment, method,"
+                " paid_on, paid_day, placement, agency, received_by, amount_minor, earlier_minor,"
+                " principal_minor, interest_minor, fee_minor, cost_minor, tax_minor) VALUES (?, ?,"
+                " ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (leaf) DO"
+                " UPDATE SET paid_on = excluded.paid_on, paid_day = excluded.paid_day, placement ="
+                " excluded.placement, agency = excluded.agency, received_by = excluded.received_by,"
+                " amount_minor = excluded.amount_minor, earlier_minor = excluded.earlier_minor",
                 cells);
 }
 
-/* It counts where its payment did. */
-static void take_back(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+/* A payment that was a mistake is canceled on its own day; one that came back, on that day. */
+static struct tl_posting posting_of(const struct tl_book_leaf *leaf,
+                                    const struct tl_book_entry *entry, const struct origin *origin)
 {
-    const struct tl_cell cells[] = {leaf->case_id, leaf->also, leaf->leaf};
+    const char *reason = tl_json_chars(tl_json_get(entry->body, "reason"));
+    bool returned = money_of(leaf) < 0 && reason != NULL && strcmp(reason, "error") != 0;
 
-    TL_BOOK_RUN(book,
-                "UPDATE payment SET (payment, method, paid_on, paid_day, placement, agency) ="
-                " (SELECT p.payment, p.method, p.paid_on, p.paid_day, p.placement, p.agency FROM"
-                " payment p WHERE p.case_id = ? AND p.entry = ? AND p.amount_minor > 0 ORDER BY"
-                " p.leaf LIMIT 1) WHERE leaf = ?",
-                cells);
+    return (struct tl_posting){.kind = returned ? "returned_payment" : "payment",
+                               .on = returned ? entry->on : origin->paid_on,
+                               .ref = origin->payment,
+                               .amount_minor = -money_of(leaf)};
 }
 
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    static const char *const parts[PARTS] = {"principal_minor", "interest_minor", "fee_minor",
-                                             "cost_minor", "tax_minor"};
-    bool reversed = tl_book_truth(leaf->body, "reversed");
-    int64_t sign = reversed ? -1 : 1;
-    int64_t sum = tl_book_amount(leaf->body, "unapplied_minor");
-    struct tl_cell cells[7 + PARTS] = {leaf->leaf,
-                                       leaf->case_id,
-                                       leaf->date,
-                                       tl_book_day(&leaf->date),
-                                       reversed ? leaf->also : leaf->cause,
-                                       leaf->author};
+    struct origin origin = {.paid_on = TL_DATE_NONE};
+    struct tl_book_entry entry;
+    struct tl_posting posting;
+    bool reversed;
+    bool restored;
 
     if (strcmp(leaf->type, "ALLOCATION") != 0)
         return;
-    for (size_t i = 0; i < PARTS; i++) {
-        cells[7 + i] = tl_cell_int(sign * tl_book_amount(leaf->body, parts[i]));
-        sum += tl_book_amount(leaf->body, parts[i]);
-    }
-    cells[6] = tl_cell_int(is_credit(leaf) ? 0 : sign * sum);
-    TL_BOOK_RUN(book,
-                "INSERT INTO payment (leaf, case_id, date, day, entry, author, amount_minor,"
-                " principal_minor, interest_minor, fee_minor, cost_minor, tax_minor) VALUES (?, ?,"
-                " ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                cells);
-    if (reversed) {
-        take_back(book, leaf);
-    } else {
-        name_payment(book, leaf);
+    tl_book_entry_of(book, leaf, &entry);
+    reversed = tl_book_truth(leaf->body, "reversed");
+    restored = money_of(leaf) > 0 && tl_book_entry_is(&entry, "UNDO");
+    if (reversed)
+        origin_find(book, leaf, ORIGIN "entry = ? ORDER BY leaf LIMIT 1", leaf->also, &origin);
+    else if (restored)
+        origin_find(book, leaf, ORIGIN "payment = ? ORDER BY leaf DESC LIMIT 1", name_in(&entry),
+                    &origin);
+    else
+        origin_new(book, leaf, &entry, &origin);
+    if (origin.paid_on == TL_DATE_NONE) /* the node lacks the case's older records */
+        origin.paid_on = tl_book_date(leaf->date, TL_DATE_NONE);
+    insert(book, leaf, &origin);
+    if (!reversed && !restored)
         place(book, leaf);
-    }
+    posting = posting_of(leaf, &entry, &origin);
+    if (restored)
+        tl_book_post_against(book, leaf, &posting);
+    else
+        tl_book_post(book, leaf, &posting);
+    origin_free(&origin);
+    tl_book_entry_free(&entry);
 }
 
 const struct tl_table tl_table_payment = {
-    /* entry: the payment's, also of one that was taken back; paid_on: its day.  placement, agency:
-     * who had the case then, unless its owner did.  author: who wrote it. */
+    /* A reversal has the entry, paid_on, placement, agency and received_by of its payment.  date,
+     * author: of the row's own record.  placement, agency: who had the case, unless its owner did.
+     */
     .tables = "CREATE TABLE payment (leaf INTEGER PRIMARY KEY, case_id TEXT NOT NULL, date TEXT NOT"
               " NULL, day INTEGER NOT NULL, entry INTEGER, payment TEXT, method TEXT, paid_on TEXT,"
               " paid_day INTEGER, amount_minor INTEGER NOT NULL, principal_minor INTEGER NOT NULL,"
               " interest_minor INTEGER NOT NULL, fee_minor INTEGER NOT NULL, cost_minor INTEGER NOT"
-              " NULL, tax_minor INTEGER NOT NULL, placement INTEGER, agency TEXT, author TEXT);"
+              " NULL, tax_minor INTEGER NOT NULL, placement INTEGER, agency TEXT, author TEXT,"
+              " received_by TEXT, earlier_minor INTEGER NOT NULL DEFAULT 0);"
               "CREATE INDEX payment_of_case ON payment (case_id);"
               "CREATE INDEX payment_placed ON payment (placement) WHERE placement IS NOT NULL;",
     .forget = "DELETE FROM payment WHERE case_id = ?",
+    .of_debt = true,
     .put = put};

@@ -32,4 +32,5 @@ const struct tl_table tl_table_placement = {
               " ended_on TEXT, ended_by TEXT, ended_leaf INTEGER);"
               "CREATE INDEX placement_of_case ON placement (case_id);",
     .forget = "DELETE FROM placement WHERE case_id = ?",
+    .of_debt = true,
     .put = put};

@@ -120,4 +120,5 @@ const struct tl_table tl_table_promise = {
               " TEXT, accepted_on TEXT, ended_on TEXT, outcome TEXT, latest INTEGER NOT NULL);"
               "CREATE INDEX promise_of_case ON promise (case_id);",
     .forget = "DELETE FROM promise WHERE case_id = ?",
+    .of_debt = true,
     .put = put};

@@ -1,6 +1,6 @@
 /* Values of a leaf's body as the tables take them. */
+#include "posting.h"
 #include "rows.h"
-#include "table.h"
 
 #include "base/mem.h"
 
@@ -57,6 +57,19 @@ struct tl_cell tl_book_day(const struct tl_cell *date)
                                                                           : tl_cell_text(NULL);
 }
 
+int32_t tl_book_date(struct tl_cell date, int32_t unless)
+{
+    const struct tl_cell day = tl_book_day(&date);
+
+    return day.kind == TL_CELL_INT ? (int32_t)day.number : unless;
+}
+
+struct tl_cell tl_book_date_cell(char room[11], int32_t date)
+{
+    tl_date_text(room, date);
+    return tl_cell_text(date == TL_DATE_NONE ? NULL : room);
+}
+
 bool tl_book_is(const char *word, const char *const *list)
 {
     while (*list != NULL && strcmp(*list, word) != 0)
@@ -73,6 +86,60 @@ struct tl_bytes tl_book_keep(struct tl_bytes bytes)
 void tl_book_drop(struct tl_bytes kept)
 {
     tl_mem_free((void *)kept.ptr);
+}
+
+/* ---- the entry behind a decision ---- */
+
+struct reading {
+    struct tl_casebook *book;
+    struct tl_book_entry *entry;
+};
+
+static void entry_set(struct tl_book_entry *entry, struct tl_bytes type, struct tl_cell ref,
+                      struct tl_cell date)
+{
+    entry->type = tl_mem_copy((const char *)type.ptr, type.len);
+    if (ref.kind == TL_CELL_TEXT)
+        entry->ref =
+            tl_mem_copy(ref.bytes.len > 0 ? (const char *)ref.bytes.ptr : "", ref.bytes.len);
+    entry->on = tl_book_date(date, TL_DATE_NONE);
+}
+
+static bool take_entry(void *host, const struct tl_db_row *row)
+{
+    const struct reading *reading = host;
+
+    entry_set(reading->entry, row->cell[0].bytes, row->cell[1], row->cell[2]);
+    reading->entry->body = tl_book_body(reading->book, &row->cell[3], row->cell[4].number);
+    return false;
+}
+
+void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decision,
+                      struct tl_book_entry *entry)
+{
+    const struct tl_book_leaf *from = decision->from;
+    struct reading reading = {book, entry};
+
+    *entry = (struct tl_book_entry){.on = TL_DATE_NONE};
+    if (from == NULL) {
+        tl_db_few(book->db, "SELECT type, ref, date, body, leaf FROM leaf WHERE leaf = ?",
+                  &decision->cause, 1, &(struct tl_db_visitor){take_entry, &reading});
+        return;
+    }
+    entry_set(entry, tl_bytes_str(from->type), from->ref, from->date);
+    entry->body = tl_json_keep(from->body);
+}
+
+bool tl_book_entry_is(const struct tl_book_entry *entry, const char *type)
+{
+    return entry->type != NULL && strcmp(entry->type, type) == 0;
+}
+
+void tl_book_entry_free(struct tl_book_entry *entry)
+{
+    tl_mem_free(entry->type);
+    tl_mem_free(entry->ref);
+    tl_json_free(entry->body);
 }
 
 /* ---- what does not decode ---- */

@@ -47,6 +47,8 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("tax_minor", "  tax", MONEY),
     TL_COLUMN("paid_minor", "paid", MONEY),
     TL_COLUMN("unapplied_minor", "unapplied", MONEY),
+    TL_COLUMN("credit_minor", "other credit", MONEY, .in = TL_IN_TABLE | TL_IN_JSON),
+    TL_COLUMN("unexplained_minor", "unexplained by lists", MONEY, .in = TL_IN_TABLE | TL_IN_JSON),
     TL_COLUMN("disputes_opened", "disputes opened", NUMBER),
     TL_COLUMN("violations", "violations", NUMBER),
     TL_COLUMN("entries", "entries", NUMBER),

@@ -9,7 +9,8 @@
 #include <string.h>
 
 static const char *const sum_keys[TL_STATEMENT_SUMS] = {
-    "principal_minor", "interest_minor", "fee_minor", "cost_minor", "tax_minor", "unapplied_minor"};
+    "principal_minor", "interest_minor",  "fee_minor",   "cost_minor",
+    "tax_minor",       "unapplied_minor", "credit_minor"};
 
 /* ---- postings ---------------------------------------------------------- */
 
@@ -35,6 +36,9 @@ static void explicit_change(struct tl_case_statement_line *line, const struct tl
                 credit -= to[i];
         }
         line->change[TL_BUCKETS] = a->reversed ? -credit : credit;
+    } else if (leaf->decision.type == TL_DECISION_BALANCE_ADJUSTED) {
+        line->change[TL_BUCKET_PRINCIPAL] = b->adjusted.owed_minor;
+        line->change[TL_STATEMENT_CREDIT] = b->adjusted.credit_minor;
     }
 }
 
@@ -74,25 +78,54 @@ static struct tl_case_statement_line *residual_line(struct tl_case_statement *st
     return &statement->line[statement->lines - 1u];
 }
 
+static int64_t unstated(const struct tl_case_statement *statement, const int64_t *now, uint32_t sum)
+{
+    int64_t rest = now[sum] - statement->sum[sum];
+
+    for (size_t i = statement->settled; i < statement->lines; i++)
+        rest -= statement->line[i].change[sum];
+    return rest;
+}
+
+/* BALANCE_ADJUSTED states one amount for all buckets.  What other buckets moved its way without a
+ * decision is part of that amount, and the rest is principal. */
+static void spread(struct tl_case_statement *statement, struct tl_case_statement_line *line,
+                   const int64_t *now)
+{
+    int64_t *principal = &line->change[TL_BUCKET_PRINCIPAL];
+
+    for (uint32_t s = 0; s < TL_BUCKETS; s++) {
+        int64_t sign = *principal < 0 ? -1 : 1;
+        int64_t part = sign * unstated(statement, now, s);
+        int64_t over = -sign * unstated(statement, now, TL_BUCKET_PRINCIPAL);
+
+        part = part < over ? part : over;
+        part = part < sign * *principal ? part : sign * *principal;
+        if (s == TL_BUCKET_PRINCIPAL || part <= 0)
+            continue;
+        line->change[s] += sign * part;
+        *principal -= sign * part;
+    }
+}
+
 static void on_stored(void *host, const struct tl_case *c)
 {
     struct tl_case_statement *statement = host;
-    const int64_t now[TL_STATEMENT_SUMS] = {c->principal_minor, c->interest_minor,
-                                            c->fee_minor,       c->cost_minor,
-                                            c->tax_minor,       c->unapplied_minor};
+    const int64_t now[TL_STATEMENT_SUMS] = {
+        c->principal_minor, c->interest_minor,  c->fee_minor,   c->cost_minor,
+        c->tax_minor,       c->unapplied_minor, c->credit_minor};
     struct tl_case_statement_line *line;
 
     /* No leaf, no change; and nothing above the height is told. */
     if (memcmp(c->id.b, statement->id.b, TL_ID_BYTES) != 0 ||
         statement->settled == statement->lines)
         return;
+    for (size_t i = statement->lines; i-- > statement->settled;)
+        if (statement->line[i].type == TL_DECISION_BALANCE_ADJUSTED)
+            spread(statement, &statement->line[i], now);
     line = residual_line(statement);
     for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++) {
-        int64_t rest = now[s] - statement->sum[s];
-
-        for (size_t i = statement->settled; i < statement->lines; i++)
-            rest -= statement->line[i].change[s];
-        line->change[s] += rest;
+        line->change[s] += unstated(statement, now, s);
         statement->sum[s] = now[s];
     }
     statement->settled = statement->lines;
@@ -116,10 +149,10 @@ static void head_case(struct tl_case_statement *statement, const struct tl_case 
     struct tl_json *head = statement->head;
     struct tl_json *shown = tl_show_record(&tl_case_record, c);
     static const char *const copied[] = {
-        "debt_id",    "debt_class",     "product",       "jurisdiction",     "currency",
-        "stage",      "policy_name",    "policy",        "opened_on",        "due_on",
-        "waived_on",  "charged_off_on", "judged_on",     "judgment_rate_bp", "daycount",
-        "accrued_on", "paid_minor",     "adjusted_minor"};
+        "debt_id",    "debt_class",     "product",        "jurisdiction",     "currency",
+        "stage",      "policy_name",    "policy",         "opened_on",        "due_on",
+        "waived_on",  "charged_off_on", "judged_on",      "judgment_rate_bp", "daycount",
+        "accrued_on", "paid_minor",     "adjusted_minor", "credit_minor",     "unexplained_minor"};
 
     tl_json_set(head, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
     for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++) {
@@ -198,6 +231,7 @@ static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
                        statement->sum[TL_BUCKET_COST] != c.cost_minor ||
                        statement->sum[TL_BUCKET_TAX] != c.tax_minor ||
                        statement->sum[TL_BUCKETS] != c.unapplied_minor ||
+                       statement->sum[TL_STATEMENT_CREDIT] != c.credit_minor ||
                        statement->settled != statement->lines;
     for (size_t i = 0; i < statement->lines; i++) {
         tl_show_words(statement->line[i].row, c.currency);

@@ -13,7 +13,8 @@
 #include "replay/past.h"
 #include "tl/json.h"
 
-#define TL_STATEMENT_SUMS 6u /* the five buckets, then what is unapplied */
+#define TL_STATEMENT_SUMS   7u /* the five buckets, what is unapplied, and other credit */
+#define TL_STATEMENT_CREDIT 6u
 
 struct tl_case_statement_line {
     uint64_t leaf;

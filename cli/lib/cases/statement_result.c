@@ -22,6 +22,7 @@ static const struct tl_column postings[] = {
     TL_COLUMN("cost_minor", "costs", MONEY),
     TL_COLUMN("tax_minor", "tax", MONEY),
     TL_COLUMN("unapplied_minor", "unapplied", MONEY),
+    TL_COLUMN("credit_minor", "credit", MONEY, .in = TL_IN_TABLE | TL_IN_JSON),
     TL_COLUMN("balance_minor", "balance", MONEY, .rank = 2),
     TL_COLUMN("citation", "source", TEXT),
     TL_WHAT_COLUMNS(3),

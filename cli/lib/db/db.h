@@ -36,7 +36,7 @@ struct tl_db_row {
     const char *const *name;
     const struct tl_cell *cell;
 };
-#define TL_DB_COLUMNS_MAX 32u
+#define TL_DB_COLUMNS_MAX 64u
 typedef bool tl_db_visit(void *host, const struct tl_db_row *row);
 
 /* tl_db_open opens a file, or a PostgreSQL database: postgresql://user@host/name or libpq's

@@ -86,8 +86,8 @@ enum tl_status tl_book_check(struct tl_workspace *ws, struct tl_sink *sink, stru
         return tl_why_wrap(why, status, "cannot check the reporting database");
     take[1] = tl_db_json_rows(
         book->db,
-        "SELECT c.currency, CAST(sum(p.amount_minor) AS BIGINT) AS payments_minor FROM payment p"
-        " LEFT JOIN case_now c ON c.case_id = p.case_id GROUP BY 1 ORDER BY 1",
+        "SELECT c.currency, CAST(sum(p.amount_minor + p.earlier_minor) AS BIGINT) AS payments_minor"
+        " FROM payment p LEFT JOIN case_now c ON c.case_id = p.case_id GROUP BY 1 ORDER BY 1",
         NULL, 0);
     status = tl_casebook_status(book, why);
     if (status != TL_OK) {

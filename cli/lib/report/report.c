@@ -19,7 +19,13 @@ static const struct tl_report *const reports[TL_REPORT_KINDS] = {
     [TL_REPORT_COLLECTION_TIME] = &tl_report_collection_time,
     [TL_REPORT_TRIAL_BALANCE] = &tl_report_trial_balance,
     [TL_REPORT_REMITTANCES] = &tl_report_remittances,
-    [TL_REPORT_HELD] = &tl_report_held};
+    [TL_REPORT_HELD] = &tl_report_held,
+    [TL_REPORT_COLLECTED] = &tl_report_collected,
+    [TL_REPORT_DSO] = &tl_report_dso,
+    [TL_REPORT_CALL_FIRST] = &tl_report_call_first};
+
+static const char groupings[] = "aging is grouped by customer or invoice, and productivity by "
+                                "actor, agency, strategy or segment";
 
 const struct tl_report_info *tl_report_info(enum tl_report_kind report)
 {
@@ -34,6 +40,10 @@ static const struct tl_question *question_of(enum tl_report_kind report, enum tl
         return NULL;
     if (by == TL_REPORT_BY_DEFAULT)
         return reports[report]->questions;
+    if (report == TL_REPORT_AGING)
+        return by == TL_REPORT_BY_CUSTOMER || by == TL_REPORT_BY_INVOICE
+                   ? &tl_report_aged[by - TL_REPORT_BY_CUSTOMER]
+                   : NULL;
     if ((info->takes & TL_REPORT_TAKES_BY) == 0 || (unsigned)by > TL_REPORT_BY_SEGMENT)
         return NULL;
     return &reports[report]->questions[by - TL_REPORT_BY_ACTOR];
@@ -66,21 +76,18 @@ enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, st
 
 enum tl_status tl_report_by_named(const char *name, enum tl_report_by *by, struct tl_why *why)
 {
-    static const char *const names[] = {[TL_REPORT_BY_ACTOR] = "actor",
-                                        [TL_REPORT_BY_AGENCY] = "agency",
-                                        [TL_REPORT_BY_STRATEGY] = "strategy",
-                                        [TL_REPORT_BY_SEGMENT] = "segment"};
+    static const char *const names[] = {
+        [TL_REPORT_BY_ACTOR] = "actor",       [TL_REPORT_BY_AGENCY] = "agency",
+        [TL_REPORT_BY_STRATEGY] = "strategy", [TL_REPORT_BY_SEGMENT] = "segment",
+        [TL_REPORT_BY_CUSTOMER] = "customer", [TL_REPORT_BY_INVOICE] = "invoice"};
 
-    for (unsigned i = TL_REPORT_BY_ACTOR; i <= TL_REPORT_BY_SEGMENT; i++) {
+    for (unsigned i = TL_REPORT_BY_ACTOR; i <= TL_REPORT_BY_INVOICE; i++) {
         if (strcmp(names[i], name) == 0) {
             *by = (enum tl_report_by)i;
             return TL_OK;
         }
     }
-    return tl_why_field(why, TL_ERR_USAGE, "by",
-                        "cannot group by '%s': only the productivity report is grouped, by actor, "
-                        "agency, strategy or segment",
-                        name);
+    return tl_why_field(why, TL_ERR_USAGE, "by", "cannot group by '%s': %s", name, groupings);
 }
 
 static enum tl_status check_takes(const struct tl_report_request *request,
@@ -96,6 +103,7 @@ static enum tl_status check_takes(const struct tl_report_request *request,
         {request->has_since, TL_REPORT_TAKES_SINCE, "since", "takes no start date"},
         {request->has_until, TL_REPORT_TAKES_UNTIL, "until", "takes no end date"},
         {request->has_within, TL_REPORT_TAKES_WITHIN, "within", "takes no number of days"},
+        {request->bands.count != 0, TL_REPORT_TAKES_BANDS, "bands", "has no aging bands"},
         {request->book, TL_REPORT_TAKES_BOOK, "book",
          "needs the whole ledger and does not use a reporting database"}};
 
@@ -117,7 +125,8 @@ static enum tl_status check_values(const struct tl_report_job *job)
     struct tl_why *why = job->why;
 
     if (job->question == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "by", "unknown grouping");
+        return tl_why_field(why, TL_ERR_USAGE, "by", "the report has no such grouping: %s",
+                            groupings);
     if (!is_date(request->has_since, request->since))
         return tl_why_field(why, TL_ERR_USAGE, "since", "the start date is out of range");
     if (!is_date(request->has_until, request->until))

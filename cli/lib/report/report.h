@@ -42,6 +42,9 @@ extern const struct tl_report tl_report_productivity;
 extern const struct tl_report tl_report_collection_time;
 extern const struct tl_report tl_report_trial_balance;
 extern const struct tl_report tl_report_remittances;
+extern const struct tl_report tl_report_collected;
+extern const struct tl_report tl_report_dso;
+extern const struct tl_report tl_report_call_first;
 
 /* A report's result is one list. */
 #define TL_REPORT_SHAPE(NAME, TITLE, COLUMNS)                                                      \
@@ -76,6 +79,15 @@ void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t c
 TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book);
 /* Reports give a currency as its three digits. */
 void tl_report_set_currency(struct tl_json *row, int64_t currency);
+/* It sets nothing for TL_DATE_NONE. */
+void tl_report_set_date(struct tl_json *row, const char *key, int32_t date);
+
+/* report_month_end.c: aging by customer, by invoice, or in the request's bands. */
+extern const struct tl_question tl_report_aged[2];
+TL_MUST_USE enum tl_status tl_report_run_aged(const struct tl_report_job *job);
+/* tl_report_receivables updates the member's database, and refuses any other source. */
+TL_MUST_USE enum tl_status tl_report_receivables(const struct tl_report_job *job,
+                                                 struct tl_casebook **book);
 
 /* report_days.c */
 TL_MUST_USE enum tl_status tl_report_run_aging(const struct tl_report_job *job);

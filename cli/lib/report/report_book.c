@@ -16,9 +16,30 @@ static const struct tl_column aging_columns[] = {
 static const struct tl_shape aging_shape = TL_REPORT_SHAPE("aging", "Aging", aging_columns);
 static const struct tl_question aging = {"SELECT * FROM ageing", &aging_shape};
 const struct tl_report tl_report_aging = {
-    {"aging", "balances by days past due", TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK},
+    {"aging", "balances by days past due",
+     TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK | TL_REPORT_TAKES_BY | TL_REPORT_TAKES_BANDS},
     &aging,
     tl_report_run_aging};
+
+static const struct tl_column collected_columns[] = {
+    TL_COLUMN("month", "month", TEXT, .rank = 1),
+    TL_COLUMN("received_by", "received by", MEMBER, .rank = 3),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("payments", "payments", NUMBER),
+    TL_COLUMN("collected_minor", "collected", MONEY, .rank = 2),
+    TL_COLUMN("reversed_minor", "returned", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("refunded_minor", "refunded", MONEY),
+    TL_COLUMN("unexplained_decrease_minor", "unexplained decrease", MONEY, .rank = 4),
+    TL_COLUMN("unexplained_increase_minor", "increase", MONEY),
+    TL_COLUMN_END};
+
+static const struct tl_shape collected_shape =
+    TL_REPORT_SHAPE("collected", "Money collected", collected_columns);
+static const struct tl_question collected = {"SELECT * FROM collected", &collected_shape};
+const struct tl_report tl_report_collected = {
+    {"collected", "money collected by month and by who received it", DAYS},
+    &collected,
+    tl_report_from_book};
 
 static const struct tl_column vintage_columns[] = {
     TL_COLUMN("month", "placed in", TEXT, .rank = 1),

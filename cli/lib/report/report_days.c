@@ -67,6 +67,26 @@ static enum tl_status aging_by_replay(const struct tl_report_job *job, struct tl
     return status == TL_OK ? send_aging(job, stood, day) : status;
 }
 
+/* This report is as the ledger knew the day. */
+static void warn_of_backdated(const struct tl_report_job *job, struct tl_casebook *book)
+{
+    const struct tl_cell day[] = {tl_cell_int(job->request->until),
+                                  tl_cell_int(job->request->until)};
+    int64_t cases = tl_db_number(
+        book->db,
+        "SELECT count(DISTINCT p.case_id) FROM posting p WHERE p.day <= ? AND p.kind <> 'accrual'"
+        " AND p.leaf > (SELECT coalesce(max(d.leaf), -1) FROM day d WHERE d.case_id = p.case_id AND"
+        " d.day <= ?) AND EXISTS (SELECT 1 FROM day e WHERE e.case_id = p.case_id AND e.leaf >="
+        " p.leaf)",
+        day, 2, 0);
+
+    if (cases > 0)
+        tl_warn(tl_workspace_listener(job->ws), NULL,
+                "%" PRId64 " %s entries that were recorded after that day but dated on or before "
+                "it; only the aging by customer or by invoice includes them",
+                cases, cases == 1 ? "case has" : "cases have");
+}
+
 /* The database is quick, but only a replay has the interest that accrued between a case's changes.
  */
 static enum tl_status aging_on_day(const struct tl_report_job *job, struct tl_casebook *stood)
@@ -90,12 +110,13 @@ static enum tl_status aging_on_day(const struct tl_report_job *job, struct tl_ca
         status = tl_stood_copy(stood, book, request->until, all, &accruing, job->why);
     if (status != TL_OK)
         return status;
+    warn_of_backdated(job, book);
     if (accruing > 0 && all && !request->book)
         return aging_by_replay(job, stood);
     if (accruing > 0)
         tl_warn(tl_workspace_listener(job->ws), NULL,
                 "%" PRId64 " %s interest only up to the last change before that day; the exact "
-                           "amount needs the whole ledger and a key with the audit right",
+                "amount needs the whole ledger and a key with the audit right",
                 accruing, accruing == 1 ? "balance includes" : "balances include");
     return send_aging(job, stood, request->until);
 }
@@ -105,6 +126,8 @@ enum tl_status tl_report_run_aging(const struct tl_report_job *job)
     struct tl_casebook stood;
     enum tl_status status;
 
+    if (job->request->by != TL_REPORT_BY_DEFAULT || job->request->bands.count != 0)
+        return tl_report_run_aged(job);
     if (!job->request->has_until)
         return tl_report_from_book(job);
     status = tl_stood_open(&stood, job->ws->config.temp_dir, job->why);
@@ -122,7 +145,7 @@ static const char moves_schema[] =
     "INSERT INTO bucket VALUES (0, 'current'), (1, '1-29'), (2, '30-59'), (3, '60-89'),"
     " (4, '90-119'), (5, '120-149'), (6, '150-179'), (7, '180+'), (8, 'charged off'),"
     " (9, 'paid'), (10, 'settled'), (11, 'ended');"
-    "CREATE VIEW bucketed AS SELECT date, case_id, currency, owed_minor,"
+    "CREATE VIEW bucketed AS SELECT date, case_id, opened_leaf, currency, owed_minor,"
     " CASE WHEN stage = 'paid' THEN 9 WHEN stage = 'settled' THEN 10 WHEN ended <> 0 THEN 11"
     " WHEN charged_off <> 0 THEN 8 WHEN days_past_due < 1 THEN 0"
     " ELSE min(7, 1 + days_past_due / 30) END AS place FROM stood;";
@@ -130,7 +153,8 @@ static const char moves_schema[] =
 #define MOVES                                                                                      \
     "(SELECT since, until, a.currency, a.place AS was, b.place AS now, a.owed_minor,"              \
     " b.owed_minor AS left_minor FROM asked JOIN bucketed a ON a.date = since"                     \
-    " JOIN bucketed b ON b.date = until AND b.case_id = a.case_id)"
+    " JOIN bucketed b ON b.date = until AND b.case_id = a.case_id AND b.opened_leaf ="             \
+    " a.opened_leaf)"
 
 /* The same day of the month before, or its last. */
 static int32_t month_before(int32_t on)

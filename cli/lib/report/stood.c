@@ -14,12 +14,13 @@ enum tl_status tl_stood_open(struct tl_casebook *stood, const char *temp_dir, st
         tl_db_script(stood->db,
                      "CREATE TABLE stood (date TEXT, case_id TEXT, currency INTEGER, stage TEXT,"
                      " ended INTEGER, charged_off INTEGER, owed_minor INTEGER, principal_minor"
-                     " INTEGER, days_past_due INTEGER, PRIMARY KEY (date, case_id))");
+                     " INTEGER, days_past_due INTEGER, opened_leaf INTEGER, PRIMARY KEY (date,"
+                     " case_id))");
     return status;
 }
 
-#define INSERT  "INSERT INTO stood VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"
-#define COLUMNS 9u
+#define INSERT  "INSERT INTO stood VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+#define COLUMNS 10u
 
 /* ---- from a ledger ---- */
 
@@ -29,6 +30,14 @@ struct replay {
     char date[11];
 };
 
+static bool is_only_credit(const struct tl_case *c)
+{
+    int64_t charged = 0;
+
+    return c->stage == TL_STAGE_PAID &&
+           tl_case_feature(c, TL_FEATURE_CHARGED, c->floor_on, &charged) && charged == 0;
+}
+
 static bool put_case(void *host, const struct tl_case *c)
 {
     const struct replay *replay = host;
@@ -36,6 +45,8 @@ static bool put_case(void *host, const struct tl_case *c)
     int64_t days = 0;
     struct tl_cell cells[COLUMNS];
 
+    if (c->undone || is_only_credit(c))
+        return true;
     tl_hex(id, tl_bytes(c->id.b, TL_ID_BYTES));
     cells[0] = tl_cell_text(replay->date);
     cells[1] = tl_cell_text(id);
@@ -47,6 +58,7 @@ static bool put_case(void *host, const struct tl_case *c)
     cells[7] = tl_cell_int(c->principal_minor);
     cells[8] =
         tl_cell_int(tl_case_feature(c, TL_FEATURE_DAYS_PAST_DUE, replay->on, &days) ? days : 0);
+    cells[9] = tl_cell_int((int64_t)c->opened_leaf);
     tl_db_put(replay->db, INSERT, cells, COLUMNS);
     return true;
 }
@@ -81,7 +93,7 @@ enum tl_status tl_stood_replay(struct tl_casebook *stood, const struct tl_shadow
  * member's until its last record.  An agency has a case only during its placements. */
 static const char last_changes[] =
     "SELECT a.date, d.case_id, c.currency, d.stage, 0, d.charged_off, d.owed_minor,"
-    " d.principal_minor, CASE WHEN d.due_day < a.day THEN a.day - d.due_day ELSE 0 END,"
+    " d.principal_minor, CASE WHEN d.due_day < a.day THEN a.day - d.due_day ELSE 0 END, 0,"
     " CASE WHEN d.day < a.day THEN c.record END"
     " FROM (SELECT CAST(? AS TEXT) AS date, CAST(? AS BIGINT) AS day, CAST(? AS BIGINT) AS "
     "sees_all,"

@@ -22,16 +22,30 @@ enum tl_report_kind {
     TL_REPORT_COLLECTION_TIME,
     TL_REPORT_TRIAL_BALANCE,
     TL_REPORT_REMITTANCES,
-    TL_REPORT_HELD
+    TL_REPORT_HELD,
+    TL_REPORT_COLLECTED,
+    TL_REPORT_DSO,
+    TL_REPORT_CALL_FIRST
 };
-#define TL_REPORT_KINDS 13u
+#define TL_REPORT_KINDS 16u
 
 enum tl_report_by {
     TL_REPORT_BY_DEFAULT,
     TL_REPORT_BY_ACTOR,
     TL_REPORT_BY_AGENCY,
     TL_REPORT_BY_STRATEGY,
-    TL_REPORT_BY_SEGMENT
+    TL_REPORT_BY_SEGMENT,
+    TL_REPORT_BY_CUSTOMER, /* these two are for aging, and the others for productivity */
+    TL_REPORT_BY_INVOICE
+};
+
+/* Bands of days past due, in rising order.  {3, {30, 60, 90}} is the default: current, 1-30, 31-60,
+ * 61-90 and over 90.  With other bands the sink gets a shape of its own, which is valid until the
+ * operation returns. */
+#define TL_BANDS_MAX 12u
+struct tl_bands {
+    uint32_t count;
+    uint32_t last_day[TL_BANDS_MAX];
 };
 
 #define TL_REPORT_WITHIN_MAX 100000u
@@ -45,6 +59,7 @@ struct tl_report_request {
     int32_t until;
     bool has_within; /* timers; the default is 30 days */
     uint32_t within;
+    struct tl_bands bands; /* aging; without a grouping, it then has one row for each currency */
     /* With `ledger` or `height`, the report covers a whole audited ledger, not the key's cases. */
     struct tl_ledger_source source;
     bool book; /* use the reporting database, and no other source */
@@ -56,7 +71,8 @@ enum {
     TL_REPORT_TAKES_SINCE = 2,
     TL_REPORT_TAKES_UNTIL = 4,
     TL_REPORT_TAKES_WITHIN = 8,
-    TL_REPORT_TAKES_BOOK = 16
+    TL_REPORT_TAKES_BOOK = 16,
+    TL_REPORT_TAKES_BANDS = 32
 };
 struct tl_report_info {
     const char *name;

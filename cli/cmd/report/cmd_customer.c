@@ -1,0 +1,174 @@
+/* tally customer list, show and statement. */
+#include "bands.h"
+#include "commands.h"
+
+#include "base/mem.h"
+
+#include "tl/customers.h"
+#include "tl/file.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define OPT_NAME                                                                                   \
+    {                                                                                              \
+        "name", NULL, "search names for the text; the vault logs each name that is read"           \
+    }
+
+static const struct tl_hint hints[] = {
+    {"customer", "tally customer list has the numbers; to search by name, add --name"},
+    {"by_name", "give the customer number or an invoice number, without --name"},
+    {"since", "check --since"},
+    {"until", "check --until"},
+    {"out", "give --out a name that ends in .html; for other formats, redirect the output"},
+    TL_HINT_BANDS,
+    {NULL, NULL}};
+
+static enum tl_status list(struct tl_call *call, struct tl_why *why)
+{
+    const struct tl_customer_list_request request = {tl_opt_given(&call->args, "all")};
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_customer_list(call->ws, &request, call->sink, why) : status;
+}
+
+static const struct tl_opt list_options[] = {
+    {"all", NULL, "include customers without a balance"}, TL_BOOK_OPTIONS, TL_OPT_END};
+
+const struct tl_cmd tl_cmd_customer_list = {
+    .name = "customer list",
+    .usage = "[--all]",
+    .summary = "list your customers with their balances",
+    .more = "One row for each customer and currency.  Past due is what is late and not disputed, "
+            "less the customer's credit.",
+    .example = "tally customer list --csv",
+    .options = list_options,
+    .act = list};
+
+static enum tl_status customer_read(const struct tl_call *call, struct tl_customer_name *name)
+{
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the customer number");
+
+    if (status == TL_OK)
+        *name = (struct tl_customer_name){call->args.word[0], tl_opt_given(&call->args, "name")};
+    return status;
+}
+
+static enum tl_status show(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_customer_show_request request;
+    enum tl_status status = customer_read(call, &request.customer);
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_customer_show(call->ws, &request, call->sink, why) : status;
+}
+
+static const struct tl_opt show_options[] = {OPT_NAME, TL_BOOK_OPTIONS, TL_OPT_END};
+
+const struct tl_cmd tl_cmd_customer_show = {
+    .name = "customer show",
+    .usage = "NUMBER [--name]",
+    .summary = "show a customer's invoices, credits and contacts",
+    .more = "NUMBER is the customer number, or one of the customer's invoice numbers.  The vault "
+            "logs the read of the address; a key that may not read it gets the rest.  --csv gives "
+            "the invoices.",
+    .example = "tally customer show C-1042\ntally customer show --name \"Alder Cafe\"",
+    .options = show_options,
+    .hints = hints,
+    .act = show};
+
+/* The file appears whole or not at all. */
+static enum tl_status write_page(struct tl_call *call,
+                                 const struct tl_customer_statement_request *request,
+                                 const char *path, struct tl_why *why)
+{
+    const char *ending = strrchr(path, '.');
+    struct tl_sink *sink;
+    enum tl_status status;
+    char *text = NULL;
+    size_t len = 0;
+    FILE *to;
+
+    if (ending == NULL || (strcasecmp(ending, ".html") != 0 && strcasecmp(ending, ".htm") != 0) ||
+        call->out.format != TL_OUT_TABLE)
+        return tl_why_field(why, TL_ERR_USAGE, "out", "only the HTML page is written to a file");
+    to = open_memstream(&text, &len);
+    if (to == NULL)
+        tl_mem_out();
+    sink = tl_sink_statement_page(to);
+    status = tl_customer_statement(call->ws, request, sink, why);
+    tl_sink_free(sink);
+    if (fclose(to) != 0)
+        tl_mem_out();
+    if (status == TL_OK)
+        status = tl_file_write(path, tl_bytes(text, len), TL_FILE_SECRET, why);
+    if (status == TL_OK)
+        tl_note("wrote %s; open it in a browser to print it or save a PDF", path);
+    free(text);
+    return status;
+}
+
+/* Each --from is a line.  The caller frees it. */
+static char *sender_read(const struct tl_args *args)
+{
+    char *text = NULL;
+    size_t cap = 0;
+    size_t len = 0;
+    const char *line;
+
+    for (size_t i = 0; (line = tl_opt_nth(args, "from", i)) != NULL; i++) {
+        text = tl_mem_grow(text, &cap, len + strlen(line) + 2u, 1);
+        len += (size_t)snprintf(text + len, cap - len, "%s%s", i == 0 ? "" : "\n", line);
+    }
+    return text;
+}
+
+static enum tl_status statement(struct tl_call *call, struct tl_why *why)
+{
+    const struct tl_args *args = &call->args;
+    char *sender = sender_read(args);
+    const char *out = tl_opt_value(args, "out");
+    struct tl_customer_statement_request request = {.sender = sender};
+    enum tl_status status = customer_read(call, &request.customer);
+
+    if (status == TL_OK)
+        status = tl_opt_date(args, "since", &request.since.given, &request.since.days);
+    if (status == TL_OK)
+        status = tl_opt_date(args, "until", &request.until.given, &request.until.days);
+    if (status == TL_OK)
+        status = tl_opt_bands(args, &request.bands, why);
+    if (status == TL_OK)
+        status = tl_opt_all_read(args);
+    if (status == TL_OK)
+        status = out != NULL ? write_page(call, &request, out, why)
+                             : tl_customer_statement(call->ws, &request, call->sink, why);
+    tl_mem_free(sender);
+    return status;
+}
+
+static const struct tl_opt statement_options[] = {
+    {"since", "DATE", "the first day (default: the customer's first invoice)"},
+    {"until", "DATE", "the last day (default: all that is recorded)"},
+    {"out", "FILE", "write a page to print, FILE.html"},
+    {"from", "LINE", "a line of your name and address; repeat it for more"},
+    TL_OPT_BANDS,
+    OPT_NAME,
+    TL_BOOK_OPTIONS,
+    TL_OPT_END};
+
+const struct tl_cmd tl_cmd_customer_statement = {
+    .name = "customer statement",
+    .usage = "NUMBER [--since DATE] [--until DATE] [--out FILE.html]",
+    .summary = "make a statement of account to send to a customer",
+    .more = "It has the opening balance, each invoice, payment and credit by its date, the closing "
+            "balance, the open items and their aging.  --csv gives the activity.  The command does "
+            "not record a contact.",
+    .example = "tally customer statement C-1042 --since 2026-03-01 --until 2026-03-31\n"
+               "tally customer statement C-1042 --out c-1042.html --from \"Acme Supply\"",
+    .options = statement_options,
+    .hints = hints,
+    .act = statement};

@@ -1,0 +1,37 @@
+/* posting.h -- how tables add to the table `posting`, and read the entry behind a decision. */
+#ifndef TL_BOOK_POSTING_H
+#define TL_BOOK_POSTING_H
+
+#include "table.h"
+
+struct tl_posting {
+    const char *kind;
+    int32_t on; /* the day it counts from; none: the leaf's */
+    const char *ref;
+    int64_t amount_minor; /* the change in the net balance */
+    bool loose;           /* the leaf does not state the amount, or not reliably */
+};
+void tl_book_post(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                  const struct tl_posting *posting);
+/* tl_book_post_against takes the kind and day from the last reversal with that reference, if any.
+ */
+void tl_book_post_against(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                          const struct tl_posting *posting);
+
+/* posting_settle.c: makes a case's postings add up to its record's net balance. */
+void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *case_id,
+                             const struct tl_case *c);
+
+/* values.c: a decision's first input.  If the book lacks it, the members are NULL and none. */
+struct tl_book_entry {
+    char *type;
+    char *ref;
+    int32_t on;
+    struct tl_json *body;
+};
+void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decision,
+                      struct tl_book_entry *entry);
+bool tl_book_entry_is(const struct tl_book_entry *entry, const char *type);
+void tl_book_entry_free(struct tl_book_entry *entry);
+
+#endif

@@ -1,0 +1,183 @@
+/* Reads cases with their customers and their balances on a day. */
+#include "receivables.h"
+
+#include "table.h"
+
+#include <stdio.h>
+
+#define CUSTOMER "coalesce(n.customer, n.number, c.case_id)"
+
+enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE };
+
+/* The due date on a day is today's, unless an entry dated later may have moved it.  Then it is the
+ * last one noted before that entry, or the first charge's. */
+#define MOVER                                                                                      \
+    "(SELECT min(l.leaf) FROM leaf l WHERE l.case_id = c.case_id AND l.date > a.date AND l.void =" \
+    " 0 AND l.type IN ('DUE_DATE', 'LISTED', 'REAGE', 'CHARGE', 'SCHEDULE', 'INSTALMENT_DUE',"     \
+    " 'PAYMENT', 'PAYMENT_SHARE', 'PAYMENT_REVERSAL', 'PLAN_ACCEPT', 'JUDGMENT'))"
+#define FIRST_DUE "(SELECT min(h.due_day) FROM charge h WHERE h.case_id = c.case_id)"
+#define ON_A_DAY                                                                                   \
+    "(SELECT CAST(sum(p.amount_minor) AS BIGINT) FROM posting p WHERE p.case_id = c.case_id AND"   \
+    " p.day > a.day),"                                                                             \
+    " (SELECT CAST(sum(p.amount_minor) AS BIGINT) FROM posting p WHERE p.case_id = c.case_id AND"  \
+    " p.day > a.day AND p.kind = 'accrual'),"                                                      \
+    " CASE WHEN c.due_day = " FIRST_DUE " OR " MOVER " IS NULL THEN c.due_day ELSE coalesce("      \
+    "(SELECT d.due_day FROM day d WHERE d.case_id = c.case_id AND (d.day <= a.day OR d.leaf "      \
+    "< " MOVER ") ORDER BY d.day DESC LIMIT 1), " FIRST_DUE ", c.due_day) END"
+#define LAST_CONTACT                                                                               \
+    "(SELECT max(t.day) FROM contact t WHERE t.case_id = c.case_id AND t.outcome IS DISTINCT FROM" \
+    " 'bounced')"
+#define CHANGED_LATER                                                                              \
+    "EXISTS (SELECT 1 FROM posting p WHERE p.case_id = c.case_id AND p.day > a.day)"
+
+struct walk {
+    struct tl_casebook *book;
+    const struct tl_receivables_query *query;
+    tl_receivable_visit *visit;
+    void *host;
+};
+
+static int32_t day_in(const struct tl_cell *cell)
+{
+    return cell->kind == TL_CELL_INT ? (int32_t)cell->number : TL_DATE_NONE;
+}
+
+/* The record's segments give the interest up to any day that they reach back to. */
+static int64_t unbilled(const struct tl_case *c, int32_t day, int64_t accrued_later)
+{
+    struct tl_list segments = c->segments;
+    struct tl_segment first;
+    struct tl_exact total;
+
+    if (!tl_list_next(&segments, &tl_segment_record, &first) || day < first.from_on ||
+        tl_case_interest(c, day < TL_DATE_MAX ? day + 1 : day, &total) != TL_OK)
+        return 0;
+    return total.whole - c->interest_booked_minor + accrued_later;
+}
+
+static bool see(void *host, const struct tl_db_row *row)
+{
+    const struct walk *walk = host;
+    const struct tl_cell *cell = row->cell;
+    const int32_t day = walk->query->has_day ? walk->query->day : walk->book->closed_on;
+    struct tl_receivable item = {
+        .customer = (const char *)cell[KEY].bytes.ptr,
+        .alone = cell[ALONE].number != 0,
+        .case_id = (const char *)cell[CASE_ID].bytes.ptr,
+        .number = cell[NUMBER].kind == TL_CELL_TEXT ? (const char *)cell[NUMBER].bytes.ptr : NULL,
+        .record = cell[RECORD].bytes,
+        .due_on = day_in(&cell[DUE]),
+        .contacted_on = day_in(&cell[CONTACTED])};
+
+    if (tl_case_decode(&item.c, item.record) != TL_OK) {
+        tl_book_damaged(walk->book, "case", cell[CASE_ID].bytes);
+        return false;
+    }
+    item.unbilled_minor = walk->query->has_day
+                              ? unbilled(&item.c, day, cell[ACCRUED_LATER].number)
+                              : tl_case_owed(&item.c, day) - tl_case_balance(&item.c);
+    item.net_minor = tl_case_net(&item.c) - cell[LATER].number + item.unbilled_minor;
+    if (item.net_minor > 0 && item.due_on != TL_DATE_NONE && item.due_on < day)
+        item.days_past_due = day - item.due_on;
+    return (walk->query->nonzero && item.net_minor == 0) || walk->visit(walk->host, &item);
+}
+
+static const char *cases_of(const struct tl_receivables_query *query)
+{
+    if (query->customer != NULL)
+        return "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND n.customer = ? AND";
+    return query->case_id != NULL
+               ? "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND"
+               : "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE";
+}
+
+static const char *nonzero_of(const struct tl_receivables_query *query)
+{
+    if (!query->nonzero)
+        return "";
+    return query->has_day ? " AND (c.owed_minor <> 0 OR c.credit_minor <> 0 OR " CHANGED_LATER ")"
+                          : " AND (c.owed_minor <> 0 OR c.credit_minor <> 0)";
+}
+
+void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_query *query,
+                         tl_receivable_visit *visit, void *host)
+{
+    const char *only = query->customer != NULL ? query->customer : query->case_id;
+    const int32_t day = query->has_day ? query->day : 0;
+    struct walk walk = {book, query, visit, host};
+    char date[11];
+    const struct tl_cell cells[] = {tl_book_date_cell(date, day), tl_cell_int(day),
+                                    tl_cell_text(only)};
+    char sql[3072];
+
+    (void)snprintf(sql, sizeof sql,
+                   "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
+                   " n.number, c.record, %s, %s FROM (SELECT CAST(? AS TEXT) AS date, CAST(? AS"
+                   " BIGINT) AS day) a CROSS JOIN %s c.party <> 0 AND c.undone = 0%s ORDER BY %s,"
+                   " c.opened_on, n.number, c.case_id",
+                   query->contacts ? LAST_CONTACT : "NULL",
+                   query->has_day ? ON_A_DAY : "0, 0, c.due_day", cases_of(query),
+                   nonzero_of(query), query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
+    tl_db_each(book->db, sql, cells, only != NULL ? 3 : 2, &(struct tl_db_visitor){see, &walk});
+}
+
+/* ---- sums ---- */
+
+int64_t tl_receivable_disputed(const struct tl_receivable *item)
+{
+    struct tl_list disputes = item->c.disputes;
+    struct tl_open_dispute dispute;
+    int64_t sum = 0;
+
+    if (item->net_minor <= 0)
+        return 0;
+    while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
+        sum += dispute.disputed_minor != 0 ? dispute.disputed_minor : item->net_minor;
+    return sum < item->net_minor ? sum : item->net_minor;
+}
+
+int64_t tl_receivable_past_due(const struct tl_receivable *item)
+{
+    int64_t past = item->net_minor - item->c.advance_minor - tl_receivable_disputed(item);
+
+    return item->days_past_due > 0 && past > 0 && !tl_case_ended(&item->c) ? past : 0;
+}
+
+void tl_receivable_add(struct tl_receivable_sums *sums, const struct tl_receivable *item)
+{
+    int64_t past_due = tl_receivable_past_due(item);
+
+    sums->currency = item->c.currency;
+    sums->open += item->net_minor > 0;
+    if (item->net_minor > 0)
+        sums->owed_minor += item->net_minor;
+    else
+        sums->credit_minor -= item->net_minor;
+    sums->disputed_minor += tl_receivable_disputed(item);
+    sums->past_due_minor += past_due;
+    if (past_due > 0 && item->days_past_due > sums->days_past_due)
+        sums->days_past_due = item->days_past_due;
+}
+
+int64_t tl_receivable_demand(const struct tl_receivable_sums *sums)
+{
+    return sums->past_due_minor > sums->credit_minor ? sums->past_due_minor - sums->credit_minor
+                                                     : 0;
+}
+
+uint32_t tl_receivable_holds(const struct tl_case *c)
+{
+    struct tl_list disputes = c->disputes;
+    struct tl_open_dispute dispute;
+    uint32_t of_disputes = 0;
+
+    while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
+        of_disputes |= UINT32_C(1) << dispute.hold;
+    return (c->holds & ~of_disputes) | (c->holds & (c->manual_holds | c->fact_holds));
+}
+
+bool tl_receivable_promised(const struct tl_case *c)
+{
+    return !tl_case_ended(c) && (c->promise_on != TL_DATE_NONE || c->deal == TL_DEAL_PLAN ||
+                                 c->deal == TL_DEAL_SETTLEMENT);
+}

@@ -1,0 +1,204 @@
+/* Table posting: each change in a case's net balance, on the day that it counts from.
+ *
+ * A case's rows add up to its net balance (tl_case_net), so the rows up to a day give that day's
+ * balance with every backdated entry in it.  Most leaves state their amount.  A void, a settlement
+ * and the like do not: their rows are loose, and posting_settle.c works out the amounts.  Payments
+ * come from table_payment.c. */
+#include "posting.h"
+
+#include <string.h>
+
+#define INSERT                                                                                     \
+    "INSERT INTO posting (leaf, case_id, kind, date, day, ref, amount_minor, stated_minor)"
+
+void tl_book_post(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                  const struct tl_posting *posting)
+{
+    char text[11];
+    const struct tl_cell date =
+        posting->on == TL_DATE_NONE ? leaf->date : tl_book_date_cell(text, posting->on);
+    const struct tl_cell amount = tl_cell_int(posting->amount_minor);
+    const struct tl_cell cells[] = {leaf->leaf,
+                                    leaf->case_id,
+                                    tl_cell_text(posting->kind),
+                                    date,
+                                    tl_book_day(&date),
+                                    tl_cell_text(posting->ref),
+                                    amount,
+                                    posting->loose ? amount : tl_cell_text(NULL)};
+
+    if ((posting->amount_minor != 0 || posting->loose) && date.kind == TL_CELL_TEXT &&
+        leaf->case_id.kind == TL_CELL_TEXT)
+        TL_BOOK_RUN(book, INSERT " VALUES (?, ?, ?, ?, ?, ?, ?, ?)", cells);
+}
+
+static bool take_reversal(void *host, const struct tl_db_row *row)
+{
+    struct tl_posting *posting = host;
+
+    if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("payment")))
+        posting->kind = "returned_payment";
+    posting->on = (int32_t)row->cell[1].number;
+    return false;
+}
+
+void tl_book_post_against(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                          const struct tl_posting *posting)
+{
+    const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(posting->ref)};
+    struct tl_posting against = *posting;
+
+    tl_db_few(book->db,
+              "SELECT kind, day FROM posting WHERE case_id = ? AND ref = ? AND amount_minor > 0 AND"
+              " kind IN ('payment', 'returned_payment') ORDER BY leaf DESC LIMIT 1",
+              cells, 2, &(struct tl_db_visitor){take_reversal, &against});
+    tl_book_post(book, leaf, &against);
+}
+
+/* ---- what each type of leaf posts ---- */
+
+static bool says(const struct tl_book_leaf *leaf, const char *key, const char *word)
+{
+    const char *found = tl_json_chars(tl_json_get(leaf->body, key));
+
+    return found != NULL && strcmp(found, word) == 0;
+}
+
+static void by_agreement(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                         struct tl_posting *posting)
+{
+    (void)book;
+    posting->on = tl_book_date(tl_book_word(leaf->body, "opened_on"), TL_DATE_NONE);
+}
+
+static void by_bucket(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                      struct tl_posting *posting)
+{
+    const char *bucket = tl_json_chars(tl_json_get(leaf->body, "bucket"));
+
+    (void)book;
+    if (bucket != NULL && strcmp(bucket, "principal") != 0)
+        posting->kind = bucket;
+}
+
+static void by_adjustment(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                          struct tl_posting *posting)
+{
+    (void)book;
+    if (posting->amount_minor < 0 && says(leaf, "bucket", "principal") &&
+        !says(leaf, "reason", "waiver") && !says(leaf, "reason", "court"))
+        posting->kind = "credit_note";
+}
+
+static void by_cancel(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                      struct tl_posting *posting)
+{
+    (void)book;
+    if (says(leaf, "reason", "error"))
+        posting->kind = "void";
+}
+
+static void by_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                       struct tl_posting *posting)
+{
+    (void)book;
+    posting->loose = says(leaf, "outcome", "upheld_part") || says(leaf, "outcome", "upheld_full");
+}
+
+static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                     struct tl_posting *posting)
+{
+    (void)book;
+    posting->loose = says(leaf, "to", "sold") || says(leaf, "to", "discharged");
+    if (says(leaf, "to", "sold"))
+        posting->kind = "sale";
+}
+
+/* The entry states a credit note and a refund in full, and credit that is used changes nothing. */
+static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                        struct tl_posting *posting)
+{
+    bool undo = tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.undo"));
+    bool moved = tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.credit_moved"));
+    struct tl_book_entry entry;
+
+    if (!undo && !moved && !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.listed")) &&
+        !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
+        return;
+    posting->amount_minor =
+        tl_book_amount(leaf->body, "owed_minor") - tl_book_amount(leaf->body, "credit_minor");
+    posting->on = tl_book_date(tl_book_word(leaf->body, "from_on"), TL_DATE_NONE);
+    if (!undo && !moved)
+        return;
+    tl_book_entry_of(book, leaf, &entry);
+    posting->kind = undo ? "correction" : "credit_applied";
+    posting->on = undo ? tl_book_date(tl_book_word(entry.body, "entry_on"), posting->on) : entry.on;
+    tl_book_entry_free(&entry);
+}
+
+static const struct source {
+    const char *type;
+    const char *kind;
+    const char *amount; /* the body's field; NULL: none */
+    bool loose;
+    void (*amend)(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                  struct tl_posting *posting);
+} sources[] = {
+    {"AGREEMENT", "invoice", "principal_minor", false, by_agreement},
+    {"CHARGE", "invoice", "amount_minor", false, by_bucket},
+    {"FEE_ASSESSED", "fee", "amount_minor", false, by_bucket},
+    {"INTEREST_ACCRUED", "accrual", "amount_minor", false, NULL},
+    {"ADJUSTMENT", "adjustment", "amount_minor", false, by_adjustment},
+    {"PAYMENT_REVERSAL", "fee", "fee_minor", false, NULL},
+    {"REFUND_PAID", "refund", "amount_minor", false, NULL},
+    {"BALANCE_ADJUSTED", "unexplained", NULL, false, by_adjusted},
+    {"CANCEL_DEBT", "cancellation", NULL, true, by_cancel},
+    {"DISPUTE_RESOLVED", "dispute", NULL, true, by_dispute},
+    {"STAGE_CHANGED", "discharge", NULL, true, by_stage},
+    {"SETTLEMENT_COMPLETED", "settlement", NULL, true, NULL},
+    {"SETTLEMENT_VOID", "settlement", NULL, true, NULL},
+    {"JUDGMENT", "judgment", NULL, true, NULL},
+    {"VACATED", "judgment", NULL, true, NULL},
+    {"INSTALMENT_DUE", "installment", NULL, true, NULL},
+    {"INTEREST_WAIVED", "adjustment", NULL, true, NULL},
+};
+
+static void put_source(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                       const struct source *source)
+{
+    struct tl_posting posting = {
+        .kind = source->kind,
+        .on = TL_DATE_NONE,
+        .amount_minor = source->amount == NULL ? 0 : tl_book_amount(leaf->body, source->amount),
+        .loose = source->loose};
+
+    if (source->amend != NULL)
+        source->amend(book, leaf, &posting);
+    tl_book_post(book, leaf, &posting);
+}
+
+static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
+    if (leaf->is_void)
+        return;
+    /* The contract posts only a part of an entry that takes off or pays back too much. */
+    if (strcmp(leaf->type, "VIOLATION") == 0 && leaf->cause.kind == TL_CELL_INT)
+        tl_db_put(book->db,
+                  "UPDATE posting SET stated_minor = amount_minor WHERE leaf = ? AND stated_minor"
+                  " IS NULL",
+                  &leaf->cause, 1);
+    for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
+        if (strcmp(leaf->type, sources[i].type) == 0)
+            put_source(book, leaf, &sources[i]);
+}
+
+const struct tl_table tl_table_posting = {
+    /* ref: a payment's name.  stated_minor: of a loose row, what its leaf states. */
+    .tables = "CREATE TABLE posting (leaf INTEGER NOT NULL, case_id TEXT NOT NULL, kind TEXT NOT"
+              " NULL, date TEXT NOT NULL, day INTEGER NOT NULL, ref TEXT, amount_minor INTEGER NOT"
+              " NULL, stated_minor INTEGER, PRIMARY KEY (leaf, kind));"
+              "CREATE INDEX posting_of_case ON posting (case_id, day);",
+    .forget = "DELETE FROM posting WHERE case_id = ?",
+    .of_debt = true,
+    .put = put,
+    .stand = tl_book_postings_settle};

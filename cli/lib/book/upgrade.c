@@ -1,0 +1,75 @@
+/* Takes a book of an older format to this one, from the leaves and records that it has. */
+#include "rows.h"
+#include "schema.h"
+
+#include "base/mem.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
+static void replace_views(struct tl_db *db)
+{
+    static const char make[] = "CREATE VIEW ";
+
+    for (const char *at = strstr(tl_book_figures, make); at != NULL; at = strstr(at + 1, make)) {
+        const char *name = at + strlen(make);
+        const int len = (int)strcspn(name, ";");
+        const size_t cap = (size_t)len + 128u;
+        char *sql = tl_mem_new(cap, 1);
+
+        if (tl_db_is_far(db))
+            (void)snprintf(sql, cap, "CREATE OR REPLACE VIEW %.*s", len, name);
+        else
+            (void)snprintf(sql, cap, "DROP VIEW IF EXISTS %.*s; CREATE VIEW %.*s",
+                           (int)strcspn(name, " "), name, len, name);
+        tl_db_script(db, sql);
+        tl_mem_free(sql);
+    }
+}
+
+static bool stand_again(void *host, const struct tl_db_row *row)
+{
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
+        tl_book_damaged(host, "case", row->cell[0].bytes);
+        return false;
+    }
+    tl_book_put_credit(host, &row->cell[0], &c);
+    tl_table_posting.stand(host, &row->cell[0], &c);
+    return true;
+}
+
+static void add_postings(struct tl_casebook *book)
+{
+    static const struct tl_table *const filled[] = {&tl_table_payment, &tl_table_posting, NULL};
+
+    tl_db_script(book->db,
+                 "ALTER TABLE case_now ADD COLUMN due_day INTEGER;"
+                 "ALTER TABLE case_now ADD COLUMN credit_minor INTEGER;"
+                 "ALTER TABLE case_now ADD COLUMN unexplained_minor INTEGER;"
+                 "ALTER TABLE case_now ADD COLUMN undone INTEGER;"
+                 "ALTER TABLE payment ADD COLUMN received_by TEXT;"
+                 "ALTER TABLE payment ADD COLUMN earlier_minor INTEGER NOT NULL DEFAULT 0");
+    tl_db_script(book->db, tl_table_posting.tables);
+    tl_db_script(book->db, TL_BOOK_NUMBER_INDEX);
+    tl_book_fill(book, filled);
+    tl_db_each(book->db, "SELECT case_id, record FROM case_now WHERE record IS NOT NULL", NULL, 0,
+               &(struct tl_db_visitor){stand_again, book});
+}
+
+void tl_book_upgrade(struct tl_casebook *book, int64_t from)
+{
+    const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
+
+    if (from < 13) {
+        tl_book_declare_keyless(book->db);
+        tl_db_script(book->db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
+                               "ALTER TABLE progress ADD COLUMN block_hash BLOB");
+    }
+    if (from < 14)
+        add_postings(book);
+    replace_views(book->db);
+    tl_db_put(book->db, "UPDATE progress SET format = ?", &format, 1);
+}

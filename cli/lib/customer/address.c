@@ -1,0 +1,90 @@
+/* A customer's one name and address, from the vault. */
+#include "find.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "work/person.h"
+
+#include "tl/file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* Each try is a logged read. */
+#define TRIES 8u
+
+/* Open cases first, as an ended one may have lost its data; then the newest. */
+static int by_preference(const void *left, const void *right)
+{
+    const struct tl_case *a = *(const struct tl_case *const *)left;
+    const struct tl_case *b = *(const struct tl_case *const *)right;
+
+    if (tl_case_ended(a) != tl_case_ended(b))
+        return tl_case_ended(a) ? 1 : -1;
+    return a->opened_leaf > b->opened_leaf ? -1 : a->opened_leaf < b->opened_leaf;
+}
+
+static void set_text(struct tl_json *row, const char *key, const char *text)
+{
+    if (text[0] != '\0')
+        tl_json_set_str(row, key, text);
+}
+
+static const char *between(const char *before, const char *mark, const char *after)
+{
+    return before[0] != '\0' && after[0] != '\0' ? mark : "";
+}
+
+static void set_person(struct tl_json *row, const struct tl_work_person *p)
+{
+    char region[sizeof p->state + sizeof p->postcode];
+    char city[sizeof p->city + sizeof region + 2u];
+
+    (void)snprintf(region, sizeof region, "%s%s%s", p->state, between(p->state, " ", p->postcode),
+                   p->postcode);
+    (void)snprintf(city, sizeof city, "%s%s%s", p->city, between(p->city, ", ", region), region);
+    set_text(row, "name", p->name);
+    set_text(row, "street", p->street);
+    set_text(row, "locality", city);
+    set_text(row, "country", p->country);
+    set_text(row, "phone", p->phone);
+    set_text(row, "email", p->email);
+    tl_wipe(region, sizeof region);
+    tl_wipe(city, sizeof city);
+}
+
+enum tl_status tl_customer_address(struct tl_casebook *book, const struct tl_customer *customer,
+                                   const char *purpose, struct tl_json *row, struct tl_why *why)
+{
+    const struct tl_case **order = tl_mem_new(customer->count + 1u, sizeof(const struct tl_case *));
+    struct tl_work_person person[2] = {{.name = ""}, {.name = ""}}; /* the best, the last */
+    struct tl_why cause = {0};
+    enum tl_status status = TL_OK;
+    bool found = false;
+
+    for (size_t i = 0; i < customer->count; i++)
+        order[i] = &customer->item[i].c;
+    qsort((void *)order, customer->count, sizeof(const struct tl_case *), by_preference);
+    for (size_t i = 0; i < customer->count && i < TRIES && person[0].street[0] == '\0'; i++) {
+        cause = (struct tl_why){0};
+        status = tl_work_person_read(&person[1], book->client, &order[i]->id, purpose, &cause);
+        if (status == TL_OK && (!found || person[1].street[0] != '\0'))
+            person[0] = person[1];
+        found = found || status == TL_OK;
+        if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
+            break;
+        status = TL_OK;
+    }
+    set_person(row, &person[0]);
+    if (person[0].cut)
+        tl_warn(tl_client_listener(book->client), NULL,
+                "the name or address is too long, and is cut");
+    tl_wipe(person, sizeof person);
+    tl_mem_free((void *)order);
+    if (status != TL_OK)
+        return tl_why_set(why, status, "cannot read the customer's address: %s", cause.text);
+    if (!found)
+        tl_inform(tl_client_listener(book->client), NULL, "the name and address are left out: %s",
+                  cause.text);
+    return TL_OK;
+}

@@ -1,0 +1,236 @@
+/* One customer: address, balances, invoices, credits, arrangements and contacts. */
+#include "columns.h"
+#include "find.h"
+
+#include "db/db_json.h"
+#include "report/aged.h"
+#include "report/report.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <stdio.h>
+
+static const struct tl_column head[] = {
+    TL_ADDRESS_COLUMNS, TL_COLUMN("closed_on", "last closed day", DATE), TL_COLUMN_END};
+static const struct tl_column balances[] = {TL_SUMS_COLUMNS, TL_COLUMN_END};
+static const struct tl_column invoices[] = {
+    TL_ITEM_COLUMNS,
+    TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("paid_minor", "paid", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("unexplained_minor", "unexplained", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("disputed_minor", "disputed", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("net_minor", "balance", MONEY, .rank = 2),
+    TL_COLUMN("stage", "stage", WORD, .rank = 4),
+    TL_COLUMN("holder", "holder", MEMBER, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+static const struct tl_column credits[] = {
+    TL_COLUMN("number", "number", TEXT, .rank = 1, .personal = true),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("opened_on", "date", DATE),
+    TL_CURRENCY_COLUMN,
+    TL_COLUMN("overpaid_minor", "overpaid", MONEY),
+    TL_COLUMN("net_minor", "balance", MONEY, .rank = 2),
+    TL_COLUMN_END};
+static const struct tl_column arrangements[] = {
+    TL_COLUMN("kind", "kind", WORD, .rank = 1),
+    TL_COLUMN("what", "what", TEXT, .rank = 3),
+    TL_COLUMN("number", "invoice", TEXT, .rank = 2, .personal = true),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_CURRENCY_COLUMN,
+    TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("date", "date", DATE, .rank = 4),
+    TL_COLUMN_END};
+static const struct tl_column contacts[] = {TL_COLUMN("date", "date", DATE, .rank = 1),
+                                            TL_COLUMN("kind", "kind", WORD, .rank = 2),
+                                            TL_COLUMN("about", "about", WORD, .in = TL_IN_DATA),
+                                            TL_COLUMN("channel", "channel", WORD, .rank = 3),
+                                            TL_COLUMN("outcome", "outcome", WORD, .rank = 4),
+                                            TL_COLUMN("author", "by", MEMBER),
+                                            TL_COLUMN("number", "invoice", TEXT, .personal = true),
+                                            TL_COLUMN("invoices", "invoices", NUMBER),
+                                            TL_COLUMN_END};
+
+#define NOT_CSV (TL_IN_TABLE | TL_IN_JSON)
+enum { HEAD, BALANCES, INVOICES, CREDITS, ARRANGEMENTS, CONTACTS, SECTIONS };
+const struct tl_shape tl_customer_show_shape = {
+    "customer.show",
+    "A customer",
+    {[HEAD] = {.in = NOT_CSV, .columns = head},
+     [BALANCES] = {"balances", "BALANCE (past due is undisputed, and net of credit)", .list = true,
+                   .in = NOT_CSV, .columns = balances},
+     [INVOICES] = {"invoices", "INVOICES", "None.", .list = true, .columns = invoices},
+     [CREDITS] = {"credits", "CREDITS", .list = true, .columns = credits},
+     [ARRANGEMENTS] = {"arrangements", "HOLDS, DISPUTES, PROMISES AND PLANS", .list = true,
+                       .columns = arrangements},
+     [CONTACTS] = {"contacts", "CONTACTS", "None.", .list = true, .columns = contacts}}};
+
+static struct tl_json *row_about(const struct tl_receivable *item)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "number", item->number != NULL ? item->number : item->case_id);
+    tl_json_set_str(row, "case", item->case_id);
+    tl_report_set_currency(row, item->c.currency);
+    return row;
+}
+
+static struct tl_json *invoice_row(const struct tl_casebook *book, const struct tl_receivable *item)
+{
+    const struct tl_case *c = &item->c;
+    struct tl_json *row = tl_aged_item(item);
+    struct tl_member holder;
+
+    tl_report_set_currency(row, c->currency);
+    tl_json_set_int(row, "amount_minor", c->principal_charged_minor + c->tax_charged_minor);
+    tl_json_set_int(row, "paid_minor", c->paid_minor);
+    tl_json_set_int(row, "unexplained_minor", c->unexplained_minor);
+    tl_json_set_int(row, "disputed_minor", tl_receivable_disputed(item));
+    tl_json_set_int(row, "net_minor", item->net_minor > 0 ? item->net_minor : 0);
+    tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, c->stage));
+    if (tl_genesis_member(book->names, c->holder, &holder))
+        tl_json_set(row, "holder", tl_json_text(holder.id));
+    return row;
+}
+
+static struct tl_json *credit_row(const struct tl_receivable *item)
+{
+    struct tl_json *row = row_about(item);
+
+    tl_report_set_date(row, "opened_on", item->c.opened_on);
+    tl_json_set_int(row, "overpaid_minor", -item->c.unapplied_minor);
+    tl_json_set_int(row, "net_minor", item->net_minor);
+    return row;
+}
+
+struct arrangement {
+    const char *kind;
+    const char *what;
+    int64_t amount_minor;
+    int32_t on;
+};
+
+static void add(struct tl_json *rows, const struct tl_receivable *item, struct arrangement a)
+{
+    struct tl_json *row = row_about(item);
+
+    tl_json_set_str(row, "kind", a.kind);
+    tl_json_set_str(row, "what", a.what);
+    if (a.amount_minor != 0)
+        tl_json_set_int(row, "amount_minor", a.amount_minor);
+    tl_report_set_date(row, "date", a.on);
+    tl_json_add(rows, row);
+}
+
+static void add_deal(struct tl_json *rows, const struct tl_receivable *item)
+{
+    const struct tl_case *c = &item->c;
+    bool plan = c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_PLAN_OFFERED;
+    bool offered = c->deal == TL_DEAL_PLAN_OFFERED || c->deal == TL_DEAL_SETTLEMENT_OFFERED;
+    char what[64];
+
+    if (plan)
+        (void)snprintf(what, sizeof what, "%s%u installments from", offered ? "offered: " : "",
+                       (unsigned)c->deal_parts);
+    else
+        (void)snprintf(what, sizeof what, "%sto pay by", offered ? "offered: " : "");
+    add(rows, item,
+        (struct arrangement){plan ? "plan" : "settlement", what, c->deal_minor, c->deal_due_on});
+}
+
+static void add_arrangements(struct tl_json *rows, const struct tl_receivable *item)
+{
+    const struct tl_case *c = &item->c;
+    struct tl_list disputes = c->disputes;
+    struct tl_open_dispute d;
+
+    for (uint8_t hold = 0; hold < TL_HOLDS; hold++)
+        if ((tl_receivable_holds(c) >> hold & 1u) != 0)
+            add(rows, item,
+                (struct arrangement){"hold", tl_name_of(&tl_hold_names, hold), 0, TL_DATE_NONE});
+    while (tl_list_next(&disputes, &tl_open_dispute_record, &d))
+        add(rows, item,
+            (struct arrangement){"dispute", tl_name_of(&tl_dispute_reason_names, d.reason),
+                                 d.disputed_minor != 0 ? d.disputed_minor : item->net_minor,
+                                 d.opened_on});
+    if (c->promise_on != TL_DATE_NONE && !tl_case_ended(c))
+        add(rows, item,
+            (struct arrangement){"promise", "to pay by", c->promise_minor, c->promise_on});
+    if (c->deal != TL_DEAL_NONE && !tl_case_ended(c))
+        add_deal(rows, item);
+}
+
+/* A letter or call about several invoices is recorded on each, and shown once.  Like contacts on
+ * one invoice in one day stay apart. */
+#define ALIKE "date, kind, about, channel, outcome, author"
+#define CONTACTS_OF(FROM)                                                                          \
+    "SELECT " ALIKE ", CASE WHEN count(*) = 1 THEN max(number) END AS number, count(*) AS"         \
+    " invoices FROM (SELECT " ALIKE ", leaf, number, row_number() OVER (PARTITION BY"              \
+    " t.case_id, " ALIKE " ORDER BY leaf) AS nth FROM " FROM ") u GROUP BY " ALIKE                 \
+    ", nth ORDER BY date DESC, max(leaf) DESC"
+
+static struct tl_json *contact_rows(struct tl_casebook *book, const struct tl_customer *customer)
+{
+    const struct tl_cell key =
+        tl_cell_text(customer->case_id != NULL ? customer->case_id : customer->number);
+
+    return tl_db_json_rows(
+        book->db,
+        customer->case_id != NULL
+            ? CONTACTS_OF("contact t LEFT JOIN name n ON n.case_id = t.case_id WHERE t.case_id = ?")
+            : CONTACTS_OF(
+                  "name n CROSS JOIN contact t WHERE t.case_id = n.case_id AND n.customer = ?"),
+        &key, 1);
+}
+
+static void fill(struct tl_casebook *book, const struct tl_customer *customer,
+                 struct tl_json *take[SECTIONS])
+{
+    take[HEAD] = tl_json_object();
+    tl_json_set_str(take[HEAD], "customer", customer->number);
+    tl_report_set_date(take[HEAD], "closed_on", book->closed_on);
+    for (size_t s = BALANCES; s < CONTACTS; s++)
+        take[s] = tl_json_array();
+    for (size_t i = 0; i < customer->count;) {
+        struct tl_json *row = tl_json_object();
+        struct tl_receivable_sums sums;
+
+        i = tl_customer_sums(customer, i, &sums);
+        tl_customer_set_sums(row, &sums);
+        tl_json_add(take[BALANCES], row);
+    }
+    for (size_t i = 0; i < customer->count; i++) {
+        const struct tl_receivable *item = &customer->item[i];
+
+        if (item->c.principal_charged_minor != 0 || item->net_minor > 0)
+            tl_json_add(take[INVOICES], invoice_row(book, item));
+        if (item->net_minor < 0)
+            tl_json_add(take[CREDITS], credit_row(item));
+        add_arrangements(take[ARRANGEMENTS], item);
+    }
+    take[CONTACTS] = contact_rows(book, customer);
+}
+
+enum tl_status tl_customer_show(struct tl_workspace *ws,
+                                const struct tl_customer_show_request *request,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *take[SECTIONS];
+    struct tl_customer customer;
+    struct tl_casebook *book;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK)
+        status = tl_customer_find(book, &request->customer, &customer, why);
+    if (status != TL_OK)
+        return status;
+    fill(book, &customer, take);
+    status = tl_casebook_status(book, why);
+    if (status == TL_OK)
+        status = tl_customer_address(book, &customer, "customer-show", take[HEAD], why);
+    tl_customer_free(&customer);
+    if (status == TL_OK)
+        return tl_emit(sink, &tl_customer_show_shape, take, why);
+    for (size_t s = 0; s < SECTIONS; s++)
+        tl_json_free(take[s]);
+    return status;
+}

@@ -1,0 +1,298 @@
+/* A statement of account: the postings of a customer's cases between two days, by their dates. */
+#include "columns.h"
+#include "find.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "report/aged.h"
+#include "report/report.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+static const struct tl_column head[] = {TL_COLUMN("sender", "from", TEXT), TL_ADDRESS_COLUMNS,
+                                        TL_COLUMN("since", "period from", DATE),
+                                        TL_COLUMN("until", "statement date", DATE), TL_COLUMN_END};
+static const struct tl_column lines[] = {
+    TL_COLUMN("date", "date", DATE, .rank = 1),
+    TL_COLUMN("kind", "kind", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("description", "description", TEXT, .rank = 4),
+    TL_COLUMN("number", "invoice", TEXT, .rank = 5, .personal = true),
+    TL_COLUMN("reference", "reference", TEXT, .in = TL_IN_DATA),
+    TL_CURRENCY_COLUMN,
+    TL_COLUMN("amount_minor", "amount", MONEY, .rank = 2),
+    TL_COLUMN("balance_minor", "balance", MONEY, .rank = 3),
+    TL_COLUMN_END};
+static const struct tl_column items[] = {
+    TL_ITEM_COLUMNS, TL_COLUMN("net_minor", "balance", MONEY, .rank = 2), TL_COLUMN_END};
+static const struct tl_column aging[] = {TL_CURRENCY_COLUMN, TL_AGED_COLUMNS, TL_COLUMN_END};
+
+enum { HEAD, LINES, ITEMS, AGING, SECTIONS };
+const struct tl_shape tl_customer_statement_shape = {
+    "customer.statement",
+    "Statement of account",
+    {[HEAD] = {.title = "STATEMENT OF ACCOUNT", .in = TL_IN_TABLE | TL_IN_JSON, .columns = head},
+     [LINES] = {"lines", "ACTIVITY", .list = true, .columns = lines},
+     [ITEMS] = {"open_items", "OPEN ITEMS", "None.", .list = true, .columns = items},
+     [AGING] = {"aging", "DAYS PAST DUE", .list = true, .columns = aging}}};
+
+/* What the customer reads for a kind of posting that raises the balance, or lowers it. */
+static const char *description_of(const char *kind, int64_t amount)
+{
+    static const char *const words[][3] = {
+        {"invoice", "Invoice", "Invoice"},
+        {"payment", "Payment reversed", "Payment"},
+        {"returned_payment", "Returned payment", "Payment"},
+        {"credit_note", "Credit note", "Credit note"},
+        {"credit_applied", "Credit moved", "Credit applied"},
+        {"unexplained", "Adjustment", "Payment or credit"},
+        {"refund", "Refund", "Refund"},
+        {"fee", "Fee", "Fee reversed"},
+        {"interest", "Interest", "Interest reversed"},
+        {"accrual", "Interest", "Interest reversed"},
+        {"unbilled", "Change in accrued interest", "Change in accrued interest"},
+        {"cost", "Costs", "Costs reversed"},
+        {"tax", "Tax", "Tax reversed"},
+        {"installment", "Installment interest and fees", "Adjustment"},
+        {"void", "Adjustment", "Invoice voided"},
+        {"cancellation", "Adjustment", "Debt canceled"},
+        {"dispute", "Adjustment", "Dispute credit"},
+        {"settlement", "Settlement reversed", "Settlement"},
+        {"discharge", "Adjustment", "Discharged"},
+        {"sale", "Adjustment", "Account sold"},
+        {"judgment", "Judgment", "Judgment"},
+        {"correction", "Correction", "Correction"},
+        {"opening", "Opening balance", "Opening balance"},
+        {"closing", "Closing balance", "Closing balance"}};
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(words[i][0], kind) == 0)
+            return words[i][amount < 0 ? 2 : 1];
+    return "Adjustment";
+}
+
+struct statement {
+    struct tl_casebook *book;
+    const struct tl_customer *customer;
+    int32_t since;
+    int32_t until;
+    struct tl_aged_shape shape;
+    struct tl_json *take[SECTIONS];
+    /* The currency whose lines are being added. */
+    uint16_t currency;
+    int64_t balance;
+};
+
+static struct tl_json *add_line(struct statement *s, const char *kind, int32_t on, int64_t amount)
+{
+    struct tl_json *row = tl_json_object();
+
+    s->balance += amount;
+    tl_report_set_date(row, "date", on);
+    tl_json_set_str(row, "kind", kind);
+    tl_json_set_str(row, "description", description_of(kind, amount));
+    tl_report_set_currency(row, s->currency);
+    if (amount != 0)
+        tl_json_set_int(row, "amount_minor", amount);
+    tl_json_set_int(row, "balance_minor", s->balance);
+    tl_json_add(s->take[LINES], row);
+    return row;
+}
+
+static bool add_posting(void *host, const struct tl_db_row *found)
+{
+    const struct tl_cell *cell = found->cell;
+    struct tl_json *row =
+        add_line(host, (const char *)cell[0].bytes.ptr, (int32_t)cell[1].number, cell[2].number);
+
+    tl_json_set(row, "number", tl_json_text(cell[3].bytes));
+    if (cell[4].kind == TL_CELL_TEXT)
+        tl_json_set(row, "reference", tl_json_text(cell[4].bytes));
+    return true;
+}
+
+/* The customer's postings.  Its first value is the customer number or the case. */
+#define OF_CUSTOMER                                                                                \
+    " FROM name n CROSS JOIN case_now c CROSS JOIN posting p WHERE n.customer = ? AND c.case_id =" \
+    " n.case_id AND p.case_id = c.case_id AND c.party <> 0"
+#define OF_CASE                                                                                    \
+    " FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id JOIN posting p ON p.case_id ="     \
+    " c.case_id WHERE c.case_id = ?"
+/* What cancels out was a mistake, or was explained later; the customer does not see it. */
+#define POSTINGS(OF)                                                                               \
+    "SELECT p.kind, p.day, CAST(sum(p.amount_minor) AS BIGINT), coalesce(n.number, c.case_id),"    \
+    " p.ref" OF " AND c.currency = ? AND p.day BETWEEN ? AND ? GROUP BY p.day, c.case_id,"         \
+    " n.number, p.kind, p.ref HAVING sum(p.amount_minor) <> 0 ORDER BY p.day, min(p.leaf)"
+#define SPAN(OF) "SELECT min(p.day), max(p.day)" OF " AND p.amount_minor <> 0"
+
+static struct tl_cell key_of(const struct tl_customer *customer)
+{
+    return tl_cell_text(customer->case_id != NULL ? customer->case_id : customer->number);
+}
+
+/* The balances at the start and at the end, whose items are the same cases in the same order. */
+static size_t add_currency(struct statement *s, const struct tl_customer *start,
+                           const struct tl_customer *end, size_t first)
+{
+    const struct tl_cell cells[] = {key_of(s->customer), tl_cell_int(end->item[first].c.currency),
+                                    tl_cell_int(s->since), tl_cell_int(s->until)};
+    struct tl_json *row = tl_json_object();
+    struct tl_aged aged = {0};
+    int64_t unbilled = 0;
+    size_t i = first;
+
+    s->currency = end->item[first].c.currency;
+    s->balance = 0;
+    for (; i < end->count && end->item[i].c.currency == s->currency; i++) {
+        s->balance += start->item[i].net_minor;
+        unbilled += end->item[i].unbilled_minor - start->item[i].unbilled_minor;
+        tl_aged_add(&aged, &s->shape.bands, &end->item[i]);
+    }
+    (void)add_line(s, "opening", s->since, 0);
+    tl_db_each(s->book->db,
+               s->customer->case_id != NULL ? POSTINGS(OF_CASE) : POSTINGS(OF_CUSTOMER), cells, 4,
+               &(struct tl_db_visitor){add_posting, s});
+    if (unbilled != 0)
+        (void)add_line(s, "unbilled", s->until, unbilled);
+    (void)add_line(s, "closing", s->until, 0);
+    if (s->balance != aged.net_minor)
+        tl_db_fail(s->book->db, TL_ERR_STALE, "it changed while the statement was made; try again");
+    tl_report_set_currency(row, s->currency);
+    tl_aged_set(row, &s->shape, &aged);
+    tl_json_add(s->take[AGING], row);
+    return i;
+}
+
+static void add_items(struct statement *s, const struct tl_customer *end)
+{
+    for (size_t i = 0; i < end->count; i++) {
+        struct tl_json *row = end->item[i].net_minor != 0 ? tl_aged_item(&end->item[i]) : NULL;
+
+        if (row == NULL)
+            continue;
+        tl_report_set_currency(row, end->item[i].c.currency);
+        tl_json_set_int(row, "net_minor", end->item[i].net_minor);
+        tl_json_add(s->take[ITEMS], row);
+    }
+}
+
+static void add_all(struct statement *s)
+{
+    struct tl_customer start;
+    struct tl_customer end;
+
+    tl_customer_on(s->book, s->customer, s->since - 1, &start);
+    tl_customer_on(s->book, s->customer, s->until, &end);
+    if (start.count != end.count)
+        tl_db_fail(s->book->db, TL_ERR_STALE, "it changed while the statement was made; try again");
+    for (size_t i = 0; i < end.count && start.count == end.count;)
+        i = add_currency(s, &start, &end, i);
+    add_items(s, &end);
+    tl_customer_free(&start);
+    tl_customer_free(&end);
+}
+
+static bool take_span(void *host, const struct tl_db_row *row)
+{
+    struct statement *s = host;
+
+    if (row->cell[0].kind != TL_CELL_INT)
+        return false;
+    s->since = (int32_t)row->cell[0].number;
+    if (row->cell[1].number > s->until)
+        s->until = (int32_t)row->cell[1].number;
+    return false;
+}
+
+static void choose_days(struct statement *s, const struct tl_customer_statement_request *request)
+{
+    const struct tl_cell key = key_of(s->customer);
+
+    s->since = s->until = s->book->closed_on;
+    tl_db_few(s->book->db, s->customer->case_id != NULL ? SPAN(OF_CASE) : SPAN(OF_CUSTOMER), &key,
+              1, &(struct tl_db_visitor){take_span, s});
+    s->since = request->since.given ? request->since.days : s->since;
+    s->until = request->until.given ? request->until.days : s->until;
+    if (s->since > s->until && request->since.given)
+        s->until = s->since;
+    else if (s->since > s->until)
+        s->since = s->until;
+}
+
+static void warn_of_holds(const struct statement *s)
+{
+    uint32_t holds = 0;
+
+    for (size_t i = 0; i < s->customer->count; i++)
+        holds |= tl_receivable_holds(&s->customer->item[i].c);
+    for (uint8_t hold = 0; hold < TL_HOLDS; hold++)
+        if ((holds >> hold & 1u) != 0)
+            tl_warn(tl_client_listener(s->book->client), NULL,
+                    "the customer has the hold '%s': check that you may send a statement",
+                    tl_name_of(&tl_hold_names, hold));
+}
+
+static enum tl_status send(struct statement *s, const struct tl_customer_statement_request *request,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *top = s->take[HEAD] = tl_json_object();
+    enum tl_status status;
+
+    for (size_t i = LINES; i < SECTIONS; i++)
+        s->take[i] = tl_json_array();
+    choose_days(s, request);
+    tl_json_set_str(top, "sender",
+                    request->sender != NULL ? request->sender
+                                            : tl_client_config(s->book->client)->key->member);
+    tl_json_set_str(top, "customer", s->customer->number);
+    tl_report_set_date(top, "since", s->since);
+    tl_report_set_date(top, "until", s->until);
+    add_all(s);
+    status = tl_casebook_status(s->book, why);
+    if (status == TL_OK)
+        status = tl_customer_address(s->book, s->customer, "statement", top, why);
+    if (status == TL_OK) {
+        warn_of_holds(s);
+        return tl_emit(sink, &s->shape.shape, s->take, why);
+    }
+    for (size_t i = 0; i < SECTIONS; i++)
+        tl_json_free(s->take[i]);
+    return status;
+}
+
+static enum tl_status check_days(const struct tl_customer_statement_request *request,
+                                 struct tl_why *why)
+{
+    const struct tl_day *since = &request->since;
+    const struct tl_day *until = &request->until;
+
+    if (since->given && (since->days <= TL_DATE_MIN || since->days > TL_DATE_MAX))
+        return tl_why_field(why, TL_ERR_USAGE, "since", "the start date is out of range");
+    if (until->given && (until->days <= TL_DATE_MIN || until->days > TL_DATE_MAX))
+        return tl_why_field(why, TL_ERR_USAGE, "until", "the end date is out of range");
+    if (since->given && until->given && since->days > until->days)
+        return tl_why_field(why, TL_ERR_USAGE, "since", "the start date is after the end date");
+    return TL_OK;
+}
+
+enum tl_status tl_customer_statement(struct tl_workspace *ws,
+                                     const struct tl_customer_statement_request *request,
+                                     struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_customer customer;
+    struct statement s = {.customer = &customer};
+    enum tl_status status = check_days(request, why);
+
+    if (status == TL_OK)
+        status = tl_aged_shape(&s.shape, &tl_customer_statement_shape, AGING, &request->bands, why);
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &s.book, why);
+    if (status == TL_OK)
+        status = tl_customer_find(s.book, &request->customer, &customer, why);
+    if (status != TL_OK)
+        return status;
+    status = send(&s, request, sink, why);
+    tl_customer_free(&customer);
+    return status;
+}

@@ -1,0 +1,101 @@
+/* Puts balances into bands of days past due. */
+#include "aged.h"
+
+#include "report.h"
+
+#include "tl/check.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define DEFAULT_LATE_COLUMNS 4u
+
+static enum tl_status check(const struct tl_bands *bands, struct tl_why *why)
+{
+    if (bands->count > TL_BANDS_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "bands", "there can be at most %u bands",
+                            TL_BANDS_MAX);
+    for (uint32_t i = 0; i < bands->count; i++)
+        if (bands->last_day[i] <= (i == 0 ? 0 : bands->last_day[i - 1u]))
+            return tl_why_field(why, TL_ERR_USAGE, "bands",
+                                "each band must end on a later day than the one before, from 1");
+    return TL_OK;
+}
+
+static void name_band(struct tl_aged_shape *out, uint32_t i)
+{
+    unsigned after = i == 0 ? 0 : out->bands.last_day[i - 1u];
+
+    if (i == out->bands.count) {
+        (void)snprintf(out->key[i], sizeof out->key[i], "over_%u_minor", after);
+        (void)snprintf(out->title[i], sizeof out->title[i], "over %u", after);
+        return;
+    }
+    (void)snprintf(out->key[i], sizeof out->key[i], "days_%u_%u_minor", after + 1u,
+                   (unsigned)out->bands.last_day[i]);
+    (void)snprintf(out->title[i], sizeof out->title[i], "%u-%u", after + 1u,
+                   (unsigned)out->bands.last_day[i]);
+}
+
+enum tl_status tl_aged_shape(struct tl_aged_shape *out, const struct tl_shape *shape,
+                             size_t section, const struct tl_bands *bands, struct tl_why *why)
+{
+    const struct tl_column *from = shape->section[section].columns;
+    struct tl_column *to = out->column;
+    enum tl_status status = check(bands, why);
+
+    if (status != TL_OK)
+        return status;
+    *out = (struct tl_aged_shape){
+        .shape = *shape, .bands = bands->count != 0 ? *bands : (struct tl_bands){3, {30, 60, 90}}};
+    out->shape.section[section].columns = out->column;
+    while (strcmp(from->key, "days_1_30_minor") != 0)
+        *to++ = *from++;
+    for (uint32_t i = 0; i <= out->bands.count; i++, to++) {
+        name_band(out, i);
+        *to = from[i == out->bands.count ? DEFAULT_LATE_COLUMNS - 1u : 0];
+        to->key = out->key[i];
+        to->title = out->title[i];
+    }
+    for (from += DEFAULT_LATE_COLUMNS; from->key != NULL; from++)
+        *to++ = *from;
+    TL_CHECK((size_t)(to - out->column) < sizeof out->column / sizeof out->column[0]);
+    return TL_OK;
+}
+
+void tl_aged_add(struct tl_aged *aged, const struct tl_bands *bands,
+                 const struct tl_receivable *item)
+{
+    uint32_t band = 0;
+
+    while (band < bands->count && (uint32_t)item->days_past_due > bands->last_day[band])
+        band++;
+    aged->net_minor += item->net_minor;
+    if (item->net_minor < 0)
+        aged->credit_minor += item->net_minor;
+    else if (item->days_past_due == 0)
+        aged->current_minor += item->net_minor;
+    else
+        aged->late_minor[band] += item->net_minor;
+}
+
+void tl_aged_set(struct tl_json *row, const struct tl_aged_shape *shape, const struct tl_aged *aged)
+{
+    tl_json_set_int(row, "current_minor", aged->current_minor);
+    for (uint32_t i = 0; i <= shape->bands.count; i++)
+        tl_json_set_int(row, shape->key[i], aged->late_minor[i]);
+    tl_json_set_int(row, "credit_minor", aged->credit_minor);
+    tl_json_set_int(row, "net_minor", aged->net_minor);
+}
+
+struct tl_json *tl_aged_item(const struct tl_receivable *item)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "number", item->number != NULL ? item->number : item->case_id);
+    tl_json_set_str(row, "case", item->case_id);
+    tl_report_set_date(row, "opened_on", item->c.opened_on);
+    tl_report_set_date(row, "due_on", item->due_on);
+    tl_json_set_int(row, "days_past_due", item->days_past_due);
+    return row;
+}

@@ -1,0 +1,216 @@
+/* Whom to call first: customers by a score that the row explains (docs/REPORTS.md). */
+#include "report.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "book/receivables.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define DAYS_MAX    180
+#define BROKEN_MAX  4
+#define RECENT_DAYS 7
+#define AMOUNT_MAX  INT64_C(1000000000000000) /* times the weights, it fits */
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("rank", "rank", NUMBER, .rank = 3),
+    TL_COLUMN("customer", "customer", TEXT, .rank = 1, .personal = true),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("past_due_minor", "past due", MONEY, .rank = 2),
+    TL_COLUMN("days_past_due", "days past due", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("broken_promises", "broken promises", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("contacted_on", "last contact", DATE, .in = TL_IN_DATA),
+    TL_COLUMN("score", "score", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("reason", "reason", TEXT, .rank = 4),
+    TL_COLUMN_END};
+static const struct tl_shape shape = TL_REPORT_SHAPE("call-first", "Whom to call first", columns);
+static const struct tl_question question = {NULL, &shape};
+
+/* What counts for all of a customer's currencies. */
+struct conduct {
+    bool held;
+    bool promised;
+    int64_t broken;
+    int32_t contacted_on;
+};
+
+struct call {
+    char *customer;
+    struct tl_receivable_sums sums;
+    struct conduct conduct;
+    int64_t score;
+};
+
+struct calls {
+    struct call *call;
+    size_t count;
+    size_t cap;
+    size_t first; /* of the customer being read */
+    bool alone;
+    struct conduct conduct;
+    uint32_t member;
+    int32_t closed_on;
+    int64_t held; /* customers left out */
+    int64_t promised;
+};
+
+static int64_t at_most(int64_t value, int64_t most)
+{
+    return value < most ? value : most;
+}
+
+static int64_t score_of(const struct call *call, int32_t closed_on)
+{
+    const struct conduct *conduct = &call->conduct;
+    bool recent = conduct->contacted_on != TL_DATE_NONE &&
+                  closed_on + 1 - conduct->contacted_on < RECENT_DAYS;
+
+    return at_most(tl_receivable_demand(&call->sums), AMOUNT_MAX) *
+           (30 + at_most(call->sums.days_past_due, DAYS_MAX)) *
+           (2 + at_most(conduct->broken, BROKEN_MAX)) / (recent ? 240 : 60);
+}
+
+static void end_customer(struct calls *calls)
+{
+    const struct conduct conduct = calls->conduct;
+    size_t kept = calls->first;
+    bool due = false;
+
+    for (size_t i = calls->first; i < calls->count; i++) {
+        struct call call = calls->call[i];
+
+        due = due || tl_receivable_demand(&call.sums) > 0;
+        call.conduct = conduct;
+        call.score = score_of(&call, calls->closed_on);
+        if (tl_receivable_demand(&call.sums) > 0 && !conduct.held && !conduct.promised)
+            calls->call[kept++] = call;
+        else
+            tl_mem_free(call.customer);
+    }
+    calls->held += due && conduct.held;
+    calls->promised += due && !conduct.held && conduct.promised;
+    calls->first = calls->count = kept;
+    calls->conduct = (struct conduct){.contacted_on = TL_DATE_NONE};
+}
+
+static void add_conduct(struct conduct *conduct, const struct tl_receivable *item)
+{
+    conduct->held = conduct->held || tl_receivable_holds(&item->c) != 0;
+    conduct->promised = conduct->promised || tl_receivable_promised(&item->c);
+    conduct->broken += (int64_t)item->c.promises_broken + item->c.deals_broken;
+    if (item->contacted_on != TL_DATE_NONE &&
+        (conduct->contacted_on == TL_DATE_NONE || item->contacted_on > conduct->contacted_on))
+        conduct->contacted_on = item->contacted_on;
+}
+
+static bool see(void *host, const struct tl_receivable *item)
+{
+    struct calls *calls = host;
+
+    if (calls->first < calls->count &&
+        (calls->alone != item->alone ||
+         strcmp(calls->call[calls->first].customer, item->customer) != 0))
+        end_customer(calls);
+    if (calls->first == calls->count ||
+        calls->call[calls->count - 1u].sums.currency != item->c.currency) {
+        calls->call = tl_mem_grow(calls->call, &calls->cap, calls->count + 1u, sizeof *calls->call);
+        calls->call[calls->count++] =
+            (struct call){.customer = tl_mem_copy(item->customer, strlen(item->customer)),
+                          .sums.currency = item->c.currency};
+    }
+    calls->alone = item->alone;
+    add_conduct(&calls->conduct, item);
+    if (item->c.holder == calls->member || item->net_minor < 0) /* an agency calls about its own */
+        tl_receivable_add(&calls->call[calls->count - 1u].sums, item);
+    return true;
+}
+
+static int by_rank(const void *left, const void *right)
+{
+    const struct call *a = left;
+    const struct call *b = right;
+
+    if (a->sums.currency != b->sums.currency)
+        return a->sums.currency < b->sums.currency ? -1 : 1;
+    if (a->score != b->score)
+        return a->score > b->score ? -1 : 1;
+    return strcmp(a->customer, b->customer);
+}
+
+static void set_reason(struct tl_json *row, const struct call *call)
+{
+    char broken[48] = "";
+    char date[11];
+    char text[160];
+
+    if (call->conduct.broken > 0)
+        (void)snprintf(broken, sizeof broken, ", %" PRId64 " broken promise%s",
+                       call->conduct.broken, call->conduct.broken == 1 ? "" : "s");
+    tl_date_text(date, call->conduct.contacted_on);
+    (void)snprintf(text, sizeof text, "%d day%s late%s, %s%s", (int)call->sums.days_past_due,
+                   call->sums.days_past_due == 1 ? "" : "s", broken,
+                   call->conduct.contacted_on == TL_DATE_NONE ? "no contact yet" : "last contact ",
+                   call->conduct.contacted_on == TL_DATE_NONE ? "" : date);
+    tl_json_set_str(row, "reason", text);
+}
+
+static enum tl_status send(const struct tl_report_job *job, const struct calls *calls)
+{
+    enum tl_status status = tl_emit_begin(job->sink, &shape, job->why);
+    int64_t rank = 0;
+
+    for (size_t i = 0; i < calls->count && status == TL_OK; i++) {
+        const struct call *call = &calls->call[i];
+        struct tl_json *row = tl_json_object();
+
+        rank = i > 0 && calls->call[i - 1u].sums.currency == call->sums.currency ? rank + 1 : 1;
+        tl_json_set_int(row, "rank", rank);
+        tl_json_set_str(row, "customer", call->customer);
+        tl_report_set_currency(row, call->sums.currency);
+        tl_json_set_int(row, "past_due_minor", tl_receivable_demand(&call->sums));
+        tl_json_set_int(row, "days_past_due", call->sums.days_past_due);
+        tl_json_set_int(row, "broken_promises", call->conduct.broken);
+        tl_report_set_date(row, "contacted_on", call->conduct.contacted_on);
+        tl_json_set_int(row, "score", call->score);
+        set_reason(row, call);
+        status = tl_emit_row(job->sink, 0, row, job->why);
+    }
+    return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
+}
+
+static enum tl_status run(const struct tl_report_job *job)
+{
+    struct calls calls = {.conduct.contacted_on = TL_DATE_NONE};
+    struct tl_casebook *book;
+    enum tl_status status = tl_report_receivables(job, &book);
+
+    if (status == TL_OK)
+        status = tl_client_place(book->client, &calls.member, job->why);
+    if (status != TL_OK)
+        return status;
+    calls.closed_on = book->closed_on;
+    tl_receivables_each(book, &(struct tl_receivables_query){.contacts = true}, see, &calls);
+    end_customer(&calls);
+    if (calls.count > 0)
+        qsort(calls.call, calls.count, sizeof *calls.call, by_rank);
+    status = tl_casebook_status(book, job->why);
+    if (status == TL_OK)
+        status = send(job, &calls);
+    if (status == TL_OK)
+        tl_inform(tl_workspace_listener(job->ws), NULL,
+                  "left out: %" PRId64 " on hold, %" PRId64 " with an open promise or plan; a rank "
+                  "is not a permission to call",
+                  calls.held, calls.promised);
+    for (size_t i = 0; i < calls.count; i++)
+        tl_mem_free(calls.call[i].customer);
+    tl_mem_free(calls.call);
+    return status;
+}
+
+const struct tl_report tl_report_call_first = {
+    {"call-first", "whom to call first, and why", TL_REPORT_TAKES_BOOK}, &question, run};

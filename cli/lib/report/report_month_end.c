@@ -1,0 +1,289 @@
+/* Month-end reports on the member's receivables (book/receivables.h): aging by customer or invoice,
+ * and days sales outstanding. */
+#include "aged.h"
+#include "report.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "book/table.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+enum tl_status tl_report_receivables(const struct tl_report_job *job, struct tl_casebook **book)
+{
+    enum tl_status status = tl_report_no_memory(job);
+
+    if (status == TL_OK && tl_report_is_of_past(job))
+        status = tl_why_field(job->why, TL_ERR_USAGE, "source",
+                              "this report reads your own cases and customer numbers, and not an "
+                              "export or a past block");
+    return status == TL_OK ? tl_workspace_book(job->ws, book, job->why) : status;
+}
+
+static void say_day(const struct tl_report_job *job, const struct tl_casebook *book, int32_t day)
+{
+    char date[11];
+
+    tl_date_text(date, day);
+    tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s%s", date,
+              day > book->closed_on ? ", which is not closed yet" : "");
+}
+
+/* ---- aging ---- */
+
+#define CURRENCY_COLUMN TL_COLUMN("currency", "currency", CURRENCY)
+#define CUSTOMER_COLUMN(RANK)                                                                      \
+    TL_COLUMN("customer", "customer", TEXT, .rank = (RANK), .personal = true)
+#define TOTAL_COLUMN TL_COLUMN("total", "total", FLAG, .in = TL_IN_DATA)
+
+static const struct tl_column currency_columns[] = {CURRENCY_COLUMN, TL_AGED_COLUMNS,
+                                                    TL_COLUMN_END};
+static const struct tl_column customer_columns[] = {CUSTOMER_COLUMN(1), CURRENCY_COLUMN,
+                                                    TL_AGED_COLUMNS, TOTAL_COLUMN, TL_COLUMN_END};
+static const struct tl_column invoice_columns[] = {
+    CUSTOMER_COLUMN(2),
+    TL_COLUMN("number", "invoice", TEXT, .rank = 1, .personal = true),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("opened_on", "date", DATE, .in = TL_IN_DATA),
+    TL_COLUMN("due_on", "due on", DATE),
+    TL_COLUMN("days_past_due", "days past due", NUMBER, .in = TL_IN_DATA),
+    CURRENCY_COLUMN,
+    TL_AGED_COLUMNS,
+    TOTAL_COLUMN,
+    TL_COLUMN_END};
+
+static const struct tl_shape aged_shapes[] = {
+    TL_REPORT_SHAPE("aging.customer", "Aging by customer", customer_columns),
+    TL_REPORT_SHAPE("aging.invoice", "Aging by invoice", invoice_columns),
+    TL_REPORT_SHAPE("aging.currency", "Aging", currency_columns)};
+const struct tl_question tl_report_aged[] = {{NULL, &aged_shapes[0]}, {NULL, &aged_shapes[1]}};
+
+struct aging {
+    const struct tl_report_job *job;
+    struct tl_aged_shape shape;
+    enum tl_status status;
+    char *customer; /* whose sums are open; NULL before the first case */
+    bool alone;
+    uint16_t currency;
+    struct tl_aged of_customer;
+    struct tl_aged total;
+};
+
+static void send(struct aging *a, struct tl_json *row, const struct tl_aged *aged, bool total)
+{
+    tl_report_set_currency(row, a->currency);
+    tl_aged_set(row, &a->shape, aged);
+    if (a->job->request->by != TL_REPORT_BY_DEFAULT) {
+        tl_json_set_str(row, "customer", total ? "Total" : a->customer);
+        tl_json_set(row, "total", tl_json_bool(total));
+    }
+    if (a->status == TL_OK)
+        a->status = tl_emit_row(a->job->sink, 0, row, a->job->why);
+    else
+        tl_json_free(row);
+}
+
+static void end_customer(struct aging *a, bool and_currency)
+{
+    if (a->customer == NULL)
+        return;
+    if (a->job->request->by == TL_REPORT_BY_CUSTOMER)
+        send(a, tl_json_object(), &a->of_customer, false);
+    if (and_currency) {
+        send(a, tl_json_object(), &a->total, true);
+        a->total = (struct tl_aged){0};
+    }
+    a->of_customer = (struct tl_aged){0};
+    tl_mem_free(a->customer);
+    a->customer = NULL;
+}
+
+static bool age(void *host, const struct tl_receivable *item)
+{
+    struct aging *a = host;
+    struct tl_aged one = {0};
+
+    if (a->customer == NULL || a->currency != item->c.currency || a->alone != item->alone ||
+        strcmp(a->customer, item->customer) != 0) {
+        end_customer(a, a->currency != item->c.currency);
+        a->customer = tl_mem_copy(item->customer, strlen(item->customer));
+        a->alone = item->alone;
+        a->currency = item->c.currency;
+    }
+    tl_aged_add(&a->of_customer, &a->shape.bands, item);
+    tl_aged_add(&a->total, &a->shape.bands, item);
+    if (a->job->request->by == TL_REPORT_BY_INVOICE) {
+        tl_aged_add(&one, &a->shape.bands, item);
+        send(a, tl_aged_item(item), &one, false);
+    }
+    return a->status == TL_OK;
+}
+
+enum tl_status tl_report_run_aged(const struct tl_report_job *job)
+{
+    const struct tl_report_request *request = job->request;
+    const struct tl_receivables_query query = {
+        .has_day = request->has_until, .day = request->until, .nonzero = true, .by_currency = true};
+    struct aging a = {.job = job};
+    struct tl_casebook *book;
+    enum tl_status status = tl_aged_shape(
+        &a.shape, request->by == TL_REPORT_BY_DEFAULT ? &aged_shapes[2] : job->question->shape, 0,
+        &request->bands, job->why);
+
+    if (status == TL_OK)
+        status = tl_report_receivables(job, &book);
+    if (status == TL_OK)
+        status = tl_emit_begin(job->sink, &a.shape.shape, job->why);
+    if (status != TL_OK)
+        return status;
+    tl_receivables_each(book, &query, age, &a);
+    if (a.status == TL_OK)
+        a.status = tl_casebook_status(book, job->why);
+    end_customer(&a, true);
+    status = a.status == TL_OK ? tl_emit_end(job->sink, job->why) : a.status;
+    if (status == TL_OK && request->has_until)
+        say_day(job, book, request->until);
+    else if (status == TL_OK)
+        tl_report_as_of(job, book->height, book->closed_on);
+    return status;
+}
+
+/* ---- days sales outstanding ---- */
+
+#define DSO_DAYS   90
+#define CURRENCIES 1000u
+
+static const struct tl_column dso_columns[] = {
+    TL_COLUMN("since", "from", DATE),
+    TL_COLUMN("until", "through", DATE),
+    TL_COLUMN("days", "days", NUMBER, .in = TL_IN_DATA),
+    CURRENCY_COLUMN,
+    TL_COLUMN("sales_minor", "sales", MONEY, .rank = 3),
+    TL_COLUMN("receivables_minor", "receivables", MONEY, .rank = 2),
+    TL_COLUMN("current_minor", "current", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("dso_days", "DSO", NUMBER, .rank = 1),
+    TL_COLUMN("best_dso_days", "best possible", NUMBER),
+    TL_COLUMN("method", "method", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+static const struct tl_shape dso_shape =
+    TL_REPORT_SHAPE("dso", "Days sales outstanding", dso_columns);
+static const struct tl_question dso = {
+    "SELECT c.currency, CAST(sum(p.amount_minor) AS BIGINT) FROM posting p JOIN case_now c ON"
+    " c.case_id = p.case_id WHERE c.party <> 0 AND p.day BETWEEN ? AND ? AND p.kind IN ('invoice',"
+    " 'tax', 'credit_note', 'void', 'correction') GROUP BY c.currency",
+    &dso_shape};
+static const char dso_method[] = "net receivables at the end / net sales in the period * days";
+
+struct outstanding {
+    int64_t sales;
+    int64_t receivables;
+    int64_t current;
+    bool any;
+};
+
+static bool add_sales(void *host, const struct tl_db_row *row)
+{
+    struct outstanding *of =
+        (struct outstanding *)host + (uint64_t)row->cell[0].number % CURRENCIES;
+
+    of->sales = row->cell[1].number;
+    of->any = true;
+    return true;
+}
+
+static bool add_receivable(void *host, const struct tl_receivable *item)
+{
+    struct outstanding *of = (struct outstanding *)host + item->c.currency % CURRENCIES;
+
+    of->receivables += item->net_minor;
+    of->current += item->days_past_due == 0 ? item->net_minor : 0;
+    of->any = true;
+    return true;
+}
+
+static int64_t days_of_sales(int64_t amount, int64_t sales, int64_t days)
+{
+    double exact = amount <= 0 ? 0 : (double)amount * (double)days / (double)sales;
+
+    return exact < 1e15 ? (int64_t)(exact + 0.5) : INT64_C(1000000000000000);
+}
+
+static struct tl_json *dso_row(const struct outstanding *of, int32_t since, int32_t until)
+{
+    struct tl_json *row = tl_json_object();
+    const int64_t days = (int64_t)until - since + 1;
+
+    tl_report_set_date(row, "since", since);
+    tl_report_set_date(row, "until", until);
+    tl_json_set_int(row, "days", days);
+    tl_json_set_int(row, "sales_minor", of->sales);
+    tl_json_set_int(row, "receivables_minor", of->receivables);
+    tl_json_set_int(row, "current_minor", of->current);
+    if (of->sales > 0) {
+        tl_json_set_int(row, "dso_days", days_of_sales(of->receivables, of->sales, days));
+        tl_json_set_int(row, "best_dso_days", days_of_sales(of->current, of->sales, days));
+    }
+    tl_json_set_str(row, "method", dso_method);
+    return row;
+}
+
+static struct tl_json *dso_rows(struct tl_casebook *book, int32_t since, int32_t until)
+{
+    const struct tl_receivables_query query = {.has_day = true, .day = until, .nonzero = true};
+    const struct tl_cell days[] = {tl_cell_int(since), tl_cell_int(until)};
+    struct outstanding *of = tl_mem_new(CURRENCIES, sizeof *of);
+    struct tl_json *rows = tl_json_array();
+
+    tl_db_each(book->db, dso.sql, days, 2, &(struct tl_db_visitor){add_sales, of});
+    tl_receivables_each(book, &query, add_receivable, of);
+    for (uint32_t currency = 0; currency < CURRENCIES; currency++) {
+        struct tl_json *row = of[currency].any ? dso_row(&of[currency], since, until) : NULL;
+
+        if (row == NULL)
+            continue;
+        tl_report_set_currency(row, currency);
+        tl_json_add(rows, row);
+    }
+    tl_mem_free(of);
+    return rows;
+}
+
+static enum tl_status run_dso(const struct tl_report_job *job)
+{
+    const struct tl_report_request *request = job->request;
+    struct tl_casebook *book;
+    struct tl_json *rows;
+    int32_t since;
+    int32_t until;
+    enum tl_status status = tl_report_receivables(job, &book);
+
+    if (status != TL_OK)
+        return status;
+    until = request->has_until ? request->until : book->closed_on;
+    since = until - TL_DATE_MIN < DSO_DAYS ? TL_DATE_MIN : until - DSO_DAYS + 1;
+    since = request->has_since ? request->since : since;
+    if (since > until)
+        return tl_why_field(job->why, TL_ERR_USAGE, "since",
+                            "the start date is after the last closed day");
+    rows = dso_rows(book, since, until);
+    status = tl_casebook_status(book, job->why);
+    if (status != TL_OK) {
+        tl_json_free(rows);
+        return status;
+    }
+    status = tl_emit(job->sink, &dso_shape, &rows, job->why);
+    if (status == TL_OK)
+        tl_inform(tl_workspace_listener(job->ws), NULL,
+                  "DSO = %s; sales are the invoices on the ledger, so DSO is too high if paid "
+                  "invoices were never imported",
+                  dso_method);
+    return status;
+}
+
+const struct tl_report tl_report_dso = {
+    {"dso", "days sales outstanding",
+     TL_REPORT_TAKES_SINCE | TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK},
+    &dso,
+    run_dso};
