@@ -81,6 +81,8 @@ def same_figures(creditor):
     money = read(path, "SELECT sum(amount_minor) FROM recoveries")[0][0]
     paid = sum(case["paid_minor"] for case in creditor.ask("query"))
     expect(money == paid, f"recoveries come to {money}, payments on the ledger to {paid}")
+    unnamed = read(path, "SELECT case_id, date, amount_minor FROM posting WHERE kind = 'other'")
+    expect(not unnamed, f"no record accounts for these changes: {unnamed}")
     agencies = {row[0] for row in read(path, "SELECT DISTINCT collected_by FROM recoveries")}
     expect({"creditor", "agency-a", "agency-b"} <= agencies, f"only {agencies} ever collected")
 

@@ -204,7 +204,7 @@ def gone(server, node, where):
     server.stop("immediate")
     holding.wait()
     said = run.communicate()[1]
-    expect(run.returncode == 12 and "ask again" in said, f"the server went away: {run.returncode} {said}")
+    expect(run.returncode == 12 and "try again" in said, f"the server went away: {run.returncode} {said}")
     done = node.run("book", book=where, check=False)
     expect(done.returncode == 12 and "cannot open the reporting database" in done.stderr, f"no server: {done.returncode} {done.stderr}")
     server.start()

@@ -12,7 +12,6 @@ import os
 import pathlib
 import sqlite3
 
-import privacy
 import questions
 from consortium import Consortium, Skip, expect
 from one_member import ends, fields, written
@@ -141,6 +140,10 @@ def fill(consortium, rng):
     a.pay("listed", 72, 12000, "explains")
     a.changes.append(("listed", 75, 12000, ""))
     a.send("CANCEL_DEBT", "void", 101, -a.net("void", 101), sale=True, reason="error")
+    a.send("SETTLEMENT_OFFER", "settled", 101, amount_minor=30000, pay_by_on=day(110), expires_on=day(105))
+    a.send("SETTLEMENT_ACCEPT", "settled", 101)
+    a.pay("settled", 101, 30000, "settles")
+    a.changes.append(("settled", 101, -a.net("settled", 101), ""))
     a.send("DUE_DATE", "moved", 101, due_on=day(110))
     a.invoices["moved"]["due"].append((101, 110))
     for number in ("undone", "again"):
@@ -167,7 +170,7 @@ def check_aging(a, **book):
         said = {("Total" if row["total"] else row[key], row["currency"]): [v for k, v in row.items() if k.endswith("_minor")]
                 for row in rows}
         wanted = a.aging(on or TODAY, bands, key, None if on else TODAY - 1)
-        expect(said == wanted, f"aging on day {on}: {[(k, said.get(k), wanted.get(k)) for k in {*said, *wanted} if said.get(k) != wanted.get(k)]}")
+        expect(said == wanted, f"the aging on day {on} is {said}, not {wanted}")
 
 
 def check_money(a, **book):
@@ -181,7 +184,7 @@ def check_money(a, **book):
     rows = a.node.ask("book", "recoveries", **book)
     expect(+collections.Counter({(r["month"], r["collected_by"]): r["amount_minor"] for r in rows}) == +wanted, f"{rows}")
     rows = a.node.ask("report", "productivity", since=day(92), **book)
-    expect(not any(row["received_minor"] for row in rows), f"no money came in April: {rows}")
+    expect(sum(row["received_minor"] for row in rows) == 30000, f"reversals of older payments count in April: {rows}")
     expect([row["received_minor"] for row in a.node.ask("report", "productivity", by="agency", **book)] == [700], "agency")
     row, = a.node.ask("report", "vintage", **book)
     expect(row["within_30_minor"] == row["collected_minor"] == 700, f"a returned payment stays in the vintage: {row}")
@@ -219,7 +222,7 @@ def check_figures(a, **book):
     expect((row["sales_minor"], row["receivables_minor"], row["dso_days"]) == (sales, owed, round(owed * 110 / sales)), f"{row}")
     calls = {row["customer"]: row for row in a.node.ask("report", "call-first", **book) if row["currency"] == "840"}
     due = {c: sum(a.net(n, TODAY) for n in dollars if a.invoices[n]["customer"] == c and n != "disputed") for c in NAMES}
-    expect({c: row["past_due_minor"] for c, row in calls.items()} == {c: due[c] for c in NAMES if c != "C6"}, f"{calls}")
+    expect({c: row["past_due_minor"] for c, row in calls.items()} == {c: due[c] for c in NAMES if c not in ("C5", "C6")}, f"{calls}")
     expect("1 broken promise" in calls["C3"]["reason"] and day(TODAY) in calls["C2"]["reason"]
            and "no contact" in calls["C1"]["reason"], f"{calls}")
     expect({r["customer"]: r["past_due_minor"] for r in a.node.ask("customer", "list", **book) if r["currency"] == "840"} == due,
@@ -273,7 +276,6 @@ def check_interest(a):
 
 def with_reader(consortium):
     consortium.tool("keygen", consortium["creditor"].dir, "--add-author", "--author", "reader", "--rights", "read")
-    privacy.with_clerks(consortium)
 
 
 def check_server(a):
