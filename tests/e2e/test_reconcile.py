@@ -84,6 +84,15 @@ def statuses(node):
     same(changes(result), {"S1": "not recorded"}, "a row for a void invoice")
 
 
+def newer(node):
+    postdated = f"Invoice,P1,Pine,{ago(1)},{ago(0)},5.00\n"
+    run(node, postdated + invoices({"P2": 6}, "Pine"), 9, "--yes", source="ahead")
+    same(changes(run(node, invoices({"P2": 6}, "Pine"), 8, "--yes", source="ahead")), {"P1": "gone"}, "a postdated invoice")
+    run(node, postdated + invoices({"P2": 6}, "Pine"), 0, "--yes", source="ahead")
+    run(node, invoices({"P2": 6}, "Pine"), 5, "--yes", "--allow-older", source="ahead")
+    same(net(node, "P1"), 500, "an invoice that is newer than the list")
+
+
 def addresses(node):
     def week(day, numbers, street=None):
         more = {"customers": written(node, "customers.csv", f"Customer,Street,City,State,ZIP\nCedar,{street}\n")} if street else {}
@@ -119,5 +128,6 @@ def reconcile(build, rng):
         consent(node)
         payments(node, differences(node))
         statuses(node)
+        newer(node)
         addresses(node)
         questions(node)

@@ -62,7 +62,8 @@ def import_events(node, *events, code=0):
 
 
 def of_lists(node):
-    first = reconcile(node, invoices(FIRST), 30, "--yes")["run"]
+    addresses = written(node, "customers.csv", "Customer,Street,City,State,ZIP\nAlder Cafe,1 Elm St,Austin,TX,78701\n")
+    first = reconcile(node, invoices(FIRST), 30, "--yes", customers=addresses)["run"]
     before = state(node)
     rows = invoices({"U2": 50, "U4": 400}) + invoices({"U3": 300}, due="2020-03-15")
     second = reconcile(node, rows, 20, "--yes")["run"]

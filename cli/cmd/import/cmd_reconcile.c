@@ -44,6 +44,7 @@ static const struct tl_hint hints[] = {
     {"answers", "see docs/LISTS.md for what --answer KEY=VALUE takes"},
     {"as_of", "give the list's day with --as-of DATE"},
     {"currency", "give --currency a code such as USD or EUR"},
+    {"customers", "give the addresses with --customers FILE"},
     {"debt_class", "give --class commercial, consumer or public"},
     {"lag_days", "if the accounting system is only slow, give a longer --lag DAYS"},
     {"no_policy", "publish one with: tally policy publish FILE"},

@@ -125,6 +125,14 @@ static void as_unrecorded(struct tl_list_debt *debt, const char *note, bool news
     debt->difference.news = news;
 }
 
+/* A postdated invoice that an earlier list had is not new to this one. */
+static bool is_newer(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                     const struct tl_case *c)
+{
+    return debt->item == NULL && debt->closed == NULL && c->opened_on > r->as_of &&
+           (!debt->listed || r->as_of < r->run.list_on);
+}
+
 static void by_case(const struct tl_reconcile *r, struct tl_list_debt *debt,
                     const struct tl_case *c)
 {
@@ -143,7 +151,7 @@ static void by_case(const struct tl_reconcile *r, struct tl_list_debt *debt,
         d->kind = TL_CHANGE_VOID;
         d->change_minor = -tl_case_balance(c);
         d->own_minor = d->net_minor + d->change_minor;
-    } else if (debt->item == NULL && debt->closed == NULL && c->opened_on > r->as_of) {
+    } else if (is_newer(r, debt, c)) {
         d->kind = TL_CHANGE_NEWER;
     } else {
         by_listing(r, debt, c);

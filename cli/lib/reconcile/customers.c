@@ -180,6 +180,8 @@ static enum tl_status add_known(struct tl_reconcile *r, struct tl_people *people
         for (size_t i = 0; i < PARTS; i++)
             if (tl_bytes_eq(field.name, tl_bytes_str(parts[i].name)))
                 add(people, debt, parts[i].name, field.value);
+    if (status == TL_ERR_NOT_FOUND)
+        why->field = "customers";
     return tl_why_wrap(why, status, "cannot read a customer's address from the vault");
 }
 

@@ -46,7 +46,8 @@ static const struct tl_column change_columns[] = {
     TL_COLUMN("change", "change", WORD, .rank = 1),
     TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
     TL_COLUMN("number", "number", TEXT, .rank = 2, .personal = true),
-    TL_COLUMN("customer", "customer", TEXT, .personal = true),
+    TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("name", "customer", TEXT, .personal = true),
     TL_COLUMN("kind", "kind", WORD, .in = TL_IN_DATA),
     TL_COLUMN("ledger_minor", "ledger", MONEY, .rank = 4),
     TL_COLUMN("list_minor", "list", MONEY, .rank = 3),
@@ -247,12 +248,15 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
 {
     const struct tl_open_item *item = debt->item;
     const struct tl_list_customer *customer = tl_list_customer_of(r, debt);
+    const char *key = customer != NULL ? customer->key : debt->customer;
     struct tl_json *row = tl_json_object();
 
     tl_json_set_str(row, "change", words[debt->difference.kind]);
     tl_json_set(row, "case", tl_json_hex(tl_bytes(debt->id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "number", number_of(debt));
-    tl_json_set_str(row, "customer", customer != NULL ? customer->key : debt->customer);
+    tl_json_set_str(row, "customer", key);
+    tl_json_set_str(row, "name",
+                    customer != NULL && customer->row->name[0] != '\0' ? customer->row->name : key);
     if (debt->difference.kind != TL_CHANGE_NEW)
         tl_json_set_int(row, "ledger_minor", debt->difference.net_minor);
     if (item != NULL) {

@@ -356,9 +356,11 @@ static void step_encode(struct tl_undo_step *step, const struct past *past,
 
 static const char later_entries[] = "the case has later entries";
 
+/* Storing an address also records its time zones. */
 static bool is_vault_entry(uint16_t type)
 {
-    return type >= TL_ENTRY_VAULT_PUT && type <= TL_ENTRY_ERASURE_ATTESTED;
+    return type == TL_ENTRY_ZONES_FOUND ||
+           (type >= TL_ENTRY_VAULT_PUT && type <= TL_ENTRY_ERASURE_ATTESTED);
 }
 
 static bool keeps_case(uint16_t type)
