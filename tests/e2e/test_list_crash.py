@@ -36,7 +36,7 @@ def kill_after(node, words, records):
                           stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         time.sleep(0.03)
         while process.poll() is None and leaves(node) < until:
-            pass
+            time.sleep(0.02)
         process.kill()
 
 

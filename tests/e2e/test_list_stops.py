@@ -1,4 +1,4 @@
-"""A doubtful list is stopped, a protected debt is held back, and a list closes only the invoices of its own source."""
+"""A doubtful list is stopped, a protected debt is blocked, and a list closes only the invoices of its own source."""
 from consortium import expect
 from one_member import fields, written
 from receivables import (
@@ -73,7 +73,7 @@ def sources(node):
     same(net(node, "N1"), 10000, "an invoice of the other source")
     stopped(node, "duplicates", invoices({"B3": 9}, "Birch"), 25, source="secnod")
     other = invoices({**TEN, "N5": 1}).replace("N5,Alder Cafe,2020-01-15,2020-02-15", "N5,Elm,2020-05-15,2020-06-15")
-    expect(reconcile(node, other, 25, "--yes", code=8)["changes"][0]["held"], "another invoice with a known number")
+    expect(reconcile(node, other, 25, "--yes", code=8)["changes"][0]["blocked"], "another invoice with a known number")
     same((net(node, "N5"), case(node, "N5")["customer"]), (10000, "Alder Cafe"), "the invoice that has the number")
 
 
@@ -85,7 +85,7 @@ def protected(node):
     rows = invoices({**TEN, "N1": 60, "N2": 60, "N3": 60, "N4": 60})
     result = reconcile(node, rows, 20, "--yes", code=8)
     same({row["number"]: row["note"] for row in result["changes"]},
-         {"N1": "held: disputed", "N2": "held: placed", "N3": "held: own charges", "N4": ""}, "held rows")
+         {"N1": "blocked: disputed", "N2": "blocked: placed", "N3": "blocked: own charges", "N4": ""}, "blocked rows")
     same([net(node, f"N{i}") for i in (1, 2, 3, 4)], [10000, 10000, 12500, 6000], "without consent")
     reconcile(node, rows, 20, "--yes", "--allow-protected")
     same([net(node, f"N{i}") for i in (1, 2, 3)], [6000, 6000, 8500], "with consent")

@@ -40,7 +40,7 @@ static const struct tl_hint hints[] = {
      "use a newer list, or check --as-of; to let it replace the last one, add --allow-older"},
     {"allow_totals", "export the list again; if its rows are right, add --allow-totals"},
     {"allow_duplicates", "check --source; if they are other invoices, add --allow-duplicates"},
-    {"allow_protected", "review the rows marked 'held'; to record them, add --allow-protected"},
+    {"allow_protected", "review the rows marked 'blocked'; to record them, add --allow-protected"},
     {"answers", "see docs/LISTS.md for what --answer KEY=VALUE takes"},
     {"as_of", "give the list's day with --as-of DATE"},
     {"currency", "give --currency a code such as USD or EUR"},
@@ -193,9 +193,10 @@ static enum tl_status plan_make(struct tl_call *call, struct asking *a, struct t
 static enum tl_status apply(struct tl_call *call, struct tl_reconcile *plan, bool shown,
                             struct tl_why *why)
 {
-    const uint64_t held = tl_reconcile_counts(plan).held;
+    const uint64_t blocked = tl_reconcile_counts(plan).blocked;
     const enum tl_status verdict = tl_reconcile_apply(plan, why);
-    const bool as_shown = verdict == TL_OK || (held > 0 && held == tl_reconcile_counts(plan).held);
+    const bool as_shown =
+        verdict == TL_OK || (blocked > 0 && blocked == tl_reconcile_counts(plan).blocked);
     enum tl_status status;
 
     if ((verdict != TL_OK && verdict != TL_ERR_PARTIAL) || (shown && as_shown))
@@ -208,7 +209,7 @@ static enum tl_status decide(struct tl_call *call, struct tl_reconcile *plan, st
 {
     const enum tl_consent consent = tl_call_consent(call);
     const struct tl_reconcile_counts counts = tl_reconcile_counts(plan);
-    const bool needs_consent = counts.changes + counts.people + counts.held > 0;
+    const bool needs_consent = counts.changes + counts.people + counts.blocked > 0;
     enum tl_status status;
 
     if (counts.stops == 0 &&
@@ -223,7 +224,7 @@ static enum tl_status decide(struct tl_call *call, struct tl_reconcile *plan, st
         return status;
     if (consent != TL_CONSENT_ASK || !tl_ask_yes("Record this list?"))
         return tl_call_unconfirmed(consent);
-    if (counts.held > 0 && tl_ask_yes("Also change the debts marked 'held'?"))
+    if (counts.blocked > 0 && tl_ask_yes("Also change the debts marked 'blocked'?"))
         tl_reconcile_release(plan);
     return apply(call, plan, true, why);
 }
@@ -257,7 +258,7 @@ const struct tl_cmd tl_cmd_reconcile = {
         "lag\n"
         "for each source.  See docs/RECONCILE.md.\n\n"
         "It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was\n"
-        "stopped; nothing is recorded then.  Status 8 means that some rows were held back or "
+        "stopped; nothing is recorded then.  Status 8 means that some rows were blocked or "
         "denied\n"
         "and the rest recorded.",
     .example = "tally reconcile open-invoices.csv --customers customers.csv",

@@ -94,7 +94,7 @@ static enum tl_status entries_make(struct making *m, struct tl_why *why)
     for (m->debt = 0; m->debt < m->r->debts; m->debt++) {
         const struct tl_list_debt *debt = &m->r->debt[m->debt];
 
-        if (tl_list_debt_differs(debt) && !tl_list_debt_is_held(debt))
+        if (tl_list_debt_differs(debt) && !tl_list_debt_is_blocked(debt))
             add_debt(m, debt);
         if (!m->fits)
             return tl_why_set(why, TL_ERR_RANGE, "line %zu has an amount or date out of range",
@@ -179,27 +179,27 @@ static enum tl_status refresh(struct tl_reconcile *r, struct tl_why *why)
 static enum tl_status verdict(const struct tl_reconcile *r)
 {
     const struct tl_listener *listener = tl_workspace_listener(r->ws);
-    size_t held = 0;
+    size_t blocked = 0;
     size_t faults = 0;
     size_t unrecorded = 0;
     const char *reason = "";
 
     for (size_t i = 0; i < r->debts; i++) {
-        held += tl_list_debt_is_held(&r->debt[i]);
+        blocked += tl_list_debt_is_blocked(&r->debt[i]);
         unrecorded += r->debt[i].difference.news;
         if (r->debt[i].fault != NULL && faults++ == 0)
             reason = r->debt[i].fault;
     }
-    if (held > 0)
-        tl_warn(listener, "allow_protected", "changes to protected debts that were held back: %zu",
-                held);
+    if (blocked > 0)
+        tl_warn(listener, "allow_protected", "changes to protected debts that were blocked: %zu",
+                blocked);
     if (unrecorded > 0)
         tl_warn(listener, NULL, "rows that cannot be recorded: %zu; the note on each says why",
                 unrecorded);
     if (faults > 0)
         tl_warn(listener, NULL, "changes that the contract denied or flagged: %zu, such as: %s",
                 faults, reason);
-    return held + unrecorded + faults > 0 ? TL_ERR_PARTIAL : TL_OK;
+    return blocked + unrecorded + faults > 0 ? TL_ERR_PARTIAL : TL_OK;
 }
 
 static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, struct tl_why *why)

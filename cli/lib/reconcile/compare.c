@@ -10,7 +10,7 @@ bool tl_list_debt_differs(const struct tl_list_debt *debt)
     return debt->difference.kind <= TL_CHANGE_CAUGHT_UP;
 }
 
-bool tl_list_debt_is_held(const struct tl_list_debt *debt)
+bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
 {
     return debt->difference.protection != NULL && !debt->released;
 }

@@ -137,7 +137,7 @@ static bool stays_open(const struct tl_list_debt *debt)
     if (debt->item != NULL)
         return tl_list_debt_is_named(debt) && (d->kind != TL_CHANGE_NEW || debt->fault == NULL);
     return debt->open && d->kind != TL_CHANGE_OUTSIDE &&
-           (tl_list_debt_is_held(debt) || d->net_minor + d->change_minor != 0);
+           (tl_list_debt_is_blocked(debt) || d->net_minor + d->change_minor != 0);
 }
 
 bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt)

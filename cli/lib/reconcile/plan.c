@@ -284,8 +284,8 @@ struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan)
     for (size_t i = 0; i < plan->debts; i++) {
         const struct tl_list_debt *debt = &plan->debt[i];
 
-        counts.held += tl_list_debt_is_held(debt);
-        counts.changes += tl_list_debt_differs(debt) && !tl_list_debt_is_held(debt);
+        counts.blocked += tl_list_debt_is_blocked(debt);
+        counts.changes += tl_list_debt_differs(debt) && !tl_list_debt_is_blocked(debt);
         counts.people += tl_list_person_is_due(plan, debt);
     }
     for (size_t i = 0; i < plan->stops; i++)

@@ -180,7 +180,7 @@ TL_MUST_USE enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl
 TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);
 /* It has entries to send, which may wait for consent. */
 bool tl_list_debt_differs(const struct tl_list_debt *debt);
-bool tl_list_debt_is_held(const struct tl_list_debt *debt);
+bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
 

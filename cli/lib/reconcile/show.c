@@ -55,7 +55,7 @@ static const struct tl_column change_columns[] = {
     TL_COLUMN("currency", "cur.", CURRENCY),
     TL_COLUMN("due_on", "due", DATE, .in = TL_IN_DATA),
     TL_COLUMN("line", "line", NUMBER, .in = TL_IN_DATA),
-    TL_COLUMN("held", "held back", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("blocked", "blocked", FLAG, .in = TL_IN_DATA),
     TL_COLUMN("note", "note", TEXT, .rank = 5),
     TL_COLUMN_END};
 static const struct tl_column bridge_columns[] = {
@@ -94,7 +94,7 @@ const struct tl_shape tl_reconcile_shape = {
                 {.key = "stops", .list = true, .in = TL_IN_JSON, .columns = stop_columns}}};
 
 /* The steps of the bridge begin with the kinds of change. */
-enum { HELD = TL_CHANGE_NONE, NEWER, AHEAD, OWN, LEDGER, LIST, STEPS };
+enum { BLOCKED = TL_CHANGE_NONE, NEWER, AHEAD, OWN, LEDGER, LIST, STEPS };
 static const char *const words[STEPS] = {[TL_CHANGE_NEW] = "new",
                                          [TL_CHANGE_GONE] = "gone",
                                          [TL_CHANGE_PAID] = "marked paid",
@@ -105,7 +105,7 @@ static const char *const words[STEPS] = {[TL_CHANGE_NEW] = "new",
                                          [TL_CHANGE_DUE_DATE] = "due date",
                                          [TL_CHANGE_CAUGHT_UP] = "caught up",
                                          [TL_CHANGE_UNRECORDED] = "not recorded",
-                                         [HELD] = "held back",
+                                         [BLOCKED] = "blocked",
                                          [NEWER] = "newer than the list",
                                          [AHEAD] = "not on the list yet",
                                          [OWN] = "only on the ledger",
@@ -235,7 +235,7 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
     if (debt->fault != NULL)
         (void)snprintf(text, sizeof text, "denied or flagged: %s", debt->fault);
     else if (d->protection != NULL)
-        (void)snprintf(text, sizeof text, "%s%s", debt->released ? "" : "held: ", d->protection);
+        (void)snprintf(text, sizeof text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
     else if (d->note != NULL)
         (void)snprintf(text, sizeof text, "%s", d->note);
     if (d->due_moves)
@@ -267,7 +267,7 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
     }
     tl_json_set_int(row, "change_minor", debt->difference.change_minor);
     set_currency(row, currency_of(debt));
-    tl_json_set(row, "held", tl_json_bool(tl_list_debt_is_held(debt)));
+    tl_json_set(row, "blocked", tl_json_bool(tl_list_debt_is_blocked(debt)));
     set_note(row, debt);
     return row;
 }
@@ -331,8 +331,8 @@ static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)
         step_add(b, NEWER, -d->net_minor, false);
     else if (d->kind == TL_CHANGE_UNRECORDED)
         step_add(b, d->kind, listed - d->net_minor + d->ahead_minor + d->own_minor, true);
-    else if (tl_list_debt_is_held(debt))
-        step_add(b, HELD, d->change_minor, true);
+    else if (tl_list_debt_is_blocked(debt))
+        step_add(b, BLOCKED, d->change_minor, true);
     else if (d->kind != TL_CHANGE_NONE)
         step_add(b, debt->fault != NULL ? TL_CHANGE_UNRECORDED : d->kind, d->change_minor, true);
 }

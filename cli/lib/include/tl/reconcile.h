@@ -59,7 +59,7 @@ struct tl_reconcile_question {
 struct tl_reconcile_counts {
     uint64_t changes; /* cases that apply would write to */
     uint64_t people;  /* cases whose name or address it would store */
-    uint64_t held;    /* changes that wait for TL_RECONCILE_PROTECTED */
+    uint64_t blocked; /* changes that wait for TL_RECONCILE_PROTECTED */
     unsigned stops;   /* checks that stop the list and are not allowed */
 };
 
@@ -78,8 +78,8 @@ struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan);
 void tl_reconcile_release(struct tl_reconcile *plan);
 
 /* tl_reconcile_apply records the plan as a run (tl/runs.h).  Call it at most once.  A debt that has
- * become protected since the plan is held back.  TL_ERR_REFUSED: a stop stands.  TL_ERR_CONFLICT:
- * another list was recorded meanwhile.  The verdict TL_ERR_PARTIAL: some row was held back or
+ * become protected since the plan is blocked.  TL_ERR_REFUSED: a stop stands.  TL_ERR_CONFLICT:
+ * another list was recorded meanwhile.  The verdict TL_ERR_PARTIAL: some row was blocked or
  * denied, or cannot be recorded; the listener hears of it, and tl_reconcile_show says which. */
 TL_MUST_USE enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why);
 
