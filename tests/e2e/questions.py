@@ -134,7 +134,7 @@ def counted(node, today, imported):
     rows = [row for row in imported if row["date"] <= today]
     debts = owing(node)
     return {"Who owes the most?": owes_most(debts),
-            "Who has not been contacted in 60 days?": silent(debts, rows, today),
+            "Who has not heard from us for 60 days?": silent(debts, rows, today),
             "Which disputes are older than 30 days?": disputed(rows, today),
             "Which payments were returned?": came_back(rows)}
 
