@@ -27,9 +27,9 @@ LAYERS = {
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
     "cli/lib": ("base", "result", "db", "intake", "client", "replay", "mapping", "lists", "records", "show", "book",
                 "workspace", "policy", "import", "reconcile", "post", "receipt", "cases", "report", "vault", "work",
-                "customer"),
+                "customer", "actions"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
-                "policy", "vault", "work", "setup", "demo", ""),
+                "policy", "vault", "work", "setup", "actions", "demo", ""),
 }
 
 # Circles that stay: the files, and why.

@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "import_result.h"
+#include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
 
@@ -223,6 +224,7 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     if (status == TL_OK)
         status = tl_run_end(&job->run, why);
     if (status == TL_OK) {
+        tl_customer_holds_extend(job->ws);
         status = emit(job, &result, sink, why);
     } else {
         status = stopped(status, job->request->file, result.submitted.entries, why);

@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "import/import.h"
 #include "records/labels.h"
+#include "workspace/customer_holds.h"
 #include "workspace/follow.h"
 
 #include <inttypes.h>
@@ -239,6 +240,7 @@ enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
     if (status != TL_OK)
         return status;
     plan->applied = true;
+    tl_customer_holds_extend(plan->ws);
     *why = (struct tl_why){0};
     tl_inform(tl_workspace_listener(plan->ws), NULL,
               "recorded as run %" PRId64 ": %" PRIu64 " entries, %" PRIu64 " names and addresses",

@@ -3,6 +3,9 @@
 #include "books.h"
 
 #include "labels.h"
+#include "links.h"
+
+#include "base/mem.h"
 
 #include "tl/file.h"
 
@@ -168,15 +171,18 @@ struct copying {
     struct tl_db *book;
     const char *source;
     bool deleted;
+    struct tl_records *links; /* NULL: there are none */
 };
 
 static bool take_label(void *host, const struct tl_label *label)
 {
     struct copying *c = host;
     char hex[2u * TL_ID_BYTES + 1u];
+    char *linked = c->links != NULL ? tl_link_of(c->links, label->customer, &label->case_id) : NULL;
     const struct tl_cell cells[] = {
         tl_cell_case(hex, &label->case_id), tl_cell_bytes(label->number),
-        label->customer.len > 0 ? tl_cell_bytes(label->customer) : tl_cell_text(NULL),
+        linked == NULL && label->customer.len > 0 ? tl_cell_bytes(label->customer)
+                                                  : tl_cell_text(linked),
         tl_cell_text(c->source), tl_cell_int(label->place)};
 
     if (label->erased)
@@ -189,6 +195,7 @@ static bool take_label(void *host, const struct tl_label *label)
                   " SET number = excluded.number, customer = excluded.customer,"
                   " source = excluded.source, place = excluded.place",
                   cells, 5);
+    tl_mem_free(linked);
     return true;
 }
 
@@ -218,6 +225,7 @@ static enum tl_status copy(struct tl_records *records, struct copying *c, struct
     enum tl_status status;
 
     if (tl_labels_last(records) > place) {
+        c->links = tl_links_any(records) ? records : NULL;
         tl_db_begin(c->book);
         tl_labels_after(records, place, &(struct tl_label_visitor){take_label, c});
         tl_db_script(c->book, "COMMIT");
@@ -230,7 +238,7 @@ static enum tl_status copy(struct tl_records *records, struct copying *c, struct
 enum tl_status tl_books_copy(struct tl_records *records, struct tl_db *book, const char *named,
                              struct tl_why *why)
 {
-    struct copying c = {book, records->id, false};
+    struct copying c = {book, records->id, false, NULL};
     const int64_t erased = last_erased(records);
     struct listed listed;
     const bool behind = named != NULL && enlist(records, named, &listed) < erased;

@@ -1,0 +1,69 @@
+/* Moves open cases to a policy's newest version, after the owner has seen what changes. */
+#include "commands.h"
+#include "setup/ask.h"
+
+#include "tl/actions.h"
+
+#include <inttypes.h>
+#include <strings.h>
+
+static const struct tl_opt options[] = {{"yes", NULL, "move them without asking"},
+                                        {"dry-run", NULL, "only show what would move"},
+                                        TL_BOOK_OPTIONS,
+                                        TL_OPT_END};
+static const struct tl_hint hints[] = {
+    {"confirm", "add --yes to move them"}, {"policy", "see: tally policy show"}, {NULL, NULL}};
+
+static int64_t number_of(const struct tl_json *row, const char *key)
+{
+    int64_t number = 0;
+
+    (void)tl_json_number(tl_json_get(row, key), &number);
+    return number;
+}
+
+static bool confirm(void *host, const struct tl_json *versions)
+{
+    char answer[8];
+
+    for (size_t i = 0; i < tl_json_count(versions); i++) {
+        const struct tl_json *row = tl_json_at(versions, i);
+        const char *name = tl_json_chars(tl_json_get(row, "policy"));
+
+        tl_note("%s: %" PRId64 " open cases follow version %" PRId64 ". Version %" PRId64 " %s.",
+                name, number_of(row, "cases"), number_of(row, "from"), number_of(row, "to"),
+                tl_json_chars(tl_json_get(row, "changes")));
+        tl_note("For the effect on each case: tally policy diff %s@%" PRId64 " %s@%" PRId64
+                " --about decisions",
+                name, number_of(row, "from"), name, number_of(row, "to"));
+    }
+    if (*(const bool *)host)
+        return true;
+    return tl_ask_can() && tl_ask_line("Move them? [y/N] ", answer, sizeof answer) &&
+           (strcasecmp(answer, "y") == 0 || strcasecmp(answer, "yes") == 0);
+}
+
+static enum tl_status act(struct tl_call *call, struct tl_why *why)
+{
+    const bool dry_run = tl_opt_given(&call->args, "dry-run");
+    bool yes = !dry_run && tl_opt_given(&call->args, "yes");
+    const struct tl_policy_move_request request = {call->args.words > 0 ? call->args.word[0] : NULL,
+                                                   dry_run ? NULL : confirm, &yes};
+    enum tl_status status = tl_cmd_words(call, 0, 1, "a policy's name");
+
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_policy_move(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_policy_move = {
+    .name = "policy move",
+    .usage = "[NAME] [--yes | --dry-run]",
+    .summary = "move your open cases to their policy's newest version",
+    .more = "A case keeps the version that it was opened under until its owner moves it. The "
+            "command shows how many cases would move and which rules differ, and asks. It counts "
+            "denials by their reason, and then exits with status 8, or 6 if no case moved.",
+    .example = "tally policy move us-commercial",
+    .options = options,
+    .hints = hints,
+    .act = act};

@@ -1,0 +1,136 @@
+/* act.h -- one everyday operation: find the debts, plan entries, send them, and report.
+ *
+ * The first failure stays in `status`, and later calls do nothing.  So an operation goes on in a
+ * straight line, and returns tl_act_end. */
+#ifndef TL_ACTIONS_ACT_H
+#define TL_ACTIONS_ACT_H
+
+#include "base/money_text.h"
+#include "workspace/inside.h"
+
+#include "tl/actions.h"
+#include "tl/case.h"
+
+#define TL_ACT_REF (TL_EXT_REF_MAX + 1u)
+#define TL_ACT_HEX (2u * TL_ID_BYTES + 1u)
+
+struct tl_act_debt {
+    struct tl_case c; /* borrows `record` */
+    char *record;
+    char *number;  /* or else its id */
+    int64_t share; /* of the amount that is being divided */
+};
+
+struct tl_act_step {
+    size_t debt;
+    uint16_t type;
+    const char *what; /* NULL: it gets a row only if it fails */
+    int64_t amount_minor;
+    struct tl_day due;
+    char ref[TL_ACT_REF];
+    char *bytes; /* the entry; NULL: it is recorded already */
+    size_t len;
+    enum { TL_STEP_RECORDED, TL_STEP_REPEAT, TL_STEP_FLAGGED, TL_STEP_DENIED } outcome;
+    char *reason;
+};
+
+struct tl_acting {
+    struct tl_workspace *ws;
+    struct tl_casebook *book;
+    struct tl_records *records;
+    const struct tl_target *target;
+    struct tl_why *why;
+    enum tl_status status;
+    uint32_t self;
+    char *customer; /* NULL: the invoice has none */
+    bool whole;     /* the target is the customer */
+    uint16_t currency;
+    int32_t on;
+    char ref[TL_ACT_REF];
+    struct tl_act_debt *debt; /* oldest first */
+    size_t debts;
+    size_t debt_cap;
+    struct tl_act_step *step;
+    size_t steps;
+    size_t step_cap;
+    struct tl_json *installments;
+};
+
+/* ---- target.c ---- */
+
+/* tl_act_open finds no debts.  tl_act_begin finds the target's; `need` is what it must be. */
+void tl_act_open(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
+                 struct tl_why *why);
+void tl_act_begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
+                  enum tl_target_kind need, struct tl_why *why);
+/* tl_act_load adds the member's debts that meet an SQL condition on case_now c and name n. */
+void tl_act_load(struct tl_acting *a, const char *condition, const char *value);
+void tl_act_fail(struct tl_acting *a, enum tl_status status, const char *field, const char *format,
+                 ...) TL_PRINTF(4, 5);
+/* Returns the status. */
+enum tl_status tl_act_free(struct tl_acting *a);
+const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt);
+/* It has not ended, and something is owed. */
+bool tl_act_owes(const struct tl_act_debt *debt);
+
+/* ---- amount.c ---- */
+
+/* tl_act_amount settles the currency, drops a customer's debts in others, and reads the amount,
+ * which is 0 if there is none. */
+int64_t tl_act_amount(struct tl_acting *a, const struct tl_amount *amount, bool required);
+const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_acting *a, int64_t minor);
+/* tl_act_divide adds to the shares as a payment goes, and returns what is left. */
+int64_t tl_act_divide(struct tl_acting *a, int64_t amount);
+
+/* ---- earlier.c ---- */
+
+/* An entry of money that counted, and was not undone. */
+struct tl_act_entry {
+    size_t debt;
+    char name[TL_ACT_REF];
+    char ref[TL_ACT_REF];
+    int64_t amount_minor; /* above zero */
+    int32_t on;
+    bool mine;
+    bool reversed;
+    bool gives; /* credit, to another case */
+};
+struct tl_act_entries {
+    struct tl_act_entry *item; /* tl_mem_free */
+    size_t count;
+    size_t cap;
+};
+struct tl_act_entries tl_act_entries(struct tl_acting *a, uint16_t type);
+/* The sum of the entries that are parts of the same one as `one`. */
+int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl_act_entry *one);
+/* What the customer has put into the debts and not taken out again: payments and credit. */
+int64_t tl_act_put_in(struct tl_acting *a);
+/* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
+ * amount of 0 equals any. */
+bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again);
+
+/* ---- listed.c ---- */
+
+/* tl_act_is_listed fails if a list may have shown the step and the user has not said.  True: one
+ * has, and the operation's date and the shares are now those that explain it. */
+bool tl_act_is_listed(struct tl_acting *a, const struct tl_act_step *step,
+                      enum tl_pay_listed listed);
+
+/* ---- send.c ---- */
+
+/* Without a body the step is a repeat.  Without a reference it has the operation's. */
+void tl_act_add(struct tl_acting *a, struct tl_act_step step, const void *body);
+/* The operation's reference: the user's, or one that follows from the debts' state and `salt`. */
+void tl_act_name(struct tl_acting *a, const char *prefix, int64_t salt);
+bool tl_act_has_ref(const struct tl_acting *a, size_t debt, uint16_t type, const char *ref);
+void tl_act_send(struct tl_acting *a);
+/* tl_act_report sends the rows; tl_act_end is tl_act_send, that, and tl_act_free. */
+void tl_act_report(struct tl_acting *a, struct tl_sink *sink);
+enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink);
+
+/* ---- credit.c ---- */
+
+/* tl_act_credit_case plans a case without debt for the customer, and returns its place. */
+size_t tl_act_credit_case(struct tl_acting *a, const char *number);
+
+#endif

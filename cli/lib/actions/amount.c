@@ -1,0 +1,189 @@
+/* Reads a typed amount in the debt's currency, and divides it among a customer's invoices. */
+#include "act.h"
+
+#include "base/decimal.h"
+#include "base/mem.h"
+
+#include <string.h>
+
+const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_acting *a, int64_t minor)
+{
+    return tl_money_text(out, minor, a->currency, TL_MONEY_FULL);
+}
+
+/* ---- reading ---- */
+
+struct typed {
+    struct tl_bytes digits;
+    char mark[16]; /* what stands around them, without blanks and a dollar sign */
+    bool dollar;
+};
+
+static struct typed typed_of(const char *text)
+{
+    const size_t start = strcspn(text, "0123456789.,");
+    const size_t end = start + strspn(text + start, "0123456789.,");
+    struct typed typed = {.digits = tl_bytes(text + start, end - start)};
+    size_t len = 0;
+
+    for (size_t i = 0; text[i] != '\0' && len + 1u < sizeof typed.mark; i++) {
+        typed.dollar = typed.dollar || text[i] == '$';
+        if ((i < start || i >= end) && text[i] != ' ' && text[i] != '$')
+            typed.mark[len++] = text[i];
+    }
+    if (typed.dollar && strcmp(typed.mark, "US") == 0)
+        typed.mark[2] = 'D';
+    return typed;
+}
+
+/* A number would also be taken for a currency. */
+static const struct tl_currency *currency_named(const char *text)
+{
+    return strpbrk(text, "0123456789") == NULL ? tl_currency_find(tl_bytes_str(text)) : NULL;
+}
+
+static int64_t parse(struct tl_acting *a, const char *text, const struct tl_currency *currency)
+{
+    const struct typed typed = typed_of(text);
+    const struct tl_decimal_style style = {
+        .point = '.', .group = ',', .exponent = currency->decimals};
+    const uint8_t *point = memchr(typed.digits.ptr, '.', typed.digits.len);
+    int64_t minor = 0;
+
+    if (typed.dollar &&
+        strstr("USD CAD AUD NZD MXN SGD HKD TWD ARS CLP COP", currency->code) == NULL)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "the debt is in %s, not in dollars", currency->code);
+    if (point != NULL &&
+        (size_t)(typed.digits.ptr + typed.digits.len - point) > style.exponent + 1u)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "'%.40s' has too many decimals: %s has %u", text,
+                    currency->code, (unsigned)style.exponent);
+    if (tl_decimal_parse(typed.digits, &style, &minor) != TL_OK)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "'%.40s' is not an amount like 1,500.00", text);
+    return minor;
+}
+
+/* The one that the request names, or 0. */
+static uint16_t currency_asked(struct tl_acting *a, const char *text)
+{
+    const struct typed typed = typed_of(text != NULL ? text : "");
+    const struct tl_currency *marked = typed.mark[0] != '\0' ? currency_named(typed.mark) : NULL;
+    const char *code = a->target->currency;
+    const struct tl_currency *named = code != NULL ? currency_named(code) : marked;
+
+    if (typed.mark[0] != '\0' && marked == NULL)
+        tl_act_fail(a, TL_ERR_USAGE, "amount",
+                    "'%.40s' is not an amount like 1,500.00, without a plus or minus sign", text);
+    if (code != NULL && named == NULL)
+        tl_act_fail(a, TL_ERR_USAGE, "currency", "'%.40s' is not a currency code", code);
+    if (marked != NULL && marked != named)
+        tl_act_fail(a, TL_ERR_USAGE, "currency", "two currencies are named");
+    return named != NULL ? (uint16_t)named->number : 0;
+}
+
+static uint16_t currency_owed(struct tl_acting *a)
+{
+    uint16_t found = 0;
+
+    for (int any = 0; any < 2 && found == 0; any++)
+        for (size_t i = 0; i < a->debts; i++) {
+            if (!any && tl_case_net(&a->debt[i].c) == 0)
+                continue;
+            if (found != 0 && found != a->debt[i].c.currency)
+                tl_act_fail(a, TL_ERR_USAGE, "currency",
+                            "the customer has debts in several currencies");
+            found = a->debt[i].c.currency;
+        }
+    return found;
+}
+
+static void keep_currency(struct tl_acting *a)
+{
+    const struct tl_currency *first = tl_currency_numbered(a->debt[0].c.currency);
+    size_t kept = 0;
+
+    for (size_t i = 0; i < a->debts; i++) {
+        if (a->debt[i].c.currency == a->currency) {
+            a->debt[kept++] = a->debt[i];
+        } else {
+            tl_mem_free(a->debt[i].record);
+            tl_mem_free(a->debt[i].number);
+        }
+    }
+    a->debts = kept;
+    if (kept == 0)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "'%s' is billed in %s, and in no other currency",
+                    a->target->name, first != NULL ? first->code : "another currency");
+}
+
+int64_t tl_act_amount(struct tl_acting *a, const struct tl_amount *amount, bool required)
+{
+    const bool given = amount->text != NULL || amount->minor != 0;
+    int64_t minor = amount->minor;
+
+    if (amount->text != NULL ? amount->minor != 0 : required && !given)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "one amount is needed");
+    a->currency = currency_asked(a, amount->text);
+    if (a->currency == 0)
+        a->currency = currency_owed(a);
+    if (a->status == TL_OK)
+        keep_currency(a);
+    if (amount->text != NULL && tl_currency_numbered(a->currency) == NULL)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "the decimals of the debt's currency are not known");
+    if (amount->text != NULL && a->status == TL_OK)
+        minor = parse(a, amount->text, tl_currency_numbered(a->currency));
+    if (given && (minor <= 0 || minor > TL_AMOUNT_MAX))
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "the amount is %s",
+                    minor <= 0 ? "not above zero" : "too large");
+    return a->status == TL_OK ? minor : 0;
+}
+
+/* ---- dividing ---- */
+
+static int64_t give(const struct tl_acting *a, struct tl_act_debt *debt, int64_t most)
+{
+    int64_t room = tl_case_owed(&debt->c, a->book->closed_on) - debt->share;
+
+    if (!tl_act_owes(debt) || debt->c.disputes.count > 0 || most <= 0 || room <= 0)
+        return 0;
+    room = room < most ? room : most;
+    debt->share += room;
+    return room;
+}
+
+/* Each invoice of a customer's plan has its part of every installment.  To pay off the oldest first
+ * would break the plan on the others. */
+static int64_t give_installment(struct tl_acting *a, int64_t amount)
+{
+    int64_t next = INT64_MAX;
+    int64_t given = 0;
+
+    for (int pass = 0; pass < 2; pass++)
+        for (size_t i = 0; i < a->debts; i++) {
+            struct tl_act_debt *debt = &a->debt[i];
+            const int64_t paid = debt->c.paid_minor - debt->c.deal_base_minor + debt->share;
+            int64_t lacks;
+
+            if (debt->c.deal != TL_DEAL_PLAN || !tl_act_owes(debt) || debt->c.disputes.count > 0 ||
+                debt->share >= tl_case_net(&debt->c))
+                continue;
+            if (pass == 0) {
+                next = paid / debt->c.deal_minor < next ? paid / debt->c.deal_minor : next;
+                continue;
+            }
+            lacks = (next + 1) * debt->c.deal_minor - paid;
+            if (next < TL_DEAL_PARTS_MAX)
+                given += give(a, debt, lacks < amount - given ? lacks : amount - given);
+        }
+    return given;
+}
+
+int64_t tl_act_divide(struct tl_acting *a, int64_t amount)
+{
+    amount -= give_installment(a, amount);
+    for (size_t i = 0; i < a->debts; i++) {
+        for (int64_t given = a->debt[i].c.deal == TL_DEAL_PLAN; given > 0; amount -= given)
+            given = give_installment(a, amount);
+        amount -= give(a, &a->debt[i], amount);
+    }
+    return amount;
+}

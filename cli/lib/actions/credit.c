@@ -1,0 +1,260 @@
+/* Gives credit, applies it to invoices, and refunds it. */
+#include "act.h"
+
+#include "base/mem.h"
+#include "book/rows.h"
+#include "book/table.h"
+#include "records/labels.h"
+#include "workspace/find_case.h"
+
+#include <string.h>
+
+/* ---- a case for credit that belongs to no invoice ---- */
+
+struct sibling {
+    struct tl_acting *a;
+    struct tl_hash subject;
+    bool has_subject;
+    char *source;
+};
+
+static bool take_sibling(void *host, const struct tl_db_row *row)
+{
+    struct sibling *s = host;
+    struct tl_json *body = tl_book_body(s->a->book, &row->cell[0], row->cell[1].number);
+    const char *subject = tl_json_chars(tl_json_get(body, "subject"));
+
+    s->has_subject = subject != NULL && tl_unhex(s->subject.b, TL_HASH_BYTES, subject);
+    s->source = tl_mem_copy((const char *)row->cell[2].bytes.ptr, row->cell[2].bytes.len);
+    tl_json_free(body);
+    return false;
+}
+
+static void label(struct tl_acting *a, const struct tl_act_debt *debt, const char *source)
+{
+    struct tl_labeling labeling;
+
+    if (a->status != TL_OK)
+        return;
+    tl_labels_begin(&labeling, a->records);
+    tl_label_keep(&labeling, &(struct tl_label){.case_id = debt->c.id,
+                                                .number = tl_bytes_str(debt->number),
+                                                .customer = tl_bytes_str(a->customer),
+                                                .source = tl_bytes_str(source)});
+    a->status = tl_records_commit(a->records->db, a->why);
+}
+
+static struct tl_act_debt credit_debt(struct tl_acting *a, const char *number)
+{
+    const struct tl_cell wanted = tl_cell_text(number);
+    struct tl_act_debt debt = {.c = {.currency = a->currency, .opened_on = a->on}};
+    char text[TL_ACT_REF + 16u];
+    struct tl_hash hash;
+
+    tl_records_derive(&hash, tl_bytes(a->debt[0].c.history.b, TL_HASH_BYTES), "credit case",
+                      tl_bytes_str(a->ref));
+    (void)memcpy(debt.c.id.b, hash.b, TL_ID_BYTES);
+    (void)snprintf(text, sizeof text, "credit-%02x%02x%02x%02x", hash.b[16], hash.b[17], hash.b[18],
+                   hash.b[19]);
+    if (number == NULL ||
+        tl_db_number(a->book->db, "SELECT 1 FROM name WHERE number = ?", &wanted, 1, 0) != 0)
+        number = text;
+    debt.number = tl_mem_copy(number, strlen(number));
+    return debt;
+}
+
+size_t tl_act_credit_case(struct tl_acting *a, const char *number)
+{
+    const struct tl_case like = a->debt[a->debts - 1u].c;
+    const struct tl_cell leaf = tl_cell_int((int64_t)like.opened_leaf);
+    const struct tl_act_debt debt = credit_debt(a, number);
+    struct sibling sibling = {.a = a};
+    struct tl_body_agreement body = {.debt_class = like.debt_class,
+                                     .jurisdiction = like.jurisdiction,
+                                     .currency = a->currency,
+                                     .policy = like.policy_name,
+                                     .opened_on = a->on,
+                                     .due_on = TL_DATE_NONE};
+
+    if (like.owner != a->self)
+        tl_act_fail(
+            a, TL_ERR_REFUSED, NULL,
+            "only the creditor can hold credit that belongs to no invoice; name an invoice");
+    tl_db_few(a->book->db,
+              "SELECT l.body, l.leaf, n.source FROM leaf l JOIN name n ON n.case_id = l.case_id"
+              " WHERE l.leaf = ?",
+              &leaf, 1, &(struct tl_db_visitor){take_sibling, &sibling});
+    if (sibling.has_subject)
+        body.subject = tl_bytes(sibling.subject.b, TL_HASH_BYTES);
+    a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
+    a->debt[a->debts++] = debt;
+    tl_act_add(a, (struct tl_act_step){.debt = a->debts - 1u, .type = TL_ENTRY_AGREEMENT}, &body);
+    label(a, &debt, sibling.source != NULL ? sibling.source : "");
+    tl_mem_free(sibling.source);
+    return a->debts - 1u;
+}
+
+/* A list brings a credit memo as a case with the memo's number. */
+static void check_memo(struct tl_acting *a, const struct tl_credit_request *request)
+{
+    if (request->listed != TL_PAY_LISTED_UNKNOWN)
+        tl_act_fail(a, TL_ERR_USAGE, NULL,
+                    "a credit memo that a list shows is already recorded; to explain a decrease, "
+                    "name the invoice");
+    for (size_t i = 0; request->target.ref != NULL && i < a->debts; i++)
+        if (strcmp(a->debt[i].number, request->target.ref) == 0)
+            tl_act_fail(a, TL_ERR_CONFLICT, "ref", "the customer already has an item '%s'",
+                        request->target.ref);
+}
+
+enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_request *request,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    const enum tl_adjust_reason reason = request->reason;
+    struct tl_act_step step = {.type = TL_ENTRY_ADJUSTMENT};
+    struct tl_acting a;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    if (reason != TL_ADJUST_GOODWILL && reason != TL_ADJUST_RETURNED_GOODS &&
+        reason != TL_ADJUST_INSURANCE)
+        tl_act_fail(&a, TL_ERR_USAGE, "reason",
+                    "the reason for a credit is goodwill, returned_goods or insurance");
+    step.what = a.whole ? "credit memo" : "credit note";
+    step.amount_minor = tl_act_amount(&a, &request->amount, true);
+    tl_act_name(&a, "credit", step.amount_minor);
+    if (!tl_act_is_new(&a, step, request->again))
+        return tl_act_end(&a, sink);
+    if (a.whole)
+        check_memo(&a, request);
+    else
+        (void)tl_act_is_listed(&a, &step, request->listed);
+    if (a.whole && a.status == TL_OK)
+        step.debt = tl_act_credit_case(&a, request->target.ref);
+    tl_act_add(&a, step,
+               &(struct tl_body_adjustment){.reason = (uint8_t)reason,
+                                            .bucket = TL_BUCKET_PRINCIPAL,
+                                            .amount_minor = -step.amount_minor});
+    return tl_act_end(&a, sink);
+}
+
+/* ---- using it ---- */
+
+/* A giver's share is what it has given so far. */
+static int64_t credit_left(const struct tl_act_debt *debt)
+{
+    return tl_case_net(&debt->c) < 0 ? -tl_case_net(&debt->c) - debt->share : 0;
+}
+
+/* Gives the amount to use; 0 after a failure or for a repeat. */
+static int64_t begin_use(struct tl_acting *a, const struct tl_credit_use_request *request,
+                         struct tl_act_step step)
+{
+    char money[TL_MONEY_TEXT];
+    int64_t credit = 0;
+
+    step.amount_minor = tl_act_amount(a, &request->amount, false);
+    tl_act_name(a, step.type == TL_ENTRY_REFUND_PAID ? "refund" : "apply", step.amount_minor);
+    if (!tl_act_is_new(a, step, request->again))
+        return 0;
+    for (size_t i = 0; i < a->debts; i++)
+        credit += credit_left(&a->debt[i]);
+    if (credit == 0 || credit < step.amount_minor)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' has a credit of only %s", a->target->name,
+                    tl_act_money(money, a, credit));
+    if (a->status != TL_OK)
+        return 0;
+    return step.amount_minor != 0 ? step.amount_minor : credit;
+}
+
+enum tl_status tl_refund_credit(struct tl_workspace *ws,
+                                const struct tl_credit_use_request *request, struct tl_sink *sink,
+                                struct tl_why *why)
+{
+    struct tl_act_step step = {.type = TL_ENTRY_REFUND_PAID, .what = "refund"};
+    struct tl_acting a;
+    int64_t left;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    if (request->invoice_count > 0)
+        tl_act_fail(&a, TL_ERR_USAGE, "invoices", "a refund names no invoices");
+    for (left = begin_use(&a, request, step); left > 0; step.debt++) {
+        const int64_t credit = credit_left(&a.debt[step.debt]);
+
+        step.amount_minor = credit < left ? credit : left;
+        left -= step.amount_minor;
+        if (step.amount_minor > 0)
+            tl_act_add(&a, step, &(struct tl_body_refund){step.amount_minor});
+    }
+    return tl_act_end(&a, sink);
+}
+
+/* Returns how much the invoice took. */
+static int64_t move_to(struct tl_acting *a, struct tl_act_debt *taker, int64_t most)
+{
+    const int64_t room = tl_case_net(&taker->c) - taker->share;
+    int64_t left = room < most ? room : most;
+    const int64_t taken = left;
+
+    for (size_t i = 0; i < a->debts && left > 0; i++) {
+        const int64_t credit = credit_left(&a->debt[i]);
+        const struct tl_body_credit_moved body = {a->debt[i].c.id, taker->c.id,
+                                                  credit < left ? credit : left};
+        struct tl_act_step step = {i, TL_ENTRY_CREDIT_MOVED, "credit given",
+                                   .amount_minor = body.amount_minor};
+
+        if (credit == 0)
+            continue;
+        if (snprintf(step.ref, sizeof step.ref, "%s#%zu", a->ref, a->steps / 2u + 1u) >=
+            (int)sizeof step.ref)
+            tl_act_fail(a, TL_ERR_USAGE, "ref", "the reference is too long");
+        tl_act_add(a, step, &body);
+        step.debt = (size_t)(taker - a->debt);
+        step.what = "credit applied";
+        tl_act_add(a, step, &body);
+        a->debt[i].share += body.amount_minor;
+        left -= body.amount_minor;
+    }
+    taker->share += taken;
+    return taken;
+}
+
+static struct tl_act_debt *named(struct tl_acting *a, const char *number)
+{
+    struct tl_id id;
+
+    if (a->status == TL_OK)
+        a->status = tl_workspace_case(a->ws, &(struct tl_case_name){.name = number}, &id, a->why);
+    for (size_t i = 0; a->status == TL_OK && i < a->debts; i++)
+        if (memcmp(a->debt[i].c.id.b, id.b, TL_ID_BYTES) == 0 && tl_act_owes(&a->debt[i]))
+            return &a->debt[i];
+    tl_act_fail(a, TL_ERR_USAGE, "invoices",
+                "'%s' is not an open invoice of this customer in the credit's currency", number);
+    return NULL;
+}
+
+enum tl_status tl_apply_credit(struct tl_workspace *ws, const struct tl_credit_use_request *request,
+                               struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_act_step step = {.type = TL_ENTRY_CREDIT_MOVED, .what = "credit applied"};
+    const bool exact = request->amount.text != NULL || request->amount.minor != 0;
+    char money[TL_MONEY_TEXT];
+    struct tl_acting a;
+    int64_t amount;
+    int64_t used = 0;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_CUSTOMER, why);
+    amount = begin_use(&a, request, step);
+    for (size_t i = 0; amount > 0 && i < request->invoice_count; i++) {
+        struct tl_act_debt *taker = named(&a, request->invoices[i]);
+
+        used += taker != NULL ? move_to(&a, taker, amount - used) : 0;
+    }
+    for (size_t i = 0; amount > 0 && request->invoice_count == 0 && i < a.debts; i++)
+        if (tl_act_owes(&a.debt[i]) && a.debt[i].c.disputes.count == 0)
+            used += move_to(&a, &a.debt[i], amount - used);
+    if (used < amount && (exact || used == 0))
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the %s invoices have only %s open",
+                    request->invoice_count > 0 ? "named" : "undisputed",
+                    tl_act_money(money, &a, used));
+    return tl_act_end(&a, sink);
+}

@@ -1,0 +1,187 @@
+/* Finds earlier entries of money, so that none is recorded twice. */
+#include "act.h"
+
+#include "base/mem.h"
+#include "book/rows.h"
+#include "book/table.h"
+
+#include <string.h>
+
+struct reading {
+    struct tl_acting *a;
+    struct tl_act_entries entries;
+    size_t debt;
+    size_t first; /* of this debt's entries */
+    uint16_t type;
+};
+
+static void text_of(char out[TL_ACT_REF], const struct tl_cell *cell)
+{
+    (void)snprintf(out, TL_ACT_REF, "%.*s", (int)cell->bytes.len,
+                   cell->kind == TL_CELL_TEXT ? (const char *)cell->bytes.ptr : "");
+}
+
+static void keep(struct reading *r, const struct tl_act_entry *entry)
+{
+    struct tl_act_entries *all = &r->entries;
+    size_t at = r->first;
+
+    /* An entry that was undone may have come again. */
+    while (at < all->count && (entry->ref[0] == '\0' || all->item[at].mine != entry->mine ||
+                               strcmp(all->item[at].ref, entry->ref) != 0))
+        at++;
+    if (r->type == TL_ENTRY_PAYMENT_REVERSAL) {
+        for (at = r->first; at < all->count; at++)
+            all->item[at].reversed |= strcmp(all->item[at].name, entry->name) == 0;
+        return;
+    }
+    all->item = tl_mem_grow(all->item, &all->cap, at + 1u, sizeof *all->item);
+    all->item[at] = *entry;
+    all->count += at == all->count;
+}
+
+static bool take(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    struct tl_json *body = tl_book_body(r->a->book, &row->cell[0], row->cell[1].number);
+    const char *payment = tl_json_chars(tl_json_get(body, "payment"));
+    const char *giver = tl_json_chars(tl_json_get(body, "from_case"));
+    struct tl_act_entry entry = {.debt = r->debt};
+    char hex[TL_ACT_HEX];
+    bool counts = tl_date_parse(row->cell[2].bytes, &entry.on);
+
+    text_of(entry.ref, &row->cell[3]);
+    (void)snprintf(entry.name, sizeof entry.name, "%s",
+                   payment != NULL && payment[0] != '\0' ? payment : entry.ref);
+    entry.mine = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str(r->a->ws->key.member));
+    (void)tl_json_number(
+        tl_json_get(body, r->type == TL_ENTRY_TAKEN_OVER ? "paid_minor" : "amount_minor"),
+        &entry.amount_minor);
+    if (r->type == TL_ENTRY_ADJUSTMENT)
+        entry.amount_minor = -entry.amount_minor;
+    if (giver != NULL) { /* each move is on two cases, under the reference and its own number */
+        entry.gives = strcmp(giver, tl_act_hex(hex, &r->a->debt[r->debt])) == 0;
+        if (strrchr(entry.name, '#') != NULL)
+            *strrchr(entry.name, '#') = '\0';
+    }
+    if (entry.mine && entry.ref[0] != '\0' && !tl_act_has_ref(r->a, r->debt, r->type, entry.ref))
+        counts = false; /* undone */
+    if (counts && entry.amount_minor >= 0)
+        keep(r, &entry);
+    tl_json_free(body);
+    return true;
+}
+
+static void read_type(struct reading *r, uint16_t type)
+{
+    const struct tl_act_debt *debt = &r->a->debt[r->debt];
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, debt)),
+                                    tl_cell_int((int64_t)debt->c.opened_leaf),
+                                    tl_cell_text(tl_type_find(type)->name)};
+
+    r->type = type;
+    tl_db_few(r->a->book->db,
+              "SELECT body, leaf, date, ref, author FROM leaf WHERE case_id = ? AND leaf > ? AND"
+              " type = ? AND void = 0 ORDER BY leaf",
+              cells, 3, &(struct tl_db_visitor){take, r});
+}
+
+struct tl_act_entries tl_act_entries(struct tl_acting *a, uint16_t type)
+{
+    struct reading r = {.a = a};
+
+    for (; a->status == TL_OK && r.debt < a->debts; r.debt++) {
+        r.first = r.entries.count;
+        read_type(&r, type);
+        if (type == TL_ENTRY_PAYMENT) {
+            read_type(&r, TL_ENTRY_PAYMENT_SHARE);
+            read_type(&r, TL_ENTRY_PAYMENT_REVERSAL);
+        }
+        a->status = tl_casebook_status(a->book, a->why);
+    }
+    return r.entries;
+}
+
+int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl_act_entry *one)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < entries->count; i++) {
+        const struct tl_act_entry *other = &entries->item[i];
+
+        if (other == one ||
+            (!other->gives && one->name[0] != '\0' && strcmp(other->name, one->name) == 0))
+            sum += other->amount_minor;
+    }
+    return sum;
+}
+
+int64_t tl_act_put_in(struct tl_acting *a)
+{
+    static const uint16_t types[] = {TL_ENTRY_PAYMENT, TL_ENTRY_TAKEN_OVER, TL_ENTRY_CREDIT_MOVED,
+                                     TL_ENTRY_REFUND_PAID};
+    int64_t sum = 0;
+
+    for (size_t t = 0; t < sizeof types / sizeof types[0]; t++) {
+        const struct tl_act_entries entries = tl_act_entries(a, types[t]);
+
+        for (size_t i = 0; i < entries.count; i++) {
+            const struct tl_act_entry *one = &entries.item[i];
+
+            if (!one->reversed)
+                sum += one->gives || types[t] == TL_ENTRY_REFUND_PAID ? -one->amount_minor
+                                                                      : one->amount_minor;
+        }
+        tl_mem_free(entries.item);
+    }
+    return sum;
+}
+
+static void check_repeat(struct tl_acting *a, const struct tl_act_entries *entries,
+                         const struct tl_act_entry *one, int64_t amount)
+{
+    const int64_t sum = tl_act_entries_sum(entries, one);
+    char money[TL_MONEY_TEXT];
+    char day[11];
+
+    tl_date_text(day, one->on);
+    if ((amount != 0 && amount != sum) || (a->target->on.given && a->on != one->on) ||
+        one->reversed)
+        tl_act_fail(a, TL_ERR_CONFLICT, "ref", "reference '%s' is already recorded, for %s on %s%s",
+                    one->name, tl_act_money(money, a, sum), day,
+                    one->reversed ? ", and was reversed" : "");
+    a->on = one->on;
+}
+
+bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again)
+{
+    const struct tl_act_entries entries = tl_act_entries(a, step.type);
+    const char *ref = a->target->ref;
+    const size_t before = a->steps;
+    char money[TL_MONEY_TEXT];
+
+    if (ref != NULL && again)
+        tl_act_fail(a, TL_ERR_USAGE, NULL, "a second entry needs a reference of its own, or none");
+    for (size_t i = 0; i < entries.count && a->status == TL_OK; i++) {
+        const struct tl_act_entry *one = &entries.item[i];
+        struct tl_act_step known = step;
+
+        if (one->gives)
+            continue;
+        if (ref != NULL && strcmp(one->name, ref) == 0) {
+            check_repeat(a, &entries, one, step.amount_minor);
+            known.debt = one->debt;
+            known.amount_minor = one->amount_minor;
+            tl_act_add(a, known, NULL);
+        } else if (ref == NULL && !again && !one->reversed && one->on == a->on &&
+                   (one->amount_minor == step.amount_minor ||
+                    tl_act_entries_sum(&entries, one) == step.amount_minor)) {
+            tl_act_fail(a, TL_ERR_CONFLICT, "again",
+                        "'%s' already has a %s of %s on that day, so nothing was recorded",
+                        a->target->name, step.what, tl_act_money(money, a, step.amount_minor));
+        }
+    }
+    tl_mem_free(entries.item);
+    return a->status == TL_OK && a->steps == before;
+}

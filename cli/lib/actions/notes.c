@@ -1,0 +1,212 @@
+/* Keeps a clerk's notes in the vault, as JSON arrays in the fields notes_1, notes_2 and so on. */
+#include "act.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "client/requests.h"
+#include "result/emit.h"
+
+#include "tl/file.h"
+#include "tl/personal.h"
+
+#include <string.h>
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("date", "date", DATE, .rank = 1), TL_COLUMN("case", "invoice", CASE, .rank = 2),
+    TL_COLUMN("number", "number", TEXT, .personal = true, .in = TL_IN_DATA),
+    TL_COLUMN("text", "note", TEXT, .rank = 1, .personal = true), TL_COLUMN_END};
+const struct tl_shape tl_case_notes_shape = {
+    "notes", "Notes", {{.list = true, .empty = "There are no notes.", .columns = columns}}};
+
+/* The notes of one case. */
+struct notes {
+    bool stored;          /* the vault has data of it */
+    unsigned fields;      /* that hold notes */
+    struct tl_json *last; /* the last of them */
+};
+
+static struct tl_json *note_row(const struct tl_act_debt *debt, const struct tl_json *note)
+{
+    struct tl_json *row = tl_json_object();
+    char hex[TL_ACT_HEX];
+
+    tl_json_set(row, "date", tl_json_keep(tl_json_at(note, 0)));
+    tl_json_set_str(row, "case", tl_act_hex(hex, debt));
+    if (strcmp(hex, debt->number) != 0)
+        tl_json_set_str(row, "number", debt->number);
+    tl_json_set(row, "text", tl_json_keep(tl_json_at(note, 1)));
+    return row;
+}
+
+static struct tl_json *field_of(struct tl_list fields, unsigned number)
+{
+    struct tl_personal_field field;
+    char name[TL_VAULT_NAME_MAX];
+    char fault[80];
+
+    (void)snprintf(name, sizeof name, "notes_%u", number);
+    while (tl_list_next(&fields, &tl_personal_field_record, &field)) {
+        struct tl_json *notes;
+
+        if (!tl_bytes_eq(field.name, tl_bytes_str(name)))
+            continue;
+        notes = tl_json_parse(field.value, fault, sizeof fault);
+        return notes != NULL ? notes : tl_json_object(); /* an imported column of that name */
+    }
+    return NULL;
+}
+
+static enum tl_status read_notes(struct tl_acting *a, const struct tl_act_debt *debt,
+                                 struct notes *notes, struct tl_json *rows)
+{
+    const struct tl_vault_query query = {debt->c.id, tl_bytes_str("notes")};
+    char hex[TL_ACT_HEX];
+    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, debt));
+    struct tl_personal data;
+    struct tl_json *field;
+    enum tl_status status;
+
+    *notes = (struct notes){
+        .stored = tl_db_number(a->book->db,
+                               "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT'"
+                               " AND void = 0",
+                               &id, 1, 0) > 0};
+    if (!notes->stored)
+        return tl_casebook_status(a->book, a->why);
+    status = tl_ask_vault_get(a->ws->client, &query, &data, a->why);
+    while (status == TL_OK && (field = field_of(data.fields, notes->fields + 1u)) != NULL) {
+        for (size_t i = 0; i < tl_json_count(field); i++)
+            if (tl_json_count(tl_json_at(field, i)) == 2)
+                tl_json_add(rows, note_row(debt, tl_json_at(field, i)));
+        tl_json_free(notes->last);
+        notes->last = field;
+        notes->fields++;
+    }
+    return tl_why_wrap(a->why, status, "cannot read the notes of '%s'", debt->number);
+}
+
+static void begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
+                  struct tl_why *why)
+{
+    tl_act_begin(a, ws, target, TL_TARGET_EITHER, why);
+    if (target->ref != NULL || target->currency != NULL)
+        tl_act_fail(a, TL_ERR_USAGE, NULL, "a note has no reference or currency");
+}
+
+enum tl_status tl_case_notes(struct tl_workspace *ws, const struct tl_target *target,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+    struct notes notes;
+    struct tl_acting a;
+
+    begin(&a, ws, target, why);
+    for (size_t i = 0; a.status == TL_OK && i < a.debts; i++) {
+        a.status = read_notes(&a, &a.debt[i], &notes, rows);
+        tl_json_free(notes.last);
+        if (a.status == TL_ERR_NOT_FOUND) { /* erased */
+            tl_warn(tl_workspace_listener(ws), NULL, "%s", why->text);
+            *why = (struct tl_why){0};
+            a.status = TL_OK;
+        }
+    }
+    if (a.status == TL_OK)
+        a.status = tl_emit(sink, &tl_case_notes_shape, &rows, why);
+    else
+        tl_json_free(rows);
+    return tl_act_free(&a);
+}
+
+static char *appended(struct notes *notes, const struct tl_json *note)
+{
+    for (bool fresh = !tl_json_is_array(notes->last);; fresh = true) {
+        char *text;
+
+        if (fresh) {
+            tl_json_free(notes->last);
+            notes->last = tl_json_array();
+            notes->fields++;
+        }
+        tl_json_add(notes->last, tl_json_keep(note));
+        text = tl_json_dump(notes->last);
+        if (fresh || strlen(text) <= TL_VAULT_VALUE_MAX)
+            return text;
+        tl_mem_free(text);
+    }
+}
+
+static void store(struct tl_acting *a, const struct tl_act_debt *debt, struct notes *notes,
+                  const struct tl_json *note)
+{
+    char *text = appended(notes, note);
+    char name[TL_VAULT_NAME_MAX];
+    char hex[TL_ACT_HEX];
+    const struct tl_personal_put_request put = {.case_name = {.name = tl_act_hex(hex, debt)},
+                                                .fields = &(struct tl_named_value){name, text},
+                                                .field_count = 1,
+                                                .add = notes->stored};
+    struct tl_sink *unused = tl_sink_tree();
+
+    (void)snprintf(name, sizeof name, "notes_%u", notes->fields);
+    a->status = tl_personal_put(a->ws, &put, unused, a->why);
+    tl_sink_free(unused);
+    tl_wipe(text, strlen(text));
+    tl_mem_free(text);
+}
+
+static bool has_note(const struct tl_json *rows, const char *day, const char *text)
+{
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const char *on = tl_json_chars(tl_json_get(tl_json_at(rows, i), "date"));
+        const char *said = tl_json_chars(tl_json_get(tl_json_at(rows, i), "text"));
+
+        if (on != NULL && said != NULL && strcmp(on, day) == 0 && strcmp(said, text) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void add_note(struct tl_acting *a, const char *text, struct tl_sink *sink)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *note = tl_json_array();
+    size_t at = a->debts - 1u;
+    struct notes notes;
+    char day[11];
+
+    /* A customer's note goes with the newest open invoice, whose data is kept longest. */
+    while (at > 0 && !tl_act_owes(&a->debt[at]))
+        at--;
+    tl_date_text(day, a->on);
+    tl_json_add(note, tl_json_str(day));
+    tl_json_add(note, tl_json_str(text));
+    a->status = read_notes(a, &a->debt[at], &notes, rows);
+    if (a->status == TL_OK && has_note(rows, day, text))
+        tl_inform(tl_workspace_listener(a->ws), NULL, "this is already recorded; nothing changed");
+    else if (a->status == TL_OK)
+        store(a, &a->debt[at], &notes, note);
+    tl_json_free(rows);
+    if (a->status == TL_OK) {
+        rows = tl_json_array();
+        tl_json_add(rows, note_row(&a->debt[at], note));
+        a->status = tl_emit(sink, &tl_case_notes_shape, &rows, a->why);
+    }
+    tl_json_free(notes.last);
+    tl_json_free(note);
+}
+
+enum tl_status tl_case_note(struct tl_workspace *ws, const struct tl_target *target,
+                            const char *text, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_acting a;
+
+    if (text == NULL || text[0] == '\0' || strlen(text) > TL_NOTE_BYTES_MAX ||
+        !tl_utf8_ok(tl_bytes_str(text)))
+        return tl_why_field(why, TL_ERR_USAGE, "text",
+                            "a note is one line of 1 to %u bytes, in printable UTF-8",
+                            TL_NOTE_BYTES_MAX);
+    begin(&a, ws, target, why);
+    if (a.status == TL_OK)
+        add_note(&a, text, sink);
+    return tl_act_free(&a);
+}

@@ -1,0 +1,144 @@
+/* Reports what an operation recorded, and the balances after it. */
+#include "act.h"
+
+#include "base/tell.h"
+#include "result/emit.h"
+
+#include <string.h>
+
+static const struct tl_column entry_columns[] = {
+    TL_COLUMN("case", "invoice", CASE, .rank = 1),
+    TL_COLUMN("number", "number", TEXT, .personal = true, .in = TL_IN_DATA),
+    TL_COLUMN("what", "entry", WORD, .rank = 1),
+    TL_COLUMN("date", "date", DATE, .rank = 3),
+    TL_COLUMN("amount_minor", "amount", MONEY, .rank = 1),
+    TL_COLUMN("due_on", "due", DATE, .rank = 2),
+    TL_COLUMN("balance_minor", "balance", MONEY, .rank = 1),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("outcome", "result", WORD, .rank = 1),
+    TL_COLUMN("ref", "reference", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("reason", "reason", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+static const struct tl_column installment_columns[] = {
+    TL_COLUMN("installment", "installment", NUMBER), TL_COLUMN("due_on", "due", DATE),
+    TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA), TL_COLUMN_END};
+static const struct tl_column customer_columns[] = {
+    TL_COLUMN("customer", "customer", TEXT, .personal = true),
+    TL_COLUMN("credit_minor", "credit", MONEY), TL_COLUMN("balance_minor", "net balance", MONEY),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA), TL_COLUMN_END};
+const struct tl_shape tl_action_shape = {
+    "action",
+    "Recorded entries",
+    {{.key = "entries", .list = true, .columns = entry_columns},
+     {.key = "installments", .list = true, .columns = installment_columns},
+     {.key = "customer", .list = true, .columns = customer_columns}}};
+
+static void set_day(struct tl_json *row, const char *key, int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    tl_json_set_str(row, key, text);
+}
+
+static int64_t net_now(const struct tl_acting *now, const struct tl_id *id)
+{
+    for (size_t i = 0; i < now->debts; i++)
+        if (memcmp(now->debt[i].c.id.b, id->b, TL_ID_BYTES) == 0)
+            return tl_case_net(&now->debt[i].c);
+    return 0;
+}
+
+static struct tl_json *entry_row(const struct tl_acting *a, const struct tl_acting *now,
+                                 const struct tl_act_step *step)
+{
+    static const char *const outcomes[] = {"recorded", "unchanged", "violation", "denied"};
+    const struct tl_act_debt *debt = &a->debt[step->debt];
+    struct tl_json *row = tl_json_object();
+    char hex[TL_ACT_HEX];
+
+    tl_json_set_str(row, "case", tl_act_hex(hex, debt));
+    if (strcmp(hex, debt->number) != 0)
+        tl_json_set_str(row, "number", debt->number);
+    tl_json_set_str(row, "what", step->what != NULL ? step->what : tl_type_find(step->type)->name);
+    set_day(row, "date", a->on);
+    if (step->amount_minor != 0)
+        tl_json_set_int(row, "amount_minor", step->amount_minor);
+    if (step->due.given)
+        set_day(row, "due_on", step->due.days);
+    tl_json_set_int(row, "balance_minor", net_now(now, &debt->c.id));
+    tl_json_set_int(row, "currency", debt->c.currency);
+    tl_json_set_str(row, "outcome", outcomes[step->outcome]);
+    if (step->ref[0] != '\0')
+        tl_json_set_str(row, "ref", step->ref);
+    if (step->reason != NULL) {
+        tl_json_set_str(row, "reason", step->reason);
+        tl_warn(tl_workspace_listener(a->ws), NULL, "%s: %s", outcomes[step->outcome],
+                step->reason);
+    }
+    return row;
+}
+
+static struct tl_json *customer_rows(const struct tl_acting *now)
+{
+    struct tl_json *rows = tl_json_array();
+    bool seen[1000] = {false};
+
+    for (size_t i = 0; now->customer != NULL && i < now->debts; i++) {
+        const uint16_t currency = now->debt[i].c.currency;
+        struct tl_json *row;
+        int64_t sum[2] = {0, 0}; /* owed, credit */
+
+        if (seen[currency])
+            continue;
+        seen[currency] = true;
+        for (size_t k = i; k < now->debts; k++)
+            if (now->debt[k].c.currency == currency && now->debt[k].c.owner == now->debt[i].c.owner)
+                sum[tl_case_net(&now->debt[k].c) < 0] += tl_case_net(&now->debt[k].c);
+        row = tl_json_object();
+        tl_json_set_str(row, "customer", now->customer);
+        tl_json_set_int(row, "credit_minor", -sum[1]);
+        tl_json_set_int(row, "balance_minor", sum[0] + sum[1]);
+        tl_json_set_int(row, "currency", currency);
+        tl_json_add(rows, row);
+    }
+    return rows;
+}
+
+static void emit(struct tl_acting *a, const struct tl_acting *now, struct tl_sink *sink)
+{
+    struct tl_json *take[] = {tl_json_array(), NULL, customer_rows(now)};
+    size_t count[TL_STEP_DENIED + 1] = {0};
+
+    *a->why = (struct tl_why){0};
+    for (size_t i = 0; i < a->steps; i++) {
+        count[a->step[i].outcome]++;
+        if (a->step[i].what != NULL || a->step[i].outcome >= TL_STEP_FLAGGED)
+            tl_json_add(take[0], entry_row(a, now, &a->step[i]));
+    }
+    if (count[TL_STEP_DENIED] == 0 && a->installments != NULL)
+        take[1] = tl_json_keep(a->installments);
+    if (a->steps > 0 && count[TL_STEP_REPEAT] == a->steps)
+        tl_inform(tl_workspace_listener(a->ws), NULL, "this is already recorded; nothing changed");
+    a->status = tl_emit(sink, &tl_action_shape, take, a->why);
+    if (a->status == TL_OK && count[TL_STEP_DENIED] + count[TL_STEP_FLAGGED] > 0)
+        a->status = count[TL_STEP_DENIED] == a->steps ? TL_ERR_REFUSED : TL_ERR_PARTIAL;
+}
+
+void tl_act_report(struct tl_acting *a, struct tl_sink *sink)
+{
+    struct tl_acting now = {.book = a->book, .why = a->why, .self = a->self};
+    char hex[TL_ACT_HEX];
+
+    if (a->status != TL_OK)
+        return;
+    if (a->customer != NULL)
+        tl_act_load(&now, "n.customer = ?", a->customer);
+    else
+        tl_act_load(&now, "c.case_id = ?", tl_act_hex(hex, &a->debt[0]));
+    a->status = now.status;
+    if (a->status == TL_OK)
+        emit(a, &now, sink);
+    (void)tl_act_free(&now);
+}

@@ -1,0 +1,230 @@
+/* Encodes an operation's entries, sends them, and reads what the contract made of each. */
+#include "act.h"
+
+#include "base/mem.h"
+#include "book/rows.h"
+#include "book/table.h"
+#include "client/names.h"
+#include "client/outcome.h"
+#include "client/repeats.h"
+#include "post/checked.h"
+
+#include "tl/contract.h"
+
+#include <string.h>
+
+#define ENTRY_BYTES  1024u /* no entry here has a list */
+#define CODE_LETTERS 7u
+
+/* ---- planning ---- */
+
+/* Two programs that saw the same state make the same reference, so the contract drops one. */
+void tl_act_name(struct tl_acting *a, const char *prefix, int64_t salt)
+{
+    static const char letters[] = "bcdfghjkmnpqrstvwxz";
+    char code[CODE_LETTERS + 1u] = "";
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_init(&hasher);
+    tl_hasher_put(&hasher, tl_bytes(&salt, sizeof salt));
+    tl_hasher_put(&hasher, tl_bytes(&a->on, sizeof a->on));
+    for (size_t i = 0; i < a->debts; i++)
+        tl_hasher_put(&hasher, tl_bytes(a->debt[i].c.history.b, TL_HASH_BYTES));
+    tl_hasher_done(&hasher, &hash);
+    for (size_t i = 0; i < CODE_LETTERS; i++)
+        code[i] = letters[hash.b[i] % (sizeof letters - 1u)];
+    if (a->target->ref != NULL)
+        (void)snprintf(a->ref, sizeof a->ref, "%s", a->target->ref);
+    else
+        (void)snprintf(a->ref, sizeof a->ref, "%s-%s", prefix, code);
+}
+
+bool tl_act_has_ref(const struct tl_acting *a, size_t debt, uint16_t type, const char *ref)
+{
+    uint8_t mark[TL_CASE_REF_BYTES];
+
+    tl_case_ref(mark, a->self, type, tl_bytes_str(ref));
+    return tl_case_has_ref(&a->debt[debt].c, mark);
+}
+
+static bool is_repeat(struct tl_acting *a, const struct tl_act_step *step, struct tl_bytes entry)
+{
+    struct tl_repeat repeat = {.entry = entry};
+
+    if (!tl_act_has_ref(a, step->debt, step->type, step->ref))
+        return false;
+    a->status = tl_repeats_judge(a->ws->client, &repeat, 1, TL_REPEAT_OF_FILE, a->why);
+    if (repeat.verdict != TL_REPEAT_SAME)
+        tl_act_fail(a, TL_ERR_CONFLICT, "ref", "reference '%s' is already used on '%s': %s",
+                    step->ref, a->debt[step->debt].number, repeat.what);
+    return true;
+}
+
+static void encode(struct tl_acting *a, struct tl_act_step *step, const void *body)
+{
+    const uint32_t rules = tl_names(a->ws->client)->rules;
+    const uint16_t type = step->type;
+    const struct tl_typed_entry typed = {.entry = {.type = type,
+                                                   .case_id = a->debt[step->debt].c.id,
+                                                   .value_date = a->on,
+                                                   .ext_ref = tl_bytes_str(step->ref)},
+                                         .body = body,
+                                         .not_personal =
+                                             a->target->not_personal || a->target->ref == NULL};
+    uint8_t memory[ENTRY_BYTES];
+    struct tl_buf bytes = tl_buf(memory, sizeof memory);
+
+    /* A case for credit came with the rules that can move credit. */
+    if (!tl_rules_have_type(rules, type == TL_ENTRY_AGREEMENT ? TL_ENTRY_CREDIT_MOVED : type))
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "this needs newer rules than the ledger's, which are %u", (unsigned)rules);
+    if (a->status == TL_OK)
+        a->status = tl_post_encode(a->ws->client, &typed, &bytes, a->why);
+    if (a->status != TL_OK || is_repeat(a, step, tl_buf_bytes(&bytes)))
+        return;
+    step->bytes = tl_mem_copy((const char *)memory, bytes.len);
+    step->len = bytes.len;
+}
+
+void tl_act_add(struct tl_acting *a, struct tl_act_step step, const void *body)
+{
+    if (a->status != TL_OK)
+        return;
+    if (step.ref[0] == '\0' && (body != NULL || a->target->ref != NULL))
+        (void)memcpy(step.ref, a->ref, sizeof step.ref);
+    if (body != NULL)
+        encode(a, &step, body);
+    step.outcome = step.bytes != NULL ? TL_STEP_RECORDED : TL_STEP_REPEAT;
+    a->step = tl_mem_grow(a->step, &a->step_cap, a->steps + 1u, sizeof *a->step);
+    a->step[a->steps++] = step;
+}
+
+/* ---- outcomes ---- */
+
+struct judging {
+    struct tl_acting *a;
+    struct tl_act_step *step;
+    bool found;
+};
+
+/* The contract cannot deny a fact.  For these, an alert says that it had no effect. */
+static bool alert_voids(uint16_t type)
+{
+    return type == TL_ENTRY_PROMISE_TO_PAY || type == TL_ENTRY_DISPUTE_RESOLVED ||
+           type == TL_ENTRY_DISPUTE_OPENED;
+}
+
+static void take_finding(struct judging *j, const struct tl_db_row *row)
+{
+    const char *type = (const char *)row->cell[0].bytes.ptr;
+    const bool alert = strcmp(type, "ALERT") == 0;
+    const bool violation = strcmp(type, "VIOLATION") == 0;
+    struct tl_json *body;
+    const char *reason;
+
+    if (j->step->outcome == TL_STEP_DENIED ||
+        (!alert && !violation && strcmp(type, "DENIED") != 0 && strcmp(type, "DUPLICATE") != 0 &&
+         strcmp(type, "DEFERRED") != 0))
+        return;
+    if (violation || !alert || alert_voids(j->step->type))
+        j->step->outcome = violation ? TL_STEP_FLAGGED : TL_STEP_DENIED;
+    body = tl_book_body(j->a->book, &row->cell[2], row->cell[3].number);
+    reason = tl_json_chars(tl_json_get(body, "why"));
+    if (reason == NULL)
+        reason = "the block was full; try again";
+    tl_mem_free(j->step->reason);
+    j->step->reason = tl_mem_copy(reason, strlen(reason));
+    tl_json_free(body);
+}
+
+/* An entry's decisions follow it at once. */
+static bool take_leaf(void *host, const struct tl_db_row *row)
+{
+    struct judging *j = host;
+
+    if (!j->found) {
+        j->found = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(j->step->ref)) &&
+                   tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(tl_type_find(j->step->type)->name));
+        return true;
+    }
+    if (!tl_bytes_eq(row->cell[4].bytes, tl_bytes_str("decision")))
+        return false;
+    take_finding(j, row);
+    return true;
+}
+
+static void judge(struct tl_acting *a, struct tl_act_step *step, const uint64_t span[2])
+{
+    static const char unknown[] = "the ledger does not show it on this case";
+    struct judging j = {a, step, false};
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &a->debt[step->debt])),
+                                    tl_cell_int((int64_t)span[0]), tl_cell_int((int64_t)span[1])};
+
+    tl_db_few(a->book->db,
+              "SELECT type, ref, body, leaf, kind FROM leaf WHERE case_id = ? AND leaf >= ? AND"
+              " leaf < ? ORDER BY leaf",
+              cells, 3, &(struct tl_db_visitor){take_leaf, &j});
+    if (!j.found) {
+        step->outcome = TL_STEP_DENIED;
+        step->reason = tl_mem_copy(unknown, sizeof unknown - 1u);
+    }
+}
+
+/* ---- sending ---- */
+
+static enum tl_status submit(struct tl_acting *a, struct tl_submitted_counts *done)
+{
+    struct tl_submitter *submitter = NULL;
+    enum tl_status status =
+        tl_submitter_open(&submitter, a->ws->client, TL_ENVELOPE_ENTRIES_MAX, a->why);
+
+    if (status != TL_OK)
+        return status;
+    for (size_t i = 0; i < a->steps && status == TL_OK; i++)
+        if (a->step[i].bytes != NULL)
+            status =
+                tl_submitter_add(submitter, tl_bytes(a->step[i].bytes, a->step[i].len), a->why);
+    if (status == TL_OK)
+        status = tl_submitter_flush(submitter, a->why);
+    *done = *tl_submitter_counts(submitter);
+    tl_submitter_close(submitter);
+    return status;
+}
+
+void tl_act_send(struct tl_acting *a)
+{
+    struct tl_submitted_counts done = {0};
+    uint64_t span[2];
+    union tl_body body;
+    uint16_t type;
+    bool any = false;
+
+    for (size_t i = 0; i < a->steps; i++)
+        any = any || a->step[i].bytes != NULL;
+    if (a->status != TL_OK || !any)
+        return;
+    span[0] = a->book->next;
+    a->status = tl_why_wrap(a->why, submit(a, &done), "cannot submit the entries");
+    if (a->status != TL_OK)
+        return;
+    span[1] = done.first_leaf + done.leaves;
+    /* This waits until the node shows the block. */
+    a->status = tl_outcome_at(a->ws->client, span[1] - 1u, &type, &body, a->why);
+    if (a->status == TL_OK)
+        a->status = tl_workspace_book(a->ws, &a->book, a->why);
+    for (size_t i = 0; i < a->steps && a->status == TL_OK; i++)
+        if (a->step[i].bytes != NULL)
+            judge(a, &a->step[i], span);
+    if (a->status == TL_OK)
+        a->status = tl_casebook_status(a->book, a->why);
+    (void)tl_why_wrap(a->why, a->status, "the entries are final, but their effect is not known");
+}
+
+enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink)
+{
+    tl_act_send(a);
+    tl_act_report(a, sink);
+    return tl_act_free(a);
+}

@@ -1,0 +1,187 @@
+/* Stops collection and lets it go on: disputes and holds. */
+#include "act.h"
+
+#include "base/tell.h"
+#include "records/links.h"
+
+/* ---- disputes ---- */
+
+static uint8_t regime_of(const struct tl_acting *a, const struct tl_case *c)
+{
+    if (c->debt_class == TL_DEBT_COMMERCIAL)
+        return TL_REGIME_COMMERCIAL;
+    return c->debt_class == TL_DEBT_CONSUMER && c->owner != a->self ? TL_REGIME_FDCPA
+                                                                    : TL_REGIME_CONTRACT;
+}
+
+/* A written dispute may stop more than the oral one before it. */
+static bool is_disputed_so(const struct tl_case *c, const struct tl_body_dispute *body)
+{
+    struct tl_list open = c->disputes;
+    struct tl_open_dispute one;
+
+    while (tl_list_next(&open, &tl_open_dispute_record, &one))
+        if (one.reason == body->reason && one.disputed_minor == body->disputed_minor &&
+            one.regime == body->regime &&
+            (!body->written || one.regime != TL_REGIME_FDCPA || one.hold != TL_HOLD_DISPUTE))
+            return true;
+    return false;
+}
+
+static int64_t invoice_amount(struct tl_acting *a, const struct tl_amount *amount)
+{
+    char money[TL_MONEY_TEXT];
+    int64_t minor;
+
+    if (amount->text == NULL && amount->minor == 0 && a->target->currency == NULL)
+        return 0;
+    minor = tl_act_amount(a, amount, false);
+    if (minor != 0 && a->whole)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "an amount needs one invoice, not a customer");
+    if (a->status == TL_OK && minor > tl_case_balance(&a->debt[0].c) + a->debt[0].c.paid_minor)
+        tl_act_fail(a, TL_ERR_USAGE, "amount", "%s is more than the invoice",
+                    tl_act_money(money, a, minor));
+    return minor;
+}
+
+enum tl_status tl_dispute(struct tl_workspace *ws, const struct tl_dispute_request *request,
+                          struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_act_step step = {.type = TL_ENTRY_DISPUTE_OPENED, .what = "dispute"};
+    struct tl_acting a;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    step.amount_minor = invoice_amount(&a, &request->amount);
+    tl_act_name(&a, "dispute", step.amount_minor);
+    for (; step.debt < a.debts; step.debt++) {
+        const struct tl_case *c = &a.debt[step.debt].c;
+        const struct tl_body_dispute body = {
+            tl_bytes_str(a.ref), request->has_regime ? (uint8_t)request->regime : regime_of(&a, c),
+            (uint8_t)request->reason, step.amount_minor, request->written};
+
+        if (!a.whole || tl_act_owes(&a.debt[step.debt]))
+            tl_act_add(&a, step,
+                       request->target.ref == NULL && is_disputed_so(c, &body) ? NULL : &body);
+    }
+    if (a.steps == 0)
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the customer has no open invoice");
+    return tl_act_end(&a, sink);
+}
+
+static bool dispute_meant(struct tl_acting *a, size_t debt, const char *name,
+                          struct tl_open_dispute *out)
+{
+    struct tl_list open = a->debt[debt].c.disputes;
+    struct tl_hash hash;
+
+    if (name == NULL && open.count > 1)
+        tl_act_fail(a, TL_ERR_USAGE, "dispute", "'%s' has several open disputes",
+                    a->debt[debt].number);
+    tl_hash_domain(&hash, "tallystick/dispute/v1", tl_bytes_str(name != NULL ? name : ""));
+    while (tl_list_next(&open, &tl_open_dispute_record, out))
+        if (name == NULL || out->name == tl_get_u64be(hash.b))
+            return true;
+    return false;
+}
+
+enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_end_request *request,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    static const char *const words[] = {"dispute rejected", "dispute withdrawn", "dispute upheld"};
+    const bool upheld = request->outcome == TL_ENDS_UPHELD;
+    struct tl_act_step step = {.type = TL_ENTRY_DISPUTE_RESOLVED};
+    struct tl_body_resolution body = {
+        .dispute = tl_bytes_str(request->dispute != NULL ? request->dispute : ""),
+        .outcome =
+            request->outcome == TL_ENDS_REJECTED ? TL_OUTCOME_REJECTED : TL_OUTCOME_WITHDRAWN};
+    struct tl_open_dispute dispute;
+    struct tl_acting a;
+    int64_t amount;
+
+    if ((unsigned)request->outcome > TL_ENDS_UPHELD)
+        return tl_why_field(why, TL_ERR_USAGE, "outcome", "the outcome is not known");
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    amount = invoice_amount(&a, &request->amount);
+    if (amount != 0 && !upheld)
+        tl_act_fail(&a, TL_ERR_USAGE, "amount", "only an upheld dispute takes an amount off");
+    tl_act_name(&a, "resolve", amount);
+    for (step.what = words[request->outcome]; step.debt < a.debts; step.debt++) {
+        step.amount_minor = 0;
+        if (tl_act_has_ref(&a, step.debt, step.type, a.ref) &&
+            a.debt[step.debt].c.disputes.count == 0)
+            tl_act_add(&a, step, NULL);
+        if (!dispute_meant(&a, step.debt, request->dispute, &dispute))
+            continue;
+        /* "In full" cancels the whole debt, also where only a part was disputed. */
+        if (upheld) {
+            step.amount_minor = body.corrected_minor =
+                amount != 0 ? amount : dispute.disputed_minor;
+            body.outcome = step.amount_minor != 0 ? TL_OUTCOME_UPHELD_PART : TL_OUTCOME_UPHELD_FULL;
+        }
+        tl_act_add(&a, step, &body);
+    }
+    if (a.steps == 0)
+        tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such open dispute",
+                    request->target.name);
+    return tl_act_end(&a, sink);
+}
+
+/* ---- holds ---- */
+
+static void hold_debts(struct tl_acting *a, bool release, enum tl_hold kind)
+{
+    struct tl_act_step step = {.type = release ? TL_ENTRY_HOLD_RELEASE : TL_ENTRY_HOLD_SET,
+                               .what = release ? "release" : "hold"};
+
+    for (; step.debt < a->debts; step.debt++) {
+        const struct tl_case *c = &a->debt[step.debt].c;
+        const bool changes = ((c->manual_holds >> kind & 1u) != 0) == release;
+
+        if (!a->whole || !tl_case_ended(c) || (release && changes))
+            tl_act_add(a, step, changes ? &(struct tl_body_hold){.hold = (uint8_t)kind} : NULL);
+        for (uint32_t i = 0; release && !tl_case_ended(c) && i < TL_HOLDS; i++)
+            if ((c->holds >> i & 1u) != 0 && (i != kind || (c->fact_holds >> i & 1u) != 0))
+                tl_warn(tl_workspace_listener(a->ws), NULL, "'%s' still has the hold %s",
+                        a->debt[step.debt].number, tl_name_of(&tl_hold_names, i));
+    }
+}
+
+static bool only_repeats(const struct tl_acting *a)
+{
+    bool known = false;
+
+    for (size_t i = 0; i < a->debts; i++)
+        known = known || (a->steps > 0 && tl_act_has_ref(a, i, a->step[0].type, a->ref));
+    return known;
+}
+
+enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *request,
+                       struct tl_sink *sink, struct tl_why *why)
+{
+    const enum tl_hold kind = request->has_kind ? request->kind : TL_HOLD_MANUAL;
+    struct tl_acting a;
+    uint32_t held = 0;
+
+    if ((unsigned)kind >= TL_HOLDS)
+        return tl_why_field(why, TL_ERR_USAGE, "kind", "the kind of hold is not known");
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    if (request->target.currency != NULL)
+        tl_act_fail(&a, TL_ERR_USAGE, "currency", "a hold is for debts in any currency");
+    if (a.status == TL_OK && a.customer != NULL)
+        held = tl_customer_holds(a.records, a.customer);
+    if (!a.whole && request->release && (held >> kind & 1u) != 0)
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL,
+                    "the hold is on all debts of customer '%s'; release the customer", a.customer);
+    tl_act_name(&a, request->release ? "release" : "hold", kind);
+    hold_debts(&a, request->release, kind);
+    /* The records come first: after a crash, the next import completes a hold. */
+    if (a.status == TL_OK && a.whole && !only_repeats(&a)) {
+        tl_workspace_warn_apart(ws, "the hold will not cover invoices that colleagues import");
+        a.status =
+            tl_customer_holds_set(a.records, a.customer,
+                                  request->release ? held & ~(1u << kind) : held | 1u << kind, why);
+        if (a.status == TL_OK && !request->release)
+            tl_inform(tl_workspace_listener(ws), NULL, "the hold also covers later invoices");
+    }
+    return tl_act_end(&a, sink);
+}

@@ -1,0 +1,204 @@
+/* Finds the invoice or the customer that an operation means. */
+#include "act.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "client/names.h"
+#include "records/links.h"
+#include "workspace/find_case.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+void tl_act_fail(struct tl_acting *a, enum tl_status status, const char *field, const char *format,
+                 ...)
+{
+    va_list args;
+
+    if (a->status != TL_OK)
+        return;
+    va_start(args, format);
+    (void)vsnprintf(a->why->text, sizeof a->why->text, format, args);
+    va_end(args);
+    a->why->field = field;
+    a->status = status;
+}
+
+const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt)
+{
+    tl_hex(out, tl_bytes(debt->c.id.b, TL_ID_BYTES));
+    return out;
+}
+
+bool tl_act_owes(const struct tl_act_debt *debt)
+{
+    return !tl_case_ended(&debt->c) && tl_case_net(&debt->c) > 0;
+}
+
+static char *copy(const struct tl_cell *cell)
+{
+    return tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
+}
+
+static bool take_debt(void *host, const struct tl_db_row *row)
+{
+    struct tl_acting *a = host;
+    struct tl_act_debt debt = {.record = copy(&row->cell[0])};
+
+    if (tl_case_decode(&debt.c, tl_bytes(debt.record, row->cell[0].bytes.len)) != TL_OK)
+        tl_act_fail(a, TL_ERR_CORRUPT, NULL, "a case in the reporting database is damaged");
+    if (a->status != TL_OK || debt.c.undone ||
+        (debt.c.owner != a->self && debt.c.holder != a->self)) {
+        tl_mem_free(debt.record);
+        return a->status == TL_OK;
+    }
+    debt.number = copy(&row->cell[1]);
+    if (a->customer == NULL && row->cell[2].kind == TL_CELL_TEXT)
+        a->customer = copy(&row->cell[2]);
+    a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
+    a->debt[a->debts++] = debt;
+    return true;
+}
+
+static int oldest_first(const void *left, const void *right)
+{
+    const struct tl_case *a = &((const struct tl_act_debt *)left)->c;
+    const struct tl_case *b = &((const struct tl_act_debt *)right)->c;
+    const int32_t a_on = a->due_on != TL_DATE_NONE ? a->due_on : a->opened_on;
+    const int32_t b_on = b->due_on != TL_DATE_NONE ? b->due_on : b->opened_on;
+
+    if (a_on != b_on)
+        return a_on < b_on ? -1 : 1;
+    if (a->opened_on != b->opened_on)
+        return a->opened_on < b->opened_on ? -1 : 1;
+    return strcmp(((const struct tl_act_debt *)left)->number,
+                  ((const struct tl_act_debt *)right)->number);
+}
+
+void tl_act_load(struct tl_acting *a, const char *condition, const char *value)
+{
+    const struct tl_cell cell = tl_cell_text(value);
+    char sql[320];
+
+    if (a->status != TL_OK)
+        return;
+    (void)snprintf(sql, sizeof sql,
+                   "SELECT c.record, coalesce(n.number, c.case_id), n.customer FROM case_now c LEFT"
+                   " JOIN name n ON n.case_id = c.case_id WHERE c.party <> 0 AND %s",
+                   condition);
+    tl_db_each(a->book->db, sql, &cell, value != NULL, &(struct tl_db_visitor){take_debt, a});
+    if (a->status == TL_OK)
+        a->status = tl_casebook_status(a->book, a->why);
+    if (a->debts > 1)
+        qsort(a->debt, a->debts, sizeof *a->debt, oldest_first);
+}
+
+void tl_act_open(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
+                 struct tl_why *why)
+{
+    struct tl_member member;
+
+    *a = (struct tl_acting){.ws = ws, .target = target, .why = why};
+    a->on = target->on.given ? target->on.days : tl_today();
+    if (a->on > tl_today_anywhere())
+        tl_act_fail(a, TL_ERR_USAGE, "on", "the date is in the future");
+    if (target->ref != NULL && (target->ref[0] == '\0' || strlen(target->ref) > TL_EXT_REF_MAX))
+        tl_act_fail(a, TL_ERR_USAGE, "ref", "a reference has 1 to %u bytes", TL_EXT_REF_MAX);
+    if (a->status == TL_OK)
+        a->status = tl_workspace_book(ws, &a->book, why);
+    if (a->status == TL_OK)
+        a->status = tl_workspace_records(ws, &a->records, why);
+    if (a->status == TL_OK)
+        a->self =
+            (uint32_t)tl_genesis_find(tl_names(ws->client), tl_bytes_str(ws->key.member), &member);
+}
+
+static void load_customer(struct tl_acting *a)
+{
+    char *linked = tl_link_of(a->records, tl_bytes_str(a->target->name), NULL);
+
+    a->status = tl_db_status(a->records->db, a->why);
+    tl_act_load(a, "n.customer = ?", linked != NULL ? linked : a->target->name);
+    tl_mem_free(linked);
+    a->whole = a->debts > 0;
+    for (size_t i = 1; i < a->debts; i++)
+        if (a->debt[i].c.owner != a->debt[0].c.owner)
+            tl_act_fail(a, TL_ERR_USAGE, NULL,
+                        "several creditors have a customer '%s'; name an invoice", a->customer);
+}
+
+static void load_invoice(struct tl_acting *a)
+{
+    const char *name = a->target->name;
+    struct tl_why cause = {0};
+    char hex[TL_ACT_HEX];
+    struct tl_id id;
+    const enum tl_status status =
+        tl_workspace_case(a->ws, &(struct tl_case_name){.name = name}, &id, &cause);
+
+    if (status == TL_ERR_USAGE && cause.field != NULL)
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "no %s has the number '%.100s'",
+                    a->target->kind == TL_TARGET_INVOICE ? "invoice" : "invoice or customer", name);
+    if (status != TL_OK) {
+        tl_act_fail(a, status, NULL, "%s", cause.text);
+        return;
+    }
+    tl_hex(hex, tl_bytes(id.b, TL_ID_BYTES));
+    tl_act_load(a, "c.case_id = ?", hex);
+    if (a->debts == 0)
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "your member owns or holds no debt '%s'", name);
+}
+
+static bool is_invoice_too(const struct tl_acting *a)
+{
+    const struct tl_cell name = tl_cell_text(a->target->name);
+
+    return tl_db_number(a->book->db,
+                        "SELECT count(*) FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+                        " c.party <> 0 AND n.number = ?",
+                        &name, 1, 0) > 0;
+}
+
+void tl_act_begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
+                  enum tl_target_kind need, struct tl_why *why)
+{
+    const enum tl_target_kind kind = need != TL_TARGET_EITHER ? need : target->kind;
+
+    tl_act_open(a, ws, target, why);
+    if (target->name == NULL || target->name[0] == '\0')
+        tl_act_fail(a, TL_ERR_USAGE, "name", "an invoice or customer number is needed");
+    if (target->kind != TL_TARGET_EITHER && target->kind != kind)
+        tl_act_fail(a, TL_ERR_USAGE, "kind", "this is only for %s",
+                    need == TL_TARGET_INVOICE ? "one invoice" : "a customer");
+    if (a->status == TL_OK && kind != TL_TARGET_INVOICE)
+        load_customer(a);
+    if (a->status == TL_OK && a->whole && kind == TL_TARGET_EITHER && is_invoice_too(a))
+        tl_act_fail(a, TL_ERR_USAGE, "kind", "'%s' is the number of both an invoice and a customer",
+                    target->name);
+    if (a->status == TL_OK && !a->whole && kind == TL_TARGET_CUSTOMER)
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "no customer has the number '%.100s'",
+                    target->name);
+    if (a->status == TL_OK && !a->whole)
+        load_invoice(a);
+    if (a->status == TL_ERR_NOT_FOUND && need == TL_TARGET_INVOICE && why->field != NULL)
+        (void)tl_why_field(why, a->status, "name", "your member has no invoice '%.100s'",
+                           target->name);
+}
+
+enum tl_status tl_act_free(struct tl_acting *a)
+{
+    for (size_t i = 0; i < a->debts; i++) {
+        tl_mem_free(a->debt[i].record);
+        tl_mem_free(a->debt[i].number);
+    }
+    for (size_t i = 0; i < a->steps; i++) {
+        tl_mem_free(a->step[i].bytes);
+        tl_mem_free(a->step[i].reason);
+    }
+    tl_mem_free(a->debt);
+    tl_mem_free(a->step);
+    tl_mem_free(a->customer);
+    tl_json_free(a->installments);
+    return a->status;
+}

@@ -1,0 +1,199 @@
+/* Changes what is owed when: a void, a due date, a promise, a plan. */
+#include "act.h"
+
+#include "base/tell.h"
+
+#include "tl/arrangement.h"
+
+enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *request,
+                       struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_act_step step = {.type = TL_ENTRY_CANCEL_DEBT, .what = "void"};
+    const struct tl_case *c;
+    struct tl_acting a;
+    int64_t paid;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
+    (void)tl_act_amount(&a, &(struct tl_amount){0}, false);
+    if (a.status != TL_OK)
+        return tl_act_free(&a);
+    c = &a.debt[0].c;
+    paid = tl_act_put_in(&a);
+    tl_act_name(&a, "void", 0);
+    /* Without the void, the credit note alone would be wrong. */
+    if (c->owner != a.self)
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "only the creditor can void an invoice");
+    if (tl_case_ended(c) && c->stage != TL_STAGE_PAID && c->stage != TL_STAGE_CANCELLED)
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the debt has ended: it is %s",
+                    tl_name_of(&tl_stage_names, c->stage));
+    if (paid > 0 && paid + tl_case_net(c) > 0 && !request->keep_payments &&
+        c->stage != TL_STAGE_CANCELLED)
+        tl_act_add(&a,
+                   (struct tl_act_step){0, TL_ENTRY_ADJUSTMENT, "credit note",
+                                        .amount_minor = paid + tl_case_net(c)},
+                   &(struct tl_body_adjustment){.reason = TL_ADJUST_RETURNED_GOODS,
+                                                .amount_minor = -paid - tl_case_net(c)});
+    tl_act_add(&a, step,
+               c->stage == TL_STAGE_CANCELLED ? NULL : &(struct tl_body_cancel){TL_CANCEL_ERROR});
+    return tl_act_end(&a, sink);
+}
+
+enum tl_status tl_due_date(struct tl_workspace *ws, const struct tl_due_date_request *request,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    const int32_t due_on = request->due_on.days;
+    struct tl_acting a;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
+    (void)tl_act_amount(&a, &(struct tl_amount){0}, false);
+    if (!request->due_on.given)
+        tl_act_fail(&a, TL_ERR_USAGE, "due_on", "a due date is needed");
+    if (a.status == TL_OK && due_on < a.debt[0].c.opened_on)
+        tl_act_fail(&a, TL_ERR_USAGE, "due_on", "that date is before the invoice's own");
+    tl_act_name(&a, "due", due_on);
+    if (a.status == TL_OK)
+        tl_act_add(&a,
+                   (struct tl_act_step){0, TL_ENTRY_DUE_DATE, "due date", .due = request->due_on},
+                   a.debt[0].c.due_on == due_on ? NULL : &(struct tl_body_reage){due_on});
+    return tl_act_end(&a, sink);
+}
+
+enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
+                                 const struct tl_promise_to_pay_request *request,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_act_step step = {
+        .type = TL_ENTRY_PROMISE_TO_PAY, .what = "promise", .due = request->pay_by};
+    char money[TL_MONEY_TEXT];
+    struct tl_acting a;
+    int64_t amount;
+    int64_t left = 0;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    amount = tl_act_amount(&a, &request->amount, true);
+    if (!request->pay_by.given || request->pay_by.days < a.on)
+        tl_act_fail(&a, TL_ERR_USAGE, "pay_by", "a promise needs a date that is not in the past");
+    tl_act_name(&a, "promise", amount + request->pay_by.days);
+    if (a.status == TL_OK && a.whole) {
+        left = tl_act_divide(&a, amount);
+    } else if (a.status == TL_OK) {
+        a.debt[0].share = amount;
+        left = amount - tl_case_owed(&a.debt[0].c, request->pay_by.days - 1);
+    }
+    if (left > 0)
+        tl_act_fail(&a, TL_ERR_REFUSED, "amount", "'%s' owes only %s%s", request->target.name,
+                    tl_act_money(money, &a, amount - left), a.whole ? " that is undisputed" : "");
+    for (; step.debt < a.debts; step.debt++) {
+        const struct tl_case *c = &a.debt[step.debt].c;
+        const struct tl_body_promise body = {a.debt[step.debt].share, request->pay_by.days};
+
+        step.amount_minor = body.amount_minor;
+        if (body.amount_minor > 0)
+            tl_act_add(&a, step,
+                       c->promise_on == body.pay_by_on && c->promise_minor == body.amount_minor
+                           ? NULL
+                           : &body);
+    }
+    return tl_act_end(&a, sink);
+}
+
+/* ---- plans ---- */
+
+struct planning {
+    struct tl_body_plan_interest body;
+    uint32_t periods;
+    int64_t sum[TL_DEAL_PARTS_MAX];
+};
+
+static void plan_debt(struct tl_acting *a, size_t debt, struct planning *p)
+{
+    const struct tl_case *c = &a->debt[debt].c;
+    struct tl_act_step step = {debt, TL_ENTRY_PLAN_OFFER_INTEREST, "plan",
+                               .amount_minor = tl_case_balance(c), .due = {true, p->body.first_on}};
+    struct tl_plan_row row;
+    struct tl_plan plan = {0};
+
+    p->body.principal_minor = step.amount_minor;
+    if (tl_act_has_ref(a, debt, TL_ENTRY_PLAN_ACCEPT, a->ref) && c->deal == TL_DEAL_PLAN)
+        p->body.principal_minor += c->paid_minor - c->deal_base_minor; /* as it was then */
+    else if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
+        tl_act_fail(a, TL_ERR_CONFLICT, NULL, "'%s' already has a plan or settlement",
+                    a->debt[debt].number);
+    if (c->segments.count != 0)
+        tl_act_fail(a, TL_ERR_REFUSED, "interest",
+                    "interest runs on '%s', so fixed installments would not add up to it",
+                    a->debt[debt].number);
+    if (tl_plan_init(&plan, p->body.principal_minor, 0, p->periods, p->body.parts) != TL_OK)
+        tl_act_fail(a, TL_ERR_USAGE, "installments", "the balance cannot be divided like that");
+    while (a->status == TL_OK && tl_plan_next(&plan, &row))
+        p->sum[row.number - 1u] += row.payment_minor;
+    tl_act_add(a, step, &p->body);
+    tl_act_add(a, (struct tl_act_step){.debt = debt, .type = TL_ENTRY_PLAN_ACCEPT},
+               &(union tl_body){0});
+}
+
+static void list_installments(struct tl_acting *a, const struct planning *p)
+{
+    a->installments = tl_json_array();
+    for (uint32_t i = 0; a->status == TL_OK && i < p->body.parts; i++) {
+        struct tl_json *row = tl_json_object();
+        int32_t due_on = TL_DATE_NONE;
+        char day[11];
+
+        if (tl_plan_due_on(&due_on, p->body.first_on, p->periods, i) != TL_OK)
+            tl_act_fail(a, TL_ERR_USAGE, "first_on", "the plan would end too late");
+        tl_date_text(day, due_on);
+        tl_json_set_int(row, "installment", i + 1);
+        tl_json_set_str(row, "due_on", day);
+        tl_json_set_int(row, "amount_minor", p->sum[i]);
+        tl_json_set_int(row, "currency", a->currency);
+        tl_json_add(a->installments, row);
+    }
+}
+
+static void plan_debts(struct tl_acting *a, struct planning *p)
+{
+    for (size_t i = 0; a->status == TL_OK && i < a->debts; i++) {
+        const struct tl_act_debt *debt = &a->debt[i];
+
+        if (tl_case_net(&debt->c) < 0 && a->whole)
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "the plan does not count the credit on '%s'", debt->number);
+        else if (tl_act_owes(debt) && a->whole && debt->c.disputes.count > 0)
+            tl_warn(tl_workspace_listener(a->ws), NULL, "'%s' is disputed, and not in the plan",
+                    debt->number);
+        else if (tl_act_owes(debt))
+            plan_debt(a, i, p);
+    }
+    if (a->steps == 0)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' owes nothing that a plan could cover",
+                    a->target->name);
+}
+
+enum tl_status tl_payment_plan(struct tl_workspace *ws,
+                               const struct tl_payment_plan_request *request, struct tl_sink *sink,
+                               struct tl_why *why)
+{
+    struct planning p = {.body = {.parts = (uint16_t)request->installments,
+                                  .step = TL_STEP_MONTH,
+                                  .grace_days = request->grace_days,
+                                  .first_on = request->first_on.days,
+                                  .expires_on = TL_DATE_NONE}};
+    struct tl_acting a;
+
+    if (request->every != TL_PLAN_MONTHLY)
+        p.body.step = request->every == TL_PLAN_WEEKLY ? TL_STEP_WEEK : TL_STEP_FORTNIGHT;
+    p.periods = (const uint32_t[]){52, 26, 12}[p.body.step];
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    (void)tl_act_amount(&a, &(struct tl_amount){0}, false);
+    if (request->installments == 0 || request->installments > TL_DEAL_PARTS_MAX)
+        tl_act_fail(&a, TL_ERR_USAGE, "installments", "a plan has 1 to %u installments",
+                    TL_DEAL_PARTS_MAX);
+    if (!request->first_on.given || request->first_on.days < a.on)
+        tl_act_fail(&a, TL_ERR_USAGE, "first_on",
+                    "the first installment needs a date that is not in the past");
+    tl_act_name(&a, "plan", request->installments);
+    plan_debts(&a, &p);
+    list_installments(&a, &p);
+    return tl_act_end(&a, sink);
+}

@@ -1,0 +1,146 @@
+/* Stores links between customers, and holds on them. */
+#include "links.h"
+
+#include "base/mem.h"
+
+#define MARK_BYTES 16u
+#define CHAIN_MAX  64u
+
+/* A link has a row for each case of the customer it leads to.  Their labels have the number. */
+static const char *const steps[] = {
+    "CREATE TABLE customer_link (mark BLOB NOT NULL, case_id TEXT NOT NULL, to_mark BLOB NOT NULL,"
+    " PRIMARY KEY (mark, case_id));"
+    "CREATE TABLE customer_hold (mark BLOB PRIMARY KEY, holds INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"customers", steps, sizeof steps / sizeof steps[0]};
+
+/* The cell borrows `mark`. */
+static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *records,
+                              struct tl_bytes customer, const struct tl_id *id)
+{
+    const bool alone = customer.len == 0 && id != NULL;
+
+    tl_records_derive(mark, tl_bytes(records->key.b, sizeof records->key.b),
+                      alone ? "customer of a case" : "customer",
+                      alone ? tl_bytes(id->b, TL_ID_BYTES) : customer);
+    return tl_cell_blob(tl_bytes(mark->b, MARK_BYTES));
+}
+
+/* ---- links ---- */
+
+struct following {
+    struct tl_records *records;
+    struct tl_bytes to_mark;
+    char *found;
+};
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct following *f = host;
+    struct tl_hash mark;
+
+    if (!label->erased &&
+        tl_bytes_eq(mark_of(&mark, f->records, label->customer, NULL).bytes, f->to_mark))
+        f->found = tl_mem_copy((const char *)label->customer.ptr, label->customer.len);
+    return false;
+}
+
+static bool take_link(void *host, const struct tl_db_row *row)
+{
+    struct following *f = host;
+    struct tl_id id;
+
+    f->to_mark = row->cell[1].bytes;
+    if (tl_cell_to_case(&id, &row->cell[0]))
+        tl_label_of(f->records, &id, &(struct tl_label_visitor){take_label, f});
+    return f->found == NULL;
+}
+
+bool tl_links_any(struct tl_records *records)
+{
+    return tl_db_has(records->db, "customer_link") &&
+           tl_db_number(records->db, "SELECT 1 FROM customer_link LIMIT 1", NULL, 0, 0) == 1;
+}
+
+char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const struct tl_id *id)
+{
+    char *last = NULL;
+
+    for (uint32_t i = tl_db_has(records->db, "customer_link") ? 0 : CHAIN_MAX; i < CHAIN_MAX; i++) {
+        struct following f = {.records = records};
+        struct tl_hash mark;
+        const struct tl_cell cell =
+            mark_of(&mark, records, last != NULL ? tl_bytes_str(last) : customer, id);
+
+        tl_db_few(records->db, "SELECT case_id, to_mark FROM customer_link WHERE mark = ?", &cell,
+                  1, &(struct tl_db_visitor){take_link, &f});
+        if (f.found == NULL)
+            break;
+        tl_mem_free(last);
+        last = f.found;
+    }
+    return last;
+}
+
+enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_change *link,
+                           struct tl_why *why)
+{
+    struct tl_hash marks[2];
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cells[] = {
+        mark_of(&marks[0], records, link->customer, link->id), tl_cell_text(NULL),
+        mark_of(&marks[1], records, tl_bytes_str(link->to != NULL ? link->to : ""), NULL)};
+    struct tl_labeling labeling;
+    const enum tl_status status = tl_records_need(records, &part, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_labels_begin(&labeling, records);
+    tl_db_put(records->db, "DELETE FROM customer_link WHERE mark = ?", cells, 1);
+    for (size_t i = 0; i < link->count; i++) {
+        cells[1] = tl_cell_case(hex, &link->cases[i]);
+        if (link->to != NULL)
+            tl_db_put(records->db, "INSERT INTO customer_link VALUES (?, ?, ?)", cells, 3);
+        /* Reporting databases copy the label again. */
+        tl_db_put(records->db,
+                  "UPDATE label SET place = ? WHERE case_id = ? AND sealed IS NOT NULL",
+                  (struct tl_cell[]){tl_cell_int(++labeling.place), cells[1]}, 2);
+    }
+    return tl_records_commit(records->db, why);
+}
+
+/* ---- holds ---- */
+
+bool tl_customer_holds_any(struct tl_records *records)
+{
+    return tl_db_has(records->db, "customer_hold") &&
+           tl_db_number(records->db, "SELECT max(holds) FROM customer_hold", NULL, 0, 0) != 0;
+}
+
+uint32_t tl_customer_holds(struct tl_records *records, const char *customer)
+{
+    struct tl_hash mark;
+    const struct tl_cell cell = mark_of(&mark, records, tl_bytes_str(customer), NULL);
+
+    if (!tl_db_has(records->db, "customer_hold"))
+        return 0;
+    return (uint32_t)tl_db_number(records->db, "SELECT holds FROM customer_hold WHERE mark = ?",
+                                  &cell, 1, 0);
+}
+
+enum tl_status tl_customer_holds_set(struct tl_records *records, const char *customer,
+                                     uint32_t holds, struct tl_why *why)
+{
+    struct tl_hash mark;
+    const struct tl_cell cells[] = {mark_of(&mark, records, tl_bytes_str(customer), NULL),
+                                    tl_cell_int(holds)};
+    const enum tl_status status = tl_records_need(records, &part, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(records->db);
+    tl_db_put(records->db,
+              "INSERT INTO customer_hold VALUES (?, ?) ON CONFLICT (mark) DO UPDATE SET holds ="
+              " excluded.holds",
+              cells, 2);
+    return tl_records_commit(records->db, why);
+}

@@ -1,0 +1,33 @@
+/* links.h -- what a member says of a whole customer: that it is another one, or is on hold.
+ *
+ * Labels keep the customer number that the creditor's files have.  Links apply where labels are
+ * copied to reporting databases, so an import cannot undo one, and removing one restores the
+ * number.  The tables hold only keyed hashes and case ids, so an erasure has nothing to remove.
+ * Failures stay in records->db, where no status is returned. */
+#ifndef TL_RECORDS_LINKS_H
+#define TL_RECORDS_LINKS_H
+
+#include "labels.h"
+
+bool tl_links_any(struct tl_records *records);
+/* tl_link_of gives the number that a customer is filed under (tl_mem_free), or NULL if it has no
+ * link.  A case without a customer number is known by `id`, which may otherwise be NULL. */
+char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const struct tl_id *id);
+
+struct tl_link_change {
+    struct tl_bytes customer; /* as for tl_link_of */
+    const struct tl_id *id;
+    const char *to;            /* NULL removes the link */
+    const struct tl_id *cases; /* all cases of both */
+    size_t count;
+};
+TL_MUST_USE enum tl_status tl_link_set(struct tl_records *records,
+                                       const struct tl_link_change *link, struct tl_why *why);
+
+/* Holds are bits of enum tl_hold. */
+bool tl_customer_holds_any(struct tl_records *records);
+uint32_t tl_customer_holds(struct tl_records *records, const char *customer);
+TL_MUST_USE enum tl_status tl_customer_holds_set(struct tl_records *records, const char *customer,
+                                                 uint32_t holds, struct tl_why *why);
+
+#endif
