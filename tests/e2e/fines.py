@@ -203,7 +203,8 @@ def policydiff(build, _rng):
 def history(node, name):
     """A case's story without the places it happens to stand at."""
     steps = node.ask("case", "history", name, map=small.MAP)
-    return [{k: v for k, v in step.items() if k not in ("leaf", "envelope", "inputs")} for step in steps]
+    return [{k: v for k, v in step.items() if k not in ("leaf", "envelope", "inputs")} for step in steps
+            if not step["type"].startswith("VAULT_")]
 
 
 def told(build, path, names, envelope, restarts):
@@ -220,7 +221,9 @@ def told(build, path, names, envelope, restarts):
         small.import_log(consortium, path, envelope=envelope)
         agreed = consortium.agree(120)
         node = consortium["creditor"]
-        return crash.books(node), {name: history(node, name) for name in names}, agreed
+        # An account number goes to the vault if its case is placed when an import ends, which adds records.
+        books = {case: {k: v for k, v in facts.items() if k not in ("entries", "leaves")} for case, facts in crash.books(node).items()}
+        return books, {name: history(node, name) for name in names}, agreed
 
 
 def reimport(build, rng):

@@ -28,14 +28,16 @@ def abandoned(build, _rng):
         consortium.start()
         ledger.payments = 0
         ledger.add("agency-a")
-        before, figures = consortium.agree(), creditor.ask("report", "ageing")
+        book = os.path.join(consortium.base, "elsewhere.db")  # the default one is lost with the machine
+        before, figures = consortium.agree(), creditor.ask("report", "ageing", book=book)
 
         restore(ledger, newer)
         ledger.use_plan(creditor)
         consortium.start("creditor")
         wait_until(lambda: "abandoned" in creditor.status()["waiting_for"], 30, "status to name the cause")
-        done = creditor.run("report", "ageing", check=False)
+        done = creditor.run("report", "ageing", book=book, check=False)
         expect(done.returncode == 12, f"a report from the abandoned history ended with {done.returncode}")
+        expect("not confirmed" in creditor.run("report", "ageing").stderr, "a new database gives such figures without a warning")
 
         creditor.stop()
         shutil.rmtree(os.path.join(creditor.dir, "data"))

@@ -45,6 +45,7 @@ struct tl_casebook {
     struct tl_book_records *records; /* while much is read */
     bool past_missing;               /* the node has not all of a case that came later */
     bool ahead;                      /* it has leaves that the node has not */
+    bool unconfirmed;                /* the node was restored, and waits for the other members */
     bool rebuilt;                    /* by the last update: it followed another history */
 };
 

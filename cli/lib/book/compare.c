@@ -136,6 +136,7 @@ enum tl_status tl_book_compare(struct tl_casebook *book, enum tl_book_is *is, st
     book->checked = book->stored;
     book->seen = node.tip;
     book->closed_on = node.closed_on;
+    book->unconfirmed = node.rejoining;
     *is = !same ? TL_BOOK_ASTRAY : node.is == TL_HISTORY_BEHIND ? TL_BOOK_AHEAD : TL_BOOK_FOLLOWS;
     if (!same && node.rejoining)
         return tl_why_set(

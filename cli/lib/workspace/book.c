@@ -110,6 +110,10 @@ void tl_workspace_book_warn(const struct tl_workspace *ws)
 {
     const struct tl_listener *listener = tl_workspace_listener(ws);
 
+    if (ws->book.unconfirmed)
+        tl_warn(listener, NULL,
+                "this node was restored, and the other members have not confirmed its history yet: "
+                "these figures may be outdated or wrong");
     if (ws->book.rebuilt)
         tl_warn(listener, NULL,
                 "the reporting database was rebuilt: it did not match the ledger's history, as "
