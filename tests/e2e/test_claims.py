@@ -105,6 +105,15 @@ def restored(ledger, letters):
     expect(export(ledger)[1] == {"already exported for letters, no result yet": 1}, "the result is not recorded again")
 
 
+def records_restored(ledger, letters):
+    """The backup is older than the export, so only a warning can prevent a second letter."""
+    test_history.restore(ledger)
+    ledger.tally("day", "close", "--until", "2025-05-31")
+    found, _, said = export(ledger)
+    expect(set(found) == set(letters) and "before the records were restored" in said, f"from the backup: {found} {said}")
+    expect(not set(found.values()) & set(letters.values()), f"a lost reference is used again: {found}")
+
+
 def claims(build, rng):
     with Ledger(build) as ledger:
         test_history.begin(ledger)
@@ -115,3 +124,4 @@ def claims(build, rng):
         letters = killed(ledger)
         second_user(ledger, letters)
         restored(ledger, letters)
+        records_restored(ledger, letters)

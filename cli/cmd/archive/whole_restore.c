@@ -7,6 +7,7 @@
 #include "copy.h"
 #include "records/copy.h"
 #include "replay/stopped.h"
+#include "work/restores.h"
 
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"
@@ -214,6 +215,13 @@ static enum tl_status take_genesis(struct restoring *r, struct tl_why *why)
     return save(r, r->genesis, why);
 }
 
+static enum tl_status take_records(struct restoring *r, const char *path, struct tl_why *why)
+{
+    const enum tl_status status = save(r, path, why);
+
+    return status == TL_OK ? tl_restores_note(path, why) : status;
+}
+
 /* ---- all of it ---- */
 
 static enum tl_status take(struct restoring *r, const char *name, struct tl_why *why)
@@ -233,7 +241,9 @@ static enum tl_status take(struct restoring *r, const char *name, struct tl_why 
     place = file_place(r, name, room);
     if (place == NULL)
         place = folder_place(r, name, room);
-    return place != NULL ? save(r, place, why) : no_place(name, why);
+    if (place == NULL)
+        return no_place(name, why);
+    return is_records(name) ? take_records(r, place, why) : save(r, place, why);
 }
 
 static enum tl_status take_all(struct restoring *r, struct tl_why *why)

@@ -3,6 +3,13 @@
 
 #include <inttypes.h>
 
+/* Whether an export that a restore lost can have known this day.  The margin is for time zones, and
+ * for lists made a day ahead. */
+static bool before_restore(const struct tl_outgoing *o, int32_t day, int32_t margin)
+{
+    return o->restored_s != 0 && day <= o->restored_s / 86400 + margin;
+}
+
 /* Unlike every one that any of its steps had: their entries are told apart by its number. */
 static void make_reference(struct tl_outgoing *o, const struct tl_outgoing_place *place,
                            size_t count, char out[TL_GIVEN_REFERENCE])
@@ -21,6 +28,9 @@ static void make_reference(struct tl_outgoing *o, const struct tl_outgoing_place
     len = snprintf(out, TL_GIVEN_REFERENCE, "%" PRIu64 "-%04d%02d%02d%s", first->leaf,
                    (int)date.year, (int)date.month, (int)date.day, mail);
     o->renamed += times > 0;
+    /* A vendor may still report a lost reference, which must not mean another letter by then. */
+    if (times == 0 && before_restore(o, o->day, 2))
+        times = 100u + (uint32_t)(o->restored_s % 9000);
     if (times > 0)
         (void)snprintf(out + len, TL_GIVEN_REFERENCE - (size_t)len, "%s%u",
                        mail[0] != '\0' ? "" : "-", (unsigned)times + 1u);
@@ -50,6 +60,7 @@ static void keep_steps(struct tl_outgoing *o, const struct tl_outgoing_place *pl
 static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     size_t repeats[TL_GIVEN_EXPORTED] = {0};
+    size_t doubtful = 0;
 
     for (size_t i = 0; i < row->count; i++) {
         const struct tl_given_status status =
@@ -63,7 +74,10 @@ static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
         }
         if (status.state < TL_GIVEN_EXPORTED)
             repeats[status.state]++;
+        doubtful += status.state == TL_GIVEN_FREE &&
+                    before_restore(o, o->due.item[row->place[i].step].step_on, 0);
     }
+    o->doubtful += doubtful;
     o->found[TL_GIVEN_FAILED] += repeats[TL_GIVEN_FAILED];
     o->found[TL_GIVEN_MINE] += repeats[TL_GIVEN_MINE];
     return true;

@@ -128,7 +128,7 @@ static bool take_due(void *host, const struct tl_db_row *row)
         tl_book_damaged(l->book, "case", row->cell[5].bytes);
         return false;
     }
-    if (due.leaf != 0)
+    if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
     due.came_back = row->cell[7].number > 0;
     due.correction = rule_is(&row->cell[2], "engine.correction");

@@ -31,6 +31,7 @@ struct tl_due {
     uint64_t leaf; /* that asks for it; 0: nothing is due, the debt is only named beside others */
     struct tl_id case_id;
     struct tl_hash step; /* of its kind, rule and day: unlike the leaf, the same after a restore */
+    int32_t step_on;     /* the day the step fell due */
     uint8_t kind;        /* enum tl_action_kind */
     bool correction;     /* a notice of another amount than the last letter named */
     bool suit;           /* a notice that a suit was released */

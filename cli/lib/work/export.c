@@ -1,6 +1,7 @@
 /* Runs the stages of an export (outgoing.h), and ends its claim. */
 #include "list.h"
 #include "outgoing.h"
+#include "restores.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -70,6 +71,8 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
         status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK)
         status = tl_given_open(&o->given, records, why);
+    if (status == TL_OK)
+        status = tl_restores_last(records, &o->restored_s, why);
     if (status == TL_OK)
         status = tl_workspace_book(ws, &o->book, why);
     if (status != TL_OK)

@@ -40,6 +40,7 @@ struct tl_outgoing {
     uint64_t limit;
     int32_t day; /* the first open business day */
     int32_t pay_by;
+    int64_t restored_s; /* see restores.h */
     struct tl_client *client;
     struct tl_casebook *book;
     const struct tl_listener *listener;
@@ -53,6 +54,7 @@ struct tl_outgoing {
     size_t rows;
     struct tl_json *skipped;
     size_t beyond;                 /* steps that the limit leaves for another export */
+    size_t doubtful;               /* steps that an export lost in a restore may have had */
     size_t renamed;                /* rows that had another reference on this day */
     size_t found[TL_GIVEN_STATES]; /* steps, by what earlier exports did with them */
 };

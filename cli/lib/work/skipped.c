@@ -74,6 +74,11 @@ void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows)
     if (o->renamed > 0)
         tl_inform(o->listener, NULL,
                   "%zu rows were on an earlier list today and have a new reference", o->renamed);
+    if (o->doubtful > 0)
+        tl_warn(o->listener, NULL,
+                "%zu of these items fell due before the records were restored, and may have been "
+                "exported after the backup: check the list against your vendor's files",
+                o->doubtful);
     warn(o, TL_GIVEN_MINE, NULL, "in your earlier export today: do not send both lists");
     warn(o, TL_GIVEN_FAILED, NULL, "in an export that failed: discard any partial file from it");
     warn(o, TL_GIVEN_CLAIMED, "again",

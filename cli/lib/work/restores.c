@@ -1,0 +1,33 @@
+/* Keeps the times of restores in the member's records. */
+#include "restores.h"
+
+#include "tl/clock.h"
+
+static const char *const steps[] = {"CREATE TABLE given_restore (time_s INTEGER PRIMARY KEY)"};
+static const struct tl_records_part part = {"restores", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_restores_note(const char *path, struct tl_why *why)
+{
+    const struct tl_cell now = tl_cell_int((int64_t)(tl_clock_wall_ms() / 1000u));
+    struct tl_records records = {.db = NULL};
+    enum tl_status status = tl_db_open(&records.db, path, why);
+
+    if (status == TL_OK)
+        status = tl_records_need(&records, &part, why);
+    if (status == TL_OK) {
+        tl_db_put(records.db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING", &now,
+                  1);
+        status = tl_db_status(records.db, why);
+    }
+    tl_db_close(records.db);
+    return status;
+}
+
+enum tl_status tl_restores_last(struct tl_records *records, int64_t *time_s, struct tl_why *why)
+{
+    *time_s = tl_db_has(records->db, "given_restore")
+                  ? tl_db_number(records->db, "SELECT coalesce(max(time_s), 0) FROM given_restore",
+                                 NULL, 0, 0)
+                  : 0;
+    return tl_db_status(records->db, why);
+}

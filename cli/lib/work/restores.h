@@ -1,0 +1,16 @@
+/* restores.h -- when the member's records last came back from a backup.
+ *
+ * They lack the exports made after that backup, so an export cannot rule out that it repeats one.
+ */
+#ifndef TL_WORK_RESTORES_H
+#define TL_WORK_RESTORES_H
+
+#include "records/records.h"
+
+/* Notes the present time in a records file that was just restored. */
+TL_MUST_USE enum tl_status tl_restores_note(const char *path, struct tl_why *why);
+/* *time_s is Unix time, or 0: never. */
+TL_MUST_USE enum tl_status tl_restores_last(struct tl_records *records, int64_t *time_s,
+                                            struct tl_why *why);
+
+#endif
