@@ -4,16 +4,20 @@
 #include "tl/post.h"
 
 static const struct tl_opt options[] = {
+    {"catch-up", NULL, "close every open day through yesterday; safe to run every morning"},
     {"until", "DATE",
      "close every open day through this one (default: one day, never after today)"},
     TL_OPT_TO,
     TL_OPT_END};
 
-static const struct tl_hint hints[] = {{"until", "a closed day cannot be reopened"}, {NULL, NULL}};
+static const struct tl_hint hints[] = {
+    {"until", "a closed day cannot be reopened"},
+    {"catch_up", "to close only days that are over, use: tally day close --catch-up"},
+    {NULL, NULL}};
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_day_close_request request = {0};
+    struct tl_day_close_request request = {.catch_up = tl_opt_given(&call->args, "catch-up")};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
@@ -25,10 +29,11 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 
 const struct tl_cmd tl_cmd_day_close = {
     .name = "day close",
-    .usage = "[--until DATE]",
+    .usage = "[--catch-up | --until DATE]",
     .summary = "close a business day and run its timers",
-    .more = "A closed day cannot be reopened.  The command waits until all timers have run.",
-    .example = "tally day close --until 2026-03-31",
+    .more = "A closed day cannot be reopened.  The command waits until all timers have run.\n"
+            "Without an option, it closes the next open day.  If that is today, it warns.",
+    .example = "tally day close --catch-up\ntally day close --until 2026-03-31",
     .options = options,
     .hints = hints,
     .act = act};

@@ -26,11 +26,14 @@ static enum tl_status close_days(struct tl_client *client,
 
     if (status != TL_OK)
         return status;
-    if (!request->until.given) /* never tomorrow: a close cannot be undone */
+    if (request->catch_up)
+        until = tl_today() - 1 > *closed_on ? tl_today() - 1 : *closed_on;
+    else if (!request->until.given) /* never tomorrow: a close cannot be undone */
         until = *closed_on < tl_today() ? *closed_on + 1 : *closed_on;
     if (until <= *closed_on)
         tl_inform(tl_client_listener(client), NULL, "%s",
                   request->until.given ? "that day is already closed"
+                  : request->catch_up  ? "every day before today is closed"
                                        : "every day that has begun is closed");
     if (until > *closed_on || left)
         status = tl_days_close(client, until, days, why);
@@ -52,6 +55,8 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
             ? request->until.days < TL_DATE_MIN || request->until.days > TL_DATE_MAX
             : request->until.days != 0)
         return tl_why_set(why, TL_ERR_USAGE, "the last day to close is not a valid date");
+    if (request->catch_up && request->until.given)
+        return tl_why_set(why, TL_ERR_USAGE, "either catch up or name the last day, not both");
     tl_date_text(date, request->until.days);
     if (request->until.days > tl_today_anywhere())
         return tl_why_field(why, TL_ERR_USAGE, "until", "cannot close '%s': that day is not over",
@@ -64,8 +69,10 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
         return tl_why_wrap(why, status, "cannot close days (%" PRIu64 " were sent)", days);
     tl_date_text(date, closed_on);
     if (days > 0 && closed_on >= tl_today())
-        tl_inform(tl_workspace_listener(ws), NULL,
-                  "%s is closed before it is over: work lists are now for the next day", date);
+        tl_warn(tl_workspace_listener(ws), "catch_up",
+                "%s is closed before it is over: its deadlines have passed, and work lists are now "
+                "for the next day",
+                date);
     row = tl_json_object();
     tl_json_set_int(row, "days_closed", (int64_t)days);
     tl_json_set_str(row, "business_date", date);

@@ -86,6 +86,7 @@ TL_MUST_USE enum tl_status tl_payment_split(struct tl_workspace *ws,
 
 struct tl_day_close_request {
     struct tl_day until; /* not given: the next open day, if it has begun */
+    bool catch_up;       /* instead: every open day through yesterday, which may be none */
 };
 
 /* Closes business days, which cannot be undone, and waits until their timers have run. */
