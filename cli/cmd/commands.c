@@ -105,6 +105,7 @@ const struct tl_subject tl_subjects[] = {
      {
          &tl_cmd_work,
          &tl_cmd_work_done,
+         &tl_cmd_work_next,
          &tl_cmd_work_approvals,
          &tl_cmd_book_names,
      }},

@@ -76,6 +76,7 @@ extern const struct tl_cmd tl_cmd_book_check;
 extern const struct tl_cmd tl_cmd_book_names;
 extern const struct tl_cmd tl_cmd_work;
 extern const struct tl_cmd tl_cmd_work_done;
+extern const struct tl_cmd tl_cmd_work_next;
 extern const struct tl_cmd tl_cmd_work_approvals;
 extern const struct tl_cmd tl_cmd_totals;
 extern const struct tl_cmd tl_cmd_report;

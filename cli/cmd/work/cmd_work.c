@@ -13,7 +13,8 @@ static const struct tl_opt options[] = {
      "legal_review, dispute_answer (can be repeated)"},
     {"limit", "N", "at most this many rows"},
     {"for", "CHANNEL", "export for a vendor: letters, calls or email (also called mail)"},
-    {"deadline", "DAYS", "with --for letters: the days to pay that a demand gives (default: 14)"},
+    {"deadline", "DAYS",
+     "with --for letters: the days to pay that a demand gives (default: the policy's, or 14)"},
     {"again", NULL, "with --for: include what was exported before and has no result"},
     TL_BOOK_OPTIONS,
     TL_OPT_END};
@@ -21,7 +22,8 @@ static const struct tl_opt options[] = {
 static const struct tl_hint hints[] = {
     {"again", "to export them again, add --again"},
     {"kinds", "check --kind; the command's --help lists the kinds"},
-    {"open_days", "see: tally day close"},
+    {"open_days", "to close them, run: tally day close --catch-up"},
+    {"waive", "to waive a step, run: tally submit RECORD --case CASE --set act=KIND"},
     {"preview", "add --csv or --json to export the list with all its fields"},
     {NULL, NULL}};
 

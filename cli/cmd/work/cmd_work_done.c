@@ -13,6 +13,7 @@ static const struct tl_opt options[] = {
     {"date-column", "NAME", "the column that has the date, or none"},
     {"time-column", "NAME", "the column that has the time of day, or none"},
     {"date-order", "ORDER", "how to read 03/04/2026: dmy or mdy"},
+    {"says-paid-days", "DAYS", "how long the result \"says paid\" pauses reminders (default: 7)"},
     {"sheet", "NAME", "the sheet of a workbook (default: the one that has the columns)"},
     TL_OPT_TO,
     TL_OPT_END};
@@ -48,12 +49,16 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
                                          .result_column = tl_opt_value(args, "result-column"),
                                          .date_column = tl_opt_value(args, "date-column"),
                                          .time_column = tl_opt_value(args, "time-column")};
+    int64_t days = 0;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the file with the results");
 
     if (status == TL_OK)
         status = tl_opt_date(args, "date", &request.date.given, &request.date.days);
     if (status == TL_OK)
         status = order_read(tl_opt_value(args, "date-order"), &request.date_order, why);
+    if (status == TL_OK && tl_opt_given(args, "says-paid-days"))
+        status = tl_opt_between(args, "says-paid-days", (struct tl_bounds){1, 90}, 1, &days);
+    request.says_paid_days = (uint32_t)days;
     if (status == TL_OK)
         status = tl_opt_all_read(args);
     return status == TL_OK ? tl_work_record(call->ws, &request, call->sink, why) : status;
@@ -67,6 +72,8 @@ const struct tl_cmd tl_cmd_work_done = {
         "FILE is a table with the columns `reference` (from `tally work --for`) and `result`,\n"
         "and optionally `date` and `time`.  If a heading is ambiguous, name the column with an\n"
         "option.  You can also give the exported list itself, to record its letters as sent.\n"
+        "A result can also be \"promise to pay 500.00 by 2026-03-15\", \"disputed\" or \"says "
+        "paid\".\n"
         "Loading the same file twice adds nothing.  If rows are rejected, the command lists\n"
         "them by line and exits with status 8.",
     .example = "tally work done letters.csv\ntally work done calls-back.csv",

@@ -11,6 +11,7 @@
  *   dispute_answer, review, legal_review, debit   what ends, offers, releases or pays
  *
  * RECORD with the kind as its act says of any of them that somebody has seen to it otherwise. */
+#include "says_paid.h"
 #include "table.h"
 
 #include "tl/entry.h"
@@ -129,6 +130,22 @@ static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *lea
     }
 }
 
+/* Its date in the table is the last day of the pause. */
+static void put_says_paid(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
+    const char *note = tl_json_chars(tl_json_get(leaf->body, "note"));
+    const size_t prefix = strlen(TL_SAYS_PAID_NOTE);
+    struct tl_book_leaf until = *leaf;
+    int32_t day;
+
+    if (note == NULL || strncmp(note, TL_SAYS_PAID_NOTE, prefix) != 0 ||
+        !tl_date_parse(tl_bytes_str(note + prefix), &day))
+        day = (int32_t)tl_book_day(&leaf->date).number + TL_SAYS_PAID_DAYS;
+    tl_date_text(until.date_text, day < TL_DATE_MAX ? day : TL_DATE_MAX);
+    until.date = tl_cell_text(until.date_text);
+    put_answer(book, &until, TL_SAYS_PAID_ACT, false);
+}
+
 static void put_record(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const char *act = tl_json_chars(tl_json_get(leaf->body, "act"));
@@ -136,6 +153,8 @@ static void put_record(struct tl_casebook *book, const struct tl_book_leaf *leaf
 
     if (act != NULL && tl_name_find(&tl_action_kind_names, tl_bytes_str(act), &kind))
         put_answer(book, leaf, act, false);
+    else if (act != NULL && strcmp(act, TL_SAYS_PAID_ACT) == 0)
+        put_says_paid(book, leaf);
 }
 
 static void put_entry(struct tl_casebook *book, const struct tl_book_leaf *leaf)
@@ -238,19 +257,5 @@ const struct tl_table tl_table_action = {
         "CREATE TABLE stage (leaf INTEGER PRIMARY KEY, case_id TEXT NOT NULL, date TEXT NOT NULL,"
         " stage TEXT NOT NULL);"
         "CREATE INDEX stage_of_case ON stage (case_id);",
-    /* The member's own work: an agency that has the case has it on its own list.  What belongs to a
-     * stage that the case has left is not done any more; while a dispute or a deal is open
-     * everything rests, and comes back with the stage. */
-    .views =
-        "CREATE VIEW work_today AS SELECT a.kind, a.date AS due_on, a.case_id, n.number,"
-        " n.customer, c.holder, c.stage, c.currency, c.owed_minor, c.days_past_due, a.rule, a.leaf"
-        " FROM action a JOIN case_now c ON c.case_id = a.case_id CROSS JOIN "
-        "progress p"
-        " LEFT JOIN name n ON n.case_id = a.case_id"
-        " WHERE a.next_leaf IS NULL AND a.done_leaf IS NULL AND c.party <> 0 AND c.ended = 0"
-        " AND c.holder = p.member AND (a.tried_on IS NULL OR a.tried_on <= p.closed_on)"
-        " AND (a.stage IS NULL OR a.stage = c.stage"
-        " OR (a.stage = 'overdue' AND c.stage = 'reminding'))"
-        " ORDER BY a.kind, a.date, c.owed_minor DESC;",
     .put = put,
     .stand = stand};

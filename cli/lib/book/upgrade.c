@@ -8,11 +8,11 @@
 #include <string.h>
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
-static void replace_views(struct tl_db *db)
+static void replace_views(struct tl_db *db, const char *views)
 {
     static const char make[] = "CREATE VIEW ";
 
-    for (const char *at = strstr(tl_book_figures, make); at != NULL; at = strstr(at + 1, make)) {
+    for (const char *at = strstr(views, make); at != NULL; at = strstr(at + 1, make)) {
         const char *name = at + strlen(make);
         const int len = (int)strcspn(name, ";");
         const size_t cap = (size_t)len + 128u;
@@ -59,6 +59,13 @@ static void add_postings(struct tl_casebook *book)
                &(struct tl_db_visitor){stand_again, book});
 }
 
+/* A next step needs the case's policy from the node, so the next update fills the table. */
+static void add_next_steps(struct tl_casebook *book)
+{
+    tl_db_script(book->db, tl_table_next_step.tables);
+    tl_db_script(book->db, "UPDATE case_now SET counted_on = NULL");
+}
+
 void tl_book_upgrade(struct tl_casebook *book, int64_t from)
 {
     const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
@@ -68,8 +75,11 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         tl_db_script(book->db, "ALTER TABLE progress ADD COLUMN block_height INTEGER;"
                                "ALTER TABLE progress ADD COLUMN block_hash BLOB");
     }
-    if (from < 14)
+    if (from < 14) {
         add_postings(book);
-    replace_views(book->db);
+        add_next_steps(book);
+    }
+    replace_views(book->db, tl_book_figures);
+    replace_views(book->db, tl_table_next_step.views);
     tl_db_put(book->db, "UPDATE progress SET format = ?", &format, 1);
 }

@@ -7,6 +7,7 @@
 #include "client/requests.h"
 #include "result/emit.h"
 #include "show/case_law.h"
+#include "show/next_words.h"
 #include "show/show.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -52,6 +53,12 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("disputes_opened", "disputes opened", NUMBER),
     TL_COLUMN("violations", "violations", NUMBER),
     TL_COLUMN("entries", "entries", NUMBER),
+    TL_COLUMN("next_step", "next step", WORD),
+    TL_COLUMN("next_step_on", "  on", DATE),
+    TL_COLUMN("next_step_owner", "  taken by", WORD),
+    TL_COLUMN("waits_for", "waits for", WORD),
+    TL_COLUMN("waits_detail", "  which is", TEXT),
+    TL_COLUMN("waits_until", "  until", DATE),
     TL_COLUMN("next_due", "next review on", DATE),
     TL_COLUMN("height", "as of height", NUMBER),
     TL_COLUMN_END};
@@ -137,6 +144,46 @@ static enum tl_status current_read(struct current *now, struct tl_workspace *ws,
     return tl_why_wrap(why, current_ask(now, why), "cannot read case '%.100s'", name->name);
 }
 
+static void set_word(struct tl_json *row, const char *key, const char *word)
+{
+    if (word != NULL && word[0] != '\0')
+        tl_json_set_str(row, key, word);
+}
+
+static void set_day(struct tl_json *row, const char *key, int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    set_word(row, key, day != TL_DATE_NONE ? text : NULL);
+}
+
+static enum tl_status add_next_step(struct tl_json *row, const struct current *now,
+                                    struct tl_why *why)
+{
+    struct tl_policy *policy;
+    enum tl_status status;
+
+    if (tl_case_ended(&now->c) || tl_hash_eq(&now->c.policy, &(struct tl_hash){{0}}))
+        return TL_OK;
+    policy = tl_mem_new(1, sizeof *policy);
+    status = tl_case_policy(now->client, &now->c.policy, policy, why);
+    if (status == TL_OK) {
+        const struct tl_next_step next = tl_next_step(policy, &now->c, now->today + 1);
+        struct tl_next_words words;
+
+        tl_next_words(&words, &next, policy, &now->c);
+        set_word(row, "next_step", words.step);
+        set_day(row, "next_step_on", next.on);
+        set_word(row, "next_step_owner", words.step != NULL ? words.owner : NULL);
+        set_word(row, "waits_for", words.wait);
+        set_word(row, "waits_detail", words.detail);
+        set_day(row, "waits_until", next.until_on);
+    }
+    tl_mem_free(policy);
+    return status;
+}
+
 enum tl_status tl_cases_show(struct tl_workspace *ws, const struct tl_case_name *name,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -148,7 +195,11 @@ enum tl_status tl_cases_show(struct tl_workspace *ws, const struct tl_case_name 
 
         tl_workspace_add_numbers(ws, &now.id, row);
         tl_json_set_int(row, "height", (int64_t)now.height);
-        status = tl_emit(sink, &tl_case_show_shape, &row, why);
+        status = add_next_step(row, &now, why);
+        if (status == TL_OK)
+            status = tl_emit(sink, &tl_case_show_shape, &row, why);
+        else
+            tl_json_free(row);
     }
     current_free(&now);
     return status;

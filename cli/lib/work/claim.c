@@ -36,22 +36,23 @@ static void make_reference(struct tl_outgoing *o, const struct tl_outgoing_place
                        mail[0] != '\0' ? "" : "-", (unsigned)times + 1u);
 }
 
-static void keep_steps(struct tl_outgoing *o, const struct tl_outgoing_place *place, size_t count,
-                       const char *reference, const struct tl_hash *said)
+static void keep_steps(struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                       const char *reference)
 {
+    const struct tl_outgoing_place *place = row->place;
     const struct tl_outgoing_step *first = &o->step[place[0].step];
     struct tl_hash address;
 
     tl_work_person_address(&address, &first->person, o->request.way == TL_WAY_EMAIL);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < row->count; i++) {
         struct tl_due due = o->due.item[place[i].step];
 
         if (first->permission.zone[0] != '\0') { /* the clock by which a result says its time */
             due.places = 1;
             due.place[0] = first->permission.place;
         }
-        tl_given_put(&o->given, &due, o->request.way, reference, o->pay_by);
-        tl_given_mark(&o->given, &due, reference, said, &address);
+        tl_given_put(&o->given, &due, o->request.way, reference, row->pay_by);
+        tl_given_mark(&o->given, &due, reference, &row->said, &address);
     }
 }
 
@@ -95,7 +96,7 @@ static void claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
     if (!tl_given_same(&o->given, &o->due.item[row->place[0].step], &row->said, reference)) {
         make_reference(o, row->place, row->count, reference);
         if (!o->preview)
-            keep_steps(o, row->place, row->count, reference, &row->said);
+            keep_steps(o, row, reference);
     }
     if (!o->preview)
         tl_given_claim(&o->given, reference);
@@ -109,6 +110,7 @@ enum tl_status tl_outgoing_claim(struct tl_outgoing *o, struct tl_why *why)
     if (!o->preview)
         tl_given_begin(&o->given);
     for (size_t i = 0; i < o->rows; i++)
-        claim_row(o, &o->row[i]);
+        if (o->row[i].json != NULL)
+            claim_row(o, &o->row[i]);
     return o->preview ? tl_db_status(o->given.db, why) : tl_given_end(&o->given, why);
 }

@@ -24,6 +24,7 @@ struct loading {
     struct tl_facets *facets;
     uint32_t kinds;
     int32_t closed_on;
+    bool credits; /* only cases that hold some */
 };
 
 static char *copy(const struct tl_cell *cell)
@@ -57,6 +58,22 @@ static struct tl_sums sums_of(const struct tl_case *c, int32_t closed_on)
     return sums;
 }
 
+/* `next_minor` is the installment that a reminder before the due date is about. */
+static int64_t asked_of(const struct tl_due *due, const struct tl_case *c, int64_t next_minor)
+{
+    struct tl_list disputes = c->disputes;
+    struct tl_open_dispute dispute;
+    int64_t asked = tl_case_past_due(c) > 0 ? due->sums.owed_minor - c->advance_minor : 0;
+
+    if (due->leaf != 0 && due->kind == TL_DUE_NOTICE)
+        return due->sums.owed_minor;
+    if (asked == 0 && due->kind == TL_DUE_PREDUE_REMINDER)
+        asked = next_minor < due->sums.owed_minor ? next_minor : due->sums.owed_minor;
+    while (asked > 0 && tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
+        asked -= dispute.disputed_minor > 0 ? dispute.disputed_minor : asked;
+    return asked > 0 ? asked : 0;
+}
+
 static void add_place(struct tl_due *due, int16_t place)
 {
     for (uint32_t i = 0; i < due->places; i++)
@@ -79,11 +96,11 @@ static void take_places(struct tl_due *due, const struct tl_facets *facets)
         add_place(due, tl_found_code(d->found, i));
 }
 
-static bool take_case(struct loading *l, struct tl_due *due, struct tl_bytes record)
+static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_row *row)
 {
     struct tl_case c;
 
-    if (tl_case_decode(&c, record) != TL_OK)
+    if (tl_case_decode(&c, row->cell[6].bytes) != TL_OK)
         return false;
     due->case_id = c.id;
     due->agency = c.holder != c.owner;
@@ -92,6 +109,10 @@ static bool take_case(struct loading *l, struct tl_due *due, struct tl_bytes rec
     due->due_on = c.due_on;
     due->days_past_due = feature(&c, TL_FEATURE_DAYS_PAST_DUE, l->closed_on);
     due->sums = sums_of(&c, l->closed_on);
+    due->asked_minor = asked_of(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
+    due->disputed = c.disputes.count > 0;
+    due->credit_minor = tl_case_net(&c) < 0 && !c.undone ? -tl_case_net(&c) : 0;
+    due->owner = c.owner;
     tl_facets_read(l->facets, c.facets);
     if (l->facets->used)
         take_places(due, l->facets);
@@ -115,7 +136,8 @@ static void hash_step(struct tl_hash *out, const struct tl_db_row *row)
     tl_hasher_done(&hasher, out);
 }
 
-/* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on */
+/* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on,
+ * balance_minor, demand_days */
 static bool take_due(void *host, const struct tl_db_row *row)
 {
     struct loading *l = host;
@@ -124,12 +146,15 @@ static bool take_due(void *host, const struct tl_db_row *row)
     if (due.leaf != 0 && (!tl_name_find(&tl_action_kind_names, row->cell[1].bytes, &due.kind) ||
                           (l->kinds & (1u << due.kind)) == 0))
         return true;
-    if (!take_case(l, &due, row->cell[6].bytes)) {
+    if (!take_case(l, &due, row)) {
         tl_book_damaged(l->book, "case", row->cell[5].bytes);
         return false;
     }
     if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
+    if (l->credits && due.credit_minor == 0)
+        return true;
+    due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;
     due.came_back = row->cell[7].number > 0;
     due.correction = rule_is(&row->cell[2], "engine.correction");
     due.suit = rule_is(&row->cell[2], "engine.release");
@@ -144,34 +169,55 @@ static bool take_due(void *host, const struct tl_db_row *row)
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted)
 {
-    struct loading l = {list, book, tl_mem_new(1, sizeof *l.facets), tl_way_kinds[way] & wanted,
-                        book->closed_on};
+    struct loading l = {
+        list, book, tl_mem_new(1, sizeof *l.facets), tl_way_kinds[way] & wanted, book->closed_on,
+        false};
     const struct tl_cell by = tl_cell_text(way == TL_WAY_EMAIL ? "email" : "letter");
 
-    tl_db_each(book->db,
-               "SELECT w.leaf, w.kind, w.rule, w.number, w.customer, w.case_id, c.record,"
-               " (SELECT count(*) FROM returned r WHERE r.case_id = w.case_id AND r.way = ?"
-               " AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id"
-               " AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)) AS came_back, w.due_on"
-               " FROM work_today w JOIN case_now c ON c.case_id = w.case_id"
-               " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
-               &by, 1, &(struct tl_db_visitor){take_due, &l});
+    tl_db_each(
+        book->db,
+        "SELECT w.leaf, w.kind, w.rule, w.number, w.customer, w.case_id, c.record,"
+        " (SELECT count(*) FROM returned r WHERE r.case_id = w.case_id AND r.way = ?"
+        " AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id"
+        " AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)) AS came_back, w.due_on,"
+        " coalesce(a.balance_minor, 0) AS balance, coalesce(x.demand_days, 0) AS days"
+        " FROM work_today w JOIN case_now c ON c.case_id = w.case_id"
+        " LEFT JOIN action a ON a.leaf = w.leaf LEFT JOIN next_step x ON x.case_id = w.case_id"
+        " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
+        &by, 1, &(struct tl_db_visitor){take_due, &l});
     tl_mem_free(l.facets);
+}
+
+#define OF_CUSTOMER                                                                                \
+    "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, n.case_id, c.record,"     \
+    " 0 AS came_back FROM name n JOIN case_now c ON c.case_id = n.case_id CROSS JOIN progress p"   \
+    " WHERE n.customer = ? AND c.party <> 0"
+
+static void load_customer(struct loading *l, const char *sql, const char *customer)
+{
+    const struct tl_cell named = tl_cell_text(customer);
+
+    l->facets = tl_mem_new(1, sizeof *l->facets);
+    l->closed_on = l->book->closed_on;
+    tl_db_each(l->book->db, sql, &named, 1, &(struct tl_db_visitor){take_due, l});
+    tl_mem_free(l->facets);
 }
 
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
 {
-    struct loading l = {list, book, tl_mem_new(1, sizeof *l.facets), UINT32_MAX, book->closed_on};
-    const struct tl_cell named = tl_cell_text(customer);
+    load_customer(&(struct loading){.list = list, .book = book},
+                  OF_CUSTOMER
+                  " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
+                  " c.days_past_due > 0 AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
+                  " c.case_id AND (x.says_paid_until > p.closed_on OR (x.waiting <> 0 AND"
+                  " x.waits_for IN ('promise', 'plan', 'settlement')))) ORDER BY n.number",
+                  customer);
+}
 
-    tl_db_each(
-        book->db,
-        "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, n.case_id,"
-        " c.record, 0 AS came_back FROM name n JOIN case_now c ON c.case_id = n.case_id CROSS JOIN"
-        " progress p WHERE n.customer = ? AND c.party <> 0 AND c.ended = 0 AND"
-        " c.holder = p.member AND c.owed_minor > 0 AND c.days_past_due > 0 ORDER BY n.number",
-        &named, 1, &(struct tl_db_visitor){take_due, &l});
-    tl_mem_free(l.facets);
+void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
+{
+    load_customer(&(struct loading){.list = list, .book = book, .credits = true},
+                  OF_CUSTOMER " AND c.owed_minor <= 0", customer);
 }
 
 void tl_due_free(struct tl_due_list *list)

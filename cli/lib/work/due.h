@@ -44,6 +44,13 @@ struct tl_due {
     int32_t due_on; /* the debt */
     int64_t days_past_due;
     struct tl_sums sums;
+    /* What may be asked for: past due, or about to be in a reminder before the due date, and not
+     * disputed.  A notice states the whole debt. */
+    int64_t asked_minor;
+    bool disputed;
+    int64_t credit_minor;         /* the customer's, on this case */
+    uint8_t owner;                /* member index */
+    uint32_t demand_days;         /* by its policy; 0: that sets none */
     int16_t place[TL_PLACES_MAX]; /* clocks where the debtor may be (tl/zones.h) */
     uint32_t places;
     int32_t quiet_from_min; /* of the day, when he is not to be called; none when both are equal */
@@ -60,8 +67,11 @@ struct tl_due_list {
  */
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted);
-/* tl_due_beside adds the customer's other debts that are late and with the member, due or not. */
+/* tl_due_beside adds the customer's other debts that are late and with the member, due or not,
+ * unless their reminders are paused. */
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
+/* tl_due_credits adds the customer's cases that hold credit. */
+void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
 void tl_due_free(struct tl_due_list *list);
 
 #endif

@@ -10,7 +10,6 @@
 
 #include <string.h>
 
-#define DEADLINE_DAYS     14u
 #define DEADLINE_DAYS_MAX 365u
 
 struct tl_export {
@@ -61,7 +60,6 @@ static int64_t taker_of(const struct tl_workspace *ws, const char *requester)
  */
 static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, struct tl_why *why)
 {
-    uint32_t deadline = o->request.deadline_days;
     struct tl_records *records = NULL;
     enum tl_status status = check(&o->request, why);
 
@@ -82,7 +80,6 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
     tl_workspace_warn_apart(ws, "this list may repeat what colleagues exported");
     o->limit = o->request.filter.limited ? o->request.filter.limit : UINT64_MAX;
     o->day = o->book->closed_on + 1;
-    o->pay_by = o->day + (int32_t)(deadline != 0 ? deadline : DEADLINE_DAYS);
     o->given.book = o->book->db;
     o->given.taker = taker_of(ws, o->request.requester);
     tl_date_text(o->given.today, o->day);

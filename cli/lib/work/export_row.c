@@ -8,29 +8,56 @@
 
 #include <string.h>
 
-/* What stands in a letter beside the debt it is about. */
-struct beside {
+#define DEADLINE_DAYS 14u
+
+struct named {
     char text[2048];
-    int64_t together_minor;
-    int64_t currency;
     size_t more; /* for which there is no room in the text */
 };
 
-static void name_beside(struct beside *beside, const struct tl_due *due)
+/* What stands in a letter beside the debt it is about. */
+struct beside {
+    const struct tl_due *first;
+    struct named others;
+    struct named coming; /* mentioned, and not asked for */
+    int64_t asked_minor; /* of the first debt and the others in its currency */
+    int64_t credit_minor;
+};
+
+static void name_debt(struct named *named, const struct tl_due *due)
 {
-    size_t len = strlen(beside->text);
+    size_t len = strlen(named->text);
     char money[TL_MONEY_TEXT];
     char code[12];
 
-    if (due->currency == beside->currency)
-        beside->together_minor += due->sums.owed_minor;
     tl_work_currency(code, due->currency);
-    (void)tl_money_text(money, due->sums.owed_minor, due->currency, TL_MONEY_PLAIN);
-    if (len + strlen(due->number) + strlen(money) + 40u > sizeof beside->text)
-        beside->more++;
+    (void)tl_money_text(money, due->asked_minor, due->currency, TL_MONEY_PLAIN);
+    if (len + strlen(due->number) + strlen(money) + 40u > sizeof named->text)
+        named->more++;
     else
-        (void)snprintf(beside->text + len, sizeof beside->text - len, "%s%s %s %s",
+        (void)snprintf(named->text + len, sizeof named->text - len, "%s%s %s %s",
                        len > 0 ? "; " : "", due->number, money, code);
+}
+
+static void set_named(struct tl_json *row, const char *key, struct named *named)
+{
+    if (named->more > 0)
+        (void)snprintf(named->text + strlen(named->text), 32, "; and %zu more", named->more);
+    tl_json_set_str(row, key, named->text);
+}
+
+static bool is_coming(const struct tl_due *due)
+{
+    return due->leaf != 0 && due->kind == TL_DUE_PREDUE_REMINDER && due->days_past_due <= 0;
+}
+
+static void name_beside(struct beside *beside, const struct tl_due *due)
+{
+    bool asked = !is_coming(due) || is_coming(beside->first);
+
+    name_debt(asked ? &beside->others : &beside->coming, due);
+    if (asked && due->currency == beside->first->currency)
+        beside->asked_minor += due->asked_minor;
 }
 
 static bool in_letter(const struct tl_outgoing *o, const struct tl_outgoing_place *place,
@@ -101,13 +128,56 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
     for (size_t i = 0; i < others.count && status == TL_OK; i++) {
         bool may = false;
 
-        if (in_letter(o, place, count, &others.item[i].case_id))
+        if (others.item[i].asked_minor == 0 || in_letter(o, place, count, &others.item[i].case_id))
             continue;
         status = may_name(o, &others.item[i], &o->step[place[0].step], &may, why);
         if (may)
             name_beside(beside, &others.item[i]);
     }
     tl_due_free(&others);
+    return status;
+}
+
+/* The customer number says whose credit it is, unless the vault has another name for it. */
+static enum tl_status is_theirs(struct tl_outgoing *o, const struct tl_due *credit,
+                                const struct tl_outgoing_step *to, bool *theirs, struct tl_why *why)
+{
+    struct tl_work_person person;
+    enum tl_status status = tl_work_person_read(&person, o->client, &credit->case_id,
+                                                tl_outgoing_purpose(o->request.way), why);
+
+    *theirs =
+        status != TL_OK || person.name[0] == '\0' || tl_hash_eq(&person.called, &to->person.called);
+    tl_wipe(&person, sizeof person);
+    if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
+        return status;
+    *why = (struct tl_why){0};
+    return TL_OK;
+}
+
+static enum tl_status sum_credit(struct tl_outgoing *o, struct beside *beside,
+                                 const struct tl_outgoing_place *place, size_t count,
+                                 struct tl_why *why)
+{
+    struct tl_due_list credits = {NULL, 0, 0};
+    enum tl_status status;
+
+    for (size_t i = 0; i < count; i++) {
+        const char *customer = new_customer(o, place, i);
+
+        if (customer != NULL)
+            tl_due_credits(&credits, o->book, customer);
+    }
+    status = tl_db_status(o->book->db, why);
+    for (size_t i = 0; i < credits.count && status == TL_OK; i++) {
+        const struct tl_due *credit = &credits.item[i];
+        bool theirs = false;
+
+        if (credit->currency == beside->first->currency && credit->owner == beside->first->owner)
+            status = is_theirs(o, credit, &o->step[place[0].step], &theirs, why);
+        beside->credit_minor += theirs ? credit->credit_minor : 0;
+    }
+    tl_due_free(&credits);
     return status;
 }
 
@@ -197,6 +267,21 @@ static bool has_deadline(const struct tl_due *due)
     return due->kind == TL_DUE_DEMAND || due->suit;
 }
 
+/* One letter has one deadline: the longest that a policy of its demands gives. */
+static int32_t pay_by_of(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    uint32_t days = o->request.deadline_days;
+
+    for (size_t i = 0; i < row->count && o->request.deadline_days == 0; i++) {
+        const struct tl_due *due = &o->due.item[row->place[i].step];
+        uint32_t its = due->demand_days != 0 ? due->demand_days : DEADLINE_DAYS;
+
+        if (due->kind == TL_DUE_DEMAND && its > days)
+            days = its;
+    }
+    return o->day + (int32_t)(days != 0 ? days : DEADLINE_DAYS);
+}
+
 /* All that the row says, and what will be recorded of the steps beside the first. */
 static void hash_row(struct tl_outgoing *o, const struct tl_outgoing_place *place, size_t count,
                      const struct tl_json *row, struct tl_hash *said)
@@ -214,45 +299,89 @@ static void hash_row(struct tl_outgoing *o, const struct tl_outgoing_place *plac
     for (size_t i = 0; i < count; i++) {
         tl_hasher_put(&hasher, tl_bytes(o->due.item[place[i].step].case_id.b, TL_ID_BYTES));
         tl_hasher_put(&hasher, tl_bytes(o->due.item[place[i].step].step.b, TL_HASH_BYTES));
-        tl_hasher_u64(&hasher, (uint64_t)o->due.item[place[i].step].sums.owed_minor);
+        tl_hasher_u64(&hasher, (uint64_t)o->due.item[place[i].step].asked_minor);
     }
     tl_hasher_done(&hasher, said);
 }
 
-enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *out,
-                                struct tl_why *why)
+static enum tl_status gather_beside(struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                                    struct beside *beside, struct tl_why *why)
 {
-    const struct tl_outgoing_place *place = out->place;
-    size_t count = out->count;
-    const struct tl_due *first = &o->due.item[place[0].step];
-    const struct tl_outgoing_step *one = &o->step[place[0].step];
-    struct beside beside = {.text = "", .currency = first->currency};
-    struct tl_json *row;
     enum tl_status status = TL_OK;
 
-    beside.together_minor = first->sums.owed_minor;
-    for (size_t i = 1; i < count; i++) /* two steps of one debt are one debt */
-        if (!in_letter(o, place, i, &o->due.item[place[i].step].case_id))
-            name_beside(&beside, &o->due.item[place[i].step]);
-    if (!tl_outgoing_is_alone(first))
-        status = name_others(o, &beside, place, count, why);
-    if (status != TL_OK)
-        return status;
-    if (beside.more > 0)
-        (void)snprintf(beside.text + strlen(beside.text), 32, "; and %zu more", beside.more);
-    row = tl_json_object();
+    for (size_t i = 1; i < row->count; i++) /* two steps of one debt are one debt */
+        if (!in_letter(o, row->place, i, &o->due.item[row->place[i].step].case_id))
+            name_beside(beside, &o->due.item[row->place[i].step]);
+    if (tl_outgoing_is_alone(beside->first))
+        return TL_OK;
+    status = name_others(o, beside, row->place, row->count, why);
+    return status == TL_OK ? sum_credit(o, beside, row->place, row->count, why) : status;
+}
+
+/* The row goes on with the steps in other currencies, if it has any. */
+static bool skip_covered(struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                         const struct beside *beside)
+{
+    if (beside->credit_minor == 0 || beside->credit_minor < beside->asked_minor)
+        return false;
+    for (size_t i = 0; i < row->count; i++)
+        if (o->due.item[row->place[i].step].currency == beside->first->currency)
+            tl_outgoing_skip(o, row->place[i].step, "the customer's credit covers what is due");
+    return true;
+}
+
+static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct beside *beside)
+{
+    const struct tl_due *first = beside->first;
+    const struct tl_outgoing_step *one = &o->step[out->place[0].step];
+    const int64_t together = beside->asked_minor - beside->credit_minor;
+    struct tl_json *row = tl_json_object();
+
+    out->pay_by = pay_by_of(o, out);
     tl_json_set_str(row, "reference", ""); /* follows from all the rest */
     set_debt(row, first);
     tl_label_of(o->records, &first->case_id, &(struct tl_label_visitor){set_creditor, row});
     set_person(row, &one->person, &one->permission, o->request.way);
     if (o->request.way == TL_WAY_LETTERS) {
-        set_day(row, "pay_by", has_deadline(first) ? o->pay_by : TL_DATE_NONE);
+        set_day(row, "pay_by", has_deadline(first) ? out->pay_by : TL_DATE_NONE);
         set_sums(row, first);
     }
-    tl_json_set_str(row, "others", beside.text);
-    set_money(row, "together", beside.together_minor, first->currency);
-    hash_row(o, place, count, row, &out->said);
-    tl_json_set_int(row, "together_minor", beside.together_minor);
+    set_named(row, "others", &beside->others);
+    set_money(row, "together", together, first->currency);
+    set_money(row, "asked", first->asked_minor, first->currency);
+    set_money(row, "customer_credit", beside->credit_minor, first->currency);
+    set_named(row, "not_yet_due", &beside->coming);
+    hash_row(o, out->place, out->count, row, &out->said);
+    tl_json_set_int(row, "together_minor", together);
     out->json = row;
+}
+
+/* Keeps the steps that are not skipped, in their order. */
+static void drop_skipped(const struct tl_outgoing *o, struct tl_outgoing_row *row)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < row->count; i++)
+        if (!o->step[row->place[i].step].out)
+            row->place[kept++] = row->place[i];
+    row->count = kept;
+}
+
+enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *out,
+                                struct tl_why *why)
+{
+    while (out->count > 0) {
+        const struct tl_due *first = &o->due.item[out->place[0].step];
+        struct beside beside = {.first = first, .asked_minor = first->asked_minor};
+        enum tl_status status = gather_beside(o, out, &beside, why);
+
+        if (status != TL_OK)
+            return status;
+        if (!skip_covered(o, out, &beside)) {
+            set_row(o, out, &beside);
+            break;
+        }
+        drop_skipped(o, out);
+    }
     return TL_OK;
 }

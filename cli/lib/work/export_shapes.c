@@ -16,6 +16,9 @@
 #define TOTAL                                                                                      \
     DATA("others", "other debts", TEXT), DATA("together", "total", TEXT),                          \
         TL_COLUMN("together_minor", "total", MONEY, .in = TL_IN_TABLE, .rank = 3)
+#define ASKED                                                                                      \
+    DATA("asked", "asked for this debt", TEXT), DATA("customer_credit", "credit deducted", TEXT),  \
+        DATA("not_yet_due", "debts about to fall due", TEXT)
 #define LATE(formats) TL_COLUMN("days_past_due", "days past due", NUMBER, .in = (formats))
 
 static const struct tl_column letters[] = {FIRST,
@@ -34,6 +37,7 @@ static const struct tl_column letters[] = {FIRST,
                                            DATA("credits", "credits", TEXT),
                                            TOTAL,
                                            LATE(TL_IN_JSON),
+                                           ASKED,
                                            TL_COLUMN_END};
 static const struct tl_column calls[] = {FIRST,
                                          PERSONAL("phone", "phone"),
@@ -43,9 +47,10 @@ static const struct tl_column calls[] = {FIRST,
                                          DEBT,
                                          TOTAL,
                                          LATE(TL_IN_DATA),
+                                         ASKED,
                                          TL_COLUMN_END};
-static const struct tl_column emails[] = {FIRST, PERSONAL("email", "email"), DEBT,
-                                          TOTAL, LATE(TL_IN_JSON),           TL_COLUMN_END};
+static const struct tl_column emails[] = {
+    FIRST, PERSONAL("email", "email"), DEBT, TOTAL, LATE(TL_IN_JSON), ASKED, TL_COLUMN_END};
 static const struct tl_column skipped[] = {TL_COLUMN("reason", "reason", TEXT),
                                            TL_COLUMN("numbers", "cases", TREE), TL_COLUMN_END};
 

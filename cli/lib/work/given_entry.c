@@ -32,7 +32,7 @@ static void letter_of(struct tl_entry *entry, union tl_body *body, const struct 
 {
     if (due->kind == TL_DUE_DEMAND) {
         entry->type = TL_ENTRY_DEMAND_LETTER;
-        body->demand = (struct tl_body_demand){due->sums.owed_minor, pay_by};
+        body->demand = (struct tl_body_demand){due->asked_minor, pay_by};
     } else if (due->kind != TL_DUE_NOTICE) {
         notice_of(entry, body, TL_NOTICE_REMINDER);
     } else if (due->suit) {

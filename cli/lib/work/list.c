@@ -118,7 +118,8 @@ void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebo
     if (book->closed_on >= tl_today())
         tl_inform(listener, NULL, "%s is closed already: this list is for the next day", day);
     else if (book->closed_on < tl_today() - 1)
-        tl_inform(listener, "open_days", "no day after %s is closed yet", day);
+        tl_warn(listener, "open_days",
+                "no day after %s is closed yet, so work that fell due since is missing", day);
 }
 
 static enum tl_status summarize(struct listing *l, struct tl_why *why)
@@ -155,26 +156,33 @@ static enum tl_status summarize(struct listing *l, struct tl_why *why)
 
 /* ---- rows ---- */
 
+struct tl_json *tl_work_row(const struct tl_column *column, const struct tl_db_row *row)
+{
+    struct tl_json *object = tl_json_object();
+    char currency[12];
+
+    for (size_t i = 0; i < row->count; i++)
+        if (strcmp(column[i].key, "currency") == 0) {
+            tl_work_currency(currency, row->cell[i].number);
+            tl_json_set_str(object, column[i].key, currency);
+        } else if (row->cell[i].kind == TL_CELL_INT) {
+            tl_json_set_int(object, column[i].key, row->cell[i].number);
+        } else if (row->cell[i].kind == TL_CELL_TEXT) {
+            tl_json_set(object, column[i].key, tl_json_text(row->cell[i].bytes));
+        }
+    return object;
+}
+
 static bool emit_row(void *host, const struct tl_db_row *row)
 {
     struct listing *l = host;
-    struct tl_json *object;
-    char currency[12];
 
     if (!is_wanted(l, row->cell[0].bytes))
         return true;
     if (l->filter->limited && l->shown == l->filter->limit)
         return false;
-    object = tl_json_object();
-    for (size_t i = 0; i < row->count; i++)
-        if (row->cell[i].kind == TL_CELL_INT)
-            tl_json_set_int(object, columns[i].key, row->cell[i].number);
-        else if (row->cell[i].kind == TL_CELL_TEXT)
-            tl_json_set(object, columns[i].key, tl_json_text(row->cell[i].bytes));
-    tl_work_currency(currency, row->cell[5].number);
-    tl_json_set_str(object, "currency", currency);
     l->shown++;
-    l->status = tl_emit_row(l->sink, 0, object, l->why);
+    l->status = tl_emit_row(l->sink, 0, tl_work_row(columns, row), l->why);
     return l->status == TL_OK;
 }
 

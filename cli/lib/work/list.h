@@ -4,10 +4,13 @@
 
 #include "book/casebook.h"
 
+#include "tl/json.h"
 #include "tl/worklist.h"
 
 TL_MUST_USE enum tl_status tl_work_filter_check(const struct tl_work_filter *filter,
                                                 struct tl_why *why);
+/* A row of a query whose cells are in the order of the columns.  The caller owns it. */
+struct tl_json *tl_work_row(const struct tl_column *column, const struct tl_db_row *row);
 /* Tells the listener if the list is not for today. */
 void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebook *book);
 

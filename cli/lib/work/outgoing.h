@@ -28,18 +28,18 @@ struct tl_outgoing_place {
 
 /* One letter, call or email.  Its first step is the one that it is about. */
 struct tl_outgoing_row {
-    const struct tl_outgoing_place *place;
+    struct tl_outgoing_place *place;
     size_t count;
-    struct tl_json *json; /* NULL: another export took it */
-    struct tl_hash said;  /* of its content */
+    struct tl_json *json; /* NULL: skipped */
+    int32_t pay_by;
+    struct tl_hash said; /* of its content */
 };
 
 struct tl_outgoing {
     struct tl_export_request request;
     bool preview;
     uint64_t limit;
-    int32_t day; /* the first open business day */
-    int32_t pay_by;
+    int32_t day;        /* the first open business day */
     int64_t restored_s; /* see restores.h */
     struct tl_client *client;
     struct tl_casebook *book;
@@ -55,6 +55,7 @@ struct tl_outgoing {
     struct tl_json *skipped;
     size_t beyond;                 /* steps that the limit leaves for another export */
     size_t doubtful;               /* steps that an export lost in a restore may have had */
+    size_t unreachable;            /* steps that lack an address or number */
     size_t renamed;                /* rows that had another reference on this day */
     size_t found[TL_GIVEN_STATES]; /* steps, by what earlier exports did with them */
 };
@@ -75,7 +76,8 @@ TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why
 /* The purpose of a vault read. */
 const char *tl_outgoing_purpose(enum tl_way way);
 
-/* export_row.c: sets the row's `json`, without a reference, and `said`. */
+/* export_row.c: sets the row's `json`, without a reference, `pay_by` and `said`.  It skips a row
+ * that the customer's credit covers. */
 TL_MUST_USE enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *row,
                                             struct tl_why *why);
 

@@ -46,6 +46,11 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
 
     if (!tl_outgoing_take(o, i, &before))
         return TL_OK;
+    if (o->due.item[i].asked_minor == 0 && !tl_outgoing_is_alone(&o->due.item[i])) {
+        tl_outgoing_skip(o, i,
+                         o->due.item[i].disputed ? "the debt is disputed" : "nothing is past due");
+        return TL_OK;
+    }
     if (!o->request.again && o->request.way != TL_WAY_CALLS && o->due.item[i].came_back) {
         tl_outgoing_skip(o, i, came_back);
         return TL_OK;
@@ -63,10 +68,12 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
         (void)snprintf(reason, sizeof reason, "the vault: %s", why->text);
         *why = (struct tl_why){0};
+        o->unreachable += status == TL_ERR_NOT_FOUND;
         tl_outgoing_skip(o, i, reason);
         return TL_OK;
     }
     lacks = status == TL_OK ? missing(o->request.way, &one->person) : NULL;
+    o->unreachable += lacks != NULL;
     if (lacks != NULL)
         tl_outgoing_skip(o, i, lacks);
     else if (status == TL_OK && is_old_address(o, i))

@@ -3,6 +3,7 @@
 
 #include "base/tell.h"
 #include "base/today.h"
+#include "book/says_paid.h"
 #include "client/names.h"
 #include "import/changes.h"
 #include "import/import.h"
@@ -29,7 +30,8 @@ static const struct tl_column columns[] = {
     TL_COLUMN_END};
 const struct tl_shape tl_results_shape = {"work.done", "Recorded results", {{.columns = columns}}};
 
-#define SAID_MAX 12u
+#define SAID_MAX           12u
+#define SAYS_PAID_DAYS_MAX 90u
 
 static void tell_rejects(const struct tl_results *results)
 {
@@ -111,6 +113,9 @@ static enum tl_status check(const struct tl_results_request *request, struct tl_
         return tl_why_field(why, TL_ERR_USAGE, "path", "a file of results is needed");
     if ((unsigned)request->date_order > TL_RESULTS_ORDER_MDY)
         return tl_why_field(why, TL_ERR_USAGE, "date_order", "unknown order of day and month");
+    if (request->says_paid_days > SAYS_PAID_DAYS_MAX)
+        return tl_why_set(why, TL_ERR_USAGE, "reminders can pause for at most %u days",
+                          SAYS_PAID_DAYS_MAX);
     if (request->date.given && request->date.days < TL_DATE_MIN)
         return tl_why_field(why, TL_ERR_USAGE, "date", "the date is out of range");
     if (request->date.given && request->date.days > tl_today_anywhere())
@@ -127,6 +132,7 @@ static enum tl_status record(struct tl_workspace *ws, struct tl_results *results
 
     if (status != TL_OK)
         return status;
+    results->client = plan.client;
     status = is_collector(plan.client, &results->collector, why);
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
@@ -153,6 +159,9 @@ enum tl_status tl_work_record(struct tl_workspace *ws, const struct tl_results_r
                                  .column = {request->reference_column, request->result_column,
                                             request->date_column, request->time_column},
                                  .order = request->date_order,
+                                 .says_paid_days = request->says_paid_days != 0
+                                                       ? request->says_paid_days
+                                                       : TL_SAYS_PAID_DAYS,
                                  .listener = tl_workspace_listener(ws)};
     struct tl_import_result done = {0};
     enum tl_status status = check(request, why);

@@ -15,7 +15,7 @@
 #define BACK    "returned undeliverable bounced"
 #define SENDING "sent send mailed mailing posted"
 #define DAYS    "date day on when timestamp datetime"
-#define NOT_NOW "due promise promised payment birth invoice callback next"
+#define NOT_NOW "due promise promised ptp payment birth invoice callback next"
 
 /* A heading may mean a column when it has a word of `hints` and none of `never`.  It is known to
  * when all its words are of `known`. */
@@ -156,16 +156,41 @@ static enum tl_status by_option(int *at, const struct tl_csv_row *row, const cha
 static bool is_list(const struct tl_csv_row *row, const int *at, enum tl_way way)
 {
     size_t count = (size_t)(at[TL_AT_DATE] >= 0) + (size_t)(at[TL_AT_TIME] >= 0);
+    bool newer = false; /* than the lists of release 0.2.0 */
 
     for (const struct tl_column *column = tl_export_shapes[way].section[0].columns;
          column->key != NULL; column++) {
         if (!tl_column_in(column, TL_IN_CSV))
             continue;
-        if (tl_column_find(row, tl_bytes_str(column->key)) < 0)
+        newer = newer || strcmp(column->key, "asked") == 0;
+        if (tl_column_find(row, tl_bytes_str(column->key)) >= 0)
+            count++;
+        else if (!newer)
             return false;
-        count++;
     }
     return count == row->count;
+}
+
+#define PROMISE "promise promised ptp"
+
+/* The one column whose heading has a word of PROMISE, one of `hints`, and no others. */
+static enum tl_status promise_column(int *at, const struct tl_csv_row *row, const char *hints,
+                                     struct tl_why *why)
+{
+    char known[64];
+
+    (void)snprintf(known, sizeof known, PROMISE " to pay payment %s", hints);
+    *at = -1;
+    for (size_t c = 0; c < row->count; c++) {
+        if (!has_any(row->field[c], PROMISE) || !has_any(row->field[c], hints) ||
+            !has_only(row->field[c], known))
+            continue;
+        if (*at >= 0)
+            return tl_why_set(why, TL_ERR_ENCODING, "\"%.*s\" and \"%.*s\" mean the same: keep one",
+                              SHOWN(row->field[*at]), SHOWN(row->field[c]));
+        *at = (int)c;
+    }
+    return TL_OK;
 }
 
 static struct tl_bytes heading_at(const struct tl_csv_row *row, int at)
@@ -185,6 +210,10 @@ enum tl_status tl_result_columns_find(struct tl_result_columns *out, const struc
             status = by_heading(out, row, which, why);
         heading[which] = heading_at(row, out->at[which]);
     }
+    if (status == TL_OK)
+        status = promise_column(&out->promise_amount, row, "amount amt", why);
+    if (status == TL_OK)
+        status = promise_column(&out->promise_date, row, "date by on for", why);
     if (status != TL_OK)
         return status;
     if (out->at[TL_AT_REFERENCE] < 0)

@@ -1,11 +1,16 @@
 /* Reads a file of results, and makes of each row the entries that say what was done. */
 #include "results.h"
 
+#include "reply.h"
+
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/money_text.h"
+#include "base/tell.h"
 #include "base/today.h"
 #include "base/words.h"
+#include "client/requests.h"
 #include "intake/table.h"
 #include "tl/json.h"
 
@@ -73,6 +78,7 @@ struct said {
     uint8_t outcome;
     struct tl_result_when when;
     int32_t sent_on; /* of a letter or mail; TL_DATE_NONE: not known yet */
+    struct tl_work_reply reply;
 };
 
 struct tl_result_taken {
@@ -89,20 +95,31 @@ struct reading {
     struct tl_why *why;
     struct tl_json *attempts; /* how many calls without a time had an entry's reference */
     struct tl_json *sent_on;  /* the first day that the file has for a reference */
-    struct said *back;        /* returns wait for the end: any row may say when they were sent */
+    struct said *back;        /* returns and replies come last: any row may say when it was sent */
     size_t backs;
     size_t backs_cap;
     /* Of the row: */
     struct said said;
     size_t found;
-    struct tl_why reason; /* why it is refused */
+    struct tl_json *replied; /* the cases that have the row's reply */
+    enum tl_status status;   /* of the node */
+    struct tl_why reason;    /* why it is refused */
 };
+
+static struct tl_bytes cell_at(const struct tl_csv_row *row, int at)
+{
+    return at >= 0 && (size_t)at < row->count ? row->field[at] : TL_BYTES_NONE;
+}
 
 static struct tl_bytes cell(const struct reading *r, const struct tl_csv_row *row, uint32_t which)
 {
-    int at = r->columns.at[which];
+    return cell_at(row, r->columns.at[which]);
+}
 
-    return at >= 0 && (size_t)at < row->count ? row->field[at] : TL_BYTES_NONE;
+/* The row's date is not the day of sending. */
+static bool is_after_sending(const struct said *said)
+{
+    return said->outcome == RETURNED || said->reply.kind != TL_WORK_REPLY_NONE;
 }
 
 static void reject(struct tl_results *results, size_t line, const struct tl_why *reason)
@@ -130,7 +147,7 @@ static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
     if (r->columns.date_back && r->said.outcome != RETURNED && when->date != TL_DATE_NONE)
         return tl_why_set(&r->reason, TL_ERR_ENCODING,
                           "it has a return date, but its result is not \"returned\"");
-    if (r->columns.date_sent && r->said.outcome == RETURNED) {
+    if (r->columns.date_sent && is_after_sending(&r->said)) {
         r->said.sent_on = when->date;
         when->date = TL_DATE_NONE;
     }
@@ -142,6 +159,9 @@ static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
 static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *row)
 {
     struct tl_bytes said = cell(r, row, TL_AT_RESULT);
+    struct tl_work_reply_cells cells = {.amount = cell_at(row, r->columns.promise_amount),
+                                        .pay_on = cell_at(row, r->columns.promise_date)};
+    enum tl_status status;
 
     if (r->columns.asks_back && tl_word_same(said, tl_bytes_str("yes")))
         said = tl_bytes_str("returned");
@@ -153,11 +173,16 @@ static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *r
         said = tl_bytes_str("sent");
     if (said.len == 0)
         return tl_why_field(&r->reason, TL_ERR_ENCODING, "result", "the row has no result");
+    cells.result = said;
+    status = tl_work_reply_read(&r->said.reply, &cells, r->results->order, &r->reason);
+    if (status != TL_OK || r->said.reply.kind != TL_WORK_REPLY_NONE)
+        return status;
     if (!outcome_of(said, &r->said.outcome))
-        return tl_why_set(&r->reason, TL_ERR_ENCODING,
-                          "unknown result \"%.*s\": use sent, returned, no_answer, busy, voicemail,"
-                          " wrong_person, not_in_service, conversation",
-                          (int)(said.len < 40 ? said.len : 40), (const char *)said.ptr);
+        return tl_why_set(
+            &r->reason, TL_ERR_ENCODING,
+            "unknown result \"%.*s\": use sent, returned, no_answer, busy, voicemail,"
+            " wrong_person, not_in_service, conversation, promise to pay, disputed, says paid",
+            (int)(said.len < 40 ? said.len : 40), (const char *)said.ptr);
     return TL_OK;
 }
 
@@ -268,7 +293,7 @@ static int32_t sent_day(const struct reading *r, int32_t unless)
 
 static enum tl_status add_sent(struct reading *r, struct step *s, const char *ref)
 {
-    bool back = r->said.outcome == RETURNED;
+    bool back = is_after_sending(&r->said);
     int32_t day = back ? r->said.sent_on : r->said.when.date;
     enum tl_status status;
 
@@ -286,7 +311,7 @@ static enum tl_status add_sent(struct reading *r, struct step *s, const char *re
         return status;
     tl_json_set_int(r->sent_on, r->said.reference, r->said.sent_on);
     add_entry(r, &s->entry, &s->body, ref);
-    if (back)
+    if (r->said.outcome == RETURNED)
         add_return(r, s, ref);
     return TL_OK;
 }
@@ -350,6 +375,88 @@ static enum tl_status answer(struct reading *r, struct step *s)
     return settle_day(r, s, &r->said.when.date) == TL_OK ? add_call(r, s, ref) : TL_ERR_RANGE;
 }
 
+/* ---- replies ---- */
+
+static enum tl_status ask_case(struct reading *r, const struct step *s, struct tl_case *c)
+{
+    const struct tl_case_query query = {.case_id = s->entry.case_id};
+    struct tl_case_reply reply;
+    enum tl_status status = tl_ask_case(r->results->client, &query, &reply, &r->reason);
+
+    if (status == TL_OK && tl_case_decode(c, reply.value) != TL_OK)
+        status = tl_why_set(&r->reason, TL_ERR_ENCODING,
+                            "cannot decode the case: check that client and node versions match");
+    if (status != TL_OK && status != TL_ERR_DENIED && status != TL_ERR_NOT_FOUND) {
+        r->status = status;
+        *r->why = r->reason;
+    }
+    return status;
+}
+
+static void add_reply(struct reading *r, const struct step *s, const struct tl_case *c)
+{
+    static const char *const names[] = {"", "promise", "dispute", "paid"};
+    struct tl_entry entry = {.case_id = s->entry.case_id, .value_date = r->said.when.date};
+    union tl_body body;
+    char id[2u * TL_ID_BYTES + 1u];
+    char day_ref[REF_MAX];
+    char ref[MORE_MAX];
+
+    tl_hex(id, tl_bytes(entry.case_id.b, TL_ID_BYTES));
+    if (tl_json_get(r->replied, id) != NULL)
+        return;
+    tl_json_set_int(r->replied, id, 1);
+    tl_given_entry_ref(day_ref, s->leaf, r->said.reference, entry.value_date);
+    (void)snprintf(ref, sizeof ref, "%.47s-%s", day_ref, names[r->said.reply.kind]);
+    entry.ext_ref = tl_bytes_str(ref);
+    if (tl_work_reply_entry(&r->said.reply, c, r->results->says_paid_days, &entry, &body))
+        add_entry(r, &entry, &body, ref);
+}
+
+/* A reply shows that the letter was sent, or that the call was a conversation. */
+static enum tl_status answer_with_reply(struct reading *r, struct step *s)
+{
+    const int32_t day = r->said.when.date;
+    struct tl_case c;
+    enum tl_status status;
+
+    if (!s->call && day == TL_DATE_NONE)
+        return tl_why_field(&r->reason, TL_ERR_ENCODING, "date",
+                            "a reply to a letter or email needs the date of the reply");
+    r->said.outcome = s->call ? TL_CONTACT_CONVERSATION : SENT;
+    status = ask_case(r, s, &c);
+    if (status == TL_OK && s->first)
+        status = tl_work_reply_begin(&r->said.reply, &c, day != TL_DATE_NONE ? day : s->given_on,
+                                     &r->reason);
+    if (status == TL_OK)
+        status = answer(r, s);
+    if (status == TL_OK)
+        add_reply(r, s, &c);
+    return status;
+}
+
+static void tell_reply(const struct reading *r)
+{
+    const struct tl_work_reply *reply = &r->said.reply;
+    char money[TL_MONEY_TEXT];
+    char day[TL_DATE_TEXT];
+
+    if (reply->kind == TL_WORK_REPLY_PROMISE && reply->left_minor > 0)
+        tl_warn(r->results->listener, NULL,
+                "line %zu: %s of the promise exceeds the debts that the row was due for, and is not"
+                " recorded; record it on the customer's other debts",
+                r->said.line,
+                tl_money_text(money, reply->left_minor, reply->currency, TL_MONEY_FULL));
+    if (reply->kind != TL_WORK_REPLY_SAYS_PAID)
+        return;
+    tl_date_text(day, r->said.when.date + (int32_t)r->results->says_paid_days);
+    tl_inform(r->results->listener, NULL,
+              "line %zu: reminders pause through %s; without a payment, a call is due then",
+              r->said.line, day);
+}
+
+/* ---- rows ---- */
+
 /* leaf, way, given_on, place, entry, made_day */
 static bool take_step(void *host, const struct tl_db_row *row)
 {
@@ -368,7 +475,8 @@ static bool take_step(void *host, const struct tl_db_row *row)
     }
     step.earliest =
         step.given_on - (row->cell[5].kind == TL_CELL_INT && row->cell[5].number < step.given_on);
-    return answer(r, &step) == TL_OK;
+    return (r->said.reply.kind != TL_WORK_REPLY_NONE ? answer_with_reply(r, &step)
+                                                     : answer(r, &step)) == TL_OK;
 }
 
 static void read_reference(struct reading *r, const struct tl_csv_row *row)
@@ -398,19 +506,25 @@ static enum tl_status take_said(struct reading *r)
     const struct tl_cell reference = tl_cell_text(r->said.reference);
 
     r->found = 0;
+    r->replied = tl_json_object();
     r->reason = (struct tl_why){0};
     tl_db_each(r->results->given.db,
                "SELECT leaf, way, given_on, place, entry, made_day FROM given"
                " LEFT JOIN given_mark USING (reference, leaf) WHERE reference = ?"
                " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
                &reference, 1, &(struct tl_db_visitor){take_step, r});
+    tl_json_free(r->replied);
+    if (r->status != TL_OK)
+        return r->status;
     if (r->found == 0)
         (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "no export has the reference \"%.40s\"",
                          r->said.reference);
-    if (r->reason.text[0] != '\0')
+    if (r->reason.text[0] != '\0') {
         reject(r->results, r->said.line, &r->reason);
-    else
+    } else {
         note_result(r);
+        tell_reply(r);
+    }
     return tl_db_status(r->results->given.db, r->why);
 }
 
@@ -447,7 +561,7 @@ static enum tl_status take_row(void *context, const struct tl_csv_row *row)
         reject(r->results, row->line, &r->reason);
         return TL_OK;
     }
-    if (r->said.outcome != RETURNED)
+    if (!is_after_sending(&r->said))
         return take_said(r);
     r->back = tl_mem_grow(r->back, &r->backs_cap, r->backs + 1u, sizeof *r->back);
     r->back[r->backs++] = r->said;

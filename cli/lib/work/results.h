@@ -21,6 +21,8 @@ struct tl_results {
     bool collector;     /* the member collects for others */
     const char *column[TL_RESULT_COLUMNS]; /* headings that options name, or NULL */
     enum tl_results_order order;
+    uint32_t says_paid_days;
+    struct tl_client *client; /* for the debts that a reply is about */
     const struct tl_listener *listener;
     struct tl_given given;
     struct tl_batch batch; /* what is to be recorded */

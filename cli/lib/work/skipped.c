@@ -54,6 +54,28 @@ static void warn(const struct tl_outgoing *o, enum tl_given_state state, const c
                 o->found[state] == 1 ? "item was" : "items were", what);
 }
 
+/* With as many account numbers as fit on one more line. */
+static void tell_skipped(const struct tl_outgoing *o, const struct tl_json *row)
+{
+    const struct tl_json *numbers = tl_json_get(row, "numbers");
+    size_t count = tl_json_count(numbers);
+    size_t shown = 0;
+    char named[72] = "";
+
+    for (; shown < count; shown++) {
+        const char *number = tl_json_chars(tl_json_at(numbers, shown));
+        size_t len = strlen(named);
+
+        if (len + strlen(number) + 2u >= sizeof named)
+            break;
+        (void)snprintf(named + len, sizeof named - len, "%s%s", len > 0 ? ", " : "", number);
+    }
+    tl_inform(o->listener, NULL, "left out: %zu, %s", count,
+              tl_json_chars(tl_json_get(row, "reason")));
+    if (shown > 0)
+        tl_inform(o->listener, NULL, "  %s%s", named, shown < count ? ", ..." : "");
+}
+
 void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows)
 {
     tl_inform(o->listener, NULL, "%s: %zu, for %zu items that are due",
@@ -61,13 +83,11 @@ void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows)
               o->due.count);
     if (o->beyond > 0)
         tl_inform(o->listener, NULL, "%zu items are beyond the limit", o->beyond);
-    for (size_t n = 0; n < tl_json_count(o->skipped); n++) {
-        const struct tl_json *row = tl_json_at(o->skipped, n);
-
-        tl_inform(o->listener, NULL, "left out: %zu, %s",
-                  tl_json_count(tl_json_get(row, "numbers")),
-                  tl_json_chars(tl_json_get(row, "reason")));
-    }
+    for (size_t n = 0; n < tl_json_count(o->skipped); n++)
+        tell_skipped(o, tl_json_at(o->skipped, n));
+    if (o->unreachable > 0)
+        tl_inform(o->listener, "waive",
+                  "these stay on the work list until you add the data or waive the step");
     if (o->found[TL_GIVEN_EXPORTED] > 0)
         tl_inform(o->listener, "again",
                   "exported items stay off the list until they have a result");

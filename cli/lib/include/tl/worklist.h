@@ -24,6 +24,12 @@ TL_MUST_USE enum tl_status tl_work_list(struct tl_workspace *ws,
                                         const struct tl_work_filter *filter, struct tl_sink *sink,
                                         struct tl_why *why);
 
+/* A row for each open debt that the member owns or holds: its next step, its reason to wait, or
+ * both.  The earliest step comes first. */
+extern const struct tl_shape tl_work_next_shape;
+TL_MUST_USE enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink,
+                                        struct tl_why *why);
+
 /* A row for each proposal, suit or offer that waits for the member's answer. */
 extern const struct tl_shape tl_approvals_shape;
 TL_MUST_USE enum tl_status tl_work_approvals(struct tl_workspace *ws, struct tl_sink *sink,
@@ -37,7 +43,7 @@ enum tl_way { TL_WAY_LETTERS, TL_WAY_CALLS, TL_WAY_EMAIL };
 struct tl_export_request {
     enum tl_way way;
     struct tl_work_filter filter;
-    uint32_t deadline_days; /* of letters: the time to pay that a demand gives; 0: 14 */
+    uint32_t deadline_days; /* of letters: the time to pay of a demand; 0: the policy's, or 14 */
     /* Also list what was exported before and has no result, and addresses that returned mail. */
     bool again;
     /* Names the user.  The same requester, with the same key and data_dir, gets the rows of its
@@ -85,6 +91,7 @@ struct tl_results_request {
     const char *result_column;
     const char *date_column;
     const char *time_column;
+    uint32_t says_paid_days; /* how long "says paid" pauses reminders, up to 90; 0: 7 */
 };
 
 /* Posts what became of exported rows; the same file twice adds nothing.  One record of counts.

@@ -1,0 +1,191 @@
+/* Table next_step: each open debt's next step or reason to wait, and the view work_today. */
+#include "policies.h"
+#include "says_paid.h"
+#include "table.h"
+
+#include "show/next_words.h"
+
+#include "tl/entry.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static struct tl_cell day(char room[11], int32_t date)
+{
+    tl_date_text(room, date);
+    return tl_cell_text(date == TL_DATE_NONE ? NULL : room);
+}
+
+static bool is_untracked(const struct tl_rule *rule)
+{
+    return rule->action == TL_ACTION_ACTION_DUE &&
+           (rule->never_waits ||
+            (rule->kind == TL_DUE_NOTICE && rule->action_class == TL_CLASS_NONE));
+}
+
+/* Other work is listed by its ACTION_DUE: the contract does not track whether it was done. */
+static bool is_task(const struct tl_next_step *next, const struct tl_policy *policy)
+{
+    if (next->step != TL_NEXT_TASK ||
+        (next->rule < policy->rule_count && is_untracked(&policy->rule[next->rule])))
+        return false;
+    if (next->kind == TL_DUE_REVIEW)
+        return next->rule == UINT8_MAX;
+    return next->kind == TL_DUE_REMINDER || next->kind == TL_DUE_CALL ||
+           next->kind == TL_DUE_DEMAND || next->kind == TL_DUE_NOTICE ||
+           next->kind == TL_DUE_CAMPAIGN;
+}
+
+#define UNTRACKED_TEXT (TL_RULES_MAX * sizeof((struct tl_rule *)NULL)->id + 2u)
+
+/* The ids of the rules whose work nothing waits for, each between commas. */
+static struct tl_cell untracked(char room[UNTRACKED_TEXT], const struct tl_policy *policy)
+{
+    size_t len = (size_t)snprintf(room, UNTRACKED_TEXT, ",");
+
+    for (uint32_t i = 0; i < policy->rule_count; i++)
+        if (is_untracked(&policy->rule[i]))
+            len += (size_t)snprintf(room + len, UNTRACKED_TEXT - len, "%s,", policy->rule[i].id);
+    return tl_cell_text(room);
+}
+
+/* Of a row `a` of table action: under a waiting policy it asks for a task, unless untracked. */
+#define ASKS_TASK                                                                                  \
+    "(a.rule IN ('engine.task', 'engine.review') OR (a.rule NOT LIKE 'engine.%' AND a.kind IN"     \
+    " ('reminder', 'call', 'demand', 'notice', 'campaign')))"
+
+/* On its day of arrival a task has no ACTION_DUE, and goes by the record that opened the case. */
+static int64_t task_leaf(struct tl_casebook *book, const struct tl_cell *case_id, const char *kind,
+                         const struct tl_case *c)
+{
+    const struct tl_cell cells[] = {*case_id, tl_cell_text(kind),
+                                    tl_cell_int((int64_t)c->opened_leaf)};
+
+    return tl_db_number(book->db,
+                        "SELECT a.leaf FROM action a WHERE a.case_id = ? AND a.kind = ? AND a.leaf"
+                        " > ? AND " ASKS_TASK " ORDER BY a.leaf DESC LIMIT 1",
+                        cells, 3, (int64_t)c->opened_leaf);
+}
+
+static void put_step(struct tl_casebook *book, const struct tl_cell *case_id,
+                     const struct tl_case *c, const struct tl_policy *policy,
+                     const struct tl_next_step *next, const struct tl_next_words *words)
+{
+    const bool ready = policy->waiting && next->ready && is_task(next, policy);
+    const char *rule = next->kind == TL_DUE_REVIEW ? "engine.review" : "engine.task";
+    char rules[UNTRACKED_TEXT];
+    char on[11];
+    char until[11];
+    const struct tl_cell cells[] = {
+        *case_id,
+        tl_cell_int(policy->waiting),
+        untracked(rules, policy),
+        tl_cell_int(policy->demand_days),
+        tl_cell_text(words->step),
+        day(on, next->on),
+        tl_cell_text(words->rule == NULL && is_task(next, policy) ? rule : words->rule),
+        tl_cell_text(words->owner),
+        tl_book_member(book, next->member),
+        ready ? tl_cell_int(task_leaf(book, case_id, words->step, c)) : tl_cell_text(NULL),
+        tl_cell_text(words->wait),
+        tl_cell_text(words->detail[0] != '\0' ? words->detail : NULL),
+        day(until, next->until_on)};
+
+    TL_BOOK_RUN(book,
+                "INSERT INTO next_step (case_id, waiting, untracked, demand_days, step, due_on, "
+                "rule, owner,"
+                " member, ready_leaf, waits_for, detail, until_on)"
+                " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                cells);
+}
+
+#define STANDS "NOT EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = t.leaf AND d.void <> 0)"
+
+/* The customer's last word counts, until a payment is recorded or somebody has called since. */
+static void put_says_paid(struct tl_casebook *book, const struct tl_cell *case_id)
+{
+    tl_db_put(book->db,
+              "UPDATE next_step SET says_paid_leaf = (SELECT max(t.leaf) FROM answer t WHERE"
+              " t.case_id = next_step.case_id AND t.kind = '" TL_SAYS_PAID_ACT "' AND " STANDS ")"
+              " WHERE case_id = ?",
+              case_id, 1);
+    tl_db_put(
+        book->db,
+        "UPDATE next_step SET says_paid_until = (SELECT s.date FROM answer s WHERE s.case_id ="
+        " next_step.case_id AND s.leaf = next_step.says_paid_leaf AND NOT EXISTS (SELECT 1"
+        " FROM leaf l WHERE l.case_id = s.case_id AND l.leaf > s.leaf AND l.void = 0 AND"
+        " l.type IN ('PAYMENT', 'PAYMENT_SHARE')) AND NOT EXISTS (SELECT 1 FROM answer t WHERE"
+        " t.case_id = s.case_id AND t.kind = 'call' AND t.again = 0 AND t.date > s.date AND " STANDS
+        ")) WHERE case_id = ? AND says_paid_leaf IS NOT NULL",
+        case_id, 1);
+}
+
+static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
+{
+    const struct tl_policy *policy = tl_book_policy(book, &c->policy);
+    struct tl_next_words words;
+    struct tl_next_step next;
+
+    tl_db_put(book->db, "DELETE FROM next_step WHERE case_id = ?", case_id, 1);
+    if (policy == NULL || tl_case_ended(c))
+        return;
+    next = tl_next_step(policy, c, book->closed_on + 1);
+    tl_next_words(&words, &next, policy, c);
+    put_step(book, case_id, c, policy, &next, &words);
+    if (c->records > 0)
+        put_says_paid(book, case_id);
+}
+
+/* ---- the work list ---- */
+
+/* What an ACTION_DUE asks for belongs to its stage: it is dropped when the case leaves that stage,
+ * and comes back with it after a dispute or a deal. */
+#define ASKED                                                                                      \
+    "SELECT a.kind, a.date AS due_on, a.case_id, a.rule, a.leaf FROM action a"                     \
+    " JOIN case_now k ON k.case_id = a.case_id LEFT JOIN next_step x ON x.case_id = a.case_id"     \
+    " CROSS JOIN progress g WHERE a.next_leaf IS NULL AND a.done_leaf IS NULL"                     \
+    " AND (a.tried_on IS NULL OR a.tried_on <= g.closed_on) AND (a.stage IS NULL"                  \
+    " OR a.stage = k.stage OR (a.stage = 'overdue' AND k.stage = 'reminding'))"                    \
+    " AND (coalesce(x.waiting, 0) = 0 OR NOT ((" ASKS_TASK                                         \
+    " AND replace(x.untracked, ',' || a.rule || ',', '') = x.untracked)"                           \
+    " OR (a.kind = 'predue_reminder' AND k.promise_on IS NOT NULL)))"                              \
+    " AND (a.kind <> 'call' OR x.says_paid_until IS NULL)"
+
+#define NOT_TRIED_TODAY(of_kind)                                                                   \
+    " AND NOT EXISTS (SELECT 1 FROM answer t CROSS JOIN progress g WHERE t.case_id = x.case_id"    \
+    " AND t.kind = " of_kind " AND t.again <> 0 AND t.date > g.closed_on AND " STANDS ")"
+
+#define TASKS                                                                                      \
+    "SELECT x.step, x.due_on, x.case_id, x.rule, x.ready_leaf FROM next_step x"                    \
+    " WHERE x.ready_leaf IS NOT NULL AND (x.step <> 'call' OR x.says_paid_until IS "               \
+    "NULL)" NOT_TRIED_TODAY("x.step")
+
+/* It stands in for any other call that is due. */
+#define SAID_PAID                                                                                  \
+    "SELECT 'call', x.says_paid_until, x.case_id, 'work." TL_SAYS_PAID_ACT "', x.says_paid_leaf"   \
+    " FROM next_step x WHERE x.says_paid_until IS NOT NULL AND coalesce(x.waits_for, '') NOT IN"   \
+    " ('dispute', 'hold', 'promise', 'plan', 'settlement')" NOT_TRIED_TODAY("'call'")
+
+const struct tl_table tl_table_next_step = {
+    /* ready_leaf: the task is on today's list, under this record.  says_paid_until: the last day of
+     * the pause after the customer said that it is paid. */
+    .tables = "CREATE TABLE next_step (case_id TEXT PRIMARY KEY, waiting INTEGER NOT NULL,"
+              " untracked TEXT NOT NULL, demand_days INTEGER NOT NULL, step TEXT, due_on TEXT, "
+              "rule TEXT, owner TEXT,"
+              " member TEXT, ready_leaf INTEGER, waits_for TEXT, detail TEXT, until_on TEXT,"
+              " says_paid_leaf INTEGER, says_paid_until TEXT);"
+              "CREATE INDEX next_step_ready ON next_step (case_id) WHERE ready_leaf IS NOT NULL;"
+              "CREATE INDEX next_step_says_paid ON next_step (case_id) WHERE says_paid_until IS NOT"
+              " NULL;",
+    /* The member's own work: an agency that has the case has it on its own list. */
+    .views = "CREATE VIEW work_today AS SELECT w.kind, w.due_on, w.case_id, n.number, n.customer,"
+             " c.holder, c.stage, c.currency, c.owed_minor, c.days_past_due, w.rule, w.leaf"
+             " FROM (" ASKED " UNION ALL " TASKS " UNION ALL " SAID_PAID ") w"
+             " JOIN case_now c ON c.case_id = w.case_id CROSS JOIN progress p"
+             " LEFT JOIN name n ON n.case_id = w.case_id"
+             " LEFT JOIN next_step s ON s.case_id = w.case_id"
+             " WHERE c.party <> 0 AND c.ended = 0 AND c.holder = p.member"
+             " AND (s.says_paid_until IS NULL OR s.says_paid_until <= p.closed_on OR w.kind NOT IN"
+             " ('reminder', 'predue_reminder', 'call', 'demand', 'campaign'))"
+             " ORDER BY w.kind, w.due_on, c.owed_minor DESC;",
+    .stand = stand};

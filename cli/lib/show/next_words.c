@@ -1,0 +1,29 @@
+/* Names a case's next step and its reason to wait. */
+#include "next_words.h"
+
+#include "tl/entry.h"
+#include "tl/law.h"
+
+#include <stdio.h>
+
+void tl_next_words(struct tl_next_words *out, const struct tl_next_step *next,
+                   const struct tl_policy *policy, const struct tl_case *c)
+{
+    struct tl_buf detail;
+
+    *out = (struct tl_next_words){.owner = tl_name_of(&tl_next_owner_names, next->owner)};
+    detail = tl_buf(out->detail, sizeof out->detail - 1u);
+    if (next->step == TL_NEXT_TASK)
+        out->step = tl_name_of(&tl_action_kind_names, next->kind);
+    else if (next->step != TL_NEXT_NONE)
+        out->step = tl_name_of(&tl_next_names, next->step);
+    if (next->rule < policy->rule_count)
+        out->rule = policy->rule[next->rule].id;
+    if (next->wait != TL_REASON_NONE)
+        out->wait = tl_name_of(&tl_wait_reason_names, next->wait);
+    if (next->wait == TL_REASON_HOLD)
+        (void)snprintf(out->detail, sizeof out->detail, "%s",
+                       tl_name_of(&tl_hold_names, next->hold));
+    else if (next->wait == TL_REASON_BLOCKED)
+        tl_held_reason(&detail, next->law, next->why, c->jurisdiction);
+}

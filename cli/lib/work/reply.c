@@ -1,0 +1,216 @@
+/* Reads promises, disputes and "says paid", and makes their entries. */
+#include "reply.h"
+
+#include "result_when.h"
+
+#include "base/currency.h"
+#include "base/decimal.h"
+#include "book/says_paid.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
+
+/* Of two that begin alike, the longer comes first. */
+static const struct {
+    const char *words;
+    enum tl_work_reply_kind kind;
+} phrases[] = {{"promise to pay", TL_WORK_REPLY_PROMISE},
+               {"promised to pay", TL_WORK_REPLY_PROMISE},
+               {"promises to pay", TL_WORK_REPLY_PROMISE},
+               {"promise", TL_WORK_REPLY_PROMISE},
+               {"promised", TL_WORK_REPLY_PROMISE},
+               {"will pay", TL_WORK_REPLY_PROMISE},
+               {"ptp", TL_WORK_REPLY_PROMISE},
+               {"disputed", TL_WORK_REPLY_DISPUTE},
+               {"dispute", TL_WORK_REPLY_DISPUTE},
+               {"disputes", TL_WORK_REPLY_DISPUTE},
+               {"in dispute", TL_WORK_REPLY_DISPUTE},
+               {"says paid", TL_WORK_REPLY_SAYS_PAID},
+               {"said paid", TL_WORK_REPLY_SAYS_PAID},
+               {"claims paid", TL_WORK_REPLY_SAYS_PAID},
+               {"says it is paid", TL_WORK_REPLY_SAYS_PAID},
+               {"says already paid", TL_WORK_REPLY_SAYS_PAID},
+               {"already paid", TL_WORK_REPLY_SAYS_PAID}};
+
+static bool is_one_of(uint8_t c, const char *list)
+{
+    return c != 0 && strchr(list, c) != NULL;
+}
+
+static struct tl_bytes trimmed(struct tl_bytes text)
+{
+    while (text.len > 0 && is_one_of(text.ptr[0], " :,"))
+        text = tl_bytes(text.ptr + 1, text.len - 1u);
+    while (text.len > 0 && is_one_of(text.ptr[text.len - 1u], " :,.!"))
+        text.len--;
+    return text;
+}
+
+/* Whether the text begins with these whole words, in any letter case; *rest is what follows. */
+static bool begins(struct tl_bytes text, const char *words, struct tl_bytes *rest)
+{
+    size_t at = 0;
+
+    for (; *words != '\0'; words++) {
+        size_t from = at;
+
+        while (*words == ' ' && at < text.len && is_one_of(text.ptr[at], " _-"))
+            at++;
+        if (*words != ' ' && at < text.len && (text.ptr[at] | 0x20) == *words)
+            at++;
+        if (at == from)
+            return false;
+    }
+    if (at < text.len && !is_one_of(text.ptr[at], " :,.!"))
+        return false;
+    *rest = trimmed(tl_bytes(text.ptr + at, text.len - at));
+    return true;
+}
+
+/* "500.00 by 2025-10-15"; either part may be missing. */
+static void split_terms(struct tl_bytes terms, struct tl_bytes *amount, struct tl_bytes *day)
+{
+    *amount = terms;
+    *day = TL_BYTES_NONE;
+    for (size_t at = 0; at < terms.len; at++) {
+        const struct tl_bytes from = tl_bytes(terms.ptr + at, terms.len - at);
+
+        if ((at == 0 || terms.ptr[at - 1u] == ' ') &&
+            (begins(from, "by", day) || begins(from, "on", day))) {
+            *amount = trimmed(tl_bytes(terms.ptr, at));
+            return;
+        }
+    }
+}
+
+static enum tl_status read_terms(struct tl_work_reply *out, struct tl_bytes terms,
+                                 const struct tl_work_reply_cells *cells,
+                                 enum tl_results_order order, struct tl_why *why)
+{
+    struct tl_result_when when = {.date = TL_DATE_NONE};
+    struct tl_bytes amount;
+    struct tl_bytes day;
+    enum tl_status status;
+
+    split_terms(terms, &amount, &day);
+    if (amount.len > 0 && cells->amount.len > 0 && !tl_bytes_eq(amount, cells->amount))
+        return tl_why_set(why, TL_ERR_ENCODING, "the promise has two amounts");
+    if (amount.len == 0)
+        amount = cells->amount;
+    status = tl_result_when_add(&when, day, order, why);
+    if (status == TL_OK)
+        status = tl_result_when_add(&when, cells->pay_on, order, why);
+    if (status != TL_OK)
+        return status;
+    if (amount.len == 0 || amount.len >= sizeof out->amount || when.date == TL_DATE_NONE)
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "a promise needs an amount and a date: write \"promise to pay 500.00 by"
+            " 2025-10-15\", or add the columns \"promise amount\" and \"promise date\"");
+    (void)memcpy(out->amount, amount.ptr, amount.len);
+    out->pay_on = when.date;
+    return TL_OK;
+}
+
+enum tl_status tl_work_reply_read(struct tl_work_reply *out,
+                                  const struct tl_work_reply_cells *cells,
+                                  enum tl_results_order order, struct tl_why *why)
+{
+    struct tl_bytes rest = TL_BYTES_NONE;
+
+    *out = (struct tl_work_reply){.kind = TL_WORK_REPLY_NONE};
+    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0] && out->kind == TL_WORK_REPLY_NONE;
+         i++)
+        if (begins(trimmed(cells->result), phrases[i].words, &rest))
+            out->kind = phrases[i].kind;
+    if (out->kind == TL_WORK_REPLY_PROMISE)
+        return read_terms(out, rest, cells, order, why);
+    if (out->kind != TL_WORK_REPLY_NONE && rest.len > 0)
+        return tl_why_set(why, TL_ERR_ENCODING, "cannot record \"%.*s\": write the result alone",
+                          SHOWN(rest));
+    return TL_OK;
+}
+
+/* A sign or code beside the digits has to be that of the debt. */
+static bool is_in_currency(const char *amount, const struct tl_currency *currency)
+{
+    char sign[sizeof((struct tl_work_reply *)NULL)->amount];
+    size_t len = 0;
+
+    for (; *amount != '\0'; amount++)
+        if (!is_one_of((uint8_t)*amount, "0123456789., "))
+            sign[len++] = *amount;
+    return len == 0 || (len == 1 && sign[0] == '$' && currency->code[2] == 'D') ||
+           tl_currency_find(tl_bytes(sign, len)) == currency;
+}
+
+enum tl_status tl_work_reply_begin(struct tl_work_reply *reply, const struct tl_case *c,
+                                   int32_t day, struct tl_why *why)
+{
+    const struct tl_currency *currency = tl_currency_numbered(c->currency);
+    struct tl_decimal_style style = {.point = '.', .group = ','};
+
+    if (reply->kind != TL_WORK_REPLY_PROMISE)
+        return TL_OK;
+    if (currency == NULL)
+        return tl_why_set(why, TL_ERR_ENCODING, "the currency of the debt is unknown");
+    style.exponent = currency->decimals;
+    reply->currency = c->currency;
+    if (!is_in_currency(reply->amount, currency) ||
+        tl_decimal_parse(tl_bytes_str(reply->amount), &style, &reply->left_minor) != TL_OK ||
+        reply->left_minor <= 0)
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is not an amount in %s, like 1,250.00",
+                          reply->amount, currency->code);
+    if (reply->pay_on < day)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "the promised date is before the day of the promise");
+    return TL_OK;
+}
+
+/* What was paid toward this promise counts, so that the same file later gives the same shares. */
+static int64_t share_of(const struct tl_work_reply *reply, const struct tl_case *c)
+{
+    int64_t late = tl_case_past_due(c) > 0 ? tl_case_past_due(c) : tl_case_balance(c);
+
+    if (c->currency != reply->currency)
+        return 0;
+    if (reply->pay_on == c->promise_on || reply->pay_on == c->promise_kept_on ||
+        reply->pay_on == c->broken_promise_on)
+        late += c->paid_minor - c->promise_base_minor;
+    return late < reply->left_minor ? late : reply->left_minor;
+}
+
+static uint8_t regime_of(const struct tl_case *c)
+{
+    if (c->debt_class == TL_DEBT_COMMERCIAL)
+        return TL_REGIME_COMMERCIAL;
+    return c->debt_class == TL_DEBT_CONSUMER && c->holder != c->owner ? TL_REGIME_FDCPA
+                                                                      : TL_REGIME_CONTRACT;
+}
+
+bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
+                         uint32_t says_paid_days, struct tl_entry *entry, union tl_body *body)
+{
+    char until[TL_DATE_TEXT];
+
+    (void)memset(body, 0, sizeof *body);
+    if (reply->kind == TL_WORK_REPLY_PROMISE) {
+        entry->type = TL_ENTRY_PROMISE_TO_PAY;
+        body->promise = (struct tl_body_promise){share_of(reply, c), reply->pay_on};
+        if (body->promise.amount_minor <= 0)
+            return false;
+        reply->left_minor -= body->promise.amount_minor;
+    } else if (reply->kind == TL_WORK_REPLY_DISPUTE) {
+        entry->type = TL_ENTRY_DISPUTE_OPENED;
+        body->dispute = (struct tl_body_dispute){.dispute = entry->ext_ref, .regime = regime_of(c)};
+    } else {
+        tl_date_text(until, entry->value_date + (int32_t)says_paid_days);
+        (void)snprintf(reply->note, sizeof reply->note, TL_SAYS_PAID_NOTE "%s", until);
+        entry->type = TL_ENTRY_RECORD;
+        body->record = (struct tl_body_record){.act = tl_bytes_str(TL_SAYS_PAID_ACT),
+                                               .note = tl_bytes_str(reply->note)};
+    }
+    return true;
+}

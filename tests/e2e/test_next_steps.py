@@ -1,0 +1,174 @@
+"""Under a shipped policy: the day's list, what a letter asks for, customers' replies, and catching up with the calendar."""
+import contextlib
+import csv
+import datetime
+import io
+import pathlib
+import subprocess
+
+from begin import Ledger
+from consortium import COMMAND_SECONDS, expect, wait_until
+from small import EXAMPLES
+
+HEAD = "Invoice No,Customer No,Customer,Street,City,State,ZIP,Phone,Invoice Date,Due Date,Amount\n"
+FIRST = "2025-09-01"
+LATE_85, LATE_6 = "2025-06-08", "2025-08-26"
+
+
+def invoice(number, customer, due, amount, street="12 Example St"):
+    return f"{number},{customer},{customer} Tools LLC,{street},Austin,TX,78701,512-555-0101,2025-05-01,{due},{amount}\n"
+
+
+@contextlib.contextmanager
+def creditor(build, *invoices, first=FIRST, policy="us-commercial"):
+    with Ledger(build) as ledger:
+        if policy != "us-commercial":
+            policy = str(write(ledger, "policy.yaml", policy))
+        ledger.tally("init", "acme", "--policy", policy, "--address", f"127.0.0.1:{ledger['acme'].port}",
+                     "--first-day", first, "--dir", "acme")
+        ledger["acme"].start()
+        wait_until(ledger["acme"].status, 60, "the node")
+        write(ledger, "in.csv", HEAD + "".join(invoices))
+        ledger.tally("import", "in.csv", "--suggest-map", "--policy", "us-commercial", "--currency", "USD", "--out", "in.yaml")
+        ledger.tally("import", "in.csv", "--map", "in.yaml")
+        yield ledger
+
+
+def write(ledger, name, text):
+    path = pathlib.Path(ledger.base, name)
+    path.write_text(text, encoding="utf-8")
+    return path
+
+
+def same(found, wanted, what):
+    expect(found == wanted, f"{what}: {found}, not {wanted}")
+
+
+def listed(ledger):
+    return sorted((row["number"], row["kind"]) for row in ledger.tally("work", "--json"))
+
+
+def steps(ledger):
+    return {row["number"]: (row.get("next_step"), row.get("waits_for"), row.get("waits_until"))
+            for row in ledger.tally("work", "next", "--json")}
+
+
+def export(ledger, way="letters"):
+    found = ledger.tally("work", "--for", way, "--json")
+    return ({row["customer"]: row for row in found[way]},
+            {number: row["reason"] for row in found["left_out"] for number in row["numbers"]})
+
+
+def done(ledger, rows, *more, head=("reference", "result"), code=0):
+    text = io.StringIO()
+    csv.writer(text).writerows((head, *rows))
+    return ledger.tally("work", "done", str(write(ledger, "results.csv", text.getvalue())), *more, code=code)
+
+
+def submit(ledger, entry, number, day, *fields):
+    ledger.tally("submit", entry, "--case", number, "--date", day, *(word for field in fields for word in ("--set", field)))
+
+
+def close(ledger, day):
+    ledger.tally("day", "close", "--until", day)
+
+
+def arrival(build):
+    """A late debt is listed at once, once, and waits for its letter."""
+    schedule = pathlib.Path(EXAMPLES, "schedules", "invoices.yaml").read_text(encoding="utf-8")
+    schedule = schedule.replace("schedule: invoices", "schedule: us-commercial").replace("deadline: 14", "deadline: 21")
+    with creditor(build, invoice("A1", "Alder", LATE_85, "900.00"), invoice("B1", "Birch", LATE_85, "800.00", street=""),
+                  invoice("C1", "Cedar", LATE_85, "700.00"), policy=schedule) as ledger:
+        same(listed(ledger), [("A1", "demand"), ("B1", "demand"), ("C1", "demand")], "on the day of arrival")
+        letters, skipped = export(ledger)
+        same((letters["Alder"]["pay_by"], skipped), ("2025-09-22", {"B1": "no address in the vault"}), "the first export")
+        done(ledger, [(letters["Alder"]["reference"], "sent")])
+        close(ledger, "2025-09-03")
+        same(listed(ledger), [("B1", "demand"), ("C1", "demand")], "after the close")
+        letters_again, skipped = export(ledger)
+        same((letters_again, skipped["C1"]), ({}, "already exported for letters, no result yet"), "the second export")
+        done(ledger, [(letters["Cedar"]["reference"], "sent")])
+        same(steps(ledger)["A1"][1:], ("deadline", "2025-09-22"), "after the demand")
+        shown = ledger.tally("case", "show", "B1", "--json")
+        same((shown["next_step"], shown["next_step_on"], shown["waits_for"]), ("demand", FIRST, "task"), "case show")
+        expect("submit RECORD" in ledger.tally("work", "--for", "letters"), "nothing says how to waive a step")
+        submit(ledger, "RECORD", "B1", "2025-09-04", "act=demand", "note=no_address")
+        same(listed(ledger), [], "after the waiver")
+
+
+def amounts(build):
+    """Only what is past due and undisputed, less credit."""
+    debts = [("A1", "Alder", LATE_6, "600.00"), ("A2", "Alder", LATE_6, "5000.00"), ("A3", "Alder", "2025-09-08", "70.00"),
+             ("A4", "Alder", "2025-12-01", "10.00"), ("A5", "Alder", "2025-08-30", "40.00"),
+             ("B1", "Birch", LATE_6, "100.00"), ("B2", "Birch", "2025-12-01", "10.00"), ("C1", "Cedar", LATE_85, "1200.00")]
+    with creditor(build, *(invoice(*debt) for debt in debts)) as ledger:
+        submit(ledger, "DISPUTE_OPENED", "A2", FIRST, "dispute=d1", "regime=commercial", "reason=goods")
+        submit(ledger, "PAYMENT", "A4", FIRST, "amount_minor=3500")
+        submit(ledger, "PAYMENT", "B2", FIRST, "amount_minor=11000")
+        submit(ledger, "SCHEDULE", "C1", "2025-05-01", f"rows={LATE_85},40000,0,0;2026-01-29,35000,0,0;2026-03-29,45000,0,0")
+        close(ledger, FIRST)
+        letters, skipped = export(ledger)
+        same([letters["Alder"][key] for key in ("number", "asked", "others", "customer_credit", "together", "not_yet_due")],
+             ["A1", "600.00", "A5 40.00 USD", "25.00", "615.00", "A3 70.00 USD"], "a letter about several invoices")
+        same(skipped, {"B1": "the customer's credit covers what is due"}, "skipped")
+        same([letters["Cedar"][key] for key in ("kind", "owed", "asked", "together")],
+             ["demand", "1200.00", "400.00", "400.00"], "a letter about installments")
+        done(ledger, [(letters["Cedar"]["reference"], "sent")])
+        same([row["body"]["amount_minor"] for row in ledger.tally("case", "history", "C1", "--json")
+              if row["type"] == "DEMAND_LETTER"], [40000], "the demand on record")
+
+
+def replies(build):
+    """A promise, a dispute and "says paid" each take a debt off the list, and it comes back."""
+    debts = [("A1", "Alder", LATE_6, "1000.00"), ("A2", "Alder", LATE_6, "300.00"), ("B1", "Birch", LATE_6, "200.00"),
+             ("C1", "Cedar", LATE_6, "400.00"), ("D1", "Dogwood", LATE_6, "500.00"), ("E1", "Elm", LATE_6, "600.00")]
+    with creditor(build, *(invoice(*debt) for debt in debts)) as ledger:
+        reference = {name[0]: row["reference"] for name, row in export(ledger)[0].items()}
+        for result, reason in (("promise to pay", "needs an amount and a date"), ("ptp EUR 5 by 2025-09-20", "not an amount in USD"),
+                               ("PTP 5 by 2025-08-20", "before the day"), ("disputed 50.00", "write the result alone")):
+            said = done(ledger, [(reference["A"], result)], "--date", FIRST, code=8)
+            expect(reason in " ".join(said.split()), f"'{result}': {said}")
+        head = ("reference", "result", "Promise Amount", "Promise Date")
+        rows = [(reference["A"], "Promise to pay $1,100.00 by 2025-09-20", "", ""), (reference["B"], "DISPUTED", "", ""),
+                (reference["C"], "says_paid", "", ""), (reference["D"], "Says paid.", "", ""),
+                (reference["E"], "PTP", "600", "09/20/2025")]
+        words = ("--date", FIRST, "--says-paid-days", "12")
+        done(ledger, rows, *words, head=head)
+        same([ledger.tally("case", "show", number, "--json")["promise_minor"] for number in ("A1", "A2", "E1")],
+             [100000, 10000, 60000], "promised")
+        same({number: step[1:] for number, step in steps(ledger).items() if number[1] == "1"},
+             {"A1": ("promise", "2025-09-20"), "B1": ("dispute", None), "C1": ("says_paid", "2025-09-13"),
+              "D1": ("says_paid", "2025-09-13"), "E1": ("promise", "2025-09-20")}, "the reasons to wait")
+        submit(ledger, "PAYMENT", "A1", FIRST, "amount_minor=5000")
+        submit(ledger, "PAYMENT", "D1", FIRST, "amount_minor=50000")
+        same(done(ledger, rows, *words, "--json", head=head)["sent"], 0, "entries of the same file again")
+        close(ledger, "2025-09-12")
+        same(listed(ledger), [], "during the pause")
+        close(ledger, "2025-09-13")
+        same(listed(ledger), [("C1", "call"), ("C1", "reminder")], "after the pause")
+        call = export(ledger, "calls")[0]["Cedar"]["reference"]
+        done(ledger, [(call, "no answer")])
+        same(listed(ledger), [("C1", "reminder")], "after an unanswered call")
+        close(ledger, "2025-09-14")
+        done(ledger, [(export(ledger, "calls")[0]["Cedar"]["reference"], "will pay 400 on 2025-09-30")])
+        same(listed(ledger), [], "after a promise by phone")
+        close(ledger, "2025-09-22")
+        same({number for number, _ in listed(ledger)}, {"A1", "A2", "E1"}, "after broken promises")
+
+
+def catch_up(build):
+    today = datetime.date.today()
+    with creditor(build, invoice("A1", "Alder", LATE_6, "600.00"), first=str(today - datetime.timedelta(3))) as ledger:
+        expect("day close --catch-up" in ledger.tally("work"), "the list does not warn of open days")
+        ledger.tally("day", "close", "--catch-up", "--until", str(today), code=2)
+        results = [ledger.tally("day", "close", "--catch-up", "--json") for _ in range(2)]
+        said = subprocess.run([ledger.tally_path, "day", "close", "--json"], env=ledger.environment, capture_output=True,
+                              text=True, timeout=COMMAND_SECONDS, check=True).stderr
+        if today == datetime.date.today():
+            same(results, [{"days_closed": days, "business_date": str(today - datetime.timedelta(1))} for days in (3, 0)], "closed")
+            expect("before it is over" in said, f"today is closed without a warning: {said}")
+
+
+def next_steps(build, _rng):
+    for part in (arrival, amounts, replies, catch_up):
+        part(build)
