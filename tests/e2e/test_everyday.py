@@ -7,10 +7,19 @@ import collections
 import datetime
 import json
 
-from consortium import Consortium, expect
+from consortium import Consortium, expect, wait_until
 from one_member import ends, written
 
-POLICY = "policy: plain\nversion: {}\ntitle: plain\nrules: {}\n"
+POLICY = """policy: plain
+version: {}
+title: plain
+law: [{{rules: [JU-01], area: IT, from: 1993-01-01, reviewed: test}}]
+rules:
+  - {{id: erase, citation: test, stages: [cancelled], when: asked, do: permit_erasure}}{}
+"""
+TERMS = """commissions: [{name: flat, remit: net, brackets: {rest: 2000}}]
+agencies: {agency: {weight: 1, commission: flat}}
+"""
 REMINDER = "\n  - {id: first, citation: test, when: {since: due_on, days: 5}, do: {action_due: reminder}}"
 MAPPING = """format: 1
 name: invoices
@@ -24,7 +33,7 @@ vault: {name: {column: name}, customer_number: {column: customer}, tax_id: {colu
 events:
   open:
     - entry: AGREEMENT
-      body: {debt_class: commercial, jurisdiction: US-TX, currency: {column: currency}, policy: plain,
+      body: {debt_class: public, jurisdiction: IT, currency: {column: currency}, policy: plain,
              opened_on: {column: date}, due_on: {column: due}, principal_minor: {column: amount}}
 """
 PEOPLE = {"C1": ("Alder Cafe LLC", "12-3456789"), "C2": ("ALDER CAFE", ""), "C3": ("Birch Tools", "98-7654321")}
@@ -183,6 +192,10 @@ def customers(c):
     expect([row["text"] for row in c.node.ask("note", "list", "C2")] == notes, "notes come back, each once")
     expect("ALDER" in c.node.run("customer", "show", "C2").stdout, "a note keeps the other personal data")
     expect("says" not in c.node.run("case", "history", "B4", json=True).stdout, "a note is on the ledger")
+    c.node.run("note", "V3", "private")
+    case = c.node.ask("note", "list", "V3")[0]["case"]
+    c.node.run("erasure", "request", case, ground="not_needed")
+    wait_until(lambda: "private" not in c.node.run("note", "list", case, check=False).stdout, 30, "the note's erasure")
 
 
 def lists(c):
@@ -204,19 +217,23 @@ def lists(c):
 
 def move(c):
     expect(c.does("policy move --yes")["versions"] == [], "nothing has to move yet")
+    c.node.run("submit", "PLACEMENT_OFFER", "--set", "agency=agency", case="L3", date=day(0))
     c.node.run("policy", "publish", written(c.node, "plain.yaml", POLICY.format(2, REMINDER)))
     count = sum(amount > 0 for amount in c.owed.values())
-    for line, code, moved in (("policy move", 6, 0), ("policy move --dry-run", 0, 0), ("policy move --yes", 0, count)):
-        row, = c.does(line, code)["versions"]
-        expect((row["cases"], row["moved"], row["changes"]) == (count, moved, "adds first"), f"{line}: {row}")
-    expect(c.does("policy move --yes")["versions"] == [], "every case has moved")
+    for line, code, moved in (("policy move", 6, 0), ("policy move --dry-run", 0, 0), ("policy move --yes", 8, count - 1)):
+        result = c.does(line, code)
+        row, = result["versions"]
+        expect((row["cases"], row["moved"]) == (count, moved) and "adds first" in row["changes"], f"{line}: {row}")
+    denial, = result["denials"]
+    expect((denial["cases"], denial["example"]) == (1, "L3") and "commission" in denial["reason"], f"denied: {denial}")
+    expect(c.does("policy move --yes", 6)["versions"][0]["cases"] == 1, "only the denied case is left")
 
 
 def everyday(build, rng):
-    with Consortium(build, members=(("creditor", "creditor,bureau,admin"),)) as consortium:
+    with Consortium(build, members=(("creditor", "creditor,bureau,admin"), ("agency", "agency"))) as consortium:
         consortium.start()
         c = Clerk(consortium["creditor"])
-        c.node.run("policy", "publish", written(c.node, "plain.yaml", POLICY.format(1, "[]")))
+        c.node.run("policy", "publish", written(c.node, "plain.yaml", POLICY.format(1, "") + TERMS))
         payments(c)
         credit(c)
         c.node.run("day", "close", until=day(-1))
