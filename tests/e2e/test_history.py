@@ -18,12 +18,15 @@ from consortium import Consortium, expect, wait_until
 
 REBUILT = "the reporting database was rebuilt"
 LATER_VIEWS = ("collected", "cases", "productivity_by_strategy", "productivity_by_segment", "productivity_by_agency",
-               "productivity", "done", "collection_time", "payment_time")
+               "productivity", "done", "collection_time", "payment_time", "work_today")
 LATER_COLUMNS = (("case_now", "due_day"), ("case_now", "credit_minor"), ("case_now", "unexplained_minor"),
                  ("case_now", "undone"), ("payment", "received_by"), ("payment", "earlier_minor"))
-AS_0_2_0 = ("".join(f"DROP VIEW {view}; " for view in LATER_VIEWS) + "DROP TABLE posting; "
+AS_0_2_0 = ("".join(f"DROP VIEW {view}; " for view in LATER_VIEWS) + "DROP TABLE posting; DROP TABLE next_step; "
             + "".join(f"ALTER TABLE {table} DROP COLUMN {column}; " for table, column in LATER_COLUMNS) +
             "CREATE VIEW cases AS SELECT case_id AS number FROM case_now; "
+            "CREATE VIEW work_today AS SELECT a.kind, a.date AS due_on, a.case_id, n.number, n.customer, c.holder, c.stage,"
+            " c.currency, c.owed_minor, c.days_past_due, a.rule, a.leaf FROM action a JOIN case_now c USING (case_id)"
+            " LEFT JOIN name n USING (case_id); "
             "ALTER TABLE progress DROP COLUMN block_height; ALTER TABLE progress DROP COLUMN block_hash;"
             " UPDATE progress SET format = 12")
 
