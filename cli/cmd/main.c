@@ -80,6 +80,8 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
         return tl_fail(TL_ERR_SIGNATURE, "install libsodium 1.0.18 or later from the distribution",
                        "the signature library fails its self test");
     tl_say_quiet(tl_opt_given(&call.args, "quiet"));
+    if (tl_opt_given(&call.args, "csv") && tl_opt_given(&call.args, "json"))
+        return tl_fail(TL_ERR_USAGE, NULL, "give either --csv or --json, not both");
     if (tl_opt_given(&call.args, "csv"))
         call.out.format = TL_OUT_CSV;
     if (tl_opt_given(&call.args, "json"))

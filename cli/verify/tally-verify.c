@@ -870,7 +870,7 @@ static struct header check_state(struct state *s, struct view receipt, struct ge
 /* ---- receipts about a case ---- */
 enum { STATE = 1, CUSTODY, ABSENCE, DOSSIER };
 
-/* Of the record's many fields these, each at its place in docs/RECORDS.md, tl_case.
+/* Of the record's many fields these, each at its place in docs/reference/RECORDS.md, tl_case.
  * Later rules append fields, which are passed over; a test holds both to be so. */
 #define CASE_FIELDS(X)                                                                             \
     X(id, 0)                                                                                       \
@@ -1296,7 +1296,7 @@ static void verify_checkpoint(struct view file, struct genesis *g)
 /* ---- what a dossier's page says ---- */
 /* The page is written once more, by this program's own hand, from the evidence alone,
  * and held to the one at hand as it goes: no figure, word or mark can be another.  These
- * tables say how leaves read; a test holds them to the records of docs/RECORDS.md and to
+ * tables say how leaves read; a test holds them to the records of docs/reference/RECORDS.md and to
  * the titles that dossiers use. */
 
 static const struct {

@@ -103,7 +103,7 @@ static enum tl_status verify_header(const struct tl_verifier *v, const struct tl
                                   "the block header belongs to another ledger");
     if (facts->header.epoch != voters->epoch)
         return tl_verifier_refuse(v, TL_ERR_WRONG_CHAIN,
-                                  "the chain of epochs does not reach the block header's epoch");
+                                  "the membership history ends before the block header's epoch");
     if (facts->header.leader >= voters->count)
         return tl_verifier_refuse(v, TL_ERR_RANGE, "the leader is not a member");
     if (tl_proposal_verify(&final->leader_sig, &facts->header_hash,

@@ -118,14 +118,16 @@ static const char *lacking(uint16_t rights)
         uint16_t right;
         const char *why;
     } lacks[] = {
-        {TL_RIGHT_HEALTH, "key lacks the right health or read; use another of the member's keys"},
-        {TL_RIGHT_READERS, "key lacks the right readers; use another of the member's keys"},
-        {TL_RIGHT_READ, "key lacks the right read; use another of the member's keys"},
-        {TL_RIGHT_SUBMIT, "key lacks the right submit; use another of the member's keys"},
-        {TL_RIGHT_AUDIT, "key lacks the right audit, needed to read the whole ledger; create a key "
-                         "that has it: tally key grant NAME --rights read,audit"},
-        {TL_RIGHT_OPERATE, "key lacks the right operate; use another of the member's keys"},
-        {TL_RIGHT_VAULT, "key lacks the right vault; use another of the member's keys"},
+        {TL_RIGHT_HEALTH,
+         "key lacks the 'health' or 'read' right; use another of the member's keys"},
+        {TL_RIGHT_READERS, "key lacks the 'readers' right; use another of the member's keys"},
+        {TL_RIGHT_READ, "key lacks the 'read' right; use another of the member's keys"},
+        {TL_RIGHT_SUBMIT, "key lacks the 'submit' right; use another of the member's keys"},
+        {TL_RIGHT_AUDIT,
+         "key lacks the 'audit' right, needed to read the whole ledger; create a key "
+         "that has it: tally key grant NAME --rights read,audit"},
+        {TL_RIGHT_OPERATE, "key lacks the 'operate' right; use another of the member's keys"},
+        {TL_RIGHT_VAULT, "key lacks the 'vault' right; use another of the member's keys"},
     };
 
     for (size_t i = 0; i < sizeof lacks / sizeof lacks[0]; i++)

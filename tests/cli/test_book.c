@@ -245,7 +245,7 @@ static void the_sheet_with_the_table_is_read(void **state)
     assert_string_equal(found.sheet, "Notes");
     workbook("", TWO_SHEETS);
     assert_int_equal(read_as((struct tl_table_wants){.sheet = "May"}), TL_ERR_NOT_FOUND);
-    assert_string_equal(why.text, "it has no sheet \"May\"; its first is \"Notes\"");
+    assert_string_equal(why.text, "it has no sheet \"May\"; its first sheet is \"Notes\"");
 }
 
 static void other_archives_are_named_and_bombs_refused(void **state)

@@ -190,11 +190,11 @@ static void test_a_missing_right_is_named(void **state)
         enum tl_method method;
         uint16_t right;
         const char *word;
-    } missing[] = {{TL_METHOD_CASE, TL_RIGHT_SUBMIT, "right read"},
+    } missing[] = {{TL_METHOD_CASE, TL_RIGHT_SUBMIT, "'read' right"},
                    {TL_METHOD_BLOCK, TL_RIGHT_READ, "--rights read,audit"},
-                   {TL_METHOD_SUBMIT, TL_RIGHT_READ, "right submit"},
-                   {TL_METHOD_VAULT_GET, TL_RIGHT_READ, "right vault"},
-                   {TL_METHOD_STOP, TL_RIGHT_READ, "right operate"}};
+                   {TL_METHOD_SUBMIT, TL_RIGHT_READ, "'submit' right"},
+                   {TL_METHOD_VAULT_GET, TL_RIGHT_READ, "'vault' right"},
+                   {TL_METHOD_STOP, TL_RIGHT_READ, "'operate' right"}};
     const char *why;
 
     (void)state;

@@ -78,6 +78,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
         status = tl_prune_run(&request, &outcome, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot prune '%s'", request.dir);
+    if (request.dry)
+        tl_note("dry run: nothing was removed");
     row = tl_json_object();
     tl_json_set_int(row, "height", (int64_t)outcome.height);
     tl_json_set_int(row, "leaf", (int64_t)outcome.leaf);

@@ -27,7 +27,8 @@ static enum tl_status name_aside(const char *path, char out[TL_PATH_MAX], struct
         if (!tl_file_exists(out))
             return TL_OK;
     }
-    return tl_why_set(why, TL_ERR_LIMIT, "there are too many numbered copies of \"%s\"", path);
+    return tl_why_set(why, TL_ERR_LIMIT,
+                      "too many old copies of \"%s\" are set aside; move some elsewhere", path);
 }
 
 static enum tl_status put_aside(const char *path, struct tl_why *why)

@@ -129,7 +129,9 @@ static enum tl_status adopt_note(struct publication *t, const struct tl_epochs *
         return status;
     t->epochs.len = 0;
     tl_epochs_write(&t->epochs, chain_id, links);
-    return t->epochs.full ? tl_why_set(why, TL_ERR_LIMIT, "there are too many epochs") : TL_OK;
+    return t->epochs.full ? tl_why_set(why, TL_ERR_LIMIT,
+                                       "the membership history is too long for an epoch file")
+                          : TL_OK;
 }
 
 static enum tl_status note_from_file(struct publication *t, const struct tl_epochs *epochs,

@@ -237,12 +237,7 @@ enum tl_status tl_context_choose(const struct tl_context_places *places,
 /* The last one given on the command line; no variable. */
 static const char *option(const struct tl_args *args, const char *name)
 {
-    const char *last = NULL;
-    const char *value;
-
-    for (size_t i = 0; (value = tl_opt_nth(args, name, i)) != NULL; i++)
-        last = value;
-    return last;
+    return tl_opt_given(args, name) ? tl_opt_value(args, name) : NULL;
 }
 
 static enum tl_status look(struct tl_told *told, struct tl_why *why)

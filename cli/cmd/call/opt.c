@@ -160,6 +160,22 @@ static const char *from_environment(const char *option)
     return NULL;
 }
 
+/* Released scripts may override an option by repeating it, so this is a warning and not an error.
+ * It omits the values, which may be secret. */
+static void warn_if_overridden(const struct tl_args *args, size_t last)
+{
+    static bool warned[TL_ARGS_MAX];
+    const struct tl_opt *opt = args->opt[last];
+
+    if (opt->value == NULL || find_in(args->own, opt->name, strlen(opt->name)) == NULL)
+        return;
+    for (size_t i = 0; i < last && !warned[last]; i++) {
+        warned[last] = args->opt[i] == opt && strcmp(args->value[i], args->value[last]) != 0;
+        if (warned[last])
+            tl_warning("--%s takes one value: only the last one is used", opt->name);
+    }
+}
+
 const char *tl_opt_value(const struct tl_args *args, const char *name)
 {
     size_t last = args->count;
@@ -168,6 +184,7 @@ const char *tl_opt_value(const struct tl_args *args, const char *name)
         return from_environment(name);
     while (strcmp(args->opt[--last]->name, name) != 0)
         continue;
+    warn_if_overridden(args, last);
     return args->value[last];
 }
 

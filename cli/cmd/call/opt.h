@@ -2,7 +2,7 @@
  *
  * The table of options gives the parser and the text of --help.  Options stand
  * anywhere, `--name VALUE` or `--name=VALUE`; `--` ends them.  An option may be
- * given several times; opt_at asks for the n-th. */
+ * given several times; tl_opt_nth asks for the n-th. */
 #ifndef TL_OPT_H
 #define TL_OPT_H
 

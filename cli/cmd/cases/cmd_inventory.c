@@ -335,7 +335,7 @@ static enum tl_status act_state(struct tl_call *call, struct tl_why *why)
 
 static const struct tl_hint hints[] = {{"with", "see: tally members"}, {NULL, NULL}};
 static const struct tl_opt show_options[] = {
-    {"with", "MEMBER", "only what is placed with this member, or by it"},
+    {"with", "MEMBER", "only cases placed between you and this member"},
     {"currency", "CODE", "only cases in this currency, such as USD or 840"},
     TL_OPT_TO,
     TL_OPT_END};

@@ -15,7 +15,8 @@ static const struct tl_opt options[] = {
     {"until", "DATE",
      "the last date a row can have, and the last day to close (default: today and yesterday)"},
     {"take-over", "DATE",
-     "load existing accounts as they stood on that date (default: today, if the mapping has "
+     "load existing accounts with their balances as of that date (default: today, if the mapping "
+     "has "
      "TAKEN_OVER)"},
     {"promises", "DIR", "save the member's signed inclusion commitments there"},
     {"check-map", NULL, "only check the mapping, and the values of FILE if you name one"},

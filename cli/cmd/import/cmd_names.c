@@ -27,7 +27,7 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 const struct tl_cmd tl_cmd_book_names = {
     .name = "book names",
     .usage = "FILE --map MAP",
-    .summary = "learn account numbers from a file that was imported",
+    .summary = "load account numbers from a file imported earlier",
     .more = "An import saves its account numbers in the member's records, and they travel with\n"
             "the debt.  Use this command only if they were lost.  It records no facts.  Numbers\n"
             "that match none of your cases are counted, and have no effect until one does.",

@@ -10,7 +10,7 @@
 static const struct tl_opt options[] = {
     {"amount", "CENTS", "the amount paid, in minor units"},
     {"date", "DATE", "the day it was received"},
-    {"ref", "TEXT", "your reference for the payment; a repeat of it is refused"},
+    {"ref", "TEXT", "your reference for the payment; a second use of it is refused"},
     {"method", "WORD", "transfer, card, cash, ... (default: unknown)"},
     {"direct", "CASE[=CENTS]", "a debt that the consumer wants paid first (can be repeated)"},
     TL_OPT_MAP,
@@ -96,6 +96,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_payment_split(call->ws, &a.request, call->sink, why);
+    if (status == TL_OK && a.request.dry_run)
+        tl_note("dry run: nothing was recorded");
     for (size_t i = 0; i < a.request.direction_count; i++)
         tl_mem_free(a.directed[i]);
     return status;

@@ -244,7 +244,11 @@ static enum tl_status run_revoke(struct tl_call *call, struct tl_why *why)
     struct tl_body_key_revoke body = {{{0}}};
     bool done = false;
     enum tl_status status = tl_cmd_words(call, 1, 1, "the key: a .key.pub file or 64 hex digits");
+    const char *dir = tl_opt_value(&call->args, "dir");
 
+    /* Not an error: a typo must not keep a stolen key valid on the ledger. */
+    if (status == TL_OK && dir != NULL && !tl_file_exists(dir))
+        tl_warning("--dir '%s' does not exist: the key keeps any health or readers right", dir);
     if (status == TL_OK)
         status = read_key(call->args.word[0], &body.key, why);
     if (status == TL_OK)

@@ -114,7 +114,8 @@ static enum tl_status present_epoch(struct tl_workspace *ws, struct tl_epoch *ep
         return tl_why_wrap(why, status, "cannot get the epochs");
     memory->len = 0;
     tl_buf_put(memory, chain.ptr, chain.len);
-    status = memory->full ? tl_why_set(why, TL_ERR_LIMIT, "there are too many of them")
+    status = memory->full ? tl_why_set(why, TL_ERR_LIMIT,
+                                       "the membership history is too long for an epoch file")
                           : walk(epoch, tl_buf_bytes(memory), &ws->genesis, rows, why);
     return tl_why_wrap(why, status, "cannot verify the epochs");
 }
@@ -198,6 +199,8 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
         status = send(ws, TL_ENTRY_CHANGE_PROPOSE, &body, why);
     if (status != TL_OK)
         return status;
+    if (dry)
+        tl_note("dry run: nothing was proposed");
     tl_rules_note(next.genesis.rules);
     row = epoch_row(&next, next.from_height);
     tl_out_one(&call->out, epoch_columns, row);

@@ -7,6 +7,7 @@
 #include "tl/memberdir.h"
 
 #include "base/mem.h"
+#include "call/say.h"
 #include "client/genesis_file.h"
 #include "genesis_make.h"
 #include "intake/member_file.h"
@@ -96,6 +97,9 @@ static enum tl_status mark(struct making *m, const char *option, uint32_t *bits,
 
         if (!find(m, tl_bytes_str(id), &place))
             return tl_why_set(m->why, TL_ERR_NOT_FOUND, "\"%s\" is not a member", id);
+        if ((*bits >> place & 1u) == set)
+            tl_warning("--%s has no effect: \"%s\" is %s %s", option, id, set ? "already" : "not",
+                       bits == &m->removed ? "removed" : "suspended");
         *bits = set ? *bits | 1u << place : *bits & ~(1u << place);
     }
     return TL_OK;
@@ -206,6 +210,9 @@ static enum tl_status check(const struct tl_buf *out, const struct tl_epoch *now
         return tl_why_set(why, TL_ERR_RANGE,
                           "this program does not know rules %u, only %u to %u; upgrade Tallystick",
                           (unsigned)next.genesis.rules, TL_RULES_OLDEST, TL_RULES_NEWEST);
+    /* The decoder's reason speaks of a file, and cannot change: the contract records it. */
+    if (status != TL_OK && strstr(rule, "canonical genesis") != NULL)
+        rule = "a setting is out of range, or --rules is older than the ledger's rules";
     return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", rule);
 }
 

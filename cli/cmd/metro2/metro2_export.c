@@ -375,7 +375,8 @@ static enum tl_status add_segment(struct writing *w, enum tl_metro2_kind kind,
     if (node != NULL)
         status = tl_metro2_fill(segment, kind, &export->profile->doc, node, w->why);
     if (status == TL_OK && row != NULL && !tl_metro2_side_set(segment, side, row, &field))
-        status = tl_why_set(w->why, TL_ERR_RANGE, "%s of a side row does not fit", field);
+        status = tl_why_set(w->why, TL_ERR_RANGE,
+                            "%s in the side file does not fit its Metro 2 field", field);
     tl_metro2_tell_row(w->line, side, row);
     tl_metro2_tell_zip(w->line, segment, kind);
     if (status == TL_OK && !tl_metro2_append(&w->record, kind, segment))

@@ -95,8 +95,9 @@ static enum tl_status values_read(struct tl_context *context, const struct tl_ar
         status = tl_context_of_dir(context, args->word[0], whole, why);
     for (int i = 0; i < TL_CONTEXT_VALUES && status == TL_OK; i++) {
         /* Beside a directory only what is typed counts: variables are of another node. */
-        const char *text = dir != NULL ? tl_opt_nth(args, tl_context_keys[i], 0)
-                                       : tl_opt_value(args, tl_context_keys[i]);
+        const char *text = dir == NULL || tl_opt_given(args, tl_context_keys[i])
+                               ? tl_opt_value(args, tl_context_keys[i])
+                               : NULL;
 
         if (text != NULL)
             status = value_take(context, (enum tl_context_value)i, text, why);

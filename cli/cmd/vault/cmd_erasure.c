@@ -23,7 +23,8 @@ static const struct tl_opt request_options[] = {
     TL_OPT_END};
 static const struct tl_opt attest_options[] = {
     {"all", NULL, "every case that waits for this member's attestation"},
-    {"skip-unreachable", NULL, "attest although records or a reporting database are out of reach"},
+    {"skip-unreachable", NULL,
+     "attest even if your records or a reporting database are not accessible"},
     TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};

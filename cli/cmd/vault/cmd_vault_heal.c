@@ -11,7 +11,7 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_why_wrap(why, tl_owner_follow(request.dir, why),
-                             "cannot heal the vault of '%s'", request.dir);
+                             "cannot repair the vault of '%s'", request.dir);
     return status == TL_OK ? tl_vault_heal(call->ws, &request, call->sink, why) : status;
 }
 

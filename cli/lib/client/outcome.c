@@ -79,7 +79,8 @@ enum tl_status tl_outcome_denied(struct tl_client *client, const struct tl_submi
     enum tl_status status = find(client, done, TL_DECISION_DENIED, &body, &denied, why);
 
     if (!denied)
-        return tl_why_wrap(why, status, "it is final as record %llu, but its effect is not known",
+        return tl_why_wrap(why, status,
+                           "the entry is final as record %llu, but its result cannot be read",
                            (unsigned long long)done->first_leaf);
     return tl_why_set(why, TL_ERR_REFUSED, "%.*s", (int)body.finding.why.len,
                       (const char *)body.finding.why.ptr);
@@ -101,7 +102,7 @@ enum tl_status tl_outcome_repeated(struct tl_client *client, const struct tl_sub
         status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_STATED, &cause);
     if (status != TL_OK)
         return tl_why_set(why, status,
-                          "it is final as record %llu, but its effect is not known: %s",
+                          "the entry is final as record %llu, but its result cannot be read: %s",
                           (unsigned long long)done->first_leaf, cause.text);
     if (repeat.verdict == TL_REPEAT_SAME)
         return TL_OK;

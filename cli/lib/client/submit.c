@@ -234,7 +234,7 @@ static enum tl_status flight_note(struct tl_submitter *s, struct flight *flight,
             tl_outcome_deferred(s->client, &reply, flight->entries, &deferred, why);
 
         if (status != TL_OK)
-            return tl_why_wrap(why, status, "the batch is final, but its effect is not known");
+            return tl_why_wrap(why, status, "the batch is final, but its result cannot be read");
         s->done.deferred += deferred;
         span_add(s, &reply);
     }

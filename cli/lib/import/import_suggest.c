@@ -157,7 +157,9 @@ static enum tl_status salt_known(struct tl_suggest_told *told, const char *path,
     if (status == TL_OK) {
         if (!word_copy(told->salt, sizeof told->salt, tl_bytes(map->salt, map->salt_len)) ||
             !word_copy(told->source, sizeof told->source, map->source))
-            status = tl_why_set(why, TL_ERR_USAGE, "it is not plain text; copy that line yourself");
+            status =
+                tl_why_set(why, TL_ERR_USAGE,
+                           "its salt or source has special characters; copy that line by hand");
         tl_map_free(map);
     }
     tl_mem_free(map);

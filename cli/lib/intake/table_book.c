@@ -34,8 +34,8 @@ static enum tl_status sheet_named(const struct tl_book *book, const char *name, 
     for (*sheet = 0; *sheet < tl_book_sheets(book); ++*sheet)
         if (strcmp(tl_book_name(book, *sheet), name) == 0)
             return TL_OK;
-    return tl_why_set(why, TL_ERR_NOT_FOUND, "it has no sheet \"%s\"; its first is \"%s\"", name,
-                      tl_book_sheets(book) > 0 ? tl_book_name(book, 0) : "");
+    return tl_why_set(why, TL_ERR_NOT_FOUND, "it has no sheet \"%s\"; its first sheet is \"%s\"",
+                      name, tl_book_sheets(book) > 0 ? tl_book_name(book, 0) : "");
 }
 
 static enum tl_status choose(struct tl_book *book, const struct tl_table_wants *wants,

@@ -52,7 +52,7 @@ struct split {
 static enum tl_status check(const struct tl_split_request *request, struct tl_why *why)
 {
     if (request->case_count == 0 || request->case_count > TL_SPLIT_CASES_MAX)
-        return tl_why_field(why, TL_ERR_USAGE, "cases", "a payment is for 1 to %u cases",
+        return tl_why_field(why, TL_ERR_USAGE, "cases", "a payment can be split over 1 to %u cases",
                             TL_SPLIT_CASES_MAX);
     if (request->amount_minor <= 0 || request->amount_minor > TL_AMOUNT_MAX)
         return tl_why_field(why, TL_ERR_USAGE, "amount_minor",

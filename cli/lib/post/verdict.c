@@ -209,9 +209,9 @@ enum tl_status tl_post_verdict(struct tl_client *client, struct tl_bytes bytes,
         status = read_decisions(&r, why);
     if (status != TL_OK) {
         tl_json_free(r.decisions);
-        return tl_why_wrap(why, status,
-                           "the entry is final as record %" PRIu64 ", but its effect is not known",
-                           done->first_leaf);
+        return tl_why_wrap(
+            why, status, "the entry is final as record %" PRIu64 ", but its result cannot be read",
+            done->first_leaf);
     }
     seen = tl_json_count(r.decisions) + 1u;
     *verdict = judge_seen(&r);

@@ -45,7 +45,7 @@ enum tl_status tl_vault_heal(struct tl_workspace *ws, const struct tl_vault_heal
         return tl_why_field(why, TL_ERR_USAGE, "dir", "the member's directory is needed");
     status = heal(request->dir, &made, why);
     if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot heal the vault of '%s'", request->dir);
+        return tl_why_wrap(why, status, "cannot repair the vault of '%s'", request->dir);
     if (made > 0)
         tl_inform(tl_workspace_listener(ws), NULL, "start the node to fill the new parts");
     row = tl_json_object();

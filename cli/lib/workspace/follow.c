@@ -374,7 +374,7 @@ enum tl_status tl_workspace_erase(struct tl_workspace *ws, const struct tl_id *i
         status = tl_books_erase(records, folder, give_up, why);
     if (status == TL_OK && ws->place.exists && ws->place.folder[0] == '\0' && !give_up)
         return tl_why_field(why, TL_ERR_UNREACHABLE, "unreachable",
-                            "the member's records folder is out of this user's reach; attest on "
+                            "the member's records folder is not accessible to this user; attest on "
                             "the node's machine");
     return status;
 }

@@ -197,6 +197,6 @@ void tl_workspace_warn_apart(const struct tl_workspace *ws, const char *risk)
 {
     if (ws->records.apart)
         tl_warn(tl_workspace_listener(ws), "records",
-                "the member's records are out of reach, so this user keeps separate ones: %s",
+                "the member's records are not accessible, so this user keeps separate ones: %s",
                 risk);
 }

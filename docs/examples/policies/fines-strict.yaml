@@ -158,6 +158,6 @@ rules:
     if: ["today > activity_on + 1_826"]
     do: permit_erasure
 
-# Where the debts are, and that somebody looked (docs/RULES.md).
+# Where the debts are, and that somebody looked (docs/reference/RULES.md).
 law:
   - {rules: [JU-01], area: IT, from: 1993-01-01, reviewed: "Codice della Strada, arts. 201 to 206"}

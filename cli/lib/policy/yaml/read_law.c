@@ -57,7 +57,7 @@ enum tl_status tl_compile_law_id(const struct compile *c, const struct tl_yaml_n
 
     if (status == TL_OK && !tl_law_find(id, &row->rule))
         return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
-                            "there is no rule \"%s\"; docs/RULES.md lists them",
+                            "there is no rule \"%s\"; docs/reference/RULES.md lists them",
                             (const char *)id.ptr);
     return status;
 }
@@ -128,7 +128,7 @@ static enum tl_status read_many(const struct compile *c, const struct tl_yaml_no
         status = tl_compile_law_id(c, at, &row);
         if (status == TL_OK && tl_law_rule((enum tl_law)row.rule)->number[0] != NULL)
             return tl_yaml_fail(c->doc, at, TL_ERR_ENCODING, c->why,
-                                "\"%s\" has numbers; give it a row of its own",
+                                "\"%s\" takes limits or amounts; put it in a separate row",
                                 tl_law_rule((enum tl_law)row.rule)->id);
         if (status == TL_OK)
             status = add_row(c, at, &row);
