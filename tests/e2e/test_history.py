@@ -103,6 +103,7 @@ def users_objects_and_upgrade(ledger):
                            " CREATE VIEW open_cases AS SELECT count(*) FROM cases")
     add(ledger, debt(1))
     updates(ledger, "mine.db", False, [10000])
+    expect(len(ledger.tally("work", "next", "--book", "mine.db", "--json")) == 6, "an upgraded book lacks next steps")
     restore(ledger)
     updates(ledger, "mine.db", True, [])
     expect(rows(ledger, "mine.db", "SELECT * FROM seen, open_cases") == [("mine", 5)], "a user's table or view changed")

@@ -219,14 +219,31 @@ static bool is_counted(struct tl_casebook *book, bool all)
                                 NULL, 0, 0) == 0;
 }
 
+/* upgrade.c leaves this row in a table that it cannot fill. */
+static enum tl_status finish_upgrade(struct tl_casebook *book, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (tl_db_number(book->db, "SELECT 1 FROM next_step WHERE case_id = ''", NULL, 0, 0) == 0)
+        return TL_OK;
+    status = tl_book_begin(book, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_script(book->db, "UPDATE case_now SET counted_on = NULL;"
+                           "DELETE FROM next_step WHERE case_id = ''");
+    return tl_book_commit(book, why);
+}
+
 enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
 {
     struct count *count;
-    enum tl_status status;
+    enum tl_status status = finish_upgrade(book, why);
     struct tl_cell today[2];
     char day[11];
     bool all;
 
+    if (status != TL_OK)
+        return status;
     tl_date_text(day, book->closed_on);
     today[0] = tl_cell_text(day);
     today[1] = tl_cell_int(book->closed_on);

@@ -59,11 +59,15 @@ static void add_postings(struct tl_casebook *book)
                &(struct tl_db_visitor){stand_again, book});
 }
 
-/* A next step needs the case's policy from the node, so the next update fills the table. */
+/* A next step needs the case's policy from the node, so the next update fills the table.  A row
+ * without a case asks for that: cases that are not counted would look like an interrupted update.
+ */
 static void add_next_steps(struct tl_casebook *book)
 {
     tl_db_script(book->db, tl_table_next_step.tables);
-    tl_db_script(book->db, "UPDATE case_now SET counted_on = NULL");
+    tl_db_script(
+        book->db,
+        "INSERT INTO next_step (case_id, waiting, untracked, demand_days) VALUES ('', 0, '', 0)");
 }
 
 void tl_book_upgrade(struct tl_casebook *book, int64_t from)
