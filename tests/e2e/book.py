@@ -195,18 +195,16 @@ def narrow(creditor):
 
 
 def other_salt(creditor):
-    """Numbers of ids that the ledger lacks are said, and hide no case; two that it has are several."""
+    """Numbers of ids that the ledger lacks are counted and not kept; two that it has are several."""
     file, other = (os.path.join(creditor.consortium.base, name) for name in (f"until-{FIRST}.csv", "other.yaml"))
     with open(bureau.MAP, encoding="utf-8") as given, open(other, "w", encoding="utf-8") as out:
         out.write(re.sub(r"salt: *\S+", "salt: " + "ab" * 16, given.read()))
     right, wrong = (creditor.ask("book", "names", file, map=one, quarantine=file + ".no") for one in (bureau.MAP, other))
-    expect(right["without_case"] == 0 < wrong["without_case"] == wrong["learnt"], f"learnt: {right}, then {wrong}")
+    expect(right["without_case"] == wrong["learnt"] == 0 < wrong["without_case"], f"learnt: {right}, then {wrong}")
     number = next(row["case_id"] for row in bureau.portfolio() if row["date"] <= FIRST)
     expect(creditor.ask("case", "show", number)["id"] == bureau.case_id(number), f"{number} is another case")
-    path = path_of(creditor, creditor.key)
-    creditor.run("book", book=path)
-    (twin,), = read(path, f"SELECT case_id FROM name WHERE number = '{number}' AND case_id <> '{bureau.case_id(number)}'")
-    privacy.agreement(creditor.consortium, twin, date="2024-11-06")
+    privacy.agreement(creditor.consortium, bureau.case_id(number, b"ab" * 16), date="2024-11-06")
+    expect(creditor.ask("book", "names", file, map=other, quarantine=file + ".no")["learnt"] == 1, "the twin has no number")
     expect("number of several" in creditor.run("case", "show", number, check=False).stderr, f"{number} names one of two")
 
 

@@ -25,8 +25,9 @@ EVERY_KIND = {"D00003", "D00009", "D00012", "D00019", "D00022", "D00028", "D0003
               "D01216", "D01291"}
 
 
-def case_id(name):
-    return hashlib.sha256(b"tallystick/import-case/v1\0" + len(SALT).to_bytes(8, "big") + SALT
+def case_id(name, salt=None):
+    salt = salt or SALT
+    return hashlib.sha256(b"tallystick/import-case/v1\0" + len(salt).to_bytes(8, "big") + salt
                           + name.encode()).hexdigest()[:32]
 
 

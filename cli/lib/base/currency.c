@@ -312,3 +312,13 @@ const struct tl_currency *tl_currency_in(struct tl_bytes text)
     }
     return currency;
 }
+
+const struct tl_currency *tl_currency_beside(struct tl_bytes amount, bool *or_yuan)
+{
+    const struct tl_currency *named = tl_currency_in(amount);
+
+    *or_yuan = false;
+    for (size_t i = 0; named == NULL && i + 1u < amount.len; i++)
+        *or_yuan = *or_yuan || (amount.ptr[i] == 0xc2 && amount.ptr[i + 1u] == 0xa5);
+    return *or_yuan ? tl_currency_coded(tl_bytes_str("JPY")) : named;
+}

@@ -18,6 +18,8 @@ const struct tl_currency *tl_currency_find(struct tl_bytes text);
 const struct tl_currency *tl_currency_coded(struct tl_bytes code);
 /* tl_currency_in finds a code or sign within a text: "900.00 EUR", "Amount (€)". */
 const struct tl_currency *tl_currency_in(struct tl_bytes text);
+/* tl_currency_beside also takes ¥ beside an amount for the yen, and then sets *or_yuan. */
+const struct tl_currency *tl_currency_beside(struct tl_bytes amount, bool *or_yuan);
 /* tl_currency_numbered takes the number the ledger keeps. */
 const struct tl_currency *tl_currency_numbered(int64_t number);
 

@@ -230,6 +230,25 @@ static bool is_repeated_by(const struct decoded *earlier, struct tl_bytes paymen
             tl_bytes_eq(entry->ext_ref, earlier->entry.ext_ref));
 }
 
+static bool has_other_ref(const struct decoded *earlier, const struct tl_repeat *repeat,
+                          const struct sought *later)
+{
+    return repeat->other_ref.len != 0 && earlier->entry.type == later->entry.entry.type &&
+           tl_bytes_eq(repeat->other_ref, earlier->entry.ext_ref);
+}
+
+/* A payment id that is the reference has its two forms too. */
+static bool repeat_differs(const struct decoded *earlier, const struct sought *later,
+                           struct tl_repeat *repeat, enum tl_repeat_rule rule)
+{
+    struct decoded alike = *earlier;
+    struct tl_bytes *id = payment_id(&alike);
+
+    if (id != NULL && has_other_ref(earlier, repeat, later) && tl_bytes_eq(*id, repeat->other_ref))
+        *id = later->entry.entry.ext_ref;
+    return differs(&alike, &later->entry, rule, repeat->what);
+}
+
 /* A reference is its member's own, and a leaf does not name the member: one entry with the same
  * content is enough.  A denied entry uses up its reference too, but counts only if no other does.
  */
@@ -243,11 +262,11 @@ static void see_entry(struct walk *w, struct decoded *earlier, bool denied)
         bool firm = repeat->verdict != TL_REPEAT_NOT_FOUND && !sought->by_denied;
 
         if ((firm && (denied || repeat->verdict == TL_REPEAT_SAME)) ||
-            !is_repeated_by(earlier, denied ? TL_BYTES_NONE : payment, sought))
+            !(is_repeated_by(earlier, denied ? TL_BYTES_NONE : payment, sought) ||
+              has_other_ref(earlier, repeat, sought)))
             continue;
-        repeat->verdict = differs(earlier, &sought->entry, w->rule, repeat->what)
-                              ? TL_REPEAT_DIFFERS
-                              : TL_REPEAT_SAME;
+        repeat->verdict =
+            repeat_differs(earlier, sought, repeat, w->rule) ? TL_REPEAT_DIFFERS : TL_REPEAT_SAME;
         sought->by_denied = denied;
         w->settled += repeat->verdict == TL_REPEAT_SAME && !denied;
     }

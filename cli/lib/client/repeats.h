@@ -31,7 +31,8 @@ enum tl_repeat_verdict {
 };
 
 struct tl_repeat {
-    struct tl_bytes entry; /* encoded; the caller sets it */
+    struct tl_bytes entry;     /* encoded; the caller sets it */
+    struct tl_bytes other_ref; /* an earlier entry may have this reference instead; or empty */
     enum tl_repeat_verdict verdict;
     char what[TL_REPEAT_TEXT]; /* a sentence for every verdict but TL_REPEAT_SAME */
 };

@@ -71,7 +71,8 @@ static enum tl_status quarantine(struct reading *r, const struct tl_csv_row *row
     struct tl_batch *batch = r->batch;
     char line[32];
 
-    batch->rejected++;
+    if (batch->rejected++ == 0)
+        (void)tl_why_set(&batch->first_reason, TL_ERR_REFUSED, "line %zu: %s", row->line, reason);
     if (r->quarantine.file == NULL) {
         enum tl_status status = tl_file_writer_begin(&r->quarantine, batch->quarantine_path,
                                                      TL_FILE_SECRET, true, r->why);
@@ -199,6 +200,7 @@ static enum tl_status look_row(void *context, const struct tl_csv_row *row)
     /* What a row is refused for is told when it is read. */
     if (tl_map_row(r->map, row, &r->result) != TL_OK)
         r->result.count = 0;
+    tl_row_currency_look(&r->currency, &r->result);
     r->result.columns = NULL;
     return TL_OK;
 }
@@ -212,6 +214,21 @@ static enum tl_status look_bad(void *context, const struct tl_csv_row *row, cons
 }
 
 /* ---- the rows ---- */
+
+static void add_made(struct tl_batch *batch, const struct tl_map_result *result, size_t line)
+{
+    for (uint32_t i = 0; i < result->count; i++) {
+        const struct tl_bytes other = result->other_ref[i];
+
+        tl_batch_add(batch, &result->made[i], line);
+        if (other.len == 0)
+            continue;
+        batch->bytes = tl_mem_grow(batch->bytes, &batch->room, batch->used + other.len, 1);
+        (void)memcpy(batch->bytes + batch->used, other.ptr, other.len);
+        batch->used += other.len;
+        batch->item[batch->count - 1u].other_len = (uint8_t)other.len;
+    }
+}
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
@@ -235,8 +252,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
         tl_skips_add(&r->batch->skips, r->map, row, &r->result);
     r->batch->skipped += r->result.skipped;
     r->batch->mapped += !r->result.skipped;
-    for (uint32_t i = 0; i < r->result.count; i++)
-        tl_batch_add(r->batch, &r->result.made[i], row->line);
+    add_made(r->batch, &r->result, row->line);
     for (uint32_t i = 0; i < r->result.texts; i++)
         tl_people_add(&r->batch->people, &r->result.case_id, &r->result.text_of[i]);
     if (r->result.count > 0)

@@ -23,7 +23,8 @@ struct tl_batch_item {
     struct tl_id case_id;
     int32_t date;
     uint16_t type;
-    uint8_t known; /* enum tl_batch_known: earlier in the file, or on the ledger already */
+    uint8_t known;     /* enum tl_batch_known: earlier in the file, or on the ledger already */
+    uint8_t other_len; /* of its other reference (map.h), which follows its bytes */
     uint32_t order;
     uint32_t line; /* of the file */
     uint32_t len;
@@ -33,6 +34,7 @@ struct tl_batch_item {
 
 /* An entry that is not recorded: its reference is known, and it is no true repeat. */
 struct tl_batch_change {
+    struct tl_id case_id; /* where it was compared with the ledger; else zero */
     uint32_t line;
     uint16_t type;
     uint8_t known; /* enum tl_batch_known */
@@ -54,6 +56,7 @@ struct tl_batch {
     uint64_t skipped;
     struct tl_skips skips;
     uint64_t rejected;
+    struct tl_why first_reason;  /* of the first rejected row */
     size_t damaged;              /* first line a spreadsheet has cut a number of; 0: none */
     uint64_t repeated;           /* entries whose reference stood earlier in the file */
     uint64_t known;              /* entries the ledger has already */
@@ -104,6 +107,13 @@ void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted
 static inline struct tl_bytes tl_batch_entry(const struct tl_batch *batch, size_t index)
 {
     return tl_bytes(batch->bytes + batch->item[index].at, batch->item[index].len);
+}
+
+static inline struct tl_bytes tl_batch_other_ref(const struct tl_batch *batch, size_t index)
+{
+    const struct tl_batch_item *item = &batch->item[index];
+
+    return tl_bytes(batch->bytes + item->at + item->len, item->other_len);
 }
 
 #endif

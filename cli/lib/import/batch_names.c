@@ -126,17 +126,34 @@ enum tl_status tl_batch_names_keep(struct tl_batch_names *names, struct tl_recor
     return tl_records_commit(records->db, why);
 }
 
-enum tl_status tl_batch_names_missing(struct tl_batch_names *names, struct tl_client *client,
-                                      uint64_t *missing, struct tl_why *why)
+enum tl_status tl_batch_names_of_cases(struct tl_batch_names *names, struct tl_client *client,
+                                       uint64_t *dropped, struct tl_why *why)
 {
     struct tl_id *ids = tl_mem_new(names->count + 1u, sizeof *ids);
+    bool *is_case = tl_mem_new(names->count + 1u, sizeof *is_case);
     size_t count = 0;
+    size_t kept = 0;
+    size_t from = 0;
     struct one one;
     enum tl_status status;
 
     for (size_t at = 0; next(names, &at, &one);)
         ids[count++] = one.label.case_id;
-    status = tl_on_ledger_missing(client, ids, count, missing, why);
+    status = tl_on_ledger_imported(client, ids, count, is_case, why);
+    *dropped = 0;
+    for (size_t i = 0; i < count && status == TL_OK; i++) {
+        const bool wanted = is_case[i] || tl_on_ledger_has(client, &ids[i]);
+
+        *dropped += wanted ? 0u : 1u;
+        for (;
+             from < names->count && memcmp(names->item[from].case_id.b, ids[i].b, TL_ID_BYTES) == 0;
+             from++)
+            if (wanted)
+                names->item[kept++] = names->item[from];
+    }
+    if (status == TL_OK)
+        names->count = kept;
+    tl_mem_free(is_case);
     tl_mem_free(ids);
     return status;
 }

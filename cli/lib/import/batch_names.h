@@ -57,10 +57,11 @@ TL_MUST_USE enum tl_status tl_batch_names_release(struct tl_batch_names *names,
                                                   struct tl_records *records, bool in_vault,
                                                   struct tl_why *why);
 
-/* tl_batch_names_missing asks for how many of them the key sees no case (on_ledger.h). */
+/* tl_batch_names_of_cases drops those for which the key sees no case, and counts them.  No erasure
+ * would find such a name. */
 struct tl_client;
-TL_MUST_USE enum tl_status tl_batch_names_missing(struct tl_batch_names *names,
-                                                  struct tl_client *client, uint64_t *missing,
-                                                  struct tl_why *why);
+TL_MUST_USE enum tl_status tl_batch_names_of_cases(struct tl_batch_names *names,
+                                                   struct tl_client *client, uint64_t *dropped,
+                                                   struct tl_why *why);
 
 #endif

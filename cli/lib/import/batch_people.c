@@ -6,6 +6,7 @@
 #include "tl/vault.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "client/business_date.h"
 #include "client/faults.h"
 #include "client/requests.h"
@@ -368,6 +369,10 @@ enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client
         *put += s.put;
         if (!s.overtaken || tried == ATTEMPTS)
             return status;
+        if (tried == 1)
+            tl_warn(tl_client_listener(client), NULL,
+                    "another writer stored some of this personal data first, so the ledger shows "
+                    "denied VAULT_PUT entries; the import stores what is still missing");
         *why = (struct tl_why){0};
     }
 }

@@ -10,8 +10,15 @@
 
 #include "tl/clock.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#define TURN_PAUSE_MS 50u
+#define TURN_WAIT_MS  60000u
 
 /* ---- sending ---- */
 
@@ -209,13 +216,30 @@ static enum tl_status judge(struct tl_import_result *result, const struct tl_sub
     return status;
 }
 
+/* Two imports that store the same person at once get one of them denied.  That loses nothing, so
+ * an import goes on without its turn if it has to.  Closing the descriptor ends the turn. */
+static int take_turn(const char *folder)
+{
+    const int fd = folder != NULL ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+
+    for (uint32_t waited = 0; fd >= 0 && waited < TURN_WAIT_MS; waited += TURN_PAUSE_MS) {
+        if (flock(fd, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
+            break;
+        tl_clock_sleep_ms(TURN_PAUSE_MS);
+    }
+    return fd;
+}
+
 /* Where there is no case there is no vault.  What the contract said of its entries failed
  * first, and is told by line; this is said beside it. */
 static enum tl_status people_send(struct tl_import_result *result, struct tl_batch *batch,
                                   const struct tl_import_plan *plan, struct tl_why *why)
 {
+    const int turn = batch->people.count > 0 ? take_turn(plan->turns) : -1;
     enum tl_status status = tl_people_send(&batch->people, plan->client, &result->people, why);
 
+    if (turn >= 0)
+        (void)close(turn);
     if (status != TL_ERR_REFUSED || result->faults.count == 0)
         return status;
     tl_warn(tl_client_listener(plan->client), NULL, "%s", why->text);

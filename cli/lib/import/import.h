@@ -28,6 +28,7 @@ struct tl_import_plan {
     const char *promises; /* directory for inclusion promises, or NULL */
     int32_t until;        /* last day to close; without it the last date of the batch */
     int32_t last_close;   /* no day after it is closed, whatever the batch says */
+    const char *turns;    /* a folder whose lock imports take to store personal data; or NULL */
 };
 
 struct tl_import_result {

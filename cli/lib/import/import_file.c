@@ -6,11 +6,13 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "import_result.h"
+#include "records/strays.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define BATCH_DEFAULT 1024u
 
@@ -20,6 +22,7 @@ struct job {
     struct tl_workspace *ws;
     const struct tl_import_request *request;
     enum mode mode;
+    bool connected; /* a dry run has reached the node */
     struct tl_map map;
     struct tl_batch batch;
     struct tl_json *next;
@@ -113,7 +116,8 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
     if (snprintf(job->quarantine, sizeof job->quarantine, "%s.quarantine.csv", request->file) >=
         (int)sizeof job->quarantine)
         return tl_why_field(why, TL_ERR_USAGE, "file", "the path is too long");
-    status = job->mode == SEND ? tl_workspace_client(job->ws, &source.client, why) : TL_OK;
+    status = job->mode == SEND || job->connected ? tl_workspace_client(job->ws, &source.client, why)
+                                                 : TL_OK;
     if (status == TL_OK)
         status = tl_batch_read(&job->batch, &job->map, &source, why);
     if (status == TL_OK && request->sheet != NULL && job->batch.found.sheet[0] == '\0')
@@ -148,8 +152,10 @@ static enum tl_status map_prepare(struct job *job, struct tl_why *why)
 
         return status == TL_OK ? tl_workspace_map_for_import(job->ws, &job->map, why) : status;
     }
-    if (tl_workspace_connect(job->ws, &cause) == TL_OK &&
-        tl_workspace_map_for_import(job->ws, &job->map, &cause) != TL_OK)
+    if (tl_workspace_connect(job->ws, &cause) != TL_OK)
+        return TL_OK;
+    job->connected = tl_workspace_map_for_import(job->ws, &job->map, &cause) == TL_OK;
+    if (!job->connected)
         tl_warn(tl_workspace_listener(job->ws), NULL, "an import would fail: %s", cause.text);
     return TL_OK;
 }
@@ -172,9 +178,35 @@ static void release_names(struct job *job, bool in_vault)
 {
     struct tl_why why = {0};
 
-    if (tl_batch_names_release(&job->batch.names, &job->ws->records, in_vault, &why) != TL_OK)
+    if (tl_batch_names_release(&job->batch.names, &job->ws->records, in_vault, &why) != TL_OK ||
+        tl_strays_drop(&job->ws->records, job->ws->client, TL_STRAYS_OF_ERASED_NUMBERS, &why) !=
+            TL_OK)
         tl_warn(tl_workspace_listener(job->ws), NULL, "cannot update the member's records: %s",
                 why.text);
+}
+
+static bool take_erased(void *host, const struct tl_label *label)
+{
+    *(bool *)host = label->erased;
+    return false;
+}
+
+/* An erasure takes the salt of a case's subject with it, so the subject cannot be compared. */
+static void excuse_erased(struct job *job)
+{
+    struct tl_batch *batch = &job->batch;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < batch->changes; i++) {
+        bool erased = false;
+
+        if (strcmp(batch->change[i].what, "subject differs") == 0)
+            tl_label_of(&job->ws->records, &batch->change[i].case_id,
+                        &(struct tl_label_visitor){take_erased, &erased});
+        if (!erased)
+            batch->change[kept++] = batch->change[i];
+    }
+    batch->changes = kept;
 }
 
 /* A pipe cannot be read again, so its entries stand for it. */
@@ -217,9 +249,11 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     if (status != TL_OK)
         return status;
     plan.run = &job->run;
+    plan.turns = job->ws->place.folder;
     if (job->next != NULL)
         tl_ahead_note(job->next, tl_workspace_listener(job->ws));
     status = tl_import_run(&result, &job->batch, &plan, why);
+    excuse_erased(job);
     release_names(job, status == TL_OK && result.people > 0);
     if (status == TL_OK)
         status = tl_run_end(&job->run, why);
@@ -273,7 +307,7 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_import_reques
         tl_batch_free(&job->batch);
         tl_map_free(&job->map);
     } else {
-        why->field = "map";
+        why->field = "map_file";
     }
     tl_mem_free(job);
     return status;

@@ -24,7 +24,7 @@ static enum tl_status learn(struct tl_workspace *ws, struct tl_batch *batch,
     struct tl_records *records;
     struct tl_json *row;
     uint64_t missing = 0;
-    enum tl_status status = tl_batch_names_missing(&batch->names, ws->client, &missing, why);
+    enum tl_status status = tl_batch_names_of_cases(&batch->names, ws->client, &missing, why);
 
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
@@ -34,10 +34,12 @@ static enum tl_status learn(struct tl_workspace *ws, struct tl_batch *batch,
         return status;
     ws->labeled = true;
     if (missing > 0)
-        tl_warn(tl_workspace_listener(ws), NULL,
-                "%" PRIu64 " of these numbers match none of your cases; was the file imported "
-                "with this mapping and its salt?",
-                missing);
+        tl_warn(
+            tl_workspace_listener(ws), NULL,
+            "%" PRIu64
+            " of these numbers match none of your cases and are not saved; was the file imported "
+            "with this mapping and its salt?",
+            missing);
     row = tl_json_object();
     tl_json_set_int(row, "rows", (int64_t)batch->rows);
     tl_json_set_int(row, "rejected", (int64_t)batch->rejected);

@@ -26,7 +26,7 @@ static const struct tl_column summary[] = {
     TL_COLUMN("violations", "  flagged as violations", NUMBER),
     TL_COLUMN("deferred", "  deferred, sent again", NUMBER),
     TL_COLUMN("first_day", "first date", DATE), TL_COLUMN("last_day", "last date", DATE),
-    TL_COLUMN("people", "people in the vault", NUMBER),
+    TL_COLUMN("people", "cases with data in the vault", NUMBER),
     TL_COLUMN("days_closed", "days closed", NUMBER),
     TL_COLUMN("business_date", "days are closed until", DATE),
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN("time_ms", "milliseconds", NUMBER),
@@ -311,6 +311,8 @@ enum tl_status tl_import_emit(const struct tl_import_report *report, struct tl_s
     enum tl_status status;
 
     add_changed(row, batch, report->listener);
+    if (batch->rejected > 0 && batch->mapped == 0)
+        tl_warn(report->listener, NULL, "no row was accepted; %s", batch->first_reason.text);
     if (next != NULL)
         tl_json_set(row, "next", tl_json_keep(next));
     if (report->sent != NULL) {

@@ -150,6 +150,37 @@ static bool word_copy(char *out, size_t cap, struct tl_bytes text)
     return text.len < cap;
 }
 
+/* The one currency that a value can give, or NULL. */
+static const struct tl_currency *only_currency(const struct tl_map_value *value)
+{
+    const struct tl_currency *only = NULL;
+
+    if (value->words == NULL)
+        return value->parts == 1 && value->part[0].name.ptr == NULL
+                   ? tl_currency_find(value->part[0].literal)
+                   : NULL;
+    for (const struct tl_yaml_node *at = value->words->first; at != NULL; at = at->next) {
+        if (at != value->words->first && tl_currency_find(at->text) != only)
+            return NULL;
+        only = tl_currency_find(at->text);
+    }
+    return only;
+}
+
+/* That of the first agreement; an import checks each row against its own debt. */
+static const struct tl_currency *debts_currency(const struct tl_map *map)
+{
+    for (uint32_t i = 0; i < map->event_count; i++)
+        for (uint32_t k = 0; k < map->events[i].entries; k++) {
+            const struct tl_map_entry *entry = &map->events[i].entry[k];
+
+            for (uint32_t f = 0; f < entry->fields; f++)
+                if (strcmp(entry->field[f].field->name, "currency") == 0)
+                    return only_currency(&entry->field[f].value);
+        }
+    return NULL;
+}
+
 /* With the salt and source of the invoices' mapping a payment finds the case of its invoice. */
 static enum tl_status salt_known(struct tl_suggest_told *told, const char *path, struct tl_why *why)
 {
@@ -162,6 +193,10 @@ static enum tl_status salt_known(struct tl_suggest_told *told, const char *path,
             status =
                 tl_why_set(why, TL_ERR_USAGE,
                            "its salt or source has special characters; copy that line by hand");
+        if (told->currency == NULL)
+            told->currency = debts_currency(map);
+        if (!map->money.minor)
+            told->decimals = map->money.exponent;
         tl_map_free(map);
     }
     tl_mem_free(map);
@@ -179,6 +214,8 @@ static enum tl_status file_read(struct draft *draft, const char *temp_dir, struc
     status = tl_why_wrap(
         why, tl_suggest_read(&draft->suggest, spool.path, request->sheet, temp_dir, why),
         "cannot read '%s'", request->file);
+    if (status == TL_OK && request->map != NULL && request->policy == NULL)
+        tl_suggest_prefer_payments(&draft->suggest);
     if (status == TL_OK)
         status = tl_why_wrap(
             why,
@@ -230,7 +267,7 @@ enum tl_status tl_import_suggest(struct tl_workspace *ws,
     struct draft draft = {
         .request = request,
         .listener = tl_workspace_listener(ws),
-        .told = {.policy = request->policy, .sheet = request->sheet, .find = find}};
+        .told = {.policy = request->policy, .sheet = request->sheet, .find = find, .decimals = 2}};
     enum tl_status status = look(&draft, ws->config.temp_dir, why);
     const char *slash;
 

@@ -64,6 +64,7 @@ static void mark_known(struct tl_batch *batch, const struct by_case *all, size_t
 {
     for (size_t i = from; i < to; i++) {
         struct tl_batch_item *item = &batch->item[all->index[i]];
+        const struct tl_bytes other = tl_batch_other_ref(batch, all->index[i]);
         uint8_t ref[TL_CASE_REF_BYTES];
         struct tl_entry entry;
 
@@ -71,6 +72,8 @@ static void mark_known(struct tl_batch *batch, const struct by_case *all, size_t
                                                  tl_batch_entry(batch, all->index[i])) != TL_OK)
             continue;
         tl_case_ref(ref, member, entry.type, entry.ext_ref);
+        if (other.len > 0 && !holds_ref(refs, ref))
+            tl_case_ref(ref, member, entry.type, other);
         if (holds_ref(refs, ref)) {
             item->known = TL_BATCH_ON_LEDGER;
             batch->known++;
@@ -135,7 +138,9 @@ static enum tl_status compare_case(struct tl_client *client, struct tl_batch *ba
 
     for (size_t i = from; i < to; i++)
         if (batch->item[all->index[i]].known == TL_BATCH_ON_LEDGER)
-            repeats[count++].entry = tl_batch_entry(batch, all->index[i]);
+            repeats[count++] =
+                (struct tl_repeat){.entry = tl_batch_entry(batch, all->index[i]),
+                                   .other_ref = tl_batch_other_ref(batch, all->index[i])};
     status = tl_repeats_judge(client, repeats, count, TL_REPEAT_OF_FILE, why);
     count = 0;
     for (size_t i = from; i < to && status == TL_OK; i++) {
@@ -143,9 +148,11 @@ static enum tl_status compare_case(struct tl_client *client, struct tl_batch *ba
 
         if (item->known != TL_BATCH_ON_LEDGER)
             continue;
-        if (repeats[count].verdict != TL_REPEAT_SAME)
+        if (repeats[count].verdict != TL_REPEAT_SAME) {
             tl_batch_changed(batch, item->line, item->type, TL_BATCH_ON_LEDGER,
                              repeats[count].what);
+            batch->change[batch->changes - 1u].case_id = item->case_id;
+        }
         count++;
     }
     tl_mem_free(repeats);

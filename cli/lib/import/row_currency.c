@@ -7,6 +7,8 @@
 
 #include "tl/case.h"
 
+#define YUAN 156u
+
 /* Of two such columns, as "Local Currency" and "Document Currency", neither is known to apply. */
 void tl_row_currency_bind(struct tl_row_currency *check, const struct tl_csv_row *header)
 {
@@ -18,16 +20,13 @@ void tl_row_currency_bind(struct tl_row_currency *check, const struct tl_csv_row
             check->column = found++ == 0 ? (int)i : -1;
 }
 
-/* The currency that the row's entries name, or 0; and whether they have an amount at all. */
-static uint32_t entries_currency(const struct tl_map_result *result, bool *has_amount)
+/* The currency of the debt that the row opens, or 0. */
+static uint32_t opened_in(const struct tl_map_result *result)
 {
     for (uint32_t i = 0; i < result->count; i++) {
-        const struct tl_record *record = result->made[i].type->body;
         struct tl_entry entry;
         union tl_body body;
 
-        for (size_t f = 0; f < record->count; f++)
-            *has_amount = *has_amount || record->fields[f].kind == TL_FIELD_I64;
         if (result->made[i].type->code == TL_ENTRY_AGREEMENT &&
             tl_entry_decode(&entry, &body, NULL, result->made[i].bytes) == TL_OK)
             return body.agreement.currency;
@@ -35,14 +34,44 @@ static uint32_t entries_currency(const struct tl_map_result *result, bool *has_a
     return 0;
 }
 
-static enum tl_status ledger_currency(struct tl_client *client, const struct tl_id *case_id,
+/* The row has an amount beside those that open its debt. */
+static bool posts(const struct tl_map_result *result, bool opens)
+{
+    for (uint32_t i = 0; i < result->count; i++) {
+        const struct tl_type_info *type = result->made[i].type;
+
+        if (opens && (type->code == TL_ENTRY_AGREEMENT || type->code == TL_ENTRY_TAKEN_OVER))
+            continue;
+        for (size_t f = 0; f < type->body->count; f++)
+            if (type->body->fields[f].kind == TL_FIELD_I64)
+                return true;
+    }
+    return false;
+}
+
+static size_t *currency_at(struct tl_index *cases, const struct tl_id *id)
+{
+    return tl_index_at(cases,
+                       (struct tl_digest){tl_get_u64be(id->b), tl_get_u64be(id->b + 8) | 1u});
+}
+
+void tl_row_currency_look(struct tl_row_currency *check, const struct tl_map_result *result)
+{
+    const uint32_t opened = opened_in(result);
+    size_t *known = opened != 0 ? currency_at(&check->opened, &result->case_id) : NULL;
+
+    if (known != NULL && *known == 0)
+        *known = opened;
+}
+
+static enum tl_status ledger_currency(struct tl_row_currency *check, const struct tl_id *case_id,
                                       size_t *currency, struct tl_why *why)
 {
     const struct tl_case_query query = {.case_id = *case_id};
     struct tl_case_reply reply;
     struct tl_case found;
     struct tl_why cause = {0};
-    enum tl_status status = tl_ask_case(client, &query, &reply, &cause);
+    enum tl_status status = tl_ask_case(check->client, &query, &reply, &cause);
 
     if (status == TL_OK)
         status = reply.value.len > 0 ? tl_case_decode(&found, reply.value) : TL_ERR_NOT_FOUND;
@@ -50,8 +79,16 @@ static enum tl_status ledger_currency(struct tl_client *client, const struct tl_
         *currency = found.currency;
     if (status == TL_OK || status == TL_ERR_NOT_FOUND)
         return TL_OK;
-    *why = cause;
-    return tl_why_wrap(why, TL_ERR_IO, "cannot look up the currency of a case");
+    if (status != TL_ERR_DENIED && status != TL_ERR_REFUSED) {
+        *why = cause;
+        return tl_why_wrap(why, TL_ERR_IO, "cannot look up the currency of a case");
+    }
+    /* A key that only submits has always been able to import. */
+    if (!check->blind)
+        tl_warn(check->listener, NULL,
+                "cannot check the rows' currency and decimals against their debts: %s", cause.text);
+    check->blind = true;
+    return TL_OK;
 }
 
 static enum tl_status refuse(struct tl_map_result *result, size_t number)
@@ -62,9 +99,21 @@ static enum tl_status refuse(struct tl_map_result *result, size_t number)
                       result->currency->code, debt != NULL ? debt->code : "another currency");
 }
 
+static enum tl_status check_decimals(struct tl_map_result *result, size_t number)
+{
+    const struct tl_currency *debt = tl_currency_numbered((int64_t)number);
+
+    if (debt == NULL || (result->decimals & ~(1u << debt->decimals)) == 0)
+        return TL_OK;
+    return tl_why_set(&result->why, TL_ERR_REFUSED,
+                      "the debt is in %s, which has %u decimals; import this row with a mapping "
+                      "that has \"money: {unit: major, decimals: %u}\"",
+                      debt->code, (unsigned)debt->decimals, (unsigned)debt->decimals);
+}
+
 /* A spreadsheet's format may add its own country's sign, so for a new debt the mapping decides. */
-static enum tl_status warn_once(struct tl_row_currency *check, const struct tl_csv_row *row,
-                                const struct tl_map_result *result)
+static void warn_once(struct tl_row_currency *check, const struct tl_csv_row *row,
+                      const struct tl_map_result *result)
 {
     if (!check->warned)
         tl_warn(check->listener, NULL,
@@ -72,41 +121,67 @@ static enum tl_status warn_once(struct tl_row_currency *check, const struct tl_c
                 "another",
                 row->line, result->currency->code);
     check->warned = true;
-    return TL_OK;
+}
+
+/* The row says nothing against that currency. */
+static bool allows(const struct tl_map_result *result, size_t number)
+{
+    return result->currency == NULL || result->currency->number == number ||
+           (result->or_yuan && number == YUAN);
+}
+
+/* The ledger's word counts, then that of the file's agreement, then that of the first row. */
+static enum tl_status check_posting(struct tl_row_currency *check, struct tl_map_result *result,
+                                    uint32_t stated, struct tl_why *why)
+{
+    size_t *known = currency_at(&check->cases, &result->case_id);
+
+    if (*known == 0 && check->client != NULL) {
+        const enum tl_status status = ledger_currency(check, &result->case_id, known, why);
+
+        if (status != TL_OK)
+            return status;
+    }
+    if (*known == 0)
+        *known = *currency_at(&check->opened, &result->case_id);
+    if (*known == 0)
+        *known = stated;
+    if (stated != 0 && !allows(result, *known))
+        return refuse(result, *known);
+    return check_decimals(result, *known);
 }
 
 enum tl_status tl_row_currency_check(struct tl_row_currency *check, const struct tl_csv_row *row,
                                      struct tl_map_result *result, struct tl_why *why)
 {
-    const struct tl_digest key = {tl_get_u64be(result->case_id.b),
-                                  tl_get_u64be(result->case_id.b + 8) | 1u};
     struct tl_bytes cell = check->column >= 0 && (size_t)check->column < row->count
                                ? row->field[check->column]
                                : TL_BYTES_NONE;
-    const struct tl_currency *stated = cell.len > 0 ? tl_currency_find(cell) : NULL;
-    bool has_amount = false;
-    enum tl_status status = TL_OK;
-    uint32_t named;
-    size_t *known;
+    const struct tl_currency *in_column = cell.len > 0 ? tl_currency_find(cell) : NULL;
+    uint32_t stated;
+    uint32_t opened;
 
-    if (stated != NULL)
-        result->currency = stated;
-    if (result->currency == NULL)
+    if (in_column != NULL) {
+        result->currency = in_column;
+        result->or_yuan = false;
+    }
+    if (result->currency == NULL && result->decimals == 0)
         return TL_OK;
-    named = entries_currency(result, &has_amount);
-    if (!has_amount)
-        return TL_OK;
-    if (named != 0 && named != result->currency->number)
-        return stated != NULL ? refuse(result, named) : warn_once(check, row, result);
-    known = tl_index_at(&check->cases, key);
-    if (*known == 0 && named == 0 && check->client != NULL)
-        status = ledger_currency(check->client, &result->case_id, known, why);
-    if (*known == 0)
-        *known = result->currency->number;
-    return status == TL_OK && *known != result->currency->number ? refuse(result, *known) : status;
+    stated = result->currency != NULL ? result->currency->number : 0;
+    opened = opened_in(result);
+    if (opened != 0 && !allows(result, opened)) {
+        if (in_column != NULL)
+            return refuse(result, opened);
+        warn_once(check, row, result);
+        stated = 0;
+    }
+    if (check_decimals(result, opened) != TL_OK)
+        return TL_ERR_REFUSED;
+    return posts(result, opened != 0) ? check_posting(check, result, stated, why) : TL_OK;
 }
 
 void tl_row_currency_free(struct tl_row_currency *check)
 {
     tl_index_free(&check->cases);
+    tl_index_free(&check->opened);
 }

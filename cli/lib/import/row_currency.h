@@ -1,4 +1,5 @@
-/* row_currency.h -- keeps a row that states one currency from being recorded in another.
+/* row_currency.h -- keeps a row from being recorded in another currency, or with other decimals,
+ * than its debt has.
  *
  * A payment entry has no currency of its own, so the contract cannot check this. */
 #ifndef TL_ROW_CURRENCY_H
@@ -12,14 +13,18 @@ struct tl_row_currency {
     struct tl_client *client; /* NULL: only the cases of this file are known */
     const struct tl_listener *listener;
     bool warned;
-    int column;            /* of currencies; -1: none */
-    struct tl_index cases; /* the currency of each that was seen */
+    bool blind;             /* the key may not read cases */
+    int column;             /* of currencies; -1: none */
+    struct tl_index cases;  /* the currency of each that was seen */
+    struct tl_index opened; /* and of each that the file opens, in whichever row */
 };
 
 /* `header` is NULL where the file has none. */
 void tl_row_currency_bind(struct tl_row_currency *check, const struct tl_csv_row *header);
-/* Sets result->currency to what the row states.  TL_ERR_REFUSED: that is not the currency of its
- * debt, and result->why says so.  Other errors are the node's, in `why`. */
+/* Takes each row of the first look. */
+void tl_row_currency_look(struct tl_row_currency *check, const struct tl_map_result *result);
+/* Sets result->currency to what the row states.  TL_ERR_REFUSED: the row does not fit the currency
+ * of its debt, and result->why says so.  Other errors are the node's, in `why`. */
 TL_MUST_USE enum tl_status tl_row_currency_check(struct tl_row_currency *check,
                                                  const struct tl_csv_row *row,
                                                  struct tl_map_result *result, struct tl_why *why);

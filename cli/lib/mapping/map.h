@@ -114,6 +114,7 @@ struct tl_map {
     struct tl_map_value time; /* of the day; no parts: nobody says */
     struct tl_map_value zone; /* of that clock */
     struct tl_map_value ref;
+    bool hide_number; /* references and texts for the ledger have # for the account number */
     struct tl_decimal_style money;
     const char *date_format;
     uint8_t *salt;
@@ -170,6 +171,8 @@ struct tl_map_made {
 #define TL_MAP_TEXTS_MAX (TL_MAP_VAULT_MAX + TL_MAP_MADE_MAX)
 struct tl_map_result {
     struct tl_map_made made[TL_MAP_MADE_MAX];
+    /* Each entry's reference under the opposite hide_number, where that differs; else empty. */
+    struct tl_bytes other_ref[TL_MAP_MADE_MAX];
     uint32_t count;
     struct tl_vault_text text_of[TL_MAP_TEXTS_MAX]; /* for the vault of that case */
     uint32_t texts;
@@ -180,7 +183,9 @@ struct tl_map_result {
     const struct tl_map_when *unmet;
     struct tl_bytes event;
     const struct tl_currency *currency; /* that stands beside the amounts read; or NULL */
-    const char *column;                 /* of a refused row */
+    bool or_yuan;                       /* it is the yen by its sign, which the yuan has too */
+    uint32_t decimals;  /* bit n: an amount in major units was converted with n decimals */
+    const char *column; /* of a refused row */
     char column_name[64];
     bool damaged; /* it is refused for what a spreadsheet did to it */
     /* Set for a first look at all rows: their amounts and days are told there, and the

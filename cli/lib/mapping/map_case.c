@@ -38,3 +38,16 @@ void tl_map_case_id(struct tl_id *out, const struct tl_map *map, struct tl_bytes
 {
     *out = tl_map_case_of(map, source, true).id;
 }
+
+void tl_map_commit(struct tl_hash *out, struct tl_bytes salt, const char *what,
+                   struct tl_bytes text)
+{
+    struct tl_hasher hasher;
+
+    tl_hasher_domain(&hasher, "tallystick/import-commit/v1");
+    tl_hasher_u64(&hasher, salt.len);
+    tl_hasher_put(&hasher, salt);
+    tl_hasher_put(&hasher, tl_bytes(what, strlen(what) + 1u));
+    tl_hasher_put(&hasher, text);
+    tl_hasher_done(&hasher, out);
+}

@@ -612,9 +612,10 @@ static enum tl_status time_read(struct tl_map *map, struct tl_why *why)
 
 static enum tl_status defaults_read(struct tl_map *map, struct tl_why *why)
 {
-    static const char *const keys[] = {
-        "format", "name",  "csv",      "case",  "ref",    "date",  "time",         "zone", "event",
-        "money",  "words", "calendar", "until", "events", "vault", "not_personal", NULL};
+    static const char *const keys[] = {"format",       "name",        "csv",   "case",   "ref",
+                                       "date",         "time",        "zone",  "event",  "money",
+                                       "words",        "calendar",    "until", "events", "vault",
+                                       "not_personal", "hide_number", NULL};
     const struct tl_yaml_node *node;
     enum tl_status status = tl_yaml_kind_is(&map->doc, map->doc.root, TL_YAML_MAP, why);
 
@@ -632,6 +633,8 @@ static enum tl_status defaults_read(struct tl_map *map, struct tl_why *why)
         status = time_read(map, why);
     if (status == TL_OK && (node = tl_yaml_get(map->doc.root, "ref")) != NULL)
         status = value_read(map, node, &map->ref, why);
+    if (status == TL_OK && (node = tl_yaml_get(map->doc.root, "hide_number")) != NULL)
+        status = tl_yaml_bool(&map->doc, node, &map->hide_number, why);
     if (status == TL_OK)
         status = tl_yaml_need(&map->doc, map->doc.root, "event", &node, why);
     if (status == TL_OK)

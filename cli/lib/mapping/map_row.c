@@ -1,8 +1,6 @@
 /* Making a row's entries. */
 #include "map.h"
 
-#include "tl/hash.h"
-
 #include "base/date_read.h"
 #include "base/moment.h"
 #include "base/number_words.h"
@@ -11,6 +9,7 @@
 #include "base/zone_names.h"
 #include "case_find.h"
 #include "intake/column.h"
+#include "number_hide.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -180,7 +179,7 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
         return status;
     look_at_amount(w, style, column_of(w, value), value->part[0].name, text);
     if (w->result->currency == NULL)
-        w->result->currency = tl_currency_in(text);
+        w->result->currency = tl_currency_beside(text, &w->result->or_yuan);
     as_written = style_of(w, style, column_of(w, value));
     status = tl_decimal_parse(text, &as_written, out);
     return status == TL_OK || w->result->columns != NULL
@@ -189,19 +188,6 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
                         status == TL_ERR_RANGE ? "not a whole number of units, or too large"
                                                : "not a number",
                         text);
-}
-
-void tl_map_commit(struct tl_hash *out, struct tl_bytes salt, const char *what,
-                   struct tl_bytes text)
-{
-    struct tl_hasher hasher;
-
-    tl_hasher_domain(&hasher, "tallystick/import-commit/v1");
-    tl_hasher_u64(&hasher, salt.len);
-    tl_hasher_put(&hasher, salt);
-    tl_hasher_put(&hasher, tl_bytes(what, strlen(what) + 1u));
-    tl_hasher_put(&hasher, text);
-    tl_hasher_done(&hasher, out);
 }
 
 /* A word for the number, where the field has such, or its digits. */
@@ -225,6 +211,8 @@ static enum tl_status set_number(struct work *w, const struct tl_map_field *f, v
 
     if (status != TL_OK)
         return status;
+    if (money && value != 0 && !f->value.money.minor)
+        w->result->decimals |= 1u << f->value.money.exponent;
     if (money && (value < 0 || value > TL_AMOUNT_MAX))
         w->odd_amount = &f->value;
     if (!money && (value < 0 || (uint64_t)value > f->field->max))
@@ -335,6 +323,8 @@ static enum tl_status set_text(struct work *w, const struct tl_map_field *f, voi
 
     if (status != TL_OK)
         return status;
+    if (w->map->hide_number && !w->constant && strcmp(f->field->name, "jurisdiction") != 0)
+        text = tl_number_hide(text, w->result->number, &w->result->text);
     if (text.len > f->field->max || !tl_utf8_ok(text))
         return refuse(w, &f->value, TL_ERR_RANGE, "text is too long or has control characters",
                       text);
@@ -633,6 +623,26 @@ static enum tl_status take_over(struct work *w, const struct tl_map_entry *plan,
     return status == TL_OK ? past_days(w, plan, &body->taken_over) : status;
 }
 
+static enum tl_status ref_of(struct work *w, const struct tl_map_value *value, struct tl_bytes *ref)
+{
+    struct tl_map_result *result = w->result;
+    struct tl_bytes clear = TL_BYTES_NONE;
+    struct tl_bytes hidden;
+    struct tl_bytes other;
+    enum tl_status status = text_of(w, value, &clear);
+
+    if (status != TL_OK)
+        return status;
+    hidden = w->constant ? clear : tl_number_hide(clear, result->number, &result->text);
+    *ref = w->map->hide_number ? hidden : clear;
+    other = w->map->hide_number ? clear : hidden;
+    result->other_ref[result->count] =
+        other.len <= TL_EXT_REF_MAX && !tl_bytes_eq(other, *ref) ? other : TL_BYTES_NONE;
+    if (ref->len == 0 || ref->len > TL_EXT_REF_MAX)
+        return refuse(w, value, TL_ERR_RANGE, "reference is empty or too long", *ref);
+    return lint(w, value, *ref);
+}
+
 static enum tl_status entry_make(struct work *w, const struct tl_map_entry *plan)
 {
     union tl_body body;
@@ -652,12 +662,7 @@ static enum tl_status entry_make(struct work *w, const struct tl_map_entry *plan
     if (status == TL_OK)
         status = time_of(w, &entry);
     if (status == TL_OK)
-        status = text_of(w, &plan->ref, &entry.ext_ref);
-    if (status == TL_OK && (entry.ext_ref.len == 0 || entry.ext_ref.len > TL_EXT_REF_MAX))
-        status =
-            refuse(w, &plan->ref, TL_ERR_RANGE, "reference is empty or too long", entry.ext_ref);
-    if (status == TL_OK)
-        status = lint(w, &plan->ref, entry.ext_ref);
+        status = ref_of(w, &plan->ref, &entry.ext_ref);
     for (uint32_t i = 0; i < plan->fields && status == TL_OK; i++)
         status = set_field(w, &plan->field[i], (uint8_t *)&body);
     if (status == TL_OK && w->map->takes_over)
@@ -744,6 +749,7 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     result->damaged = false;
     result->unmet = NULL;
     result->currency = NULL;
+    result->decimals = 0;
     result->column = "";
     result->text.len = 0;
     result->text.full = false;

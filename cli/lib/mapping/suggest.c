@@ -143,6 +143,42 @@ static bool is_known(const struct tl_suggest *s, enum tl_list_role role)
     return s->of[role] >= 0;
 }
 
+static bool is_called(const struct tl_suggest *s, enum tl_list_role role, const char *words)
+{
+    return is_known(s, role) &&
+           tl_name_has_word(tl_bytes_str(tl_suggest_column(s, role)->name), words);
+}
+
+/* Dates, texts and amounts, and nothing that only a list of debts has. */
+static bool could_be_bank(const struct tl_suggest *s)
+{
+    static const enum tl_list_role of_debts[] = {
+        TL_LIST_DUE_ON, TL_LIST_OPEN_AMOUNT, TL_LIST_PAID_AMOUNT, TL_LIST_CUSTOMER_NUMBER,
+        TL_LIST_EMAIL,  TL_LIST_PHONE,       TL_LIST_STREET,      TL_LIST_POSTCODE,
+        TL_LIST_CITY,   TL_LIST_STATE,       TL_LIST_REMINDED_ON, TL_LIST_REMINDER_LEVEL};
+    static const char invoice[] =
+        "invoice|inv|rechnung|rechnungsnummer|rechnungsdatum|facture|factura";
+
+    for (size_t i = 0; i < sizeof of_debts / sizeof of_debts[0]; i++)
+        if (is_known(s, of_debts[i]))
+            return false;
+    return is_known(s, TL_LIST_TEXT) && !is_called(s, TL_LIST_REFERENCE, invoice) &&
+           !is_called(s, TL_LIST_ISSUED_ON, invoice);
+}
+
+void tl_suggest_prefer_payments(struct tl_suggest *suggest)
+{
+    const struct tl_list_column *id = tl_suggest_column(suggest, TL_LIST_REFERENCE);
+
+    if (suggest->bank || !could_be_bank(suggest))
+        return;
+    suggest->bank = true;
+    suggest->event_column = -1;
+    if (id != NULL && (id->values.kinds != id->values.looked ||
+                       tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(id->name)).score == 0))
+        suggest->of[TL_LIST_REFERENCE] = -1;
+}
+
 /* A bank tells movements, both ways, and how to reach nobody. */
 static bool is_bank(const struct tl_suggest *s)
 {
@@ -151,6 +187,9 @@ static bool is_bank(const struct tl_suggest *s)
     if (is_known(s, TL_LIST_DUE_ON) || is_known(s, TL_LIST_OPEN_AMOUNT) ||
         is_known(s, TL_LIST_EMAIL) || is_known(s, TL_LIST_PHONE))
         return false;
+    if (could_be_bank(s) && !is_known(s, TL_LIST_CUSTOMER_NAME) &&
+        is_called(s, TL_LIST_REFERENCE, "transaction"))
+        return true;
     return is_known(s, TL_LIST_VALUE_ON) || is_known(s, TL_LIST_CREDIT) ||
            (is_known(s, TL_LIST_BALANCE) && !is_known(s, TL_LIST_CUSTOMER_NAME)) ||
            (amount != NULL && amount->values.negative * 10u >= amount->values.filled);

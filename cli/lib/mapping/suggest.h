@@ -51,6 +51,8 @@ TL_MUST_USE enum tl_status tl_suggest_read(struct tl_suggest *suggest, const cha
 TL_MUST_USE enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
                                              const struct tl_table_wants *wants,
                                              struct tl_why *why);
+/* tl_suggest_prefer_payments takes a list that could be either kind for one of payments. */
+void tl_suggest_prefer_payments(struct tl_suggest *suggest);
 void tl_suggest_free(struct tl_suggest *suggest);
 
 /* The column of a role, or NULL. */

@@ -189,7 +189,7 @@ static void money(struct writing *w, const struct tl_list_column *amount)
         return;
     }
     (void)fprintf(w->to, "money: {unit: major, decimals: %u, point: ",
-                  currency != NULL ? currency->decimals : 2u);
+                  currency != NULL ? currency->decimals : w->told->decimals);
     if (w->s->point != 0) {
         (void)fprintf(w->to, "\"%c\"}\n", w->s->point);
         return;
@@ -317,6 +317,12 @@ static void ref_line(struct writing *w, const struct tl_list_column *c, const ch
     }
     column(w, c);
     (void)fputc('\n', w->to);
+}
+
+static void hide_line(const struct writing *w)
+{
+    (void)fputs("hide_number: true # the shared ledger gets # in place of the account number\n",
+                w->to);
 }
 
 /* Without a column for it, a person says the day. */
@@ -471,6 +477,20 @@ static void place_line(const struct writing *w)
     }
 }
 
+/* Only the policy's name can tell.  Without a policy the class with the most protection stands. */
+static void class_line(struct writing *w)
+{
+    const char *policy = w->told->policy;
+
+    (void)fputs("      body:\n        debt_class: ", w->to);
+    if (policy != NULL && strstr(policy, "commercial") != NULL)
+        (void)fputs("commercial # or consumer, public; consumers are protected most\n", w->to);
+    else if (policy == NULL || strstr(policy, "consumer") != NULL)
+        (void)fputs("consumer # or commercial, public; consumers are protected most\n", w->to);
+    else
+        ask(w, "consumer, commercial or public; consumers are protected most");
+}
+
 static void agreement(struct writing *w, const struct tl_list_column *amount)
 {
     const struct tl_list_column *day = of(w, TL_LIST_ISSUED_ON);
@@ -484,10 +504,7 @@ static void agreement(struct writing *w, const struct tl_list_column *amount)
     quoted(w, opening(w));
     (void)fputs(":\n    - entry: AGREEMENT\n", w->to);
     above_zero(w, amount);
-    (void)fprintf(w->to, "      body:\n        debt_class: %s\n",
-                  w->told->policy != NULL && strstr(w->told->policy, "commercial") != NULL
-                      ? "commercial # or consumer, public; consumers are protected most"
-                      : "consumer # or commercial, public; consumers are protected most");
+    class_line(w);
     place_line(w);
     currency_line(w);
     (void)fputs("        policy: ", w->to);
@@ -596,6 +613,7 @@ static void debts(struct writing *w)
         ref_line(w, reference, "the column with the invoice's number, as {column: NAME}");
         (void)fputs("event: open\n", w->to);
     }
+    hide_line(w);
     money(w, amount);
     (void)fputs("calendar: none # business days are closed by 'tally day close'\n", w->to);
     people(w);
@@ -655,6 +673,7 @@ static void payments(struct writing *w)
     (void)fputs("ref: ", w->to);
     payment_ref(w, amount);
     (void)fputs("\nevent: movement\n", w->to);
+    hide_line(w);
     money(w, amount);
     (void)fputs("calendar: none # business days are closed by 'tally day close'\n", w->to);
     people(w);

@@ -12,6 +12,7 @@ struct tl_suggest_told {
     const char *sheet;                  /* that was named, or NULL */
     const char *policy;                 /* or NULL */
     const struct tl_currency *currency; /* or NULL */
+    uint32_t decimals;                  /* of amounts whose currency is not known */
     char salt[256];                     /* of the mapping for the invoices; or empty */
     char source[256];                   /* likewise */
     const char *find; /* what their numbers look like, as in a mapping; empty: not known */

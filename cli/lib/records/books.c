@@ -2,6 +2,7 @@
 #define _DEFAULT_SOURCE /* realpath */
 #include "books.h"
 
+#include "base/mem.h"
 #include "labels.h"
 #include "links.h"
 
@@ -57,6 +58,43 @@ static bool delete_name(void *host, const struct tl_db_row *row)
     return true;
 }
 
+struct unlabeled {
+    struct tl_records *records;
+    struct tl_id *id;
+    size_t count;
+    size_t cap;
+};
+
+static bool take_unlabeled(void *host, const struct tl_db_row *row)
+{
+    struct unlabeled *u = host;
+
+    u->id = tl_mem_grow(u->id, &u->cap, u->count + 1u, sizeof *u->id);
+    if (tl_cell_to_case(&u->id[u->count], &row->cell[0]) &&
+        !tl_label_is_there(u->records, &u->id[u->count]))
+        u->count++;
+    return true;
+}
+
+/* Copies of labels that were no case's (strays.h). */
+static void delete_strays(struct tl_records *records, struct tl_db *book)
+{
+    const struct tl_cell source = tl_cell_text(records->id);
+    struct unlabeled u = {.records = records};
+
+    tl_db_each(book,
+               "SELECT case_id FROM name WHERE source = ? AND NOT EXISTS (SELECT 1 FROM case_now "
+               "WHERE case_now.case_id = name.case_id)",
+               &source, 1, &(struct tl_db_visitor){take_unlabeled, &u});
+    for (size_t i = 0; i < u.count && tl_db_status(records->db, NULL) == TL_OK; i++) {
+        char hex[2u * TL_ID_BYTES + 1u];
+        const struct tl_cell cell = tl_cell_case(hex, &u.id[i]);
+
+        tl_db_put(book, "DELETE FROM name WHERE case_id = ?", &cell, 1);
+    }
+    tl_mem_free(u.id);
+}
+
 static enum tl_status clean(struct tl_records *records, struct tl_db *book, struct tl_why *why)
 {
     enum tl_status status;
@@ -66,6 +104,7 @@ static enum tl_status clean(struct tl_records *records, struct tl_db *book, stru
     tl_db_begin(book);
     tl_db_each(records->db, "SELECT case_id FROM label WHERE sealed IS NULL", NULL, 0,
                &(struct tl_db_visitor){delete_name, book});
+    delete_strays(records, book);
     status = tl_records_commit(book, why);
     if (status == TL_OK)
         status = tl_db_status(records->db, why);

@@ -45,11 +45,9 @@ static enum tl_status ask_refs(struct tl_client *client, const struct tl_id *ids
 }
 
 /* What was imported has references, and those can be asked for many cases at once. */
-enum tl_status tl_on_ledger_missing(struct tl_client *client, const struct tl_id *ids, size_t count,
-                                    uint64_t *missing, struct tl_why *why)
+enum tl_status tl_on_ledger_imported(struct tl_client *client, const struct tl_id *ids,
+                                     size_t count, bool *imported, struct tl_why *why)
 {
-    uint64_t without = 0;
-
     for (size_t at = 0; at < count;) {
         struct tl_refs_reply reply;
         struct tl_case_refs refs;
@@ -57,11 +55,9 @@ enum tl_status tl_on_ledger_missing(struct tl_client *client, const struct tl_id
 
         if (status != TL_OK)
             return status;
-        at += reply.cases.count;
-        while (tl_list_next(&reply.cases, &tl_case_refs_record, &refs))
-            without += refs.refs.len == 0 ? 1u : 0u;
+        while (at < count && tl_list_next(&reply.cases, &tl_case_refs_record, &refs))
+            imported[at++] = refs.refs.len > 0;
     }
-    *missing = without;
     return TL_OK;
 }
 

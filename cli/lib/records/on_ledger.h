@@ -11,10 +11,9 @@
 bool tl_on_ledger_lacks(struct tl_client *client, const struct tl_id *id);
 /* tl_on_ledger_has: the node shows that case. */
 bool tl_on_ledger_has(struct tl_client *client, const struct tl_id *id);
-/* tl_on_ledger_missing counts the ids that are of no imported case which the key may see. */
-TL_MUST_USE enum tl_status tl_on_ledger_missing(struct tl_client *client, const struct tl_id *ids,
-                                                size_t count, uint64_t *missing,
-                                                struct tl_why *why);
+/* tl_on_ledger_imported says of each id whether the key sees a case with references under it. */
+TL_MUST_USE enum tl_status tl_on_ledger_imported(struct tl_client *client, const struct tl_id *ids,
+                                                 size_t count, bool *imported, struct tl_why *why);
 /* tl_on_ledger_begun gives up to two of the key's cases whose ids begin with `begin`, which is
  * shorter than an id. */
 TL_MUST_USE enum tl_status tl_on_ledger_begun(struct tl_client *client, struct tl_bytes begin,

@@ -6,6 +6,7 @@
 #include "records/books.h"
 #include "records/exported.h"
 #include "records/labels.h"
+#include "records/strays.h"
 
 #include "tl/clock.h"
 #include "tl/vault.h"
@@ -366,6 +367,8 @@ enum tl_status tl_workspace_erase(struct tl_workspace *ws, const struct tl_id *i
     for (size_t i = 0; i < count; i++)
         erase(&labeling, &ids[i]);
     status = tl_records_commit(records->db, why);
+    if (status == TL_OK && count > 0 && ws->client != NULL)
+        status = tl_strays_drop(records, ws->client, TL_STRAYS_ALL, why);
     if (status == TL_OK)
         status = tl_why_wrap(why, tl_records_scrub(records->db, why),
                              "cannot erase from the member's records");
