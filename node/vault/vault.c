@@ -349,12 +349,25 @@ static const char *why_of(const struct tl_vault_job *job, enum tl_status st)
     return job->job.why.text[0] != '\0' ? job->job.why.text : tl_status_text(st);
 }
 
+/* Only a member that had the data hears of its erasure. */
+static bool is_erased(struct tl_node *node, const struct tl_vault_job *job)
+{
+    struct tl_vault vault;
+
+    return tl_vault_load(&vault, tl_chain_state(node->chain), &job->case_id) == TL_OK &&
+           vault.stage != TL_VAULT_OPEN &&
+           (vault.owner == node->self || (vault.entitled >> node->self & 1u) != 0);
+}
+
 static void answer(struct tl_node *node, const struct tl_vault_job *job, enum tl_status st)
 {
     struct tl_reply reply = {.nonce = job->nonce, .status = (uint8_t)st};
 
     if (st == TL_OK)
         reply.body = tl_buf_bytes(&job->result);
+    else if (st == TL_ERR_DENIED && is_erased(node, job))
+        reply.reason =
+            tl_bytes_str("the personal data of the case is erased; the attempt is logged");
     else
         reply.reason = tl_bytes_str(why_of(job, st));
     tl_answer(node, job->conversation, &reply);

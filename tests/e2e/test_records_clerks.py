@@ -36,6 +36,7 @@ def records_clerks(build, rng):
         for path in (member, *(clerk.home for clerk in clerks)):
             shutil.rmtree(path)
         office.tool("restore", backup, member, "--secret", key, "--alone")
+        expect(os.stat(os.path.join(member, "genesis.tally")).st_mode & 0o044 == 0o044, "clerks cannot read the genesis file")
         open_to_clerks(member)
         office.start()
         ann, bob = (Clerk(office, name, uid=CLERKS + 1 + i) for i, name in enumerate(("ann", "bob")))
@@ -48,3 +49,6 @@ def records_clerks(build, rng):
                 (clerk.home / "letters.csv").write_text(letters)
                 (clerk.home / "letters.csv").chmod(0o644)
                 clerk.run("work", "done", "letters.csv")
+                clerk.run("work", "done", "letters.csv", "--date", day(0))
+                expect("mailing date stays" in clerk.said, f"another date is dropped without a word: {clerk.said}")
+                clerk.run("work", "done", "letters.csv", "--sheet", "one", code=2)

@@ -19,6 +19,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define SMALL_BYTES_MAX ((size_t)1 << 20)
@@ -303,6 +304,8 @@ static enum tl_status complete(struct restoring *r, struct tl_why *why)
 
     if (status != TL_OK)
         return status;
+    if (chmod(r->genesis, 0644) != 0) /* it is public, and every clerk's context reads it */
+        return tl_why_errno(why, TL_ERR_IO, "cannot set the mode of \"%s\"", r->genesis);
     sync();
     status = tl_file_rename(r->genesis, r->config.genesis.text, why);
     return status == TL_OK ? know_height(r->plan->dir, r->done, why) : status;

@@ -266,13 +266,18 @@ static enum tl_status file_check(const struct tl_context *context, enum tl_conte
                                  struct tl_why *why)
 {
     const char *path = context->value[which];
+    const char *closed;
+    int cause;
 
     if (which == TL_CONTEXT_NODE || which >= TL_CONTEXT_TO || path[0] == '\0' ||
         access(path, R_OK) == 0)
         return TL_OK;
-    return tl_why_field(why, TL_ERR_IO, errno == EACCES ? "context_owner" : "context",
+    cause = errno;
+    /* A clerk with a key of their own lacks a permission; they do not need root. */
+    closed = access(context->value[TL_CONTEXT_KEY], R_OK) == 0 ? "context_closed" : "context_owner";
+    return tl_why_field(why, TL_ERR_IO, cause == EACCES ? closed : "context",
                         "cannot read '%s', which context '%s' names: %s", path, context->name,
-                        strerror(errno));
+                        strerror(cause));
 }
 
 enum tl_status tl_context_value(struct tl_told *told, enum tl_context_value which,

@@ -6,6 +6,7 @@
 static const struct tl_hint shared[] = {
     {"book", "name another database with --book FILE"},
     {"context", "see: tally context list"},
+    {"context_closed", "have the node's administrator open it to you: docs/operating/records.md"},
     {"context_owner", "only root can use this machine's member: put sudo before the command"},
     {"data_dir", "set HOME or XDG_DATA_HOME"},
     {"genesis", "give --genesis FILE or set TALLY_GENESIS, or save it with: tally context add"},

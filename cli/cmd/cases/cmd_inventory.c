@@ -8,6 +8,7 @@
 #include "client/submit_today.h"
 #include "commands.h"
 #include "import/scan.h"
+#include "workspace/find_case.h"
 #include "workspace/inside.h"
 
 #include <stdio.h>
@@ -91,6 +92,24 @@ static enum tl_status placed_read(struct between *between, struct tl_call *call,
 
 /* ---- show -------------------------------------------------------------- */
 
+static struct tl_json *numbered(struct tl_workspace *ws, struct tl_json *rows)
+{
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+        const char *hex = tl_json_chars(tl_json_get(row, "case"));
+        struct tl_id id;
+
+        if (hex != NULL && tl_unhex(id.b, TL_ID_BYTES, hex))
+            tl_workspace_add_numbers(ws, &id, row);
+        tl_json_free(row);
+    }
+    return rows;
+}
+
+#define NUMBER_COLUMNS                                                                             \
+    TL_COLUMN("number", "client account number", TEXT, .in = TL_IN_JSON, .personal = true),        \
+        TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_JSON, .personal = true)
+
 static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("case", "case", CASE),
@@ -100,6 +119,7 @@ static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
                                                TL_COLUMN("stage", "stage", WORD),
                                                TL_COLUMN("currency", "currency", CURRENCY),
                                                TL_COLUMN("owed_minor", "owed", MONEY),
+                                               NUMBER_COLUMNS,
                                                TL_COLUMN_END};
     struct between between = {.rows = tl_json_array()};
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
@@ -107,7 +127,7 @@ static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = placed_read(&between, call, why);
     if (status == TL_OK)
-        tl_out_rows(&call->out, columns, between.rows);
+        tl_out_rows(&call->out, columns, numbered(call->ws, between.rows));
     tl_json_free(between.rows);
     return status;
 }
@@ -262,6 +282,7 @@ static const struct tl_column difference_columns[] = {
     TL_COLUMN("ledger_minor", "ledger", MONEY),
     TL_COLUMN("what", "difference", TEXT),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE),
+    NUMBER_COLUMNS,
     TL_COLUMN_END};
 static const struct tl_shape state_shape = {
     "inventory.state",
@@ -284,8 +305,8 @@ static enum tl_status compare(struct tl_call *call, const struct between *betwee
     if (status == TL_OK && !tl_opt_given(&call->args, "dry-run"))
         status = state(call->ws->client, between, own, answer, why);
     if (status == TL_OK || status == TL_ERR_PARTIAL) {
-        struct tl_json *const sections[] = {tl_json_keep(answer),
-                                            differences(own, &ledger, between->currency)};
+        struct tl_json *const sections[] = {
+            tl_json_keep(answer), numbered(call->ws, differences(own, &ledger, between->currency))};
         enum tl_status verdict = tl_json_count(sections[1]) > 0 ? TL_ERR_PARTIAL : status;
 
         status = tl_emit(call->sink, &state_shape, sections, why);

@@ -32,6 +32,7 @@ static const struct tl_opt options[] = {
 
 static const struct tl_hint hints[] = {
     {"map", "give --map FILE; 'tally import FILE --suggest-map' drafts one; see docs/MAPPING.md"},
+    {"map_file", "check the mapping that --map names; see docs/MAPPING.md"},
     {"open_items", "'tally reconcile FILE' reads such lists whole; see docs/LISTS.md"},
     {"take_over", "check the date of --take-over"},
     {"currency", "give --currency a code such as USD or EUR"},

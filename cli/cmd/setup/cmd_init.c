@@ -339,7 +339,7 @@ static void next_steps(const struct making *m, const char *start)
                  "\nand every morning\n"
                  "  %stally day close\n"
                  "  %stally work\n",
-                 sudo, (int)strcspn(file, "."), file, strncmp(file, "us-", 3) == 0 ? "USD" : "EUR",
+                 sudo, (int)strcspn(file, "."), file, strncmp(file, "us-", 3) == 0 ? "USD" : "CODE",
                  sudo, sudo, sudo, sudo);
 }
 

@@ -361,7 +361,8 @@ static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
 static const struct tl_hint hints[] = {
     {"ground", "not_needed, consent, objection, unlawful, obligation or expired"},
     {"holders", "to see who has not attested: tally erasure list"},
-    {"unreachable", "have its user run tally book; if it is gone for good, add --skip-unreachable"},
+    {"unreachable", "have its user run 'tally book --book THAT-FILE'; if it is gone for good, add "
+                    "--skip-unreachable"},
     {NULL, NULL}};
 
 const struct tl_cmd tl_cmd_erasure_request = {

@@ -61,6 +61,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("waits_until", "  until", DATE),
     TL_COLUMN("next_due", "next review on", DATE),
     TL_COLUMN("height", "as of height", NUMBER),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_CSV),
     TL_COLUMN_END};
 const struct tl_shape tl_case_show_shape = {
     "case.show", "A case", {{.columns = case_columns, .record = &tl_case_record}}};
@@ -75,11 +76,11 @@ static const struct tl_column history_columns[] = {TL_COLUMN("leaf", "record", L
 const struct tl_shape tl_case_history_shape = {
     "case.history", "The history of a case", {{.list = true, .columns = history_columns}}};
 
-static const struct tl_column decided_columns[] = {TL_COLUMN("leaf", "record", LEAF),
-                                                   TL_COLUMN("date", "date", DATE),
-                                                   TL_COLUMN("type", "type", WORD),
-                                                   TL_WHAT_COLUMNS(0),
-                                                   TL_COLUMN("citation", "source", TEXT),
+static const struct tl_column decided_columns[] = {TL_COLUMN("leaf", "record", LEAF, .rank = 4),
+                                                   TL_COLUMN("date", "date", DATE, .rank = 3),
+                                                   TL_COLUMN("type", "type", WORD, .rank = 1),
+                                                   TL_WHAT_COLUMNS(2),
+                                                   TL_COLUMN("citation", "source", TEXT, .rank = 5),
                                                    TL_LEAF_COLUMNS,
                                                    TL_COLUMN_END};
 static const struct tl_column waiting_columns[] = {

@@ -10,10 +10,10 @@
 
 #include "tl/cases.h"
 
-static const struct tl_column list_columns[] = {TL_COLUMN("date", "date", DATE),
-                                                TL_COLUMN("type", "type", WORD),
-                                                TL_COLUMN("case", "case", CASE),
-                                                TL_COLUMN("what", "details", TEXT),
+static const struct tl_column list_columns[] = {TL_COLUMN("date", "date", DATE, .rank = 3),
+                                                TL_COLUMN("type", "type", WORD, .rank = 1),
+                                                TL_COLUMN("case", "case", CASE, .rank = 2),
+                                                TL_COLUMN("what", "details", TEXT, .rank = 4),
                                                 TL_COLUMN("citation", "source", TEXT),
                                                 TL_COLUMN("cause", "caused by", LEAF),
                                                 TL_JSON_COLUMN("height", NUMBER),
@@ -25,9 +25,9 @@ const struct tl_shape tl_decision_list_shape = {
     "decisions", "Decisions", {{.list = true, .columns = list_columns}}};
 
 static const struct tl_column count_columns[] = {
-    TL_COLUMN("type", "type", WORD),         TL_COLUMN("rule", "rule", TEXT),
-    TL_COLUMN("about", "about", WORD),       TL_COLUMN("why", "reason", TEXT),
-    TL_COLUMN("count", "decisions", NUMBER), TL_COLUMN_END};
+    TL_COLUMN("type", "type", WORD, .rank = 2),         TL_COLUMN("rule", "rule", TEXT, .rank = 3),
+    TL_COLUMN("about", "about", WORD, .rank = 5),       TL_COLUMN("why", "reason", TEXT, .rank = 4),
+    TL_COLUMN("count", "decisions", NUMBER, .rank = 1), TL_COLUMN_END};
 const struct tl_shape tl_decision_count_shape = {
     "decisions.count", "Decisions by type and rule", {{.list = true, .columns = count_columns}}};
 

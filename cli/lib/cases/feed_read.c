@@ -33,9 +33,9 @@ static const struct tl_column leaf_columns[] = {TL_COLUMN("leaf", "record", LEAF
                                                 TL_LEAF_COLUMNS,
                                                 TL_COLUMN_END};
 static const struct tl_column case_columns[] = {
-    TL_COLUMN("case", "case", CASE), TL_COLUMN("party", "party", FLAG),
-    TL_COLUMN("owed_minor", "owed", MONEY), TL_COLUMN("days_past_due", "days past due", NUMBER),
-    TL_COLUMN_END};
+    TL_COLUMN("case", "case", CASE, .rank = 1), TL_COLUMN("party", "party", FLAG, .rank = 4),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),
+    TL_COLUMN("days_past_due", "days past due", NUMBER, .rank = 3), TL_COLUMN_END};
 static const struct tl_column page_columns[] = {
     TL_COLUMN("block", "block", TEXT), TL_COLUMN("next", "next", LEAF),
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN("log_size", "records", NUMBER), TL_COLUMN_END};

@@ -35,6 +35,8 @@ static const struct tl_column columns[] = {
     TL_COLUMN("paid_minor", "paid", MONEY, .rank = 7),
     TL_COLUMN("number", "client account number", TEXT, .in = TL_IN_DATA, .personal = true),
     TL_COLUMN("customer", "customer", TEXT, .rank = 6, .personal = true),
+    TL_COLUMN("currency", "currency", CURRENCY,
+              .in = TL_IN_CSV), /* released columns keep their places */
     TL_COLUMN_END};
 
 const struct tl_shape tl_query_shape = {

@@ -98,6 +98,7 @@ struct reading {
     struct said *back;        /* returns and replies come last: any row may say when it was sent */
     size_t backs;
     size_t backs_cap;
+    bool told_of_day; /* that a mailing date stays */
     /* Of the row: */
     struct said said;
     size_t found;
@@ -291,10 +292,26 @@ static int32_t sent_day(const struct reading *r, int32_t unless)
         r->results->given.db, "SELECT day FROM given_sent WHERE reference = ?", &reference, 1, day);
 }
 
+static void warn_day_stays(struct reading *r, int32_t stated)
+{
+    char stays[TL_DATE_TEXT];
+    char said[TL_DATE_TEXT];
+
+    if (r->told_of_day || stated == TL_DATE_NONE || stated == r->said.sent_on)
+        return;
+    r->told_of_day = true;
+    tl_date_text(stays, r->said.sent_on);
+    tl_date_text(said, stated);
+    tl_warn(r->results->listener, NULL,
+            "line %zu is already recorded as sent on %s, not %s; every recorded mailing date stays",
+            (size_t)r->said.line, stays, said);
+}
+
 static enum tl_status add_sent(struct reading *r, struct step *s, const char *ref)
 {
     bool back = is_after_sending(&r->said);
-    int32_t day = back ? r->said.sent_on : r->said.when.date;
+    const int32_t stated = back ? r->said.sent_on : r->said.when.date;
+    int32_t day = stated;
     enum tl_status status;
 
     if (day == TL_DATE_NONE)
@@ -309,6 +326,7 @@ static enum tl_status add_sent(struct reading *r, struct step *s, const char *re
         status = check_day(r, r->said.when.date, r->said.sent_on, "sent");
     if (status != TL_OK)
         return status;
+    warn_day_stays(r, stated);
     tl_json_set_int(r->sent_on, r->said.reference, r->said.sent_on);
     add_entry(r, &s->entry, &s->body, ref);
     if (r->said.outcome == RETURNED)
@@ -591,6 +609,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
                                          .names = names,
                                          .context = results};
     const struct tl_csv_sink sink = {take_row, take_bad, r};
+    struct tl_table_found found = {0};
     enum tl_status status;
 
     r->results = results;
@@ -601,7 +620,9 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
     /* One snapshot for all rows: else each query locks and unlocks the file. */
     if (!tl_db_is_far(results->given.db))
         tl_db_script(results->given.db, "BEGIN");
-    status = tl_table_read(path, &wants, &sink, NULL, why);
+    status = tl_table_read(path, &wants, &sink, &found, why);
+    if (status == TL_OK && results->sheet != NULL && found.sheet[0] == '\0')
+        status = tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
     if (status == TL_OK && !r->headed)
         status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
     for (size_t i = 0; i < r->backs && status == TL_OK; i++) {
