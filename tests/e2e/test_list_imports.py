@@ -81,8 +81,10 @@ def suggestions(clerk):
 
     path = clerk.path("a.csv", "Date,Due Date,Type,Num,Customer,Past due,Open Balance\n"
                       f"{DAYS},Invoice,1001,Oak,46,9.00\n{DAYS},Payment,,Elm,30,-2.50\n{DAYS},Credit Memo,1003,Oak,11,-4.00\n")
-    answer, said, _ = clerk.take(path, clerk.mapping(path), "--dry-run")
-    expect([row["ref"] for row in answer["examples"]] == ["1001"], f"the number is another column: {answer}")
+    mapping = clerk.mapping(path)
+    answer, said, _ = clerk.take(path, mapping, "--dry-run")
+    expect([row["ref"] for row in answer["examples"]] == ["#"] and 'column: "Num"' in mapping,
+           f"the number is another column: {answer}")
     expect([(row["count"], row["sum_minor"]) for row in answer["skipped_rows"]] == [(2, -650)], answer)
     expect("2 rows for -6.50" in said and "credit" in said, said)
 

@@ -175,9 +175,9 @@ def taught(ledger):
     restored(ledger, folder)
 
 
-def learn(ledger, number):
+def learn(ledger, debt, customer):
     with open(os.path.join(ledger.base, "one.csv"), "w", encoding="utf-8", newline="") as file:
-        csv.writer(file).writerows((COLUMNS, (number, *DEBTS[0][1:])))
+        csv.writer(file).writerows((COLUMNS, (debt[0], customer, *debt[2:])))
     ledger.tally("book", "names", "one.csv", "--map", "invoices.yaml")
 
 
@@ -185,17 +185,20 @@ def restored(ledger, folder):
     """After the file of numbers came back from a backup the book has what it had, and what is learnt since."""
     path = os.path.join(folder, "records.db")
     shutil.copy(path, path + ".backup")
-    for number in ("RE-8001", "RE-8002"):
-        learn(ledger, number)
+    for debt, customer in zip(DEBTS[:2], ("K-8001", "K-8002"), strict=True):
+        learn(ledger, debt, customer)
     due(ledger)
     os.replace(path + ".backup", path)
-    for number in ("RE-9001", "RE-9002"):
-        learn(ledger, number)
+    for debt, customer in zip(DEBTS[2:4], ("K-9001", "K-9002"), strict=True):
+        learn(ledger, debt, customer)
         due(ledger)
     book = next(os.path.join(folder, name) for name in os.listdir(folder) if name.startswith("book-") and name.endswith(".db"))
     with contextlib.closing(sqlite3.connect(book)) as base:
-        found = {number for number, in base.execute("SELECT number FROM name")}
-    expect({"RE-8002", "RE-9001", "RE-9002"} <= found, f"after a backup the book has {sorted(found)}")
+        found = {customer for customer, in base.execute("SELECT customer FROM name")}
+    expect({"K-8002", "K-9001", "K-9002"} <= found, f"after a backup the book has {sorted(found)}")
+    for debt in DEBTS[:4]:
+        learn(ledger, debt, "K-0")
+        learn(ledger, debt, debt[1])
 
 
 def work(build, rng):

@@ -61,7 +61,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("waits_until", "  until", DATE),
     TL_COLUMN("next_due", "next review on", DATE),
     TL_COLUMN("height", "as of height", NUMBER),
-    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_CSV),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN_END};
 const struct tl_shape tl_case_show_shape = {
     "case.show", "A case", {{.columns = case_columns, .record = &tl_case_record}}};

@@ -60,8 +60,11 @@ void tl_row_currency_look(struct tl_row_currency *check, const struct tl_map_res
     const uint32_t opened = opened_in(result);
     size_t *known = opened != 0 ? currency_at(&check->opened, &result->case_id) : NULL;
 
-    if (known != NULL && *known == 0)
-        *known = opened;
+    if (known == NULL || *known != 0)
+        return;
+    *known = opened;
+    if (result->currency != NULL && result->currency->number != opened)
+        *currency_at(&check->signs, &result->case_id) = result->currency->number;
 }
 
 static enum tl_status ledger_currency(struct tl_row_currency *check, const struct tl_id *case_id,
@@ -175,6 +178,8 @@ enum tl_status tl_row_currency_check(struct tl_row_currency *check, const struct
         warn_once(check, row, result);
         stated = 0;
     }
+    if (in_column == NULL && stated != 0 && stated == *currency_at(&check->signs, &result->case_id))
+        stated = 0; /* the sign is the file's format: it stands beside the debt too */
     if (check_decimals(result, opened) != TL_OK)
         return TL_ERR_REFUSED;
     return posts(result, opened != 0) ? check_posting(check, result, stated, why) : TL_OK;
@@ -184,4 +189,5 @@ void tl_row_currency_free(struct tl_row_currency *check)
 {
     tl_index_free(&check->cases);
     tl_index_free(&check->opened);
+    tl_index_free(&check->signs);
 }

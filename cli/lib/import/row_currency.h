@@ -17,6 +17,7 @@ struct tl_row_currency {
     int column;             /* of currencies; -1: none */
     struct tl_index cases;  /* the currency of each that was seen */
     struct tl_index opened; /* and of each that the file opens, in whichever row */
+    struct tl_index signs;  /* the foreign sign beside the amount that opens a case */
 };
 
 /* `header` is NULL where the file has none. */
