@@ -98,7 +98,7 @@ def workbooks(clerk):
     mapping = mapping.replace('{column: "Due Date", empty', '{column: "Due Date", format: "%d/%m/%Y", empty')
     expect("%d/%m/%Y" in mapping and 'sheet: "May"' in mapping, mapping)
     answer, _, rejected = clerk.take(path, mapping, "--dry-run", "--sheet", "June")
-    expect([row["ref"] for row in answer["examples"]] == ["J1"] and "spreadsheet's error" in rejected, answer)
+    expect([row["sum_minor"] for row in answer["sums"]] == [200] and "spreadsheet's error" in rejected, answer)
     expect("due_on 2025-04-03" in answer["examples"][0]["what"], answer)
 
 
