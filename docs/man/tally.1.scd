@@ -147,10 +147,17 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	A and B are files, policies on the ledger (NAME for the newest version, or NAME@VERSION, which can also be a
 	proposed one), or included policies (us-consumer, us-commercial, conservative, strict).
-	The command replays the whole ledger twice in memory, and does not change it. Cases under A's name follow A in
-	one run and B in the other, starting when a policy of that name first took effect. It lists the cases whose
-	ASPECT ends up different, each with the decisions that only one run made. Counts of the other differences go
-	to standard error.
+	The command replays the whole ledger twice in memory, and does not change it. Cases that use policy A follow A
+	in one run and B in the other, from the day a policy of that name first took effect. It lists the cases that
+	end up different in the aspect chosen with --about, each with the decisions that only one run made. Counts of
+	the other differences go to standard error.
+
+*tally policy move* [NAME] [--yes | --dry-run]
+	Move your open cases to their policy's newest version.
+
+	A case keeps the version that it was opened under until its owner moves it. The command shows how many cases
+	would move and which rules differ, and asks. It counts denials by their reason, and then exits with status 8,
+	or 6 if no case moved.
 
 *tally policy propose* FILE [--from-height H]
 	Propose a policy for the members to adopt together.
@@ -192,6 +199,18 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 ## RECORD ENTRIES
 
+*tally reconcile* FILE [--customers FILE] [--yes | --dry-run] [options]
+	Bring the ledger into line with a list of open invoices.
+
+	FILE is a list of open items as your accounting system exports it, as CSV or a workbook. The command shows
+	what is new, gone, lower, higher or due on another day, and records it when you confirm. It remembers the
+	layout, policy, class, jurisdiction, currency and lag for each source. See docs/RECONCILE.md.
+	It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was stopped; nothing is
+	recorded then. Status 8 means that some rows were blocked or denied and the rest recorded.
+
+*tally reconcile undo* RUN [--yes | --dry-run] [options]
+	The same as import undo.
+
 *tally import* FILE --map MAP | --suggest-map [options]
 	Turn the rows of a CSV file or workbook into entries.
 
@@ -199,6 +218,16 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	file with their line, column and reason; the rest are recorded. The command lists the lines that the contract
 	denied or flagged as violations, and those that repeat a reference with different content. In any of these
 	cases it exits with status 8. Importing the same file again adds nothing.
+
+*tally import list* [options]
+	List the imports and reconciled lists.
+
+*tally import undo* RUN [--yes | --dry-run] [options]
+	Reverse an import or a reconciled list.
+
+	The command shows the run's entries and, when you confirm, records entries that reverse them. The same file
+	can then be imported again. It exits with status 2 if it needs a confirmation, and 8 if some entries cannot be
+	undone, such as letters that were sent.
 
 *tally interchange* FILE [--record KIND] [--csv]
 	Turn Latitude AIM or YGC records into rows to import.
@@ -231,10 +260,119 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	(12 CFR 1006.30(c)). Each share is a PAYMENT\_SHARE entry, and all are recorded in one batch. An overpayment is
 	recorded on the first undisputed debt, to be refunded.
 
-*tally day close* [--until DATE]
+*tally day close* [--catch-up | --until DATE]
 	Close a business day and run its timers.
 
-	A closed day cannot be reopened. The command waits until all timers have run.
+	A closed day cannot be reopened. The command waits until all timers have run. Without an option, it closes the
+	next open day. If that is today, it warns.
+
+## EVERYDAY ENTRIES
+
+*tally pay* NUMBER AMOUNT [--date DATE] [--ref REF]
+	Record a payment on an invoice or from a customer.
+
+	NUMBER is an invoice's or a customer's. A customer's payment covers the next installment of a plan, then the
+	oldest undisputed invoices; the rest becomes credit.
+	If a list of open items has lowered the invoice without explanation, the command asks whether that was this
+	payment, so that it does not count twice.
+
+*tally pay reverse* NUMBER [AMOUNT] --reason REASON [--ref REF]
+	Take back a payment that bounced or was entered in error.
+
+	If several payments fit, the command lists them. Name the customer to reverse a payment that went to several
+	invoices. Here --ref is the payment's reference.
+
+*tally credit* NUMBER AMOUNT [--reason REASON] [--ref REF]
+	Lower an invoice, or give a customer a credit memo.
+
+	Type the amount without a minus sign. What exceeds the invoice becomes the customer's credit. A credit memo
+	stays credit until you use \`tally customer apply\` or \`tally customer refund\`.
+
+*tally void* INVOICE [--keep-payments]
+	Void an invoice that was issued in error.
+
+	Nothing is owed on it afterward. What was paid on it becomes the customer's credit.
+
+*tally due* INVOICE DATE
+	Give an invoice a new due date.
+
+	If the new date is not past, reminders start over from it. Fees that were charged stay.
+
+*tally promise* NUMBER AMOUNT DATE
+	Record a promise to pay an amount by a date.
+
+	A customer's promise is divided among the invoices as a payment would be. A later promise on an invoice
+	replaces the earlier one.
+	For a node's inclusion commitments, see \`tally promise verify\` and \`tally promise breach\`.
+
+*tally plan* NUMBER --installments N --first DATE [--every PERIOD]
+	Record an agreed payment plan.
+
+	The installments add up to the balance, without interest; the last one takes the rounding. A customer's plan
+	covers all undisputed open invoices. Collection rests while the plan is kept.
+
+*tally dispute* NUMBER [AMOUNT] [--reason REASON]
+	Record that an invoice is disputed.
+
+	Collection of the invoice stops until \`tally dispute resolve\`. With a customer number, every open invoice is
+	disputed. The default regime is commercial for such a debt, fdcpa for a consumer's debt at an agency, and
+	otherwise contract.
+
+*tally dispute resolve* NUMBER rejected|withdrawn|upheld [AMOUNT]
+	End a dispute.
+
+	An upheld dispute takes AMOUNT off the invoice, or else what was disputed. If all of it was disputed, that
+	cancels the invoice.
+
+*tally hold* NUMBER [--kind HOLD]
+	Stop collection of an invoice or a customer.
+
+	A customer's hold also covers invoices that arrive later. To say why, use \`tally note\`.
+
+*tally hold release* NUMBER [--kind HOLD]
+	Release a hold.
+
+	It does not end a hold that comes from a dispute or a legal fact, and warns if one remains.
+
+*tally note* NUMBER TEXT
+	Keep a note on an invoice or a customer.
+
+	The text goes to the vault, never to the ledger, and is erased with the person. An agency that holds the debt
+	can read it.
+
+*tally note list* NUMBER
+	Read the notes on an invoice or a customer.
+
+	The vault logs each read.
+
+## CREDIT AND LINKS OF CUSTOMERS
+
+*tally customer apply* CUSTOMER [INVOICE...] [--amount AMOUNT]
+	Apply a customer's credit to invoices.
+
+	Without invoices, the credit goes to the oldest undisputed ones. The customer's net balance does not change.
+
+*tally customer refund* NUMBER [AMOUNT] [--ref REF]
+	Record that a customer's credit was paid out.
+
+	Without an amount, all credit is refunded. The command records the refund; it moves no money.
+
+*tally customer link* CUSTOMER OTHER
+	Say that two customers are one.
+
+	The debts of OTHER, also later ones, appear under CUSTOMER. OTHER can also be an invoice without a customer
+	number. The command refuses if the vault has different social security or tax numbers for them.
+
+*tally customer unlink* OTHER
+	Give a linked customer its own number back.
+
+	Payments and credit that crossed between the two stay where they are.
+
+*tally customer similar*
+	Suggest customers that may be one.
+
+	Compares the names, addresses, emails and tax numbers of customers with open debts. It links nobody. The vault
+	logs each read.
 
 ## LOOK UP CASES
 
@@ -333,8 +471,15 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	FILE is a table with the columns \`reference\` (from \`tally work --for\`) and \`result\`, and optionally \`date\` and
 	\`time\`. If a heading is ambiguous, name the column with an option. You can also give the exported list itself,
-	to record its letters as sent. Loading the same file twice adds nothing. If rows are rejected, the command
-	lists them by line and exits with status 8.
+	to record its letters as sent. A result can also be "promise to pay 500.00 by 2026-03-15", "disputed" or "says
+	paid". Loading the same file twice adds nothing. If rows are rejected, the command lists them by line and
+	exits with status 8.
+
+*tally work next*
+	List every open debt with its next step or reason to wait.
+
+	Lists the debts that you own or hold, earliest step first. With --csv or --json, each row also says who takes
+	the step, and which rule asks for it.
 
 *tally work approvals*
 	List proposals, suits and offers that need your approval.
@@ -344,11 +489,30 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	that answers it.
 
 *tally book names* FILE --map MAP
-	Learn account numbers from a file that was imported.
+	Load account numbers from a file imported earlier.
 
 	An import saves its account numbers in the member's records, and they travel with the debt. Use this command
 	only if they were lost. It records no facts. Numbers that match none of your cases are counted, and have no
 	effect until one does.
+
+## CUSTOMERS
+
+*tally customer list* [--all]
+	List your customers with their balances.
+
+	One row for each customer and currency. Past due is what is late and not disputed, less the customer's credit.
+
+*tally customer show* NUMBER [--name]
+	Show a customer's invoices, credits and contacts.
+
+	NUMBER is the customer number, or one of the customer's invoice numbers. The vault logs the read of the
+	address; a key that may not read it gets the rest. --csv gives the invoices.
+
+*tally customer statement* NUMBER [--since DATE] [--until DATE] [--out FILE.html]
+	Make a statement of account to send to a customer.
+
+	It has the opening balance, each invoice, payment and credit by its date, the closing balance, the open items
+	and their aging. --csv gives the activity. The command does not record a contact.
 
 ## PORTFOLIO REPORTS
 
@@ -357,7 +521,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	NAME is one of
 	```
-	aging (ageing)   balances by days past due, now or as of --until
+	aging (ageing)   balances by days past due, also --by customer
+	collected        money collected by month and by who received it
+	dso              days sales outstanding
 	roll-rates       how cases moved between aging buckets
 	cure             past-due cases that became current or were paid
 	vintage          agency recoveries by placement month
@@ -370,8 +536,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	trial-balance    debits and credits by account and member
 	remittances      monthly amounts due, remitted and invoiced
 	held             policy steps that a compliance rule blocks
+	call-first       whom to call first, and why
 	```
-	The last three take no dates, and aging takes no --since.
+	The last four take no dates, and aging takes no --since.
 	Most reports read your own cases from your reporting database (tally book). With --ledger or --height, the
 	command audits a whole ledger and reports on that. roll-rates, cure and remittances always do, so they need
 	\--ledger or a key with the audit right, and take no --book. Without that right, trial-balance shows only your
@@ -734,7 +901,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 # ENVIRONMENT
 
-*TALLY_NODE*, *TALLY_GENESIS*, *TALLY_EPOCHS*, *TALLY_KEY*, *TALLY_CONTEXT*, *TALLY_TIMEOUT*, *TALLY_BOOK*, *TALLY_EXAMPLES*
+*TALLY_NODE*, *TALLY_GENESIS*, *TALLY_EPOCHS*, *TALLY_KEY*, *TALLY_CONTEXT*, *TALLY_TIMEOUT*, *TALLY_BOOK*, *TALLY_RECORDS*, *TALLY_EXAMPLES*
 	Stand for the options of those names. No other option has a variable.
 
 *HOME*, *XDG_CONFIG_HOME*, *XDG_DATA_HOME*

@@ -76,7 +76,7 @@ static void everything_is_synced(void **state)
     with = EIO;
     (void)snprintf(path, sizeof path, "%s/a", base);
     assert_int_equal(tl_archive_sync(path, &why), TL_ERR_IO);
-    assert_non_null(strstr(why.text, "durable"));
+    assert_non_null(strstr(why.text, "to disk"));
     with = EROFS;
     assert_int_equal(tl_archive_sync(path, &why), TL_OK);
     fails = 0;

@@ -100,7 +100,7 @@ static void a_row_that_is_wrong_fails_the_list(void **state)
         const char *says;
     } wrong[] = {
         {"", TL_ERR_ENCODING, "empty"},
-        {"case,amount\n" A ",1\n", TL_ERR_ENCODING, "names the columns"},
+        {"case,amount\n" A ",1\n", TL_ERR_ENCODING, "column headings"},
         {"case,balance\n" A "\n", TL_ERR_ENCODING, "line 2 has 1 cells"},
         {"case,balance\nS117,1\n", TL_ERR_USAGE, "line 2 names no case id"},
         {"case,balance\n" A ",1.005\n", TL_ERR_ENCODING, "in line 2, which may have decimals"},

@@ -178,7 +178,7 @@ static void wrong_documents_are_refused_with_their_place(void **state)
         {HEAD RULE "    do: alert\n    if: [payed > 0]\n", "p.yaml:9:10: ", "no feature \"payed\""},
         {HEAD RULE "    do: alert\n    if: [paid >]\n", "p.yaml:9:10: ", "is missing"},
         {HEAD RULE "    do: alert\n    if: [paid 5]\n", "p.yaml:9:10: ", "one of < <="},
-        {HEAD RULE "    do: alert\n    if: [paid > 5 > 3]\n", "p.yaml:9:10: ", "follows"},
+        {HEAD RULE "    do: alert\n    if: [paid > 5 > 3]\n", "p.yaml:9:10: ", "unexpected text"},
         {HEAD RULE "    do: alert\n    if: [today > 2012-02-30]\n",
          "p.yaml:9:10: ", "this date does not exist"},
         {HEAD RULE "    do: alert\n    if: [paid > 99999999999999999999]\n",

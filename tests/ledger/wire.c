@@ -18,6 +18,7 @@
 #include "tl/net.h"
 #include "tl/position.h"
 #include "tl/receipt.h"
+#include "tl/records_place.h"
 #include "tl/replay.h"
 #include "tl/snapshot.h"
 #include "tl/vault.h"

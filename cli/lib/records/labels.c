@@ -5,6 +5,7 @@
 
 #include "tl/clock.h"
 #include "tl/file.h"
+#include "tl/records_place.h"
 #include "tl/vault_record.h"
 
 #include <string.h>
@@ -15,14 +16,6 @@
 
 #define SELECT                                                                                     \
     "SELECT case_id, sealed, source, learned, shared, version, claim, place FROM label WHERE "
-
-#define TEXTS_FIELDS(FIELD, T)                                                                     \
-    FIELD(T, BIN, number, TL_VAULT_VALUE_MAX, NULL)                                                \
-    FIELD(T, BIN, customer, TL_VAULT_VALUE_MAX, NULL)                                              \
-    FIELD(T, BIN, creditor, TL_VAULT_VALUE_MAX, NULL)                                              \
-    FIELD(T, BIN, salt, TL_VAULT_VALUE_MAX, NULL)
-TL_DECLARE_RECORD(tl_label_texts, TEXTS_FIELDS)
-TL_DEFINE_RECORD(tl_label_texts, TEXTS_FIELDS)
 
 struct tl_cell tl_cell_case(char hex[2u * TL_ID_BYTES + 1u], const struct tl_id *id)
 {

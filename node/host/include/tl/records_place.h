@@ -12,6 +12,7 @@
 
 #include "tl/api.h"
 #include "tl/config.h"
+#include "tl/vault_record.h"
 
 #define TL_RECORDS_FOLDER    "records"
 #define TL_RECORDS_FILE      "records.db"
@@ -42,6 +43,14 @@ TL_DECLARE_RECORD(tl_records_place, TL_RECORDS_PLACE_FIELDS)
     FIELD(T, ID, after, 0, NULL)
 TL_DECLARE_RECORD(tl_vaults_query, TL_VAULTS_QUERY_FIELDS)
 TL_DECLARE_RECORD(tl_vaults_page, TL_VAULTS_PAGE_FIELDS)
+
+/* What the records keep of one case, encrypted. */
+#define TL_LABEL_TEXTS_FIELDS(FIELD, T)                                                            \
+    FIELD(T, BIN, number, TL_VAULT_VALUE_MAX, NULL)                                                \
+    FIELD(T, BIN, customer, TL_VAULT_VALUE_MAX, NULL)                                              \
+    FIELD(T, BIN, creditor, TL_VAULT_VALUE_MAX, NULL)                                              \
+    FIELD(T, BIN, salt, TL_VAULT_VALUE_MAX, NULL)
+TL_DECLARE_RECORD(tl_label_texts, TL_LABEL_TEXTS_FIELDS)
 
 /* tl_records_place_make makes the key and the folder where they are missing, and writes the file.
  */
