@@ -139,18 +139,26 @@ invoices() {
     }'
 }
 
-# What README.md says below "Begin alone", after `make deb`, word for word but for sudo: root types it.
+customers() {
+    awk 'BEGIN {
+        print "Customer,Street,City,State,ZIP"
+        for (n = 1; n <= 2000; n++) printf "Customer %d Inc.,%d Mill Road,Albany,NY,12207\n", n, n
+    }'
+}
+
+# What README.md says below "Begin alone", after `make deb`, word for word but for sudo and the confirmation.
 begin_alone() {
     section "README: begin alone"
     invoices >"$machine/root/invoices.csv"
-    sed -n '/^## Begin alone/,/^## /s/^\$ //p' "$source/README.md" | sed 's/^sudo //' >"$work/commands"
+    customers >"$machine/root/customers.csv"
+    sed -n '/^## Begin alone/,/^## /s/^\$ //p' "$source/README.md" | sed 's/^sudo //; s/ reconcile / reconcile --yes /' >"$work/commands"
     holds "README needs at most eight commands" [ "$(wc -l <"$work/commands")" -le 8 ]
     holds "the first is make deb" [ "$(head -n 1 "$work/commands")" = "make deb" ]
     sed 1d "$work/commands" >"$work/typed"
     while read -r command <&3; do
         holds "$command" on sh -c "cd && $command"
     done 3<"$work/typed"
-    holds "the last lists what is due" [ "$(grep -c 'Policy of the consortium' "$work/said")" -gt 1000 ]
+    holds "the last lists the letters" [ "$(wc -l <"$machine/root/letters.csv")" -gt 1000 ]
     holds "every invoice is a case" [ "$(on tally case list --limit 5000 --csv | sed 1d | wc -l)" -eq 2000 ]
 }
 

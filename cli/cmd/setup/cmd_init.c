@@ -322,7 +322,6 @@ static struct tl_json *told(const struct making *m)
 static void next_steps(const struct making *m, const char *start)
 {
     const char *sudo = m->owner.other && getenv("SUDO_USER") != NULL ? "sudo " : "";
-    const char *file = m->first.policy[0].file;
 
     if (!m->runs)
         (void)printf("\nstart the node\n  %s%s\n", sudo, start);
@@ -332,14 +331,11 @@ static void next_steps(const struct making *m, const char *start)
     else if (!m->chosen)
         (void)printf("\npoint tally at it\n  %stally context use %s\n", sudo, m->member);
     (void)printf("\nthen load your open invoices, and see what is due today\n"
-                 "  %stally import invoices.csv --suggest-map --out invoices.yaml \\\n"
-                 "    --policy %.*s --currency %s\n"
-                 "  %stally import invoices.csv --map invoices.yaml\n"
-                 "  %stally report timers --within 1\n"
+                 "  %stally reconcile invoices.csv --customers customers.csv\n"
+                 "  %stally work\n"
                  "\nand every morning\n"
-                 "  %stally day close\n"
+                 "  %stally day close --catch-up\n"
                  "  %stally work\n",
-                 sudo, (int)strcspn(file, "."), file, strncmp(file, "us-", 3) == 0 ? "USD" : "CODE",
                  sudo, sudo, sudo, sudo);
 }
 
