@@ -118,7 +118,7 @@ static void a_row_that_is_wrong_fails_the_list(void **state)
         assert_int_equal(list.count, 0);
     }
     assert_int_equal(read_text("case,balance\n" A ",1\n" B ",2\n" A ",1\n"), TL_ERR_ENCODING);
-    assert_non_null(strstr(why.text, "about one case"));
+    assert_non_null(strstr(why.text, "name the same case"));
 }
 
 static void long_lists_go_in_parts_under_one_sum(void **state)

@@ -149,31 +149,10 @@ static void days_that_cannot_be(void **state)
     tl_results_free(&results);
 }
 
-/* A full disk, or a kill, in the midst of the first import leaves a file with nothing in it. */
-static void a_file_with_nothing_is_none(void **state)
-{
-    static const struct tl_hash other = {{2}};
-    struct tl_db *names;
-    struct tl_why why = {0};
-    char path[96];
-    FILE *file;
-
-    (void)state;
-    assert_int_equal(tl_own_file_open(&names, &other, true, &why), TL_OK);
-    tl_db_close(names);
-    (void)snprintf(path, sizeof path, "%s/tallystick/names-0200000000000000.db", folder);
-    file = fopen(path, "r+");
-    assert_non_null(file);
-    assert_int_equal(ftruncate(fileno(file), 0), 0);
-    assert_int_equal(fclose(file), 0);
-    assert_int_equal(tl_own_file_open(&names, &other, false, &why), TL_OK);
-    assert_null(names);
-}
-
 static int set_up(void **state)
 {
     (void)state;
-    return mkdtemp(folder) == NULL || setenv("XDG_DATA_HOME", folder, 1) != 0;
+    return mkdtemp(folder) == NULL;
 }
 
 static int tear_down(void **state)
@@ -194,7 +173,6 @@ int main(void)
         cmocka_unit_test(an_export_yields_to_what_came_after_its_start),
         cmocka_unit_test(headings_of_others),
         cmocka_unit_test(days_that_cannot_be),
-        cmocka_unit_test(a_file_with_nothing_is_none),
     };
 
     return cmocka_run_group_tests(tests, set_up, tear_down);

@@ -99,7 +99,7 @@ static enum tl_status query(struct call *call)
 
     if (status == TL_OK)
         status = tl_query_add_stage(&request, text_of(call, "stage"), &call->why);
-    return status == TL_OK ? tl_query(call->ws, &request, call->sink, &call->why) : status;
+    return status == TL_OK ? tl_query_cases(call->ws, &request, call->sink, &call->why) : status;
 }
 
 static enum tl_status report(struct call *call)

@@ -44,6 +44,8 @@ def abandoned(build, _rng):
         consortium.start("creditor")
         wait_until(lambda: " rejoined " in tail(creditor.log, 1000), 60, "the member to rejoin")
         wait_until(creditor.status, 30, "the member to answer after its rejoin")
-        expect(creditor.ask("report", "ageing") == figures, "the figures have changed")
+        expect(creditor.ask("report", "ageing", book=book) == figures, "the figures have changed")
         ledger.pay()
+        wait_until(lambda: creditor.ask("report", "ageing") == creditor.ask("report", "ageing", book=book), 30,
+                   "the database of the abandoned history to be rebuilt")
         ledger.same_history(before)

@@ -37,3 +37,5 @@ def records_takeover(build, rng):
         ann.run("day", "close", "--until", day(-9))
         expect(not numbers_in(bob.run("work", "--for", "letters", "--csv")), "letters are exported again")
         bob.run("work", "done", ann.home / "letters.csv")
+        (homes[1] / f"names-{ledger[:16]}.db").touch()  # what a full disk left of a first import
+        expect(bob.ask("case", "show", "OLD-1")["number"] == "OLD-1", "an empty file of 0.2.0 is in the way")

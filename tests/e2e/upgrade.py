@@ -158,7 +158,7 @@ def upgrade(build, rng):
 
 def refused(node, *words, **options):
     done = node.run("members", *words, check=False, **options)
-    expect(done.returncode == 6 and f"agency-a knows rules 12 to {EARLIER.rules}" in done.stderr,
+    expect(done.returncode == 6 and f"agency-a supports rules 12 to {EARLIER.rules}" in done.stderr,
            f"rules are raised that a member does not know: {done.returncode} {done.stderr}")
 
 

@@ -7,10 +7,10 @@ set -eu
 export LC_ALL=C
 
 build=${1:?usage: check_names.sh BUILD_DIR}
-# Test support and the panic of the programs stand in for one another on purpose.
+# A program replaces the default tl_panic and tl_mem_out on purpose.
 doubles=$(for archive in $(find "$build/ledger" "$build/contracts" "$build/node" "$build/cli" -name '*.a' | sort); do
     nm -g --defined-only "$archive" 2>/dev/null |
-        awk -v a="$(basename "$archive")" 'NF == 3 && $3 != "tl_panic" { print $3, a }' | sort -u
+        awk -v a="$(basename "$archive")" 'NF == 3 && $3 != "tl_panic" && $3 != "tl_mem_out" { print $3, a }' | sort -u
 done | sort | awk '$1 == last { print "  " $1 ": " where " and " $2; bad = 1 } { last = $1; where = $2 }')
 
 if [ -n "$doubles" ]; then

@@ -40,7 +40,7 @@ static enum tl_status act_customer_unlink(struct tl_call *call, struct tl_why *w
 const struct tl_cmd tl_cmd_customer_unlink = {
     .name = "customer unlink",
     .usage = "OTHER",
-    .summary = "give a linked customer its own number back",
+    .summary = "separate a linked customer again",
     .more = "Payments and credit that crossed between the two stay where they are.",
     .example = "tally customer unlink C-377",
     .options = customer_unlink_options,

@@ -82,7 +82,7 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
         status = order_read(&call->args, &request, why);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
-    return status == TL_OK ? tl_query(call->ws, &request, call->sink, why) : status;
+    return status == TL_OK ? tl_query_cases(call->ws, &request, call->sink, why) : status;
 }
 
 const struct tl_cmd tl_cmd_query = {

@@ -382,8 +382,8 @@ static enum tl_status from_node(struct listing *l, struct tl_client *client)
     return status;
 }
 
-enum tl_status tl_query(struct tl_workspace *ws, const struct tl_query_request *request,
-                        struct tl_sink *sink, struct tl_why *why)
+enum tl_status tl_query_cases(struct tl_workspace *ws, const struct tl_query_request *request,
+                              struct tl_sink *sink, struct tl_why *why)
 {
     struct listing l = {.ws = ws, .request = request, .sink = sink, .why = why};
     struct tl_why absent = {0};

@@ -147,8 +147,8 @@ static enum tl_status invoices_index(struct merging *m)
         other = *at > 0 ? &r->entries[*at - 1u] : NULL;
         if (other != NULL && (other->customer != entry->customer || other->due_on == entry->due_on))
             return refuse_pair(r, *at - 1u, i,
-                               "another customer, date or currency; give each invoice its own "
-                               "number");
+                               "another customer, date or currency; give each invoice a "
+                               "different number");
         if (other != NULL)
             (other->due_on > entry->due_on ? entry : other)->earlier = true;
         if (!entry->earlier)

@@ -44,10 +44,11 @@ TL_MUST_USE enum tl_status tl_query_add_stage(struct tl_query_request *request, 
 TL_MUST_USE enum tl_status tl_query_sort_by(struct tl_query_request *request, const char *name,
                                             struct tl_why *why);
 
-/* tl_query updates the reporting database and reads it.  If there cannot be one, it reads the
+/* tl_query_cases updates the reporting database and reads it.  If there cannot be one, it reads the
  * node.  A note says how many cases `offset` and `limit` left out. */
 extern const struct tl_shape tl_query_shape;
-TL_MUST_USE enum tl_status tl_query(struct tl_workspace *ws, const struct tl_query_request *request,
-                                    struct tl_sink *sink, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_query_cases(struct tl_workspace *ws,
+                                          const struct tl_query_request *request,
+                                          struct tl_sink *sink, struct tl_why *why);
 
 #endif
