@@ -47,13 +47,6 @@ def sample():
     return bureau.sample(0, [r["case_id"] for r in opened if r["date"] <= "2023-01-04" or bureau.case_id(r["case_id"]) in ids])
 
 
-def narrower(command):
-    """Leaf numbers of the sample have four digits, not five, so a history is cut one column earlier."""
-    if "case history" not in command:
-        return command
-    return re.sub(r"cut -c (\d+)-(\d+)", lambda m: f"cut -c {max(int(m[1]) - 1, 1)}-{int(m[2]) - 1}", command)
-
-
 def shrink(examples):
     """Puts a sample in the place of the portfolio in a copy of the examples."""
     with gzip.open(os.path.join(examples, "portfolio.csv.gz"), "wt", newline="") as out:
@@ -167,7 +160,7 @@ def compare(document, printed, where):
     for block in blocks_of(document):
         now = ""
         for command, page in pieces(block):
-            text = printed[at].replace(where + "/", "")
+            text = re.sub(r"(?m) +$", "", printed[at].replace(where + "/", ""))
             at += 1
             if not is_said(page, text):
                 wrong += difflib.unified_diff(blurred(page).split("\n"), blurred(text).split("\n"), "$ " + command,
@@ -201,7 +194,7 @@ def run_page(name, build, shell):
     path = os.path.join(ROOT, "docs", name)
     with open(path, encoding="utf-8") as f:
         document = f.read()
-    commands = [sized(narrower(command), command) for block in blocks_of(document) for command in commands_of(block)]
+    commands = [command for block in blocks_of(document) for command in commands_of(block)]
     with tempfile.TemporaryDirectory(prefix="tally-") as where:
         for line in shell:
             type_line(line, build, where)

@@ -55,7 +55,7 @@ static void say(const struct tl_call *call, const struct tl_dossier *d, const ch
         TL_COLUMN("signed_by", "signed by", TEXT),
         TL_COLUMN("chain_id", "chain id", TEXT),
         TL_COLUMN("file", "file", TEXT),
-        TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE),
+        TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
         TL_COLUMN_END};
     const struct tl_json *proof = tl_json_get(d->model, "proof");
     const struct tl_json *signers = tl_json_get(proof, "signers");
