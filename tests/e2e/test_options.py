@@ -5,6 +5,7 @@ TALLY_OPTIONS="import,work done" runs only the rows of those commands.
 """
 import csv
 import dataclasses
+import datetime
 import itertools
 import json
 import os
@@ -41,7 +42,8 @@ class Bench:
         self.tally, self.base = consortium.tally_path, pathlib.Path(consortium.base)
         self.environment = {**consortium.environment, "TALLY_NODE": "ipc://" + node.socket, "TALLY_KEY": node.key,
                             "TALLY_GENESIS": consortium.genesis}
-        self.values = {"examples": EXAMPLES, "port": free_ports(1)[0]}
+        self.values = {"examples": EXAMPLES, "port": free_ports(1)[0],
+                       "yesterday": datetime.date.today() - datetime.timedelta(days=1)}
         self.count = itertools.count(1)
 
     def step(self, words, folder):
@@ -54,6 +56,10 @@ class Bench:
         if words[0] == "ignore":
             for path in folder.glob(words[1]):
                 shutil.rmtree(path) if path.is_dir() else path.unlink()
+            return Seen(0, "")
+        if words[0] == "last-run":
+            runs = json.loads(self.step(["import", "list", "--json"], folder).text)
+            self.values["run"] = max(run["run"] for run in runs)
             return Seen(0, "")
         target = words.pop()[1:] if words[-1].startswith(">") else None
         done = subprocess.run([self.tally, *words], cwd=folder, stdin=subprocess.DEVNULL, capture_output=True,
@@ -144,14 +150,18 @@ class Block:
 def read_table(commands):
     """(the lines that prepare the ledger and the files, the blocks)."""
     text = (HERE / "options.txt").read_text().replace("\\\n", "")
-    preparation, blocks = [], []
+    preparation, blocks, named = [], [], {}
     for line in text.splitlines():
         if line.startswith(("$ ", "| ", "file ")):
             preparation.append(line)
         elif line.startswith("    --"):
             blocks[-1].rows.append(ROW.fullmatch(line.strip()))
         elif line and not line.startswith("#"):
-            blocks.append(Block(line, commands))
+            line = re.sub(r"@(\w+)(?= ;)", lambda name: named[name[1]], line)
+            if definition := re.fullmatch(r"@(\w+) = (.+)", line):
+                named[definition[1]] = definition[2]
+            else:
+                blocks.append(Block(line, commands))
     covered = {(block.command, row["option"]) for block in blocks for row in block.rows}
     for block in blocks:
         for option, row in COMMON.items():

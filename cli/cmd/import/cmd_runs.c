@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const struct tl_opt list_options[] = {TL_OPT_TO, TL_OPT_END};
+static const struct tl_opt list_options[] = {TL_OPT_END};
 static const struct tl_opt undo_options[] = {
     {"yes", NULL, "record without asking"},
     {"dry-run", NULL, "show what would be reversed, but record nothing"},

@@ -7,6 +7,7 @@
 #include "workspace/inside.h"
 
 #include "tl/check.h"
+#include "tl/clock.h"
 #include "tl/memberdir.h"
 #include "tl/watchers.h"
 
@@ -87,6 +88,9 @@ static enum tl_status read_grant(const struct tl_call *call, struct tl_body_key_
     else if (expires != NULL && !tl_key_expiry_parse(expires, &body->expires_ms))
         (void)tl_fail(status, "write the date as YYYY-MM-DD, such as 2027-12-31",
                       "cannot read --expires '%s'", expires);
+    else if (expires != NULL && body->expires_ms <= tl_clock_wall_ms())
+        (void)tl_fail(status, "give the first day (UTC) on which the key is to be refused",
+                      "--expires %s is not in the future, so the key would never work", expires);
     else
         status = TL_OK;
     return status;
