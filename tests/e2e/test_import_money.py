@@ -97,7 +97,9 @@ def import_money(build, rng):
         decimals(ann)
         currencies(ann)
         references(ann)
-        expect('debt_class: "???' in debts(ann, "own", "USD", (1,), "1.00", "acme-trade").read_text(), "the class is guessed")
+        debts(ann, "own", "USD", (1,), "1.00", "acme-trade")
+        expect("consumer debts" in ann.run("import", "own.csv", "--suggest-map", "--policy", "acme-trade", "--currency", "USD"),
+               "the class is assumed without a warning")
         ann.run("submit", "ADJUSTMENT", "--case", "INV-5001", "--date", day(-1), "--set", "bucket=principal", "--set",
                 "amount_minor=-99999999", code=None)
         ann.more["COLUMNS"] = "80"

@@ -170,7 +170,8 @@ static void warn_if_overridden(const struct tl_args *args, size_t last)
     if (opt->value == NULL || find_in(args->own, opt->name, strlen(opt->name)) == NULL)
         return;
     for (size_t i = 0; i < last && !warned[last]; i++) {
-        warned[last] = args->opt[i] == opt && strcmp(args->value[i], args->value[last]) != 0;
+        warned[last] = args->opt[i] == opt && args->value[i] != NULL && args->value[last] != NULL &&
+                       strcmp(args->value[i], args->value[last]) != 0;
         if (warned[last])
             tl_warning("--%s takes one value: only the last one is used", opt->name);
     }

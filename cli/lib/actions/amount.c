@@ -150,30 +150,34 @@ static int64_t give(const struct tl_acting *a, struct tl_act_debt *debt, int64_t
     return room;
 }
 
+static bool is_in_plan(const struct tl_act_debt *debt)
+{
+    return debt->c.deal == TL_DEAL_PLAN && tl_act_owes(debt) && debt->c.disputes.count == 0 &&
+           debt->share < tl_case_net(&debt->c);
+}
+
+static int64_t paid_in_plan(const struct tl_act_debt *debt)
+{
+    return debt->c.paid_minor - debt->c.deal_base_minor + debt->share;
+}
+
 /* Each invoice of a customer's plan has its part of every installment.  To pay off the oldest first
  * would break the plan on the others. */
 static int64_t give_installment(struct tl_acting *a, int64_t amount)
 {
-    int64_t next = INT64_MAX;
+    int64_t next = TL_DEAL_PARTS_MAX; /* the first installment that is not paid on every invoice */
     int64_t given = 0;
 
-    for (int pass = 0; pass < 2; pass++)
-        for (size_t i = 0; i < a->debts; i++) {
-            struct tl_act_debt *debt = &a->debt[i];
-            const int64_t paid = debt->c.paid_minor - debt->c.deal_base_minor + debt->share;
-            int64_t lacks;
+    for (size_t i = 0; i < a->debts; i++)
+        if (is_in_plan(&a->debt[i]) && paid_in_plan(&a->debt[i]) / a->debt[i].c.deal_minor < next)
+            next = paid_in_plan(&a->debt[i]) / a->debt[i].c.deal_minor;
+    for (size_t i = 0; i < a->debts && next < TL_DEAL_PARTS_MAX; i++) {
+        struct tl_act_debt *debt = &a->debt[i];
+        int64_t lacks = (next + 1) * debt->c.deal_minor - paid_in_plan(debt);
 
-            if (debt->c.deal != TL_DEAL_PLAN || !tl_act_owes(debt) || debt->c.disputes.count > 0 ||
-                debt->share >= tl_case_net(&debt->c))
-                continue;
-            if (pass == 0) {
-                next = paid / debt->c.deal_minor < next ? paid / debt->c.deal_minor : next;
-                continue;
-            }
-            lacks = (next + 1) * debt->c.deal_minor - paid;
-            if (next < TL_DEAL_PARTS_MAX)
-                given += give(a, debt, lacks < amount - given ? lacks : amount - given);
-        }
+        if (is_in_plan(debt))
+            given += give(a, debt, lacks < amount - given ? lacks : amount - given);
+    }
     return given;
 }
 

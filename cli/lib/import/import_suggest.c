@@ -256,6 +256,11 @@ static enum tl_status look(struct draft *draft, const char *temp_dir, struct tl_
     if (request->policy != NULL && draft->suggest.bank)
         tl_warn(draft->listener, NULL, "'%s' lists payments, so the policy is not used",
                 request->file);
+    else if (request->policy != NULL && strstr(request->policy, "consumer") == NULL &&
+             strstr(request->policy, "commercial") == NULL)
+        tl_warn(
+            draft->listener, NULL,
+            "the mapping treats these as consumer debts; if they are not, change its debt_class");
     return TL_OK;
 }
 

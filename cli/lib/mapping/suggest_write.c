@@ -477,7 +477,7 @@ static void place_line(const struct writing *w)
     }
 }
 
-/* Only the policy's name can tell.  Without a policy the class with the most protection stands. */
+/* Only the policy's name can tell.  In doubt, the class with the most protection is taken. */
 static void class_line(struct writing *w)
 {
     const char *policy = w->told->policy;
@@ -485,10 +485,8 @@ static void class_line(struct writing *w)
     (void)fputs("      body:\n        debt_class: ", w->to);
     if (policy != NULL && strstr(policy, "commercial") != NULL)
         (void)fputs("commercial # or consumer, public; consumers are protected most\n", w->to);
-    else if (policy == NULL || strstr(policy, "consumer") != NULL)
-        (void)fputs("consumer # or commercial, public; consumers are protected most\n", w->to);
     else
-        ask(w, "consumer, commercial or public; consumers are protected most");
+        (void)fputs("consumer # or commercial, public; consumers are protected most\n", w->to);
 }
 
 static void agreement(struct writing *w, const struct tl_list_column *amount)
