@@ -2,7 +2,10 @@
  *
  * While the payment stood, the debtor was not late with what it paid.  Those days do not
  * count: not as days past due, not for a step or a charge-off, not for a demand's deadline.  A
- * debt that was paid in time and is owed again is due on the day the money was taken back. */
+ * debt that was paid in time and is owed again is due on the day the money was taken back.
+ *
+ * Under a waiting policy (rules 15) an invoice keeps its due date instead: its steps come one at a
+ * time anyway, each as long after the one before as the policy says. */
 #include "lifecycle.h"
 
 #include "tl/check.h"
@@ -45,7 +48,7 @@ void tl_standing_resume(struct run *r, struct work *w, const struct standing *wa
     to = w->on - later(was->since_on - first, 0);
     if (!was->ended)
         to = sooner(to, was->due_on); /* late already with what came after */
-    to = later(to, first);
+    to = w->policy->waiting && w->c.instalments == 0 ? first : later(to, first);
     uses_follow(w, was, first, to);
     w->c.due_on = to;
     if (w->c.instalments != 0)
