@@ -17,12 +17,18 @@ static const char *const rows[2][COLUMNS] = {
     {"2025-05-31", "840", "a reminder to Łucja, by letter", "7", "1500.00"},
     {"2025-06-01", "840", "0123456789abcdef0123456789abcdef", "12", "80.50"}};
 
+static bool amounts; /* the last two columns, of one rank */
+
 static void draw(size_t count)
 {
     struct tl_grid grid = {.columns = 0};
 
     for (size_t c = 0; c < COLUMNS; c++)
         tl_grid_column(&grid, titles[c], c > 2);
+    for (size_t c = 3; c < COLUMNS && amounts; c++) {
+        grid.column[c].money = true;
+        grid.column[c].rank = count - 1u;
+    }
     for (size_t r = 0; r < count; r++)
         for (size_t c = 0; c < COLUMNS; c++)
             tl_grid_measure(&grid, c, rows[r][c]);
@@ -119,6 +125,21 @@ static void one_column_stays(void **state)
     (void)state;
     says("3", 1, "what it was\na reminder to\nŁucja, by letter\n",
          "in every row: day 2025-05-31, currency\n840, days to answer 7, owed 1500.00\n");
+}
+
+static void amounts_move_below(void **state)
+{
+    char text[4096];
+
+    (void)state;
+    amounts = true;
+    for (size_t count = 1; count <= 2; count++) {
+        drawn("10", count, STDOUT_FILENO, text, sizeof text);
+        assert_non_null(strstr(text, "   7\n  1500.00\n"));
+        drawn("10", count, STDERR_FILENO, text, sizeof text);
+        assert_null(strstr(text, "owed"));
+    }
+    amounts = false;
 }
 
 /* As of an answer without rows, whose columns nobody knows. */
@@ -234,6 +255,7 @@ int main(void)
         cmocka_unit_test(headings_and_texts_go_on_below),
         cmocka_unit_test(what_has_no_room_is_said),
         cmocka_unit_test(one_column_stays),
+        cmocka_unit_test(amounts_move_below),
         cmocka_unit_test(no_columns),
         cmocka_unit_test(what_says_least_goes_first),
         cmocka_unit_test(a_hash_stays_whole),

@@ -184,8 +184,8 @@ static void say_out(const struct tl_grid *grid, size_t room, bool same)
     for (size_t c = 0; c < grid->columns; c++) {
         const char *value = grid->column[c].same;
 
-        if (grid->column[c].out && grid->column[c].cell > 0 && (value[0] != '\0') == same &&
-            len < sizeof text)
+        if (grid->column[c].out && !grid->column[c].below && grid->column[c].cell > 0 &&
+            (value[0] != '\0') == same && len < sizeof text)
             len += (size_t)snprintf(text + len, sizeof text - len, "%s %s%s%s",
                                     len > before ? "," : "", grid->column[c].title, same ? " " : "",
                                     value);
@@ -250,6 +250,41 @@ static bool fits_with(struct tl_grid *grid, size_t c, size_t room)
     return fits(grid, room);
 }
 
+/* Whether two columns are amounts that mislead unless both are shown. */
+static bool belong_together(const struct tl_grid *grid, size_t a, size_t b)
+{
+    return grid->column[a].money && grid->column[b].money && grid->column[a].cell > 0 &&
+           grid->column[b].cell > 0 &&
+           (grid->column[a].cells == 1 ||
+            (grid->column[a].rank > 0 && grid->column[a].rank == grid->column[b].rank));
+}
+
+/* If a column cannot go alone, its group moves below, and the others get their room back. */
+static bool move_below(struct tl_grid *grid, size_t c)
+{
+    size_t group = 0;
+
+    for (size_t k = 0; k < grid->columns; k++)
+        group += belong_together(grid, c, k) ? 1u : 0u;
+    if (group < (grid->column[c].cells == 1 ? 1u : 2u))
+        return false;
+    for (size_t k = 0; k < grid->columns; k++) {
+        grid->column[k].below = grid->column[k].below || belong_together(grid, c, k);
+        grid->column[k].out = grid->column[k].below;
+    }
+    grid->narrow = false;
+    return true;
+}
+
+static size_t shown(const struct tl_grid *grid)
+{
+    size_t count = 0;
+
+    for (size_t c = 0; c < grid->columns; c++)
+        count += grid->column[c].out ? 0u : 1u;
+    return count;
+}
+
 /* One column stays whatever the room. */
 static void make_room(struct tl_grid *grid, size_t room)
 {
@@ -259,12 +294,13 @@ static void make_room(struct tl_grid *grid, size_t room)
     grid->roomy = true;
     if (!fits(grid, room))
         shorten_ids(grid);
-    for (size_t left = grid->columns; left > 0; left--) {
+    while (shown(grid) > 0) {
         size_t c = next_out(grid);
 
-        if (fits_with(grid, c, room) || left == 1)
+        if (fits_with(grid, c, room) || shown(grid) == 1)
             break;
-        grid->column[c].out = true;
+        if (!move_below(grid, c))
+            grid->column[c].out = true;
     }
     say_out(grid, room, true);
     say_out(grid, room, false);
@@ -299,11 +335,32 @@ static size_t last_of(const struct tl_grid *grid, const char *const rest[], bool
     return last;
 }
 
+static void print_below(const struct tl_grid *grid, const char *const text[])
+{
+    const size_t room = screen();
+    size_t used = 0;
+
+    for (size_t c = 0; c < grid->columns; c++) {
+        const size_t width = grid->column[c].width;
+
+        if (!grid->column[c].below)
+            continue;
+        if (used > 0 && used + GAP + width > room) {
+            (void)putchar('\n');
+            used = 0;
+        }
+        (void)printf("%*s%s", (int)(GAP + width - tl_grid_width(text[c])), "", text[c]);
+        used += GAP + width;
+    }
+    if (used > 0)
+        (void)putchar('\n');
+}
+
 void tl_grid_row(const struct tl_grid *grid, const char *const text[])
 {
     const char *rest[TL_GRID_COLUMNS_MAX];
     char id[TL_GRID_COLUMNS_MAX][ID_BYTES];
-    bool more = grid->columns > 0;
+    bool more = shown(grid) > 0;
 
     for (size_t c = 0; c < grid->columns; c++)
         rest[c] = grid->brief && grid->column[c].cases ? id_short(id[c], text[c]) : text[c];
@@ -319,6 +376,7 @@ void tl_grid_row(const struct tl_grid *grid, const char *const text[])
         }
         (void)putchar('\n');
     }
+    print_below(grid, text);
 }
 
 void tl_grid_heading(struct tl_grid *grid)

@@ -3,8 +3,9 @@
  * Columns are as wide as what stands in them.  On a terminal that is narrower, headings and texts
  * go on below themselves; then ids of cases are shortened; then columns that say the same in
  * every row are named once instead; what still has no room is left out from the right, and said.
- * Columns with a rank go after all others.  The width is COLUMNS, or the terminal's; into files and
- * pipes nothing is broken or left out. */
+ * Columns with a rank go after all others.  Amounts of one rank, and those of a table with one row,
+ * are never left out: they move to a line below the row.  The width is COLUMNS, or the terminal's;
+ * into files and pipes nothing is broken or left out. */
 #ifndef TL_GRID_H
 #define TL_GRID_H
 
@@ -23,6 +24,8 @@ struct tl_grid {
         size_t rank; /* 1 stays longest; 0: none */
         bool cases;  /* it names cases; said before any cell is measured */
         bool unit;   /* of amounts, which mislead without it where it differs */
+        bool money;
+        bool below; /* out of the row's first line, and on a line below it */
         bool right;
         bool spaces; /* a cell has several words: it can go on below itself */
         bool out;    /* there is no room for it */

@@ -6,14 +6,15 @@
 
 #include "tl/reports.h"
 
-/* The columns of the default bands.  They go in a static shape, for tl_aged_shape to replace. */
+/* The columns of the default bands.  They go in a static shape, for tl_aged_shape to replace.
+ * They have one rank, so a narrow table hides none of them. */
 #define TL_AGED_COLUMNS                                                                            \
-    TL_COLUMN("current_minor", "current", MONEY, .rank = 6),                                       \
-        TL_COLUMN("days_1_30_minor", "1-30", MONEY, .rank = 5),                                    \
-        TL_COLUMN("days_31_60_minor", "31-60", MONEY, .rank = 5),                                  \
-        TL_COLUMN("days_61_90_minor", "61-90", MONEY, .rank = 5),                                  \
-        TL_COLUMN("over_90_minor", "over 90", MONEY, .rank = 4),                                   \
-        TL_COLUMN("credit_minor", "credits", MONEY, .rank = 4),                                    \
+    TL_COLUMN("current_minor", "current", MONEY, .rank = 3),                                       \
+        TL_COLUMN("days_1_30_minor", "1-30", MONEY, .rank = 3),                                    \
+        TL_COLUMN("days_31_60_minor", "31-60", MONEY, .rank = 3),                                  \
+        TL_COLUMN("days_61_90_minor", "61-90", MONEY, .rank = 3),                                  \
+        TL_COLUMN("over_90_minor", "over 90", MONEY, .rank = 3),                                   \
+        TL_COLUMN("credit_minor", "credits", MONEY, .rank = 3),                                    \
         TL_COLUMN("net_minor", "net", MONEY, .rank = 3)
 
 /* It points into itself. */

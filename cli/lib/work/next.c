@@ -12,16 +12,16 @@
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "case", CASE, .rank = 1),
     TL_COLUMN("number", "account", TEXT, .in = TL_IN_DATA),
-    TL_COLUMN("customer", "customer", TEXT, .rank = 7),
+    TL_COLUMN("customer", "customer", TEXT, .rank = 2),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
-    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 5),
-    TL_COLUMN("next_step", "next step", WORD, .rank = 2),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 6),
+    TL_COLUMN("next_step", "next step", WORD, .rank = 3),
     TL_COLUMN("next_step_on", "on", DATE, .rank = 4),
     TL_COLUMN("next_step_owner", "taken by", WORD, .in = TL_IN_DATA),
     TL_COLUMN("member", "member", MEMBER, .in = TL_IN_DATA),
     TL_COLUMN("rule", "rule", TEXT, .in = TL_IN_DATA),
-    TL_COLUMN("waits_for", "waits for", WORD, .rank = 3),
-    TL_COLUMN("waits_until", "until", DATE, .rank = 6),
+    TL_COLUMN("waits_for", "waits for", WORD, .rank = 5),
+    TL_COLUMN("waits_until", "until", DATE, .rank = 7),
     TL_COLUMN("waits_detail", "detail", TEXT, .in = TL_IN_DATA),
     TL_COLUMN_END};
 const struct tl_shape tl_work_next_shape = {
