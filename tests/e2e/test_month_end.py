@@ -180,7 +180,7 @@ def check_money(a, **book):
     rows = a.node.ask("report", "collected", **book)
     expect(+collections.Counter({(r["month"], r["received_by"]): r["collected_minor"] for r in rows}) == +wanted, f"{rows}")
     beside = [sum(row[key + "_minor"] for row in rows) for key in ("unexplained_decrease", "refunded", "reversed")]
-    expect(beside == [8000 + 5000, 1000, 14000], f"beside the money: {beside}")
+    expect(beside == [8000, 1000, 14000], f"beside the money: {beside}")
     rows = a.node.ask("book", "recoveries", **book)
     expect(+collections.Counter({(r["month"], r["collected_by"]): r["amount_minor"] for r in rows}) == +wanted, f"{rows}")
     rows = a.node.ask("report", "productivity", since=day(92), **book)

@@ -38,7 +38,7 @@ SELECT substr(p.paid_on, 1, 7) AS month,
  ORDER BY month, collected_by, currency;
 
 -- The same money by who received it.  Refunds and what the owner's lists left unexplained stand
--- beside it.
+-- beside it.  Credit memos are no decrease, nor is the list that brought an invoice.
 CREATE VIEW collected AS
 SELECT substr(m.date, 1, 7) AS month,
        coalesce(m.member, '(before you)') AS received_by,
@@ -64,11 +64,17 @@ SELECT substr(m.date, 1, 7) AS month,
           FROM posting r JOIN leaf l ON l.leaf = r.leaf
          WHERE r.kind = 'refund' AND r.amount_minor <> 0
         UNION ALL
-        SELECT r.case_id, r.date, o.owner, 0, 0, 0, 0, sum(r.amount_minor)
-          FROM posting r JOIN case_now o ON o.case_id = r.case_id
-         WHERE r.kind = 'unexplained' AND o.party <> 0
-         GROUP BY r.case_id, r.date, o.owner
-        HAVING sum(r.amount_minor) <> 0) m
+        SELECT case_id, date, owner, 0, 0, 0, 0, CASE WHEN net > 0 THEN net ELSE net - brought END
+          FROM (SELECT r.case_id, r.date, o.owner, sum(r.amount_minor) AS net,
+                       sum(CASE WHEN r.amount_minor < 0 AND EXISTS (
+                                     SELECT 1 FROM leaf g JOIN leaf l ON l.height = g.height
+                                      WHERE g.case_id = r.case_id AND g.type = 'AGREEMENT'
+                                        AND g.void = 0 AND l.leaf = r.leaf)
+                                THEN r.amount_minor ELSE 0 END) AS brought
+                  FROM posting r JOIN case_now o ON o.case_id = r.case_id
+                 WHERE r.kind = 'unexplained' AND o.party <> 0 AND o.charged_minor <> 0
+                 GROUP BY r.case_id, r.date, o.owner) u
+         WHERE net > 0 OR net < brought) m
   JOIN case_now c ON c.case_id = m.case_id
  CROSS JOIN asked a
  WHERE m.date BETWEEN a.since AND a.until

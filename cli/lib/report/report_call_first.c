@@ -35,12 +35,13 @@ static const struct tl_question question = {NULL, &shape};
 struct conduct {
     bool held;
     bool promised;
-    int64_t broken;
+    int64_t broken; /* at least: the most on one invoice */
     int32_t contacted_on;
 };
 
 struct call {
     char *customer;
+    bool alone; /* a case without a customer number */
     struct tl_receivable_sums sums;
     struct conduct conduct;
     int64_t score;
@@ -54,7 +55,6 @@ struct calls {
     bool alone;
     struct conduct conduct;
     uint32_t member;
-    int32_t closed_on;
     int64_t held; /* customers left out */
     int64_t promised;
 };
@@ -86,7 +86,6 @@ static void end_customer(struct calls *calls)
 
         due = due || tl_receivable_demand(&call.sums) > 0;
         call.conduct = conduct;
-        call.score = score_of(&call, calls->closed_on);
         if (tl_receivable_demand(&call.sums) > 0 && !conduct.held && !conduct.promised)
             calls->call[kept++] = call;
         else
@@ -100,9 +99,11 @@ static void end_customer(struct calls *calls)
 
 static void add_conduct(struct conduct *conduct, const struct tl_receivable *item)
 {
+    const int64_t broken = (int64_t)item->c.promises_broken + item->c.deals_broken;
+
     conduct->held = conduct->held || tl_receivable_holds(&item->c) != 0;
     conduct->promised = conduct->promised || tl_receivable_promised(&item->c);
-    conduct->broken += (int64_t)item->c.promises_broken + item->c.deals_broken;
+    conduct->broken = broken > conduct->broken ? broken : conduct->broken;
     if (item->contacted_on != TL_DATE_NONE &&
         (conduct->contacted_on == TL_DATE_NONE || item->contacted_on > conduct->contacted_on))
         conduct->contacted_on = item->contacted_on;
@@ -121,6 +122,7 @@ static bool see(void *host, const struct tl_receivable *item)
         calls->call = tl_mem_grow(calls->call, &calls->cap, calls->count + 1u, sizeof *calls->call);
         calls->call[calls->count++] =
             (struct call){.customer = tl_mem_copy(item->customer, strlen(item->customer)),
+                          .alone = item->alone,
                           .sums.currency = item->c.currency};
     }
     calls->alone = item->alone;
@@ -128,6 +130,23 @@ static bool see(void *host, const struct tl_receivable *item)
     if (item->c.holder == calls->member || item->net_minor < 0) /* an agency calls about its own */
         tl_receivable_add(&calls->call[calls->count - 1u].sums, item);
     return true;
+}
+
+/* A promise or plan over several invoices is recorded on each, on one day, and counts once. */
+static void weigh(struct tl_casebook *book, struct call *call)
+{
+    const struct tl_cell customer = tl_cell_text(call->customer);
+    int64_t broken = 0;
+
+    if (call->conduct.broken > 0 && !call->alone)
+        broken = tl_db_number(book->db,
+                              "SELECT count(*) FROM (SELECT DISTINCT p.kind, p.made_on FROM name n"
+                              " JOIN promise p ON p.case_id = n.case_id WHERE n.customer = ? AND"
+                              " p.outcome = 'broken') t",
+                              &customer, 1, 0);
+    if (broken > call->conduct.broken)
+        call->conduct.broken = broken;
+    call->score = score_of(call, book->closed_on);
 }
 
 static int by_rank(const void *left, const void *right)
@@ -193,9 +212,10 @@ static enum tl_status run(const struct tl_report_job *job)
         status = tl_client_place(book->client, &calls.member, job->why);
     if (status != TL_OK)
         return status;
-    calls.closed_on = book->closed_on;
     tl_receivables_each(book, &(struct tl_receivables_query){.contacts = true}, see, &calls);
     end_customer(&calls);
+    for (size_t i = 0; i < calls.count; i++)
+        weigh(book, &calls.call[i]);
     if (calls.count > 0)
         qsort(calls.call, calls.count, sizeof *calls.call, by_rank);
     status = tl_casebook_status(book, job->why);
