@@ -118,6 +118,51 @@ def amounts(build):
               if row["type"] == "DEMAND_LETTER"], [40000], "the demand on record")
 
 
+def bounced(build):
+    """A returned check leaves the due date, and the steps go on one at a time."""
+    with creditor(build, invoice("A1", "Alder", LATE_6, "600.00")) as ledger:
+        done(ledger, [(export(ledger)[0]["Alder"]["reference"], "sent")])
+        ledger.tally("pay", "A1", "600", "--date", FIRST)
+        close(ledger, "2025-10-31")
+        ledger.tally("pay", "reverse", "A1", "--reason", "bounced", "--date", "2025-11-01")
+        close(ledger, "2025-11-02")
+        row = ledger.tally("customer", "show", "Alder", "--json")["invoices"][0]
+        same((row["due_on"], row["days_past_due"]), (LATE_6, 68), "after the reversal")
+        same([(row["kind"], row["due_on"] >= "2025-11-01") for row in ledger.tally("work", "--json")],
+             [("reminder", True)], "the next step")
+
+
+def customers(build):
+    """What concerns a customer and not one invoice: links, returned mail, credit and promises."""
+    debts = [("A1", "Alder", LATE_6, "100.00"), ("L1", "Larch", LATE_6, "900.00", "7 Other Rd"),
+             ("L2", "Larch", "2025-08-31", "5.00", "7 Other Rd"),
+             ("B1", "Birch", LATE_6, "200.00"), ("B2", "Birch", "2025-09-10", "20.00"),
+             ("C1", "Cedar", LATE_6, "300.00"), ("C2", "Cedar", "2025-09-10", "30.00"),
+             ("D1", "Dogwood", LATE_6, "40.00"), ("D2", "Dogwood", LATE_6, "50.00"),
+             ("E1", "Elm", LATE_6, "10.00"), ("E2", "Elm", "2025-12-01", "10.00")]
+    with creditor(build, *(invoice(*debt) for debt in debts)) as ledger:
+        ledger.tally("customer", "link", "Alder", "Larch")
+        submit(ledger, "PAYMENT", "E2", FIRST, "amount_minor=5000")
+        expect("customer apply" in " ".join(ledger.tally("work").split()), "nothing says that credit covers Elm")
+        letters, _ = export(ledger)
+        same([letters["Alder"][key] for key in ("name", "street", "together")],
+             ["Alder Tools LLC", "12 Example St", "1005.00"], "linked customers, with an invoice one day late")
+        same(ledger.tally("customer", "show", "Alder", "--json")["name"], "Alder Tools LLC", "customer show")
+        said = done(ledger, [(row["reference"], "sent", "09/01/2025") for row in letters.values()],
+                    head=("reference", "result", "date"), code=8)
+        same(" ".join(said.split()).count("two different dates"), 1, "messages about the order of dates")
+        done(ledger, [(letters["Birch"]["reference"], "returned"), (letters["Cedar"]["reference"], "sent"),
+                      (letters["Dogwood"]["reference"], "PTP 90 by 2025-09-02")], "--date", FIRST)
+        same([row["outcome"] for row in ledger.tally("customer", "show", "Birch", "--json")["contacts"]], ["returned"], "contacts")
+        close(ledger, "2025-09-08")
+        letters, skipped = export(ledger)
+        expect("Birch" not in letters and "returned" in skipped["B2"], f"to an address that is wrong: {letters} {skipped}")
+        same([letters["Cedar"][key] for key in ("kind", "asked", "together", "not_yet_due")],
+             ["predue_reminder", "0.00", "300.00", "C2 30.00 USD"], "a reminder before the due date, beside a late debt")
+        same({row["customer"]: row["broken_promises"] for row in ledger.tally("report", "call-first", "--json")}["Dogwood"], 1,
+             "one promise over two invoices")
+
+
 def replies(build):
     """A promise, a dispute and "says paid" each take a debt off the list, and it comes back."""
     debts = [("A1", "Alder", LATE_6, "1000.00"), ("A2", "Alder", LATE_6, "300.00"), ("B1", "Birch", LATE_6, "200.00"),
@@ -170,5 +215,5 @@ def catch_up(build):
 
 
 def next_steps(build, _rng):
-    for part in (arrival, amounts, replies, catch_up):
+    for part in (arrival, amounts, bounced, customers, replies, catch_up):
         part(build)

@@ -46,10 +46,27 @@ def requests(node):
     return sum(row["method"] not in ("FEED", "VAULTS", "VAULT_LOG") for row in node.ask("vault", "log"))
 
 
+def unexplained(node):
+    return sum(row["unexplained_decrease_minor"] for row in node.ask("report", "collected"))
+
+
+def paid_before(node):
+    before = unexplained(node)
+    rows = "Invoice,H1,Hazel,2020-01-15,2020-02-15,90.00,{}\nPayment,PMT-121,Hazel,2020-01-20,,-5.00,-5.00\n"
+    head = "Type,Number,Customer,Date,Due Date,Amount,Open Balance\n"
+    for days, left, wanted in ((9, "60.00", 0), (8, "50.00", 1000)):
+        run(node, rows.format(left), days, "--yes", head=head, source="hazel")
+        same(unexplained(node) - before, wanted, "decreases since the first list")
+    statement = node.ask("customer", "statement", "Hazel")
+    for part in ("lines", "open_items"):
+        same({row["number"] for row in statement[part] if "number" in row}, {"H1", "PMT-121"}, "numbers in a statement")
+
+
 def differences(node):
     rows = invoices({"A2": 150, "A3": 350, "A5": 500, "A6": 600, "A7": 70, "CM1": -25}) + invoices({"A4": 400}, due="2020-03-01")
     result = run(node, rows, 23, "--yes")
     same(changes(result), {"A1": "gone", "A2": "lower", "A3": "higher", "A4": "due date", "A7": "new", "CM1": "new"}, "changes")
+    same(unexplained(node), 15000, "decreases, without the credit memo")
     expect(result["remembered"], "the layout was not remembered")
     same([net(node, number) for number in ("A1", "A2", "A3")], [0, 15000, 35000], "balances")
     same((case(node, "A1")["paid_minor"], case(node, "A4")["due_on"]), (0, "2020-03-01"), "collected, and the due date")
@@ -128,6 +145,7 @@ def reconcile(build, rng):
         consent(node)
         payments(node, differences(node))
         statuses(node)
+        paid_before(node)
         newer(node)
         addresses(node)
         questions(node)

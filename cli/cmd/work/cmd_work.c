@@ -23,7 +23,8 @@ static const struct tl_hint hints[] = {
     {"again", "to export them again, add --again"},
     {"kinds", "check --kind; the command's --help lists the kinds"},
     {"open_days", "to close them, run: tally day close --catch-up"},
-    {"waive", "to waive a step, run: tally submit RECORD --case CASE --set act=KIND"},
+    {"waive", "to waive one: tally submit RECORD --case CASE --date DATE --set act=KIND"},
+    {"covered", "they get no letter; to use their credit, run: tally customer apply CUSTOMER"},
     {"preview", "add --csv or --json to export the list with all its fields"},
     {NULL, NULL}};
 

@@ -3,7 +3,9 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "work/first_party.h"
 #include "work/person.h"
+#include "workspace/inside.h"
 
 #include "tl/file.h"
 
@@ -53,19 +55,40 @@ static void set_person(struct tl_json *row, const struct tl_work_person *p)
     tl_wipe(city, sizeof city);
 }
 
-enum tl_status tl_customer_address(struct tl_casebook *book, const struct tl_customer *customer,
-                                   const char *purpose, struct tl_json *row, struct tl_why *why)
+/* The first party's cases, then those that a link brought. */
+static enum tl_status put_in_order(struct tl_workspace *ws, const struct tl_customer *customer,
+                                   const struct tl_case **order, struct tl_why *why)
+{
+    struct tl_records *records;
+    size_t own = 0;
+    size_t linked = customer->count;
+    enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    for (size_t i = 0; i < customer->count; i++) {
+        const struct tl_case *c = &customer->item[i].c;
+
+        order[tl_is_linked(records, &c->id, customer->number) ? --linked : own++] = c;
+    }
+    qsort((void *)order, own, sizeof(const struct tl_case *), by_preference);
+    qsort((void *)(order + own), customer->count - own, sizeof(const struct tl_case *),
+          by_preference);
+    return tl_db_status(records->db, why);
+}
+
+enum tl_status tl_customer_address(struct tl_workspace *ws, struct tl_casebook *book,
+                                   const struct tl_customer *customer, const char *purpose,
+                                   struct tl_json *row, struct tl_why *why)
 {
     const struct tl_case **order = tl_mem_new(customer->count + 1u, sizeof(const struct tl_case *));
     struct tl_work_person person[2] = {{.name = ""}, {.name = ""}}; /* the best, the last */
     struct tl_why cause = {0};
-    enum tl_status status = TL_OK;
+    enum tl_status status = put_in_order(ws, customer, order, &cause);
     bool found = false;
 
-    for (size_t i = 0; i < customer->count; i++)
-        order[i] = &customer->item[i].c;
-    qsort((void *)order, customer->count, sizeof(const struct tl_case *), by_preference);
-    for (size_t i = 0; i < customer->count && i < TRIES && person[0].street[0] == '\0'; i++) {
+    for (size_t i = 0;
+         status == TL_OK && i < customer->count && i < TRIES && person[0].street[0] == '\0'; i++) {
         cause = (struct tl_why){0};
         status = tl_work_person_read(&person[1], book->client, &order[i]->id, purpose, &cause);
         if (status == TL_OK && (!found || person[1].street[0] != '\0'))

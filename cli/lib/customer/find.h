@@ -34,9 +34,9 @@ size_t tl_customer_sums(const struct tl_customer *customer, size_t first,
                         struct tl_receivable_sums *sums);
 
 /* address.c: tl_customer_address adds the keys of TL_ADDRESS_COLUMNS to a row, from
- * the newest case that has a street address.  If the key may not read them or there are none, it
- * tells the listener and returns TL_OK. */
-TL_MUST_USE enum tl_status tl_customer_address(struct tl_casebook *book,
+ * the newest case that has a street address, of linked customers the first party's.  If the key may
+ * not read them or there are none, it tells the listener and returns TL_OK. */
+TL_MUST_USE enum tl_status tl_customer_address(struct tl_workspace *ws, struct tl_casebook *book,
                                                const struct tl_customer *customer,
                                                const char *purpose, struct tl_json *row,
                                                struct tl_why *why);

@@ -162,11 +162,30 @@ static void add_arrangements(struct tl_json *rows, const struct tl_receivable *i
 /* A letter or call about several invoices is recorded on each, and shown once.  Like contacts on
  * one invoice in one day stay apart. */
 #define ALIKE "date, kind, about, channel, outcome, author"
+/* A return is the outcome of the letter that it names, or else of the last letter before it. */
+#define IS_LETTER(T)                                                                               \
+    T ".kind <> 'inbound' AND coalesce(" T ".channel, 'letter') = 'letter' AND coalesce(" T        \
+      ".about, '') <> 'undeliverable'"
+#define RETURNED                                                                                   \
+    "EXISTS (SELECT 1 FROM returned r WHERE r.case_id = t.case_id AND r.way = 'letter' AND"        \
+    " r.leaf > t.leaf AND (r.ref = t.ref OR (r.ref IS NULL AND NOT EXISTS (SELECT 1 FROM contact " \
+    "s"                                                                                            \
+    " WHERE s.case_id = t.case_id AND s.leaf > t.leaf AND s.leaf < r.leaf AND " IS_LETTER(         \
+        "s") "))))"
+#define SHOWN(FROM)                                                                                \
+    "(SELECT t.case_id, t.leaf, n.number, t.date, t.kind, t.about, t.channel, t.author, CASE WHEN" \
+    " t.about = 'undeliverable' OR (" IS_LETTER(                                                   \
+        "t") " AND " RETURNED ") THEN 'returned' ELSE"                                             \
+             " t.outcome END AS outcome FROM " FROM                                                \
+             " AND (coalesce(t.about, '') <> 'undeliverable' OR NOT"                               \
+             " EXISTS (SELECT 1 FROM contact s WHERE s.case_id = t.case_id AND s.leaf < t.leaf "   \
+             "AND " IS_LETTER("s") "))) t"
 #define CONTACTS_OF(FROM)                                                                          \
     "SELECT " ALIKE ", CASE WHEN count(*) = 1 THEN max(number) END AS number, count(*) AS"         \
     " invoices FROM (SELECT " ALIKE ", leaf, number, row_number() OVER (PARTITION BY"              \
-    " t.case_id, " ALIKE " ORDER BY leaf) AS nth FROM " FROM ") u GROUP BY " ALIKE                 \
-    ", nth ORDER BY date DESC, max(leaf) DESC"
+    " t.case_id, " ALIKE                                                                           \
+    " ORDER BY leaf) AS nth FROM " SHOWN(FROM) ") u GROUP BY " ALIKE                               \
+                                               ", nth ORDER BY date DESC, max(leaf) DESC"
 
 static struct tl_json *contact_rows(struct tl_casebook *book, const struct tl_customer *customer)
 {
@@ -226,7 +245,7 @@ enum tl_status tl_customer_show(struct tl_workspace *ws,
     fill(book, &customer, take);
     status = tl_casebook_status(book, why);
     if (status == TL_OK)
-        status = tl_customer_address(book, &customer, "customer-show", take[HEAD], why);
+        status = tl_customer_address(ws, book, &customer, "customer-show", take[HEAD], why);
     tl_customer_free(&customer);
     if (status == TL_OK)
         return tl_emit(sink, &tl_customer_show_shape, take, why);

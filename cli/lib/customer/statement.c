@@ -73,6 +73,7 @@ static const char *description_of(const char *kind, int64_t amount)
 }
 
 struct statement {
+    struct tl_workspace *ws;
     struct tl_casebook *book;
     const struct tl_customer *customer;
     int32_t since;
@@ -100,13 +101,32 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     return row;
 }
 
+/* A list's credit or payment is filed as "payment-5521-9f3c01ab" (lists/open_list.h).  The customer
+ * knows it as 5521. */
+static struct tl_json *known_as(struct tl_bytes number)
+{
+    static const char *const kinds[] = {"credit-", "payment-"};
+    enum { DIGEST = 1 + 8 };
+    const char *text = (const char *)number.ptr;
+
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        const size_t len = strlen(kinds[i]);
+
+        if (number.len > len + DIGEST && strncmp(text, kinds[i], len) == 0 &&
+            text[number.len - DIGEST] == '-' &&
+            strspn(text + number.len - DIGEST + 1, "0123456789abcdef") == DIGEST - 1)
+            return tl_json_text(tl_bytes(text + len, number.len - len - DIGEST));
+    }
+    return tl_json_text(number);
+}
+
 static bool add_posting(void *host, const struct tl_db_row *found)
 {
     const struct tl_cell *cell = found->cell;
     struct tl_json *row =
         add_line(host, (const char *)cell[0].bytes.ptr, (int32_t)cell[1].number, cell[2].number);
 
-    tl_json_set(row, "number", tl_json_text(cell[3].bytes));
+    tl_json_set(row, "number", known_as(cell[3].bytes));
     if (cell[4].kind == TL_CELL_TEXT)
         tl_json_set(row, "reference", tl_json_text(cell[4].bytes));
     return true;
@@ -171,6 +191,8 @@ static void add_items(struct statement *s, const struct tl_customer *end)
 
         if (row == NULL)
             continue;
+        if (end->item[i].number != NULL)
+            tl_json_set(row, "number", known_as(tl_bytes_str(end->item[i].number)));
         tl_report_set_currency(row, end->item[i].c.currency);
         tl_json_set_int(row, "net_minor", end->item[i].net_minor);
         tl_json_add(s->take[ITEMS], row);
@@ -251,7 +273,7 @@ static enum tl_status send(struct statement *s, const struct tl_customer_stateme
     add_all(s);
     status = tl_casebook_status(s->book, why);
     if (status == TL_OK)
-        status = tl_customer_address(s->book, s->customer, "statement", top, why);
+        status = tl_customer_address(s->ws, s->book, s->customer, "statement", top, why);
     if (status == TL_OK) {
         warn_of_holds(s);
         return tl_emit(sink, &s->shape.shape, s->take, why);
@@ -281,7 +303,7 @@ enum tl_status tl_customer_statement(struct tl_workspace *ws,
                                      struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_customer customer;
-    struct statement s = {.customer = &customer};
+    struct statement s = {.ws = ws, .customer = &customer};
     enum tl_status status = check_days(request, why);
 
     if (status == TL_OK)

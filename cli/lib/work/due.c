@@ -108,6 +108,8 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
     due->opened_on = c.opened_on;
     due->due_on = c.due_on;
     due->days_past_due = feature(&c, TL_FEATURE_DAYS_PAST_DUE, l->closed_on);
+    due->late = due->days_past_due > 0 ||
+                (c.due_on != TL_DATE_NONE && c.due_on <= l->closed_on && tl_case_past_due(&c) > 0);
     due->sums = sums_of(&c, l->closed_on);
     due->asked_minor = asked_of(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
     due->disputed = c.disputes.count > 0;
@@ -208,7 +210,8 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
     load_customer(&(struct loading){.list = list, .book = book},
                   OF_CUSTOMER
                   " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
-                  " c.days_past_due > 0 AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
+                  " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
+                  " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
                   " c.case_id AND (x.says_paid_until > p.closed_on OR (x.waiting <> 0 AND"
                   " x.waits_for IN ('promise', 'plan', 'settlement')))) ORDER BY n.number",
                   customer);
@@ -218,6 +221,20 @@ void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const ch
 {
     load_customer(&(struct loading){.list = list, .book = book, .credits = true},
                   OF_CUSTOMER " AND c.owed_minor <= 0", customer);
+}
+
+#define RETURNED(WAY)                                                                              \
+    "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, n.case_id, c.record,"     \
+    " CASE WHEN EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id AND v.leaf > r.leaf"      \
+    " AND v.type = 'VAULT_PUT') THEN 0 ELSE 1 END AS came_back FROM name n"                        \
+    " JOIN returned r ON r.case_id = n.case_id JOIN case_now c ON c.case_id = n.case_id"           \
+    " WHERE n.customer = ? AND c.party <> 0 AND r.way = '" WAY "'"
+
+void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
+                     const char *customer)
+{
+    load_customer(&(struct loading){.list = list, .book = book},
+                  way == TL_WAY_EMAIL ? RETURNED("email") : RETURNED("letter"), customer);
 }
 
 void tl_due_free(struct tl_due_list *list)

@@ -43,6 +43,7 @@ struct tl_due {
     int32_t opened_on;
     int32_t due_on; /* the debt */
     int64_t days_past_due;
+    bool late; /* on the first open day, which is one more than days_past_due counts */
     struct tl_sums sums;
     /* What may be asked for: past due, or about to be in a reminder before the due date, and not
      * disputed.  A notice states the whole debt. */
@@ -72,6 +73,10 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
 /* tl_due_credits adds the customer's cases that hold credit. */
 void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
+/* tl_due_returned adds the customer's cases, paid or not, about which a letter or email came back.
+ */
+void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
+                     const char *customer);
 void tl_due_free(struct tl_due_list *list);
 
 #endif

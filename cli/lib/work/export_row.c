@@ -18,6 +18,7 @@ struct named {
 /* What stands in a letter beside the debt it is about. */
 struct beside {
     const struct tl_due *first;
+    bool asks_coming; /* nothing late is left to ask for */
     struct named others;
     struct named coming; /* mentioned, and not asked for */
     int64_t asked_minor; /* of the first debt and the others in its currency */
@@ -48,12 +49,17 @@ static void set_named(struct tl_json *row, const char *key, struct named *named)
 
 static bool is_coming(const struct tl_due *due)
 {
-    return due->leaf != 0 && due->kind == TL_DUE_PREDUE_REMINDER && due->days_past_due <= 0;
+    return due->leaf != 0 && due->kind == TL_DUE_PREDUE_REMINDER && !due->late;
+}
+
+static bool is_asked(const struct beside *beside, const struct tl_due *due)
+{
+    return beside->asks_coming || !is_coming(due);
 }
 
 static void name_beside(struct beside *beside, const struct tl_due *due)
 {
-    bool asked = !is_coming(due) || is_coming(beside->first);
+    bool asked = is_asked(beside, due);
 
     name_debt(asked ? &beside->others : &beside->coming, due);
     if (asked && due->currency == beside->first->currency)
@@ -83,8 +89,7 @@ static enum tl_status may_name(struct tl_outgoing *o, const struct tl_due *due,
     *may = false;
     if (status != TL_OK || !permission.allowed)
         return status;
-    status = tl_work_person_read(&person, client, &due->case_id,
-                                 tl_outgoing_purpose(o->request.way), why);
+    status = tl_outgoing_person(o, due, &person, why);
     *may = status == TL_OK && tl_hash_eq(&person.called, &to->person.called) &&
            tl_permission_join(&to->permission, &permission);
     tl_wipe(&person, sizeof person);
@@ -143,8 +148,7 @@ static enum tl_status is_theirs(struct tl_outgoing *o, const struct tl_due *cred
                                 const struct tl_outgoing_step *to, bool *theirs, struct tl_why *why)
 {
     struct tl_work_person person;
-    enum tl_status status = tl_work_person_read(&person, o->client, &credit->case_id,
-                                                tl_outgoing_purpose(o->request.way), why);
+    enum tl_status status = tl_outgoing_person(o, credit, &person, why);
 
     *theirs =
         status != TL_OK || person.name[0] == '\0' || tl_hash_eq(&person.called, &to->person.called);
@@ -309,6 +313,10 @@ static enum tl_status gather_beside(struct tl_outgoing *o, const struct tl_outgo
 {
     enum tl_status status = TL_OK;
 
+    if (is_asked(beside, beside->first))
+        beside->asked_minor = beside->first->asked_minor;
+    else
+        name_debt(&beside->coming, beside->first);
     for (size_t i = 1; i < row->count; i++) /* two steps of one debt are one debt */
         if (!in_letter(o, row->place, i, &o->due.item[row->place[i].step].case_id))
             name_beside(beside, &o->due.item[row->place[i].step]);
@@ -348,7 +356,7 @@ static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct b
     }
     set_named(row, "others", &beside->others);
     set_money(row, "together", together, first->currency);
-    set_money(row, "asked", first->asked_minor, first->currency);
+    set_money(row, "asked", is_asked(beside, first) ? first->asked_minor : 0, first->currency);
     set_money(row, "customer_credit", beside->credit_minor, first->currency);
     set_named(row, "not_yet_due", &beside->coming);
     hash_row(o, out->place, out->count, row, &out->said);
@@ -372,9 +380,13 @@ enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *o
 {
     while (out->count > 0) {
         const struct tl_due *first = &o->due.item[out->place[0].step];
-        struct beside beside = {.first = first, .asked_minor = first->asked_minor};
+        struct beside beside = {.first = first};
         enum tl_status status = gather_beside(o, out, &beside, why);
 
+        if (status == TL_OK && is_coming(first) && beside.asked_minor <= beside.credit_minor) {
+            beside = (struct beside){.first = first, .asks_coming = true};
+            status = gather_beside(o, out, &beside, why);
+        }
         if (status != TL_OK)
             return status;
         if (!skip_covered(o, out, &beside)) {

@@ -110,6 +110,23 @@ static void tell_next(struct listing *l)
                NULL, 0, &(struct tl_db_visitor){tell_step, l});
 }
 
+/* Exports skip these, so they would stay on the list without a word. */
+static void tell_covered(const struct listing *l)
+{
+    int64_t covered = tl_db_number(
+        l->book->db,
+        "SELECT count(DISTINCT customer) FROM (SELECT n.customer FROM name n JOIN case_now c ON"
+        " c.case_id = n.case_id WHERE c.party <> 0 AND c.undone = 0 AND n.customer IN (SELECT"
+        " customer FROM work_today) GROUP BY n.customer, c.currency HAVING sum(c.credit_minor) > 0"
+        " AND sum(c.credit_minor) >= sum(CASE WHEN c.days_past_due > 0 THEN c.owed_minor ELSE 0"
+        " END) AND max(c.days_past_due) > 0) t",
+        NULL, 0, 0);
+
+    if (covered > 0)
+        tl_inform(l->listener, "covered",
+                  "credit covers all that is past due for %" PRId64 " of these customers", covered);
+}
+
 void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebook *book)
 {
     char day[TL_DATE_TEXT];
@@ -150,6 +167,8 @@ static enum tl_status summarize(struct listing *l, struct tl_why *why)
         tl_inform(l->listener, NULL, "%s", l->kinds);
     else if (l->filter->kinds == 0)
         tell_next(l);
+    if (l->count > 0)
+        tell_covered(l);
     tl_work_tell_day(l->listener, l->book);
     return tl_db_status(l->book->db, why);
 }

@@ -73,6 +73,10 @@ bool tl_outgoing_is_alone(const struct tl_due *due);
 
 /* recipients.c */
 TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why);
+/* tl_outgoing_person reads a debt's person as tl_work_person_read does.  A linked customer has the
+ * first party's name and mailing address. */
+TL_MUST_USE enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
+                                              struct tl_work_person *out, struct tl_why *why);
 /* The purpose of a vault read. */
 const char *tl_outgoing_purpose(enum tl_way way);
 

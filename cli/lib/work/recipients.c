@@ -1,8 +1,12 @@
 /* Checks which due steps may go out, and reads their recipients from the vault. */
 #include "outgoing.h"
 
+#include "first_party.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
+
+#include <string.h>
 
 static const char *missing(enum tl_way way, const struct tl_work_person *person)
 {
@@ -24,15 +28,82 @@ const char *tl_outgoing_purpose(enum tl_way way)
 
 static const char came_back[] = "the last one was returned: correct the address in the vault";
 
-/* Whatever else was put into the vault since is no correction. */
-static bool is_old_address(struct tl_outgoing *o, size_t i)
+/* A case without data that this key may read gives an empty person. */
+static enum tl_status read_if_any(struct tl_outgoing *o, const struct tl_id *id,
+                                  struct tl_work_person *out, struct tl_why *why)
 {
+    enum tl_status status =
+        tl_work_person_read(out, o->client, id, tl_outgoing_purpose(o->request.way), why);
+
+    if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
+        return status;
+    *why = (struct tl_why){0};
+    return TL_OK;
+}
+
+/* The phone number and email address stay: consent and calling hours are on record for those. */
+enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
+                                  struct tl_work_person *out, struct tl_why *why)
+{
+    struct tl_work_person first;
+    struct tl_id id;
+    enum tl_status status = tl_work_person_read(out, o->client, &due->case_id,
+                                                tl_outgoing_purpose(o->request.way), why);
+
+    if (status != TL_OK || !tl_is_linked(o->records, &due->case_id, due->customer) ||
+        !tl_first_party(o->records, o->book, due->customer, &id))
+        return status;
+    status = read_if_any(o, &id, &first, why);
+    if (first.name[0] != '\0' && first.street[0] != '\0') {
+        (void)memcpy(first.phone, out->phone, sizeof first.phone);
+        (void)memcpy(first.email, out->email, sizeof first.email);
+        first.cut = first.cut || out->cut;
+        *out = first;
+    } else if (first.name[0] != '\0') {
+        (void)memcpy(out->name, first.name, sizeof out->name);
+        out->called = first.called;
+    }
+    tl_wipe(&first, sizeof first);
+    return status;
+}
+
+/* Whether mail about any of the customer's debts came back from this step's address.  Whatever else
+ * was put into the vault since is no correction. */
+static enum tl_status is_old_address(struct tl_outgoing *o, size_t i, bool *old, struct tl_why *why)
+{
+    const struct tl_due *due = &o->due.item[i];
+    const bool email = o->request.way == TL_WAY_EMAIL;
+    struct tl_due_list back = {NULL, 0, 0};
     struct tl_hash address;
+    enum tl_status status = TL_OK;
 
     if (o->request.again || o->request.way == TL_WAY_CALLS)
-        return false;
-    tl_work_person_address(&address, &o->step[i].person, o->request.way == TL_WAY_EMAIL);
-    return tl_given_came_back(&o->given, &o->due.item[i], &address);
+        return TL_OK;
+    tl_work_person_address(&address, &o->step[i].person, email);
+    *old = tl_given_came_back(&o->given, due, &address);
+    if (!*old && due->customer != NULL)
+        tl_due_returned(&back, o->book, o->request.way, due->customer);
+    for (size_t k = 0; k < back.count && !*old && status == TL_OK; k++) {
+        struct tl_work_person person;
+        struct tl_hash its;
+
+        *old = tl_given_came_back(&o->given, &back.item[k], &address);
+        if (*old || !back.item[k].came_back)
+            continue;
+        status = read_if_any(o, &back.item[k].case_id, &person, why);
+        tl_work_person_address(&its, &person, email);
+        *old = tl_hash_eq(&its, &address);
+        tl_wipe(&person, sizeof person);
+    }
+    tl_due_free(&back);
+    return status == TL_OK ? tl_db_status(o->book->db, why) : status;
+}
+
+/* A linked customer's address is corrected on the first party's cases. */
+static bool is_uncorrected(struct tl_outgoing *o, const struct tl_due *due)
+{
+    return !o->request.again && o->request.way != TL_WAY_CALLS && due->came_back &&
+           !tl_is_linked(o->records, &due->case_id, due->customer);
 }
 
 static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *why)
@@ -41,6 +112,7 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
     const struct tl_given_status before =
         tl_given_status(&o->given, &o->due.item[i], o->request.way);
     const char *lacks;
+    bool old = false;
     char reason[TL_WHY_MAX + 16u];
     enum tl_status status;
 
@@ -51,7 +123,7 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
                          o->due.item[i].disputed ? "the debt is disputed" : "nothing is past due");
         return TL_OK;
     }
-    if (!o->request.again && o->request.way != TL_WAY_CALLS && o->due.item[i].came_back) {
+    if (is_uncorrected(o, &o->due.item[i])) {
         tl_outgoing_skip(o, i, came_back);
         return TL_OK;
     }
@@ -63,8 +135,7 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
         tl_outgoing_skip(o, i, one->permission.reason);
         return TL_OK;
     }
-    status = tl_work_person_read(&one->person, o->client, &o->due.item[i].case_id,
-                                 tl_outgoing_purpose(o->request.way), why);
+    status = tl_outgoing_person(o, &o->due.item[i], &one->person, why);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
         (void)snprintf(reason, sizeof reason, "the vault: %s", why->text);
         *why = (struct tl_why){0};
@@ -76,7 +147,9 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
     o->unreachable += lacks != NULL;
     if (lacks != NULL)
         tl_outgoing_skip(o, i, lacks);
-    else if (status == TL_OK && is_old_address(o, i))
+    else if (status == TL_OK)
+        status = is_old_address(o, i, &old, why);
+    if (old)
         tl_outgoing_skip(o, i, came_back);
     return status;
 }

@@ -1,4 +1,5 @@
 /* Posts a file of results, and reports what became of its rows. */
+#include "result_when.h"
 #include "results.h"
 
 #include "base/tell.h"
@@ -13,6 +14,7 @@
 #include "tl/genesis_schema.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("rows", "rows read", NUMBER),
@@ -33,21 +35,33 @@ const struct tl_shape tl_results_shape = {"work.done", "Recorded results", {{.co
 #define SAID_MAX           12u
 #define SAYS_PAID_DAYS_MAX 90u
 
+/* Dates that can be read in two ways have one cause, which is said once. */
 static void tell_rejects(const struct tl_results *results)
 {
-    size_t count = tl_json_count(results->rejects);
+    size_t said = 0;
+    size_t unsaid = 0;
+    size_t ambiguous = 0;
 
-    for (size_t i = 0; i < count && i < SAID_MAX; i++) {
+    for (size_t i = 0; i < tl_json_count(results->rejects); i++) {
         const struct tl_json *row = tl_json_at(results->rejects, i);
+        const char *reason = tl_json_chars(tl_json_get(row, "reason"));
         int64_t line = 0;
 
+        if (strstr(reason, TL_RESULT_TWO_DATES) != NULL && ambiguous++ > 0)
+            continue;
+        if (said++ >= SAID_MAX) {
+            unsaid++;
+            continue;
+        }
         (void)tl_json_number(tl_json_get(row, "line"), &line);
         tl_inform(results->listener, tl_json_chars(tl_json_get(row, "field")),
-                  "line %" PRId64 " is rejected: %s", line,
-                  tl_json_chars(tl_json_get(row, "reason")));
+                  "line %" PRId64 " is rejected: %s", line, reason);
     }
-    if (count > SAID_MAX)
-        tl_inform(results->listener, "rejects", "and %zu more", count - SAID_MAX);
+    if (unsaid > 0)
+        tl_inform(results->listener, "rejects", "and %zu more", unsaid);
+    if (ambiguous > 1)
+        tl_inform(results->listener, NULL, "%zu rows in all are rejected for such a date",
+                  ambiguous);
 }
 
 static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl_listener *listener)

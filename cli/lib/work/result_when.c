@@ -26,8 +26,8 @@ static enum tl_status add_day(struct tl_result_when *when, struct tl_bytes text,
             tl_date_read(text, tl_date_formats[i].format, &day) != TL_OK)
             continue;
         if (found != TL_DATE_NONE && found != day)
-            return tl_why_field(why, TL_ERR_ENCODING, "date_order",
-                                "\"%.*s\" can be read as two different dates", SHOWN(text));
+            return tl_why_field(why, TL_ERR_ENCODING, "date_order", "\"%.*s\" " TL_RESULT_TWO_DATES,
+                                SHOWN(text));
         found = day;
     }
     if (found == TL_DATE_NONE || found < TL_DATE_MIN || found > TL_DATE_MAX)

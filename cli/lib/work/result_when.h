@@ -8,6 +8,8 @@
 
 #include "tl/worklist.h"
 
+#define TL_RESULT_TWO_DATES "can be read as two different dates"
+
 struct tl_result_when {
     int32_t date; /* TL_DATE_NONE: nobody said */
     bool timed;

@@ -1,0 +1,50 @@
+/* Tells a customer's own cases from those that a link brought. */
+#include "first_party.h"
+
+#include "records/labels.h"
+
+struct asking {
+    struct tl_records *records;
+    const char *customer;
+    bool yes;
+    struct tl_id *id;
+};
+
+static bool see_label(void *host, const struct tl_label *label)
+{
+    struct asking *a = host;
+
+    a->yes = !label->erased && !tl_bytes_eq(label->customer, tl_bytes_str(a->customer));
+    return false;
+}
+
+bool tl_is_linked(struct tl_records *records, const struct tl_id *id, const char *customer)
+{
+    struct asking a = {.customer = customer};
+
+    if (customer != NULL)
+        tl_label_of(records, id, &(struct tl_label_visitor){see_label, &a});
+    return a.yes;
+}
+
+static bool see_case(void *host, const struct tl_db_row *row)
+{
+    struct asking *a = host;
+
+    a->yes = tl_cell_to_case(a->id, &row->cell[0]) && !tl_is_linked(a->records, a->id, a->customer);
+    return !a->yes;
+}
+
+bool tl_first_party(struct tl_records *records, struct tl_casebook *book, const char *customer,
+                    struct tl_id *out)
+{
+    const struct tl_cell named = tl_cell_text(customer);
+    struct asking a = {.records = records, .customer = customer, .id = out};
+
+    tl_db_each(book->db,
+               "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id"
+               " WHERE n.customer = ? AND c.party <> 0 AND c.undone = 0"
+               " ORDER BY c.ended, c.opened_on DESC, c.case_id",
+               &named, 1, &(struct tl_db_visitor){see_case, &a});
+    return a.yes;
+}
