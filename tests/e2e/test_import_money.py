@@ -98,8 +98,7 @@ def import_money(build, rng):
         currencies(ann)
         references(ann)
         debts(ann, "own", "USD", (1,), "1.00", "acme-trade")
-        expect("consumer debts" in ann.run("import", "own.csv", "--suggest-map", "--policy", "acme-trade", "--currency", "USD"),
-               "the class is assumed without a warning")
+        expect("consumer debts" in ann.said, "the class is assumed without a warning")
         ann.run("submit", "ADJUSTMENT", "--case", "INV-5001", "--date", day(-1), "--set", "bucket=principal", "--set",
                 "amount_minor=-99999999", code=None)
         ann.more["COLUMNS"] = "80"
