@@ -44,8 +44,9 @@ const struct tl_cmd tl_cmd_pay = {
     .summary = "record a payment on an invoice or from a customer",
     .more = "NUMBER is an invoice's or a customer's. A customer's payment covers the next "
             "installment of a plan, then the oldest undisputed invoices; the rest becomes "
-            "credit.\n\nIf a list of open items has lowered the invoice without explanation, the "
-            "command asks whether that was this payment, so that it does not count twice.",
+            "credit.\n\nIf a list of open items has an unexplained decrease or a credit row that "
+            "could be this payment, the "
+            "command asks, whatever the date, so that it does not count twice.",
     .example = "tally pay INV-1001 500.00 --ref CHK-2041",
     .options = pay_options,
     .hints = tl_target_hints,
@@ -117,7 +118,8 @@ const struct tl_cmd tl_cmd_credit = {
     .summary = "lower an invoice, or give a customer a credit memo",
     .more = "Type the amount without a minus sign. What exceeds the invoice becomes the customer's "
             "credit. A credit memo stays credit until you use `tally customer apply` or `tally "
-            "customer refund`.",
+            "customer refund`.\n\nYou need not enter a credit memo that the next list will bring. "
+            "If you do, give its number with --ref; it counts once.",
     .example = "tally credit INV-1001 100.00 --reason returned_goods --ref CM-17",
     .options = credit_options,
     .hints = tl_target_hints,

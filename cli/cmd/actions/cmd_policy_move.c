@@ -26,6 +26,9 @@ static bool confirm(void *host, const struct tl_json *versions)
 {
     char answer[8];
 
+    /* The result shows the changes too, so only a question needs them first. */
+    if (*(const bool *)host || !tl_ask_can())
+        return *(const bool *)host;
     for (size_t i = 0; i < tl_json_count(versions); i++) {
         const struct tl_json *row = tl_json_at(versions, i);
         const char *name = tl_json_chars(tl_json_get(row, "policy"));
@@ -37,9 +40,7 @@ static bool confirm(void *host, const struct tl_json *versions)
                 " --about decisions",
                 name, number_of(row, "from"), name, number_of(row, "to"));
     }
-    if (*(const bool *)host)
-        return true;
-    return tl_ask_can() && tl_ask_line("Move them? [y/N] ", answer, sizeof answer) &&
+    return tl_ask_line("Move them? [y/N] ", answer, sizeof answer) &&
            (strcasecmp(answer, "y") == 0 || strcasecmp(answer, "yes") == 0);
 }
 

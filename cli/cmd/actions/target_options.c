@@ -12,7 +12,8 @@ const struct tl_hint tl_target_hints[] = {
     {"interest", "offer a plan with a fixed installment: tally submit PLAN_OFFER"},
     {"kind", "say which with --invoice or --customer"},
     {"listed", "add --in-list if the list showed it, or --not-in-list if it is another one"},
-    {"name", "see: tally query"},
+    {"name", "a customer goes by name if your lists have no customer numbers; see: tally customer "
+             "list, or tally query"},
     {"not_personal", "if it is not personal data, add --not-personal"},
     {"on", "check --date"},
     {"payment", "choose one with --ref REF, an amount, or --paid-on DATE"},

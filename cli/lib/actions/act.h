@@ -115,6 +115,11 @@ bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again);
  * has, and the operation's date and the shares are now those that explain it. */
 bool tl_act_is_listed(struct tl_acting *a, const struct tl_act_step *step,
                       enum tl_pay_listed listed);
+/* tl_act_check_unlisted fails, or warns if no later date is possible, when the contract would take
+ * a share of new money to explain a list's decrease. */
+void tl_act_check_unlisted(struct tl_acting *a, const struct tl_act_step *step);
+/* The debt has this number, or is a list's credit row with it.  Accepts NULL. */
+bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref);
 
 /* ---- send.c ---- */
 

@@ -25,8 +25,17 @@ static bool take_sibling(void *host, const struct tl_db_row *row)
     const char *subject = tl_json_chars(tl_json_get(body, "subject"));
 
     s->has_subject = subject != NULL && tl_unhex(s->subject.b, TL_HASH_BYTES, subject);
-    s->source = tl_mem_copy((const char *)row->cell[2].bytes.ptr, row->cell[2].bytes.len);
     tl_json_free(body);
+    return false;
+}
+
+/* Only the lists of its own source speak for the new case. */
+static bool take_source(void *host, const struct tl_label *label)
+{
+    struct sibling *s = host;
+
+    if (label->source.len > 0)
+        s->source = tl_mem_copy((const char *)label->source.ptr, label->source.len);
     return false;
 }
 
@@ -80,10 +89,9 @@ size_t tl_act_credit_case(struct tl_acting *a, const char *number)
         tl_act_fail(
             a, TL_ERR_REFUSED, NULL,
             "only the creditor can hold credit that belongs to no invoice; name an invoice");
-    tl_db_few(a->book->db,
-              "SELECT l.body, l.leaf, n.source FROM leaf l JOIN name n ON n.case_id = l.case_id"
-              " WHERE l.leaf = ?",
-              &leaf, 1, &(struct tl_db_visitor){take_sibling, &sibling});
+    tl_db_few(a->book->db, "SELECT body, leaf FROM leaf WHERE leaf = ?", &leaf, 1,
+              &(struct tl_db_visitor){take_sibling, &sibling});
+    tl_label_of(a->records, &like.id, &(struct tl_label_visitor){take_source, &sibling});
     if (sibling.has_subject)
         body.subject = tl_bytes(sibling.subject.b, TL_HASH_BYTES);
     a->debt = tl_mem_grow(a->debt, &a->debt_cap, a->debts + 1u, sizeof *a->debt);
@@ -94,17 +102,21 @@ size_t tl_act_credit_case(struct tl_acting *a, const char *number)
     return a->debts - 1u;
 }
 
-/* A list brings a credit memo as a case with the memo's number. */
-static void check_memo(struct tl_acting *a, const struct tl_credit_request *request)
+/* Gives all of a credit that no list has shown to the invoice, or to a new case. */
+static void place_credit(struct tl_acting *a, const struct tl_act_step *step)
 {
-    if (request->listed != TL_PAY_LISTED_UNKNOWN)
-        tl_act_fail(a, TL_ERR_USAGE, NULL,
-                    "a credit memo that a list shows is already recorded; to explain a decrease, "
-                    "name the invoice");
-    for (size_t i = 0; request->target.ref != NULL && i < a->debts; i++)
-        if (strcmp(a->debt[i].number, request->target.ref) == 0)
-            tl_act_fail(a, TL_ERR_CONFLICT, "ref", "the customer already has an item '%s'",
-                        request->target.ref);
+    const char *ref = a->target->ref;
+    size_t debt = 0;
+
+    for (size_t i = 0; a->whole && i < a->debts; i++)
+        if (tl_act_is_numbered(&a->debt[i], ref))
+            tl_act_fail(a, TL_ERR_CONFLICT, "ref", "the customer already has an item '%s'", ref);
+    if (a->status != TL_OK)
+        return;
+    if (a->whole)
+        debt = tl_act_credit_case(a, ref);
+    a->debt[debt].share = step->amount_minor;
+    tl_act_check_unlisted(a, step);
 }
 
 enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_request *request,
@@ -124,16 +136,16 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
     tl_act_name(&a, "credit", step.amount_minor);
     if (!tl_act_is_new(&a, step, request->again))
         return tl_act_end(&a, sink);
-    if (a.whole)
-        check_memo(&a, request);
-    else
-        (void)tl_act_is_listed(&a, &step, request->listed);
-    if (a.whole && a.status == TL_OK)
-        step.debt = tl_act_credit_case(&a, request->target.ref);
-    tl_act_add(&a, step,
-               &(struct tl_body_adjustment){.reason = (uint8_t)reason,
-                                            .bucket = TL_BUCKET_PRINCIPAL,
-                                            .amount_minor = -step.amount_minor});
+    if (!tl_act_is_listed(&a, &step, request->listed))
+        place_credit(&a, &step);
+    for (step.debt = 0; step.debt < a.debts; step.debt++) {
+        step.amount_minor = a.debt[step.debt].share;
+        if (step.amount_minor > 0)
+            tl_act_add(&a, step,
+                       &(struct tl_body_adjustment){.reason = (uint8_t)reason,
+                                                    .bucket = TL_BUCKET_PRINCIPAL,
+                                                    .amount_minor = -step.amount_minor});
+    }
     return tl_act_end(&a, sink);
 }
 

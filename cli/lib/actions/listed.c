@@ -2,6 +2,11 @@
 #include "act.h"
 
 #include "base/tell.h"
+#include "base/today.h"
+
+#include "tl/listing.h"
+
+#include <string.h>
 
 /* Lists close a customer's invoices all the time, so only recent decreases are in doubt. */
 #define DOUBT_DAYS 31
@@ -14,91 +19,226 @@ struct fall {
 
 static struct fall fall_of(const struct tl_act_debt *debt, int32_t from)
 {
-    struct fall fall = {0, TL_DATE_NONE};
+    const struct fall none = {0, TL_DATE_NONE};
+    struct fall fall = none;
     struct tl_list rows = debt->c.list_rows;
     struct tl_list_row row;
+    int64_t in_all = debt->c.unexplained_minor;
 
-    while (debt->c.unexplained_minor < 0 && debt->c.principal_charged_minor > 0 &&
-           tl_list_next(&rows, &tl_list_row_record, &row))
+    while (tl_list_next(&rows, &tl_list_row_record, &row)) {
         if (row.on >= from && row.unexplained_minor < 0)
             fall = (struct fall){fall.minor - row.unexplained_minor, row.on};
-    return fall;
+        /* This rise took back a movement of ours, not a decrease. */
+        if (row.unexplained_minor > 0 && row.complete_on != TL_DATE_NONE)
+            in_all -= row.unexplained_minor;
+    }
+    return in_all < 0 ? fall : none;
 }
 
-static struct fall last_fall(const struct tl_acting *a, int32_t from, size_t *debt)
+/* A list numbers its credit rows KIND-NUMBER-DIGEST (lists/open_list.h). */
+bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref)
 {
-    struct fall last = {0, TL_DATE_NONE};
+    const char *first = strchr(debt->number, '-');
+    const char *last = strrchr(debt->number, '-');
+
+    if (ref == NULL)
+        return false;
+    return strcmp(debt->number, ref) == 0 ||
+           (debt->c.principal_charged_minor == 0 && first != last &&
+            tl_bytes_eq(tl_bytes(first + 1, (size_t)(last - first - 1)), tl_bytes_str(ref)));
+}
+
+/* How well a debt's decrease fits the step. */
+enum fit { FIT_NONE, FIT_PART, FIT_AMOUNT, FIT_REF };
+
+static enum fit fit_of(const struct tl_acting *a, const struct tl_act_debt *debt,
+                       const struct tl_act_step *step, int32_t from)
+{
+    const int64_t fall = fall_of(debt, from).minor;
+    const bool is_credit = debt->c.principal_charged_minor == 0;
+
+    if (is_credit && fall_of(debt, TL_DATE_MIN).minor > 0 &&
+        tl_act_is_numbered(debt, a->target->ref))
+        return FIT_REF;
+    if (fall == 0)
+        return FIT_NONE;
+    if (fall == step->amount_minor)
+        return FIT_AMOUNT;
+    if (is_credit && (step->type != TL_ENTRY_PAYMENT || strncmp(debt->number, "payment-", 8) != 0))
+        return FIT_NONE;
+    return FIT_PART;
+}
+
+/* The debt whose decrease fits best, and among those is the latest. */
+struct suspect {
+    enum fit fit;
+    size_t debt;
+    struct fall fall;
+};
+
+static struct suspect suspect_of(const struct tl_acting *a, const struct tl_act_step *step,
+                                 int32_t from)
+{
+    struct suspect best = {.fall = {0, TL_DATE_NONE}};
 
     for (size_t i = 0; i < a->debts; i++) {
-        const struct fall fall = fall_of(&a->debt[i], from);
+        const enum fit fit = fit_of(a, &a->debt[i], step, from);
+        const struct fall fall = fall_of(&a->debt[i], fit == FIT_REF ? TL_DATE_MIN : from);
 
-        if (fall.on > last.on) {
-            last = fall;
-            *debt = i;
-        }
+        if (fit > best.fit || (fit == best.fit && fit != FIT_NONE && fall.on > best.fall.on))
+            best = (struct suspect){fit, i, fall};
     }
-    return last;
+    return best;
 }
 
-/* The contract itself matches an entry on an invoice that is dated up to the list's day. */
-static void check_unlisted(struct tl_acting *a, const struct tl_act_step *step,
-                           enum tl_pay_listed listed)
+/* The accounting system may have put the money on another row of the invoice's customer.  That row
+ * then takes the invoice's place. */
+static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step)
 {
-    size_t debt = 0;
-    const struct fall fall = last_fall(a, a->whole ? a->on - DOUBT_DAYS : TL_DATE_MIN, &debt);
-    const bool matched = !a->whole && a->on <= fall.on;
+    struct tl_acting others = {
+        .ws = a->ws, .book = a->book, .target = a->target, .why = a->why, .self = a->self};
+    struct suspect suspect;
+    size_t kept = 0;
+    bool found;
+
+    tl_act_load(&others, "n.customer = ?", a->customer);
+    for (size_t i = 0; i < others.debts; i++) {
+        const struct tl_act_debt one = others.debt[i];
+
+        if (one.c.currency != a->currency || one.c.owner != a->debt[0].c.owner)
+            continue;
+        others.debt[i] = others.debt[kept];
+        others.debt[kept++] = one;
+    }
+    suspect =
+        suspect_of(&(struct tl_acting){.target = a->target, .debt = others.debt, .debts = kept},
+                   step, a->on - DOUBT_DAYS);
+    found = suspect.fit >= FIT_AMOUNT;
+    if (found) {
+        const struct tl_act_debt named = a->debt[0];
+
+        a->debt[0] = others.debt[suspect.debt];
+        others.debt[suspect.debt] = named;
+        tl_act_name(a, "listed", step->amount_minor);
+    }
+    a->status = tl_act_free(&others);
+    return found;
+}
+
+static void ask(struct tl_acting *a, const struct tl_act_step *step, const struct suspect *suspect)
+{
+    const struct tl_act_debt *debt = &a->debt[suspect->debt];
     char money[TL_MONEY_TEXT];
     char day[11];
 
-    if (fall.minor == 0)
-        return;
-    tl_date_text(day, fall.on);
-    if (listed == TL_PAY_LISTED_NO && matched)
-        tl_warn(tl_workspace_listener(a->ws), NULL,
-                "an entry dated up to %s may count as the decrease that the list of that day shows",
-                day);
-    if (listed == TL_PAY_LISTED_NO || matched ||
-        (!a->whole && a->target->on.given && step->amount_minor <= tl_case_net(&a->debt[0].c)))
-        return;
-    tl_act_fail(a, TL_ERR_CONFLICT, "listed",
-                "the list of %s lowered '%s' by %s without explanation; was that this %s?", day,
-                a->debt[debt].number, tl_act_money(money, a, fall.minor), step->what);
+    tl_date_text(day, suspect->fall.on);
+    (void)tl_act_money(money, a, suspect->fall.minor);
+    if (debt->c.principal_charged_minor == 0)
+        tl_act_fail(a, TL_ERR_CONFLICT, "listed",
+                    "the list of %s has '%s', a credit of %s for this customer; was that this %s?",
+                    day, debt->number, money, step->what);
+    else
+        tl_act_fail(a, TL_ERR_CONFLICT, "listed",
+                    "the list of %s lowered '%s' by %s without explanation; was that this %s?", day,
+                    debt->number, money, step->what);
 }
 
-static void divide_listed(struct tl_acting *a, const struct tl_act_step *step)
+/* Gives what the lists from the operation's day on cannot have shown. */
+static int64_t divide(struct tl_acting *a, const struct tl_act_step *step)
 {
-    const int64_t amount = step->amount_minor;
-    size_t debt = 0;
-    const struct fall last = last_fall(a, TL_DATE_MIN, &debt);
-    int64_t left = amount;
-    char money[TL_MONEY_TEXT];
+    int64_t left = step->amount_minor;
 
-    if (!a->target->on.given && last.minor != 0 && last.on < a->on)
-        a->on = last.on;
-    for (int exact = 1; exact >= 0; exact--)
+    for (size_t i = 0; i < a->debts; i++)
+        a->debt[i].share = 0;
+    for (int fit = FIT_REF; fit > FIT_NONE; fit--)
         for (size_t i = 0; i < a->debts && left > 0; i++) {
             const int64_t fall = fall_of(&a->debt[i], a->on).minor;
 
-            if (exact && fall != amount)
+            if ((int)fit_of(a, &a->debt[i], step, a->on) != fit)
                 continue;
             a->debt[i].share = fall < left ? fall : left;
             left -= a->debt[i].share;
         }
-    if (!a->whole && left < amount && tl_case_net(&a->debt[0].c) <= 0)
-        a->debt[0].share = amount; /* a list cannot show more than that the invoice is gone */
+    return left;
+}
+
+/* A list shows only what is dated up to its own day. */
+static void divide_listed(struct tl_acting *a, const struct tl_act_step *step,
+                          const struct suspect *suspect)
+{
+    const int32_t given = a->on;
+    char money[TL_MONEY_TEXT];
+    char day[11];
+    int64_t left;
+
+    if (suspect->fit != FIT_NONE && suspect->fall.on < a->on)
+        a->on = suspect->fall.on;
+    left = divide(a, step);
+    /* A list cannot show more than that the invoice is gone. */
+    if (!a->whole && left < step->amount_minor && tl_case_net(&a->debt[0].c) <= 0 &&
+        a->debt[0].c.principal_charged_minor > 0)
+        a->debt[0].share = step->amount_minor;
     else if (left > 0)
         tl_act_fail(a, TL_ERR_CONFLICT, NULL,
                     "lists from its day on left only %s unexplained on '%s', so they did "
                     "not show this %s",
-                    tl_act_money(money, a, amount - left), a->target->name, step->what);
+                    tl_act_money(money, a, step->amount_minor - left), a->target->name, step->what);
+    tl_date_text(day, a->on);
+    if (a->status == TL_OK && a->target->on.given && a->on != given)
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "the %s is dated %s, the day of the list that showed it", step->what, day);
 }
 
 bool tl_act_is_listed(struct tl_acting *a, const struct tl_act_step *step,
                       enum tl_pay_listed listed)
 {
+    const bool recent = a->whole && listed != TL_PAY_LISTED_YES;
+    struct suspect suspect;
+
+    if (a->status != TL_OK || listed == TL_PAY_LISTED_NO)
+        return false;
+    suspect = suspect_of(a, step, recent ? a->on - DOUBT_DAYS : TL_DATE_MIN);
+    if (!a->whole && a->customer != NULL && suspect.fall.minor < step->amount_minor &&
+        look_elsewhere(a, step))
+        suspect = suspect_of(a, step, TL_DATE_MIN);
     if (listed == TL_PAY_LISTED_YES)
-        divide_listed(a, step);
-    else
-        check_unlisted(a, step, listed);
+        divide_listed(a, step, &suspect);
+    else if (suspect.fit != FIT_NONE)
+        ask(a, step, &suspect);
     return listed == TL_PAY_LISTED_YES;
+}
+
+/* The day of the last list whose decrease the contract would take the share to explain; or none. */
+static int32_t explained_on(const struct tl_act_debt *debt, int32_t on)
+{
+    int64_t unexplained[TL_LIST_ROWS_MAX + 1u];
+    struct tl_listing listing;
+
+    tl_listing_read(&listing, &debt->c);
+    tl_listing_add_movement(&listing, (struct tl_movement){.on = on, .amount_minor = -debt->share});
+    return tl_listing_solve(&listing, unexplained) > 0 ? listing.row[listing.rows - 1u].on
+                                                       : TL_DATE_NONE;
+}
+
+void tl_act_check_unlisted(struct tl_acting *a, const struct tl_act_step *step)
+{
+    for (size_t i = 0; i < a->debts && a->status == TL_OK; i++) {
+        const struct tl_act_debt *debt = &a->debt[i];
+        const int32_t on = debt->share > 0 ? explained_on(debt, a->on) : TL_DATE_NONE;
+        char day[11];
+
+        if (on == TL_DATE_NONE)
+            continue;
+        tl_date_text(day, on);
+        if (on < tl_today())
+            tl_act_fail(a, TL_ERR_CONFLICT, "on",
+                        "a %s dated up to %s counts as shown by that day's list, and would not "
+                        "lower '%s' by its amount; give it a later date",
+                        step->what, day, debt->number);
+        else
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "the %s counts as shown by the list of %s, so '%s' does not fall by its "
+                    "amount until a later list shows that",
+                    step->what, day, debt->number);
+    }
 }

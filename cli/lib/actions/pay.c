@@ -33,8 +33,10 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
     tl_act_name(&a, "pay", amount);
     if (!tl_act_is_new(&a, step, request->again))
         return tl_act_end(&a, sink);
-    if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK)
+    if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK) {
         divide(&a, amount);
+        tl_act_check_unlisted(&a, &step);
+    }
     for (step.debt = 0; step.debt < a.debts; step.debt++) {
         step.amount_minor = a.debt[step.debt].share;
         if (step.amount_minor > 0)

@@ -29,8 +29,10 @@ static void add(struct making *m, uint16_t type, const void *body)
 {
     char ref[TL_EXT_REF_MAX];
     char day[11];
-    struct tl_entry entry = {
-        .type = type, .case_id = m->r->debt[m->debt].id, .value_date = m->r->run.list_on};
+    const struct tl_list_debt *debt = &m->r->debt[m->debt];
+    struct tl_entry entry = {.type = type,
+                             .case_id = debt->id,
+                             .value_date = m->r->run.list_on + debt->difference.later_by};
 
     tl_date_text(day, entry.value_date);
     (void)snprintf(ref, sizeof ref, "list/%s/%" PRIu32, day, m->entries++);

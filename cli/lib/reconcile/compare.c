@@ -3,6 +3,8 @@
 
 #include "base/words.h"
 
+#include <string.h>
+
 static const char other_invoice[] = "another customer and date";
 
 bool tl_list_debt_differs(const struct tl_list_debt *debt)
@@ -89,29 +91,126 @@ static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
                                                                         : TL_CHANGE_GONE;
 }
 
-static void by_listing(const struct tl_reconcile *r, struct tl_list_debt *debt,
-                       const struct tl_case *c)
+static struct tl_difference difference_by(const struct tl_list_debt *debt, const struct tl_case *c,
+                                          const struct tl_listing_plan *plan)
+{
+    struct tl_difference d = debt->difference;
+
+    d.ahead_minor = plan->after.ahead_minor;
+    d.own_minor = plan->after.own_minor;
+    if (plan->what == TL_LISTING_TOO_OLD) {
+        d.kind = TL_CHANGE_UNRECORDED;
+        d.note = "list too old";
+        d.news = true;
+    }
+    if (plan->what != TL_LISTING_SEND)
+        return d;
+    d.kind = kind_of(debt, plan);
+    d.body = plan->body;
+    d.change_minor = plan->change_minor;
+    d.due_moves = plan->due_moves;
+    d.charge_off = d.kind == TL_CHANGE_WRITTEN_OFF && !c->charged_off && tl_case_balance(c) > 0;
+    if (d.kind < TL_CHANGE_CAUGHT_UP)
+        d.protection = protection_of(c);
+    return d;
+}
+
+/* What a run of the same day has recorded counts too, so that a second attempt matches the same. */
+static void mark_recorded(struct tl_reconcile *r, struct tl_list_debt *debt,
+                          const struct tl_listing *listing)
+{
+    for (uint32_t i = 0; i < listing->rows; i++) {
+        const struct tl_list_row *row = &listing->row[i];
+
+        if (row->on != r->run.list_on ||
+            (row->unexplained_minor > 0 && !debt->is_credit && row->complete_on == TL_DATE_NONE))
+            continue;
+        tl_list_mark_add(
+            r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -row->unexplained_minor});
+        tl_list_mark_add(
+            r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = row->unexplained_minor});
+    }
+}
+
+/* `change`: what the row leaves unexplained if no movement has to be shown. */
+static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c,
+                       const struct tl_listing *listing, int64_t change)
+{
+    struct tl_list_mark mark = {TL_MARK_AHEAD, debt, .after_on = TL_DATE_NONE};
+    const int32_t lagged = row_of(r, debt).complete_on;
+    struct tl_body_listed row = row_of(r, debt);
+
+    row.with_credits = true; /* or a credit would stay on a case that is on no row */
+    for (uint32_t i = 0; i < listing->movements && listing->movement[i].on <= r->run.list_on; i++) {
+        struct tl_listing_plan plan;
+
+        mark.on = row.complete_on = listing->movement[i].on;
+        plan = tl_listing_plan(c, r->run.list_on, row);
+        if (plan.what != TL_LISTING_SEND || plan.change_minor <= change)
+            continue;
+        mark.minor = plan.change_minor - change;
+        change = plan.change_minor;
+        if (mark.on < lagged) {
+            row.complete_on = lagged;
+            plan = tl_listing_plan(c, r->run.list_on, row);
+        }
+        mark.shown = difference_by(debt, c, &plan);
+        mark.shown.reopens = plan.change_minor > change;
+        tl_list_mark_add(r, mark);
+        mark.after_on = mark.on;
+    }
+}
+
+static void mark(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
+{
+    struct tl_body_listed row = row_of(r, debt);
+    struct tl_listing_plan plan;
+    struct tl_listing listing;
+
+    row.complete_on = TL_DATE_NONE;
+    plan = tl_listing_plan(c, r->run.list_on, row);
+    tl_listing_read(&listing, c);
+    mark_recorded(r, debt, &listing);
+    if (kind_of(debt, &plan) != TL_CHANGE_WRITTEN_OFF)
+        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -plan.change_minor});
+    if (debt->is_credit)
+        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = plan.change_minor});
+    if (plan.after.ahead_minor < 0)
+        mark_ahead(r, debt, c, &listing, plan.change_minor);
+}
+
+static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
-    const struct tl_listing_plan plan = tl_listing_plan(c, r->run.list_on, row_of(r, debt));
+    const struct tl_body_listed row = row_of(r, debt);
+    struct tl_listing_plan plan;
 
-    d->ahead_minor = plan.after.ahead_minor;
-    d->own_minor = plan.after.own_minor;
-    if (plan.what == TL_LISTING_TOO_OLD) {
-        d->kind = TL_CHANGE_UNRECORDED;
-        d->note = "list too old";
-        d->news = true;
-    }
-    if (plan.what != TL_LISTING_SEND)
-        return;
-    d->kind = kind_of(debt, &plan);
-    d->body = plan.body;
-    d->change_minor = plan.change_minor;
-    d->due_moves = plan.due_moves;
-    d->charge_off = d->kind == TL_CHANGE_WRITTEN_OFF && !c->charged_off && tl_case_balance(c) > 0;
+    /* A credit memo that was entered by hand after the list's day is still the list's row. */
+    if (debt->is_credit && debt->item != NULL && c->opened_on > r->run.list_on &&
+        strcmp(debt->number, debt->item->key) != 0)
+        d->later_by = c->opened_on - r->run.list_on;
+    else if (!is_other_invoice(r, debt, c))
+        mark(r, debt, c);
+    plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
+    *d = difference_by(debt, c, &plan);
     d->reopens = plan.body.complete_on != TL_DATE_NONE && plan.change_minor > 0;
     if (d->reopens)
-        d->note = "payment never listed";
+        d->note = "payment or credit on no list";
+    d->stray_credit = debt->is_credit && debt->item == NULL && !row.with_credits &&
+                      c->opened_on <= row.complete_on && d->net_minor + d->change_minor < 0;
+}
+
+static const char *end_of(const struct tl_reconcile *r, const struct tl_case *c)
+{
+    if (c->owner != r->self || c->stage == TL_STAGE_SOLD)
+        return "sold here; the list still has it";
+    if (c->stage == TL_STAGE_CANCELLED)
+        return "voided here; the list still has it";
+    if (c->stage == TL_STAGE_SETTLED)
+        return "settled here; the list still has it";
+    return (c->fact_holds >> TL_HOLD_DISCHARGED & 1u) != 0
+               ? "discharged here; the list still has it"
+               : "closed here; the list still has it";
 }
 
 /* The ledger's figure stands, and the row cannot change it. */
@@ -133,8 +232,7 @@ static bool is_newer(const struct tl_reconcile *r, const struct tl_list_debt *de
            (!debt->listed || r->as_of < r->run.list_on);
 }
 
-static void by_case(const struct tl_reconcile *r, struct tl_list_debt *debt,
-                    const struct tl_case *c)
+static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
 
@@ -144,7 +242,7 @@ static void by_case(const struct tl_reconcile *r, struct tl_list_debt *debt,
         d->net_minor = 0;
         as_unrecorded(debt, "another currency", true);
     } else if (c->owner != r->self || !tl_listing_follows(c)) {
-        as_unrecorded(debt, "the debt has ended",
+        as_unrecorded(debt, end_of(r, c),
                       tl_listing_plan(c, r->run.list_on, row_of(r, debt)).what == TL_LISTING_ENDED);
     } else if (debt->closed != NULL && debt->closed->reason == TL_SKIP_VOID &&
                tl_case_balance(c) > 0 && c->stage != TL_STAGE_UNCOLLECTIBLE) {
@@ -168,13 +266,28 @@ static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const str
         as_new(r, debt, c->entries);
         return;
     }
-    debt->difference = (struct tl_difference){
-        .kind = TL_CHANGE_NONE, .net_minor = tl_case_net(c), .entries = c->entries};
+    debt->difference = (struct tl_difference){.kind = TL_CHANGE_NONE,
+                                              .booked_until = TL_DATE_NONE,
+                                              .net_minor = tl_case_net(c),
+                                              .entries = c->entries};
     by_case(r, debt, c);
+}
+
+/* A new credit is a decrease, and so is what a new invoice lacks of its original amount. */
+static void mark_new(struct tl_reconcile *r, struct tl_list_debt *debt)
+{
+    const struct tl_open_item *item = debt->item;
+    const int64_t from = item->open_minor > 0 ? item->original_minor : 0;
+
+    tl_list_mark_add(r,
+                     (struct tl_list_mark){TL_MARK_FALL, debt, .minor = from - item->open_minor});
 }
 
 enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
 {
+    enum tl_status status;
+
+    r->marks = 0;
     for (size_t i = 0; i < r->debts; i++) {
         if (r->debt[i].item != NULL)
             as_new(r, &r->debt[i], 0);
@@ -182,5 +295,10 @@ enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
             r->debt[i].difference = (struct tl_difference){.kind = TL_CHANGE_OUTSIDE};
     }
     r->book_next = r->book->next;
-    return tl_list_cases_each(r, compare, why);
+    status = tl_list_cases_each(r, compare, why);
+    for (size_t i = 0; i < r->debts; i++)
+        if (r->debt[i].difference.kind == TL_CHANGE_NEW)
+            mark_new(r, &r->debt[i]);
+    tl_list_marks_match(r);
+    return status;
 }

@@ -113,6 +113,7 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     debt->open = debt->exists && tl_listing_follows(c) && tl_case_net(c) != 0;
     debt->has_terms = c->debt_class == r->debt_class &&
                       tl_bytes_eq(c->policy_name, tl_bytes_str(r->terms.policy));
+    debt->is_credit = c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE;
     debt->currency = c->currency;
     debt->due_on = c->list_begun ? c->list_due_on : c->due_on;
     if (c->jurisdiction.len > 0)
@@ -253,6 +254,24 @@ static struct tl_list_debt *in_other_source(const struct matching *m, struct ran
     return NULL;
 }
 
+/* A credit memo that was entered by hand has the row's number, but not its key. */
+static struct tl_list_debt *entered_by_hand(const struct matching *m,
+                                            const struct tl_open_item *item)
+{
+    const char *customer = tl_list_customer_key(&m->r->list.customers[item->customer]);
+    const struct range range = range_of(m, item->number);
+
+    for (size_t i = range.from; i < range.to; i++) {
+        struct tl_list_debt *debt = &m->r->debt[m->index[i].debt];
+
+        if (debt->is_credit && debt->source == NULL && debt->item == NULL &&
+            debt->currency == item->currency &&
+            tl_word_same(tl_bytes_str(debt->customer), tl_bytes_str(customer)))
+            return debt;
+    }
+    return NULL;
+}
+
 static bool take_erased(void *host, const struct tl_label *label)
 {
     struct matching *m = host;
@@ -278,6 +297,8 @@ static enum tl_status match(struct matching *m, const struct tl_open_item *item,
     struct tl_list_debt *debt = in_source(m, range);
     struct tl_label label = {.source = tl_bytes_str(m->r->run.source)};
 
+    if (debt == NULL && item->open_minor < 0 && item->number[0] != '\0')
+        debt = entered_by_hand(m, item);
     if (debt == NULL)
         debt = in_other_source(m, range, item);
     if (debt == NULL)

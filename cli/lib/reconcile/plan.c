@@ -196,6 +196,17 @@ static void warn_of_rows(const struct tl_reconcile *r)
         undated +=
             d->kind == TL_CHANGE_NEW && d->change_minor > 0 && d->body.due_on == TL_DATE_NONE;
         reopened += d->reopens;
+        if (d->in_doubt)
+            tl_warn(listener, NULL,
+                    "'%s' has a payment or credit that the list lacks, and the list lowers what "
+                    "'%s' owes by another amount; if that is the same money, it counts twice "
+                    "for up to %u days",
+                    r->debt[i].number, r->debt[i].customer, (unsigned)r->terms.lag_days);
+        if (d->stray_credit)
+            tl_warn(listener, NULL,
+                    "credit '%s' of '%s' is on no list after %u days; it stays, because these "
+                    "lists have no credit rows",
+                    r->debt[i].number, r->debt[i].customer, (unsigned)r->terms.lag_days);
     }
     if (undated > 0)
         tl_warn(listener, NULL,
@@ -204,9 +215,32 @@ static void warn_of_rows(const struct tl_reconcile *r)
                 undated);
     if (reopened > 0)
         tl_warn(listener, "lag_days",
-                "invoices with a payment that the lists still lack after %u days: %zu; the list "
-                "makes them owed again",
+                "items with a payment or credit that the lists still lack after %u days: %zu; the "
+                "list makes them owed again",
                 (unsigned)r->terms.lag_days, reopened);
+}
+
+static void warn_of_zip_codes(const struct tl_reconcile *r)
+{
+    const char *first = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < r->list.customer_count; i++) {
+        const struct tl_list_customer *customer = &r->customer[i];
+        const char *zip = customer->row->postcode;
+        const size_t digits = strspn(zip, "0123456789");
+        char jurisdiction[TL_JURISDICTION_TEXT];
+
+        tl_list_jurisdiction(jurisdiction, r, customer);
+        if (digits >= 3 && digits < 5 && (zip[digits] == '\0' || zip[digits] == '-') &&
+            strncmp(jurisdiction, "US", 2) == 0 && count++ == 0)
+            first = customer->key;
+    }
+    if (count > 0)
+        tl_warn(tl_workspace_listener(r->ws), NULL,
+                "ZIP codes with fewer than five digits: %zu, such as that of '%s'; a spreadsheet "
+                "may have dropped a leading zero",
+                count, first);
 }
 
 static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
@@ -225,6 +259,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     if ((r->request->allow & TL_RECONCILE_PROTECTED) != 0)
         tl_reconcile_release(r);
     warn_of_rows(r);
+    warn_of_zip_codes(r);
     tl_list_stops_find(r);
     return TL_OK;
 }
@@ -267,6 +302,7 @@ void tl_reconcile_free(struct tl_reconcile *plan)
     tl_map_free(plan->map);
     tl_mem_free(plan->map);
     tl_mem_free(plan->customer);
+    tl_mem_free(plan->mark);
     tl_mem_free(plan->recalled);
     tl_mem_free(plan);
 }

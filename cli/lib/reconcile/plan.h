@@ -39,6 +39,13 @@ struct tl_difference {
     int64_t ahead_minor;
     int64_t own_minor;
     uint32_t entries; /* that the case has had */
+    int32_t later_by; /* days from the list's day to that of its entry */
+    /* The debt on which the list has this one's movements up to a day; or NULL and none. */
+    const struct tl_list_debt *booked_on;
+    int32_t booked_until;
+    bool in_doubt;       /* the list lacks a movement, and has another decrease for the customer */
+    bool may_be_applied; /* a credit that fell, while the customer's other debts did too */
+    bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
     bool due_moves;
     bool charge_off;
     bool reopens; /* a payment that no list has shown is owed again */
@@ -64,6 +71,7 @@ struct tl_list_debt {
 
     bool exists; /* on the ledger, and not undone */
     bool open;
+    bool is_credit; /* it never was a debt */
     bool has_terms; /* the policy and class of the list's new cases */
     uint16_t currency;
     int32_t due_on;
@@ -75,6 +83,23 @@ struct tl_list_debt {
     struct tl_difference difference;
     bool released;
     char *fault; /* the contract's reason for not taking its entry */
+};
+
+/* An amount that one side has and the other lacks (elsewhere.c). */
+struct tl_list_mark {
+    enum {
+        TL_MARK_FALL, /* the list has an unexplained decrease, or more credit */
+        TL_MARK_RISE, /* the list takes back credit, or a movement that was matched before */
+        TL_MARK_AHEAD /* the list lacks the debt's movements of one day */
+    } side;
+    struct tl_list_debt *debt;
+    int64_t minor; /* above zero */
+    int32_t on;
+    int32_t after_on;           /* the day of the debt's mark before this one; or none */
+    struct tl_difference shown; /* what becomes of the debt if the movements count as shown */
+    const char *customer;
+    uint32_t currency;
+    bool matched;
 };
 
 /* A customer of the list. */
@@ -124,6 +149,9 @@ struct tl_reconcile {
     struct tl_list_customer *customer; /* by key */
     size_t twins;                      /* new rows that another source has */
     const char *twin_source;
+    struct tl_list_mark *mark;
+    size_t marks;
+    size_t mark_cap;
 
     struct {
         enum tl_reconcile_check check;
@@ -183,6 +211,11 @@ bool tl_list_debt_differs(const struct tl_list_debt *debt);
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
+
+/* elsewhere.c */
+/* It fills in the customer and currency, and ignores an amount that is not above zero. */
+void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark);
+void tl_list_marks_match(struct tl_reconcile *r);
 
 /* stops.c */
 void tl_list_stops_find(struct tl_reconcile *r);

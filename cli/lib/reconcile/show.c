@@ -47,7 +47,7 @@ static const struct tl_column change_columns[] = {
     TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
     TL_COLUMN("number", "number", TEXT, .rank = 2, .personal = true),
     TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_DATA, .personal = true),
-    TL_COLUMN("name", "customer", TEXT, .personal = true),
+    TL_COLUMN("name", "customer", TEXT, .rank = 5, .personal = true),
     TL_COLUMN("kind", "kind", WORD, .in = TL_IN_DATA),
     TL_COLUMN("ledger_minor", "ledger", MONEY, .rank = 4),
     TL_COLUMN("list_minor", "list", MONEY, .rank = 3),
@@ -56,7 +56,7 @@ static const struct tl_column change_columns[] = {
     TL_COLUMN("due_on", "due", DATE, .in = TL_IN_DATA),
     TL_COLUMN("line", "line", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("blocked", "blocked", FLAG, .in = TL_IN_DATA),
-    TL_COLUMN("note", "note", TEXT, .rank = 5),
+    TL_COLUMN("note", "note", TEXT, .rank = 6),
     TL_COLUMN_END};
 static const struct tl_column bridge_columns[] = {
     TL_COLUMN("step", "step", WORD), TL_COLUMN("items", "items", NUMBER),
@@ -236,6 +236,8 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
         (void)snprintf(text, sizeof text, "denied or flagged: %s", debt->fault);
     else if (d->protection != NULL)
         (void)snprintf(text, sizeof text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
+    else if (d->booked_on != NULL)
+        (void)snprintf(text, sizeof text, "booked on %s", number_of(d->booked_on));
     else if (d->note != NULL)
         (void)snprintf(text, sizeof text, "%s", d->note);
     if (d->due_moves)

@@ -25,6 +25,49 @@ static void stop(struct tl_reconcile *r, enum tl_reconcile_check check, const ch
     r->stop[r->stops++].field = field;
 }
 
+/* The open items of a kind that an export's filter may leave out. */
+struct kind {
+    size_t open;
+    size_t gone;
+    size_t listed;
+};
+
+static void kind_count(struct kind *kind, const struct tl_list_debt *debt, bool was, bool is)
+{
+    kind->open += was;
+    kind->gone += was && debt->difference.kind == TL_CHANGE_GONE && debt->closed == NULL &&
+                  !debt->difference.may_be_applied;
+    kind->listed += is;
+}
+
+static void check_filtered(struct tl_reconcile *r)
+{
+    struct kind undue = {0};
+    struct kind credits = {0};
+
+    for (size_t i = 0; i < r->debts; i++) {
+        const struct tl_list_debt *debt = &r->debt[i];
+        const struct tl_open_item *item = debt->item;
+        const int64_t net = debt->difference.net_minor;
+
+        kind_count(&undue, debt, net > 0 && debt->due_on > r->as_of,
+                   item != NULL && item->open_minor > 0 && item->due_on > r->as_of);
+        kind_count(&credits, debt, net < 0 && debt->listed && debt->is_credit,
+                   item != NULL && item->open_minor < 0);
+    }
+    if (undue.listed == 0 && undue.gone >= CLOSING_LEAST)
+        stop(r, TL_RECONCILE_CLOSING, "allow_closing",
+             "the list has no invoice that is not yet due, and would close %zu; it may be "
+             "filtered to past-due invoices",
+             undue.gone);
+    else if (credits.listed == 0 && credits.open >= CLOSING_LEAST &&
+             credits.gone * 2u > credits.open)
+        stop(r, TL_RECONCILE_CLOSING, "allow_closing",
+             "the list has no credit rows, and would close %zu credits; it may be filtered to "
+             "invoices",
+             credits.open);
+}
+
 static void check_closing(struct tl_reconcile *r)
 {
     const int32_t days =
@@ -47,6 +90,8 @@ static void check_closing(struct tl_reconcile *r)
              "the list would close %zu of %zu open invoices; it may be filtered, cut off, or from "
              "another source",
              gone, open);
+    else
+        check_filtered(r);
 }
 
 static void check_older(struct tl_reconcile *r)

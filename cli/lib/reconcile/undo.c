@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/money_text.h"
 #include "base/tell.h"
 #include "import/import.h"
 #include "plan.h"
@@ -38,7 +39,8 @@ static const struct tl_column step_columns[] = {
     TL_COLUMN("leaf", "record", LEAF, .in = TL_IN_DATA),
     TL_COLUMN("type", "entry", WORD, .rank = 2),
     TL_COLUMN("date", "date", DATE),
-    TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("amount_minor", "amount", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("effect", "the undo", TEXT, .in = TL_IN_TABLE, .rank = 4),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN("stays", "stays", FLAG, .in = TL_IN_DATA),
     TL_COLUMN("reason", "stays because", TEXT, .rank = 3),
@@ -337,6 +339,24 @@ enum tl_status tl_undo_apply(struct tl_undo *plan, struct tl_why *why)
 
 /* ---- showing ---- */
 
+static void set_effect(struct tl_json *row, const struct tl_undo_step *step)
+{
+    char money[TL_MONEY_TEXT] = "it";
+    char text[TL_MONEY_TEXT + 48u];
+
+    if (step->has_amount)
+        (void)tl_money_text(money, step->amount_minor, step->currency, TL_MONEY_FULL);
+    if (step->type == TL_ENTRY_LISTED && step->amount_minor == 0)
+        (void)snprintf(text, sizeof text, "reopens what the list closed");
+    else if (step->type == TL_ENTRY_LISTED)
+        (void)snprintf(text, sizeof text, "drops the list's balance of %s", money);
+    else if (step->type == TL_ENTRY_AGREEMENT)
+        (void)snprintf(text, sizeof text, "withdraws the case of %s", money);
+    else
+        (void)snprintf(text, sizeof text, "reverses %s", money);
+    tl_json_set_str(row, "effect", step->reason == NULL ? text : "");
+}
+
 static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_step *step)
 {
     const struct tl_type_info *type = tl_type_find(step->type);
@@ -357,6 +377,7 @@ static struct tl_json *row_of(const struct tl_undo *undo, const struct tl_undo_s
         tl_json_set_int(row, "amount_minor", step->amount_minor);
         tl_json_set_int(row, "currency", step->currency);
     }
+    set_effect(row, step);
     tl_json_set(row, "stays", tl_json_bool(step->reason != NULL));
     tl_json_set_str(row, "reason", step->reason != NULL ? step->reason : "");
     return row;

@@ -1,0 +1,189 @@
+/* Finds money that the ledger has on one debt and the list on another of the same customer.
+ *
+ * Both would count.  So the movement is taken as shown on its own debt, which goes back to the
+ * list's amount.  The payment itself stays, and counts as collected once. */
+#include "plan.h"
+
+#include "base/mem.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The most amounts of one customer that are tried in all combinations. */
+#define COMBINED_MAX 12u
+
+void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark)
+{
+    const struct tl_open_item *item = mark.debt->item;
+
+    mark.customer = item != NULL ? tl_list_customer_key(&r->list.customers[item->customer])
+                                 : mark.debt->customer;
+    mark.currency = item != NULL ? item->currency : mark.debt->currency;
+    if (mark.minor <= 0 || mark.customer[0] == '\0')
+        return;
+    r->mark = tl_mem_grow(r->mark, &r->mark_cap, r->marks + 1u, sizeof *r->mark);
+    r->mark[r->marks++] = mark;
+}
+
+static int by_customer(const struct tl_list_mark *x, const struct tl_list_mark *y)
+{
+    if (x->currency != y->currency)
+        return x->currency < y->currency ? -1 : 1;
+    return strcmp(x->customer, y->customer);
+}
+
+static int in_order(const void *a, const void *b)
+{
+    const struct tl_list_mark *x = a;
+    const struct tl_list_mark *y = b;
+
+    if (by_customer(x, y) != 0)
+        return by_customer(x, y);
+    if (x->side != y->side)
+        return x->side < y->side ? -1 : 1;
+    if (x->on != y->on)
+        return x->on < y->on ? -1 : 1;
+    return (x->debt > y->debt) - (x->debt < y->debt);
+}
+
+/* One customer's marks in one currency. */
+struct group {
+    struct tl_list_mark *mark;
+    size_t count;
+    size_t falls; /* they come first */
+};
+
+/* A list can show a debt's movements only up to a day, so they are matched oldest first. */
+static bool is_free(const struct tl_list_mark *mark)
+{
+    return !mark->matched &&
+           (mark->side != TL_MARK_AHEAD || mark->debt->difference.booked_until == mark->after_on);
+}
+
+static void match(struct tl_list_mark *mark, const struct tl_list_mark *other)
+{
+    struct tl_difference *d = &mark->debt->difference;
+
+    mark->matched = true;
+    if (mark->side != TL_MARK_AHEAD)
+        return;
+    *d = mark->shown;
+    d->booked_until = mark->on;
+    d->booked_on = other->debt;
+}
+
+/* Matches `one` with marks of the other side that add up to it; `several`: with more than one. */
+static bool match_sum(const struct group *g, struct tl_list_mark *one, bool several)
+{
+    const bool falls = one->side == TL_MARK_FALL;
+    struct tl_list_mark *part[COMBINED_MAX];
+    size_t parts = 0;
+
+    for (size_t i = falls ? g->falls : 0; i < (falls ? g->count : g->falls); i++) {
+        struct tl_list_mark *other = &g->mark[i];
+
+        if (other->minor == one->minor && is_free(other)) {
+            match(one, other);
+            match(other, one);
+            return true;
+        }
+        if (several && other->minor < one->minor && parts < COMBINED_MAX && is_free(other))
+            part[parts++] = other;
+    }
+    for (uint32_t set = 1; set < 1u << parts; set++) {
+        int64_t left = one->minor;
+
+        for (size_t i = 0; i < parts && left >= 0; i++)
+            left -= (set >> i & 1u) != 0 ? part[i]->minor : 0;
+        for (size_t i = 0; i < parts && left == 0; i++) {
+            if ((set >> i & 1u) == 0)
+                continue;
+            match(part[i], one);
+            if (!one->matched || part[i]->debt != one->debt)
+                match(one, part[i]);
+        }
+        if (left == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Any number of shares against any number of decreases, if the totals are equal. */
+static void match_rest(const struct group *g)
+{
+    const struct tl_list_mark *fall = NULL;
+    uint64_t difference = 0;
+
+    for (size_t i = 0; i < g->count; i++) {
+        const struct tl_list_mark *mark = &g->mark[i];
+
+        if (!mark->matched)
+            difference += i < g->falls ? (uint64_t)mark->minor : -(uint64_t)mark->minor;
+        if (!mark->matched && i < g->falls)
+            fall = mark;
+    }
+    for (size_t i = 0; i < g->count && fall != NULL && difference == 0; i++)
+        if (!g->mark[i].matched)
+            match(&g->mark[i], fall);
+}
+
+static void note_rest(const struct group *g)
+{
+    bool fall_left = false;
+
+    for (size_t i = 0; i < g->count; i++) {
+        const struct tl_list_mark *mark = &g->mark[i];
+        struct tl_difference *d = &mark->debt->difference;
+
+        fall_left = fall_left || (mark->side == TL_MARK_FALL && !mark->matched);
+        if (mark->side == TL_MARK_AHEAD && !mark->matched && d->ahead_minor < 0)
+            d->in_doubt = fall_left;
+    }
+}
+
+/* False: nothing matched. */
+static bool match_each(const struct group *g, bool several)
+{
+    bool any = false;
+
+    for (size_t i = 0; i < g->count; i++) {
+        /* What an earlier attempt at this list has matched goes first. */
+        struct tl_list_mark *one = &g->mark[(g->falls + i) % g->count];
+
+        any = (is_free(one) && match_sum(g, one, several)) || any;
+    }
+    return any;
+}
+
+static void match_group(const struct group *g)
+{
+    struct group listed = {g->mark, g->falls, g->falls};
+
+    if (g->falls == 0 || g->falls == g->count)
+        return;
+    while (listed.count < g->count && g->mark[listed.count].side == TL_MARK_RISE)
+        listed.count++;
+    match_rest(&listed);
+    match_rest(g);
+    /* A match frees the later movements of its debt. */
+    for (uint32_t round = 0; round <= TL_MOVEMENTS_MAX; round++)
+        if (!match_each(g, false) && !match_each(g, true))
+            break;
+    match_rest(g);
+    note_rest(g);
+}
+
+void tl_list_marks_match(struct tl_reconcile *r)
+{
+    if (r->marks > 0)
+        qsort(r->mark, r->marks, sizeof *r->mark, in_order);
+    for (size_t from = 0; from < r->marks;) {
+        struct group g = {.mark = &r->mark[from]};
+
+        for (; from < r->marks && by_customer(g.mark, &r->mark[from]) == 0; from++, g.count++)
+            g.falls += r->mark[from].side == TL_MARK_FALL;
+        match_group(&g);
+        for (size_t i = g.falls; i < g.count; i++)
+            g.mark[i].debt->difference.may_be_applied = g.falls > 0 && g.mark[i].debt->is_credit;
+    }
+}
