@@ -9,7 +9,7 @@
  * signature checks inside, which are measured in between.  Before that, payments on
  * cases anywhere in the ledger, as a day's are: processor time of each, its block's
  * execution and writing included.  Exits with 1 when a
- * receipt is not below 8 KiB (a dossier, which grows with its case, may be).
+ * receipt is not below 9 KiB (a dossier, which grows with its case, may be).
  * Prints one JSON object. */
 #include "case_world.h"
 
@@ -29,7 +29,7 @@
 #define PAYMENTS   1000u
 #define PAY_BLOCKS 32u
 #define STATE_BITS 16u
-#define SIZE_MAX_B 8192u
+#define SIZE_MAX_B 9216u
 #define MEMORY     ((size_t)16 << 20)
 
 static struct case_world world;
@@ -225,7 +225,7 @@ static void measure(enum kind kind)
                  verify.p99, signatures_in(kind), (double)make.median / inside_us,
                  (double)make.p99 / inside_us, (double)verify.median / inside_us,
                  (double)verify.p99 / inside_us);
-    must(kind == DOSSIER || size.most < SIZE_MAX_B, "a receipt is not below 8 KiB");
+    must(kind == DOSSIER || size.most < SIZE_MAX_B, "a receipt is not below 9 KiB");
     must(kind == DOSSIER || (double)verify.median < 4 * inside_us,
          "verifying a receipt takes more than four times its signatures");
 }

@@ -33,6 +33,8 @@ static const struct limit {
     LIMIT(TL_METRO2_RECORD_MAX, "bytes in a Metro 2 record"),
     LIMIT(TL_METRO2_SEGMENTS_MAX, "segments in a Metro 2 record"),
     LIMIT(TL_TABLE_LINES_MAX, "rows of a table"),
+    LIMIT(TL_OPEN_LIST_ROWS_MAX, "rows of a [list of open items](LISTS.md)"),
+    LIMIT(TL_OPEN_LIST_BYTES_MAX, "cells of a list of open items"),
     LIMIT(TL_RESULTS_LINES_MAX, "rows of a results file (`work done`)"),
     LIMIT(TL_CSV_FIELDS_MAX, "columns"),
     LIMIT(TL_CSV_ROW_MAX, "bytes in a row, and so in a cell"),

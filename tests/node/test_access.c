@@ -131,10 +131,10 @@ static void what_is_for_own_keys_only(void **state)
     static const struct {
         enum tl_method method;
         const char *word; /* of the refusal */
-    } own[] = {
-        {TL_METHOD_STOP, "stop its node"},      {TL_METHOD_BACKUP, "back up its node"},
-        {TL_METHOD_VAULT_PUT, "personal data"}, {TL_METHOD_VAULT_GET, "personal data"},
-        {TL_METHOD_VAULT_LOG, "personal data"}, {TL_METHOD_VAULT_DESTROYED, "personal data"}};
+    } own[] = {{TL_METHOD_STOP, "stop its node"},      {TL_METHOD_BACKUP, "back up its node"},
+               {TL_METHOD_VAULT_PUT, "personal data"}, {TL_METHOD_VAULT_GET, "personal data"},
+               {TL_METHOD_VAULT_LOG, "personal data"}, {TL_METHOD_VAULT_DESTROYED, "personal data"},
+               {TL_METHOD_RECORDS, "its records"}};
 
     (void)state;
     for (int m = TL_METHOD_STATUS; m <= TL_METHOD_MAX; m++) {

@@ -44,7 +44,7 @@ static bool same_contact(const struct tl_cells *cells, size_t a, size_t b)
 {
     for (size_t role = TL_LIST_EMAIL; role <= TL_LIST_STATE; role++)
         if (strcmp(cell(cells, a, (enum tl_list_role)role),
-                   cell(cells, b, (enum tl_list_role)role)))
+                   cell(cells, b, (enum tl_list_role)role)) != 0)
             return false;
     return true;
 }

@@ -7,7 +7,6 @@
 
 #include <string.h>
 
-#define BYTES_MAX   (UINT64_C(2) << 30)
 #define SAMPLE_ROWS 2000u
 /* A line break in a cell becomes two bytes, and a composed letter may be three times as long. */
 #define GROWTH 3u
@@ -112,7 +111,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     cells->all = tl_mem_grow(cells->all, &l->cap, l->count + 1u, sizeof *cells->all);
     cells->all[l->count++] = row_pack(l, row);
     cells->titles += row->line < l->found.header_line;
-    if (l->bytes > BYTES_MAX)
+    if (l->bytes > TL_OPEN_LIST_BYTES_MAX)
         return tl_why_set(l->why, TL_ERR_LIMIT,
                           "its cells take more than 2 GiB; export fewer columns");
     return TL_OK;

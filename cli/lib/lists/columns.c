@@ -76,35 +76,78 @@ static bool has_known_word(const struct tl_cells *cells, enum tl_list_role role,
     return false;
 }
 
+static bool holds_days(const struct tl_cells_column *column)
+{
+    return column->days * 2u > column->values.filled;
+}
+
+static bool holds_money(const struct tl_cells_column *column)
+{
+    return column->values.numbers * 2u > column->values.filled && column->values.decimals > 0;
+}
+
+static bool fits_date(const struct tl_cells_column *column, bool outright)
+{
+    const struct tl_column_values *v = &column->values;
+
+    return holds_days(column) || (outright && !holds_money(column) &&
+                                  (v->numbers < v->filled || says(column->name, "date")));
+}
+
+static bool fits_number(const struct tl_cells_column *column, enum tl_list_role role)
+{
+    const struct tl_column_values *v = &column->values;
+
+    return !holds_money(column) && v->emails == 0 &&
+           (role == TL_LIST_REFERENCE ? v->codes : v->tokens) * 2u > v->filled;
+}
+
+static bool fits_amount(const struct tl_cells_column *column, bool outright)
+{
+    return column->values.numbers > 0 ||
+           (outright && column->values.letters == 0 && !holds_days(column));
+}
+
+static bool fits_name(const struct tl_cells_column *column)
+{
+    const struct tl_column_values *v = &column->values;
+
+    return !holds_days(column) && v->letters * 2u >= v->filled && v->emails * 2u < v->filled;
+}
+
+static bool fits_other(const struct tl_cells *cells, enum tl_list_role role, size_t c,
+                       bool outright)
+{
+    const struct tl_column_values *v = &cells->column[c].values;
+
+    if (role == TL_LIST_CURRENCY)
+        return outright || v->currencies > 0;
+    if (role == TL_LIST_STATE)
+        return v->letters > 0 && tl_says_status(cells->column[c].example) == TL_ROW_UNKNOWN;
+    if (role == TL_LIST_KIND || role == TL_LIST_STATUS)
+        return (outright && role == TL_LIST_STATUS) || has_known_word(cells, role, c);
+    return (outright && (role == TL_LIST_EMAIL || role == TL_LIST_PHONE)) ||
+           tl_values_fit(v, role, cells->sampled);
+}
+
 /* A column that its heading names outright keeps its role when it is empty this week, or when some
  * values are bad: the row is then refused, which is better than reading on without the column. */
 static bool fits(const struct tl_cells *cells, enum tl_list_role role, size_t c, bool outright)
 {
     const struct tl_cells_column *column = &cells->column[c];
     const struct tl_column_values *v = &column->values;
-    bool days = column->days * 2u > v->filled;
-    bool money = v->numbers * 2u > v->filled && v->decimals > 0;
 
     if (v->filled == 0)
         return outright || (cells->dated == 0 && cells->sampled <= 1);
     if (role == TL_LIST_ISSUED_ON || role == TL_LIST_DUE_ON)
-        return days ||
-               (outright && !money && (v->numbers < v->filled || says(column->name, "date")));
+        return fits_date(column, outright);
     if (role == TL_LIST_REFERENCE || role == TL_LIST_CUSTOMER_NUMBER)
-        return outright || (!money && v->emails == 0 &&
-                            (role == TL_LIST_REFERENCE ? v->codes : v->tokens) * 2u > v->filled);
+        return outright || fits_number(column, role);
     if (role == TL_LIST_CUSTOMER_NAME)
-        return !days && v->letters * 2u >= v->filled && v->emails * 2u < v->filled;
+        return fits_name(column);
     if (role >= TL_LIST_AMOUNT && role <= TL_LIST_CREDIT)
-        return v->numbers > 0 || (outright && v->letters == 0 && !days);
-    if (role == TL_LIST_CURRENCY)
-        return outright || v->currencies > 0;
-    if (role == TL_LIST_STATE)
-        return v->letters > 0 && tl_says_status(column->example) == TL_ROW_UNKNOWN;
-    if (role == TL_LIST_KIND || role == TL_LIST_STATUS)
-        return (outright && role == TL_LIST_STATUS) || has_known_word(cells, role, c);
-    return (outright && (role == TL_LIST_EMAIL || role == TL_LIST_PHONE)) ||
-           tl_values_fit(v, role, cells->sampled);
+        return fits_amount(column, outright);
+    return fits_other(cells, role, c, outright);
 }
 
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column)

@@ -137,20 +137,21 @@ static enum tl_status invoices_index(struct merging *m)
 
     for (size_t i = 0; i < r->cells.count; i++) {
         struct tl_entry_row *entry = &r->entries[i];
-        struct tl_entry_row *other;
         size_t *at;
 
         if (!is_live(entry) || entry->open_minor <= 0 || number_of(r, i)[0] == '\0' ||
             entry->type > TL_TYPE_INVOICE)
             continue;
         at = tl_index_at(&m->invoices, tl_digest_of(number_of(r, i), ""));
-        other = *at > 0 ? &r->entries[*at - 1u] : NULL;
-        if (other != NULL && (other->customer != entry->customer || other->due_on == entry->due_on))
-            return refuse_pair(r, *at - 1u, i,
-                               "another customer, date or currency; give each invoice a "
-                               "different number");
-        if (other != NULL)
+        if (*at > 0) {
+            struct tl_entry_row *other = &r->entries[*at - 1u];
+
+            if (other->customer != entry->customer || other->due_on == entry->due_on)
+                return refuse_pair(r, *at - 1u, i,
+                                   "another customer, date or currency; give each invoice a "
+                                   "different number");
             (other->due_on > entry->due_on ? entry : other)->earlier = true;
+        }
         if (!entry->earlier)
             *at = i + 1u;
     }

@@ -20,10 +20,10 @@
 #define TL_OPEN_LIST_H
 
 #include "tl/entry.h"
+#include "tl/input_limits.h"
 #include "tl/listener.h"
 #include "tl/why.h"
 
-#define TL_OPEN_LIST_ROWS_MAX    1000000u
 #define TL_OPEN_LIST_CHOICES_MAX 12u
 #define TL_OPEN_LIST_FINGERPRINT 17u /* 16 hex digits */
 

@@ -168,7 +168,7 @@ static enum tl_status date_of(struct work *w, const struct tl_map_value *value, 
 static enum tl_status number_of(struct work *w, const struct tl_map_value *value,
                                 const struct tl_decimal_style *style, int64_t *out)
 {
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     struct tl_decimal_style as_written;
     enum tl_status status;
 
@@ -194,7 +194,7 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
 static enum tl_status whole_of(struct work *w, const struct tl_map_field *f, int64_t *value)
 {
     static const struct tl_decimal_style whole = {.point = '.'};
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
 
     if (tl_number_has_words(f->field) && text_of(w, &f->value, &text) == TL_OK &&
         tl_number_word(f->field, text, value))
@@ -296,7 +296,7 @@ static enum tl_status keep_text(struct work *w, const struct tl_map_value *value
                                 struct tl_bytes name)
 {
     struct tl_map_result *result = w->result;
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     enum tl_status status = text_of(w, value, &text);
 
     if (status != TL_OK || text.len == 0)
@@ -318,7 +318,7 @@ static enum tl_status keep_text(struct work *w, const struct tl_map_value *value
 
 static enum tl_status set_text(struct work *w, const struct tl_map_field *f, void *at)
 {
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     enum tl_status status = text_of(w, &f->value, &text);
 
     if (status != TL_OK)
@@ -347,7 +347,7 @@ static bool word_named(const struct tl_names *names, struct tl_bytes text, uint8
 
 static enum tl_status set_word(struct work *w, const struct tl_map_field *f, void *at)
 {
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     enum tl_status status = text_of(w, &f->value, &text);
 
     if (status == TL_OK && !word_named(f->field->aux, text, at))
@@ -357,7 +357,7 @@ static enum tl_status set_word(struct work *w, const struct tl_map_field *f, voi
 
 static enum tl_status set_truth(struct work *w, const struct tl_map_field *f, void *at)
 {
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     enum tl_status status = text_of(w, &f->value, &text);
     bool yes = tl_word_same(text, tl_bytes_str("true"));
 
@@ -369,7 +369,7 @@ static enum tl_status set_truth(struct work *w, const struct tl_map_field *f, vo
 
 static enum tl_status set_commitment(struct work *w, const struct tl_map_field *f, void *at)
 {
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     struct tl_hash hash;
     enum tl_status status = text_of(w, &f->value, &text);
 
@@ -392,7 +392,7 @@ static enum tl_status set_commitment(struct work *w, const struct tl_map_field *
 /* Places of a clock: their names, with commas. */
 static enum tl_status set_zones(struct work *w, const struct tl_map_field *f, void *at)
 {
-    struct tl_bytes text;
+    struct tl_bytes text = TL_BYTES_NONE;
     struct tl_buf *buf = &w->result->text;
     enum tl_status status = text_of(w, &f->value, &text);
     size_t start = buf->len;

@@ -40,31 +40,47 @@ static enum tl_status read_at(struct tl_when *when, const char *text, struct tl_
     return TL_OK;
 }
 
+static enum tl_status read_text(struct tl_post_request *request, const char *key, const char *text,
+                                struct tl_why *why)
+{
+    if (strcmp(key, "date") == 0)
+        return read_date(&request->when, text, why);
+    if (strcmp(key, "at") == 0)
+        return read_at(&request->when, text, why);
+    if (strcmp(key, "type") == 0)
+        request->type = text;
+    else if (strcmp(key, "case") == 0)
+        request->case_name.name = text;
+    else
+        request->ref = text;
+    return TL_OK;
+}
+
+static bool is_known(const char *key)
+{
+    static const char *const keys[] = {"type", "case", "date", "at", "ref", "body"};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (strcmp(key, keys[i]) == 0)
+            return true;
+    return false;
+}
+
 static enum tl_status read_key(struct tl_post_request *request, const char *key,
                                const struct tl_json *value, struct tl_why *why)
 {
     const char *text = tl_json_chars(value);
-    const char **plain = strcmp(key, "type") == 0   ? &request->type
-                         : strcmp(key, "case") == 0 ? &request->case_name.name
-                         : strcmp(key, "ref") == 0  ? &request->ref
-                                                    : NULL;
-    bool body = strcmp(key, "body") == 0;
-    bool date = strcmp(key, "date") == 0;
 
-    if (plain == NULL && !body && !date && strcmp(key, "at") != 0)
+    if (!is_known(key))
         return tl_why_set(why, TL_ERR_USAGE,
                           "unknown key \"%.60s\": an entry has type, case, date, at, ref and body",
                           key);
     if (is_null(value))
         return TL_OK;
-    if (body)
-        request->body = value;
-    else if (text == NULL)
-        return tl_why_set(why, TL_ERR_USAGE, "\"%s\" must be text, in quotes", key);
-    else if (plain != NULL)
-        *plain = text;
-    else
-        return date ? read_date(&request->when, text, why) : read_at(&request->when, text, why);
+    if (strcmp(key, "body") != 0)
+        return text != NULL ? read_text(request, key, text, why)
+                            : tl_why_set(why, TL_ERR_USAGE, "\"%s\" must be text, in quotes", key);
+    request->body = value;
     return TL_OK;
 }
 

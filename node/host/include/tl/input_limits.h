@@ -26,6 +26,9 @@
 #define TL_RESULTS_LINES_MAX 2000000u
 #define TL_CSV_ROW_MAX       65536u /* bytes; also bounds a cell */
 #define TL_CSV_FIELDS_MAX    512u
+/* A list of open items is read into memory. */
+#define TL_OPEN_LIST_ROWS_MAX  1000000u
+#define TL_OPEN_LIST_BYTES_MAX (UINT64_C(2) << 30)
 
 /* ---- workbooks ---- */
 
