@@ -474,6 +474,25 @@ static bool permitted(struct run *r, struct work *w, const struct tl_entry *e)
     return false;
 }
 
+static void take_effect(struct run *r, struct work *w, const struct tl_entry *e,
+                        const union tl_body *body)
+{
+    struct values before;
+
+    if (!tl_vault_entry(e->type)) /* keeping records is no collection activity */
+        floor_raise(r, w, e->value_date);
+    tl_values_take(r, w, &before);
+    if (e->type != TL_ENTRY_AGREEMENT)
+        carry_out(r, w, e, body);
+    TL_INVARIANT(tl_work_ok(w));
+    if (!tl_type_find(e->type)->act)
+        tl_backdate_note(r, w, e, &before);
+    if (w->policy->waiting && w->c.came_on > r->clock.closed_on)
+        tl_case_join(w->policy, &w->c);
+    tl_task_keep(r, w);
+    tl_timers_on_fact(r, w);
+}
+
 void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
                     const union tl_body *body)
 {
@@ -498,22 +517,8 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
         (void)tl_law_admits(r, w, e, body); /* what it broke besides */
     if (tl_run_has(r, FIX_STEP_DISTANCE))   /* what was held back until now happens today */
         w->from_on = r->clock.closed_on + 1;
-    if (may) {
-        struct values before;
-
-        if (!tl_vault_entry(e->type)) /* keeping records is no collection activity */
-            floor_raise(r, w, e->value_date);
-        tl_values_take(r, w, &before);
-        if (e->type != TL_ENTRY_AGREEMENT)
-            carry_out(r, w, e, body);
-        TL_INVARIANT(tl_work_ok(w));
-        if (!tl_type_find(e->type)->act)
-            tl_backdate_note(r, w, e, &before);
-        if (w->policy->waiting && w->c.came_on > r->clock.closed_on)
-            tl_case_join(w->policy, &w->c);
-        tl_task_keep(r, w);
-        tl_timers_on_fact(r, w);
-    }
+    if (may)
+        take_effect(r, w, e, body);
     tl_timers_run(r, w);
     tl_held_wake(w, r->clock.closed_on + 1); /* by what is known now */
     TL_INVARIANT(tl_work_ok(w));

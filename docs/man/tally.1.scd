@@ -273,8 +273,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	NUMBER is an invoice's or a customer's. A customer's payment covers the next installment of a plan, then the
 	oldest undisputed invoices; the rest becomes credit.
-	If a list of open items has lowered the invoice without explanation, the command asks whether that was this
-	payment, so that it does not count twice.
+	If a list of open items has an unexplained decrease or a credit row that could be this payment, the command
+	asks, whatever the date, so that it does not count twice.
 
 *tally pay reverse* NUMBER [AMOUNT] --reason REASON [--ref REF]
 	Take back a payment that bounced or was entered in error.
@@ -287,6 +287,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Type the amount without a minus sign. What exceeds the invoice becomes the customer's credit. A credit memo
 	stays credit until you use \`tally customer apply\` or \`tally customer refund\`.
+	You need not enter a credit memo that the next list will bring. If you do, give its number with --ref; it
+	counts once.
 
 *tally void* INVOICE [--keep-payments]
 	Void an invoice that was issued in error.
@@ -364,7 +366,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	number. The command refuses if the vault has different social security or tax numbers for them.
 
 *tally customer unlink* OTHER
-	Give a linked customer its own number back.
+	Separate a linked customer again.
 
 	Payments and credit that crossed between the two stay where they are.
 
