@@ -2,8 +2,8 @@
 import datetime
 import json
 import os
+import pathlib
 import subprocess
-import tempfile
 
 from consortium import Consortium, expect, sized
 from one_member import written
@@ -85,11 +85,12 @@ def payment(case, ref, amount):
 
 class Program:
     def __init__(self, build, node, handles):
-        self.errors = tempfile.TemporaryFile("w+")
-        self.process = subprocess.Popen(
-            [os.path.join(build, "tests", "e2e", "library_user"), "ipc://" + node.socket, node.consortium.genesis, node.key,
-             os.path.join(node.consortium.base, f"program-{handles}"), str(handles)],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self.errors, text=True)
+        self.errors = pathlib.Path(node.consortium.base, "program.log")
+        with self.errors.open("w") as errors:
+            self.process = subprocess.Popen(
+                [os.path.join(build, "tests", "e2e", "library_user"), "ipc://" + node.socket, node.consortium.genesis,
+                 node.key, os.path.join(node.consortium.base, f"program-{handles}"), str(handles)],
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True)
         self.count, self.heap = 0, 0
 
     def run(self, ops):
@@ -104,8 +105,7 @@ class Program:
     def end(self):
         self.process.stdin.close()
         code = self.process.wait(60)
-        self.errors.seek(0)
-        said = self.errors.read()
+        said = self.errors.read_text()
         expect(code == 0 and not said, f"the program exited with {code} and printed: {said[:6000]}")
 
 
