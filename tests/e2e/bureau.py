@@ -67,6 +67,11 @@ def import_until(consortium, day, rows=None):
     return consortium.agree()["height"]
 
 
+def few(consortium, day, count):
+    """Imports the first debts of the portfolio up to `day`."""
+    import_until(consortium, day, [row for row in portfolio() if int(row["case_id"][1:]) <= count])
+
+
 def write_side(path, rows, rng):
     """A person for each consumer debt; a few have a second one, an employer, another number."""
     columns = ("case,segment,ConsumerAccountNumber,Surname,FirstName,SocialSecurityNumber,DateBirth,ECOACode,"

@@ -28,9 +28,11 @@ def publish(consortium, mode):
 
 def import_debts(consortium):
     """At the small size, debts that were placed only lately: each month with a collection has to be settled."""
+    if sized(False, True):
+        bureau.few(consortium, LAST, 80)
+        return
     late = [row["case_id"] for row in bureau.portfolio() if row["event"] == "open" and "2024-09" <= row["date"] < "2024-11"]
-    chosen = set(sized(late[:24], [f"D{number + 1:05}" for number in range(80)]))
-    bureau.import_until(consortium, LAST, [row for row in bureau.portfolio() if row["case_id"] in chosen])
+    bureau.import_until(consortium, LAST, [row for row in bureau.portfolio() if row["case_id"] in late[:24]])
 
 
 def months(consortium):
