@@ -107,7 +107,8 @@ static enum tl_status report(struct call *call)
     struct tl_report_request request = {.has_since = tl_json_get(call->op, "since") != NULL,
                                         .since = (int32_t)number_of(call, "since"),
                                         .has_until = tl_json_get(call->op, "until") != NULL,
-                                        .until = (int32_t)number_of(call, "until")};
+                                        .until = (int32_t)number_of(call, "until"),
+                                        .source.memory_mib = (uint64_t)number_of(call, "memory")};
     enum tl_status status = tl_report_named(text_of(call, "name"), &request.report, &call->why);
 
     return status == TL_OK ? tl_report(call->ws, &request, call->sink, &call->why) : status;

@@ -20,8 +20,9 @@ rules:
   - {id: remind, citation: ours, stages: [overdue], when: {since: due_on, days: 5}, do: {action_due: reminder}}
 """
 # These replay the whole ledger, so a round has only one.
-REPLAYS = [({"op": "statement", "case": "INV-2"}, ["case", "statement", "INV-2"]),
-           *(({"op": "report", "name": name}, ["report", name]) for name in ("trial-balance", "roll-rates"))]
+REPLAYS = [({"op": "statement", "case": "INV-2"}, ["case", "statement", "INV-2", "--memory", "64"]),
+           *(({"op": "report", "name": name, "memory": 64}, ["report", name, "--memory", "64"])
+             for name in ("trial-balance", "roll-rates"))]
 MAPPING = """format: 1
 name: invoices
 case: {column: invoice, salt: library-test}
@@ -141,7 +142,10 @@ def library(build, rng):
     """Mixed operations on one handle, and on four in threads, answer as `tally` does, with flat memory."""
     each_round = sized(600, 10_000) // ROUNDS
     paid = []
-    with Consortium(build, members=(("creditor", "creditor,bureau,admin"),)) as consortium:
+    consortium = Consortium(build, members=(("creditor", "creditor,bureau,admin"),))
+    # Answers name their height, so no empty block may come between two of them.
+    consortium.genesis_options = ("--config", written(consortium["creditor"], "plan.yaml", "heartbeat_ms: 3600000\n"))
+    with consortium:
         node = consortium.start()["creditor"]
         fill(node)
         for handles in (1, 4):
