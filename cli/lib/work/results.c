@@ -604,7 +604,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
     struct reading *r = tl_mem_new(1, sizeof *r);
     const struct tl_table_wants wants = {.listener = results->listener,
                                          .sheet = results->sheet,
-                                         .style = {NULL, '.'},
+                                         .style = {.point = '.'},
                                          .lines_max = TL_RESULTS_LINES_MAX,
                                          .names = names,
                                          .context = results};
