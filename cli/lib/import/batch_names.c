@@ -49,6 +49,14 @@ void tl_batch_names_add(struct tl_batch_names *names, const struct tl_map_result
     names->item[names->count++] = name;
 }
 
+struct tl_bytes tl_batch_names_number(const struct tl_batch_names *names, const struct tl_id *id)
+{
+    for (size_t i = 0; i < names->count; i++)
+        if (memcmp(names->item[i].case_id.b, id->b, TL_ID_BYTES) == 0)
+            return tl_bytes(names->bytes + names->item[i].at, names->item[i].number_len);
+    return TL_BYTES_NONE;
+}
+
 void tl_batch_names_free(struct tl_batch_names *names)
 {
     if (names->bytes != NULL)

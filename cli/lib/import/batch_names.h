@@ -34,6 +34,8 @@ struct tl_batch_names {
 /* tl_batch_names_add takes what a row says.  The functions below order the names again. */
 void tl_batch_names_add(struct tl_batch_names *names, const struct tl_map_result *row);
 void tl_batch_names_free(struct tl_batch_names *names);
+/* tl_batch_names_number searches them all for a case's account number; empty if there is none. */
+struct tl_bytes tl_batch_names_number(const struct tl_batch_names *names, const struct tl_id *id);
 
 /* tl_batch_names_keep stores them, for a file that is not being imported. */
 TL_MUST_USE enum tl_status tl_batch_names_keep(struct tl_batch_names *names,

@@ -51,6 +51,7 @@ static const struct tl_column sums[] = {
 static const struct tl_column examples[] = {TL_COLUMN("line", "line", NUMBER),
                                             TL_COLUMN("type", "for example", WORD),
                                             TL_COLUMN("date", "date", DATE),
+                                            TL_COLUMN("number", "account number", TEXT),
                                             TL_COLUMN("ref", "reference", TEXT),
                                             TL_COLUMN("what", "details", TEXT, .in = TL_IN_JSON),
                                             TL_COLUMN("words", "details", TEXT, .in = TL_IN_TABLE),

@@ -176,6 +176,8 @@ static struct tl_json *example(const struct tl_batch *batch, size_t i, uint16_t 
     shown = tl_show_leaf(NULL, 0, tl_buf_bytes(&buf));
     tl_mem_free(memory);
     tl_json_set_int(row, "line", batch->item[i].line);
+    tl_json_set(row, "number",
+                tl_json_text(tl_batch_names_number(&batch->names, &batch->item[i].case_id)));
     if (shown == NULL)
         return row;
     tl_show_summary(shown);
