@@ -1,5 +1,8 @@
 """An amount is posted in its debt's currency and decimals or not at all, and a suggested mapping hides account numbers."""
+import contextlib
 import json
+import os
+import sqlite3
 
 from consortium import expect
 from office import Clerk, Office, day
@@ -41,6 +44,7 @@ def owed(clerk, number):
 def decimals(ann):
     debts(ann, "yen", "JPY", (6001, 6002), 900000)
     debts(ann, "usd", "USD", (5001, 5002), "900.50")
+    expect("INV-6001" in ann.run("import", "yen.csv", "--map", "yen.yaml", "--dry-run"), "the examples name no debt")
     load(ann, "yen")
     load(ann, "usd")
     found, mapping = suggest(ann, "p", BANK + f"{day(-3)},WIRE INV-6002,5000,T5\n{day(-3)},WIRE INV-6002,700,T6\n", "--map", "yen.yaml")
@@ -90,6 +94,15 @@ def references(ann):
     expect("INV-5001" not in json.dumps(ann.ask("case", "history", "INV-5001")), "the account number is on the ledger")
 
 
+def lost_numbers(office, ann):
+    """The records as a backup from before the import has them."""
+    case = ann.ask("case", "show", "INV-5002")["case"]
+    with contextlib.closing(sqlite3.connect(os.path.join(office["acme"].dir, "records", "records.db"))) as base, base:
+        expect(base.execute("DELETE FROM label WHERE case_id = ?", (case,)).rowcount == 1, "no label to lose")
+    expect(ann.ask("case", "show", "INV-5002")["case"] == case, "the member's salt does not find the case")
+    ann.run("case", "show", "INV-5999", code=2)
+
+
 def import_money(build, rng):
     with Office(build) as office:
         office.start()
@@ -97,6 +110,7 @@ def import_money(build, rng):
         decimals(ann)
         currencies(ann)
         references(ann)
+        lost_numbers(office, ann)
         debts(ann, "own", "USD", (1,), "1.00", "acme-trade")
         expect("consumer debts" in ann.said, "the class is assumed without a warning")
         ann.run("submit", "ADJUSTMENT", "--case", "INV-5001", "--date", day(-1), "--set", "bucket=principal", "--set",

@@ -213,8 +213,10 @@ bool tl_map_declared(const struct tl_map *map, struct tl_bytes column);
 void tl_map_commit(struct tl_hash *out, struct tl_bytes salt, const char *what,
                    struct tl_bytes text);
 
-/* tl_map_case_id derives a case's id: SHA-256 over salt and source value under
+/* tl_map_salted_id derives a case's id: SHA-256 over salt and source value under
  * "tallystick/import-case/v1", cut to 16 bytes. */
+void tl_map_salted_id(struct tl_id *out, struct tl_bytes salt, struct tl_bytes source);
+/* tl_map_case_id gives that id, or the case that the member's records know by the value. */
 void tl_map_case_id(struct tl_id *out, const struct tl_map *map, struct tl_bytes source);
 
 /* tl_map_case_of gives the salt too.  Without `look_up` it ignores the member's records. */

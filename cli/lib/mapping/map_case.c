@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-static void id_make(struct tl_id *out, const struct tl_map *map, struct tl_bytes source)
+void tl_map_salted_id(struct tl_id *out, struct tl_bytes salt, struct tl_bytes source)
 {
     uint8_t memory[4096]; /* what is longer comes from a cell, clean already */
     struct tl_buf clean = tl_buf(memory, sizeof memory);
@@ -16,8 +16,8 @@ static void id_make(struct tl_id *out, const struct tl_map *map, struct tl_bytes
     struct tl_hash hash;
 
     tl_hasher_domain(&hasher, "tallystick/import-case/v1");
-    tl_hasher_u64(&hasher, map->salt_len);
-    tl_hasher_put(&hasher, tl_bytes(map->salt, map->salt_len));
+    tl_hasher_u64(&hasher, salt.len);
+    tl_hasher_put(&hasher, salt);
     text = tl_word_clean(&clean, source);
     tl_hasher_put(&hasher, clean.full ? source : text);
     tl_hasher_done(&hasher, &hash);
@@ -28,7 +28,7 @@ struct tl_map_case tl_map_case_of(const struct tl_map *map, struct tl_bytes numb
 {
     struct tl_map_case found = {.salt = tl_bytes(map->salt, map->salt_len)};
 
-    id_make(&found.id, map, number);
+    tl_map_salted_id(&found.id, found.salt, number);
     if (look_up && map->known.find != NULL)
         map->known.find(map->known.host, number, &found);
     return found;

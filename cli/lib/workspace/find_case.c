@@ -80,6 +80,20 @@ static enum tl_status search_short(struct found *found, struct tl_workspace *ws,
     return status;
 }
 
+/* Records restored from a backup lack the numbers of the cases that were opened after it. */
+static enum tl_status search_salts(struct found *found, struct tl_workspace *ws, const char *word,
+                                   struct tl_why *why)
+{
+    struct tl_id id[2];
+
+    if (tl_workspace_connect(ws, &(struct tl_why){0}) != TL_OK)
+        return TL_OK;
+    found->count = tl_workspace_derived(ws, tl_bytes_str(word), id);
+    for (size_t i = 0; i < found->count; i++)
+        tl_hex(found->id[i], tl_bytes(id[i].b, TL_ID_BYTES));
+    return tl_db_status(ws->records.db, why);
+}
+
 static enum tl_status by_number(struct tl_workspace *ws, const char *word, struct tl_id *id,
                                 struct tl_why *why)
 {
@@ -93,6 +107,8 @@ static enum tl_status by_number(struct tl_workspace *ws, const char *word, struc
         status = search_ledger(&found, ws, word, why);
     else if (status == TL_OK && found.count == 0)
         status = search_short(&found, ws, word, why);
+    if (status == TL_OK && found.count == 0)
+        status = search_salts(&found, ws, word, why);
     if (status != TL_OK)
         return status;
     if (found.count > 1)

@@ -126,6 +126,11 @@ static bool opens_cases(const struct tl_map *map)
     return false;
 }
 
+static void member_salt(struct tl_hash *salt, const struct tl_workspace *ws, struct tl_bytes source)
+{
+    tl_records_derive(salt, tl_bytes(ws->place.key, sizeof ws->place.key), "salt", source);
+}
+
 static enum tl_status give_salt(struct tl_workspace *ws, struct tl_map *map, struct tl_why *why)
 {
     struct tl_hash salt;
@@ -139,7 +144,7 @@ static enum tl_status give_salt(struct tl_workspace *ws, struct tl_map *map, str
         return tl_why_set(why, TL_ERR_USAGE,
                           "the mapping uses the member's salt, which only the member's own node "
                           "gives, from release 0.3.0 on, to a key with the submit or vault right");
-    tl_records_derive(&salt, tl_bytes(ws->place.key, sizeof ws->place.key), "salt", map->source);
+    member_salt(&salt, ws, map->source);
     tl_mem_free(map->salt);
     map->salt = (uint8_t *)tl_mem_copy((const char *)salt.b, sizeof salt.b);
     map->salt_len = sizeof salt.b;
@@ -185,4 +190,51 @@ enum tl_status tl_workspace_map_for_import(struct tl_workspace *ws, struct tl_ma
     map->labels_seen = tl_labels_last(&ws->records);
     give_cases(ws, map, true);
     return TL_OK;
+}
+
+/* ---- numbers that the records have lost ---- */
+
+/* Each costs a question to the node. */
+#define SALTS_MAX 64u
+
+struct guesses {
+    const struct tl_workspace *ws;
+    struct tl_bytes number;
+    struct tl_id id[SALTS_MAX];
+    size_t count;
+};
+
+static bool guess(void *host, const struct tl_label *label)
+{
+    struct guesses *g = host;
+    struct tl_bytes salt = label->salt;
+    struct tl_hash derived;
+    struct tl_id id;
+
+    if (label->learned || (salt.len == 0 && !g->ws->place.has_key))
+        return true;
+    if (salt.len == 0) {
+        member_salt(&derived, g->ws, label->source);
+        salt = tl_bytes(derived.b, sizeof derived.b);
+    }
+    tl_map_salted_id(&id, salt, g->number);
+    for (size_t i = 0; i < g->count; i++)
+        if (memcmp(g->id[i].b, id.b, TL_ID_BYTES) == 0)
+            return true;
+    g->id[g->count++] = id;
+    return g->count < SALTS_MAX;
+}
+
+size_t tl_workspace_derived(struct tl_workspace *ws, struct tl_bytes number, struct tl_id id[2])
+{
+    struct guesses g = {.ws = ws, .number = number};
+    size_t count = 0;
+
+    (void)guess(&g, &(struct tl_label){0});
+    tl_labels_after(&ws->records, 0, &(struct tl_label_visitor){guess, &g});
+    /* An erased number has a label still, and must stay unknown. */
+    for (size_t i = 0; i < g.count && count < 2; i++)
+        if (!tl_label_is_there(&ws->records, &g.id[i]) && tl_on_ledger_has(ws->client, &g.id[i]))
+            id[count++] = g.id[i];
+    return count;
 }

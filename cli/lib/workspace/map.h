@@ -19,6 +19,10 @@ TL_MUST_USE enum tl_status tl_workspace_map(struct tl_workspace *ws, struct tl_m
 TL_MUST_USE enum tl_status tl_workspace_map_for_import(struct tl_workspace *ws, struct tl_map *map,
                                                        struct tl_why *why);
 
+/* tl_workspace_derived gives up to two cases that the node has and whose ids are made of `number`
+ * and a salt that the member has used.  The workspace must be connected and its records open. */
+size_t tl_workspace_derived(struct tl_workspace *ws, struct tl_bytes number, struct tl_id id[2]);
+
 struct tl_label;
 /* tl_map_shares_numbers: equal numbers in the mapping's files and in the label are one debt. */
 bool tl_map_shares_numbers(const struct tl_map *map, const struct tl_label *label);
