@@ -264,6 +264,9 @@ static bool move_below(struct tl_grid *grid, size_t c)
 {
     size_t group = 0;
 
+    /* The other amounts add up without a zero. */
+    if (grid->column[c].rank == 0 && worth_of(grid, c) == WORTH_ZERO)
+        return false;
     for (size_t k = 0; k < grid->columns; k++)
         group += belong_together(grid, c, k) ? 1u : 0u;
     if (group < (grid->column[c].cells == 1 ? 1u : 2u))
