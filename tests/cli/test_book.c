@@ -217,7 +217,7 @@ static void dates_since_1904_in_the_readers_own_form(void **state)
     workbook("<workbookPr date1904=\"1\"/>", ONE_SHEET);
     part("xl/worksheets/sheet1.xml",
          SHEET(HEAD("1") ROW("2", VALUE("A2", "s=\"1\"", "44138") VALUE("B2", "", "1250.5"))));
-    assert_int_equal(read_as((struct tl_table_wants){.style = {"%d.%m.%Y", ','}}), TL_OK);
+    assert_int_equal(read_as((struct tl_table_wants){.style = {"%d.%m.%Y", ',', NULL}}), TL_OK);
     assert_string_equal(said, "1:case|balance;2:04.11.2024|1250,5;");
 }
 
