@@ -72,6 +72,32 @@ static void match(struct tl_list_mark *mark, const struct tl_list_mark *other)
     d->booked_on = other->debt;
 }
 
+/* `set` has a bit for each part. */
+static bool adds_up(int64_t minor, struct tl_list_mark *const part[], size_t parts, uint32_t set)
+{
+    for (size_t i = 0; i < parts && minor >= 0; i++)
+        minor -= (set >> i & 1u) != 0 ? part[i]->minor : 0;
+    return minor == 0;
+}
+
+static bool match_some(struct tl_list_mark *one, struct tl_list_mark *const part[], size_t parts)
+{
+    uint32_t set = 1;
+
+    while (set < 1u << parts && !adds_up(one->minor, part, parts, set))
+        set++;
+    if (set == 1u << parts)
+        return false;
+    for (size_t i = 0; i < parts; i++) {
+        if ((set >> i & 1u) == 0)
+            continue;
+        match(part[i], one);
+        if (!one->matched || part[i]->debt != one->debt)
+            match(one, part[i]);
+    }
+    return true;
+}
+
 /* Matches `one` with marks of the other side that add up to it; `several`: with more than one. */
 static bool match_sum(const struct group *g, struct tl_list_mark *one, bool several)
 {
@@ -90,22 +116,7 @@ static bool match_sum(const struct group *g, struct tl_list_mark *one, bool seve
         if (several && other->minor < one->minor && parts < COMBINED_MAX && is_free(other))
             part[parts++] = other;
     }
-    for (uint32_t set = 1; set < 1u << parts; set++) {
-        int64_t left = one->minor;
-
-        for (size_t i = 0; i < parts && left >= 0; i++)
-            left -= (set >> i & 1u) != 0 ? part[i]->minor : 0;
-        for (size_t i = 0; i < parts && left == 0; i++) {
-            if ((set >> i & 1u) == 0)
-                continue;
-            match(part[i], one);
-            if (!one->matched || part[i]->debt != one->debt)
-                match(one, part[i]);
-        }
-        if (left == 0)
-            return true;
-    }
-    return false;
+    return match_some(one, part, parts);
 }
 
 /* Any number of shares against any number of decreases, if the totals are equal. */
