@@ -8,11 +8,11 @@
 #include "base/mem.h"
 #include "base/url.h"
 #include "epoch_walk.h"
+#include "nng_start.h"
 #include "tl/clock.h"
 
 #include <nng/nng.h>
 #include <nng/protocol/reqrep0/req.h>
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
@@ -429,24 +429,13 @@ static enum tl_status reach(struct tl_client *client, struct tl_why *why)
     return status == TL_ERR_CERTIFICATE ? TL_ERR_UNREACHABLE : status;
 }
 
-/* nng sets itself up at its first use, behind a flag that it reads without a lock.  If this socket
- * fails, the client's own reports the cause. */
-static void start_nng(void)
-{
-    nng_socket socket;
-
-    if (nng_req0_open(&socket) == 0)
-        (void)nng_close(socket);
-}
-
 enum tl_status tl_client_open(struct tl_client **out, const struct tl_client_config *config,
                               struct tl_why *why)
 {
-    static pthread_once_t once = PTHREAD_ONCE_INIT;
     struct tl_client *client = tl_mem_new(1, sizeof *client);
     enum tl_status status;
 
-    TL_CHECK(pthread_once(&once, start_nng) == 0);
+    tl_nng_start();
     *out = NULL;
     client->config = *config;
     client->body = tl_mem_new(TL_API_BYTES_MAX, 1);
