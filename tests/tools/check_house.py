@@ -46,7 +46,8 @@ DOORS = {
     "msgpack": {"ledger/bytes/codec_write.c"},
     # Peers, API server, API client, and the TLS pin they share.
     "nng/": {"node/net/stream.c", "node/net/hangup.h", "node/net/hangup.c", "node/net/earshot.h", "node/net/earshot.c",
-             "node/net/api_socket.c", "cli/lib/client/client.c", "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
+             "node/net/api_socket.c", "cli/lib/client/client.c", "cli/lib/client/nng_start.c",
+             "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
     "jansson": {"cli/lib/base/json.c"},
     "sqlite3.h": {"cli/lib/db/db_sqlite.c"},
     "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},
