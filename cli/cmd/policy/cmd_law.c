@@ -1,4 +1,5 @@
 /* Tables of law: checked, put on the ledger, adopted by the members together, shown. */
+#include "approve.h"
 #include "base/mem.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
@@ -205,22 +206,10 @@ static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
 
 static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_body_approve body;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
+    static const struct tl_approval approval = {TL_ENTRY_LAW_APPROVE, "the state rule tables",
+                                                "see: tally law show"};
 
-    if (status != TL_OK)
-        return status;
-    if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
-        return tl_failed(why, TL_ERR_USAGE, "see: tally law show",
-                         "'%s' is not a valid change hash: expected 64 hex digits",
-                         call->args.word[0]);
-    status = tl_workspace_connect(call->ws, why);
-    if (status != TL_OK)
-        return status;
-    status = tl_submit_today(call->ws->client, TL_ENTRY_LAW_APPROVE, NULL, &body, why);
-    return status == TL_OK ? 0
-                           : tl_failed(why, status, "see: tally law show",
-                                       "cannot approve the state rule tables: %s", why->text);
+    return tl_approve(call, &approval, why);
 }
 
 /* ---- what is there --------------------------------------------------------- */

@@ -1,4 +1,5 @@
 /* Policies that the members adopt together: proposing, approving, what is open. */
+#include "approve.h"
 #include "base/mem.h"
 #include "client/names.h"
 #include "client/requests.h"
@@ -112,22 +113,10 @@ static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
 
 static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_body_approve body;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
+    static const struct tl_approval approval = {TL_ENTRY_POLICY_APPROVE, "the policy",
+                                                "see: tally policy changes"};
 
-    if (status != TL_OK)
-        return status;
-    if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
-        return tl_failed(why, TL_ERR_USAGE, "see: tally policy changes",
-                         "'%s' is not a valid change hash: expected 64 hex digits",
-                         call->args.word[0]);
-    status = tl_workspace_connect(call->ws, why);
-    if (status != TL_OK)
-        return status;
-    status = tl_submit_today(call->ws->client, TL_ENTRY_POLICY_APPROVE, NULL, &body, why);
-    return status == TL_OK ? 0
-                           : tl_failed(why, status, "see: tally policy changes",
-                                       "cannot approve the policy: %s", why->text);
+    return tl_approve(call, &approval, why);
 }
 
 static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
