@@ -277,7 +277,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	asks, whatever the date, so that it does not count twice.
 
 *tally pay reverse* NUMBER [AMOUNT] --reason REASON [--ref REF]
-	Take back a payment that bounced or was entered in error.
+	Reverse a payment that bounced or was entered in error.
 
 	If several payments fit, the command lists them. Name the customer to reverse a payment that went to several
 	invoices. Here --ref is the payment's reference.
@@ -373,8 +373,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally customer similar*
 	Suggest customers that may be one.
 
-	Compares the names, addresses, emails and tax numbers of customers with open debts. It links nobody. The vault
-	logs each read.
+	Compares the names, addresses, emails and tax numbers of customers with open debts. It makes no links. The
+	vault logs each read.
 
 ## LOOK UP CASES
 

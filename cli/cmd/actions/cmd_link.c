@@ -62,7 +62,7 @@ const struct tl_cmd tl_cmd_customer_similar = {
     .usage = "",
     .summary = "suggest customers that may be one",
     .more = "Compares the names, addresses, emails and tax numbers of customers with open debts. "
-            "It links nobody. The vault logs each read.",
+            "It makes no links. The vault logs each read.",
     .example = "tally customer similar",
     .options = customer_similar_options,
     .hints = tl_target_hints,

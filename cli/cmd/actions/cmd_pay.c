@@ -81,7 +81,7 @@ static enum tl_status act_pay_reverse(struct tl_call *call, struct tl_why *why)
 const struct tl_cmd tl_cmd_pay_reverse = {
     .name = "pay reverse",
     .usage = "NUMBER [AMOUNT] --reason REASON [--ref REF]",
-    .summary = "take back a payment that bounced or was entered in error",
+    .summary = "reverse a payment that bounced or was entered in error",
     .more = "If several payments fit, the command lists them. Name the customer to reverse a "
             "payment that went to several invoices. Here --ref is the payment's reference.",
     .example = "tally pay reverse INV-1001 --ref CHK-2041 --reason bounced",

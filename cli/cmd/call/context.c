@@ -173,7 +173,8 @@ enum tl_status tl_context_save(const struct tl_context *context,
         return status;
     if (!tl_context_path(path, places, whose, context->name) ||
         !tl_path_join(folder, sizeof folder, places->folder[whose], "contexts"))
-        return tl_why_set(why, TL_ERR_USAGE, "there is no folder for it: HOME is not set");
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "cannot find the configuration folder: HOME is not set");
     to = open_memstream(&text, &len);
     if (to == NULL)
         tl_mem_out();
@@ -223,7 +224,8 @@ enum tl_status tl_context_choose(const struct tl_context_places *places,
     enum tl_status status;
 
     if (!choice_path(path, places, whose))
-        return tl_why_set(why, TL_ERR_USAGE, "there is no folder for it: HOME is not set");
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "cannot find the configuration folder: HOME is not set");
     if (name == NULL)
         return tl_file_remove(path, why);
     (void)snprintf(line, sizeof line, "%s\n", name);

@@ -59,7 +59,7 @@ static enum tl_status members_find(struct between *between, struct tl_client *cl
         return tl_why_field(why, TL_ERR_NOT_FOUND, "with", "no member has this key");
     if (status == TL_OK && with != NULL &&
         tl_genesis_find(names, tl_bytes_str(with), &between->other) < 0)
-        return tl_why_field(why, TL_ERR_USAGE, "with", "there is no member '%s'", with);
+        return tl_why_field(why, TL_ERR_USAGE, "with", "unknown member '%s'", with);
     return status;
 }
 

@@ -137,7 +137,7 @@ static enum tl_status holder_find(struct listing *l, const struct tl_genesis *na
     int index = id != NULL ? tl_genesis_find(names, tl_bytes_str(id), &member) : UINT8_MAX;
 
     if (index < 0)
-        return tl_why_field(l->why, TL_ERR_USAGE, "holder", "there is no member '%s'", id);
+        return tl_why_field(l->why, TL_ERR_USAGE, "holder", "unknown member '%s'", id);
     l->holder = (uint8_t)index;
     return TL_OK;
 }

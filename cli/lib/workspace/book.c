@@ -25,7 +25,8 @@ enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *wh
     const char *folder = beside ? ws->place.folder : ws->config.data_dir;
 
     if (folder == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "data_dir", "there is no folder for it");
+        return tl_why_field(why, TL_ERR_USAGE, "data_dir",
+                            "no data folder is set for the reporting database");
     tl_hex(ledger, tl_bytes(ws->genesis.chain_id.b, NAME_BYTES));
     tl_hex(key, tl_bytes(ws->key.pub.b, NAME_BYTES));
     (void)snprintf(name, sizeof name, "book-%s-%s.db", ledger, key);

@@ -108,7 +108,8 @@ static enum tl_status apart_path(struct tl_workspace *ws, char out[TL_PATH_MAX],
     const struct tl_records_owner owner = owner_of(ws);
 
     if (ws->config.data_dir == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "data_dir", "there is no folder for them");
+        return tl_why_field(why, TL_ERR_USAGE, "data_dir",
+                            "no data folder is set for the member's records");
     if (!tl_takeover_apart_path(out, ws->config.data_dir, &owner))
         return tl_why_set(why, TL_ERR_LIMIT, "the path of their folder is too long");
     return tl_dir_make(ws->config.data_dir, TL_FILE_SECRET, why);
