@@ -268,6 +268,29 @@ static void totals_are_checked(void **state)
     remembered = NULL;
 }
 
+/* The row's invoice would look paid, or smaller. */
+static void a_cut_in_the_last_row_is_noticed(void **state)
+{
+    static const char *const files[] = {
+        HEAD
+        "Balance\nA-1,Oak,2026-03-14,5.00\nA-2,Elm,2026-03-14,7.50\nA-3,Ash,2026-03-14,6250.75",
+        "Invoice,Customer,Balance,Due Date\n1,Oak,5.00,03/14/2026\n2,Elm,7.50,03/14/2026\n"
+        "3,Ash,6.25,03/24/2026"};
+
+    (void)state;
+    for (size_t i = 0; i < 2; i++) {
+        char text[256];
+
+        assert_int_equal(read_text(files[i], NULL), TL_OK);
+        assert_int_not_equal(list.totals.tie, TL_TIE_CUT_OFF);
+        for (int len = (int)strlen(files[i]) - 1; files[i][len - 1] != '\n'; len--) {
+            (void)snprintf(text, sizeof text, "%.*s", len, files[i]);
+            if (read_text(text, NULL) == TL_OK && list.totals.tie != TL_TIE_CUT_OFF)
+                fail_msg("taken as whole: %s", text);
+        }
+    }
+}
+
 static void currencies_are_the_files_own(void **state)
 {
     (void)state;
@@ -333,6 +356,7 @@ int main(void)
         cmocka_unit_test(doubts_are_questions),
         cmocka_unit_test(refusals_name_the_cause),
         cmocka_unit_test(totals_are_checked),
+        cmocka_unit_test(a_cut_in_the_last_row_is_noticed),
         cmocka_unit_test(currencies_are_the_files_own),
         cmocka_unit_test(keys_hold_from_week_to_week),
         cmocka_unit_test(addresses_come_from_their_own_file),

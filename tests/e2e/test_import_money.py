@@ -94,6 +94,16 @@ def references(ann):
     expect("INV-5001" not in json.dumps(ann.ask("case", "history", "INV-5001")), "the account number is on the ledger")
 
 
+def cut_off(ann):
+    """A download that stopped in the last amount must not open a debt of 62.00."""
+    rows = "".join(f"INV-{n},C{n},Example Works,{day(-25)},{day(5)},6250.75\n" for n in (9101, 9102, 9103))
+    (ann.home / "cut.csv").write_text(INVOICES + rows[:-6])
+    expect(load(ann, "cut", "usd", code=8)["rejected"] == 1, "the cut row is not quarantined")
+    (ann.home / "cut.csv").write_text(INVOICES + rows[:-1])
+    load(ann, "cut", "usd")
+    expect(owed(ann, 9103) == 625075, "the whole file, without its last line end")
+
+
 def lost_numbers(office, ann):
     """The records as a backup from before the import has them."""
     case = ann.ask("case", "show", "INV-5002")["case"]
@@ -110,6 +120,7 @@ def import_money(build, rng):
         decimals(ann)
         currencies(ann)
         references(ann)
+        cut_off(ann)
         lost_numbers(office, ann)
         debts(ann, "own", "USD", (1,), "1.00", "acme-trade")
         expect("consumer debts" in ann.said, "the class is assumed without a warning")

@@ -80,9 +80,11 @@ static struct tl_bytes without_line_end(const uint8_t *text, size_t len)
 static void row_done(struct reader *r)
 {
     struct tl_bytes field[TL_CSV_FIELDS_MAX];
-    struct tl_csv_row row = {r->row_line, r->count, field, without_line_end(r->raw, r->raw_len)};
+    struct tl_csv_row row = {r->row_line, r->count, field, without_line_end(r->raw, r->raw_len),
+                             false};
     size_t from = 0;
 
+    row.unended = row.raw.len == r->raw_len;
     for (size_t i = 0; i < r->count; i++) {
         field[i] = tl_bytes(r->cell + from, r->end[i] - from);
         from = r->end[i];
@@ -115,7 +117,7 @@ static void row_bad(struct reader *r, const char *why)
     size_t len = r->raw_len;
     const uint8_t *cut = memchr(r->raw, '\n', len);
     size_t first = cut != NULL ? (size_t)(cut - r->raw) + 1u : len;
-    struct tl_csv_row row = {r->row_line, 0, NULL, without_line_end(r->raw, first)};
+    struct tl_csv_row row = {r->row_line, 0, NULL, without_line_end(r->raw, first), false};
     unsigned char delimiter = csv_get_delim(&r->parser);
 
     (void)memcpy(rest, r->raw, len);

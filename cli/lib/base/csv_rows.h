@@ -21,6 +21,7 @@ struct tl_csv_row {
     size_t count;
     const struct tl_bytes *field;
     struct tl_bytes raw; /* as in the file, without its line end */
+    bool unended;        /* the file ends without a line end after it */
 };
 
 struct tl_csv_sink {

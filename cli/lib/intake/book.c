@@ -268,7 +268,7 @@ static void row_end(struct reading *r)
 {
     struct tl_bytes field[TL_CSV_FIELDS_MAX];
     struct tl_buf raw = tl_buf(r->raw, sizeof r->raw);
-    struct tl_csv_row row = {r->line, r->count, field, TL_BYTES_NONE};
+    struct tl_csv_row row = {r->line, r->count, field, TL_BYTES_NONE, false};
     size_t from = 0;
 
     r->widest = r->count > r->widest ? r->count : r->widest;

@@ -48,6 +48,7 @@ struct tl_table_found {
     size_t header_line; /* 0: no row names a wanted column, the first one is given */
     size_t passed;      /* totals and notes behind the header */
     size_t passed_line; /* the first of them */
+    bool cut;           /* the last row looks cut off; unless `whole`, it was given as a bad row */
 };
 
 /* tl_table_read feeds the rows to the sink until it answers other than TL_OK.  `why` says

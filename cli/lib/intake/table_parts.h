@@ -2,6 +2,7 @@
 #ifndef TL_TABLE_PARTS_H
 #define TL_TABLE_PARTS_H
 
+#include "cut.h"
 #include "table.h"
 #include "total.h"
 
@@ -28,6 +29,7 @@ struct tl_table_rows {
     const struct tl_text *text;  /* NULL: a workbook */
     struct tl_total_table table; /* no columns: the header is still to come */
     uint64_t header;             /* a sum of its text: long lists repeat it on each page */
+    struct tl_cut cut;
 };
 /* tl_table_lines_check returns TL_ERR_LIMIT when the reader takes fewer than `lines`. */
 TL_MUST_USE enum tl_status tl_table_lines_check(const struct tl_table_wants *wants, size_t lines,

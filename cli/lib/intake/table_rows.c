@@ -69,7 +69,7 @@ static void header_take(struct tl_table_rows *r, const struct tl_csv_row *row)
     r->table.columns = row->count;
     r->header = tl_fnv(TL_FNV_START, row->raw);
     for (size_t i = 0; i < row->count; i++) {
-        const struct tl_csv_row alone = {row->line, 1, &row->field[i], row->field[i]};
+        const struct tl_csv_row alone = {row->line, 1, &row->field[i], row->field[i], false};
 
         r->table.wanted[i] = r->wants->names(r->wants->context, &alone) > 0;
     }
@@ -117,6 +117,12 @@ enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
         if (r->found->passed++ == 0)
             r->found->passed_line = row->line;
         return TL_OK;
+    } else if (r->text != NULL && tl_cut_see(&r->cut, row, r->table.columns)) {
+        r->found->cut = true;
+        if (!r->wants->whole)
+            return r->sink->bad(r->sink->context, row,
+                                "the file may be cut off in this row; if it is whole, add a line "
+                                "break at its end");
     }
     return give(r, row);
 }

@@ -180,6 +180,7 @@ enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const cha
     tl_mem_free(l.scratch);
     if (status != TL_OK)
         return status;
+    cells->cut = l.found.cut;
     if (l.found.header_line == 0 || cells->titles >= l.count)
         return tl_why_set(why, TL_ERR_ENCODING,
                           "no row names its columns; export it with the column headings");

@@ -41,6 +41,7 @@ struct tl_cells {
     size_t titles;
     const struct tl_cells_row *rows;
     size_t count;
+    bool cut; /* the last of them looks cut off */
     size_t sampled;
     size_t dated;
     struct tl_cells_column *column;
