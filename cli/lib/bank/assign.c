@@ -231,6 +231,10 @@ static const struct tl_choice *candidate_of(struct assigning *a)
     if (choice == NULL)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "inbox", "the entry has no candidate %u",
                          (unsigned)number);
+    else if (a->request->stamp != NULL &&
+             strcmp(a->request->stamp, tl_choice_stamp(choice).text) != 0)
+        tl_deciding_fail(&a->d, TL_ERR_STALE, "inbox",
+                         "the suggestion has changed since it was shown");
     else if (strcmp(choice->reason, tl_item_no_payment) == 0)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "no_payment",
                          "that candidate has no payment to reverse");

@@ -71,6 +71,9 @@ void tl_banking_unseal(struct tl_banking *b, const char *row, const struct tl_ce
                        const char **const *texts, size_t count);
 /* The items of those days, and with `open_too` all that are not done. */
 void tl_banking_load_items(struct tl_banking *b, int32_t from_on, int32_t to_on, bool open_too);
+/* The items that a clause such as " WHERE e.id = ?" selects. */
+void tl_banking_load_where(struct tl_banking *b, const char *where, const struct tl_cell *cells,
+                           size_t count);
 void tl_banking_write_item(struct tl_banking *b, const struct tl_item *item);
 void tl_banking_write_pauses(struct tl_banking *b);
 
@@ -122,6 +125,13 @@ TL_MUST_USE enum tl_status tl_banking_settle_debits(struct tl_banking *b, struct
 extern const struct tl_column tl_bank_entry_columns[];
 /* The caller owns the row. */
 struct tl_json *tl_banking_row(const struct tl_banking *b, const struct tl_item *item);
+/* The same with its candidates. */
+struct tl_json *tl_banking_inbox_row(const struct tl_banking *b, const struct tl_item *item);
+/* Changes when the choice would do something else. */
+struct tl_choice_stamp {
+    char text[17];
+};
+struct tl_choice_stamp tl_choice_stamp(const struct tl_choice *choice);
 /* It was decided in this operation. */
 bool tl_item_is_news(const struct tl_item *item);
 

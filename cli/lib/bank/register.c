@@ -151,24 +151,33 @@ static bool take_share(void *host, const struct tl_db_row *row)
     return true;
 }
 
-#define WANTED                                                                                     \
-    " WHERE (e.booked_on >= ? AND e.booked_on <= ?) OR (? <> 0 AND e.state IN ('waiting',"         \
-    " 'posting', 'undoing'))"
+void tl_banking_load_where(struct tl_banking *b, const char *where, const struct tl_cell *cells,
+                           size_t count)
+{
+    struct reading r = {.b = b};
+    char sql[1024];
+
+    (void)snprintf(sql, sizeof sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
+    tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_item, &r});
+    tl_banking_order_ids(b);
+    (void)snprintf(
+        sql, sizeof sql,
+        "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
+        " s.named, s.other FROM bank_entry e JOIN bank_share s ON s.entry = e.id%s"
+        " ORDER BY s.entry, s.choice, s.place DESC",
+        where);
+    tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_share, &r});
+}
 
 void tl_banking_load_items(struct tl_banking *b, int32_t from_on, int32_t to_on, bool open_too)
 {
     const struct tl_cell cells[] = {tl_cell_int(from_on), tl_cell_int(to_on),
                                     tl_cell_int(open_too)};
-    struct reading r = {.b = b};
 
-    tl_db_each(b->records->db, "SELECT " ENTRY_COLUMNS " FROM bank_entry e" WANTED, cells, 3,
-               &(struct tl_db_visitor){take_item, &r});
-    tl_banking_order_ids(b);
-    tl_db_each(b->records->db,
-               "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
-               " s.named, s.other FROM bank_entry e JOIN bank_share s ON s.entry = e.id" WANTED
-               " ORDER BY s.entry, s.choice, s.place DESC",
-               cells, 3, &(struct tl_db_visitor){take_share, &r});
+    tl_banking_load_where(b,
+                          " WHERE (e.booked_on >= ? AND e.booked_on <= ?) OR (? <> 0 AND e.state IN"
+                          " ('waiting', 'posting', 'undoing'))",
+                          cells, 3);
 }
 
 /* ---- writing ---- */

@@ -196,6 +196,23 @@ bool tl_item_is_news(const struct tl_item *item)
 
 /* ---- the inbox ---- */
 
+struct tl_choice_stamp tl_choice_stamp(const struct tl_choice *choice)
+{
+    struct tl_choice_stamp stamp;
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_domain(&hasher, choice->reason);
+    tl_hasher_put(&hasher, tl_bytes_str(choice->other));
+    for (size_t i = 0; i < choice->count; i++) {
+        tl_hasher_put(&hasher, tl_bytes(choice->share[i].id.b, TL_ID_BYTES));
+        tl_hasher_u64(&hasher, (uint64_t)choice->share[i].minor);
+    }
+    tl_hasher_done(&hasher, &hash);
+    tl_hex(stamp.text, tl_bytes(hash.b, sizeof stamp.text / 2u));
+    return stamp;
+}
+
 static void put_line(struct text *t, const char *label, const char *text)
 {
     if (text[0] != '\0')
@@ -220,7 +237,7 @@ static void put_candidate(struct text *t, const struct tl_banking *b, const stru
     put(t, ": %s\n", choice->reason);
 }
 
-static struct tl_json *inbox_row(const struct tl_banking *b, const struct tl_item *item)
+struct tl_json *tl_banking_inbox_row(const struct tl_banking *b, const struct tl_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const int64_t age = (int64_t)tl_today() - line->booked_on;
@@ -276,7 +293,7 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_bank_list_re
         if (days != NULL)
             status = tl_emit_row(sink, 0, tl_banking_row(&b, b.all.item[i]), why);
         else if (b.all.item[i]->state == TL_ITEM_WAITING)
-            status = tl_emit_row(sink, 0, inbox_row(&b, b.all.item[i]), why);
+            status = tl_emit_row(sink, 0, tl_banking_inbox_row(&b, b.all.item[i]), why);
     if (status == TL_OK)
         status = tl_emit_end(sink, why);
     tl_banking_free(&b);

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/register.h"
+#include "result/result_hash.h"
 
 #include <string.h>
 
@@ -60,7 +61,7 @@ static enum tl_status file_check(const struct tl_bank_run *run, const struct tl_
     for (size_t i = 0; i < file->lines; i++) {
         const struct tl_bank_line *line = &file->line[i];
 
-        if (line->kind == TL_LINE_ORDER && !run->request->dry_run)
+        if (line->kind == TL_LINE_ORDER && (!run->request->dry_run || run->request->to_confirm))
             return tl_why_set(why, TL_ERR_USAGE,
                               "it orders payments, and is meant for the bank; it is no statement");
         if (line->amount_minor > TL_AMOUNT_MAX || line->amount_minor < -TL_AMOUNT_MAX)
@@ -115,6 +116,18 @@ static int32_t first_day(const struct tl_bank_run *run)
 
 /* ---- the run ---- */
 
+/* The register is locked, so what is compared is what will be written. */
+static enum tl_status check_expected(const struct tl_bank_run *run, struct tl_why *why)
+{
+    struct tl_result_hash hash;
+
+    if (run->request->expected == NULL)
+        return TL_OK;
+    tl_result_hash_begin(&hash);
+    return tl_result_hash_expect(&hash, tl_bank_run_show(run, &hash.sink, why),
+                                 run->request->expected, why);
+}
+
 static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
 {
     struct tl_banking *b = &run->b;
@@ -133,6 +146,8 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     tl_items_match(&b->all);
     tl_banking_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);
+    if (status == TL_OK)
+        status = check_expected(run, why);
     if (status == TL_OK)
         status = b->dry_run ? tl_banking_status(b, why) : tl_banking_finish(b, why);
     return status == TL_OK ? tl_banking_settle_debits(b, why) : status;

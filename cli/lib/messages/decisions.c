@@ -2,6 +2,7 @@
  * switch. */
 #include "journal.h"
 
+#include "records/loading.h"
 #include "work/restores.h"
 
 #include "tl/file.h"
@@ -131,6 +132,7 @@ enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *w
                      "UPDATE message SET detail = 'before the last start: ' || detail WHERE"
                      " state = '" TL_UNSENT "' AND detail LIKE '" TL_PUT_OFF "%'");
         tl_sender_set(records, "held", 0, "");
+        tl_loading_clear(records);
         tl_journal_wake(records, true);
     }
     return tl_given_end(&given, why);

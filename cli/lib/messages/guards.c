@@ -3,6 +3,7 @@
 
 #include "base/today.h"
 #include "import/runs.h"
+#include "records/loading.h"
 #include "work/restores.h"
 
 #include <inttypes.h>
@@ -150,6 +151,8 @@ bool tl_guards_hold(struct tl_pass *p)
 {
     if (tl_sender_number(p->records, "stopped") != 0)
         hold(p, "sending is stopped");
+    if (tl_loading_holds(p->records))
+        hold(p, TL_LOADING_HOLD);
     if (p->rules->daily_cap > 0 && p->today >= p->rules->daily_cap)
         hold(p, "the daily cap of %u messages is reached", (unsigned)p->rules->daily_cap);
     return p->hold[0] != '\0';
@@ -168,6 +171,8 @@ void tl_guards_check(struct tl_pass *p)
         hold(p, "sending is stopped");
     if (p->request->hold != NULL)
         hold(p, "%s", p->request->hold);
+    if (tl_loading_holds(p->records))
+        hold(p, TL_LOADING_HOLD);
     check_restore(p);
     check_day(p);
     check_unfinished(p);

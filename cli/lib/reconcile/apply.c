@@ -7,6 +7,7 @@
 #include "base/tell.h"
 #include "import/import.h"
 #include "records/labels.h"
+#include "result/result_hash.h"
 #include "workspace/customer_holds.h"
 #include "workspace/follow.h"
 
@@ -199,6 +200,17 @@ static enum tl_status refresh(struct tl_reconcile *r, struct tl_why *why)
     return status == TL_OK && r->book->next != r->book_next ? tl_list_compare(r, why) : status;
 }
 
+static enum tl_status check_expected(const struct tl_reconcile *r, struct tl_why *why)
+{
+    struct tl_result_hash hash;
+
+    if (r->request->expected == NULL)
+        return TL_OK;
+    tl_result_hash_begin(&hash);
+    return tl_result_hash_expect(&hash, tl_reconcile_show(r, &hash.sink, why), r->request->expected,
+                                 why);
+}
+
 static enum tl_status verdict(const struct tl_reconcile *r)
 {
     const struct tl_listener *listener = tl_workspace_listener(r->ws);
@@ -254,6 +266,8 @@ enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
         return tl_why_set(why, TL_ERR_DENIED,
                           "the key needs the vault right to store customers' names and addresses");
     status = refresh(plan, why);
+    if (status == TL_OK)
+        status = check_expected(plan, why);
     if (status == TL_OK)
         status = entries_make(&m, why);
     if (status == TL_OK)

@@ -141,7 +141,8 @@ static int32_t run_day(const struct tl_reconcile *r, const char *sql, size_t cel
 
 #define NEWEST " ORDER BY list_on DESC LIMIT 1"
 
-static void day_choose(struct tl_reconcile *r)
+/* False: nothing tells the day. */
+static bool day_choose(struct tl_reconcile *r)
 {
     const int32_t before = run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash = ?" NEWEST, 2);
 
@@ -157,14 +158,17 @@ static void day_choose(struct tl_reconcile *r)
     } else {
         r->as_of = saved_on(r);
         r->as_of_from = "when the file was saved; it states no day";
+        return r->request->uploaded_as == NULL;
     }
+    return true;
 }
 
 static enum tl_status day_find(struct tl_reconcile *r, struct tl_why *why)
 {
     char day[11];
 
-    day_choose(r);
+    if (!day_choose(r))
+        return tl_why_field(why, TL_ERR_USAGE, "as_of", "the list does not say which day it shows");
     if (r->as_of < TL_DATE_MIN + (int32_t)r->terms.lag_days || r->as_of > tl_today_anywhere())
         return tl_why_field(why, TL_ERR_USAGE, "as_of",
                             "the list's day must be today or a past day, after 1900");
@@ -281,7 +285,8 @@ enum tl_status tl_list_open(struct tl_workspace *ws, const struct tl_reconcile_r
     r->map = tl_mem_new(1, sizeof *r->map);
     r->run = (struct tl_import_run){.kind = TL_RUN_RECONCILE,
                                     .source = request->source != NULL ? request->source : "",
-                                    .path = request->file};
+                                    .path = request->uploaded_as != NULL ? request->uploaded_as
+                                                                         : request->file};
     if (status == TL_OK)
         status = open_all(r, why);
     return status == TL_OK ? tl_list_terms_recall(r, why) : status;

@@ -89,7 +89,8 @@ static bool take_run(void *host, const struct tl_db_row *row)
         tl_date_text(text, (int32_t)cell[6].number);
         tl_json_set_str(run, "as_of", text);
     }
-    tl_json_set_int(run, "entries", cell[7].number);
+    if (cell[7].kind != TL_CELL_NONE)
+        tl_json_set_int(run, "entries", cell[7].number);
     tl_json_set(run, "state", tl_json_text(cell[8].bytes));
     tl_json_add(host, run);
     return true;
@@ -122,6 +123,34 @@ enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_
         return tl_emit(sink, &tl_runs_shape, (struct tl_json *[]){runs}, why);
     tl_json_free(runs);
     return status;
+}
+
+enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t limit,
+                            struct tl_json **out, struct tl_why *why)
+{
+    const struct tl_cell cells[] = {tl_cell_int(limit), tl_cell_int((int64_t)offset)};
+    struct tl_records *records;
+    struct tl_json *runs;
+    const enum tl_status status = runs_open(ws, &records, why);
+    bool more;
+
+    if (status != TL_OK)
+        return status;
+    runs = tl_json_array();
+    tl_db_few(records->db,
+              "SELECT number, began_s, kind, file, file_hash, source, list_on, NULL, state FROM run"
+              " ORDER BY number DESC LIMIT ? OFFSET ?",
+              cells, 2, &(struct tl_db_visitor){take_run, runs});
+    more = tl_db_number(records->db, "SELECT count(*) FROM run", NULL, 0, 0) >
+           (int64_t)(offset + limit);
+    if (tl_db_status(records->db, why) != TL_OK) {
+        tl_json_free(runs);
+        return tl_db_status(records->db, why);
+    }
+    *out = tl_json_object();
+    tl_json_set(*out, "runs", runs);
+    tl_json_set(*out, "more", tl_json_bool(more));
+    return TL_OK;
 }
 
 static enum tl_status run_read(struct tl_undo *undo, struct tl_why *why)

@@ -33,7 +33,9 @@ static const char *const steps[] = {
     " PRIMARY KEY (account, currency, from_on, to_on, opening_minor, closing_minor));"
     "CREATE TABLE bank_accepted (file_hash BLOB PRIMARY KEY, held TEXT NOT NULL,"
     " accepted_by TEXT NOT NULL, accepted_s INTEGER NOT NULL);"
-    "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);"};
+    "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);",
+    "DROP INDEX bank_entry_state;"
+    "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);"};
 static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)

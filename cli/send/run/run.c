@@ -11,6 +11,8 @@
 #include "call/owner.h"
 #include "call/sibling.h"
 #include "members/routine_status.h"
+#include "records/loading.h"
+#include "records/messages.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -189,13 +191,18 @@ static bool catch_up(const struct tl_round *round, bool *closed)
     return false;
 }
 
+static bool upload_holds(const struct tl_round *round)
+{
+    return tl_message_tables_exist(round->records) && tl_loading_holds(round->records);
+}
+
 static void jobs_do(const struct tl_round *round)
 {
     bool closed = false;
 
     if (catch_up(round, &closed)) {
         tl_job_send(round, NULL);
-        if (closed && !tl_job_files_are_new(round)) {
+        if (closed && !tl_job_files_are_new(round) && !upload_holds(round)) {
             tl_job_debits(round);
             tl_job_metro2(round);
         }

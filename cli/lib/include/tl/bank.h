@@ -8,6 +8,7 @@
 #define TL_BANK_H
 
 #include "tl/actions.h"
+#include "tl/hash.h"
 
 /* ---- files ---- */
 
@@ -20,6 +21,9 @@ struct tl_bank_request {
     char date_order;      /* 'm' or 'd': what comes first in a date that could be read both ways */
     bool accept;          /* post files that would be held; the register notes the key */
     bool dry_run;         /* record nothing; without a node, only read the files */
+    bool to_confirm;      /* of a dry run: refuse a file that cannot be posted */
+    /* Of the dry run that the user saw (tl/uploads.h).  Another result is refused: TL_ERR_STALE. */
+    const struct tl_hash *expected;
 };
 
 /* Under `totals`, credits = posted + waiting + set aside + known + held for each currency.  If a
@@ -44,6 +48,20 @@ TL_MUST_USE enum tl_status tl_bank_list(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_bank_inbox(struct tl_workspace *ws, struct tl_sink *sink,
                                          struct tl_why *why);
 
+struct tl_bank_page_request {
+    bool decided;      /* what has left the inbox, newest first; else the inbox, oldest first */
+    const char *entry; /* instead, only this one, as the decisions below name it */
+    uint64_t offset;
+    uint32_t limit;
+};
+/* tl_bank_page gives the caller {entries, more, waiting, oldest_waiting}, in a time that does not
+ * grow with the debts.  An entry is a row of tl_bank_inbox_shape with its whole `id`.  A share also
+ * has the customer's `name`, and a candidate has a `stamp` and an `effect`: post, known (the ledger
+ * has that payment), reverse, or none.  TL_ERR_NOT_FOUND: there is no such entry. */
+TL_MUST_USE enum tl_status tl_bank_page(struct tl_workspace *ws,
+                                        const struct tl_bank_page_request *request,
+                                        struct tl_json **out, struct tl_why *why);
+
 /* ---- a person's decisions ----
  *
  * `entry` is the beginning of an entry's id, at least six characters.  Each operation gives the
@@ -59,6 +77,7 @@ struct tl_bank_target {
 struct tl_bank_assign_request {
     const char *entry;
     uint32_t candidate; /* as in the inbox, from 1; or 0 with targets */
+    const char *stamp;  /* of that candidate as it was shown, or NULL; else TL_ERR_STALE */
     const struct tl_bank_target *targets;
     size_t target_count;
     bool rest_aside;   /* set aside what the targets do not take */

@@ -13,6 +13,7 @@
 #ifndef TL_RECONCILE_H
 #define TL_RECONCILE_H
 
+#include "tl/hash.h"
 #include "tl/result.h"
 #include "tl/workspace.h"
 
@@ -41,6 +42,11 @@ struct tl_reconcile_request {
     const char *currency;     /* where the file states none */
     uint32_t lag_days;        /* by which the lists may lag a payment; remembered too; at first 7 */
     unsigned allow;           /* enum tl_reconcile_check */
+    /* The name of a file that is only a copy.  Nobody knows when it was saved, so a list that
+     * states no day needs `as_of`. */
+    const char *uploaded_as;
+    /* Of the plan that the user saw (tl/uploads.h).  Apply refuses another: TL_ERR_STALE. */
+    const struct tl_hash *expected;
 };
 
 #define TL_RECONCILE_CHOICES_MAX 12u

@@ -13,6 +13,10 @@ extern const struct tl_shape tl_runs_shape;
 TL_MUST_USE enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink,
                                    struct tl_why *why);
 
+/* tl_runs_page gives the caller {runs, more}: such rows, newest first and without `entries`. */
+TL_MUST_USE enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t limit,
+                                        struct tl_json **out, struct tl_why *why);
+
 struct tl_undo_request {
     int64_t run;
     /* Also withdraw cases that have later entries, whose effect ends with them. */

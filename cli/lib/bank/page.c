@@ -1,0 +1,181 @@
+/* Gives one page of the register, and reads only the debts that its entries name. */
+#include "decide.h"
+
+#include "base/mem.h"
+#include "records/labels.h"
+#include "records/register.h"
+
+#include <string.h>
+
+struct ids {
+    char (*id)[TL_ITEM_ID + 1u];
+    size_t count;
+    size_t cap;
+};
+
+static bool take_id(void *host, const struct tl_db_row *row)
+{
+    struct ids *ids = host;
+
+    ids->id = tl_mem_grow(ids->id, &ids->cap, ids->count + 1u, sizeof *ids->id);
+    tl_cell_copy(ids->id[ids->count++], sizeof *ids->id, &row->cell[0]);
+    return true;
+}
+
+/* With one more than the limit, if there are more. */
+static void ids_find(struct tl_banking *b, const struct tl_bank_page_request *request,
+                     struct ids *ids)
+{
+    const struct tl_cell cells[] = {tl_cell_int((int64_t)request->limit + 1),
+                                    tl_cell_int((int64_t)request->offset)};
+
+    tl_db_few(b->records->db,
+              request->decided ? "SELECT id FROM bank_entry WHERE state <> 'waiting' ORDER BY"
+                                 " booked_on DESC, id LIMIT ? OFFSET ?"
+                               : "SELECT id FROM bank_entry WHERE state = 'waiting' ORDER BY"
+                                 " booked_on, id LIMIT ? OFFSET ?",
+              cells, 2, &(struct tl_db_visitor){take_id, ids});
+}
+
+/* ---- debts ---- */
+
+struct naming {
+    struct tl_banking *b;
+    struct tl_bank_debt *debt;
+    const char *hex;
+};
+
+static bool take_numbers(void *host, const struct tl_db_row *row)
+{
+    const struct naming *n = host;
+
+    n->debt->number = tl_pool_text(&n->b->all.debts.pool, row->cell[0].bytes);
+    n->debt->customer = tl_pool_text(&n->b->all.debts.pool, row->cell[1].bytes);
+    return false;
+}
+
+static bool take_name(void *host, const struct tl_db_row *row)
+{
+    const struct naming *n = host;
+
+    tl_banking_unseal(n->b, n->hex, &row->cell[0], (const char **const[]){&n->debt->name}, 1);
+    return false;
+}
+
+static void debts_add(struct tl_banking *b, const struct tl_choice *choice)
+{
+    for (size_t i = 0; i < choice->count; i++) {
+        char hex[2u * TL_ID_BYTES + 1u];
+        const struct tl_cell id = tl_cell_case(hex, &choice->share[i].id);
+        struct naming n = {b, tl_bank_debt_add(&b->all.debts, &choice->share[i].id), hex};
+
+        tl_db_few(b->book->db, "SELECT number, customer FROM name WHERE case_id = ?", &id, 1,
+                  &(struct tl_db_visitor){take_numbers, &n});
+        tl_db_few(b->records->db, "SELECT sealed FROM bank_name WHERE case_id = ?", &id, 1,
+                  &(struct tl_db_visitor){take_name, &n});
+    }
+}
+
+/* ---- rows ---- */
+
+static void names_set(const struct tl_banking *b, const struct tl_json *holder,
+                      const struct tl_choice *choice)
+{
+    for (size_t i = 0; i < choice->count; i++) {
+        struct tl_json *share = tl_json_keep(tl_json_at(tl_json_get(holder, "shares"), i));
+        const uint32_t debt = tl_bank_debt_find(&b->all.debts, &choice->share[i].id);
+
+        tl_json_set_str(share, "name", b->all.debts.debt[debt].name);
+        tl_json_free(share);
+    }
+}
+
+static const char *effect_of(const struct tl_item *item, const struct tl_choice *choice)
+{
+    if (strcmp(choice->reason, tl_item_no_payment) == 0)
+        return "none";
+    if (item->line.amount_minor < 0)
+        return "reverse";
+    return strcmp(choice->reason, tl_item_is_earlier) == 0 ? "known" : "post";
+}
+
+static struct tl_json *row_of(const struct tl_banking *b, const struct tl_item *item)
+{
+    struct tl_json *row = tl_banking_inbox_row(b, item);
+
+    tl_json_set_str(row, "id", item->id);
+    names_set(b, row, &item->chosen);
+    for (size_t i = 0; i < item->candidates; i++) {
+        struct tl_json *candidate = tl_json_keep(tl_json_at(tl_json_get(row, "candidates"), i));
+
+        names_set(b, candidate, &item->candidate[i]);
+        tl_json_set_str(candidate, "stamp", tl_choice_stamp(&item->candidate[i]).text);
+        tl_json_set_str(candidate, "effect", effect_of(item, &item->candidate[i]));
+        tl_json_free(candidate);
+    }
+    return row;
+}
+
+static struct tl_json *rows_read(struct tl_banking *b, const struct ids *ids, size_t count)
+{
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < count; i++) {
+        const struct tl_cell id = tl_cell_text(ids->id[i]);
+
+        tl_banking_load_where(b, " WHERE e.id = ?", &id, 1);
+    }
+    for (size_t i = 0; i < b->all.count; i++) {
+        debts_add(b, &b->all.item[i]->chosen);
+        for (size_t k = 0; k < b->all.item[i]->candidates; k++)
+            debts_add(b, &b->all.item[i]->candidate[k]);
+    }
+    tl_bank_debts_sort(&b->all.debts);
+    for (size_t i = 0; i < b->all.count; i++)
+        tl_json_add(rows, row_of(b, b->all.item[i]));
+    return rows;
+}
+
+static struct tl_json *page_of(struct tl_banking *b, const struct ids *ids, size_t limit)
+{
+    const struct tl_register_waiting waiting = tl_register_waiting(b->records);
+    struct tl_json *page = tl_json_object();
+    char day[11];
+
+    tl_json_set(page, "entries", rows_read(b, ids, ids->count < limit ? ids->count : limit));
+    tl_json_set(page, "more", tl_json_bool(ids->count > limit));
+    tl_json_set_int(page, "waiting", waiting.entries);
+    tl_date_text(day, waiting.oldest_on);
+    if (waiting.entries > 0)
+        tl_json_set_str(page, "oldest_waiting", day);
+    return page;
+}
+
+enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_request *request,
+                            struct tl_json **out, struct tl_why *why)
+{
+    struct tl_deciding d = {.why = why};
+    struct tl_json *page = NULL;
+    struct ids ids = {.count = 0};
+
+    if (request->entry != NULL)
+        tl_deciding_open(&d, ws, request->entry, why);
+    else
+        d.status = tl_banking_connect(&d.b, ws, why);
+    if (d.status == TL_OK && request->entry != NULL)
+        (void)take_id(&ids,
+                      &(struct tl_db_row){.cell = (struct tl_cell[]){tl_cell_text(d.key.id)}});
+    else if (d.status == TL_OK)
+        ids_find(&d.b, request, &ids);
+    if (d.status == TL_OK) {
+        page = page_of(&d.b, &ids, request->entry != NULL ? 1u : request->limit);
+        d.status = tl_banking_status(&d.b, why);
+    }
+    tl_banking_free(&d.b);
+    tl_mem_free(ids.id);
+    if (d.status == TL_OK)
+        *out = page;
+    else
+        tl_json_free(page);
+    return d.status;
+}
