@@ -196,6 +196,14 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_webhook_secret,
          &tl_cmd_webhook_replay,
      }},
+    {"staff accounts for the pages",
+     {
+         &tl_cmd_staff_add,
+         &tl_cmd_staff_list,
+         &tl_cmd_staff_link,
+         &tl_cmd_staff_role,
+         &tl_cmd_staff_remove,
+     }},
     {"customers",
      {
          &tl_cmd_customer_list,
@@ -268,11 +276,16 @@ const struct tl_subject tl_subjects[] = {
 /* clang-format on */
 const size_t tl_subject_count = sizeof tl_subjects / sizeof tl_subjects[0];
 
+const struct tl_cmd *tl_subject_command(size_t subject, size_t index)
+{
+    return index < TL_SUBJECT_COMMANDS ? tl_subjects[subject].command[index] : NULL;
+}
+
 const struct tl_cmd *tl_command_at(size_t index)
 {
     for (size_t s = 0; s < tl_subject_count; s++)
-        for (size_t i = 0; tl_subjects[s].command[i] != NULL; i++)
+        for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
             if (index-- == 0)
-                return tl_subjects[s].command[i];
+                return tl_subject_command(s, i);
     return NULL;
 }

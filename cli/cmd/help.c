@@ -145,8 +145,8 @@ void tl_help_list(const char *group)
                    "command line.");
         for (size_t s = 0; s < tl_subject_count; s++) {
             (void)printf("\n%s\n", tl_subjects[s].title);
-            for (size_t i = 0; tl_subjects[s].command[i] != NULL; i++)
-                put_summary(tl_subjects[s].command[i]);
+            for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
+                put_summary(tl_subject_command(s, i));
         }
     }
     (void)puts("\nHelp for one command: tally COMMAND --help\nCommon options and exit codes: tally "
@@ -229,8 +229,8 @@ static struct tl_json *subjects_json(void)
         struct tl_json *subject = tl_json_object();
         struct tl_json *commands = tl_json_array();
 
-        for (size_t i = 0; tl_subjects[s].command[i] != NULL; i++)
-            tl_json_add(commands, command_json(tl_subjects[s].command[i]));
+        for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
+            tl_json_add(commands, command_json(tl_subject_command(s, i)));
         tl_json_set_str(subject, "title", tl_subjects[s].title);
         tl_json_set(subject, "commands", commands);
         tl_json_add(all, subject);

@@ -837,6 +837,37 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Without --from, a webhook that is stopped or pausing goes on at once with the first event that it has not
 	delivered. --from now skips every event so far.
 
+## STAFF ACCOUNTS FOR THE PAGES
+
+*tally staff add* [LOGIN] --role ROLE [--name NAME]
+	Create an account, and print its sign-in link.
+
+	The login is an email address or a word. On the link's page the person chooses a password, and the login and
+	name if you gave none. The account takes a seat: a signing key that nobody has had. See docs/pages/staff.md.
+
+*tally staff list*
+	List the accounts, with their roles and seats.
+
+	An account that is \`expired\` or \`restored\` needs a new link. One that is \`invalid\` has lost its seat's key
+	file, or another program has changed it.
+
+*tally staff link* LOGIN|SEAT
+	Print a new sign-in link for an account.
+
+	Use it for a lost password or phone, and after a restore. Earlier links end. Using the link sets a new
+	password, turns codes off and ends the account's sessions.
+
+*tally staff role* LOGIN|SEAT ROLE
+	Change an account's role at once.
+
+	The role is viewer, clerk, collector, compliance, manager or admin.
+
+*tally staff remove* LOGIN|SEAT
+	Remove an account, and revoke its seat.
+
+	The person's sessions end at once, and nobody gets the seat again. The records keep who held it. If your key
+	has the right \`keys\`, the seat is also revoked on the ledger; the pages cannot do that.
+
 ## CUSTOMERS
 
 *tally customer list* [--all]

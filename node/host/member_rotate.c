@@ -12,6 +12,7 @@ struct rotation {
     struct tl_member member;
     char id[TL_MEMBER_ID_MAX + 1];
     struct tl_tls_identity identity;
+    uint8_t with_seats[TL_MEMBER_KEYS_BYTES];
     uint8_t keys[TL_MEMBER_KEYS_MAX * 96u];
 };
 
@@ -62,25 +63,38 @@ static enum tl_status make_tls(struct rotation *r, struct tl_why *why)
     return status;
 }
 
-/* Each writing key gets a successor of the same name and rights. */
+/* Each writing key gets a successor of the same name and rights.  Seats give way to new ones,
+ * because the records know a seat by its name. */
 static enum tl_status make_authors(struct rotation *r, struct tl_why *why)
 {
     struct tl_list old = r->member.keys;
     struct tl_buf buf = tl_buf(r->keys, sizeof r->keys);
     struct tl_member_key key;
+    struct tl_seat_plan seats = {.keys = r->config.keys.text};
     enum tl_status status = TL_OK;
 
     r->member.keys = (struct tl_list){0};
     while (status == TL_OK && tl_list_next(&old, &tl_member_key_record, &key)) {
         char name[TL_MEMBER_ID_MAX + 1];
         char file[TL_MEMBER_ID_MAX + 16];
+        char path[TL_PATH_MAX];
 
         (void)snprintf(name, sizeof name, "%.*s", (int)key.name.len, (const char *)key.name.ptr);
+        if (tl_memberdir_seat_path(path, seats.keys, name) && tl_file_exists(path)) {
+            seats.count++;
+            seats.expires_ms = key.expires_ms;
+            continue;
+        }
         (void)snprintf(file, sizeof file, "author-%s", name);
         status = make_key(r, file, TL_KEY_AUTHOR, name, &key.key, why);
         tl_list_add(&r->member.keys, &buf, &tl_member_key_record, &key);
     }
-    return status == TL_OK && buf.full ? TL_ERR_LIMIT : status;
+    if (status == TL_OK && buf.full)
+        return TL_ERR_LIMIT;
+    if (status != TL_OK || seats.count == 0)
+        return status;
+    buf = tl_buf(r->with_seats, sizeof r->with_seats);
+    return tl_memberdir_make_seats(&seats, &r->member, &buf, why);
 }
 
 static enum tl_status make_all(struct rotation *r, uint16_t what, struct tl_why *why)

@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -237,6 +238,9 @@ enum tl_status tl_memberdir_create(const struct tl_memberdir_plan *plan, struct 
         member.tls_cert = tl_bytes(identity.cert_der, identity.cert_der_len);
         status = publish(plan, &member, &author, &own, why);
     }
+    if (status == TL_OK && plan->seats > 0)
+        status = tl_memberdir_add_seats(
+            plan->dir, &(struct tl_seat_plan){NULL, plan->seats, plan->expires_ms}, why);
     if (status == TL_OK)
         status = mark_never_voted(plan->dir, why);
     tl_tls_identity_wipe(&identity);
@@ -259,7 +263,7 @@ static struct tl_list with_key(struct tl_list keys, const struct tl_member_key *
 static enum tl_status add_author(const char *dir, struct tl_member *member, const char *path,
                                  struct tl_member_key *key, struct tl_why *why)
 {
-    uint8_t bytes[TL_MEMBER_KEYS_MAX * 96u];
+    uint8_t bytes[TL_MEMBER_KEYS_BYTES];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
     const char *name = (const char *)key->name.ptr;
     char id[TL_MEMBER_ID_MAX + 1];
@@ -292,4 +296,119 @@ enum tl_status tl_memberdir_add_author(const char *dir, const char *name, uint16
         return too_long(dir, why);
     status = tl_memberfile_read(&member, path, &arena, why);
     return status == TL_OK ? add_author(dir, &member, path, &key, why) : status;
+}
+
+/* ---- seats ---- */
+
+#define SEAT_PREFIX "staff-"
+
+uint32_t tl_memberdir_seat_number(const char *name)
+{
+    const char *digits;
+
+    if (strncmp(name, SEAT_PREFIX, strlen(SEAT_PREFIX)) != 0)
+        return 0;
+    digits = name + strlen(SEAT_PREFIX);
+    if (digits[0] == '0' || strlen(digits) > 6 || digits[strspn(digits, "0123456789")] != '\0')
+        return 0;
+    return (uint32_t)strtoul(digits, NULL, 10);
+}
+
+bool tl_memberdir_seat_path(char out[TL_PATH_MAX], const char *keys, const char *name)
+{
+    return tl_memberdir_seat_number(name) != 0 &&
+           snprintf(out, TL_PATH_MAX, "%s/" TL_MEMBERDIR_SEATS "/%s.key", keys, name) <
+               (int)TL_PATH_MAX;
+}
+
+static bool has_key_named(const struct tl_member *member, const char *name)
+{
+    struct tl_list keys = member->keys;
+    struct tl_member_key key;
+
+    while (tl_list_next(&keys, &tl_member_key_record, &key))
+        if (tl_bytes_eq(key.name, tl_bytes_str(name)))
+            return true;
+    return false;
+}
+
+/* The file of a seat that has left the ledger stays, so its number does not come again. */
+static enum tl_status make_seat(const char *keys, const struct tl_member *member, uint32_t *number,
+                                struct tl_keyfile *key, struct tl_why *why)
+{
+    char id[TL_MEMBER_ID_MAX + 1];
+    char name[TL_MEMBER_ID_MAX + 1];
+    char path[TL_PATH_MAX];
+    enum tl_status status;
+
+    do {
+        (void)snprintf(name, sizeof name, SEAT_PREFIX "%u", ++*number);
+        if (!tl_memberdir_seat_path(path, keys, name))
+            return too_long(keys, why);
+    } while (tl_file_exists(path) || has_key_named(member, name));
+    (void)snprintf(id, sizeof id, "%.*s", (int)member->id.len, (const char *)member->id.ptr);
+    status = tl_keyfile_generate(key, TL_KEY_AUTHOR, id, name, why);
+    return status == TL_OK ? tl_keyfile_save(key, path, why) : status;
+}
+
+enum tl_status tl_memberdir_make_seats(const struct tl_seat_plan *plan, struct tl_member *member,
+                                       struct tl_buf *room, struct tl_why *why)
+{
+    struct tl_list old = member->keys;
+    struct tl_list keys = {0};
+    struct tl_member_key key;
+    struct tl_keyfile made = {.role = TL_KEY_AUTHOR};
+    char folder[TL_PATH_MAX];
+    uint32_t number = 0;
+    enum tl_status status;
+
+    if (plan->count > TL_MEMBER_KEYS_MAX - old.count)
+        return tl_why_set(why, TL_ERR_LIMIT,
+                          "a member can have %u signing keys, so there is room for %u more",
+                          TL_MEMBER_KEYS_MAX, TL_MEMBER_KEYS_MAX - old.count);
+    if (!tl_path_join(folder, sizeof folder, plan->keys, TL_MEMBERDIR_SEATS))
+        return too_long(plan->keys, why);
+    while (tl_list_next(&old, &tl_member_key_record, &key))
+        tl_list_add(&keys, room, &tl_member_key_record, &key);
+    status = tl_dir_make(folder, TL_FILE_SECRET, why);
+    for (uint32_t i = 0; status == TL_OK && i < plan->count; i++) {
+        status = make_seat(plan->keys, member, &number, &made, why);
+        key = (struct tl_member_key){tl_bytes_str(made.name), made.pub, TL_MEMBERDIR_API_RIGHTS,
+                                     plan->expires_ms};
+        if (status == TL_OK)
+            tl_list_add(&keys, room, &tl_member_key_record, &key);
+    }
+    tl_keyfile_wipe(&made);
+    TL_CHECK(!room->full);
+    member->keys = keys;
+    return status;
+}
+
+enum tl_status tl_memberdir_add_seats(const char *dir, const struct tl_seat_plan *plan,
+                                      struct tl_why *why)
+{
+    uint8_t memory[(size_t)64 << 10];
+    uint8_t bytes[TL_MEMBER_KEYS_BYTES];
+    struct tl_buf room = tl_buf(bytes, sizeof bytes);
+    struct tl_seat_plan here = *plan;
+    struct tl_member member;
+    struct tl_arena arena;
+    char keys[TL_PATH_MAX];
+    char path[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (!tl_memberdir_path(keys, sizeof keys, dir, TL_MEMBERDIR_KEYS) ||
+        !tl_memberdir_path(path, sizeof path, dir, TL_MEMBERDIR_PUBLIC))
+        return too_long(dir, why);
+    here.keys = plan->keys != NULL ? plan->keys : keys;
+    tl_arena_init(&arena, memory, sizeof memory);
+    status = tl_memberfile_read(&member, path, &arena, why);
+    if (status == TL_OK)
+        status = tl_memberdir_make_seats(&here, &member, &room, why);
+    if (status == TL_OK)
+        status = tl_memberfile_write(&member, path, why);
+    if (status != TL_OK || has_key_named(&member, TL_MEMBERDIR_API_KEY))
+        return status;
+    return tl_memberdir_add_author(dir, TL_MEMBERDIR_API_KEY, TL_MEMBERDIR_API_RIGHTS,
+                                   plan->expires_ms, why);
 }

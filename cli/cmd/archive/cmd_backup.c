@@ -89,6 +89,18 @@ static enum tl_status copy_file(const struct trip *t, const char *place,
     return t->back ? put_back(kept, place, why) : tl_copy_file(place, kept, why);
 }
 
+static enum tl_status copy_keys(const char *from, const char *to, struct tl_why *why)
+{
+    const enum tl_status status = tl_copy_dir(from, to, is_lock, why);
+    char seats[2][TL_PATH_MAX];
+
+    if (!tl_path_join(seats[0], TL_PATH_MAX, from, TL_MEMBERDIR_SEATS) ||
+        !tl_path_join(seats[1], TL_PATH_MAX, to, TL_MEMBERDIR_SEATS))
+        return too_long(from, why);
+    return status == TL_OK && tl_file_exists(seats[0]) ? tl_copy_dir(seats[0], seats[1], NULL, why)
+                                                       : status;
+}
+
 static enum tl_status copy_folder(const struct trip *t, const char *place,
                                   enum tl_memberdir_item item, struct tl_why *why)
 {
@@ -96,6 +108,8 @@ static enum tl_status copy_folder(const struct trip *t, const char *place,
 
     if (!path(kept, t->backup, item))
         return too_long(t->backup, why);
+    if (item == TL_MEMBERDIR_KEYS)
+        return copy_keys(place, kept, why);
     return tl_copy_dir(t->back ? kept : place, t->back ? place : kept, is_lock, why);
 }
 
@@ -213,7 +227,7 @@ static enum tl_status restore_keys(const struct trip *t, const char *keys, struc
     if (keys == NULL && !tl_file_exists(source))
         return tl_why_set(why, TL_ERR_NOT_FOUND,
                           "the backup has no keys; give their directory with --keys DIR");
-    return tl_copy_dir(keys != NULL ? keys : source, t->config.keys.text, NULL, why);
+    return copy_keys(keys != NULL ? keys : source, t->config.keys.text, why);
 }
 
 static enum tl_status check_pair(const char *key, const char *cert, struct tl_why *why)

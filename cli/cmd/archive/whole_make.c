@@ -161,6 +161,17 @@ static enum tl_status add_all(struct making *m, const char *prefix, const char *
     return status;
 }
 
+static enum tl_status add_keys(struct making *m, struct tl_why *why)
+{
+    const char *keys = m->config.keys.text;
+    const enum tl_status status = add_all(m, "keys", keys, why);
+    char seats[TL_PATH_MAX];
+
+    if (!tl_path_join(seats, sizeof seats, keys, TL_MEMBERDIR_SEATS))
+        return too_long(keys, why);
+    return status == TL_OK ? add_all(m, "keys/" TL_MEMBERDIR_SEATS, seats, why) : status;
+}
+
 static enum tl_status add_about(struct making *m, struct tl_why *why)
 {
     char text[256];
@@ -193,7 +204,7 @@ static enum tl_status add_small(struct making *m, struct tl_why *why)
         status = add_if_there(m, "tls.next.crt", next, why);
     if (status == TL_OK)
         status = add_if_there(m, "peers.tally", c->peers.text, why);
-    return status == TL_OK ? add_all(m, "keys", c->keys.text, why) : status;
+    return status == TL_OK ? add_keys(m, why) : status;
 }
 
 static enum tl_status add_ledger(struct making *m, struct tl_why *why)

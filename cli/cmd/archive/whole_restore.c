@@ -65,6 +65,11 @@ static bool is_people(const char *rest)
            strchr("0123456789abcdef", rest[7]) && rest[8] == '/' && is_plain(rest + 9);
 }
 
+static bool is_seat(const char *rest)
+{
+    return begins(rest, TL_MEMBERDIR_SEATS "/") && is_plain(rest + sizeof TL_MEMBERDIR_SEATS);
+}
+
 static bool is_records(const char *name)
 {
     return strcmp(name, TL_RECORDS_FOLDER "/" TL_RECORDS_FILE) == 0 ||
@@ -97,7 +102,7 @@ static const char *folder_place(const struct restoring *r, const char *name, cha
     if (rest == NULL)
         return NULL;
     rest++;
-    if (begins(name, "keys/") && is_plain(rest))
+    if (begins(name, "keys/") && (is_plain(rest) || is_seat(rest)))
         dir = r->config.keys.text;
     else if (begins(name, "data/") && is_plain(rest))
         dir = r->config.data.text;

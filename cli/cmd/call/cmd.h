@@ -42,11 +42,14 @@ struct tl_cmd {
 /* What leaves room for the longest name on a line of 80 columns. */
 #define TL_CMD_SUMMARY_MAX 59
 
-/* The commands of one folder of cli/. */
+/* The commands under one heading of the help.  The compiler rejects one too many. */
+#define TL_SUBJECT_COMMANDS 16u
 struct tl_subject {
     const char *title;
-    const struct tl_cmd *command[16]; /* NULL-ended */
+    const struct tl_cmd *command[TL_SUBJECT_COMMANDS]; /* read it with tl_subject_command */
 };
+/* NULL after the last. */
+const struct tl_cmd *tl_subject_command(size_t subject, size_t index);
 extern const struct tl_subject tl_subjects[];
 extern const size_t tl_subject_count;
 /* tl_command_at counts the commands through all subjects; NULL after the last. */

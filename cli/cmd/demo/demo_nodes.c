@@ -62,7 +62,8 @@ static enum tl_status member_make(struct tl_demo *demo, uint32_t index, struct t
                                      .address = address,
                                      .roles = cast[index].roles,
                                      .author = "main",
-                                     .rights = TL_RIGHT_ALL};
+                                     .rights = TL_RIGHT_ALL,
+                                     .seats = TL_MEMBERDIR_SEAT_STOCK};
 
     node->member = cast[index].member;
     if (!tl_path_join(node->dir, sizeof node->dir, demo->dir, node->member))

@@ -16,6 +16,7 @@ static const struct tl_opt options[] = {
      "any of read, submit, calendar, policy, operate, govern, vault, audit, keys, evidence; or "
      "all"},
     {"expires", "DATE", "the first day on which the signing key is refused (default: never)"},
+    {"seats", "N", "signing keys for people who use the pages (default: 12)"},
     {"add-author", NULL, "add another signing key to an existing directory"},
     {"rotate", "LIST", "create replacement keys: consensus,log,cosign,vault,tls,author or all"},
     TL_OPT_END};
@@ -46,6 +47,19 @@ static void audit_limit(struct tl_memberdir_plan *plan, const char *rights)
 {
     if (rights == NULL && (plan->roles & (TL_ROLE_AUDITOR | TL_ROLE_ADMIN)) == 0)
         plan->rights &= (uint16_t)~TL_RIGHT_AUDIT;
+}
+
+/* A member whose own key is narrower than a seat gets seats only by asking for them. */
+static enum tl_status seats_read(struct tl_memberdir_plan *plan, const struct tl_args *args)
+{
+    const bool wide = (plan->rights & TL_MEMBERDIR_API_RIGHTS) == TL_MEMBERDIR_API_RIGHTS;
+    int64_t seats = 0;
+    const enum tl_status status =
+        tl_opt_between(args, "seats", (struct tl_bounds){0, TL_MEMBER_KEYS_MAX - 3u},
+                       wide ? TL_MEMBERDIR_SEAT_STOCK : 0, &seats);
+
+    plan->seats = (uint32_t)seats;
+    return status;
 }
 
 static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_args *args)
@@ -83,7 +97,7 @@ static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_
         return missing("roles");
     status = words_of(&tl_role_words, "roles", roles, &plan->roles);
     audit_limit(plan, rights);
-    return status;
+    return status == TL_OK ? seats_read(plan, args) : status;
 }
 
 static void answer(const struct tl_call *call, const struct tl_memberdir_plan *plan)

@@ -342,6 +342,8 @@ static struct tl_json *told(const struct making *m)
     tl_json_set_str(row, "start", start);
     tl_json_set(row, "routine_runs", tl_json_bool(m->routine_runs));
     tl_json_set(row, "live", tl_json_bool(m->routine.live));
+    tl_json_set_str(row, "pages", m->first.pages);
+    tl_json_set_str(row, "sign_in_link", m->first.link);
     return row;
 }
 
@@ -357,6 +359,9 @@ static void next_steps(const struct making *m, const char *start)
                      m->dir);
     else if (!m->chosen)
         (void)printf("\npoint tally at it\n  %stally context use %s\n", sudo, m->member);
+    (void)printf("\nstart the pages\n  %stally serve\n", sudo);
+    (void)printf("\nsign in with this link, which works once, within %d days\n  %s\n",
+                 TL_STAFF_LINK_DAYS, m->first.link);
     tl_routine_setup_tell(&m->routine, m->dir, m->routine_runs, sudo);
     (void)printf("\nor load your open invoices now, and see what is due today\n"
                  "  %stally reconcile invoices.csv --customers customers.csv\n"
@@ -383,6 +388,8 @@ static void tell(const struct making *m)
         TL_COLUMN("start", "start command", TEXT, .in = TL_IN_JSON),
         TL_COLUMN("routine_runs", "routine is running", FLAG, .in = TL_IN_JSON),
         TL_COLUMN("live", "sends messages", FLAG, .in = TL_IN_JSON),
+        TL_COLUMN("pages", "pages", TEXT),
+        TL_COLUMN("sign_in_link", "sign-in link", TEXT, .in = TL_IN_JSON),
         TL_COLUMN_END};
     struct tl_json *row = told(m);
 

@@ -171,7 +171,22 @@ static void log_remove(const char *dir)
         (void)unlink(path);
 }
 
-static enum tl_status first_run(const struct tl_first *first, const char *dir, struct tl_why *why)
+static enum tl_status admin_make(struct tl_first *first, struct tl_workspace *ws,
+                                 struct tl_why *why)
+{
+    struct tl_sink *tree = tl_sink_tree();
+    enum tl_status status = tl_staff_url(ws, first->pages, why);
+
+    if (status == TL_OK)
+        status = tl_staff_add(ws, &(struct tl_staff_request){.role = TL_STAFF_ADMIN}, tree, why);
+    if (status == TL_OK)
+        (void)snprintf(first->link, sizeof first->link, "%s",
+                       tl_json_chars(tl_json_get(tl_sink_tree_value(tree), "link")));
+    tl_sink_free(tree);
+    return status;
+}
+
+static enum tl_status first_run(struct tl_first *first, const char *dir, struct tl_why *why)
 {
     struct tl_node_child child = {.program = first->tallyd, .dir = dir};
     struct tl_workspace *ws = NULL;
@@ -183,6 +198,8 @@ static enum tl_status first_run(const struct tl_first *first, const char *dir, s
         status = tl_node_connect(&ws, dir, why);
     if (status == TL_OK)
         status = publish(first, dir, ws->client, why);
+    if (status == TL_OK)
+        status = admin_make(first, ws, why);
     tl_workspace_free(ws);
     if (tl_node_child_stop(&child) != 0 && status == TL_OK)
         status = tl_why_set(why, TL_ERR_IO, "the node did not shut down cleanly; see %s/tallyd.log",
@@ -192,19 +209,17 @@ static enum tl_status first_run(const struct tl_first *first, const char *dir, s
     return status;
 }
 
-enum tl_status tl_first_make(const struct tl_first *first, const char *dir, struct tl_why *why)
+enum tl_status tl_first_make(struct tl_first *first, const char *dir, struct tl_why *why)
 {
     struct tl_memberdir_plan plan = {.dir = dir,
                                      .member = first->member,
                                      .address = first->address,
                                      .roles = first->roles,
                                      .author = "main",
-                                     .rights = TL_RIGHT_ALL};
+                                     .rights = TL_RIGHT_ALL,
+                                     .seats = TL_MEMBERDIR_SEAT_STOCK};
     enum tl_status status = tl_memberdir_create(&plan, why);
 
-    if (status == TL_OK)
-        status =
-            tl_memberdir_add_author(dir, TL_MEMBERDIR_API_KEY, TL_MEMBERDIR_API_RIGHTS, 0, why);
     if (status == TL_OK)
         status = genesis_make(first, dir, why);
     if (status == TL_OK)

@@ -3,7 +3,7 @@
 #ifndef TL_FIRST_H
 #define TL_FIRST_H
 
-#include "tl/file.h"
+#include "tl/staff.h"
 
 #include <stdint.h>
 
@@ -26,6 +26,9 @@ struct tl_first {
     int32_t first_day;
     struct tl_first_policy policy[TL_FIRST_POLICIES_MAX];
     size_t policies;
+    /* tl_first_make sets these: the address of the pages, and the first admin's sign-in link. */
+    char pages[TL_STAFF_URL_TEXT];
+    char link[2u * TL_STAFF_URL_TEXT];
 };
 
 /* tl_first_policy_add reads a shipped policy by its name, or a file.  Agencies that a shipped
@@ -38,7 +41,7 @@ void tl_first_free(struct tl_first *first);
 TL_MUST_USE enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why);
 
 /* tl_first_make makes the member in `dir`, and leaves its node stopped. */
-TL_MUST_USE enum tl_status tl_first_make(const struct tl_first *first, const char *dir,
+TL_MUST_USE enum tl_status tl_first_make(struct tl_first *first, const char *dir,
                                          struct tl_why *why);
 
 #endif

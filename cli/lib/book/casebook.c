@@ -16,7 +16,7 @@ static void owner_of(const struct tl_casebook *book, struct tl_cell cells[3])
 
     cells[0] =
         tl_cell_blob(tl_bytes(config->genesis->chain_id.b, sizeof config->genesis->chain_id.b));
-    cells[1] = tl_cell_blob(tl_bytes(config->key->pub.b, sizeof config->key->pub.b));
+    cells[1] = tl_cell_blob(tl_bytes(book->owner.b, sizeof book->owner.b));
     cells[2] = tl_cell_text(config->key->member);
 }
 
@@ -103,12 +103,13 @@ static enum tl_status upgrade(struct tl_casebook *book, struct tl_why *why)
 }
 
 enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
-                                struct tl_client *client, struct tl_why *why)
+                                struct tl_client *client, const struct tl_pubkey *owner,
+                                struct tl_why *why)
 {
     int64_t format = 0;
     enum tl_status status;
 
-    *book = (struct tl_casebook){.client = client, .names = tl_names(client)};
+    *book = (struct tl_casebook){.client = client, .owner = *owner, .names = tl_names(client)};
     status = tl_db_open(&book->db, path, why);
     if (status != TL_OK)
         return status;

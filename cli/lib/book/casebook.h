@@ -28,6 +28,7 @@ struct tl_book_policy;  /* policies.c */
 struct tl_book_records; /* table_case.c */
 
 struct tl_casebook {
+    struct tl_pubkey owner; /* the client's key, or one that sees the same */
     struct tl_db *db;
     struct tl_client *client;
     const struct tl_genesis *names;
@@ -53,7 +54,8 @@ struct tl_casebook {
  * TL_ERR_WRONG_CHAIN: another key or ledger has it.
  */
 TL_MUST_USE enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
-                                            struct tl_client *client, struct tl_why *why);
+                                            struct tl_client *client, const struct tl_pubkey *owner,
+                                            struct tl_why *why);
 void tl_casebook_close(struct tl_casebook *book);
 /* tl_casebook_update follows to the end of the ledger.  A node that is behind changes nothing.
  * TL_ERR_PRUNED: the node lacks leaves that are needed.  TL_ERR_STALE: it is behind a book that is

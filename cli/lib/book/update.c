@@ -58,7 +58,7 @@ static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made
 static enum tl_status rebuild(struct tl_casebook *book, struct tl_why *why)
 {
     struct tl_casebook made;
-    enum tl_status status = tl_casebook_open(&made, NULL, book->client, why);
+    enum tl_status status = tl_casebook_open(&made, NULL, book->client, &book->owner, why);
 
     if (status != TL_OK)
         return status;

@@ -10,9 +10,6 @@
 #include <unistd.h>
 
 #define API_KEY_FILE "author-" TL_MEMBERDIR_API_KEY ".key"
-/* A server that is broken into must not be able to change the ledger's members or rules.  And the
- * node shows a key that may audit every member's cases, whatever its token says. */
-#define TOO_STRONG (TL_RIGHT_GOVERN | TL_RIGHT_KEYS | TL_RIGHT_POLICY | TL_RIGHT_AUDIT)
 
 static unsigned token_rights(uint16_t rights)
 {
@@ -32,7 +29,7 @@ static enum tl_status try_key(const struct tl_genesis *members, struct tl_token_
     if (!tl_genesis_author(members, &out->key.pub, &author))
         return tl_why_field(why, TL_ERR_DENIED, "api_key",
                             "key '%s' is not one of the ledger's signing keys", out->key.name);
-    if ((author.rights & TOO_STRONG) != 0)
+    if ((author.rights & TL_RIGHTS_TOO_STRONG) != 0)
         return tl_why_field(why, TL_ERR_DENIED, "api_key",
                             "key '%s' is too strong for a server: it has one of the rights govern, "
                             "keys, policy and audit",

@@ -4,6 +4,10 @@
 
 #include "tl/tokens.h"
 
+/* A server that is broken into must not be able to change the ledger's members or rules.  And the
+ * node shows a key that may audit every member's cases, whatever its token says. */
+#define TL_RIGHTS_TOO_STRONG (TL_RIGHT_GOVERN | TL_RIGHT_KEYS | TL_RIGHT_POLICY | TL_RIGHT_AUDIT)
+
 struct tl_token_signer {
     struct tl_keyfile key; /* the caller wipes it */
     char path[TL_PATH_MAX];

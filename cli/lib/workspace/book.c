@@ -29,7 +29,7 @@ enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *wh
         return tl_why_field(why, TL_ERR_USAGE, "data_dir",
                             "no data folder is set for the reporting database");
     tl_hex(ledger, tl_bytes(ws->genesis.chain_id.b, NAME_BYTES));
-    tl_hex(key, tl_bytes(ws->key.pub.b, NAME_BYTES));
+    tl_hex(key, tl_bytes(ws->book_key.b, NAME_BYTES));
     (void)snprintf(name, sizeof name, "book-%s-%s.db", ledger, key);
     if (!tl_path_join(ws->book_path, sizeof ws->book_path, folder, name))
         return tl_why_set(why, TL_ERR_LIMIT, "the path of its folder is too long");
@@ -43,14 +43,16 @@ static enum tl_status open_default(struct tl_workspace *ws, struct tl_why *why)
     enum tl_status status = tl_workspace_book_path(ws, why);
 
     if (status == TL_OK)
-        status = tl_casebook_open(&ws->book, ws->book_path, ws->client, why);
+        status = tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why);
     if (status != TL_ERR_ENCODING && status != TL_ERR_CORRUPT)
         return status;
     *why = (struct tl_why){0};
     status = tl_records_remove(ws->book_path, why);
     if (status == TL_OK)
         status = tl_workspace_book_path(ws, why);
-    return status == TL_OK ? tl_casebook_open(&ws->book, ws->book_path, ws->client, why) : status;
+    return status == TL_OK
+               ? tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why)
+               : status;
 }
 
 static bool is_damaged(const struct tl_workspace *ws)
@@ -87,7 +89,7 @@ static enum tl_status open_book(struct tl_workspace *ws, struct tl_why *why)
     if (ws->config.book == NULL)
         return open_default(ws, why);
     (void)snprintf(ws->book_path, sizeof ws->book_path, "%s", ws->config.book);
-    return tl_casebook_open(&ws->book, ws->book_path, ws->client, why);
+    return tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why);
 }
 
 enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws, struct tl_casebook **book,

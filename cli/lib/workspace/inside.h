@@ -36,6 +36,7 @@ struct tl_workspace {
     struct tl_genesis_file genesis;
     struct tl_keyfile key;
     bool has_key;
+    struct tl_pubkey book_key;
     struct tl_client *client;
     struct tl_workspace_place place;
     struct tl_records records;

@@ -23,9 +23,9 @@ static const char *drop(const char *text)
 
 static void each_text(struct tl_workspace_config *config, const char *(*change)(const char *))
 {
-    const char **texts[] = {&config->node,     &config->genesis,  &config->key,
-                            &config->epochs,   &config->member,   &config->book,
-                            &config->data_dir, &config->temp_dir, &config->records};
+    const char **texts[] = {
+        &config->node, &config->genesis,  &config->key,      &config->epochs,  &config->member,
+        &config->book, &config->data_dir, &config->temp_dir, &config->records, &config->book_key};
 
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         *texts[i] = change(*texts[i]);
@@ -86,6 +86,15 @@ static enum tl_status key_load(struct tl_workspace *ws, struct tl_why *why)
     if (path == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "key", "a key is needed");
     status = tl_keyfile_load(&ws->key, path, TL_KEY_AUTHOR, why);
+    ws->book_key = ws->key.pub;
+    if (status == TL_OK && ws->config.book_key != NULL) {
+        struct tl_keyfile other = {.role = TL_KEY_AUTHOR};
+
+        path = ws->config.book_key;
+        status = tl_keyfile_load(&other, path, TL_KEY_AUTHOR, why);
+        ws->book_key = other.pub;
+        tl_keyfile_wipe(&other);
+    }
     ws->has_key = status == TL_OK;
     return tl_why_wrap(why, status, "cannot use key '%s'", path);
 }

@@ -5,10 +5,14 @@
 
 #include "tl/check.h"
 #include "tl/queue.h"
+#include "tl/staff.h"
 
 #include <pthread.h>
 #include <string.h>
 #include <time.h>
+
+/* One person rarely has more pages under way. */
+#define SEAT_WORKERS 3u
 
 struct tl_pool {
     struct tl_pool *next;
@@ -19,6 +23,7 @@ struct tl_pool {
     pthread_cond_t freed;
     struct tl_lease *free; /* the last one used comes first, so that few are ever opened */
     uint32_t unopened;
+    bool checked; /* a seat's rights; under the lock of the keys */
 };
 
 struct tl_keys {
@@ -29,7 +34,7 @@ struct tl_keys {
     struct tl_pool *own; /* the others follow it */
 };
 
-static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path,
+static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path, bool seat,
                                 struct tl_pool **out, struct tl_why *why)
 {
     struct tl_pool *pool = tl_mem_new(1, sizeof *pool);
@@ -44,11 +49,13 @@ static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path
     (void)snprintf(pool->key_path, sizeof pool->key_path, "%s", key_path);
     pool->config = *keys->config;
     pool->config.key = pool->key_path;
-    if (keys->own != NULL) /* a reporting database belongs to one key */
+    if (seat)
+        pool->config.book_key = keys->config->key;
+    else if (keys->own != NULL) /* a reporting database belongs to one key */
         pool->config.book = NULL;
     pool->config.locks = keys->locks;
     pool->config.queue = tl_queue_new(&pool->config);
-    pool->unopened = keys->workers;
+    pool->unopened = seat ? SEAT_WORKERS : keys->workers;
     TL_CHECK(pthread_mutex_init(&pool->lock, NULL) == 0 && pthread_condattr_init(&steady) == 0 &&
              pthread_condattr_setclock(&steady, CLOCK_MONOTONIC) == 0 &&
              pthread_cond_init(&pool->freed, &steady) == 0);
@@ -82,7 +89,7 @@ enum tl_status tl_keys_open(struct tl_keys **out, const struct tl_workspace_conf
     keys->workers = workers;
     keys->locks = tl_customer_locks_new();
     TL_CHECK(pthread_mutex_init(&keys->lock, NULL) == 0);
-    return pool_open(keys, config->key, &keys->own, why);
+    return pool_open(keys, config->key, false, &keys->own, why);
 }
 
 void tl_keys_close(struct tl_keys *keys)
@@ -100,19 +107,19 @@ void tl_keys_close(struct tl_keys *keys)
     tl_mem_free(keys);
 }
 
-static bool has_key(const struct tl_pool *pool, const struct tl_token *token)
+static bool has_key(const struct tl_pool *pool, const struct tl_pubkey *key)
 {
-    return memcmp(pool->key.pub.b, token->key.b, sizeof token->key.b) == 0;
+    return memcmp(pool->key.pub.b, key->b, sizeof key->b) == 0;
 }
 
 static enum tl_status add_pool(struct tl_keys *keys, const struct tl_token *token,
                                struct tl_pool **out, struct tl_why *why)
 {
-    const enum tl_status status = pool_open(keys, token->key_path, out, why);
+    const enum tl_status status = pool_open(keys, token->key_path, false, out, why);
 
     if (status != TL_OK)
         return status;
-    if (!has_key(*out, token) || !tl_token_is_of(token, &(*out)->key)) {
+    if (!has_key(*out, &token->key) || !tl_token_is_of(token, &(*out)->key)) {
         pool_close(*out);
         return tl_why_set(why, TL_ERR_REVOKED, "the token's key has been replaced");
     }
@@ -128,13 +135,68 @@ enum tl_status tl_keys_find(struct tl_keys *keys, const struct tl_token *token,
     enum tl_status status = TL_OK;
 
     (void)pthread_mutex_lock(&keys->lock);
-    while (pool != NULL && !has_key(pool, token))
+    while (pool != NULL && !has_key(pool, &token->key))
         pool = pool->next;
     if (pool == NULL)
         status = add_pool(keys, token, &pool, why);
     (void)pthread_mutex_unlock(&keys->lock);
     if (status == TL_OK && !tl_token_is_of(token, &pool->key))
         status = tl_why_set(why, TL_ERR_REVOKED, "the token was not made with its key");
+    *out = status == TL_OK ? pool : NULL;
+    return status;
+}
+
+static enum tl_status add_seat(struct tl_keys *keys, const struct tl_staff_member *person,
+                               struct tl_pool **out, struct tl_why *why)
+{
+    const enum tl_status status = pool_open(keys, person->key_path, true, out, why);
+
+    if (status != TL_OK)
+        return status;
+    if (!has_key(*out, &person->key)) {
+        pool_close(*out);
+        return tl_why_set(why, TL_ERR_DENIED, "the key of your seat has been replaced");
+    }
+    (*out)->next = keys->own->next;
+    keys->own->next = *out;
+    return TL_OK;
+}
+
+/* While the node is down a seat can do nothing with it, and the pages must say that it is down. */
+static enum tl_status check_seat(struct tl_keys *keys, struct tl_pool *pool, struct tl_why *why)
+{
+    struct tl_lease *lease;
+    enum tl_status status = tl_pool_take(pool, NULL, &lease, why);
+
+    if (status != TL_OK)
+        return status;
+    status = tl_staff_seat_check(lease->ws, why);
+    tl_pool_give_back(lease);
+    (void)pthread_mutex_lock(&keys->lock);
+    pool->checked = status == TL_OK;
+    (void)pthread_mutex_unlock(&keys->lock);
+    if (status != TL_ERR_UNREACHABLE)
+        return status;
+    *why = (struct tl_why){0};
+    return TL_OK;
+}
+
+enum tl_status tl_keys_seat(struct tl_keys *keys, const struct tl_staff_member *person,
+                            struct tl_pool **out, struct tl_why *why)
+{
+    struct tl_pool *pool = keys->own;
+    enum tl_status status = TL_OK;
+    bool checked;
+
+    (void)pthread_mutex_lock(&keys->lock);
+    while (pool != NULL && (pool->config.book_key == NULL || !has_key(pool, &person->key)))
+        pool = pool->next;
+    if (pool == NULL)
+        status = add_seat(keys, person, &pool, why);
+    checked = status == TL_OK && pool->checked;
+    (void)pthread_mutex_unlock(&keys->lock);
+    if (status == TL_OK && !checked)
+        status = check_seat(keys, pool, why);
     *out = status == TL_OK ? pool : NULL;
     return status;
 }

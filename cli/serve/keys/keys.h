@@ -1,10 +1,12 @@
 /* keys.h -- the signing keys that the server uses, each with a pool of workspaces and a write
  * queue.
  *
- * A key is loaded when a token first names it, and stays until the server ends.  Thread safe. */
+ * A key is loaded when a token or a session first names it, and stays until the server ends. Thread
+ * safe. */
 #ifndef TL_SERVE_KEYS_H
 #define TL_SERVE_KEYS_H
 
+#include "tl/sessions.h"
 #include "tl/tokens.h"
 
 struct tl_keys;
@@ -21,6 +23,11 @@ void tl_keys_close(struct tl_keys *keys);
 /* TL_ERR_REVOKED: the key's holder did not make the token, or its file has another key now.
  * TL_ERR_IO: the file cannot be used. */
 TL_MUST_USE enum tl_status tl_keys_find(struct tl_keys *keys, const struct tl_token *token,
+                                        struct tl_pool **out, struct tl_why *why);
+
+/* The pool of a person's seat, which shares the reporting database of the server's own key.
+ * TL_ERR_DENIED: the file has another key, or one that the ledger lacks or that is too strong. */
+TL_MUST_USE enum tl_status tl_keys_seat(struct tl_keys *keys, const struct tl_staff_member *person,
                                         struct tl_pool **out, struct tl_why *why);
 
 /* For a thread that needs a workspace of its own.  It is lent until the server ends. */

@@ -22,6 +22,7 @@ struct tl_staff_member {
     enum tl_staff_role role;
     struct tl_pubkey key; /* of the seat */
     char key_path[TL_PATH_MAX];
+    bool has_codes; /* signing in takes a code of an authenticator app */
 };
 
 /* tl_session_find reads the account as it is now, and notes that the session is in use.

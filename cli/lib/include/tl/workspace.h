@@ -34,7 +34,9 @@ struct tl_workspace_config {
     const char *epochs;  /* an epoch file that says who the members are now; optional */
     const char *member;  /* whose node it is; NULL: the key's member's */
     const char *book;    /* the reporting database, a file or postgresql://...; NULL: the default */
-    const char *records; /* the member's records, likewise; NULL: where its node says */
+    /* A key file with the same rights, whose reporting database it shares; NULL: `key`. */
+    const char *book_key;
+    const char *records;  /* the member's records, likewise; NULL: where its node says */
     const char *data_dir; /* this user's folder, for when those are out of reach; optional */
     const char *temp_dir; /* for temporary files; NULL: /tmp */
     uint32_t timeout_ms;  /* for one answer of the node; 0: 30 seconds */

@@ -10,6 +10,7 @@
  *   DIR/keys/NAME.next.key[.pub]   what a later epoch is to name (keygen --rotate)
  *   DIR/keys/author-NAME.key[.pub]
  *   DIR/keys/author-node.key[.pub] the node's own: it puts evidence on record, nothing else
+ *   DIR/keys/seats/staff-N.key     writing keys for the people who use the pages (ADR 59)
  *   DIR/keys/watchers.txt          keys that only watch this node (watchers.h)
  *   DIR/keys/tls.key               TLS key, PEM
  *   DIR/tls.crt                    TLS certificate, PEM
@@ -95,9 +96,32 @@ TL_MUST_USE enum tl_status tl_memberdir_link_socket(const char *dir, const char 
 
 /* The writing key every member gets for its node (TL_RIGHT_EVIDENCE). */
 #define TL_MEMBERDIR_NODE_KEY "node"
-/* The key for the HTTP API, which a ledger's first member gets.  It cannot govern or grant keys. */
+/* The key for the HTTP API, which is also the pages'.  It cannot govern or grant keys. */
 #define TL_MEMBERDIR_API_KEY    "serve"
 #define TL_MEMBERDIR_API_RIGHTS (TL_RIGHT_READ | TL_RIGHT_SUBMIT | TL_RIGHT_VAULT)
+
+/* Seats have the API key's rights.  Their folder lies in that of the keys, so that a sandbox can
+ * mount it alone.  A plan must hold the keys of TL_MEMBERS_MAX members, which bounds the stock. */
+#define TL_MEMBERDIR_SEATS      "seats"
+#define TL_MEMBERDIR_SEAT_STOCK 12u
+/* N of the name staff-N; 0: it is not a seat's name. */
+uint32_t tl_memberdir_seat_number(const char *name);
+/* KEYS/seats/NAME.key; false: too long, or not a seat's name. */
+TL_MUST_USE bool tl_memberdir_seat_path(char out[TL_PATH_MAX], const char *keys, const char *name);
+struct tl_seat_plan {
+    const char *keys; /* their folder; for tl_memberdir_add_seats, NULL: DIR/keys */
+    uint32_t count;
+    uint64_t expires_ms; /* 0: never */
+};
+/* tl_memberdir_make_seats makes seats with new numbers, and gives `member` a longer list of keys,
+ * whose bytes are in `room` (TL_MEMBER_KEYS_BYTES).  TL_ERR_LIMIT: too many keys; none is made. */
+#define TL_MEMBER_KEYS_BYTES (TL_MEMBER_KEYS_MAX * 96u)
+TL_MUST_USE enum tl_status tl_memberdir_make_seats(const struct tl_seat_plan *plan,
+                                                   struct tl_member *member, struct tl_buf *room,
+                                                   struct tl_why *why);
+/* tl_memberdir_add_seats does that for member.txt, and also makes the API key if it is missing. */
+TL_MUST_USE enum tl_status tl_memberdir_add_seats(const char *dir, const struct tl_seat_plan *plan,
+                                                  struct tl_why *why);
 
 /* tl_memberdir_create makes the directory of a new member: layout, the keys of
  * every role, a TLS identity and member.txt.  `author` names the first writing
@@ -110,7 +134,8 @@ struct tl_memberdir_plan {
     uint16_t roles;
     const char *author;
     uint16_t rights;
-    uint64_t expires_ms; /* of the writing key; 0: never */
+    uint64_t expires_ms; /* of the writing keys; 0: never */
+    uint32_t seats;      /* with any, the member also gets the API key */
 };
 TL_MUST_USE enum tl_status tl_memberdir_create(const struct tl_memberdir_plan *plan,
                                                struct tl_why *why);

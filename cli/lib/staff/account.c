@@ -1,0 +1,337 @@
+/* Creates the staff's tables, and reads, proves and writes accounts. */
+#include "account.h"
+
+#include "base/words.h"
+#include "work/restores.h"
+
+#include "tl/check.h"
+#include "tl/clock.h"
+#include "tl/memberdir.h"
+
+#include <string.h>
+
+#define SECRET_BYTES 24u
+
+/* staff_read has a row for each case of a view; `place` counts them from 0. */
+static const char *const steps[] = {
+    "CREATE TABLE staff (id INTEGER PRIMARY KEY, login TEXT NOT NULL, name TEXT NOT NULL,"
+    " role INTEGER NOT NULL, seat TEXT NOT NULL, public_key BLOB NOT NULL, password TEXT NOT NULL,"
+    " totp BLOB, totp_step INTEGER NOT NULL, link BLOB NOT NULL, link_ends_s INTEGER NOT NULL,"
+    " restored_s INTEGER NOT NULL, removed_s INTEGER NOT NULL, made_s INTEGER NOT NULL,"
+    " signed_in_s INTEGER NOT NULL, proof BLOB NOT NULL);"
+    "CREATE TABLE staff_seat (public_key BLOB PRIMARY KEY, staff INTEGER NOT NULL);"
+    "CREATE TABLE staff_session (hash BLOB PRIMARY KEY, staff INTEGER NOT NULL,"
+    " made_s INTEGER NOT NULL, seen_s INTEGER NOT NULL, proof BLOB NOT NULL);"
+    "CREATE TABLE staff_try (login BLOB PRIMARY KEY, failures INTEGER NOT NULL,"
+    " last_s INTEGER NOT NULL);"
+    "CREATE INDEX staff_try_time ON staff_try (last_s);"
+    "CREATE TABLE staff_read (id BLOB NOT NULL, place INTEGER NOT NULL, time_ms INTEGER NOT NULL,"
+    " staff INTEGER NOT NULL, page TEXT NOT NULL, case_id TEXT, cases INTEGER NOT NULL,"
+    " PRIMARY KEY (id, place));"
+    "CREATE INDEX staff_read_time ON staff_read (time_ms) WHERE place = 0;"
+    "CREATE INDEX staff_read_staff ON staff_read (staff, time_ms) WHERE place = 0;"
+    "CREATE INDEX staff_read_case ON staff_read (case_id, time_ms);"};
+static const struct tl_records_part part = {"staff", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_roster_open(struct tl_roster *roster, struct tl_workspace *ws, struct tl_why *why)
+{
+    enum tl_status status;
+
+    *roster = (struct tl_roster){.ws = ws, .now_s = (int64_t)(tl_clock_wall_ms() / 1000u)};
+    status = tl_workspace_records(ws, &roster->records, why);
+    roster->db = roster->records->db;
+    if (status == TL_OK)
+        status = tl_records_need(roster->records, &part, why);
+    return status == TL_OK ? tl_restores_last(roster->records, &roster->restored_s, why) : status;
+}
+
+enum tl_status tl_roster_end(const struct tl_roster *roster, enum tl_status status,
+                             struct tl_why *why)
+{
+    /* A failure of the database comes first: it makes rows seem to be missing. */
+    if (status == TL_OK || tl_db_status(roster->db, NULL) != TL_OK)
+        return tl_records_commit(roster->db, why);
+    tl_db_rollback(roster->db);
+    return status;
+}
+
+/* ---- secrets and proofs ---- */
+
+void tl_staff_secret_new(char secret[TL_SESSION_TEXT])
+{
+    uint8_t random[SECRET_BYTES];
+
+    tl_random(random, sizeof random);
+    tl_hex(secret, tl_bytes(random, sizeof random));
+    tl_wipe(random, sizeof random);
+}
+
+void tl_staff_secret_hash(struct tl_hash *out, const char *secret)
+{
+    tl_hash_domain(out, "tallystick/staff-secret/v1", tl_bytes_str(secret != NULL ? secret : ""));
+}
+
+struct tl_cell tl_cell_hash(const struct tl_hash *hash)
+{
+    return tl_cell_blob(tl_bytes(hash->b, TL_HASH_BYTES));
+}
+
+void tl_staff_account_derive(struct tl_hash *out, const struct tl_staff_account *account,
+                             const char *purpose, struct tl_bytes value)
+{
+    struct tl_hasher hasher;
+
+    TL_CHECK(account->has_key);
+    tl_hasher_domain(&hasher, "tallystick/staff-proof/v1");
+    tl_hasher_put(&hasher, tl_bytes(purpose, strlen(purpose) + 1u));
+    tl_hasher_u64(&hasher, (uint64_t)account->is.id);
+    tl_hasher_u64(&hasher, value.len);
+    tl_hasher_put(&hasher, value);
+    tl_hasher_put(&hasher, tl_bytes(&account->key.sec, sizeof account->key.sec));
+    tl_hasher_done(&hasher, out);
+    tl_wipe(&hasher, sizeof hasher);
+}
+
+bool tl_proof_is(const struct tl_hash *proof, const struct tl_cell *cell)
+{
+    uint8_t differ = 0;
+
+    if (cell->kind != TL_CELL_BLOB || cell->bytes.len != TL_HASH_BYTES)
+        return false;
+    for (size_t i = 0; i < TL_HASH_BYTES; i++)
+        differ |= proof->b[i] ^ cell->bytes.ptr[i];
+    return differ == 0;
+}
+
+static void prove(struct tl_hash *proof, const struct tl_staff_account *a)
+{
+    const char *const texts[] = {a->is.login, a->is.name, a->password};
+    const int64_t numbers[] = {a->is.role,     a->is.has_codes, a->totp_step,
+                               a->link_ends_s, a->restored_s,   a->removed_s};
+    struct tl_hasher hasher;
+    struct tl_hash content;
+
+    tl_hasher_init(&hasher);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        tl_hasher_put(&hasher, tl_bytes(texts[i], strlen(texts[i]) + 1u));
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+        tl_hasher_u64(&hasher, (uint64_t)numbers[i]);
+    tl_hasher_put(&hasher, tl_bytes(a->totp, a->is.has_codes ? sizeof a->totp : 0));
+    tl_hasher_put(&hasher, tl_bytes(a->link.b, TL_HASH_BYTES));
+    tl_hasher_done(&hasher, &content);
+    tl_staff_account_derive(proof, a, "account", tl_bytes(content.b, TL_HASH_BYTES));
+}
+
+/* The path does not come from the records, or their writer could name a key of its own. */
+bool tl_staff_account_load_key(const struct tl_roster *roster, struct tl_staff_account *account)
+{
+    const struct tl_workspace_config *config = &roster->ws->config;
+    const char *own = config->book_key != NULL ? config->book_key : config->key;
+    const char *slash = strrchr(own, '/');
+    char keys[TL_PATH_MAX];
+
+    (void)snprintf(keys, sizeof keys, "%.*s", slash != NULL ? (int)(slash - own) : 1,
+                   slash != NULL ? own : ".");
+    account->has_key =
+        tl_memberdir_seat_path(account->is.key_path, keys, account->seat) &&
+        tl_keyfile_load(&account->key, account->is.key_path, TL_KEY_AUTHOR, NULL) == TL_OK &&
+        memcmp(account->key.pub.b, account->is.key.b, TL_PUBKEY_BYTES) == 0;
+    return account->has_key;
+}
+
+/* ---- rows ---- */
+
+#define COLUMNS                                                                                    \
+    "id, login, name, role, seat, public_key, password, totp, totp_step, link, link_ends_s,"       \
+    " restored_s, removed_s, made_s, signed_in_s, proof"
+enum {
+    ID,
+    LOGIN,
+    NAME,
+    ROLE,
+    SEAT,
+    PUBLIC_KEY,
+    PASSWORD,
+    TOTP,
+    TOTP_STEP,
+    LINK,
+    LINK_ENDS,
+    RESTORED,
+    REMOVED,
+    MADE,
+    SIGNED_IN,
+    PROOF,
+    COLUMN_COUNT
+};
+
+static bool copy_blob(uint8_t *out, size_t len, const struct tl_cell *cell)
+{
+    const bool fits = cell->kind == TL_CELL_BLOB && cell->bytes.len == len;
+
+    if (fits)
+        (void)memcpy(out, cell->bytes.ptr, len);
+    return fits;
+}
+
+struct walk {
+    const struct tl_roster *roster;
+    const struct tl_staff_account_visitor *visitor;
+};
+
+static bool take_account(void *host, const struct tl_db_row *row)
+{
+    const struct walk *walk = host;
+    const struct tl_cell *cell = row->cell;
+    struct tl_staff_account a = {.is.id = cell[ID].number,
+                                 .totp_step = cell[TOTP_STEP].number,
+                                 .link_ends_s = cell[LINK_ENDS].number,
+                                 .restored_s = cell[RESTORED].number,
+                                 .removed_s = cell[REMOVED].number,
+                                 .made_s = cell[MADE].number,
+                                 .signed_in_s = cell[SIGNED_IN].number};
+    struct tl_hash proof;
+
+    if ((uint64_t)cell[ROLE].number < TL_STAFF_ROLES)
+        a.is.role = (enum tl_staff_role)cell[ROLE].number;
+    tl_cell_copy(a.is.login, sizeof a.is.login, &cell[LOGIN]);
+    tl_cell_copy(a.is.name, sizeof a.is.name, &cell[NAME]);
+    tl_cell_copy(a.seat, sizeof a.seat, &cell[SEAT]);
+    tl_cell_copy(a.password, sizeof a.password, &cell[PASSWORD]);
+    (void)copy_blob(a.is.key.b, sizeof a.is.key.b, &cell[PUBLIC_KEY]);
+    (void)copy_blob(a.link.b, sizeof a.link.b, &cell[LINK]);
+    a.is.has_codes = copy_blob(a.totp, sizeof a.totp, &cell[TOTP]);
+    if (tl_staff_account_load_key(walk->roster, &a)) {
+        prove(&proof, &a);
+        a.proven = tl_proof_is(&proof, &cell[PROOF]);
+    }
+    walk->visitor->visit(walk->visitor->host, &a);
+    tl_wipe(&a, sizeof a);
+    return true;
+}
+
+void tl_staff_accounts_each(const struct tl_roster *roster, const char *where,
+                            const struct tl_cell *cell,
+                            const struct tl_staff_account_visitor *visitor)
+{
+    char sql[512];
+
+    (void)snprintf(sql, sizeof sql, "SELECT " COLUMNS " FROM staff %s", where);
+    tl_db_few(roster->db, sql, cell, cell != NULL,
+              &(struct tl_db_visitor){take_account, &(struct walk){roster, visitor}});
+}
+
+static void keep_first(void *host, const struct tl_staff_account *account)
+{
+    struct tl_staff_account *out = host;
+
+    if (out->is.id == 0)
+        *out = *account;
+}
+
+bool tl_staff_account_find(const struct tl_roster *roster, const char *where, struct tl_cell cell,
+                           struct tl_staff_account *out)
+{
+    *out = (struct tl_staff_account){.is.id = 0};
+    tl_staff_accounts_each(roster, where, &cell,
+                           &(struct tl_staff_account_visitor){keep_first, out});
+    return out->is.id != 0;
+}
+
+bool tl_staff_account_is_open(const struct tl_roster *roster,
+                              const struct tl_staff_account *account)
+{
+    return account->proven && account->removed_s == 0 && account->restored_s == roster->restored_s;
+}
+
+void tl_staff_account_save(const struct tl_roster *roster, struct tl_staff_account *a)
+{
+    struct tl_hash proof;
+    const struct tl_cell cells[COLUMN_COUNT] = {
+        tl_cell_int(a->is.id),
+        tl_cell_text(a->is.login),
+        tl_cell_text(a->is.name),
+        tl_cell_int(a->is.role),
+        tl_cell_text(a->seat),
+        tl_cell_blob(tl_bytes(a->is.key.b, sizeof a->is.key.b)),
+        tl_cell_text(a->password),
+        a->is.has_codes ? tl_cell_blob(tl_bytes(a->totp, sizeof a->totp)) : tl_cell_text(NULL),
+        tl_cell_int(a->totp_step),
+        tl_cell_hash(&a->link),
+        tl_cell_int(a->link_ends_s),
+        tl_cell_int(a->restored_s),
+        tl_cell_int(a->removed_s),
+        tl_cell_int(a->made_s),
+        tl_cell_int(a->signed_in_s),
+        tl_cell_blob(tl_bytes(proof.b, TL_HASH_BYTES))};
+
+    prove(&proof, a);
+    a->proven = true;
+    tl_db_put(roster->db, "DELETE FROM staff WHERE id = ?", cells, 1);
+    tl_db_put(roster->db,
+              "INSERT INTO staff (" COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
+              " ?)",
+              cells, COLUMN_COUNT);
+}
+
+void tl_staff_account_end_sessions(const struct tl_roster *roster,
+                                   const struct tl_staff_account *account)
+{
+    const struct tl_cell id = tl_cell_int(account->is.id);
+
+    tl_db_put(roster->db, "DELETE FROM staff_session WHERE staff = ?", &id, 1);
+}
+
+/* ---- what people type ---- */
+
+static bool clean(char *out, size_t cap, const char *typed)
+{
+    struct tl_buf buf = tl_buf((uint8_t *)out, cap - 1u);
+    struct tl_bytes rest = tl_word_clean(&buf, tl_bytes_str(typed != NULL ? typed : ""));
+    bool valid = !buf.full && rest.len > 0;
+
+    out[valid ? rest.len : 0] = '\0';
+    while (valid && rest.len > 0) {
+        const uint32_t character = tl_word_next(&rest);
+
+        valid = character >= ' ' && character != 0x7f && character != 0xfffd;
+    }
+    return valid;
+}
+
+enum tl_status tl_login_read(char out[TL_STAFF_LOGIN_TEXT], const char *typed, struct tl_why *why)
+{
+    const bool valid = clean(out, TL_STAFF_LOGIN_TEXT, typed);
+
+    for (char *at = out; *at != '\0'; at++)
+        if (*at >= 'A' && *at <= 'Z')
+            *at = (char)(*at - 'A' + 'a');
+    if (!valid || out[strspn(out, "abcdefghijklmnopqrstuvwxyz0123456789.-_+'@")] != '\0')
+        return tl_why_field(why, TL_ERR_USAGE, "login",
+                            "a login is an email address, or one word of the letters a to z and "
+                            "digits");
+    if (tl_memberdir_seat_number(out) != 0)
+        return tl_why_field(why, TL_ERR_USAGE, "login",
+                            "'%s' is the name of a seat; choose another login", out);
+    return TL_OK;
+}
+
+enum tl_status tl_staff_name_read(char out[TL_STAFF_NAME_TEXT], const char *typed,
+                                  struct tl_why *why)
+{
+    return clean(out, TL_STAFF_NAME_TEXT, typed)
+               ? TL_OK
+               : tl_why_field(why, TL_ERR_USAGE, "name",
+                              "a name is needed, as plain text of at most %u bytes",
+                              TL_STAFF_NAME_TEXT - 1u);
+}
+
+enum tl_status tl_login_is_free(const struct tl_roster *roster, const char *login,
+                                struct tl_why *why)
+{
+    const struct tl_cell cell = tl_cell_text(login);
+
+    if (tl_db_number(roster->db, "SELECT count(*) FROM staff WHERE login = ? AND removed_s = 0",
+                     &cell, 1, 0) == 0)
+        return TL_OK;
+    return tl_why_field(why, TL_ERR_CONFLICT, "login", "the login '%s' is already in use", login);
+}

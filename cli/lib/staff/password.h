@@ -1,0 +1,17 @@
+/* password.h -- hashes of passwords, with Argon2id.  Any thread. */
+#ifndef TL_STAFF_PASSWORD_H
+#define TL_STAFF_PASSWORD_H
+
+#include "tl/why.h"
+
+#include <stdbool.h>
+
+#define TL_PASSWORD_HASH_TEXT 128u
+
+/* TL_ERR_USAGE with `field`: it is too short or too long. */
+TL_MUST_USE enum tl_status tl_password_hash(char hash[TL_PASSWORD_HASH_TEXT], const char *password,
+                                            const char *field, struct tl_why *why);
+/* An empty hash matches nothing, and takes as long as any other. */
+bool tl_password_matches(const char *hash, const char *password);
+
+#endif

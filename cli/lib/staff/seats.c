@@ -1,0 +1,199 @@
+/* Finds free seats, revokes seats, and names their holders. */
+#include "seats.h"
+
+#include "client/key_turn.h"
+#include "client/names.h"
+#include "client/submit_today.h"
+#include "tokens/key.h"
+
+#include "tl/memberdir.h"
+
+#include <string.h>
+
+/* If the node is down, the genesis file must do. */
+static const struct tl_genesis *members_of(struct tl_workspace *ws, bool *current)
+{
+    *current = tl_workspace_connect(ws, &(struct tl_why){0}) == TL_OK &&
+               tl_names_renew(ws->client, &(struct tl_why){0}) == TL_OK;
+    return *current ? tl_names(ws->client) : &ws->genesis.genesis;
+}
+
+static struct tl_list own_keys(const struct tl_workspace *ws, const struct tl_genesis *members)
+{
+    struct tl_member member;
+
+    for (uint32_t i = 0; tl_genesis_member(members, i, &member); i++)
+        if (tl_bytes_eq(member.id, tl_bytes_str(ws->key.member)))
+            return member.keys;
+    return (struct tl_list){0};
+}
+
+/* Asks the node under the seat's own key.  TL_ERR_REVOKED and TL_ERR_EXPIRED: it is refused. */
+static enum tl_status ask_as(const struct tl_workspace *ws, const struct tl_staff_account *account,
+                             bool *has_signed)
+{
+    struct tl_workspace_config config = ws->config;
+    struct tl_sequence_reply reply = {.recorded = 0};
+    struct tl_workspace *seat;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    config.key = account->is.key_path;
+    config.queue = NULL;
+    seat = tl_workspace_new(&config);
+    status = tl_workspace_connect(seat, &why);
+    if (status == TL_OK)
+        status = tl_key_sequence(seat->client, &reply, &why);
+    *has_signed = reply.recorded > 0;
+    tl_workspace_free(seat);
+    return status;
+}
+
+static bool is_refused(const struct tl_workspace *ws, const struct tl_staff_account *account)
+{
+    bool has_signed;
+    const enum tl_status status = ask_as(ws, account, &has_signed);
+
+    return status == TL_ERR_REVOKED || status == TL_ERR_EXPIRED;
+}
+
+/* Restored records lack the seats that were taken after the backup.  The ledger knows those that
+ * have signed or are revoked. */
+static bool is_unused(const struct tl_workspace *ws, const struct tl_staff_account *account)
+{
+    bool has_signed;
+
+    return ask_as(ws, account, &has_signed) == TL_OK && !has_signed;
+}
+
+/* Puts the next free seat of `keys` into the account. */
+static bool next_free(const struct tl_roster *roster, struct tl_list *keys, bool ask,
+                      struct tl_staff_account *account)
+{
+    struct tl_member_key key;
+
+    while (tl_list_next(keys, &tl_member_key_record, &key)) {
+        const struct tl_cell cell = tl_cell_blob(tl_bytes(key.key.b, sizeof key.key.b));
+
+        (void)snprintf(account->seat, sizeof account->seat, "%.*s", (int)key.name.len,
+                       (const char *)key.name.ptr);
+        account->is.key = key.key;
+        if (tl_memberdir_seat_number(account->seat) != 0 &&
+            (key.expires_ms == 0 || key.expires_ms / 1000u > (uint64_t)roster->now_s) &&
+            tl_db_number(roster->db, "SELECT count(*) FROM staff_seat WHERE public_key = ?", &cell,
+                         1, 1) == 0 &&
+            tl_staff_account_load_key(roster, account) && (!ask || is_unused(roster->ws, account)))
+            return true;
+    }
+    return false;
+}
+
+enum tl_status tl_seat_take(const struct tl_roster *roster, struct tl_staff_account *account,
+                            struct tl_why *why)
+{
+    bool current;
+    const struct tl_genesis *members = members_of(roster->ws, &current);
+    const bool restored = roster->restored_s != 0;
+    struct tl_list keys = own_keys(roster->ws, members);
+    struct tl_author author;
+
+    if (account->has_key && (!current || (tl_genesis_author(members, &account->is.key, &author) &&
+                                          !is_refused(roster->ws, account))))
+        return TL_OK;
+    if ((restored && !current) || !next_free(roster, &keys, current, account))
+        return current ? tl_why_field(why, TL_ERR_LIMIT, "seats",
+                                      "no seat is free: each account needs a signing key that "
+                                      "nobody has had")
+                       : tl_why_field(why, TL_ERR_UNREACHABLE, "node",
+                                      "the node is down, and it knows which seats are free");
+    tl_db_put(roster->db, "INSERT INTO staff_seat VALUES (?, ?)",
+              (struct tl_cell[]){tl_cell_blob(tl_bytes(account->is.key.b, TL_PUBKEY_BYTES)),
+                                 tl_cell_int(account->is.id)},
+              2);
+    return TL_OK;
+}
+
+enum tl_status tl_staff_free_seats(struct tl_workspace *ws, uint32_t *count, struct tl_why *why)
+{
+    struct tl_staff_account account;
+    struct tl_roster roster;
+    struct tl_list keys;
+    bool current;
+    const enum tl_status status = tl_roster_open(&roster, ws, why);
+
+    if (status != TL_OK)
+        return status;
+    keys = own_keys(ws, members_of(ws, &current));
+    for (*count = 0; next_free(&roster, &keys, current && roster.restored_s != 0, &account);)
+        ++*count;
+    tl_wipe(&account, sizeof account);
+    return tl_db_status(roster.db, why);
+}
+
+enum tl_status tl_seat_revoke(struct tl_workspace *ws, const struct tl_staff_account *account,
+                              struct tl_why *why)
+{
+    const struct tl_pubkey *seat = &account->is.key;
+    bool current;
+    const struct tl_genesis *members = members_of(ws, &current);
+    struct tl_author own;
+    enum tl_status status;
+
+    if (!tl_genesis_author(members, &ws->key.pub, &own) || (own.rights & TL_RIGHT_KEYS) == 0 ||
+        (current && (!tl_genesis_author(members, seat, &(struct tl_author){0}) ||
+                     (account->has_key && is_refused(ws, account)))))
+        return TL_OK;
+    status = tl_workspace_connect(ws, why);
+    if (status == TL_OK)
+        status = tl_submit_today(ws->client, TL_ENTRY_KEY_REVOKE, NULL,
+                                 &(struct tl_body_key_revoke){*seat}, why);
+    return status;
+}
+
+enum tl_status tl_staff_seat_check(struct tl_workspace *ws, struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_identity(ws, why);
+    struct tl_author author;
+    bool current;
+    bool listed;
+
+    if (status != TL_OK)
+        return status;
+    listed = tl_genesis_author(members_of(ws, &current), &ws->key.pub, &author);
+    if (!listed && !current)
+        return tl_why_set(why, TL_ERR_UNREACHABLE, "the node is down");
+    if (!listed)
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "seat '%s' has left the ledger; ask an admin for a new sign-in link",
+                          ws->key.name);
+    if ((author.rights & TL_RIGHTS_TOO_STRONG) != 0)
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "seat '%s' is too strong for a server: it has one of the rights govern, "
+                          "keys, policy and audit",
+                          ws->key.name);
+    return TL_OK;
+}
+
+static bool take_name(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, TL_STAFF_NAME_TEXT, &row->cell[0]);
+    return false;
+}
+
+enum tl_status tl_staff_of_key(struct tl_workspace *ws, const struct tl_pubkey *key,
+                               char name[TL_STAFF_NAME_TEXT], struct tl_why *why)
+{
+    const struct tl_cell cell = tl_cell_blob(tl_bytes(key->b, sizeof key->b));
+    struct tl_roster roster;
+    enum tl_status status = tl_roster_open(&roster, ws, why);
+
+    name[0] = '\0';
+    if (status != TL_OK)
+        return status;
+    tl_db_few(roster.db,
+              "SELECT s.name FROM staff_seat t JOIN staff s ON s.id = t.staff"
+              " WHERE t.public_key = ?",
+              &cell, 1, &(struct tl_db_visitor){take_name, name});
+    status = tl_db_status(roster.db, why);
+    return status == TL_OK && name[0] == '\0' ? TL_ERR_NOT_FOUND : status;
+}
