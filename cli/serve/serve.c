@@ -7,12 +7,15 @@
 #include "base/mem.h"
 #include "events/events.h"
 #include "health/health.h"
+#include "pages/areas.h"
+#include "web/site.h"
 #include "workspace/inside.h"
 
 #include <malloc.h>
 #include <pthread.h>
 #include <signal.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/resource.h>
 
 #define SETTINGS_FILE "serve.yaml"
@@ -21,8 +24,39 @@ struct server {
     struct tl_api api;
     struct tl_workspace_config config;
     char key[TL_PATH_MAX];
+    struct tl_web *web;
     struct tl_httpd *http;
 };
+
+/* A program with a token gets the API's answer also for a wrong path.  A browser sends no such
+ * header, except for a proxy that asks for a password. */
+static bool is_for_api(const struct tl_http_ask *ask)
+{
+    static const char *const starts[] = {"/v1", "/livez", "/readyz", "/metrics"};
+    bool found = ask->header(ask, "Authorization") != NULL &&
+                 strncasecmp(ask->header(ask, "Authorization"), "Basic ", 6) != 0;
+
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+        found = found || strncmp(ask->target, starts[i], strlen(starts[i])) == 0;
+    return found;
+}
+
+static void serve(void *host, const struct tl_http_ask *ask, struct tl_http_answer *answer)
+{
+    struct server *s = host;
+
+    if (is_for_api(ask))
+        tl_api_serve(&s->api, ask, answer);
+    else
+        tl_web_serve(s->web, ask, answer);
+}
+
+static bool admits_upload(void *host, const struct tl_http_ask *ask)
+{
+    const struct server *s = host;
+
+    return !is_for_api(ask) && tl_web_admits_upload(s->web, ask);
+}
 
 static enum tl_status read_settings(struct tl_serve_settings *settings, const struct tl_call *call,
                                     struct tl_why *why)
@@ -89,8 +123,12 @@ static enum tl_status start(struct server *s, struct tl_call *call, struct tl_wh
     api->followers = tl_followers_new(&s->config, &api->settings);
     status = tl_keys_open(&api->keys, &s->config, api->settings.workers, why);
     if (status == TL_OK)
+        status = tl_web_open(
+            &s->web,
+            &(struct tl_web_config){&s->config, &api->settings, api->keys, &tl_staff_pages}, why);
+    if (status == TL_OK)
         status = tl_httpd_start(&s->http, &api->settings.http,
-                                (struct tl_http_site){tl_api_serve, api}, &bound, why);
+                                (struct tl_http_site){serve, admits_upload, s}, &bound, why);
     if (status != TL_OK)
         return status;
     tl_followers_send(api->followers, &s->config, &api->settings.webhooks);
@@ -108,6 +146,7 @@ static void stop(struct server *s)
 {
     tl_followers_stop(s->api.followers);
     tl_httpd_stop(s->http);
+    tl_web_close(s->web);
     tl_followers_free(s->api.followers);
     tl_gauges_free(s->api.gauges);
     tl_listings_free(s->api.listings);

@@ -31,7 +31,7 @@ LAYERS = {
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
     "cli/send": ("paper", "wording", "mail", "provider", "settings", "deliver", "run", ""),
-    "cli/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", ""),
+    "cli/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
 }
 
 # Circles that stay: the files, and why.

@@ -37,6 +37,8 @@ static uint64_t counter_of(const struct tl_node_health *node, const char *name)
 
 void tl_node_checks(const struct tl_node_health *node, struct tl_health *health)
 {
+    health->members = node->up ? (uint32_t)node->status.members.count : 0;
+    health->members_up = node->reachable;
     health->passed[TL_HEALTH_NODE] = node->up;
     health->passed[TL_HEALTH_QUORUM] = node->up && node->reachable >= node->quorum;
     health->passed[TL_HEALTH_VOTING] = node->up && counter_of(node, "stopped_voting") == 0;

@@ -9,8 +9,10 @@
 #include <pthread.h>
 #include <sys/socket.h>
 
-#define SWEEP_MS 200u
-#define DRAIN_MS 70000u /* a write can wait for its key, and then twice for the node */
+/* An upload may take as long as this many requests. */
+#define UPLOAD_TURNS 20u
+#define SWEEP_MS     200u
+#define DRAIN_MS     70000u /* a write can wait for its key, and then twice for the node */
 
 struct tl_connection {
     struct tl_connections *all;
@@ -49,8 +51,10 @@ static bool is_late(const struct tl_connection *one, uint64_t now_us)
 {
     const struct tl_http_options *options = &one->all->options;
     const bool resting = one->state == TL_CONNECTION_IDLE && one->trusted;
+    const uint64_t turns = one->state == TL_CONNECTION_UPLOADING ? UPLOAD_TURNS : 1u;
 
-    return (now_us - one->since_us) / 1000u > (resting ? options->idle_ms : options->request_ms);
+    return (now_us - one->since_us) / 1000u >
+           (resting ? options->idle_ms : turns * options->request_ms);
 }
 
 static void *sweep(void *host)

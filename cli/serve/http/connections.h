@@ -10,6 +10,7 @@
 enum tl_connection_state {
     TL_CONNECTION_IDLE,
     TL_CONNECTION_READING,
+    TL_CONNECTION_UPLOADING,
     TL_CONNECTION_WORKING, /* it is never ended in this state */
     TL_CONNECTION_WRITING
 };

@@ -10,7 +10,8 @@
 #include "tl/why.h"
 
 #define TL_HTTP_BODY_MAX    (1u << 20)
-#define TL_HTTP_HEADERS_MAX 8192u /* bytes, with the request line */
+#define TL_HTTP_UPLOAD_MAX  (65u << 20) /* of a body that the site admits as an upload */
+#define TL_HTTP_HEADERS_MAX 8192u       /* bytes, with the request line */
 
 /* What the server finds wrong before a site sees the request.  The site words the answer. */
 enum tl_http_flaw {
@@ -19,6 +20,18 @@ enum tl_http_flaw {
     TL_HTTP_HEADERS_TOO_LARGE,
     TL_HTTP_AMBIGUOUS, /* a header that counts is there twice */
     TL_HTTP_CROWDED    /* every connection is at work */
+};
+
+/* A piece of a field of a multipart/form-data body, borrowed for the call. */
+struct tl_http_piece {
+    const char *name;
+    const char *file; /* the file's name; NULL: the field is not a file */
+    bool first;       /* of its field */
+    struct tl_bytes bytes;
+};
+struct tl_http_piece_taker {
+    bool (*take)(void *host, const struct tl_http_piece *piece); /* false: stop */
+    void *host;
 };
 
 /* All of it is borrowed until the site returns. */
@@ -31,6 +44,8 @@ struct tl_http_ask {
     const char *(*header)(const struct tl_http_ask *ask, const char *name);
     /* The client has closed the connection, so a site that waits can stop. */
     bool (*has_left)(const struct tl_http_ask *ask);
+    /* Splits a multipart/form-data body.  False: it is not one, or the taker stopped. */
+    bool (*pieces)(const struct tl_http_ask *ask, struct tl_http_piece_taker taker);
     void *connection;
 };
 
@@ -42,13 +57,17 @@ struct tl_http_answer {
     size_t len;
     struct {
         const char *name; /* static; NULL ends the list */
-        char value[200];
+        char value[1024];
     } header[TL_HTTP_ANSWER_HEADERS + 1u];
-    bool known; /* the client has shown who it is, so strangers' connections are closed first */
+    bool lasting; /* it never changes and is public, so a browser may keep it */
+    bool known;   /* the client has shown who it is, so strangers' connections are closed first */
 };
 
 struct tl_http_site {
     void (*serve)(void *host, const struct tl_http_ask *ask, struct tl_http_answer *answer);
+    /* Asked, before the body is read, about a request that states more than TL_HTTP_BODY_MAX.  An
+     * admitted upload also gets more time. */
+    bool (*admits_upload)(void *host, const struct tl_http_ask *ask);
     void *host;
 };
 

@@ -14,6 +14,7 @@
 
 /* A client that is still sending gets no answer, so this much is read and dropped first. */
 #define DISCARD_MAX      ((size_t)16 << 20)
+#define PIECE_BYTES      ((size_t)64 << 10)
 #define CONNECTION_BYTES ((size_t)48 << 10)
 /* Connections that were ended, and whose threads have not finished. */
 #define ENDING_MAX 1024u
@@ -32,6 +33,8 @@ struct exchange {
     bool begun;
     bool answered;
     enum tl_http_flaw flaw;
+    size_t body_max;
+    size_t discard_max;
     size_t received;
     char *body;
     size_t cap;
@@ -80,9 +83,63 @@ static bool has_left(const struct tl_http_ask *ask)
     return len == 0 || (len < 0 && errno != EAGAIN && errno != EINTR);
 }
 
-/* True: answer without reading the body. */
-static bool check_headers(struct exchange *x, struct MHD_Connection *mhd)
+/* NOLINTNEXTLINE(readability-function-size): libmicrohttpd sets the parameters */
+static enum MHD_Result on_piece(void *host, enum MHD_ValueKind kind, const char *name,
+                                const char *file, const char *type, const char *coding,
+                                const char *data, uint64_t offset, size_t len)
 {
+    const struct tl_http_piece_taker *taker = host;
+    const struct tl_http_piece piece = {name, file, offset == 0, tl_bytes(data, len)};
+
+    (void)kind;
+    (void)type;
+    return name != NULL && coding == NULL && taker->take(taker->host, &piece) ? MHD_YES : MHD_NO;
+}
+
+static bool give_pieces(const struct tl_http_ask *ask, struct tl_http_piece_taker taker)
+{
+    struct MHD_PostProcessor *parser =
+        MHD_create_post_processor(ask->connection, PIECE_BYTES, on_piece, &taker);
+    bool sound;
+
+    if (parser == NULL)
+        return false;
+    sound = MHD_post_process(parser, (const char *)ask->body.ptr, ask->body.len) == MHD_YES;
+    return MHD_destroy_post_processor(parser) == MHD_YES && sound;
+}
+
+static struct tl_http_ask ask_of(const struct exchange *x, struct MHD_Connection *mhd,
+                                 const char *method)
+{
+    return (struct tl_http_ask){.flaw = x->flaw,
+                                .method = method,
+                                .target = x->target,
+                                .header = lend_header,
+                                .has_left = has_left,
+                                .pieces = give_pieces,
+                                .connection = mhd};
+}
+
+/* A browser shows no answer while it is still sending, so a file that is too large is read too. */
+static void set_limits(const struct tl_httpd *server, struct exchange *x,
+                       const struct tl_http_ask *ask, unsigned long long stated)
+{
+    const bool upload =
+        stated > TL_HTTP_BODY_MAX && server->site.admits_upload(server->site.host, ask);
+
+    x->body_max = upload ? TL_HTTP_UPLOAD_MAX : TL_HTTP_BODY_MAX;
+    x->discard_max = upload ? (size_t)8 * TL_HTTP_UPLOAD_MAX : DISCARD_MAX;
+    if (upload) {
+        tl_connection_trust(x->connection);
+        (void)tl_connection_enter(x->connection, TL_CONNECTION_UPLOADING);
+    }
+}
+
+/* True: answer without reading the body. */
+static bool check_headers(const struct tl_httpd *server, struct exchange *x,
+                          struct MHD_Connection *mhd, const char *method)
+{
+    const struct tl_http_ask ask = ask_of(x, mhd, method);
     const char *length = header_of(mhd, "Content-Length");
     const char *coding = header_of(mhd, "Transfer-Encoding");
     const unsigned long long stated = length != NULL ? strtoull(length, NULL, 10) : 0;
@@ -92,11 +149,12 @@ static bool check_headers(struct exchange *x, struct MHD_Connection *mhd)
     (void)MHD_get_connection_values(mhd, MHD_HEADER_KIND, count_header, &counting);
     for (size_t i = 0; i < SINGLES; i++)
         ambiguous = ambiguous || counting.seen[i] > 1;
+    set_limits(server, x, &ask, ambiguous ? 0 : stated);
     x->flaw = ambiguous                              ? TL_HTTP_AMBIGUOUS
               : counting.bytes > TL_HTTP_HEADERS_MAX ? TL_HTTP_HEADERS_TOO_LARGE
-              : stated > TL_HTTP_BODY_MAX            ? TL_HTTP_BODY_TOO_LARGE
+              : stated > x->body_max                 ? TL_HTTP_BODY_TOO_LARGE
                                                      : TL_HTTP_SOUND;
-    return ambiguous || stated > DISCARD_MAX ||
+    return ambiguous || stated > x->discard_max ||
            (x->flaw != TL_HTTP_SOUND && header_of(mhd, "Expect") != NULL);
 }
 
@@ -104,14 +162,14 @@ static bool check_headers(struct exchange *x, struct MHD_Connection *mhd)
 
 static bool gather(struct exchange *x, const char *data, size_t len)
 {
-    if (x->received + len > TL_HTTP_BODY_MAX && x->flaw == TL_HTTP_SOUND)
+    if (x->received + len > x->body_max && x->flaw == TL_HTTP_SOUND)
         x->flaw = TL_HTTP_BODY_TOO_LARGE;
     if (x->flaw == TL_HTTP_SOUND) {
         x->body = tl_mem_grow(x->body, &x->cap, x->received + len, 1);
         (void)memcpy(x->body + x->received, data, len);
     }
     x->received += len;
-    return x->received <= DISCARD_MAX;
+    return x->received <= x->discard_max;
 }
 
 static enum MHD_Result send_answer(struct MHD_Connection *mhd, const struct tl_http_answer *answer,
@@ -125,7 +183,8 @@ static enum MHD_Result send_answer(struct MHD_Connection *mhd, const struct tl_h
         tl_mem_out();
     if (answer->type != NULL)
         (void)MHD_add_response_header(response, "Content-Type", answer->type);
-    (void)MHD_add_response_header(response, "Cache-Control", "no-store");
+    (void)MHD_add_response_header(response, "Cache-Control",
+                                  answer->lasting ? "max-age=31536000, immutable" : "no-store");
     (void)MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
     if (last)
         (void)MHD_add_response_header(response, "Connection", "close");
@@ -140,12 +199,7 @@ static enum MHD_Result serve(const struct tl_httpd *server, struct exchange *x,
                              struct MHD_Connection *mhd, const char *method)
 {
     struct tl_http_answer answer = {.code = 0};
-    struct tl_http_ask ask = {.flaw = x->flaw,
-                              .method = method,
-                              .target = x->target,
-                              .header = lend_header,
-                              .has_left = has_left,
-                              .connection = mhd};
+    struct tl_http_ask ask = ask_of(x, mhd, method);
 
     if (ask.flaw == TL_HTTP_SOUND && !tl_connection_enter(x->connection, TL_CONNECTION_WORKING))
         ask.flaw = TL_HTTP_CROWDED;
@@ -174,7 +228,7 @@ static enum MHD_Result on_request(void *host, struct MHD_Connection *mhd, const 
         return x != NULL ? MHD_YES : MHD_NO;
     if (!x->begun) {
         x->begun = true;
-        return check_headers(x, mhd) ? serve(host, x, mhd, method) : MHD_YES;
+        return check_headers(host, x, mhd, method) ? serve(host, x, mhd, method) : MHD_YES;
     }
     if (came > 0)
         return gather(x, data, came) ? MHD_YES : MHD_NO;

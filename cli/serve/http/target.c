@@ -68,10 +68,22 @@ static enum tl_status read_pair(struct tl_json *query, const char *pair, size_t 
     return status;
 }
 
-enum tl_status tl_http_target_read(struct tl_http_target *out, const char *text, struct tl_why *why)
+enum tl_status tl_http_query_read(struct tl_json *query, const char *text, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
+    while (status == TL_OK && *text != '\0') {
+        const size_t len = strcspn(text, "&");
+
+        if (len > 0)
+            status = read_pair(query, text, len, why);
+        text += len + (text[len] == '&');
+    }
+    return status;
+}
+
+enum tl_status tl_http_target_read(struct tl_http_target *out, const char *text, struct tl_why *why)
+{
     *out = (struct tl_http_target){tl_json_array(), tl_json_object()};
     if (text[0] != '/')
         return tl_why_set(why, TL_ERR_ENCODING, "the request's path must begin with a slash");
@@ -84,14 +96,7 @@ enum tl_status tl_http_target_read(struct tl_http_target *out, const char *text,
         tl_json_add(out->path, segment);
         text += len;
     }
-    while (status == TL_OK && *text != '\0') {
-        const size_t len = strcspn(++text, "&");
-
-        if (len > 0)
-            status = read_pair(out->query, text, len, why);
-        text += len;
-    }
-    return status;
+    return *text == '\0' ? TL_OK : tl_http_query_read(out->query, text + 1, why);
 }
 
 void tl_http_target_free(struct tl_http_target *target)

@@ -14,6 +14,9 @@ struct tl_http_target {
  * or has a zero byte. */
 TL_MUST_USE enum tl_status tl_http_target_read(struct tl_http_target *out, const char *text,
                                                struct tl_why *why);
+/* Adds the pairs of a query, or of a form's body, to the object.  It fails likewise. */
+TL_MUST_USE enum tl_status tl_http_query_read(struct tl_json *query, const char *text,
+                                              struct tl_why *why);
 void tl_http_target_free(struct tl_http_target *target);
 
 #endif

@@ -201,6 +201,11 @@ enum tl_status tl_keys_seat(struct tl_keys *keys, const struct tl_staff_member *
     return status;
 }
 
+struct tl_pool *tl_keys_own(struct tl_keys *keys)
+{
+    return keys->own;
+}
+
 const struct tl_workspace_config *tl_pool_config(const struct tl_pool *pool)
 {
     return &pool->config;

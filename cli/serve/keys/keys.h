@@ -30,6 +30,9 @@ TL_MUST_USE enum tl_status tl_keys_find(struct tl_keys *keys, const struct tl_to
 TL_MUST_USE enum tl_status tl_keys_seat(struct tl_keys *keys, const struct tl_staff_member *person,
                                         struct tl_pool **out, struct tl_why *why);
 
+/* Of the server's own key. */
+struct tl_pool *tl_keys_own(struct tl_keys *keys);
+
 /* For a thread that needs a workspace of its own.  It is lent until the server ends. */
 const struct tl_workspace_config *tl_pool_config(const struct tl_pool *pool);
 

@@ -23,6 +23,8 @@ const char *tl_health_check_name(enum tl_health_check check);
 
 struct tl_health {
     bool passed[TL_HEALTH_CHECKS];
+    uint32_t members; /* 0: the node does not answer */
+    uint32_t members_up;
 };
 struct tl_health tl_health_check(struct tl_workspace *ws);
 

@@ -1,0 +1,34 @@
+/* Lists the areas and the chores. */
+#include "areas.h"
+
+#include "workspace/inside.h"
+
+/* clang-format off: one a line, so that a new one is one line. */
+static const struct tl_page_route *const areas[] = {
+    /* signing in, staff, compliance and the node */
+
+    /* today */
+
+    /* cases */
+
+    /* money */
+
+    /* portfolio */
+
+    /* settings */
+
+    NULL};
+/* clang-format on */
+
+/* After a large import, no page should have to catch up.  A page reports a failure. */
+static bool follow_ledger(struct tl_workspace *ws)
+{
+    struct tl_casebook *book;
+
+    (void)!tl_workspace_book(ws, &book, &(struct tl_why){0});
+    return false;
+}
+
+static const struct tl_chore chores[] = {{follow_ledger}, {NULL}};
+
+const struct tl_web_pages tl_staff_pages = {areas, chores};

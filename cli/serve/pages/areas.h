@@ -1,0 +1,21 @@
+/* areas.h -- the routes of each area of the staff's pages, and all of them together. */
+#ifndef TL_SERVE_AREAS_H
+#define TL_SERVE_AREAS_H
+
+#include "web/site.h"
+
+extern const struct tl_web_pages tl_staff_pages;
+
+extern const struct tl_page_route tl_sign_in_routes[];
+
+extern const struct tl_page_route tl_today_routes[];
+
+extern const struct tl_page_route tl_case_routes[];
+
+extern const struct tl_page_route tl_money_routes[];
+
+extern const struct tl_page_route tl_portfolio_routes[];
+
+extern const struct tl_page_route tl_settings_routes[];
+
+#endif

@@ -1,0 +1,304 @@
+/* The ways to answer a request for a page. */
+#include "visit.h"
+#include "words.h"
+
+#include "base/ascii.h"
+#include "base/mem.h"
+#include "call/say.h"
+
+#include "tl/check.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define HTML "text/html; charset=utf-8"
+#define PAGE_POLICY                                                                                \
+    "default-src 'none'; style-src 'self'; img-src data:; frame-src 'self'; form-action 'self'; "  \
+    "base-uri 'none'; frame-ancestors 'none'"
+#define DOCUMENT_POLICY                                                                            \
+    "sandbox allow-modals; default-src 'none'; style-src 'unsafe-inline'; img-src data:; "         \
+    "form-action 'none'; frame-ancestors 'self'"
+
+static void add_header(struct tl_http_answer *answer, const char *name, const char *value)
+{
+    size_t at = 0;
+
+    while (answer->header[at].name != NULL)
+        at++;
+    TL_CHECK(at < TL_HTTP_ANSWER_HEADERS);
+    answer->header[at].name = name;
+    (void)snprintf(answer->header[at].value, sizeof answer->header[at].value, "%s", value);
+}
+
+static void close_stream(struct tl_visit *visit)
+{
+    tl_sink_free(visit->sink);
+    visit->sink = NULL;
+    if (visit->stream == NULL)
+        return;
+    if (fclose(visit->stream) != 0)
+        tl_mem_out();
+    visit->stream = NULL;
+    visit->answer->body = visit->stream_bytes;
+    visit->answer->len = visit->stream_len;
+}
+
+static void begin_answer(struct tl_visit *visit, unsigned code, const char *type,
+                         const char *policy)
+{
+    close_stream(visit);
+    tl_mem_free(visit->answer->body);
+    tl_mem_free(visit->location);
+    visit->location = NULL;
+    *visit->answer = (struct tl_http_answer){.code = code, .type = type};
+    add_header(visit->answer, "Content-Security-Policy", policy);
+}
+
+void tl_visit_finish(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+
+    close_stream(visit);
+    visit->answer->known = visit->signed_in;
+    add_header(visit->answer, "Referrer-Policy", "same-origin");
+    if (visit->set_cookie[0] != '\0')
+        add_header(visit->answer, "Set-Cookie", visit->set_cookie);
+}
+
+/* ---- sentences ---- */
+
+static struct tl_json *sentence_of(const char *format, va_list values) TL_PRINTF(1, 0);
+
+static struct tl_json *sentence_of(const char *format, va_list values)
+{
+    char text[2u * TL_WHY_MAX];
+
+    (void)vsnprintf(text, sizeof text, format, values);
+    return tl_say_sentence(text);
+}
+
+void tl_page_error(struct tl_page *page, const char *field, const char *format, ...)
+{
+    struct tl_json *invalid = tl_json_object();
+    va_list values;
+
+    va_start(values, format);
+    tl_json_set(page->visit->says, "error", sentence_of(format, values));
+    va_end(values);
+    if (field != NULL)
+        tl_json_set(invalid, field, tl_json_bool(true));
+    tl_json_set(page->visit->says, "invalid", invalid);
+    page->visit->code = 422;
+}
+
+static const char *cause_of(enum tl_status status, const struct tl_why *why)
+{
+    return why->text[0] != '\0' ? why->text : tl_status_text(status);
+}
+
+static bool is_outage(enum tl_status status)
+{
+    return status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_NO_QUORUM;
+}
+
+/* An entry that timed out can still become final. */
+static const char *outage_words(const struct tl_page *page)
+{
+    return strcmp(page->ask->method, "POST") == 0
+               ? "the ledger does not answer, so this may not be recorded yet.  Wait a moment and "
+                 "reload this page; that never records it twice"
+               : "the ledger does not answer now.  The page Node shows why";
+}
+
+void tl_page_error_of(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    tl_page_error(page, why->field, "%s",
+                  is_outage(status) ? outage_words(page) : cause_of(status, why));
+    if (is_outage(status))
+        page->visit->code = 503;
+}
+
+void tl_page_warn(struct tl_page *page, const char *format, ...)
+{
+    va_list values;
+
+    va_start(values, format);
+    tl_json_add(page->visit->warnings, sentence_of(format, values));
+    va_end(values);
+}
+
+void tl_page_notice(struct tl_page *page, const char *format, ...)
+{
+    va_list values;
+
+    va_start(values, format);
+    tl_json_set(page->visit->says, "notice", sentence_of(format, values));
+    va_end(values);
+}
+
+/* ---- pages ---- */
+
+static enum tl_status render(struct tl_page *page, const char *name, const char *title,
+                             struct tl_why *why)
+{
+    struct tl_visit *visit = page->visit;
+    char *html = NULL;
+    enum tl_status status;
+
+    tl_json_set(page->data, "page", tl_visit_layout(page, title));
+    status =
+        tl_template_render(tl_page_template(visit->web->templates, name), page->data, &html, why);
+    if (status != TL_OK)
+        return status;
+    begin_answer(visit, visit->code != 0 ? visit->code : 200, HTML, PAGE_POLICY);
+    visit->answer->body = html;
+    visit->answer->len = strlen(html);
+    return TL_OK;
+}
+
+void tl_page_show(struct tl_page *page, const char *name, const char *title)
+{
+    struct tl_why why = {0};
+
+    if (render(page, name, title, &why) == TL_OK)
+        return;
+    tl_warning("cannot show a page: %s", why.text);
+    (void)tl_page_refuse(page, 500, "this page cannot be shown: %s", why.text);
+}
+
+static const char *title_of(unsigned code)
+{
+    return code == 401   ? "Signed out"
+           : code == 403 ? "Not allowed"
+           : code == 404 ? "Not found"
+           : code == 413 ? "Too large"
+           : code == 503 ? "Not available now"
+           : code >= 500 ? "Something went wrong"
+                         : "That did not work";
+}
+
+bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...)
+{
+    struct tl_why why = {0};
+    va_list values;
+
+    tl_json_free(page->data);
+    page->data = tl_json_object();
+    va_start(values, format);
+    tl_json_set(page->data, "cause", sentence_of(format, values));
+    va_end(values);
+    tl_json_free(page->visit->says);
+    page->visit->says = tl_json_object();
+    page->visit->code = code;
+    TL_CHECK(render(page, "refusal", title_of(code), &why) == TL_OK);
+    return false;
+}
+
+bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    if (status == TL_ERR_NOT_FOUND)
+        return tl_page_refuse(page, 404, "this page does not exist, or is not yours to see");
+    if (is_outage(status))
+        return tl_page_refuse(page, 503, "%s", outage_words(page));
+    if (status == TL_ERR_DENIED || status == TL_ERR_REVOKED || status == TL_ERR_EXPIRED)
+        return tl_page_refuse(page, 403, "%s", cause_of(status, why));
+    return tl_page_refuse(page, tl_status_fault(status) == TL_FAULT_ENV ? 503 : 422, "%s",
+                          cause_of(status, why));
+}
+
+/* ---- redirects ---- */
+
+void tl_page_go(struct tl_page *page, const char *format, ...)
+{
+    struct tl_visit *visit = page->visit;
+    char path[sizeof visit->answer->header[0].value];
+    va_list values;
+
+    va_start(values, format);
+    (void)vsnprintf(path, sizeof path, format, values);
+    va_end(values);
+    /* A value of the request's own path may have come here decoded. */
+    for (char *at = path; *at != '\0'; at++)
+        if (*at <= ' ' || *at >= 0x7f || *at == '\\' || (at == path + 1 && *at == '/'))
+            *at = '_';
+    TL_CHECK(path[0] == '/');
+    begin_answer(visit, 303, NULL, PAGE_POLICY);
+    add_header(visit->answer, "Location", path);
+    visit->location = tl_mem_copy(path, strlen(path));
+    if (tl_json_count(visit->warnings) > 0)
+        tl_json_set(visit->says, "warnings", tl_json_keep(visit->warnings));
+    if (tl_json_get(visit->says, "notice") != NULL || tl_json_get(visit->says, "error") != NULL ||
+        tl_json_get(visit->says, "warnings") != NULL)
+        tl_outcomes_leave(visit->web->outcomes, visit->session, visit->says);
+}
+
+static bool is_unreserved(uint8_t c)
+{
+    return tl_is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || tl_is_one_of(c, "-._~");
+}
+
+struct tl_json *tl_page_link(const char *path, const char *const *pairs)
+{
+    char *text = NULL;
+    size_t len = 0;
+    FILE *to = open_memstream(&text, &len);
+    char joint = '?';
+    struct tl_json *link;
+
+    if (to == NULL)
+        tl_mem_out();
+    (void)fputs(path, to);
+    for (; pairs[0] != NULL; pairs += 2) {
+        if (pairs[1] == NULL)
+            continue;
+        (void)fprintf(to, "%c%s=", joint, pairs[0]);
+        for (const uint8_t *at = (const uint8_t *)pairs[1]; *at != '\0'; at++)
+            (void)fprintf(to, is_unreserved(*at) ? "%c" : "%%%02X", *at);
+        joint = '&';
+    }
+    if (fclose(to) != 0)
+        tl_mem_out();
+    link = tl_json_str(text);
+    free(text);
+    return link;
+}
+
+/* ---- files ---- */
+
+static FILE *open_stream(struct tl_visit *visit, const char *type, const char *policy)
+{
+    begin_answer(visit, 200, type, policy);
+    visit->stream = open_memstream(&visit->stream_bytes, &visit->stream_len);
+    if (visit->stream == NULL)
+        tl_mem_out();
+    return visit->stream;
+}
+
+FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
+{
+    FILE *to = open_stream(page->visit, type, "sandbox; default-src 'none'");
+    char safe[120];
+    char header[sizeof safe + 32u];
+
+    (void)snprintf(safe, sizeof safe, "%s", name);
+    for (char *at = safe; *at != '\0'; at++)
+        if (!is_unreserved((uint8_t)*at) && *at != ' ')
+            *at = '_';
+    (void)snprintf(header, sizeof header, "attachment; filename=\"%s\"", safe);
+    add_header(page->visit->answer, "Content-Disposition", header);
+    return to;
+}
+
+struct tl_sink *tl_page_csv(struct tl_page *page, const char *name)
+{
+    FILE *to = tl_page_file(page, "text/csv; charset=utf-8", name);
+
+    page->visit->sink = tl_sink_csv(to, false);
+    return page->visit->sink;
+}
+
+FILE *tl_page_document(struct tl_page *page)
+{
+    return open_stream(page->visit, HTML, DOCUMENT_POLICY);
+}

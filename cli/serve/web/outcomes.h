@@ -1,0 +1,25 @@
+/* outcomes.h -- remembers for a while what recent forms did.  Thread safe.
+ *
+ * It is in memory only.  After a restart, the ledger's references still stop a repeat. */
+#ifndef TL_SERVE_OUTCOMES_H
+#define TL_SERVE_OUTCOMES_H
+
+#include "tl/hash.h"
+#include "tl/json.h"
+
+struct tl_outcomes;
+struct tl_outcomes *tl_outcomes_new(void);
+void tl_outcomes_free(struct tl_outcomes *outcomes);
+
+/* tl_outcomes_begin waits while the same form is at work.  False: it ended in a redirect, to the
+ * caller's *location.  True: do it, and then call tl_outcomes_end, with NULL if it did not. */
+bool tl_outcomes_begin(struct tl_outcomes *outcomes, const struct tl_hash *form, char **location);
+void tl_outcomes_end(struct tl_outcomes *outcomes, const struct tl_hash *form,
+                     const char *location);
+
+/* Sentences for the session's next page.  tl_outcomes_take gives them to the caller, or NULL. */
+void tl_outcomes_leave(struct tl_outcomes *outcomes, const char *session,
+                       const struct tl_json *says);
+struct tl_json *tl_outcomes_take(struct tl_outcomes *outcomes, const char *session);
+
+#endif

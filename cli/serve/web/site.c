@@ -1,0 +1,315 @@
+/* Takes a request for a page through its checks, to its handler. */
+#include "visit.h"
+
+#include "base/mem.h"
+
+#include "tl/check.h"
+
+#include <string.h>
+
+#define LOBBY_WORKERS   2u
+#define SESSION_WORKERS 4u
+
+/* ---- the site ---- */
+
+/* Browsers share cookies between ports, so each server on a machine needs a name of its own. */
+static enum tl_status name_cookie(struct tl_web *web, struct tl_why *why)
+{
+    struct tl_keyfile key;
+    char mark[9];
+    const enum tl_status status =
+        tl_keyfile_load(&key, web->config.server->key, TL_KEY_AUTHOR, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_hex(mark, tl_bytes(key.pub.b, 4));
+    (void)snprintf(web->cookie, sizeof web->cookie, "tally_%s", mark);
+    (void)snprintf(web->member, sizeof web->member, "%s", key.member);
+    tl_keyfile_wipe(&key);
+    return TL_OK;
+}
+
+enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *config,
+                           struct tl_why *why)
+{
+    struct tl_web *web = *out = tl_mem_new(1, sizeof *web);
+    enum tl_status status;
+
+    web->config = *config;
+    web->outcomes = tl_outcomes_new();
+    web->figures = tl_figures_new(config->server);
+    web->chores = tl_chores_new(config->server, config->pages->chores);
+    web->health = tl_probe_new(config->server, tl_web_look_at_health);
+    status = tl_page_templates_open(&web->templates, why);
+    if (status == TL_OK)
+        status = name_cookie(web, why);
+    if (status == TL_OK)
+        status = tl_keys_open(&web->lobby, config->server, LOBBY_WORKERS, why);
+    if (status == TL_OK)
+        status = tl_keys_open(&web->sessions, config->server, SESSION_WORKERS, why);
+    return status;
+}
+
+void tl_web_close(struct tl_web *web)
+{
+    if (web == NULL)
+        return;
+    tl_probe_free(web->health);
+    tl_chores_free(web->chores);
+    tl_figures_free(web->figures);
+    tl_outcomes_free(web->outcomes);
+    tl_keys_close(web->sessions);
+    tl_keys_close(web->lobby);
+    tl_page_templates_close(web->templates);
+    tl_mem_free(web);
+}
+
+/* ---- routes ---- */
+
+static bool is_post(const struct tl_page *page)
+{
+    return strcmp(page->ask->method, "POST") == 0;
+}
+
+static void keep_segment(struct tl_json *values, struct tl_bytes name, const struct tl_json *text)
+{
+    char *key = tl_mem_copy((const char *)name.ptr, name.len);
+    struct tl_json *texts = tl_json_array();
+
+    tl_json_add(texts, tl_json_keep(text));
+    tl_json_set(values, key, texts);
+    tl_mem_free(key);
+}
+
+/* `values` gets those of the path, unless it is NULL. */
+static bool fits(const char *pattern, const struct tl_json *path, struct tl_json *values)
+{
+    size_t i = 0;
+
+    for (; *pattern == '/' && i < tl_json_count(path); i++) {
+        const char *segment = tl_json_chars(tl_json_at(path, i));
+        const size_t len = strcspn(++pattern, "/");
+
+        if (pattern[0] == '{' ? segment[0] == '\0'
+                              : !tl_bytes_eq(tl_bytes(pattern, len), tl_bytes_str(segment)))
+            return false;
+        if (pattern[0] == '{' && values != NULL)
+            keep_segment(values, tl_bytes(pattern + 1, len - 2u), tl_json_at(path, i));
+        pattern += len;
+    }
+    return *pattern == '\0' && i == tl_json_count(path);
+}
+
+static const struct tl_page_route *route_for(const struct tl_visit *visit, const char *method)
+{
+    for (const struct tl_page_route *const *area = visit->web->config.pages->areas; *area != NULL;
+         area++)
+        for (const struct tl_page_route *route = *area; route->method != NULL; route++)
+            if (strcmp(route->method, method) == 0 && fits(route->path, visit->target.path, NULL))
+                return route;
+    return NULL;
+}
+
+static void find_route(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+
+    visit->route =
+        route_for(visit, strcmp(page->ask->method, "HEAD") == 0 ? "GET" : page->ask->method);
+    if (visit->route != NULL)
+        (void)fits(visit->route->path, visit->target.path, visit->path);
+}
+
+/* ---- checks ---- */
+
+static bool is_sound(struct tl_page *page)
+{
+    const char *host = page->ask->header(page->ask, "Host");
+    struct tl_why why = {0};
+
+    if (host == NULL || !tl_serve_host_is_known(page->visit->web->config.settings, host))
+        return tl_page_refuse(page, 421,
+                              "this server does not have that name.  Its operator can add the "
+                              "name under \"hosts\" in serve.yaml");
+    if (page->ask->flaw == TL_HTTP_BODY_TOO_LARGE)
+        return tl_page_refuse(page, 413,
+                              "nothing was saved.  A form can have 64 MiB of files, or 1 MiB of "
+                              "text.  If yours is smaller, sign in again");
+    if (page->ask->flaw == TL_HTTP_CROWDED)
+        return tl_page_refuse(page, 503, "the server is busy or is stopping.  Try again");
+    if (page->ask->flaw != TL_HTTP_SOUND ||
+        tl_http_target_read(&page->visit->target, page->ask->target, &why) != TL_OK)
+        return tl_page_refuse(page, 400, "the server cannot read this request");
+    return !is_post(page) || tl_visit_is_same_origin(page->ask) ||
+           tl_page_refuse(page, 403, "this form came from another site, so nothing was changed");
+}
+
+static bool ask_to_sign_in(struct tl_page *page)
+{
+    const bool returns =
+        !is_post(page) && strcmp(page->ask->target, "/") != 0 && strlen(page->ask->target) < 300u;
+    struct tl_json *link = TL_LINK("/sign-in", "next", returns ? page->ask->target : NULL);
+
+    if (is_post(page))
+        (void)tl_page_refuse(page, 401,
+                             "you were signed out, so nothing was saved.  Sign in, and enter it "
+                             "again");
+    else
+        tl_page_go(page, "%s", tl_json_chars(link));
+    tl_json_free(link);
+    return false;
+}
+
+static bool is_open(const struct tl_page_route *route)
+{
+    return route != NULL && (route->flags & TL_PAGE_OPEN) != 0;
+}
+
+static bool may_come_in(struct tl_page *page)
+{
+    const struct tl_page_route *route = page->visit->route;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (is_open(route))
+        return true;
+    status = tl_visit_find_person(page, &why);
+    if (status == TL_ERR_NOT_FOUND)
+        return ask_to_sign_in(page);
+    if (status != TL_OK) /* the cause names files, and this client has not shown who it is */
+        return tl_page_refuse(page, 503, "the server cannot read its records now");
+    if (route == NULL)
+        return tl_page_fail(page, TL_ERR_NOT_FOUND, &why);
+    return (route->needs & ~page->can) == 0 ||
+           tl_page_refuse(page, 403, "your role, %s, does not allow this.  An admin can change it",
+                          tl_staff_role_words.at[page->me.role]);
+}
+
+/* ---- a request ---- */
+
+static void handle(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+    struct tl_pool *pool = tl_keys_own(visit->web->lobby);
+    struct tl_lease *lease = NULL;
+    struct tl_why why = {0};
+    enum tl_status status =
+        visit->signed_in ? tl_keys_seat(visit->web->config.keys, &page->me, &pool, &why) : TL_OK;
+
+    if (status == TL_OK)
+        status = tl_pool_take(pool, visit->warnings, &lease, &why);
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    page->ws = lease->ws;
+    page->seat = tl_pool_config(pool);
+    visit->route->handle(page);
+    TL_CHECK(visit->answer->code != 0);
+    tl_visit_log_reads(page);
+    page->ws = NULL;
+    tl_pool_give_back(lease);
+}
+
+/* The second click of a double click waits for the first, and gets its redirect. */
+static void handle_once(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+    struct tl_outcomes *outcomes = visit->web->outcomes;
+    char *location = NULL;
+
+    if (tl_outcomes_begin(outcomes, &visit->form_hash, &location)) {
+        handle(page);
+        tl_outcomes_end(outcomes, &visit->form_hash, visit->location);
+    } else {
+        tl_page_go(page, "%s", location);
+    }
+    tl_mem_free(location);
+}
+
+static bool give_style(struct tl_page *page)
+{
+    struct tl_http_answer *answer = page->visit->answer;
+    const struct tl_page_style *style = tl_page_style(page->visit->web->templates);
+
+    if (!fits("/style.css", page->visit->target.path, NULL))
+        return false;
+    answer->code = 200;
+    answer->type = "text/css; charset=utf-8";
+    answer->len = strlen(style->text);
+    answer->body = tl_mem_copy(style->text, answer->len);
+    answer->lasting = strcmp(page->ask->target, style->link) == 0;
+    return true;
+}
+
+static void answer_request(struct tl_page *page)
+{
+    if (!is_sound(page) || give_style(page))
+        return;
+    find_route(page);
+    if (!may_come_in(page) || (is_post(page) && !tl_visit_read_form(page)))
+        return;
+    if (page->visit->signed_in)
+        tl_chores_wake(page->visit->web->chores);
+    if (page->visit->signed_in && is_post(page))
+        handle_once(page);
+    else
+        handle(page);
+}
+
+static void begin_visit(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
+                        const struct tl_http_ask *ask)
+{
+    *visit = (struct tl_visit){.web = web,
+                               .path = tl_json_object(),
+                               .form = tl_json_object(),
+                               .lent = tl_json_array(),
+                               .says = tl_json_object(),
+                               .warnings = tl_json_array()};
+    *page = (struct tl_page){
+        .ask = ask, .server = web->config.server, .data = tl_json_object(), .visit = visit};
+    tl_visit_read_cookie(page);
+}
+
+static void end_visit(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+
+    tl_visit_free_form(visit);
+    tl_http_target_free(&visit->target);
+    tl_json_free(visit->says);
+    tl_json_free(visit->warnings);
+    tl_json_free(page->data);
+    tl_mem_free(visit->location);
+    tl_mem_free(visit->seen);
+    tl_wipe(visit, sizeof *visit);
+}
+
+void tl_web_serve(struct tl_web *web, const struct tl_http_ask *ask, struct tl_http_answer *answer)
+{
+    struct tl_visit visit;
+    struct tl_page page;
+
+    begin_visit(&page, &visit, web, ask);
+    visit.answer = answer;
+    answer_request(&page);
+    tl_visit_finish(&page);
+    end_visit(&page);
+}
+
+bool tl_web_admits_upload(struct tl_web *web, const struct tl_http_ask *ask)
+{
+    struct tl_visit visit;
+    struct tl_page page;
+    struct tl_why why = {0};
+    bool admitted;
+
+    begin_visit(&page, &visit, web, ask);
+    if (tl_http_target_read(&visit.target, ask->target, &why) == TL_OK)
+        find_route(&page);
+    admitted = visit.route != NULL && (visit.route->flags & TL_PAGE_UPLOAD) != 0 &&
+               tl_visit_is_same_origin(ask) && tl_visit_find_person(&page, &why) == TL_OK &&
+               (visit.route->needs & ~page.can) == 0;
+    end_visit(&page);
+    return admitted;
+}

@@ -1,0 +1,40 @@
+/* site.h -- serves the staff's pages (ADR 58).  Thread safe. */
+#ifndef TL_SERVE_WEB_SITE_H
+#define TL_SERVE_WEB_SITE_H
+
+#include "page.h"
+
+#include "keys/keys.h"
+#include "settings/settings.h"
+
+/* Runs every few seconds while staff use the pages, with the server's key, and should do a bounded
+ * piece of work.  True: more is left, so it runs again at once. */
+struct tl_chore {
+    bool (*run)(struct tl_workspace *ws); /* NULL ends a list */
+};
+
+struct tl_web_pages {
+    const struct tl_page_route *const *areas; /* ends with NULL */
+    const struct tl_chore *chores;
+};
+
+/* All of it must outlive the site. */
+struct tl_web_config {
+    const struct tl_workspace_config *server;
+    const struct tl_serve_settings *settings;
+    struct tl_keys *keys;
+    const struct tl_web_pages *pages;
+};
+
+struct tl_web;
+/* Close *out also after a failure. */
+TL_MUST_USE enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *config,
+                                       struct tl_why *why);
+/* No request may be at work.  Accepts NULL. */
+void tl_web_close(struct tl_web *web);
+
+void tl_web_serve(struct tl_web *web, const struct tl_http_ask *ask, struct tl_http_answer *answer);
+/* The request is a signed-in person's, for a form that takes files. */
+bool tl_web_admits_upload(struct tl_web *web, const struct tl_http_ask *ask);
+
+#endif

@@ -1,0 +1,220 @@
+/* Loads each page's template against its example, and joins the style sheets. */
+#include "templates.h"
+
+#include "base/mem.h"
+
+#include "tl/check.h"
+#include "tl/hash.h"
+
+#include <string.h>
+
+#define NAME_TEXT 128u
+
+struct page_template {
+    char name[NAME_TEXT];
+    struct tl_template *template;
+};
+
+struct tl_page_templates {
+    struct page_template *page;
+    size_t count;
+    size_t cap;
+    struct tl_page_style style;
+};
+
+static const struct tl_page_file *file_named(const char *name, const char *ending)
+{
+    const size_t len = strlen(name);
+
+    for (const struct tl_page_file *file = tl_page_files; file->name != NULL; file++)
+        if (strncmp(file->name, name, len) == 0 && strcmp(file->name + len, ending) == 0)
+            return file;
+    return NULL;
+}
+
+static bool ends_with(const char *name, const char *ending)
+{
+    return strlen(name) > strlen(ending) &&
+           strcmp(name + strlen(name) - strlen(ending), ending) == 0;
+}
+
+/* ---- examples ---- */
+
+struct reading {
+    struct tl_why *why;
+    enum tl_status status;
+    struct tl_json *to;
+};
+
+static struct tl_json *expanded(struct reading *r, const struct tl_json *value);
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as our own examples */
+static struct tl_json *example_named(struct reading *r, const char *name)
+{
+    const struct tl_page_file *file = file_named(name, ".json");
+    char cause[200] = "the file is missing";
+    struct tl_json *plain =
+        file != NULL ? tl_json_parse(tl_bytes_str(file->text), cause, sizeof cause) : NULL;
+    struct tl_json *example = plain != NULL ? expanded(r, plain) : tl_json_object();
+
+    if (plain == NULL)
+        r->status = tl_why_set(r->why, TL_ERR_ENCODING, "\"%s.json\": %s", name, cause);
+    tl_json_free(plain);
+    return example;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): likewise */
+static void expand_member(void *host, const char *key, const struct tl_json *value)
+{
+    struct reading *r = host;
+    struct tl_json *to = r->to;
+
+    tl_json_set(to, key, expanded(r, value));
+    r->to = to;
+}
+
+/* The text "@NAME" stands for the example NAME.json.
+ * NOLINTNEXTLINE(misc-no-recursion): likewise */
+static struct tl_json *expanded(struct reading *r, const struct tl_json *value)
+{
+    const char *text = tl_json_chars(value);
+    struct tl_json *copy;
+
+    if (text != NULL && text[0] == '@')
+        return example_named(r, text + 1);
+    if (!tl_json_is_object(value) && !tl_json_is_array(value))
+        return tl_json_keep(value);
+    copy = r->to = tl_json_is_object(value) ? tl_json_object() : tl_json_array();
+    tl_json_each(value, expand_member, r);
+    for (size_t i = 0; i < tl_json_count(value); i++)
+        tl_json_add(copy, expanded(r, tl_json_at(value, i)));
+    return copy;
+}
+
+/* "fields" lists the names of the page's form, for page.typed and page.invalid. */
+static void add_layout(struct reading *r, struct tl_json *example)
+{
+    const struct tl_json *fields = tl_json_get(example, "fields");
+    struct tl_json *layout = example_named(r, "layout/page");
+    struct tl_json *names = tl_json_object();
+
+    tl_json_set_str(names, "q", "text");
+    for (size_t i = 0; tl_json_chars(tl_json_at(fields, i)) != NULL; i++)
+        tl_json_set_str(names, tl_json_chars(tl_json_at(fields, i)), "text");
+    tl_json_set(layout, "typed", tl_json_keep(names));
+    tl_json_set(layout, "invalid", names);
+    tl_json_set(example, "page", layout);
+}
+
+/* ---- templates ---- */
+
+static bool find_partial(void *host, const char *name, struct tl_template_source *out)
+{
+    const struct tl_page_file *file = file_named(name, ".html");
+
+    (void)host;
+    if (file != NULL)
+        *out = (struct tl_template_source){file->name, tl_bytes_str(file->text)};
+    return file != NULL;
+}
+
+static enum tl_status open_page(struct page_template *page, struct tl_why *why)
+{
+    struct reading r = {.why = why};
+    struct tl_json *example = example_named(&r, page->name);
+    const struct tl_template_config config = {
+        .kind = TL_TEMPLATE_HTML, .shape = example, .partial = find_partial};
+    char text[NAME_TEXT + 64u];
+
+    add_layout(&r, example);
+    (void)snprintf(text, sizeof text, "{{> layout/top}}\n{{> %s}}\n{{> layout/bottom}}\n",
+                   page->name);
+    if (r.status == TL_OK)
+        r.status = tl_template_open(&page->template,
+                                    &(struct tl_template_source){page->name, tl_bytes_str(text)},
+                                    &config, why);
+    tl_json_free(example);
+    return r.status;
+}
+
+static bool is_page(const char *name)
+{
+    return ends_with(name, ".json") && strstr(name, "parts/") == NULL &&
+           strstr(name, "layout/") == NULL;
+}
+
+/* ---- the style sheet ---- */
+
+static void add_style(struct tl_page_style *style, size_t *cap, const char *text)
+{
+    const size_t len = style->text != NULL ? strlen(style->text) : 0;
+
+    style->text = tl_mem_grow(style->text, cap, len + strlen(text) + 1u, 1);
+    (void)memcpy(style->text + len, text, strlen(text) + 1u);
+}
+
+/* The base comes first, so that the others can amend it. */
+static void join_styles(struct tl_page_style *style)
+{
+    const struct tl_page_file *base = file_named("style/base", ".css");
+    struct tl_hash hash;
+    char mark[17];
+    size_t cap = 0;
+
+    TL_CHECK(base != NULL);
+    add_style(style, &cap, base->text);
+    for (const struct tl_page_file *file = tl_page_files; file->name != NULL; file++)
+        if (file != base && ends_with(file->name, ".css"))
+            add_style(style, &cap, file->text);
+    tl_hash_plain(&hash, tl_bytes_str(style->text));
+    tl_hex(mark, tl_bytes(hash.b, 8));
+    (void)snprintf(style->link, sizeof style->link, "/style.css?%s", mark);
+}
+
+enum tl_status tl_page_templates_open(struct tl_page_templates **out, struct tl_why *why)
+{
+    struct tl_page_templates *all = *out = tl_mem_new(1, sizeof *all);
+    enum tl_status status = TL_OK;
+
+    join_styles(&all->style);
+    for (const struct tl_page_file *file = tl_page_files; file->name != NULL && status == TL_OK;
+         file++) {
+        struct page_template *page;
+
+        if (!is_page(file->name))
+            continue;
+        all->page = tl_mem_grow(all->page, &all->cap, all->count + 1u, sizeof *page);
+        page = &all->page[all->count++];
+        page->template = NULL;
+        (void)snprintf(page->name, sizeof page->name, "%.*s",
+                       (int)(strlen(file->name) - strlen(".json")), file->name);
+        status = open_page(page, why);
+    }
+    return tl_why_wrap(why, status, "cannot load the pages");
+}
+
+void tl_page_templates_close(struct tl_page_templates *all)
+{
+    if (all == NULL)
+        return;
+    for (size_t i = 0; i < all->count; i++)
+        tl_template_close(all->page[i].template);
+    tl_mem_free(all->page);
+    tl_mem_free(all->style.text);
+    tl_mem_free(all);
+}
+
+const struct tl_template *tl_page_template(const struct tl_page_templates *all, const char *name)
+{
+    size_t at = 0;
+
+    while (at < all->count && strcmp(all->page[at].name, name) != 0)
+        at++;
+    TL_CHECK(at < all->count);
+    return all->page[at].template;
+}
+
+const struct tl_page_style *tl_page_style(const struct tl_page_templates *all)
+{
+    return &all->style;
+}
