@@ -22,7 +22,7 @@
 #define CURSOR_TEXT   (ID_DIGITS + 17u)
 
 const struct tl_param tl_page_params[] = {
-    TL_PARAM("limit", "rows on a page; default: 100", NUMBER, .min = 1, .max = TL_PAGE_ROWS_MAX),
+    TL_PARAM("limit", "rows on a page; default: 100", NUMBER, .min = 1, .max = TL_LISTING_ROWS_MAX),
     TL_PARAM("cursor", "`next_cursor` of the page before", TEXT, .max = 64), TL_PARAM_END};
 
 struct listing {
@@ -108,7 +108,7 @@ static int64_t page_rows(const struct tl_api_request *r)
 {
     int64_t limit;
 
-    return tl_json_number(tl_json_get(r->page, "limit"), &limit) ? limit : TL_PAGE_ROWS;
+    return tl_json_number(tl_json_get(r->page, "limit"), &limit) ? limit : TL_LISTING_ROWS;
 }
 
 /* The request's own URL, with another cursor. */

@@ -8,8 +8,8 @@
 
 #include "request/request.h"
 
-#define TL_PAGE_ROWS     100
-#define TL_PAGE_ROWS_MAX 1000
+#define TL_LISTING_ROWS     100
+#define TL_LISTING_ROWS_MAX 1000
 /* "limit" and "cursor". */
 extern const struct tl_param tl_page_params[];
 
