@@ -203,6 +203,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_staff_link,
          &tl_cmd_staff_role,
          &tl_cmd_staff_remove,
+         &tl_cmd_staff_seats,
      }},
     {"customers",
      {

@@ -39,10 +39,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Create a ledger and its first member.
 
 	Creates the member's directory with its keys, genesis file, policies and send.yaml, and a context that points
-	tally at its node. At a terminal, the command prompts for a missing name or policy.
+	tally at its node. At a terminal, the command prompts for a missing name or policy. It prints the address of
+	the pages, and a link with which the first admin signs in.
 	If root runs it on a machine with the package installed, the directory is /var/lib/tallystick/NAME, its owner
-	is the user tallystick, and systemd runs the node and the daily routine (docs/RUN.md). To add members later,
-	see: tally members propose.
+	is the user tallystick, and systemd runs the node, the pages and the daily routine (docs/RUN.md). To add
+	members later, see: tally members propose.
 
 *tally context add* NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE
 	Save a node, its ledger and your key under a name.
@@ -867,6 +868,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	The person's sessions end at once, and nobody gets the seat again. The records keep who held it. If your key
 	has the right \`keys\`, the seat is also revoked on the ledger; the pages cannot do that.
+
+*tally staff seats* [--add N]
+	Count the free seats, or add more.
+
+	Each account takes a seat: a signing key that nobody has had. --add writes the keys to DIR/keys/seats, adds
+	author-serve.key if it is missing, and proposes the change. It also takes the seats of removed accounts off
+	the ledger. A single member can use the new seats at once; otherwise the other members approve the plan.
 
 ## CUSTOMERS
 

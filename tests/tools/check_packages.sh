@@ -228,7 +228,7 @@ routine() {
     holds "root leaves no files of its own" says "" find "$members/shop" -user root
     holds "systemd finds no fault with the unit" says "" systemd-analyze verify tally-run@shop.service
     holds "and little to attack" on systemd-analyze security --offline=yes --threshold=25 tally-run@shop.service
-    on systemctl disable -q --now tally-run@shop tallyd@shop
+    on systemctl disable -q --now tally-serve@shop tally-run@shop tallyd@shop
     on systemctl stop mail
 }
 
@@ -241,14 +241,13 @@ api() {
 
 serve() {
     section "the HTTP API"
-    holds "it does not start by itself" says inactive systemctl is-active tally-serve@acme
+    holds "tally init has started it" says active systemctl is-active tally-serve@acme
     token=$(on tally token add billing --rights read,submit,vault 2>/dev/null)
-    holds "it starts" on systemctl enable -q --now tally-serve@acme
     holds "and answers" soon api /v1/cases/RE-00001
     holds "it records an invoice" api /v1/invoices -d '{"number": "API-1", "amount_minor": 100, "due_on": "2090-01-02",
         "customer": "C-1"}'
     holds "which tally finds" on tally case show API-1
-    holds "it sees no other file of the member" says "genesis.tally keys/author-serve.key records socket" sh -c \
+    holds "it sees no other file of the member" says "genesis.tally keys/author-serve.key keys/seats records socket" sh -c \
         "cd /proc/\$(systemctl show -p MainPID --value tally-serve@acme)/root$members/acme && echo genesis* keys/* \
         \$(ls -A | grep -vx -e genesis.tally -e keys)"
     holds "and no backups" on sh -c "! ls /proc/\$(systemctl show -p MainPID --value tally-serve@acme)/root/var/backups"

@@ -84,3 +84,16 @@ int tl_call_ended(const struct tl_call *call, enum tl_status status, const struc
     }
     return tl_fail(status, tl_say_hint(why->field), "%s", why->text);
 }
+
+void tl_call_member_dir(const struct tl_call *call, char dir[TL_PATH_MAX])
+{
+    const char *given = tl_opt_value(&call->args, "dir");
+    const char *key = call->ws->config.key;
+
+    (void)snprintf(dir, TL_PATH_MAX, "%s", given != NULL ? given : key != NULL ? key : "");
+    if (given == NULL) {
+        char *keys = strstr(dir, "/keys/author-");
+
+        *(keys != NULL ? keys : dir) = '\0';
+    }
+}

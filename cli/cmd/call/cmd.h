@@ -16,6 +16,7 @@
 #include "out.h"
 #include "say.h"
 
+#include "tl/file.h"
 #include "tl/workspace.h"
 
 struct tl_call {
@@ -70,6 +71,8 @@ void tl_call_close(struct tl_call *call);
         "map", "FILE", "a mapping whose salt turns the account number into the case id"            \
     }
 struct tl_case_name tl_call_case(const struct tl_call *call, const char *word);
+/* --dir, else the directory whose keys/ holds the caller's key, else "". */
+void tl_call_member_dir(const struct tl_call *call, char dir[TL_PATH_MAX]);
 #define TL_BOOK_OPTIONS                                                                            \
     {"book", "FILE", "the reporting database: a file or postgresql://... (TALLY_BOOK)"}, TL_OPT_TO
 #define TL_PAST_OPTIONS                                                                            \

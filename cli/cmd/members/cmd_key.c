@@ -42,20 +42,6 @@ static void answer(const struct tl_call *call, const char *word, const struct tl
 
 /* ---- the member's directory -------------------------------------------- */
 
-/* --dir, else the directory whose keys/ holds the caller's key, else "". */
-static void member_dir(const struct tl_call *call, char dir[TL_PATH_MAX])
-{
-    const char *given = tl_opt_value(&call->args, "dir");
-    const char *key = call->ws->config.key;
-
-    (void)snprintf(dir, TL_PATH_MAX, "%s", given != NULL ? given : key != NULL ? key : "");
-    if (given == NULL) {
-        char *keys = strstr(dir, "/keys/author-");
-
-        *(keys != NULL ? keys : dir) = '\0';
-    }
-}
-
 /* What the node alone knows of a key. */
 static enum tl_status watcher_put(const char *dir, const struct tl_watcher *watcher,
                                   struct tl_why *why)
@@ -181,7 +167,7 @@ static enum tl_status run_grant(struct tl_call *call, struct tl_why *why)
 
     if (status != TL_OK)
         return status;
-    member_dir(call, dir);
+    tl_call_member_dir(call, dir);
     if (dir[0] == '\0' && call->context_status != TL_OK)
         return tl_why_field(why, TL_ERR_USAGE, "key", "a key is needed");
     if (dir[0] == '\0')
@@ -228,7 +214,7 @@ static enum tl_status stop_watching(const struct tl_call *call, const struct tl_
     enum tl_status status = TL_OK;
 
     *done = false;
-    member_dir(call, dir);
+    tl_call_member_dir(call, dir);
     if (dir[0] == '\0')
         return TL_OK;
     all = tl_mem_new(1, sizeof *all);

@@ -5,8 +5,8 @@
 #include "tl/tokens.h"
 
 static const struct tl_hint hints[] = {
-    {"api_key", "add a key for the API as docs/operating/serve.md shows, with: tally keygen DIR "
-                "--add-author --author serve --rights read,submit,vault"},
+    {"api_key",
+     "add the server's key as docs/operating/serve.md shows: tally staff seats --add 12"},
     {"name", "see: tally token list"},
     {"taken", "choose another name, or first run: tally token revoke NAME"},
     {NULL, NULL}};

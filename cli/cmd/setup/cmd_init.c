@@ -48,6 +48,7 @@ struct making {
     struct tl_routine_setup routine;
     bool runs;
     bool routine_runs;
+    bool pages_run;
     bool keeps_days_open;
     bool named;  /* it has a context */
     bool chosen; /* which counts from now on */
@@ -193,6 +194,7 @@ static enum tl_status routine_read(struct making *m, struct tl_why *why)
 {
     if (!tl_opt_given(&m->call->args, "dir"))
         tl_owner_system(&m->owner);
+    m->first.chooses_port = m->owner.other;
     m->keeps_days_open = m->owner.other && m->first.first_day < tl_today();
     return tl_routine_setup_read(
         &m->routine, &m->call->args,
@@ -285,7 +287,11 @@ static enum tl_status node_start(struct making *m, struct tl_why *why)
         return tl_why_wrap(why, status, "the member was created, but its node is not running");
     status = tl_machine_start(TL_UNIT_ROUTINE, m->member, why);
     m->routine_runs = status == TL_OK;
-    return tl_why_wrap(why, status, "the member was created, but its routine is not running");
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "the member was created, but its routine is not running");
+    status = tl_machine_start(TL_UNIT_PAGES, m->member, why);
+    m->pages_run = status == TL_OK;
+    return tl_why_wrap(why, status, "the member was created, but its pages are not served");
 }
 
 /* ---- what is told ---- */
@@ -343,6 +349,7 @@ static struct tl_json *told(const struct making *m)
     tl_json_set(row, "routine_runs", tl_json_bool(m->routine_runs));
     tl_json_set(row, "live", tl_json_bool(m->routine.live));
     tl_json_set_str(row, "pages", m->first.pages);
+    tl_json_set(row, "pages_run", tl_json_bool(m->pages_run));
     tl_json_set_str(row, "sign_in_link", m->first.link);
     return row;
 }
@@ -359,7 +366,8 @@ static void next_steps(const struct making *m, const char *start)
                      m->dir);
     else if (!m->chosen)
         (void)printf("\npoint tally at it\n  %stally context use %s\n", sudo, m->member);
-    (void)printf("\nstart the pages\n  %stally serve\n", sudo);
+    if (!m->pages_run)
+        (void)printf("\nstart the pages\n  %stally serve\n", sudo);
     (void)printf("\nsign in with this link, which works once, within %d days\n  %s\n",
                  TL_STAFF_LINK_DAYS, m->first.link);
     tl_routine_setup_tell(&m->routine, m->dir, m->routine_runs, sudo);
@@ -389,6 +397,7 @@ static void tell(const struct making *m)
         TL_COLUMN("routine_runs", "routine is running", FLAG, .in = TL_IN_JSON),
         TL_COLUMN("live", "sends messages", FLAG, .in = TL_IN_JSON),
         TL_COLUMN("pages", "pages", TEXT),
+        TL_COLUMN("pages_run", "pages are served", FLAG, .in = TL_IN_JSON),
         TL_COLUMN("sign_in_link", "sign-in link", TEXT, .in = TL_IN_JSON),
         TL_COLUMN_END};
     struct tl_json *row = told(m);
@@ -402,6 +411,8 @@ static void tell(const struct making *m)
             (void)printf("node       running as tallyd@%s.service\n", m->member);
         if (m->routine_runs)
             (void)printf("routine    running as tally-run@%s.service\n", m->member);
+        if (m->pages_run)
+            (void)printf("server     running as tally-serve@%s.service\n", m->member);
         next_steps(m, tl_json_chars(tl_json_get(row, "start")));
         tl_context_variables_note();
     }
@@ -454,9 +465,11 @@ const struct tl_cmd tl_cmd_init = {
     .more =
         "Creates the member's directory with its keys, genesis file, policies and send.yaml, and a "
         "context that points tally at its node. At a terminal, the command prompts for a "
-        "missing name or policy.\n\nIf root runs it on a machine with the package installed, "
+        "missing name or policy. It prints the address of the pages, and a link with which the "
+        "first admin signs in.\n\nIf root runs it on a machine with the package installed, "
         "the directory is /var/lib/tallystick/NAME, its owner is the user tallystick, and "
-        "systemd runs the node and the daily routine (docs/RUN.md). To add members later, see: "
+        "systemd runs the node, the pages and the daily routine (docs/RUN.md). To add members "
+        "later, see: "
         "tally members propose.",
     .example = "tally init acme --policy us-commercial",
     .options = options,

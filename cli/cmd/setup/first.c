@@ -22,6 +22,7 @@
 
 #define FOLDER     "policies"
 #define PORT_FIRST 7001u
+#define PORT_PAGES 7480u
 #define PORTS      100u
 
 /* ---- policies ---- */
@@ -114,9 +115,9 @@ static enum tl_status publish(const struct tl_first *first, const char *dir,
 
 /* ---- the member ---- */
 
-enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
+static enum tl_status free_address(uint32_t first, char *out, size_t cap, struct tl_why *why)
 {
-    for (uint32_t port = PORT_FIRST; port < PORT_FIRST + PORTS; port++) {
+    for (uint32_t port = first; port < first + PORTS; port++) {
         struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
         int held = socket(AF_INET, SOCK_STREAM, 0);
         bool is_free;
@@ -130,7 +131,28 @@ enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
             return TL_OK;
         }
     }
-    return tl_why_errno(why, TL_ERR_IO, "no port from %u on is free", PORT_FIRST);
+    return tl_why_errno(why, TL_ERR_IO, "no port from %u on is free", first);
+}
+
+enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
+{
+    return free_address(PORT_FIRST, out, cap, why);
+}
+
+/* Another member of this machine may have the default. */
+static enum tl_status pages_place(const char *dir, struct tl_why *why)
+{
+    char address[64];
+    char path[TL_PATH_MAX];
+    char text[96];
+    const enum tl_status status = free_address(PORT_PAGES, address, sizeof address, why);
+
+    if (status != TL_OK || strcmp(address, TL_STAFF_LISTEN) == 0)
+        return status;
+    if (!tl_path_join(path, sizeof path, dir, TL_STAFF_SETTINGS))
+        return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is too long", dir);
+    (void)snprintf(text, sizeof text, "listen: %s\n", address);
+    return tl_file_create(path, tl_bytes_str(text), TL_FILE_PUBLIC, why);
 }
 
 static enum tl_status genesis_make(const struct tl_first *first, const char *dir,
@@ -224,6 +246,8 @@ enum tl_status tl_first_make(struct tl_first *first, const char *dir, struct tl_
         status = genesis_make(first, dir, why);
     if (status == TL_OK)
         status = config_write(first, dir, why);
+    if (status == TL_OK && first->chooses_port)
+        status = pages_place(dir, why);
     if (status == TL_OK)
         status = policies_write(first, dir, why);
     if (status == TL_OK)

@@ -22,6 +22,7 @@ struct tl_first {
     const char *address; /* where others will reach the node */
     const char *listen;  /* where it listens, if elsewhere; or NULL */
     const char *tallyd;  /* the program */
+    bool chooses_port;   /* another one for the pages, if the default is taken */
     uint16_t roles;
     int32_t first_day;
     struct tl_first_policy policy[TL_FIRST_POLICIES_MAX];

@@ -16,6 +16,7 @@ bool tl_machine_starts(void);
 /* tl_machine_start has it start one of the member's units, now and with the machine. */
 #define TL_UNIT_NODE    "tallyd"
 #define TL_UNIT_ROUTINE "tally-run"
+#define TL_UNIT_PAGES   "tally-serve"
 TL_MUST_USE enum tl_status tl_machine_start(const char *name, const char *member,
                                             struct tl_why *why);
 

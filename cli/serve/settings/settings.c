@@ -1,6 +1,8 @@
 /* Reads serve.yaml. */
 #include "settings.h"
 
+#include "tl/staff.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -89,7 +91,7 @@ enum tl_status tl_serve_settings_read(struct tl_serve_settings *settings, struct
     const struct tl_yaml_node *root = fields->doc.root;
 
     settings->http = (struct tl_http_options){
-        .listen = "127.0.0.1:7480", .connections = 256, .request_ms = 30000, .idle_ms = 75000};
+        .listen = TL_STAFF_LISTEN, .connections = 256, .request_ms = 30000, .idle_ms = 75000};
     settings->requests_per_second = 2000;
     settings->workers = 8;
     if (root == NULL)
