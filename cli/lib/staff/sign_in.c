@@ -55,9 +55,9 @@ static enum tl_status count_try(const struct tl_roster *roster, const char *logi
     }
     minutes = (int)((until_s - roster->now_s + 59) / 60);
     return tl_roster_end(roster,
-                         tl_why_set(why, TL_ERR_FULL,
-                                    "too many tries have failed; try again in %d minute%s", minutes,
-                                    minutes == 1 ? "" : "s"),
+                         tl_why_field(why, TL_ERR_FULL, "password",
+                                      "too many tries have failed; try again in %d minute%s",
+                                      minutes, minutes == 1 ? "" : "s"),
                          why);
 }
 
@@ -158,7 +158,8 @@ enum tl_status tl_staff_sign_in(struct tl_workspace *ws, const struct tl_staff_c
         forget_tries(&roster, login);
         tl_session_begin(&roster, &account, session);
     } else {
-        status = tl_why_set(why, TL_ERR_DENIED, "the login, the password or the code is wrong");
+        status = tl_why_field(why, TL_ERR_DENIED, "password",
+                              "the login, the password or the code is wrong");
     }
     tl_wipe(&account, sizeof account);
     return tl_roster_end(&roster, status, why);

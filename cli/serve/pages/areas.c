@@ -6,6 +6,7 @@
 /* clang-format off: one a line, so that a new one is one line. */
 static const struct tl_page_route *const areas[] = {
     /* signing in, staff, compliance and the node */
+    tl_sign_in_routes,
 
     /* today */
 
