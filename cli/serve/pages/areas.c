@@ -13,6 +13,7 @@ static const struct tl_page_route *const areas[] = {
     /* cases */
 
     /* money */
+    tl_money_routes,
 
     /* portfolio */
 

@@ -15,6 +15,7 @@
 #define TL_PAGE_ROWS 50u /* of a list */
 
 struct tl_page;
+struct tl_uploads;
 enum {
     TL_PAGE_OPEN = 1,  /* it needs no session, and has no menu */
     TL_PAGE_UPLOAD = 2 /* its form can have files, up to 64 MiB in all */
@@ -36,6 +37,7 @@ struct tl_page {
     struct tl_workspace *ws;
     const struct tl_workspace_config *server; /* of the server's key; it lasts until the end */
     const struct tl_workspace_config *seat;   /* of `ws`, for another thread; likewise */
+    struct tl_uploads *uploads;               /* of all staff (tl/uploads.h) */
     struct tl_json *data;                     /* for the template */
     struct tl_visit *visit;
 };

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 
 #include "tl/check.h"
+#include "tl/uploads.h"
 
 #include <string.h>
 
@@ -39,6 +40,7 @@ enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *conf
     web->outcomes = tl_outcomes_new();
     web->figures = tl_figures_new(config->server);
     web->chores = tl_chores_new(config->server, config->pages->chores);
+    web->uploads = tl_uploads_new(0);
     web->health = tl_probe_new(config->server, tl_web_look_at_health);
     status = tl_page_templates_open(&web->templates, why);
     if (status == TL_OK)
@@ -54,6 +56,7 @@ void tl_web_close(struct tl_web *web)
 {
     if (web == NULL)
         return;
+    tl_uploads_free(web->uploads);
     tl_probe_free(web->health);
     tl_chores_free(web->chores);
     tl_figures_free(web->figures);
@@ -203,6 +206,7 @@ static void handle(struct tl_page *page)
         return;
     }
     page->ws = lease->ws;
+    page->uploads = visit->web->uploads;
     page->seat = tl_pool_config(pool);
     visit->route->handle(page);
     TL_CHECK(visit->answer->code != 0);

@@ -24,6 +24,7 @@ struct tl_web {
     struct tl_outcomes *outcomes;
     struct tl_figures *figures;
     struct tl_chores *chores;
+    struct tl_uploads *uploads;
     struct tl_probe *health;
 };
 

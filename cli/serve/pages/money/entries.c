@@ -1,0 +1,329 @@
+/* The bank inbox, the entries that have left it, and a person's decisions about one. */
+#include "money.h"
+
+#include "tl/bank.h"
+
+#include <string.h>
+
+#define TARGETS     4u
+#define SHARES_MOST 8u /* of one entry in a list */
+
+/* ---- showing ---- */
+
+static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl_json *holder,
+                       const struct tl_json *entry)
+{
+    const struct tl_json *shares = tl_json_get(holder, "shares");
+    const size_t count = tl_json_count(shares);
+    const size_t most = tl_page_value(page, "entry") != NULL ? count : SHARES_MOST;
+    const char *before = "";
+
+    for (size_t i = 0; i < count && i < most; i++) {
+        const struct tl_json *share = tl_json_at(shares, i);
+        const char *name =
+            tl_money_word(share, tl_money_is(share, "name", "") ? "customer" : "name");
+        struct tl_json *item = tl_money_add(to, "shares");
+
+        tl_page_saw(page, tl_money_word(share, "case"));
+        tl_money_copy(item, share, "case");
+        tl_money_copy(item, share, "number");
+        tl_json_set(item, "after", tl_json_bool(i > 0));
+        if (strcmp(name, before) != 0)
+            tl_json_set_str(item, "customer", name);
+        if (count > 1 ||
+            tl_money_number(share, "amount_minor") != tl_money_number(entry, "amount_minor"))
+            tl_json_set(
+                item, "part",
+                tl_say_amount(tl_json_get(share, "amount_minor"), tl_json_get(entry, "currency")));
+        before = name;
+    }
+    if (count > most)
+        tl_json_set(to, "more_shares", tl_say_number((int64_t)(count - most)));
+}
+
+static void candidates_set(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    static const char *const verbs[] = {
+        "post", "Match", "known", "Same payment", "reverse", "Reverse", "none", "", NULL};
+    const struct tl_json *candidates = tl_json_get(row, "candidates");
+
+    for (size_t i = 0; i < tl_json_count(candidates); i++) {
+        const struct tl_json *candidate = tl_json_at(candidates, i);
+        struct tl_json *item = tl_money_add(to, "candidates");
+
+        tl_json_set_int(item, "place", (int64_t)i + 1);
+        tl_money_copy(item, candidate, "stamp");
+        tl_json_set(item, "basis", tl_say_label(tl_money_word(candidate, "reason")));
+        tl_json_set_str(item, "verb", tl_money_wording(verbs, tl_money_word(candidate, "effect")));
+        shares_set(page, item, candidate, row);
+    }
+}
+
+void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    static const char *const states[] = {"waiting", "Needs a person", "posting",  "Being posted",
+                                         "posted",  "Posted",         "undoing",  "Being undone",
+                                         "aside",   "Set aside",      "recorded", "Known already",
+                                         NULL};
+    static const char *const tones[] = {"waiting", "warn", "posted", "good", "aside", "", NULL};
+    const char *state = tl_money_word(row, "state");
+    const char *payer = tl_money_word(row, "payer");
+    const char *text = tl_money_word(row, "text");
+    const bool out = tl_money_number(row, "amount_minor") < 0;
+
+    tl_page_saw(page, NULL);
+    tl_money_copy(to, row, "id");
+    tl_json_set(to, "day", tl_say_date(tl_json_get(row, "date")));
+    tl_json_set(to, "amount", tl_money_amount(row, "amount_minor"));
+    tl_json_set(to, "out", tl_json_bool(out));
+    tl_json_set_str(to, "payer",
+                    payer[0] != '\0'  ? payer
+                    : text[0] != '\0' ? text
+                                      : "No text from the bank");
+    if (payer[0] != '\0' && strcmp(payer, text) != 0)
+        tl_json_set_str(to, "text", text);
+    if (strstr(text, tl_money_word(row, "reference")) == NULL)
+        tl_money_copy(to, row, "reference");
+    tl_money_copy(to, row, "code");
+    tl_json_set(to, "names_payer", tl_json_bool(payer[0] != '\0'));
+    tl_json_set_str(to, "state",
+                    out && strcmp(state, "posted") == 0 ? "Payment reversed"
+                                                        : tl_money_wording(states, state));
+    tl_json_set_str(to, "tone",
+                    tl_money_wording(tones, state) != state ? tl_money_wording(tones, state)
+                                                            : "info");
+    tl_json_set(to, "waits", tl_json_bool(strcmp(state, "waiting") == 0));
+    tl_json_set(to, "posted", tl_json_bool(strcmp(state, "posted") == 0));
+    tl_json_set(to, "reason", tl_say_label(tl_money_word(row, "reason")));
+    shares_set(page, to, row, row);
+    if (strcmp(state, "waiting") == 0)
+        candidates_set(page, to, row);
+}
+
+bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more)
+{
+    const struct tl_bank_page_request request = {
+        .decided = decided, .offset = tl_money_offset(page), .limit = limit};
+    struct tl_json *found = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
+    const struct tl_json *rows = tl_json_get(found, "entries");
+
+    if (status != TL_OK)
+        return tl_page_fail(page, status, &why);
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        tl_money_entry(page, tl_money_add(page->data, "entries"), tl_json_at(rows, i));
+    tl_json_set(page->data, "has_entries", tl_json_bool(tl_json_count(rows) > 0));
+    if (tl_money_number(found, "waiting") > 0)
+        tl_json_set(page->data, "waiting", tl_say_number(tl_money_number(found, "waiting")));
+    *more = tl_money_flag(found, "more");
+    tl_json_free(found);
+    return true;
+}
+
+static void list_show(struct tl_page *page, bool decided)
+{
+    bool more = false;
+
+    if (!tl_money_entries(page, decided, TL_PAGE_ROWS, &more))
+        return;
+    tl_money_pager(page, decided ? "/money/entries" : "/money/inbox", NULL, more);
+    tl_json_set(page->data, decided ? "at_entries" : "at_inbox", tl_json_bool(true));
+    tl_page_show(page, decided ? "money/entries" : "money/inbox",
+                 decided ? "Bank entries" : "Unmatched receipts");
+}
+
+void tl_money_inbox(struct tl_page *page)
+{
+    list_show(page, false);
+}
+
+void tl_money_decided(struct tl_page *page)
+{
+    list_show(page, true);
+}
+
+void tl_money_entry_page(struct tl_page *page)
+{
+    const struct tl_bank_page_request request = {.entry = tl_page_exact(page, "entry")};
+    struct tl_json *found = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
+    const struct tl_json *row = tl_json_at(tl_json_get(found, "entries"), 0);
+
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    tl_money_entry(page, page->data, row);
+    tl_json_set(page->data, "has_shares", tl_json_bool(tl_json_get(page->data, "shares") != NULL));
+    tl_json_set(page->data, "has_candidates",
+                tl_json_bool(tl_json_get(page->data, "candidates") != NULL));
+    tl_money_copy(page->data, row, "account");
+    tl_money_copy(page->data, row, "other_entry");
+    tl_json_set(page->data, "seen",
+                tl_say("%s %s", tl_money_word(row, "state"), tl_money_word(row, "invoices")));
+    tl_json_set_int(page->data, "page_number", 1);
+    tl_json_free(found);
+    tl_page_show(page, "money/entry", "Bank entry");
+}
+
+/* ---- deciding ---- */
+
+static const struct tl_json *own_row(struct tl_page *page, const struct tl_json *rows)
+{
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const char *id = tl_money_word(tl_json_at(rows, i), "entry");
+
+        if (strncmp(id, tl_page_exact(page, "entry"), strlen(id)) == 0)
+            return tl_json_at(rows, i);
+    }
+    return tl_json_at(rows, 0);
+}
+
+/* The sentence is shown on a page that may not log a read, so it names nobody. */
+static void tell(struct tl_page *page, const struct tl_json *row)
+{
+    static const char *const endings[] = {
+        "posted",   "is posted",
+        "aside",    "is set aside",
+        "waiting",  "is back in the inbox",
+        "recorded", "counts as recorded already, so nothing was posted",
+        NULL};
+    const bool out = tl_money_number(row, "amount_minor") < 0;
+    struct tl_json *amount = tl_money_amount(row, "amount_minor");
+
+    tl_page_notice(page, "the %s of %s %s", out ? "return" : "receipt",
+                   tl_json_chars(amount) + (tl_json_chars(amount)[0] == '-'),
+                   tl_money_wording(endings, tl_money_word(row, "state")));
+    tl_json_free(amount);
+}
+
+static void decided(struct tl_page *page, enum tl_status status, struct tl_sink *take,
+                    const struct tl_why *why)
+{
+    const struct tl_json *row = own_row(page, tl_sink_tree_value(take));
+    const char *from = tl_page_exact(page, "from");
+
+    tl_workspace_settle(page->ws);
+    if ((status != TL_OK && status != TL_ERR_PARTIAL) || row == NULL) {
+        if (status == TL_ERR_CONFLICT && why->field != NULL && strcmp(why->field, "undo") == 0)
+            tl_page_error(page, NULL,
+                          "somebody has decided about this entry already, so nothing was changed");
+        else
+            tl_page_error_of(page, status, why);
+        tl_money_entry_page(page);
+    } else {
+        if (status == TL_OK)
+            tell(page, row);
+        if (status != TL_OK || tl_money_is(row, "state", "waiting"))
+            tl_page_go(page, "/money/entries/%s", tl_money_word(row, "entry"));
+        else if (strcmp(from, "overview") == 0)
+            tl_page_go(page, "/money");
+        else if (tl_page_number(page, "page", 1) > 1)
+            tl_page_go(page, "/money/inbox?page=%lld", (long long)tl_page_number(page, "page", 1));
+        else
+            tl_page_go(page, "/money/inbox");
+    }
+    tl_sink_free(take);
+}
+
+static void assign(struct tl_page *page, const struct tl_bank_assign_request *request)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+
+    decided(page, tl_bank_assign(page->ws, request, sink, &why), sink, &why);
+}
+
+void tl_money_match(struct tl_page *page)
+{
+    const int64_t place = tl_page_number(page, "candidate", 0);
+
+    assign(page, &(struct tl_bank_assign_request){.entry = tl_page_exact(page, "entry"),
+                                                  .candidate = place < 100 ? (uint32_t)place : 0,
+                                                  .stamp = tl_page_exact(page, "stamp")});
+}
+
+static void refuse_field(struct tl_page *page, const char *field, const char *text)
+{
+    tl_page_error(page, field, "%s", text);
+    tl_money_entry_page(page);
+}
+
+void tl_money_assign(struct tl_page *page)
+{
+    static const char *const names[TARGETS][2] = {
+        {"to1", "amount1"}, {"to2", "amount2"}, {"to3", "amount3"}, {"to4", "amount4"}};
+    struct tl_bank_target target[TARGETS];
+    struct tl_bank_assign_request request = {.entry = tl_page_exact(page, "entry"),
+                                             .targets = target,
+                                             .rest_aside =
+                                                 tl_page_value(page, "rest_aside") != NULL,
+                                             .once = tl_page_value(page, "forget") != NULL,
+                                             .payer = tl_page_value(page, "words")};
+
+    for (size_t i = 0; i < TARGETS; i++) {
+        const struct tl_bank_target typed = {.name = tl_page_value(page, names[i][0]),
+                                             .amount = tl_page_value(page, names[i][1])};
+
+        if (typed.name == NULL && typed.amount != NULL) {
+            refuse_field(page, names[i][0], "an amount has no invoice or customer beside it");
+            return;
+        }
+        if (typed.name != NULL)
+            target[request.target_count++] = typed;
+    }
+    if (request.target_count == 0)
+        refuse_field(page, "to1", "enter an invoice number or a customer");
+    else
+        assign(page, &request);
+}
+
+void tl_money_aside(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    struct tl_sink *sink;
+    uint8_t as;
+
+    if (!tl_name_find(&tl_bank_aside_words, tl_bytes_str(tl_page_exact(page, "as")), &as)) {
+        refuse_field(page, "as", "choose why it is set aside");
+        return;
+    }
+    sink = tl_sink_tree();
+    decided(page,
+            tl_bank_set_aside(page->ws, tl_page_exact(page, "entry"), (enum tl_bank_aside)as, sink,
+                              &why),
+            sink, &why);
+}
+
+/* An old page must not undo what a colleague has decided since. */
+static bool is_as_seen(struct tl_page *page)
+{
+    const struct tl_bank_page_request request = {.entry = tl_page_exact(page, "entry")};
+    struct tl_json *found = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
+    const struct tl_json *row = tl_json_at(tl_json_get(found, "entries"), 0);
+    struct tl_json *now =
+        tl_say("%s %s", tl_money_word(row, "state"), tl_money_word(row, "invoices"));
+    const bool same =
+        status == TL_OK && strcmp(tl_json_chars(now), tl_page_exact(page, "seen")) == 0;
+
+    tl_json_free(now);
+    tl_json_free(found);
+    return same;
+}
+
+void tl_money_entry_undo(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    struct tl_sink *sink;
+
+    if (!is_as_seen(page)) {
+        refuse_field(page, NULL, "this entry has changed since you saw it, so nothing was undone");
+        return;
+    }
+    sink = tl_sink_tree();
+    decided(page, tl_bank_undo(page->ws, tl_page_exact(page, "entry"), sink, &why), sink, &why);
+}

@@ -1,0 +1,81 @@
+/* money.h -- the handlers of the pages under /money and /setup, and what they share. */
+#ifndef TL_PAGES_MONEY_H
+#define TL_PAGES_MONEY_H
+
+#include "web/page.h"
+#include "web/words.h"
+
+/* ---- rows.c ---- */
+
+/* "" and 0 stand for a missing value. */
+const char *tl_money_word(const struct tl_json *row, const char *key);
+int64_t tl_money_number(const struct tl_json *row, const char *key);
+bool tl_money_flag(const struct tl_json *row, const char *key);
+bool tl_money_is(const struct tl_json *row, const char *key, const char *word);
+/* Adds an object to the list of that name, and lends it. */
+struct tl_json *tl_money_add(struct tl_json *holder, const char *list);
+/* Sets the row's value under the same key. */
+void tl_money_copy(struct tl_json *to, const struct tl_json *row, const char *key);
+/* The row's amount in the row's currency; NULL without one. */
+struct tl_json *tl_money_amount(const struct tl_json *row, const char *key);
+/* `words` has a library's word and ours in turn, and ends with NULL.  Gives ours, or else `word`.
+ */
+const char *tl_money_wording(const char *const *words, const char *word);
+
+/* How many rows come before the page that was asked for. */
+uint64_t tl_money_offset(struct tl_page *page);
+/* Sets "pager" for parts/pager.html.  `show` is kept in its links, and may be NULL. */
+void tl_money_pager(struct tl_page *page, const char *path, const char *show, bool more);
+
+/* ---- entries.c ---- */
+
+/* A row of tl_bank_page, as the templates take it.  It notes whose data that shows. */
+void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_json *row);
+/* Sets "entries" and "waiting".  False: it has answered. */
+bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more);
+void tl_money_inbox(struct tl_page *page);
+void tl_money_decided(struct tl_page *page);
+void tl_money_entry_page(struct tl_page *page);
+void tl_money_match(struct tl_page *page);
+void tl_money_assign(struct tl_page *page);
+void tl_money_aside(struct tl_page *page);
+void tl_money_entry_undo(struct tl_page *page);
+
+/* ---- overview.c ---- */
+
+void tl_money_overview(struct tl_page *page);
+void tl_money_loads(struct tl_page *page);
+void tl_money_release(struct tl_page *page);
+
+/* ---- upload_forms.c ---- */
+
+void tl_money_upload_list(struct tl_page *page);
+void tl_money_upload_bank(struct tl_page *page);
+void tl_money_load_undo(struct tl_page *page);
+void tl_money_answer(struct tl_page *page);
+void tl_money_confirm(struct tl_page *page);
+void tl_money_cancel(struct tl_page *page);
+
+/* ---- upload_page.c, upload_options.c, upload_result.c ---- */
+
+/* The person's name for tl/uploads.h. */
+struct tl_money_owner {
+    char text[24];
+};
+struct tl_money_owner tl_money_owner(const struct tl_page *page);
+void tl_money_upload_page(struct tl_page *page);
+/* These add parts of a view to page->data. */
+void tl_money_question(struct tl_page *page, const struct tl_json *view);
+void tl_money_options(struct tl_page *page, const struct tl_json *view);
+void tl_money_result(struct tl_page *page, const struct tl_json *view);
+/* The caller's object of the options that the form has. */
+struct tl_json *tl_money_options_typed(struct tl_page *page);
+
+/* ---- setup.c ---- */
+
+void tl_setup_page(struct tl_page *page);
+void tl_setup_messages(struct tl_page *page);
+void tl_setup_message(struct tl_page *page);
+void tl_setup_switch_on(struct tl_page *page);
+
+#endif

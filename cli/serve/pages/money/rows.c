@@ -1,0 +1,97 @@
+/* Reads the library's rows, and builds the lists of templates. */
+#include "money.h"
+
+#include <string.h>
+
+#define PAGE_MAX 1000000
+
+const char *tl_money_word(const struct tl_json *row, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL ? text : "";
+}
+
+int64_t tl_money_number(const struct tl_json *row, const char *key)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
+}
+
+bool tl_money_flag(const struct tl_json *row, const char *key)
+{
+    bool truth = false;
+
+    return tl_json_truth(tl_json_get(row, key), &truth) && truth;
+}
+
+bool tl_money_is(const struct tl_json *row, const char *key, const char *word)
+{
+    return strcmp(tl_money_word(row, key), word) == 0;
+}
+
+struct tl_json *tl_money_add(struct tl_json *holder, const char *list)
+{
+    struct tl_json *items = tl_json_keep(tl_json_get(holder, list));
+    struct tl_json *item = tl_json_object();
+
+    items = items != NULL ? items : tl_json_array();
+    tl_json_add(items, item);
+    tl_json_set(holder, list, items);
+    return item;
+}
+
+void tl_money_copy(struct tl_json *to, const struct tl_json *row, const char *key)
+{
+    tl_json_set(to, key, tl_json_keep(tl_json_get(row, key)));
+}
+
+struct tl_json *tl_money_amount(const struct tl_json *row, const char *key)
+{
+    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
+}
+
+const char *tl_money_wording(const char *const *words, const char *word)
+{
+    for (; words[0] != NULL; words += 2)
+        if (strcmp(words[0], word) == 0)
+            return words[1];
+    return word;
+}
+
+static int64_t page_number(struct tl_page *page)
+{
+    const int64_t number = tl_page_number(page, "page", 1);
+
+    return number >= 1 && number <= PAGE_MAX ? number : 1;
+}
+
+uint64_t tl_money_offset(struct tl_page *page)
+{
+    return (uint64_t)(page_number(page) - 1) * TL_PAGE_ROWS;
+}
+
+static struct tl_json *link_to(const char *path, const char *show, int64_t number)
+{
+    char text[24];
+
+    (void)snprintf(text, sizeof text, "%lld", (long long)number);
+    return TL_LINK(path, "show", show, "page", number > 1 ? text : NULL);
+}
+
+void tl_money_pager(struct tl_page *page, const char *path, const char *show, bool more)
+{
+    const int64_t number = page_number(page);
+    struct tl_json *pager;
+
+    tl_json_set_int(page->data, "page_number", number);
+    if (number == 1 && !more)
+        return;
+    pager = tl_json_object();
+    if (number > 1)
+        tl_json_set(pager, "previous", link_to(path, show, number - 1));
+    if (more)
+        tl_json_set(pager, "next", link_to(path, show, number + 1));
+    tl_json_set(page->data, "pager", pager);
+}

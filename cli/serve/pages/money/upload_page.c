@@ -1,0 +1,188 @@
+/* The page of one upload, in each of its states. */
+#include "money.h"
+
+#include "tl/uploads.h"
+
+#include <string.h>
+
+#define WAIT_MS 3000u /* most files are done by then, so most people never see the waiting page */
+
+static const struct {
+    const char *kind;
+    const char *title;
+    const char *done;
+    const char *confirm;
+} kinds[] = {{"list", "Check your list", "Your list is recorded", "Record this list"},
+             {"bank", "Check your bank file", "Your bank file is recorded", "Record this file"},
+             {"undo", "Check the undo", "The load is undone", "Undo this load"}};
+
+/* ---- checks ---- */
+
+/* The field of a warning, the option that overrules it, what to do instead, and the button. */
+static const struct {
+    const char *field;
+    const char *option;
+    const char *advice;
+    const char *button;
+} checks[] = {
+    {"allow_closing", "allow_closing",
+     "Export the whole list, without a filter. If it comes from another accounting system, name "
+     "that system below.",
+     "The list is right"},
+    {"allow_older", "allow_older", "Upload a newer list, or correct the list's day below.",
+     "Use the older list"},
+    {"allow_totals", "allow_totals", "Export the list again.", "The rows are right"},
+    {"allow_duplicates", "allow_duplicates", "Check the name of the accounting system below.",
+     "They are other invoices"},
+    {"accept", "accept", "Download the file from your bank again.", "The entries are right"},
+    {"new_account", "accept", "Make sure that customers pay into this account.",
+     "Customers pay into it"},
+    {"allow_later", "allow_later", "Letters or other steps have followed on these cases.",
+     "Withdraw them too"},
+    {"allow_protected", "allow_protected",
+     "These invoices are with an agency, disputed, in court, or carry your own charges. The rest "
+     "of the list can be recorded without them.",
+     "Change them too"}};
+#define CHECKS (sizeof checks / sizeof checks[0])
+
+static size_t check_find(const char *field)
+{
+    size_t i = 0;
+
+    while (i < CHECKS && strcmp(checks[i].field, field) != 0)
+        i++;
+    return i;
+}
+
+static void check_add(struct tl_page *page, size_t check, struct tl_json *take_text)
+{
+    struct tl_json *item = tl_money_add(page->data, "checks");
+
+    tl_json_set(item, "text", take_text);
+    tl_json_set_str(item, "option", checks[check].option);
+    tl_json_set_str(item, "advice", checks[check].advice);
+    tl_json_set_str(item, "button", checks[check].button);
+}
+
+static void messages_set(struct tl_page *page, const struct tl_json *view)
+{
+    static const char stopped[] = "stopped: ";
+    const struct tl_json *messages = tl_json_get(view, "messages");
+    const bool ready = tl_money_is(view, "state", "ready");
+    const int64_t blocked = tl_money_number(view, "blocked");
+
+    for (size_t i = 0; i < tl_json_count(messages); i++) {
+        const struct tl_json *message = tl_json_at(messages, i);
+        const char *text = tl_money_word(message, "text");
+        const size_t check = check_find(tl_money_word(message, "field"));
+
+        if (!tl_money_flag(message, "warning"))
+            continue;
+        text += strncmp(text, stopped, strlen(stopped)) == 0 ? strlen(stopped) : 0;
+        if (ready && check < CHECKS)
+            check_add(page, check, tl_say_sentence(text));
+        else
+            tl_json_set(tl_money_add(page->data, "warnings"), "text", tl_say_sentence(text));
+    }
+    if (ready && blocked > 0)
+        check_add(page, check_find("allow_protected"),
+                  tl_say_count(blocked, "change is blocked.", "changes are blocked."));
+    tl_json_set(page->data, "has_warnings",
+                tl_json_bool(tl_json_get(page->data, "warnings") != NULL));
+}
+
+/* ---- states ---- */
+
+static void busy_set(struct tl_page *page, const struct tl_json *view)
+{
+    const struct tl_json *progress = tl_json_get(view, "progress");
+    struct tl_json *busy = tl_json_object();
+
+    tl_json_set(busy, "recording", tl_json_bool(tl_money_is(view, "state", "recording")));
+    if (tl_money_number(progress, "total") > 0) {
+        tl_money_copy(busy, progress, "done");
+        tl_money_copy(busy, progress, "total");
+    }
+    tl_json_set(page->data, "busy", busy);
+}
+
+static void failure_set(struct tl_page *page, const struct tl_json *view)
+{
+    const struct tl_json *error = tl_json_get(view, "error");
+    struct tl_json *failure;
+
+    if (tl_json_get(view, "question") != NULL && !tl_money_flag(error, "recording")) {
+        tl_money_question(page, view);
+        return;
+    }
+    failure = tl_json_object();
+    tl_json_set(failure, "text", tl_say_sentence(tl_money_word(error, "text")));
+    tl_money_copy(failure, error, "recording");
+    tl_json_set(failure, "bank_file", tl_json_bool(tl_money_is(error, "field", "bank_file")));
+    tl_json_set(page->data, "failure", failure);
+}
+
+static const char *state_set(struct tl_page *page, const struct tl_json *view, size_t kind)
+{
+    if (tl_money_is(view, "state", "reading") || tl_money_is(view, "state", "recording")) {
+        busy_set(page, view);
+        return tl_money_is(view, "state", "reading") ? "Working out what would change"
+                                                     : "Recording";
+    }
+    messages_set(page, view);
+    if (!tl_money_is(view, "state", "recorded"))
+        tl_money_options(page, view);
+    if (tl_money_is(view, "state", "failed")) {
+        failure_set(page, view);
+        return tl_json_get(page->data, "question") != NULL ? "A question about your file"
+                                                           : "This did not work";
+    }
+    tl_money_result(page, view);
+    tl_json_set(page->data, tl_money_word(view, "state"), tl_json_bool(true));
+    if (!tl_money_is(view, "state", "recorded"))
+        return kinds[kind].title;
+    return tl_json_get(page->data, "problems") != NULL ? "Recorded, with exceptions"
+                                                       : kinds[kind].done;
+}
+
+static void view_show(struct tl_page *page, const struct tl_json *view)
+{
+    static const char *const copied[] = {"id",   "file",    "customers_file",
+                                         "plan", "stopped", "changed"};
+    char flag[16];
+    size_t kind = 0;
+
+    while (kind + 1u < sizeof kinds / sizeof kinds[0] &&
+           !tl_money_is(view, "kind", kinds[kind].kind))
+        kind++;
+    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
+        tl_money_copy(page->data, view, copied[i]);
+    (void)snprintf(flag, sizeof flag, "is_%s", kinds[kind].kind);
+    tl_json_set(page->data, flag, tl_json_bool(true));
+    tl_json_set_str(page->data, "confirm", kinds[kind].confirm);
+    tl_page_saw(page, NULL);
+    tl_page_show(page, "money/upload", state_set(page, view, kind));
+}
+
+void tl_money_upload_page(struct tl_page *page)
+{
+    const struct tl_money_owner owner = tl_money_owner(page);
+    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text};
+    const struct tl_upload_view_request request = {.group = tl_page_value(page, "show"),
+                                                   .offset = tl_money_offset(page),
+                                                   .limit = TL_PAGE_ROWS,
+                                                   .wait_ms = WAIT_MS};
+    struct tl_json *view = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_upload_view(page->uploads, name, &request, &view, &why);
+
+    if (status == TL_ERR_NOT_FOUND)
+        (void)tl_page_refuse(
+            page, 404, "%s.  Under Money, you can see what was recorded, or upload the file again",
+            why.text);
+    else if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+    else
+        view_show(page, view);
+    tl_json_free(view);
+}

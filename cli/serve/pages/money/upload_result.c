@@ -1,0 +1,280 @@
+/* What a list, a bank file or an undo would change, or has changed. */
+#include "money.h"
+
+#include "tl/uploads.h"
+
+#include <string.h>
+
+static const char *const words[] = {
+    /* of a list */
+    "new", "New", "gone", "No longer open", "marked paid", "Marked paid", "void", "Void",
+    "written off", "Written off", "lower", "Lower", "higher", "Higher", "due date", "New due date",
+    "caught up", "Now on the list too", "not recorded", "Cannot be recorded", "blocked", "Blocked",
+    "newer than the list", "Newer than the list", "not on the list yet", "Not on the list yet",
+    "only on the ledger", "Your own fees and interest", "ledger", "Open before", "list",
+    "Total of the list",
+    /* of a bank file */
+    "posted", "Matched", "waiting", "Needs a person", "aside", "Set aside", "recorded",
+    "Known already", TL_UPLOAD_PROBLEMS, "Exceptions", NULL};
+
+static void figure_add(struct tl_page *page, const char *label, struct tl_json *take_value,
+                       struct tl_json *take_note)
+{
+    struct tl_json *figure = tl_money_add(page->data, "figures");
+
+    tl_json_set_str(figure, "label", label);
+    tl_json_set(figure, "value", take_value);
+    tl_json_set(figure, "note", take_note);
+}
+
+static int64_t group_rows(const struct tl_json *view, const char *group)
+{
+    const struct tl_json *groups = tl_json_get(view, "groups");
+    int64_t rows = 0;
+
+    for (size_t i = 0; i < tl_json_count(groups); i++)
+        if (group != NULL ? tl_money_is(tl_json_at(groups, i), "group", group)
+                          : !tl_money_is(tl_json_at(groups, i), "group", TL_UPLOAD_PROBLEMS))
+            rows += tl_money_number(tl_json_at(groups, i), "rows");
+    return rows;
+}
+
+static struct tl_json *sum_add(struct tl_page *page, const char *label, const struct tl_json *row,
+                               const char *key)
+{
+    struct tl_json *sum = tl_money_add(page->data, "sums");
+
+    tl_json_set_str(sum, "label", label);
+    tl_json_set(sum, "amount", tl_money_amount(row, key));
+    return sum;
+}
+
+/* ---- a list ---- */
+
+static void change_add(struct tl_page *page, const struct tl_json *view, const struct tl_json *row)
+{
+    const bool is_new = tl_money_is(row, "change", "new");
+    const bool bad = tl_money_flag(row, "blocked") || tl_money_is(row, "change", "not recorded");
+    struct tl_json *item = tl_money_add(page->data, "changes");
+
+    tl_page_saw(page, tl_money_word(row, "case"));
+    if (tl_json_get(row, "ledger_minor") != NULL ? !tl_money_is(row, "change", "not recorded")
+                                                 : tl_money_is(view, "state", "recorded"))
+        tl_money_copy(item, row, "case");
+    tl_json_set_str(item, "number", tl_money_word(row, "number"));
+    tl_money_copy(item, row, "name");
+    tl_json_set_str(item, "change", tl_money_wording(words, tl_money_word(row, "change")));
+    tl_json_set_str(item, "tone",
+                    bad                                    ? "bad"
+                    : is_new                               ? "info"
+                    : tl_money_is(row, "change", "higher") ? "warn"
+                                                           : "");
+    tl_json_set(item, "before", tl_money_amount(row, "ledger_minor"));
+    tl_json_set(item, "listed", tl_money_amount(row, "list_minor"));
+    tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
+    if (!tl_money_is(row, "note", ""))
+        tl_json_set(item, "note", tl_say_sentence(tl_money_word(row, "note")));
+    if (bad)
+        tl_money_copy(item, row, "line");
+}
+
+/* Gives the list's total, if it has one currency. */
+static struct tl_json *bridge_set(struct tl_page *page, const struct tl_json *bridge)
+{
+    const struct tl_json *total = NULL;
+    size_t totals = 0;
+
+    for (size_t i = 0; i < tl_json_count(bridge); i++) {
+        const struct tl_json *step = tl_json_at(bridge, i);
+        struct tl_json *sum = sum_add(page, tl_money_wording(words, tl_money_word(step, "step")),
+                                      step, "amount_minor");
+
+        tl_json_set(sum, "count", tl_say_number(tl_money_number(step, "items")));
+        tl_json_set(sum, "total", tl_json_bool(tl_money_is(step, "step", "list")));
+        if (tl_money_is(step, "step", "list") && totals++ == 0)
+            total = step;
+    }
+    if (totals == 1)
+        return tl_money_amount(total, "amount_minor");
+    return totals == 0 ? tl_json_str("Nothing")
+                       : tl_say_count((int64_t)totals, "currency", "currencies");
+}
+
+static void skipped_set(struct tl_page *page, const struct tl_json *skipped)
+{
+    for (size_t i = 0; i < tl_json_count(skipped); i++) {
+        const struct tl_json *row = tl_json_at(skipped, i);
+        struct tl_json *item = tl_money_add(page->data, "skipped");
+
+        tl_json_set(item, "label", tl_say_label(tl_money_word(row, "reason")));
+        tl_json_set(item, "count", tl_say_count(tl_money_number(row, "rows"), "row", "rows"));
+        tl_json_set(item, "amount", tl_money_amount(row, "sum_minor"));
+        tl_money_copy(item, row, "line");
+    }
+    tl_json_set(page->data, "has_skipped", tl_json_bool(tl_json_count(skipped) > 0));
+}
+
+static void list_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
+{
+    static const char *const ties[] = {"none",    "The file has no total to check",
+                                       "agree",   "Agrees with the file's own total",
+                                       "differ",  "Differs from the file's own total",
+                                       "cut off", "The file looks cut off",
+                                       NULL};
+    const struct tl_json *rows = tl_json_get(view, "rows");
+    const int64_t changes = group_rows(view, NULL);
+
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        change_add(page, view, tl_json_at(rows, i));
+    figure_add(page, "Total of the list", bridge_set(page, tl_json_get(result, "bridge")),
+               tl_json_str(tl_money_wording(ties, tl_money_word(result, "totals"))));
+    figure_add(page, "Open items", tl_say_number(tl_money_number(result, "items")),
+               tl_say_count(tl_money_number(result, "customers"), "customer", "customers"));
+    figure_add(page, "Changes", tl_say_number(changes),
+               tl_say_count(group_rows(view, "new"), "is new", "are new"));
+    figure_add(page, "Names and addresses", tl_say_number(tl_money_number(result, "people")),
+               tl_json_str("Invoices with new details"));
+    skipped_set(page, tl_json_get(result, "skipped"));
+    tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(result, "as_of")));
+    tl_money_copy(page->data, result, "source");
+    if (tl_money_number(result, "outside") > 0)
+        tl_json_set(page->data, "outside",
+                    tl_say_count(tl_money_number(result, "outside"), "other open debt is",
+                                 "other open debts are"));
+}
+
+/* ---- a bank file ---- */
+
+static void bank_sums_set(struct tl_page *page, const struct tl_json *total)
+{
+    static const char *const parts[][2] = {{"posted_minor", "Matched"},
+                                           {"waiting_minor", "Needs a person"},
+                                           {"set_aside_minor", "Set aside"},
+                                           {"known_minor", "Known already"},
+                                           {"held_minor", "Held"}};
+    static const char *const others[][2] = {{"returned_minor", "Payments returned"},
+                                            {"from_inbox_minor", "Matched from the inbox"},
+                                            {"debits_minor", "Money out"}};
+
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        if (i < 2 || tl_money_number(total, parts[i][0]) != 0)
+            (void)sum_add(page, parts[i][1], total, parts[i][0]);
+    tl_json_set(sum_add(page, "Money in", total, "credits_minor"), "total", tl_json_bool(true));
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        if (tl_money_number(total, others[i][0]) != 0)
+            (void)sum_add(page, others[i][1], total, others[i][0]);
+    if (tl_money_number(total, "not_booked") > 0)
+        tl_json_set(tl_money_add(page->data, "pending"), "count",
+                    tl_say_count(tl_money_number(total, "not_booked"), "entry is", "entries are"));
+}
+
+static void bank_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
+{
+    static const char *const checks[] = {
+        "none",   "The file has no balances to check", "agree", "The file's balances agree",
+        "differ", "The file's balances do not add up", NULL};
+    const struct tl_json *rows = tl_json_get(view, "rows");
+    const struct tl_json *totals = tl_json_get(result, "totals");
+    const struct tl_json *total = tl_json_at(totals, 0);
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *item = tl_money_add(page->data, "entries");
+
+        tl_money_entry(page, item, row);
+        if (tl_money_is(view, "state", "recorded"))
+            tl_json_set(item, "id", tl_json_keep(tl_json_get(row, "entry")));
+        else if (tl_money_is(row, "state", "posted"))
+            tl_json_set_str(item, "state",
+                            tl_money_number(row, "amount_minor") < 0 ? "Reverses a payment"
+                                                                     : "Matched");
+    }
+    for (size_t i = 0; i < tl_json_count(totals); i++)
+        bank_sums_set(page, tl_json_at(totals, i));
+    tl_json_set(page->data, "to_inbox", tl_json_bool(group_rows(view, "waiting") > 0));
+    if (tl_json_count(totals) != 1)
+        return;
+    figure_add(
+        page, "Money in", tl_money_amount(total, "credits_minor"),
+        tl_json_str(tl_money_wording(
+            checks, tl_money_word(tl_json_at(tl_json_get(result, "files"), 0), "balances"))));
+    figure_add(page, "Matched", tl_money_amount(total, "posted_minor"),
+               tl_json_str("The invoice is certain"));
+    figure_add(page, "Needs a person", tl_money_amount(total, "waiting_minor"),
+               tl_json_str("Goes to the inbox"));
+    figure_add(page, "Known already", tl_money_amount(total, "known_minor"),
+               tl_json_str("Never posted twice"));
+}
+
+/* ---- an undo ---- */
+
+static void undo_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
+{
+    const struct tl_json *rows = tl_json_get(view, "rows");
+    const struct tl_json *run = tl_json_get(result, "run");
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *item = tl_money_add(page->data, "steps");
+
+        tl_page_saw(page, tl_money_word(row, "case"));
+        tl_money_copy(item, row, "case");
+        tl_json_set_str(item, "number",
+                        tl_money_is(row, "number", "") ? "Without a number"
+                                                       : tl_money_word(row, "number"));
+        tl_money_copy(item, row, "customer");
+        tl_money_copy(item, row, "stays");
+        tl_json_set(
+            item, "effect",
+            tl_say_sentence(tl_money_word(row, tl_money_flag(row, "stays") ? "reason" : "effect")));
+    }
+    tl_money_copy(page->data, run, "file");
+    tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(run, "as_of")));
+    tl_json_set(page->data, "reversed", tl_say_number(tl_money_number(result, "reversed")));
+    tl_json_set(page->data, "staying", tl_say_number(tl_money_number(result, "staying")));
+}
+
+/* ---- all three ---- */
+
+static void filter_add(struct tl_page *page, const char *path, const char *group, int64_t rows)
+{
+    const char *shown = tl_page_value(page, "show");
+    struct tl_json *filter = tl_money_add(page->data, "filters");
+
+    tl_json_set(filter, "link", TL_LINK(path, "show", group));
+    tl_json_set_str(filter, "label", group != NULL ? tl_money_wording(words, group) : "All");
+    tl_json_set(filter, "count", tl_say_number(rows));
+    tl_json_set(
+        filter, "current",
+        tl_json_bool(group == NULL ? shown == NULL : shown != NULL && strcmp(shown, group) == 0));
+}
+
+void tl_money_result(struct tl_page *page, const struct tl_json *view)
+{
+    const struct tl_json *result = tl_json_get(view, "result");
+    const struct tl_json *groups = tl_json_get(view, "groups");
+    const int64_t problems = group_rows(view, TL_UPLOAD_PROBLEMS);
+    const bool undo = tl_money_is(view, "kind", "undo");
+    char path[64];
+
+    (void)snprintf(path, sizeof path, "/money/uploads/%s", tl_money_word(view, "id"));
+    (undo ? undo_set : tl_money_is(view, "kind", "list") ? list_set : bank_set)(page, view, result);
+    if (tl_json_count(groups) > (undo ? 0u : 1u))
+        filter_add(page, path, NULL,
+                   undo ? tl_money_number(result, "reversed") + tl_money_number(result, "staying")
+                        : group_rows(view, NULL));
+    for (size_t i = 0; i < tl_json_count(groups) && tl_json_get(page->data, "filters") != NULL; i++)
+        filter_add(page, path, tl_money_word(tl_json_at(groups, i), "group"),
+                   tl_money_number(tl_json_at(groups, i), "rows"));
+    if (problems > 0)
+        tl_json_set(page->data, "problems", tl_say_count(problems, "row", "rows"));
+    tl_json_set(page->data, "has_filters",
+                tl_json_bool(tl_json_get(page->data, "filters") != NULL));
+    tl_json_set(page->data, "has_figures",
+                tl_json_bool(tl_json_get(page->data, "figures") != NULL));
+    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(tl_json_get(view, "rows")) > 0));
+    tl_json_set(page->data, "has_result", tl_json_bool(true));
+    tl_money_pager(page, path, tl_page_value(page, "show"),
+                   (uint64_t)tl_money_number(view, "row_count") >
+                       tl_money_offset(page) + TL_PAGE_ROWS);
+}
