@@ -1,0 +1,173 @@
+"""A clerk uploads lists and bank files, works the inbox and undoes a load; only what was shown is recorded."""
+import concurrent.futures
+import datetime
+import os
+
+import paging
+import quickbooks
+import serving
+from consortium import expect, wait_until
+
+SCRIPT = "<script>alert(1)</script> & Sons"
+BOOKS = {"Birch Tools": [("1001", 20, 125000), ("1004", 9, 25000), ("1005", 8, 25000)], "Cedar Cafe": [("1002", 8, 48000)],
+         SCRIPT: [("1003", 12, 90000)], "Dune Labs": [(str(2000 + n), 6, 1000 + n) for n in range(50)]}
+DAY = datetime.date.fromisoformat(serving.today(-2))
+
+
+def ended(page):
+    """Checks again until the server has read or recorded the upload."""
+    while "Check again" in page.text:
+        page = page.follow("Check again")
+    return page
+
+
+def owed(node):
+    return {case["number"]: case["owed_minor"] for case in node.ask("query") if case["owed_minor"]}
+
+
+def listed(books):
+    return {number: cents for invoices in books.values() for number, _, cents in invoices}
+
+
+def upload(clerk, file, **more):
+    return ended(clerk.get("/money").submit("Check the list", list=file, **more))
+
+
+def kept_files(server):
+    folder = f"/proc/{server.process.pid}/fd"
+    found = []
+    for name in os.listdir(folder):
+        try:
+            if os.readlink(f"{folder}/{name}").endswith("(deleted)"):
+                with open(f"{folder}/{name}", "rb") as file:
+                    found.append(file.read())
+        except OSError:
+            continue
+    return found
+
+
+def first_list(server, clerk):
+    node, file = server.node, quickbooks.open_invoices(DAY, BOOKS)
+    clerk.get("/money").has("Nothing is waiting", "No list has been recorded yet")
+    page = upload(clerk, file, customers=quickbooks.contact_list(dict.fromkeys(BOOKS, "ap@example.com"))).has("Check your list")
+    expect(page.figure("Total of the list") == f"${sum(listed(BOOKS).values()) / 100:,.2f}", "the total is not the file's")
+    rows = page.rows("What would change") + page.follow("Next").rows("What would change")
+    expect({row[0].split()[0]: row[4] for row in rows} == {n: f"${cents / 100:,.2f}" for n, cents in listed(BOOKS).items()}, rows)
+    page.has(SCRIPT, "Subtotal 4 rows")
+    expect(not owed(node) and file[1] in kept_files(server), "the preview recorded something, or the file is not kept")
+
+    confirm = page.form("Record this list")
+    colleague = paging.sign_in(server, "admin")
+    colleague.get(page.path, 404)
+    confirm.send(404, visitor=colleague)
+    for role in ("viewer", "collector"):
+        other = paging.sign_in(server, role)
+        confirm.send(403, visitor=other)
+        for path in ("/money", "/money/inbox", "/money/loads", page.path):
+            other.get(path, 403)
+        other.post("/money/loads/1/undo", 403)
+    confirm.send(403, {"Origin": "https://other.example"})
+    expect(not owed(node), "somebody else confirmed it")
+
+    again = clerk.get(page.path).form("Record this list")
+    with concurrent.futures.ThreadPoolExecutor(3) as pool:
+        for done in pool.map(lambda form: ended(form.send()), (confirm, confirm, again)):
+            done.has("Your list is recorded")
+    expect(owed(node) == listed(BOOKS), f"the ledger has {owed(node)}")
+    expect([(run["file"], run["entries"]) for run in node.ask("import", "list")] == [(file[0], len(rows))], "it is not one run")
+    expect(file[1] not in kept_files(server), "the recorded file is still there")
+    upload(clerk, file).has("No balance or due date differs").submit("Cancel").has("canceled")
+    expect(file[1] not in kept_files(server), "the canceled file is still there")
+
+
+def questions(server, clerk):
+    clerk.get("/money").submit("Check the list", 422).has("No file was chosen")
+    clerk.get("/money").submit("Check the list", 422, list=("none.csv", b"")).has("is empty")
+    upload(clerk, ("notes.txt", b"Dear Pat,\nthanks.\n")).has("notes.txt", "Nothing was recorded").lacks("/dev/").submit("Cancel")
+    east = b"Invoice;Customer;Due Date;Balance\r\nE-1;Elm Yard;03/04/2020;100.00\r\nE-2;Elm Yard;05/06/2020;7.50\r\n"
+    page = upload(clerk, ("C:\\Exports\\east.csv", east), source="east").has("Is the month or the day first")
+    page.submit("Continue", 422).has("Answer the question first")
+    page = ended(page.submit("Continue", answer="dmy")).has("does not say which day")
+    page = ended(page.submit("Continue", answer=serving.today(5))).has("today or a past day")
+    page = ended(page.submit("Continue", answer=str(DAY))).has("Apr 3, 2020", "55 other open debts")
+    old = page.form("Record this list")
+    page = ended(page.submit("Read it again", **{"layout dates": "mdy"})).has("Mar 4, 2020")
+    old.send(422).has("out of date")
+    ended(page.submit("Record this list")).has("Your list is recorded")
+    expect(owed(server.node) == listed(BOOKS) | {"E-1": 10000, "E-2": 750}, "the second system's list is not recorded")
+    page = ended(clerk.get("/money/loads").has("east.csv").lacks("Exports").submit("Preview undo of load 2")).has("Check the undo")
+    expect(len(page.rows("What would change")) == 2 and "E-1" in owed(server.node), "the preview is wrong, or undid the load")
+    ended(page.submit("Undo this load")).has("The load is undone")
+    expect(owed(server.node) == listed(BOOKS), "the undo left something")
+
+
+def checks_and_changes(server, clerk):
+    node = server.node
+    page = upload(clerk, quickbooks.open_invoices(DAY, {"Cedar Cafe": BOOKS["Cedar Cafe"]})).has("would close 54 of 55")
+    page.lacks("Record this list")
+    ended(page.submit("The list is right")).has("Record this list").submit("Cancel")
+
+    books = BOOKS | {"Cedar Cafe": [("1002", 8, 40000)], "Birch Tools": [("1001", 20, 100000), *BOOKS["Birch Tools"][1:]]}
+    page = upload(clerk, quickbooks.open_invoices(DAY, books)).lacks("blocked")
+    node.run("dispute", "1002", "--reason", "amount")
+    page = ended(page.submit("Record this list")).has("Nothing was recorded yet", "1 change is blocked")
+    expect(owed(node) == listed(BOOKS), "a plan was recorded that nobody saw")
+    expect([row[0] for row in page.follow("1 row").rows("What would change")] == ["1002 Cedar Cafe"], "the exception is not shown")
+    clerk.get("/money").lacks("interrupted")
+
+    node.stop()
+    failed = ended(page.submit("Record this list")).has("no messages go out for now")
+    node.consortium.start()
+    wait_until(lambda: clerk.get("/money", None).status == 200, 120, "the node to be back")
+    clerk.get("/money").has("an upload was interrupted")
+    expect("an uploaded file" in node.ask("send", "--dry-run")["held"], "messages would go out past the interrupted upload")
+    ended(ended(failed.submit("Try again")).submit("Record this list")).has("Recorded, with exceptions")
+    expect(owed(node) == listed(BOOKS) | {"1001": 100000} and "held" not in node.ask("send", "--dry-run"), "the hold has not ended")
+
+
+def bank(server, clerk):
+    node, day = server.node, serving.today(-1)
+    credits = [("ACH CREDIT BIRCH TOOLS", "250.00"), ("ACH CREDIT DUNE LABS INV 2001", "10.01"), (SCRIPT.upper(), "77.00"),
+               *((f"DEPOSIT {n}", f"3.{n:02}") for n in range(50))]
+    file = ("bank.csv", ("Date,Description,Amount\n" + "".join(f"{day},{text},{amount}\n" for text, amount in credits)).encode())
+    before = owed(node)
+    page = ended(clerk.get("/money").submit("Check the bank file", statement=file)).has("Check your bank file")
+    expect((page.figure("Money in"), page.figure("Matched")) == ("$499.26", "$10.01") and owed(node) == before, page.text)
+    node.run("pay", "2001", "10.01", "--date", day)
+    page = ended(page.submit("Record this file")).has("Nothing was recorded yet")
+    expect(page.figure("Known already") == "$10.01" and not node.ask("bank", "inbox"), "a plan was recorded that nobody saw")
+    ended(page.submit("Record this file")).has("Your bank file is recorded")
+
+    inbox = {row["text"]: row for row in node.ask("bank", "inbox")}
+    pages = [clerk.get("/money/inbox").has("52 waiting"), clerk.get("/money/inbox?page=2")]
+    links = [link.split("/")[-1][:8] for page in pages for link in page.links if link.startswith("/money/entries/")]
+    expect(sorted(links) == sorted(row["entry"] for row in inbox.values()), "the pages are not the inbox")
+    match = next(page for page in pages if "BIRCH" in page.text).form("with 1005")
+    clerk.post(match.action, 422, candidate="1", stamp="0" * 16).has("suggestion has changed")
+    match.send().has("The receipt of $250.00 is posted")
+    match.send()
+    expect("1005" not in owed(node) and owed(node)["1004"] == 25000, "the match is not the one that was clicked")
+
+    entry = clerk.get("/money/entries").follow("BIRCH").has("Birch Tools 1005")
+    stale = clerk.get(entry.path).form("Undo")
+    entry = entry.submit("Undo").has("back in the inbox")
+    entry.submit("Post the receipt", 422, to1="1004", amount1="300").has("more than the entry")
+    entry.submit("Post the receipt", 422, to1="9999").has("9999")
+    entry.submit("Post the receipt", to1="1004", amount1="100", to2="1005").has("is posted")
+    stale.send(422).has("has changed since you saw it")
+    expect((owed(node)["1004"], owed(node)["1005"]) == (15000, 10000), f"the split gives {owed(node)}")
+    clerk.get(f"/money/entries/{inbox[SCRIPT.upper()]['entry']}").has(SCRIPT.upper()).submit("Post the receipt", to1=SCRIPT)
+    expect(owed(node)["1003"] == 90000 - 7700, "a customer's name does not take a receipt")
+    clerk.get(f"/money/entries/{inbox['DEPOSIT 7']['entry']}").submit("Set aside", **{"as": "other"}).has("set aside", "49 waiting")
+    clerk.get("/money/entries").has("Set aside", "Known already")
+    clerk.get("/money/entries/ffffffff", 404)
+
+
+def pages_money(build, _):
+    with serving.Creditor(build, "--policy", "us-commercial", "--sender", "Acme Supply") as acme, serving.Server(acme.node) as server:
+        acme.node.run("day", "close", "--catch-up")
+        clerk = paging.sign_in(server, "clerk")
+        first_list(server, clerk)
+        questions(server, clerk)
+        checks_and_changes(server, clerk)
+        bank(server, clerk)
