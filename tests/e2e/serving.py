@@ -129,8 +129,8 @@ class Server:
 class Creditor(Consortium):
     """One member as `tally init` makes it, with its node running."""
 
-    def __init__(self, build, *options):
-        super().__init__(build, (("acme", "creditor,servicer"),))
+    def __init__(self, build, *options, base=None):
+        super().__init__(build, (("acme", "creditor,servicer"),), base)
         self.node, self.home, self.options = self["acme"], pathlib.Path(self.base), options or ("--policy", "us-commercial")
         self.genesis = f"{self.node.dir}/genesis.tally"
         self.environment.update(XDG_CONFIG_HOME=f"{self.base}/config", TZ="UTC")

@@ -15,13 +15,16 @@ import random
 import re
 from collections.abc import Iterable, Sequence
 
-from creditor import BILLING, DemoError
+from creditor import BILLING
+from member import DemoError
 
 DAY = datetime.timedelta(1)
 TERMS = 30 * DAY
 SHORT_CENTS = 5000
 PLACES = ("Alder", "Birch", "Cedar", "Elm", "Hazel", "Juniper", "Linden", "Maple", "Rowan", "Willow")
 TRADES = ("Bakery", "Dental", "Garage", "Printing", "Roofing", "Tools")
+HEADING = ("Invoice", "Customer No", "Customer", "Email", "Phone", "Street", "City", "State", "ZIP", "Invoice Date", "Due Date",
+           "Balance")
 
 
 class Habit(enum.Enum):
@@ -141,8 +144,8 @@ class Town:
             self.pay(customer, text_of(message), now.date() + self.rng.randint(1, 3) * DAY)
 
     def read_letter(self, text: str, today: datetime.date) -> None:
-        customer = next(c for c in self.customers if c.name in text)
-        if customer.habit in (Habit.STOPS, Habit.BOUNCES, Habit.NO_EMAIL):
+        customer = next((c for c in self.customers if c.name in text), None)  # or one of the agencies' old debts
+        if customer is not None and customer.habit in (Habit.STOPS, Habit.BOUNCES, Habit.NO_EMAIL):
             self.pay(customer, text, today + 6 * DAY)
 
     def pay(self, customer: Customer, text: str, day: datetime.date) -> None:
@@ -178,9 +181,7 @@ class Town:
             left -= part
 
     def open_invoices(self, day: datetime.date) -> str:
-        heading = ("Invoice", "Customer No", "Customer", "Email", "Phone", "Street", "City", "State", "ZIP",
-                   "Invoice Date", "Due Date", "Balance")
         rows = [(i.number, f"C{c.number}", c.name, c.address, f"518-555-0{c.number}", f"{c.number} Sample Street",
                  "Albany", "NY", "12207", i.due - TERMS, i.due, decimal(i.cents))
                 for c in self.customers for i in c.invoices if i.cents and i.due - TERMS <= day]
-        return table([(f"Open invoices as of {day}",), heading, *rows])
+        return table([(f"Open invoices as of {day}",), HEADING, *rows])

@@ -11,8 +11,10 @@ import subprocess
 import sys
 import textwrap
 
-from creditor import NAME, Creditor, DemoError
+from agencies import Agency, add_agencies
+from creditor import NAME, Creditor
 from customers import DAY, PLACES, SPECIAL, TRADES, Town, make_customers, text_of
+from member import DemoError, stop
 from outcome import (
     CAUTION,
     DEFINITION,
@@ -39,6 +41,7 @@ def say(text: str) -> None:
 
 def make_home(home: pathlib.Path) -> None:
     if (home / MARK).exists():
+        stop(home)
         shutil.rmtree(home)
     elif home.exists() and any(home.iterdir()):
         raise DemoError(f"'{home}' has files that the demo did not write: move them, or choose another --dir")
@@ -61,13 +64,15 @@ def run_day(creditor: Creditor, town: Town, post: Post, day: datetime.date) -> N
     post.new_emails("replies", day)
 
 
-def run_weeks(creditor: Creditor, town: Town, post: Post, weeks: int) -> list[Debt]:
+def run_weeks(creditor: Creditor, town: Town, post: Post, weeks: int, agencies: list[Agency]) -> list[Debt]:
     print("\n" + WEEK.format("week of", "new debts", "emails", "letters", "replies", "debts paid", "collected",
                              "still owed"))
     debts: list[Debt] = []
     for monday in (START + 7 * week * DAY for week in range(weeks)):
         for weekday in range(5):
             run_day(creditor, town, post, monday + weekday * DAY)
+            for agency in agencies if weekday in (1, 3) else ():
+                agency.work(monday + weekday * DAY)
         before, debts = debts, debts_of(creditor)
         incoming = [e.incoming for e in post.emails if e.day >= monday and not (e.for_staff or e.bounce)]
         print(WEEK.format(f"{monday:%b} {monday.day}", len(debts) - len(before), incoming.count(False),
@@ -103,8 +108,34 @@ def show_end(post: Post, debts: list[Debt], build: pathlib.Path) -> None:
     say(f"{DEFINITION} {CAUTION}")
 
 
-def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int) -> None:
-    for needed in ("cli/tally", "cli/tally-send", "cli/libtally_demo_clock.so", "node/tallyd"):
+def serve(creditor: Creditor, agency: Agency) -> None:
+    """From here on the demo's clock runs as any clock does."""
+    creditor.start("routine", "", "cli/tally", "run")
+    print("\n== The staff's pages\n")
+    say(f"The demo keeps running, on {creditor.now:%A, %B} {creditor.now.day}. Open a sign-in link and choose a password.")
+    for member, port, title, link in ((creditor, 7480, NAME, ("link", "staff-1")),
+                                      (agency, 7481, agency.title, ("add", "owner", "--role", "admin"))):
+        print(f"\n  {title}, {'the creditor' if member is creditor else 'one of its agencies'}: {member.serve(port)}")
+        print(f"  {member.ask('staff', *link)['link']}")
+    print("\nTo stop it: make demo-stop")
+
+
+def play(creditor: Creditor, town: Town, weeks: int, with_pages: bool) -> None:
+    post = Post(creditor.home)
+    creditor.go(START, 8)
+    creditor.create()
+    creditor.start_node()
+    agencies = add_agencies(creditor) if with_pages else []
+    debts = run_weeks(creditor, town, post, weeks, agencies)
+    write_pages(post, town, debts)
+    show_end(post, debts, creditor.build)
+    if with_pages:
+        run_day(creditor, town, post, START + 7 * weeks * DAY)
+        serve(creditor, agencies[0])
+
+
+def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int, with_pages: bool) -> None:
+    for needed in ("cli/tally", "cli/tally-send", "cli/tally-serve", "cli/libtally_demo_clock.so", "node/tallyd"):
         if not (build / needed).exists():
             raise DemoError(f"'{build / needed}' is not built: run 'make demo'")
     make_home(home)
@@ -112,14 +143,16 @@ def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int) -> Non
     say(f"{NAME} has {count} made-up customers. Its bank file lands in a folder every weekday, and its list of open "
         "invoices every Monday. 'tally run' does the rest, and no person helps. Email goes to a local mailbox, and the "
         "days pass only for the demo's own processes.")
-    creditor, post = Creditor(build, home), Post(home)
+    if with_pages:
+        say("Two agencies share the ledger. They get 24 old debts as these reach 60 days past due.")
     town = Town(make_customers(count, START, 7 * weeks), mailbox.Maildir(home / "maildir/replies"))
-    creditor.go(START, 8)
-    creditor.create()
-    with creditor.node():
-        debts = run_weeks(creditor, town, post, weeks)
-    write_pages(post, town, debts)
-    show_end(post, debts, build)
+    try:
+        play(Creditor(build, home), town, weeks, with_pages)
+    except BaseException:
+        stop(home)
+        raise
+    if not with_pages:
+        stop(home)
 
 
 def main() -> int:
@@ -129,11 +162,16 @@ def main() -> int:
     parser.add_argument("--customers", type=int, default=60, metavar="N",
                         choices=range(len(SPECIAL), len(PLACES) * len(TRADES) + 1), help="7 to 60 (default: 60)")
     parser.add_argument("--weeks", type=int, default=9, metavar="N", choices=range(2, 14), help="2 to 13 (default: 9)")
+    parser.add_argument("--serve", action="store_true", help="add two agencies, and leave the staff's pages running")
+    parser.add_argument("--stop", action="store_true", help="only stop a demo that was left running")
     options = parser.parse_args()
-    for stop in (signal.SIGTERM, signal.SIGHUP):  # so that the node is stopped, as after Ctrl-C
-        signal.signal(stop, signal.default_int_handler)
+    for ending in (signal.SIGTERM, signal.SIGHUP):  # so that the node is stopped, as after Ctrl-C
+        signal.signal(ending, signal.default_int_handler)
     try:
-        demo(options.build.resolve(), options.dir.resolve(), options.customers, options.weeks)
+        if options.stop:
+            stop(options.dir.resolve())
+        else:
+            demo(options.build.resolve(), options.dir.resolve(), options.customers, options.weeks, options.serve)
     except (DemoError, OSError, subprocess.SubprocessError) as error:
         print(f"demo: {error}", file=sys.stderr)
         return 1

@@ -1,6 +1,7 @@
 """What became of the debts, by the ledger and the message journal alone."""
 import dataclasses
 
+from agencies import OLD
 from creditor import Creditor
 
 RESOLVED = "paid, without a person"
@@ -26,6 +27,8 @@ def debts_of(creditor: Creditor) -> list[Debt]:
     replied = {row["customer"] for row in creditor.ask("work", "--kind", "reply")}
     debts = []
     for case in creditor.ask("query"):
+        if case["number"].startswith(OLD):  # the agencies' people work these
+            continue
         paid = case["owed_minor"] == 0 and case["paid_minor"] >= case["principal_charged_minor"]
         result = OPEN if not paid else REPLIED if case["customer"] in replied else RESOLVED
         debts.append(Debt(case["number"], case["customer"], result, case["paid_minor"], case["owed_minor"]))
