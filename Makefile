@@ -19,7 +19,7 @@ LAST_RELEASE = $(lastword $(RELEASES))
 PROGRAMS = tally tally-send tally-serve tallyd tally-verify tally-verify-tiles
 
 .DEFAULT_GOAL := help
-.PHONY: help build check long older test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api demo deb clean
+.PHONY: help build check long older test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -127,6 +127,7 @@ bench: ## measure the contract, four nodes on an empty ledger and on one of CASE
 	tests/bench/bank.py --build build/release
 	tests/bench/send.py --build build/release
 	tests/bench/api.py --build build/release
+	tests/bench/pages.py --build build/release --cases $(or $(CASES),200000)
 
 coverage: ## line and branch coverage of the unit tests, room by room; fails below the floors of contracts/
 	$(call built,coverage,coverage)
@@ -144,13 +145,21 @@ api: ## the HTTP API against other people's tools: validators, a generated clien
 	$(call built,dev,api,,$(PROGRAMS) tally_faults)
 	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^tools$$'
 
-demo: ## nine weeks of collections on made-up customers; DATA=FILE.csv[.gz] runs a fines log on four nodes instead
+browser: ## four people's days on the pages, in Chromium with axe
+	$(call built,dev,browser,,$(PROGRAMS) tally_demo_clock)
+	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^browser$$'
+
+demo: ## nine weeks of collections on made-up customers; SERVE=1 leaves the pages running; DATA=FILE.csv[.gz] runs a fines log instead
 	$(call built,release,,,$(PROGRAMS) tally_demo_clock)
-	$(if $(DATA),build/release/cli/tally demo --data "$(DATA)",python3 -B cli/send/demo/demo.py)
+	$(if $(DATA),build/release/cli/tally demo --data "$(DATA)",python3 -B cli/send/demo/demo.py $(if $(filter-out 0,$(SERVE)),--serve))
+
+demo-stop: ## stop a demo that SERVE=1 left running
+	python3 -B cli/send/demo/demo.py --stop
 
 deb: ## Debian packages of the programs, for the Debian this runs on: build/deb/*.deb
 	@.ci/setup build deb
 	docs/dist/build_deb.sh
 
 clean: ## remove everything built
+	@[ ! -d demo ] || python3 -B cli/send/demo/demo.py --stop
 	rm -rf build demo

@@ -28,13 +28,12 @@ struct server {
     struct tl_httpd *http;
 };
 
-/* A program with a token gets the API's answer also for a wrong path.  A browser sends no such
- * header, except for a proxy that asks for a password. */
+/* A program with a token gets the API's answer also for a wrong path. */
 static bool is_for_api(const struct tl_http_ask *ask)
 {
     static const char *const starts[] = {"/v1", "/livez", "/readyz", "/metrics"};
-    bool found = ask->header(ask, "Authorization") != NULL &&
-                 strncasecmp(ask->header(ask, "Authorization"), "Basic ", 6) != 0;
+    const char *token = ask->header(ask, "Authorization");
+    bool found = token != NULL && strncasecmp(token, "Bearer", 6) == 0;
 
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         found = found || strncmp(ask->target, starts[i], strlen(starts[i])) == 0;

@@ -8,6 +8,7 @@ import socket
 import ssl
 import subprocess
 import time
+import urllib.parse
 
 from consortium import (
     COMMAND_SECONDS,
@@ -18,6 +19,7 @@ from consortium import (
     wait_until,
 )
 from one_member import written
+from paging import PASSWORD, invite
 from receivables import same
 from serving import Server, program, segment, today
 from test_api_billing import POLICY
@@ -93,6 +95,16 @@ def requests(proxy):
     proxy.ask("/readyz", status=404)
 
 
+def pages(proxy, node):
+    """Signing in through TLS gives a cookie that the browser sends only that way."""
+    browser = {"Authorization": "", "Content-Type": "application/x-www-form-urlencoded", "Host": f"{NAME}:{proxy.port}",
+               "Origin": f"https://{NAME}:{proxy.port}"}
+    link, body = invite(node, "clerk"), urllib.parse.urlencode({"password": PASSWORD, "password_again": PASSWORD}).encode()
+    proxy.ask(link, body, 403, **browser | {"Origin": "https://other.example.com"})
+    with proxy.open(link, body, **browser) as answer:
+        same((answer.status, answer.headers["Set-Cookie"].split("; ")[-1]), (303, "Secure"), "signing in")
+
+
 def long_poll(proxy):
     """At the large size it waits for as long as the server allows."""
     with proxy.open(f"/v1/events?lastEventId=now&timeout={sized(0, 60000)}") as answer:
@@ -126,6 +138,7 @@ def api_nginx(build, _rng):
             wait_until(lambda: (folder / "pid").exists() or proxy.process.poll() is not None, 60, "nginx to listen")
             expect(proxy.process.poll() is None, f"nginx did not start: {(folder / 'error.log').read_text()}")
             requests(proxy)
+            pages(proxy, node)
             long_poll(proxy)
             large_reply(proxy, server)
         logs = "".join(path.read_text() for path in folder.glob("*.log"))

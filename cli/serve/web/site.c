@@ -261,8 +261,8 @@ static void answer_request(struct tl_page *page)
         handle(page);
 }
 
-static void begin_visit(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
-                        const struct tl_http_ask *ask)
+void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
+                    const struct tl_http_ask *ask)
 {
     *visit = (struct tl_visit){.web = web,
                                .path = tl_json_object(),
@@ -275,7 +275,7 @@ static void begin_visit(struct tl_page *page, struct tl_visit *visit, struct tl_
     tl_visit_read_cookie(page);
 }
 
-static void end_visit(struct tl_page *page)
+void tl_visit_end(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
 
@@ -294,11 +294,11 @@ void tl_web_serve(struct tl_web *web, const struct tl_http_ask *ask, struct tl_h
     struct tl_visit visit;
     struct tl_page page;
 
-    begin_visit(&page, &visit, web, ask);
+    tl_visit_begin(&page, &visit, web, ask);
     visit.answer = answer;
     answer_request(&page);
     tl_visit_finish(&page);
-    end_visit(&page);
+    tl_visit_end(&page);
 }
 
 bool tl_web_admits_upload(struct tl_web *web, const struct tl_http_ask *ask)
@@ -308,12 +308,12 @@ bool tl_web_admits_upload(struct tl_web *web, const struct tl_http_ask *ask)
     struct tl_why why = {0};
     bool admitted;
 
-    begin_visit(&page, &visit, web, ask);
+    tl_visit_begin(&page, &visit, web, ask);
     if (tl_http_target_read(&visit.target, ask->target, &why) == TL_OK)
         find_route(&page);
     admitted = visit.route != NULL && (visit.route->flags & TL_PAGE_UPLOAD) != 0 &&
                tl_visit_is_same_origin(ask) && tl_visit_find_person(&page, &why) == TL_OK &&
                (visit.route->needs & ~page.can) == 0;
-    end_visit(&page);
+    tl_visit_end(&page);
     return admitted;
 }

@@ -72,6 +72,11 @@ struct tl_visit {
     size_t seen_cap;
 };
 
+/* site.c */
+void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
+                    const struct tl_http_ask *ask);
+void tl_visit_end(struct tl_page *page);
+
 /* form.c.  False: it has answered. */
 bool tl_visit_read_form(struct tl_page *page);
 void tl_visit_free_form(struct tl_visit *visit);
