@@ -1,4 +1,5 @@
 """Reads the staff's pages without a browser: it follows links and sends forms as a browser would."""
+import collections
 import contextlib
 import html.parser
 import http.client
@@ -215,3 +216,22 @@ def sign_in(server, role="admin", name=None):
     Form(page, next(form.all("button")), passwords).send(None)
     expect(visitor.cookie, "the link did not sign in")
     return visitor
+
+
+def kind_of(path):
+    """Pages that differ only in an id or in the values of their query are of one kind."""
+    return re.sub(r"[0-9a-f]{12,}|\d+|(?<==)[^&]*", "*", path)
+
+
+def crawl(visitor, *starts, each=2):
+    """Every page and download that links lead to, but only `each` of a kind."""
+    waiting, seen, kinds = ["/", *starts], set(), collections.Counter()
+    while waiting:
+        path = waiting.pop(0)
+        if path in seen or (kinds[kind_of(path)] >= each and path not in starts):
+            continue
+        seen.add(path)
+        kinds[kind_of(path)] += 1
+        page = visitor.get(path, None)
+        yield page
+        waiting += page.links + [frame.get("src") for frame in page.root.all("iframe") if frame.get("src")]
