@@ -204,6 +204,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_staff_role,
          &tl_cmd_staff_remove,
          &tl_cmd_staff_seats,
+         &tl_cmd_staff_log,
      }},
     {"customers",
      {

@@ -73,6 +73,7 @@ extern const struct tl_cmd tl_cmd_staff_link;
 extern const struct tl_cmd tl_cmd_staff_role;
 extern const struct tl_cmd tl_cmd_staff_remove;
 extern const struct tl_cmd tl_cmd_staff_seats;
+extern const struct tl_cmd tl_cmd_staff_log;
 extern const struct tl_cmd tl_cmd_token_add;
 extern const struct tl_cmd tl_cmd_token_list;
 extern const struct tl_cmd tl_cmd_token_revoke;

@@ -22,4 +22,4 @@ tl_room(tl_library
     HEADERS ${headers}
     LINK tl_ledger tl_contracts tl_host tl_policy_yaml
     PRIVATE_LINK tl_library_inside tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP
-        PkgConfig::EXPAT PkgConfig::SODIUM PkgConfig::CRYPTO PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng Threads::Threads)
+        PkgConfig::EXPAT PkgConfig::SODIUM PkgConfig::CRYPTO PkgConfig::QRENCODE PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng Threads::Threads)

@@ -57,6 +57,7 @@ DOORS = {
     "csv.h": {"cli/lib/base/csv_rows.c"},
     "yaml.h": {"node/host/yaml.c"},
     "utf8proc.h": {"cli/lib/base/words.c"},
+    "qrencode.h": {"cli/lib/base/qr.c"},
     "zlib.h": {"cli/lib/base/gz.c"},
     "zip.h": {"cli/lib/intake/zip_file.c"},
     "expat.h": {"cli/lib/intake/xml_part.c"},

@@ -27,7 +27,7 @@ LAYERS = {
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
     "cli/lib": ("base", "result", "db", "http", "intake", "fields", "template", "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
                 "workspace", "policy", "import", "post", "receipt", "cases", "report", "vault", "autopay", "work", "search",
-                "customer", "metro2", "actions", "debits", "messages", "bank", "reconcile", "uploads", "tokens", "staff", "story", "operations", "events", "health"),
+                "customer", "metro2", "actions", "debits", "messages", "bank", "reconcile", "uploads", "tokens", "staff", "compliance", "story", "operations", "events", "health"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
     "cli/send": ("paper", "wording", "mail", "provider", "settings", "deliver", "run", ""),

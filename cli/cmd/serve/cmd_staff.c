@@ -1,6 +1,7 @@
 /* Manages the accounts with which staff sign in to the pages. */
 #include "commands.h"
 
+#include "tl/compliance.h"
 #include "tl/staff.h"
 
 #include <string.h>
@@ -169,3 +170,32 @@ const struct tl_cmd tl_cmd_staff_remove = {
     .options = TL_OPTIONS_NONE,
     .hints = hints,
     .act = remove_account};
+
+static const struct tl_opt log_options[] = {{"case", "CASE", "only reads of this case"},
+                                            {"since", "DATE", "only from this day on"},
+                                            {"until", "DATE", "only up to this day"},
+                                            TL_OPT_END};
+
+static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
+{
+    struct tl_reads_request request = {.case_name = tl_opt_value(&call->args, "case"),
+                                       .each_case = true};
+    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
+    return status == TL_OK ? tl_reads(call->ws, &request, call->sink, why) : status;
+}
+
+const struct tl_cmd tl_cmd_staff_log = {
+    .name = "staff log",
+    .usage = "[--case CASE] [--since DATE] [--until DATE]",
+    .summary = "list who saw personal data on the pages or the API",
+    .more = "It has a row for each case of each view, newest first. `tally vault log` has the "
+            "node's own record of reads, by key.",
+    .example = "tally staff log --case INV-1001",
+    .options = log_options,
+    .hints = hints,
+    .act = show_log};

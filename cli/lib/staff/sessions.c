@@ -21,15 +21,14 @@ static void prove(struct tl_hash *proof, const struct tl_staff_account *account,
     tl_staff_account_derive(proof, account, "session", tl_bytes(content.b, TL_HASH_BYTES));
 }
 
-void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *account,
-                      char secret[TL_SESSION_TEXT])
+void tl_session_open(const struct tl_roster *roster, struct tl_staff_account *account,
+                     const char *secret)
 {
     const struct tl_cell now = tl_cell_int(roster->now_s);
     const struct tl_cell old = tl_cell_int(roster->now_s - TL_SESSION_LIFE_S);
     struct tl_hash hash;
     struct tl_hash proof;
 
-    tl_staff_secret_new(secret);
     tl_staff_secret_hash(&hash, secret);
     prove(&proof, account, &hash, roster->now_s);
     account->signed_in_s = roster->now_s;
@@ -39,6 +38,13 @@ void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *a
               (struct tl_cell[]){tl_cell_hash(&hash), tl_cell_int(account->is.id), now, now,
                                  tl_cell_hash(&proof)},
               5);
+}
+
+void tl_session_begin(const struct tl_roster *roster, struct tl_staff_account *account,
+                      char secret[TL_SESSION_TEXT])
+{
+    tl_staff_secret_new(secret);
+    tl_session_open(roster, account, secret);
 }
 
 struct finding {

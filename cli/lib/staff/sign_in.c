@@ -262,7 +262,7 @@ static enum tl_status apply(const struct tl_roster *roster, struct tl_staff_acco
 }
 
 enum tl_status tl_staff_change(struct tl_workspace *ws, const struct tl_staff_change *change,
-                               char session[TL_SESSION_TEXT], struct tl_why *why)
+                               struct tl_why *why)
 {
     char hash[TL_PASSWORD_HASH_TEXT] = "";
     struct tl_staff_account account;
@@ -282,7 +282,7 @@ enum tl_status tl_staff_change(struct tl_workspace *ws, const struct tl_staff_ch
     if (status == TL_OK) {
         forget_tries(&roster, account.is.login);
         tl_staff_account_end_sessions(&roster, &account);
-        tl_session_begin(&roster, &account, session);
+        tl_session_open(&roster, &account, change->session);
     }
     tl_wipe(&account, sizeof account);
     return tl_roster_end(&roster, status, why);

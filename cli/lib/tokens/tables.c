@@ -16,7 +16,9 @@ static const char *const steps[] = {
     "CREATE INDEX token_request_time ON token_request (time_s);"
     "CREATE TABLE token_read (id BLOB PRIMARY KEY, time_ms INTEGER NOT NULL, name TEXT NOT NULL,"
     " operation TEXT NOT NULL, purpose TEXT NOT NULL, case_id TEXT, code INTEGER NOT NULL);"
-    "CREATE INDEX token_read_time ON token_read (time_ms);"};
+    "CREATE INDEX token_read_time ON token_read (time_ms);",
+    "CREATE INDEX token_read_case ON token_read (case_id, time_ms);"
+    "CREATE INDEX token_read_name ON token_read (name, time_ms);"};
 static const struct tl_records_part part = {"tokens", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_token_tables(struct tl_workspace *ws, struct tl_records **records,

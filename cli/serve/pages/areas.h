@@ -7,6 +7,12 @@
 extern const struct tl_web_pages tl_staff_pages;
 
 extern const struct tl_page_route tl_sign_in_routes[];
+extern const struct tl_page_route tl_account_routes[];
+extern const struct tl_page_route tl_people_routes[];
+extern const struct tl_page_route tl_token_routes[];
+extern const struct tl_page_route tl_compliance_routes[];
+extern const struct tl_page_route tl_reads_routes[];
+extern const struct tl_page_route tl_node_routes[];
 
 extern const struct tl_page_route tl_today_routes[];
 

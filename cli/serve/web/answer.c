@@ -137,6 +137,11 @@ void tl_page_notice(struct tl_page *page, const char *format, ...)
     va_end(values);
 }
 
+void tl_page_secret(struct tl_page *page, const char *text)
+{
+    tl_json_set_str(page->visit->says, "secret", text);
+}
+
 /* ---- pages ---- */
 
 static enum tl_status render(struct tl_page *page, const char *name, const char *title,

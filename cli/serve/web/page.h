@@ -82,6 +82,8 @@ void tl_page_error(struct tl_page *page, const char *field, const char *format, 
 void tl_page_error_of(struct tl_page *page, enum tl_status status, const struct tl_why *why);
 void tl_page_warn(struct tl_page *page, const char *format, ...) TL_PRINTF(2, 3);
 void tl_page_notice(struct tl_page *page, const char *format, ...) TL_PRINTF(2, 3);
+/* A link or a token that goes with the notice, and is shown only that once. */
+void tl_page_secret(struct tl_page *page, const char *text);
 /* tl_page_go redirects to a path of this server, and takes the notice and warnings along.  Put
  * users' text into it only through tl_page_link. */
 void tl_page_go(struct tl_page *page, const char *format, ...) TL_PRINTF(2, 3);

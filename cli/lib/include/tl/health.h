@@ -1,12 +1,13 @@
 /* tl/health.h -- whether a member can work, as checks and as metrics in Prometheus's text format.
  *
- * Nothing here fails: what cannot be read is a failed check, or a metric `..._up` that is 0.  Each
- * call costs the node at most two small requests, and takes no longer for a large ledger.  No text
- * names a case, a person or a secret.  Threads: tl/workspace.h. */
+ * No check or metric fails: what cannot be read is a failed check, or a metric `..._up` that is 0.
+ * Each call costs the node at most two small requests, and takes no longer for a large ledger.  No
+ * text names a case, a person or a secret.  Threads: tl/workspace.h. */
 #ifndef TL_HEALTH_H
 #define TL_HEALTH_H
 
 #include "tl/bytes.h"
+#include "tl/result.h"
 #include "tl/workspace.h"
 
 #include <stdio.h>
@@ -31,6 +32,13 @@ struct tl_health tl_health_check(struct tl_workspace *ws);
 /* Of the node, the key's reporting database, the routine, the sender, the bank inbox and the
  * webhooks.  docs/operating/monitoring.md lists them. */
 void tl_health_metrics(struct tl_workspace *ws, FILE *to);
+
+/* The node's state, its members, its last backup, and the failures that the ledger tolerates.  If
+ * the node is down, the result says so and lists the members of the genesis file.  It fails only if
+ * that file or the key cannot be read. */
+extern const struct tl_shape tl_node_overview_shape;
+TL_MUST_USE enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink,
+                                            struct tl_why *why);
 
 /* ---- writing metrics ----  A name that ends in _total is a counter, and any other a gauge. */
 

@@ -103,15 +103,16 @@ enum tl_staff_change_kind { TL_STAFF_NEW_PASSWORD, TL_STAFF_CODES_ON, TL_STAFF_C
 struct tl_staff_change {
     enum tl_staff_change_kind kind;
     int64_t staff;
+    const char *session;  /* the one that stays */
     const char *password; /* the present one; a wrong one counts as a failed try */
     const char *new_password;
     const char *totp_key; /* from tl_staff_totp_new */
     const char *code;     /* of that key */
 };
-/* It ends the account's sessions, and begins one. */
+/* It ends the account's other sessions. */
 TL_MUST_USE enum tl_status tl_staff_change(struct tl_workspace *ws,
                                            const struct tl_staff_change *change,
-                                           char session[TL_SESSION_TEXT], struct tl_why *why);
+                                           struct tl_why *why);
 /* A random key for an authenticator app (RFC 6238), in base 32. */
 void tl_staff_totp_new(char key[TL_STAFF_TOTP_TEXT]);
 

@@ -1,0 +1,150 @@
+/* The node, its members and what they tolerate together, for people. */
+#include "parts.h"
+
+#include "base/date_read.h"
+#include "client/epoch_walk.h"
+#include "client/names.h"
+#include "result/emit.h"
+
+#include "tl/memberdir.h"
+
+#include <string.h>
+
+static const struct tl_column node_columns[] = {
+    TL_COLUMN("member", "member", MEMBER), TL_COLUMN("ledger", "ledger", TEXT),
+    /* up, down, no_quorum, stopped or behind */
+    TL_COLUMN("state", "state", WORD), TL_COLUMN("cause", "cause", TEXT),
+    TL_COLUMN("version", "version", TEXT), TL_COLUMN("height", "height", NUMBER),
+    TL_COLUMN("records", "records", NUMBER), TL_COLUMN("closed_on", "days are closed until", DATE),
+    TL_COLUMN("final_age_s", "last block, seconds ago", NUMBER),
+    TL_COLUMN("backup_s", "last backup, as Unix time", NUMBER), /* 0: none */
+    TL_COLUMN("free_bytes", "least free disk space", NUMBER),
+    TL_COLUMN("free_days", "days until a disk is full", NUMBER),
+    TL_COLUMN("voters", "voters", NUMBER), TL_COLUMN("quorum", "quorum", NUMBER),
+    TL_COLUMN("may_stop", "members that may be down", NUMBER),
+    TL_COLUMN("may_cheat", "members that may cheat", NUMBER), TL_COLUMN_END};
+static const struct tl_column member_columns[] = {
+    TL_COLUMN("member", "member", MEMBER), TL_COLUMN("roles", "roles", TEXT),
+    TL_COLUMN("state", "state", WORD), /* up, down, suspended or removed */
+    TL_COLUMN("height", "height", NUMBER), TL_COLUMN_END};
+const struct tl_shape tl_node_overview_shape = {
+    "node.overview",
+    "Node",
+    {{.columns = node_columns}, {.key = "members", .list = true, .columns = member_columns}}};
+
+static struct tl_json *member_row(struct tl_bytes id, uint16_t roles)
+{
+    struct tl_json *row = tl_json_object();
+    char words[256];
+
+    tl_words_print(&tl_role_words, roles, words, sizeof words);
+    tl_json_set(row, "member", tl_json_text(id));
+    tl_json_set_str(row, "roles", words);
+    return row;
+}
+
+static void keep_least(struct tl_json *row, const char *key, const struct tl_counter *counter,
+                       const char *prefix)
+{
+    int64_t least;
+
+    if (counter->name.len > strlen(prefix) &&
+        memcmp(counter->name.ptr, prefix, strlen(prefix)) == 0 &&
+        (!tl_json_number(tl_json_get(row, key), &least) || (int64_t)counter->value < least))
+        tl_json_set_int(row, key, (int64_t)counter->value);
+}
+
+static void describe(struct tl_json *row, const struct tl_node_health *node)
+{
+    const struct tl_node_status *status = &node->status;
+    struct tl_health health = {.passed = {false}};
+    struct tl_counter counter;
+    char day[TL_DATE_TEXT];
+
+    tl_node_checks(node, &health);
+    tl_json_set_str(row, "state",
+                    !health.passed[TL_HEALTH_QUORUM]    ? "no_quorum"
+                    : !health.passed[TL_HEALTH_VOTING]  ? "stopped"
+                    : !health.passed[TL_HEALTH_CURRENT] ? "behind"
+                                                        : "up");
+    if (status->waiting_for.len > 0)
+        tl_json_set(row, "cause", tl_json_text(status->waiting_for));
+    tl_json_set(row, "version", tl_json_text(status->version));
+    tl_json_set_int(row, "height", (int64_t)status->height);
+    tl_json_set_int(row, "records", (int64_t)status->log_size);
+    tl_date_text(day, status->business_date);
+    tl_json_set_str(row, "closed_on", day);
+    tl_json_set_int(row, "final_age_s", (int64_t)(status->final_age_ms / 1000u));
+    tl_json_set_int(row, "backup_s", 0);
+    for (struct tl_list all = status->counters; tl_list_next(&all, &tl_counter_record, &counter);) {
+        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_BACKUP)))
+            tl_json_set_int(row, "backup_s", (int64_t)counter.value);
+        keep_least(row, "free_bytes", &counter, TL_COUNTER_FREE);
+        keep_least(row, "free_days", &counter, TL_COUNTER_DAYS);
+    }
+}
+
+/* Safe with 2q-n-1 that cheat, and alive with n-q that are away. */
+static void add_tolerance(struct tl_json *row, const struct tl_epoch *epoch)
+{
+    const int64_t n = epoch->genesis.members.count - tl_popcount32(tl_epoch_silent(epoch));
+    const int64_t q = epoch->genesis.quorum;
+
+    tl_json_set_int(row, "voters", n);
+    tl_json_set_int(row, "quorum", q);
+    tl_json_set_int(row, "may_stop", n > q ? n - q : 0);
+    tl_json_set_int(row, "may_cheat", n > 1 && 2 * q > n ? 2 * q - n - 1 : 0);
+}
+
+/* The next request to the node replaces the status, so what is needed of it is copied first. */
+static void add_members(struct tl_json *const take[2], struct tl_workspace *ws,
+                        struct tl_list peers)
+{
+    struct tl_json *rows[TL_MEMBERS_MAX];
+    struct tl_why ignored = {0};
+    struct tl_bytes chain;
+    struct tl_epoch epoch;
+    struct tl_peer peer;
+    uint32_t count = 0;
+    bool proven;
+
+    for (; count < TL_MEMBERS_MAX && tl_list_next(&peers, &tl_peer_record, &peer); count++) {
+        rows[count] = member_row(peer.id, peer.roles);
+        tl_json_set_str(rows[count], "state", peer.up ? "up" : "down");
+        tl_json_set_int(rows[count], "height", (int64_t)peer.height);
+    }
+    proven = tl_epochs_ask(ws->client, &chain, &ignored) == TL_OK &&
+             tl_epoch_walk(&epoch, chain, &ws->genesis, &ignored) == TL_OK;
+    if (proven)
+        add_tolerance(take[0], &epoch);
+    for (uint32_t i = 0; i < count; i++) {
+        if (proven && (tl_epoch_silent(&epoch) >> i & 1u) != 0)
+            tl_json_set_str(rows[i], "state",
+                            (epoch.removed >> i & 1u) != 0 ? "removed" : "suspended");
+        tl_json_add(take[1], rows[i]);
+    }
+}
+
+enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_identity(ws, why);
+    struct tl_node_health node;
+    struct tl_member member;
+    struct tl_json *take[2];
+
+    if (status != TL_OK)
+        return status;
+    node = tl_node_health(ws);
+    take[0] = tl_json_object();
+    take[1] = tl_json_array();
+    tl_json_set_str(take[0], "member", ws->key.member);
+    tl_json_set(take[0], "ledger", tl_json_text(ws->genesis.genesis.name));
+    tl_json_set_str(take[0], "state", "down");
+    if (node.up) {
+        describe(take[0], &node);
+        add_members(take, ws, node.status.members);
+    }
+    for (uint32_t i = 0; !node.up && tl_genesis_member(&ws->genesis.genesis, i, &member); i++)
+        tl_json_add(take[1], member_row(member.id, member.roles));
+    return tl_emit(sink, &tl_node_overview_shape, take, why);
+}

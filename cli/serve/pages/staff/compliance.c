@@ -1,0 +1,276 @@
+/* Violations, deadlines and complaints: an overview, and each as a list and as CSV. */
+#include "pages/areas.h"
+#include "rows.h"
+#include "web/words.h"
+
+#include "tl/compliance.h"
+
+#include <string.h>
+
+#define FEW       5u /* rows of each list in the overview */
+#define SOON_DAYS 7
+
+/* ---- asking.  All that a list depends on is in `args`, by which the figures are kept. ---- */
+
+static struct tl_day day_of(const struct tl_json *args, const char *key)
+{
+    return (struct tl_day){tl_json_get(args, key) != NULL, (int32_t)tl_staff_row_number(args, key)};
+}
+
+static enum tl_status ask(struct tl_workspace *ws, const struct tl_json *args, struct tl_sink *sink,
+                          struct tl_why *why)
+{
+    const uint32_t limit = (uint32_t)tl_staff_row_number(args, "limit");
+    const int64_t from = tl_staff_row_number(args, "from");
+    const struct tl_violations_request violations = {.rule =
+                                                         tl_json_chars(tl_json_get(args, "rule")),
+                                                     .since = day_of(args, "since"),
+                                                     .until = day_of(args, "until"),
+                                                     .before = from,
+                                                     .limit = limit};
+
+    if (tl_staff_row_is(args, "list", "violations"))
+        return tl_violations(ws, &violations, sink, why);
+    if (tl_staff_row_is(args, "list", "deadlines"))
+        return tl_deadlines(ws, &(struct tl_duties_request){from, limit}, sink, why);
+    if (tl_staff_row_is(args, "list", "complaints"))
+        return tl_open_complaints(ws, &(struct tl_duties_request){from, limit}, sink, why);
+    return tl_compliance_totals(ws, sink, why);
+}
+
+static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
+                            struct tl_json **out, struct tl_why *why)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    const enum tl_status status = ask(ws, args, sink, why);
+
+    if (status == TL_OK)
+        *out = tl_json_keep(tl_sink_tree_value(sink));
+    tl_sink_free(sink);
+    return status;
+}
+
+static const struct tl_figures_kind figures = {"compliance", count};
+
+static struct tl_json *args_of(const char *list, uint32_t limit)
+{
+    struct tl_json *args = tl_json_object();
+
+    tl_json_set_str(args, "list", list);
+    tl_json_set_int(args, "limit", limit);
+    return args;
+}
+
+/* ---- wording ---- */
+
+static struct tl_json *say_word(const char *word)
+{
+    static const char *const words[][2] = {
+        {"dispute_answer", "Answer the dispute"},
+        {"bureau_dispute", "Answer the credit bureau’s dispute"},
+        {"notice", "Send the validation notice"},
+        {"negative_notice", "Tell the consumer of the negative report"},
+        {"bureau_update", "Update the credit bureaus"},
+        {"cfpb", "CFPB"},
+        {"state", "State regulator"}};
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(word, words[i][0]) == 0)
+            return tl_json_str(words[i][1]);
+    return tl_say_label(word);
+}
+
+static void tag_days(struct tl_json *row, int64_t days)
+{
+    tl_staff_row_tag(row,
+                     days < 0    ? tl_say_count(-days, "day late", "days late")
+                     : days == 0 ? tl_json_str("Today")
+                                 : tl_say_count(days, "day left", "days left"),
+                     days <= 0           ? "bad"
+                     : days <= SOON_DAYS ? "warn"
+                                         : "plain");
+}
+
+static struct tl_json *worded(const struct tl_json *row)
+{
+    static const char *const dates[] = {"date", "deadline_on", "received_on"};
+    struct tl_json *out = tl_staff_row_copy(row);
+
+    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+        tl_json_set(out, dates[i], tl_say_date(tl_json_get(row, dates[i])));
+    if (tl_json_get(row, "case") != NULL && tl_json_get(row, "number") == NULL)
+        tl_json_set(out, "number", tl_say("%.12s…", tl_staff_row_text(row, "case")));
+    if (tl_json_get(row, "days_left") != NULL)
+        tag_days(out, tl_staff_row_number(row, "days_left"));
+    if (tl_json_get(row, "violations") != NULL)
+        tl_json_set(out, "violations", tl_say_number(tl_staff_row_number(row, "violations")));
+    tl_json_set(out, "why",
+                tl_json_get(row, "why") != NULL ? tl_say_sentence(tl_staff_row_text(row, "why"))
+                                                : tl_json_str(""));
+    tl_json_set(out, "about",
+                tl_json_get(row, "about") != NULL ? tl_say_label(tl_staff_row_text(row, "about"))
+                                                  : NULL);
+    tl_json_set(out, "kind", say_word(tl_staff_row_text(row, "kind")));
+    tl_json_set(out, "from", say_word(tl_staff_row_text(row, "from")));
+    return out;
+}
+
+/* NULL while the rows are not known. */
+static struct tl_json *list_of(const struct tl_json *rows, size_t most)
+{
+    struct tl_json *list;
+    struct tl_json *shown;
+
+    if (rows == NULL)
+        return NULL;
+    list = tl_json_object();
+    shown = tl_json_array();
+    for (size_t i = 0; i < tl_json_count(rows) && i < most; i++)
+        tl_json_add(shown, worded(tl_json_at(rows, i)));
+    tl_json_set(list, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set(list, "rows", shown);
+    return list;
+}
+
+static void word_total(void *to, const char *key, const struct tl_json *value)
+{
+    struct tl_json *total;
+    int64_t number;
+
+    if (!tl_json_number(value, &number)) {
+        tl_json_set(to, key, tl_json_keep(value));
+        return;
+    }
+    total = tl_json_object();
+    tl_json_set(total, "text", tl_say_number(number));
+    tl_json_set(total, "any", tl_json_bool(number > 0));
+    tl_json_set(to, key, total);
+}
+
+/* ---- pages ---- */
+
+static void show_overview(struct tl_page *page)
+{
+    static const char *const lists[] = {"deadlines", "complaints", "violations"};
+    const struct tl_json *totals = tl_page_figures(page, &figures, args_of("totals", 0));
+
+    if (totals != NULL) {
+        struct tl_json *out = tl_json_object();
+
+        tl_json_each(totals, word_total, out);
+        tl_json_set(out, "rules", list_of(tl_json_get(totals, "rules"), TL_PAGE_ROWS));
+        tl_json_set(page->data, "totals", out);
+    }
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
+        tl_json_set(page->data, lists[i],
+                    list_of(tl_page_figures(page, &figures, args_of(lists[i], FEW)), FEW));
+    tl_page_show(page, "staff/compliance", "Compliance");
+}
+
+static bool add_day(struct tl_page *page, struct tl_json *args, const char *name)
+{
+    struct tl_day day;
+    const bool valid = tl_staff_page_day(page, name, &day);
+
+    if (day.given)
+        tl_json_set_int(args, name, day.days);
+    return valid;
+}
+
+/* NULL: a filter is wrong, and the page says so. */
+static struct tl_json *filtered(struct tl_page *page, const char *list, uint32_t limit)
+{
+    struct tl_json *args = args_of(list, limit);
+    const char *rule = tl_page_value(page, "rule");
+
+    tl_json_set_int(args, "from", limit != 0 ? tl_page_number(page, "from", 0) : 0);
+    if (rule != NULL)
+        tl_json_set(args, "rule", tl_json_str(rule));
+    if (add_day(page, args, "since") && add_day(page, args, "until"))
+        return args;
+    tl_json_free(args);
+    return NULL;
+}
+
+static struct tl_json *link_of(struct tl_page *page, const char *list, const char *name,
+                               const char *value)
+{
+    char path[64];
+
+    (void)snprintf(path, sizeof path, "/compliance/%s", list);
+    return TL_LINK(path, "rule", tl_page_value(page, "rule"), "since", tl_page_value(page, "since"),
+                   "until", tl_page_value(page, "until"), name, value);
+}
+
+static void add_links(struct tl_page *page, const char *list, const struct tl_json *rows)
+{
+    const int64_t from = tl_page_number(page, "from", 0);
+    const struct tl_json *last = tl_json_at(rows, TL_PAGE_ROWS - 1u);
+    char next[24];
+
+    tl_json_set(page->data, "csv", link_of(page, list, "format", "csv"));
+    if (from > 0)
+        tl_json_set(page->data, "first", link_of(page, list, "from", NULL));
+    if (tl_json_count(rows) <= TL_PAGE_ROWS)
+        return;
+    (void)snprintf(next, sizeof next, "%lld",
+                   (long long)(tl_json_get(last, "leaf") != NULL ? tl_staff_row_number(last, "leaf")
+                                                                 : from + TL_PAGE_ROWS));
+    tl_json_set(page->data, "next", link_of(page, list, "from", next));
+}
+
+static void give_csv(struct tl_page *page, const char *list, struct tl_json *take_args)
+{
+    struct tl_why why = {0};
+    char name[32];
+    enum tl_status status;
+
+    (void)snprintf(name, sizeof name, "%s.csv", list);
+    status = ask(page->ws, take_args, tl_page_csv(page, name), &why);
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+    tl_json_free(take_args);
+}
+
+static void show_list(struct tl_page *page, const char *list, const char *template,
+                      const char *title)
+{
+    const bool csv = strcmp(tl_page_exact(page, "format"), "csv") == 0;
+    struct tl_json *args = filtered(page, list, csv ? 0 : TL_PAGE_ROWS + 1u);
+    const struct tl_json *rows;
+
+    if (csv && args != NULL) {
+        give_csv(page, list, args);
+        return;
+    }
+    rows = args != NULL ? tl_page_figures(page, &figures, args) : NULL;
+    tl_json_set(page->data, "list", list_of(rows, TL_PAGE_ROWS));
+    add_links(page, list, rows);
+    tl_page_show(page, template, title);
+}
+
+static void show_violations(struct tl_page *page)
+{
+    const bool misfits = strcmp(tl_page_exact(page, "rule"), TL_RULE_OF_MISFITS) == 0;
+
+    tl_json_set(page->data, "misfits", tl_json_bool(misfits));
+    show_list(page, "violations", "staff/violations",
+              misfits ? "Records that did not fit" : "Violations");
+}
+
+static void show_deadlines(struct tl_page *page)
+{
+    show_list(page, "deadlines", "staff/deadlines", "Deadlines");
+}
+
+static void show_complaints(struct tl_page *page)
+{
+    show_list(page, "complaints", "staff/complaints", "Open complaints");
+}
+
+const struct tl_page_route tl_compliance_routes[] = {
+    {"GET", "/compliance", show_overview, TL_CAN_VIEW, 0},
+    {"GET", "/compliance/violations", show_violations, TL_CAN_VIEW, 0},
+    {"GET", "/compliance/deadlines", show_deadlines, TL_CAN_VIEW, 0},
+    {"GET", "/compliance/complaints", show_complaints, TL_CAN_VIEW, 0},
+    {.method = NULL}};

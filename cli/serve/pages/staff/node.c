@@ -1,0 +1,131 @@
+/* The node, the members, and what the ledger tolerates. */
+#include "pages/areas.h"
+#include "rows.h"
+#include "web/words.h"
+
+#include "tl/clock.h"
+#include "tl/health.h"
+
+#include <string.h>
+
+#define DAY_S         86400
+#define BACKUP_OLD_S  (2 * DAY_S)
+#define DISK_FEW_DAYS 30
+
+static struct tl_json *say_age(int64_t seconds)
+{
+    return seconds < 120         ? tl_say_count(seconds, "second", "seconds")
+           : seconds < 7200      ? tl_say_count(seconds / 60, "minute", "minutes")
+           : seconds < 2 * DAY_S ? tl_say_count(seconds / 3600, "hour", "hours")
+                                 : tl_say_count(seconds / DAY_S, "day", "days");
+}
+
+/* "creditor,law_firm" becomes "Creditor, law firm". */
+static struct tl_json *say_roles(const char *words)
+{
+    char text[512] = "";
+    size_t len = 0;
+
+    for (; *words != '\0' && len + 3u < sizeof text; words++) {
+        text[len++] = *words;
+        if (*words == ',')
+            text[len++] = ' ';
+    }
+    return tl_say_label(text);
+}
+
+static struct tl_json *member_of(const struct tl_json *row, const char *own)
+{
+    struct tl_json *member = tl_staff_row_copy(row);
+
+    tl_json_set(member, "roles", say_roles(tl_staff_row_text(row, "roles")));
+    tl_json_set(member, "is_ours", tl_json_bool(tl_staff_row_is(row, "member", own)));
+    if (tl_json_get(row, "state") == NULL)
+        return member;
+    tl_staff_row_tag(member, tl_say_label(tl_staff_row_text(row, "state")),
+                     tl_staff_row_is(row, "state", "up")     ? "good"
+                     : tl_staff_row_is(row, "state", "down") ? "bad"
+                                                             : "plain");
+    tl_json_set(member, "height", tl_say_number(tl_staff_row_number(row, "height")));
+    return member;
+}
+
+static struct tl_json *figures_of(const struct tl_json *node)
+{
+    const int64_t backup_s = tl_staff_row_number(node, "backup_s");
+    const int64_t age_s = (int64_t)(tl_clock_wall_ms() / 1000u) - backup_s;
+    const int64_t tenths = tl_staff_row_number(node, "free_bytes") / 100000000;
+    const int64_t days = tl_staff_row_number(node, "free_days");
+    struct tl_json *out = tl_json_object();
+
+    tl_json_set(out, "height", tl_say_number(tl_staff_row_number(node, "height")));
+    tl_json_set(out, "records", tl_say_number(tl_staff_row_number(node, "records")));
+    tl_json_set(out, "block_age", say_age(tl_staff_row_number(node, "final_age_s")));
+    tl_json_set(out, "closed", tl_say_date(tl_json_get(node, "closed_on")));
+    tl_json_set(out, "backup_is_old", tl_json_bool(age_s > BACKUP_OLD_S));
+    if (backup_s != 0) {
+        tl_json_set(out, "backup_age", say_age(age_s > 0 ? age_s : 0));
+        tl_json_set(out, "backup", tl_say_time(backup_s));
+    }
+    if (tl_json_get(node, "free_bytes") != NULL)
+        tl_json_set(out, "disk",
+                    tl_say("%lld.%d GB", (long long)(tenths / 10), (int)(tenths % 10)));
+    if (tl_json_get(node, "free_days") != NULL && days < DISK_FEW_DAYS)
+        tl_json_set(out, "disk_days", tl_say_count(days, "day", "days"));
+    return out;
+}
+
+static struct tl_json *tolerance_of(const struct tl_json *node)
+{
+    const int64_t stop = tl_staff_row_number(node, "may_stop");
+    const int64_t cheat = tl_staff_row_number(node, "may_cheat");
+    struct tl_json *out = tl_json_object();
+
+    tl_json_set(out, "alone", tl_json_bool(tl_staff_row_number(node, "voters") == 1));
+    tl_json_set_int(out, "voters", tl_staff_row_number(node, "voters"));
+    tl_json_set_int(out, "quorum", tl_staff_row_number(node, "quorum"));
+    if (stop > 0)
+        tl_json_set(out, "may_stop", tl_say_count(stop, "member is", "members are"));
+    if (cheat > 0)
+        tl_json_set(out, "may_cheat", tl_say_count(cheat, "dishonest member", "dishonest members"));
+    return out;
+}
+
+static void fill(struct tl_json *data, const struct tl_json *node)
+{
+    const struct tl_json *rows = tl_json_get(node, "members");
+    struct tl_json *members = tl_json_array();
+    struct tl_json *is = tl_json_object();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        tl_json_add(members, member_of(tl_json_at(rows, i), tl_staff_row_text(node, "member")));
+    tl_json_set(is, tl_staff_row_text(node, "state"), tl_json_bool(true));
+    tl_json_set(data, "is", is);
+    tl_json_set(data, "members", members);
+    tl_json_set_str(data, "member", tl_staff_row_text(node, "member"));
+    tl_json_set_str(data, "ledger", tl_staff_row_text(node, "ledger"));
+    tl_json_set_str(data, "version", tl_staff_row_text(node, "version"));
+    tl_json_set_str(data, "cause", tl_staff_row_text(node, "cause"));
+    if (!tl_staff_row_is(node, "state", "down"))
+        tl_json_set(data, "figures", figures_of(node));
+    if (tl_json_get(node, "voters") != NULL)
+        tl_json_set(data, "tolerance", tolerance_of(node));
+}
+
+static void show_node(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_node_overview(page->ws, sink, &why);
+
+    if (status == TL_OK) {
+        fill(page->data, tl_sink_tree_value(sink));
+        tl_page_show(page, "staff/node", "Node");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(sink);
+}
+
+const struct tl_page_route tl_node_routes[] = {{"GET", "/node", show_node, TL_CAN_VIEW, 0},
+                                               {.method = NULL}};

@@ -1,0 +1,237 @@
+/* The staff's accounts, for an admin. */
+#include "pages/areas.h"
+#include "rows.h"
+#include "web/words.h"
+
+#include "tl/staff.h"
+
+#include <string.h>
+
+#define PATH "/settings/staff"
+
+static const char *const role_says[TL_STAFF_ROLES] = {
+    [TL_STAFF_VIEWER] = "Sees figures and cases, without names or addresses.",
+    [TL_STAFF_CLERK] = "Works accounts, loads lists and bank files, and matches receipts.",
+    [TL_STAFF_COLLECTOR] = "Works accounts: calls, promises, plans, payments and disputes.",
+    [TL_STAFF_COMPLIANCE] = "Ends disputes and holds, answers complaints, and sees who read what.",
+    [TL_STAFF_MANAGER] = "Does a clerk’s work, decides and approves, and changes the schedule.",
+    [TL_STAFF_ADMIN] = "Does everything, and manages staff, tokens and the mail server."};
+
+static struct tl_json *roles_of(const char *chosen)
+{
+    struct tl_json *roles = tl_json_array();
+
+    for (size_t i = 0; i < TL_STAFF_ROLES; i++) {
+        const char *word = tl_staff_role_words.at[i];
+        struct tl_json *role = tl_json_object();
+
+        tl_json_set_str(role, "word", word);
+        tl_json_set(role, "title", tl_say_label(word));
+        tl_json_set_str(role, "says", role_says[i]);
+        tl_json_set(role, "chosen", tl_json_bool(chosen != NULL && strcmp(chosen, word) == 0));
+        tl_json_add(roles, role);
+    }
+    return roles;
+}
+
+static bool read_role(struct tl_page *page, enum tl_staff_role *role)
+{
+    for (size_t i = 0; i < TL_STAFF_ROLES; i++) {
+        *role = (enum tl_staff_role)i;
+        if (strcmp(tl_page_exact(page, "role"), tl_staff_role_words.at[i]) == 0)
+            return true;
+    }
+    tl_page_error(page, "role", "choose a role");
+    return false;
+}
+
+static const char *name_of(const struct tl_json *row)
+{
+    return tl_json_get(row, "name") != NULL    ? tl_staff_row_text(row, "name")
+           : tl_json_get(row, "login") != NULL ? tl_staff_row_text(row, "login")
+                                               : "Not named yet";
+}
+
+static struct tl_json *person_of(const struct tl_page *page, const struct tl_json *row)
+{
+    static const struct {
+        const char *state;
+        const char *text;
+        const char *tone;
+    } tags[] = {{"active", "Active", "good"},         {"invited", "Invited", "info"},
+                {"expired", "Link expired", "warn"},  {"restored", "Needs a new link", "warn"},
+                {"invalid", "Cannot sign in", "bad"}, {"removed", "Removed", "plain"}};
+    struct tl_json *person = tl_staff_row_copy(row);
+
+    for (size_t i = 0; i < sizeof tags / sizeof tags[0]; i++)
+        if (tl_staff_row_is(row, "state", tags[i].state))
+            tl_staff_row_tag(person, tl_json_str(tags[i].text), tags[i].tone);
+    tl_json_set_str(person, "name", name_of(row));
+    tl_json_set(person, "role", tl_say_label(tl_staff_row_text(row, "role")));
+    tl_json_set(person, "is_me", tl_json_bool(tl_staff_row_number(row, "id") == page->me.id));
+    tl_json_set(person, "signed_in", tl_say_date(tl_json_get(row, "signed_in_at")));
+    tl_json_set(person, "removed", tl_say_date(tl_json_get(row, "removed_at")));
+    return person;
+}
+
+static void show_people(struct tl_page *page)
+{
+    struct tl_json *lists[] = {tl_json_array(), tl_json_array()};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    uint32_t seats = 0;
+    enum tl_status status = tl_staff_list(page->ws, sink, &why);
+
+    for (size_t i = 0; i < tl_json_count(tl_sink_tree_value(sink)); i++) {
+        const struct tl_json *row = tl_json_at(tl_sink_tree_value(sink), i);
+
+        tl_json_add(lists[tl_staff_row_is(row, "state", "removed")], person_of(page, row));
+    }
+    tl_sink_free(sink);
+    if (status == TL_OK)
+        status = tl_staff_free_seats(page->ws, &seats, &why);
+    tl_json_set(page->data, "has_former", tl_json_bool(tl_json_count(lists[1]) > 0));
+    tl_json_set(page->data, "people", lists[0]);
+    tl_json_set(page->data, "former", lists[1]);
+    tl_json_set(page->data, "roles", roles_of(tl_page_value(page, "role")));
+    if (seats > 0)
+        tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));
+    if (status == TL_OK)
+        tl_page_show(page, "staff/people", "Staff");
+    else
+        (void)tl_page_fail(page, status, &why);
+}
+
+static void show_person(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_staff_list(page->ws, sink, &why);
+    const struct tl_json *rows = tl_sink_tree_value(sink);
+    size_t at = 0;
+
+    while (at < tl_json_count(rows) &&
+           !tl_staff_row_is(tl_json_at(rows, at), "seat", tl_page_exact(page, "seat")))
+        at++;
+    if (at < tl_json_count(rows)) {
+        tl_json_set(page->data, "person", person_of(page, tl_json_at(rows, at)));
+        tl_json_set(page->data, "roles", roles_of(tl_staff_row_text(tl_json_at(rows, at), "role")));
+        tl_json_set_int(page->data, "days", TL_STAFF_LINK_DAYS);
+        tl_page_show(page, "staff/person", "Staff account");
+    } else {
+        (void)tl_page_fail(page, status != TL_OK ? status : TL_ERR_NOT_FOUND, &why);
+    }
+    tl_sink_free(sink);
+}
+
+/* The address at which the admin reaches the pages is the best guess of the colleague's. */
+static const char *url_of(const struct tl_page *page, char room[TL_STAFF_URL_TEXT])
+{
+    const char *origin = page->ask->header(page->ask, "Origin");
+
+    (void)snprintf(room, TL_STAFF_URL_TEXT, "%s://%s",
+                   origin != NULL && strncmp(origin, "https://", 8) == 0 ? "https" : "http",
+                   page->ask->header(page->ask, "Host"));
+    return room;
+}
+
+static void hand_over_link(struct tl_page *page, const struct tl_json *row)
+{
+    tl_page_notice(page, "Give this link to %s.  It works once, within %d days", name_of(row),
+                   TL_STAFF_LINK_DAYS);
+    tl_page_secret(page, tl_staff_row_text(row, "link"));
+    tl_page_go(page, PATH);
+}
+
+static void add_person(struct tl_page *page)
+{
+    char url[TL_STAFF_URL_TEXT];
+    struct tl_staff_request request = {.login = tl_page_exact(page, "login"),
+                                       .name = tl_page_exact(page, "name"),
+                                       .url = url_of(page, url)};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    enum tl_status status = TL_ERR_USAGE;
+
+    if (read_role(page, &request.role) &&
+        (status = tl_staff_add(page->ws, &request, sink, &why)) != TL_OK)
+        tl_page_error_of(page, status, &why);
+    if (status == TL_OK)
+        hand_over_link(page, tl_sink_tree_value(sink));
+    else
+        show_people(page);
+    tl_sink_free(sink);
+}
+
+/* Lends the account's row, or shows the form again. */
+static const struct tl_json *outcome(struct tl_page *page, enum tl_status status,
+                                     const struct tl_sink *sink, const struct tl_why *why)
+{
+    if (status == TL_OK)
+        return tl_sink_tree_value(sink);
+    tl_page_error_of(page, status, why);
+    show_person(page);
+    return NULL;
+}
+
+static void new_link(struct tl_page *page)
+{
+    char url[TL_STAFF_URL_TEXT];
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const struct tl_json *row = outcome(
+        page, tl_staff_link(page->ws, tl_page_exact(page, "seat"), url_of(page, url), sink, &why),
+        sink, &why);
+
+    if (row != NULL)
+        hand_over_link(page, row);
+    tl_sink_free(sink);
+}
+
+static void set_role(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    const struct tl_json *row = NULL;
+    struct tl_why why = {0};
+    enum tl_staff_role role;
+
+    if (read_role(page, &role))
+        row = outcome(page,
+                      tl_staff_set_role(page->ws, tl_page_exact(page, "seat"), role, sink, &why),
+                      sink, &why);
+    else
+        show_person(page);
+    if (row != NULL) {
+        tl_page_notice(page, "The role of %s is now %s", name_of(row),
+                       tl_staff_row_text(row, "role"));
+        tl_page_go(page, "%s", tl_staff_row_number(row, "id") == page->me.id ? "/account" : PATH);
+    }
+    tl_sink_free(sink);
+}
+
+static void remove_person(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_page_value(page, "sure") == NULL
+            ? tl_why_field(&why, TL_ERR_USAGE, "sure", "check the box to confirm the removal")
+            : tl_staff_remove(page->ws, tl_page_exact(page, "seat"), sink, &why);
+    const struct tl_json *row = outcome(page, status, sink, &why);
+
+    if (row != NULL) {
+        tl_page_notice(page, "The account of %s is removed, and signed out everywhere",
+                       name_of(row));
+        tl_page_go(page, PATH);
+    }
+    tl_sink_free(sink);
+}
+
+const struct tl_page_route tl_people_routes[] = {
+    {"GET", PATH, show_people, TL_CAN_ADMIN, 0},
+    {"POST", PATH, add_person, TL_CAN_ADMIN, 0},
+    {"GET", PATH "/{seat}", show_person, TL_CAN_ADMIN, 0},
+    {"POST", PATH "/{seat}/role", set_role, TL_CAN_ADMIN, 0},
+    {"POST", PATH "/{seat}/link", new_link, TL_CAN_ADMIN, 0},
+    {"POST", PATH "/{seat}/remove", remove_person, TL_CAN_ADMIN, 0},
+    {.method = NULL}};

@@ -1,0 +1,187 @@
+/* Who read whose data. */
+#include "pages/areas.h"
+#include "rows.h"
+#include "web/words.h"
+
+#include "tl/compliance.h"
+#include "tl/staff.h"
+#include "tl/tokens.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PATH  "/compliance/reads"
+#define TOKEN "token:" /* a reader is this and a token's name, or an account's id */
+
+/* The log has the route's path.  The first beginning that fits counts. */
+static struct tl_json *say_page(const char *path)
+{
+    static const char *const pages[][2] = {{"/cases/{", "Case"},
+                                           {"/cases", "List of cases"},
+                                           {"/customers", "Customer"},
+                                           {"/search", "Search"},
+                                           {"/next", "Next account"},
+                                           {"/work/export", "File of the day’s work"},
+                                           {"/work", "Work list"},
+                                           {"/sending", "Messages"},
+                                           {"/settings", "Preview of a message"}};
+    const char *last = strrchr(path, '/');
+    char word[40];
+
+    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
+        if (strncmp(path, pages[i][0], strlen(pages[i][0])) != 0)
+            continue;
+        return strchr(path, '{') != NULL && last[1] != '{' ? tl_say("%s: %s", pages[i][1], last + 1)
+                                                           : tl_json_str(pages[i][1]);
+    }
+    path += strspn(path, "/");
+    (void)snprintf(word, sizeof word, "%.*s", (int)strcspn(path, "/"), path);
+    return tl_say_label(word[0] != '\0' ? word : "today");
+}
+
+static struct tl_json *worded(const struct tl_json *row, bool one_case)
+{
+    const bool api = tl_staff_row_is(row, "through", "api");
+    const int64_t others = tl_staff_row_number(row, "cases") - 1;
+    struct tl_json *out = tl_staff_row_copy(row);
+
+    tl_json_set(out, "time", tl_say_date(tl_json_get(row, "time")));
+    tl_json_set(out, "api", tl_json_bool(api));
+    if (!api)
+        tl_json_set(out, "what", say_page(tl_staff_row_text(row, "what")));
+    if (tl_json_get(row, "purpose") != NULL)
+        tl_json_set(out, "purpose", tl_say_label(tl_staff_row_text(row, "purpose")));
+    if (tl_json_get(row, "number") == NULL)
+        tl_json_set(out, "number", tl_say("%.12s…", tl_staff_row_text(row, "case")));
+    if (others > 0 && !one_case)
+        tl_json_set(out, "others", tl_say_count(others, "other case", "other cases"));
+    return out;
+}
+
+static void add_reader(struct tl_page *page, struct tl_json *readers, struct tl_json *take_value,
+                       struct tl_json *take_label)
+{
+    struct tl_json *reader = tl_json_object();
+
+    tl_json_set(
+        reader, "chosen",
+        tl_json_bool(strcmp(tl_json_chars(take_value), tl_page_exact(page, "reader")) == 0));
+    tl_json_set(reader, "value", take_value);
+    tl_json_set(reader, "label", take_label);
+    tl_json_add(readers, reader);
+}
+
+static enum tl_status add_readers(struct tl_page *page, struct tl_why *why)
+{
+    struct tl_sink *sinks[] = {tl_sink_tree(), tl_sink_tree()};
+    struct tl_json *readers = tl_json_array();
+    const struct tl_json *rows;
+    enum tl_status status = tl_staff_list(page->ws, sinks[0], why);
+
+    if (status == TL_OK)
+        status = tl_token_list(page->ws, sinks[1], why);
+    rows = tl_sink_tree_value(sinks[0]);
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+
+        if (tl_json_get(row, "signed_in_at") != NULL)
+            add_reader(page, readers, tl_say("%lld", (long long)tl_staff_row_number(row, "id")),
+                       tl_say("%s%s", tl_staff_row_text(row, "name"),
+                              tl_staff_row_is(row, "state", "removed") ? " (removed)" : ""));
+    }
+    rows = tl_sink_tree_value(sinks[1]);
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const char *name = tl_staff_row_text(tl_json_at(rows, i), "name");
+
+        if (i == 0 || !tl_staff_row_is(tl_json_at(rows, i - 1u), "name", name))
+            add_reader(page, readers, tl_say(TOKEN "%s", name), tl_say("%s (program)", name));
+    }
+    tl_json_set(page->data, "readers", readers);
+    tl_sink_free(sinks[0]);
+    tl_sink_free(sinks[1]);
+    return status;
+}
+
+static bool read_filters(struct tl_page *page, struct tl_reads_request *request)
+{
+    const char *reader = tl_page_value(page, "reader");
+
+    request->case_name = tl_page_value(page, "case");
+    if (reader != NULL && strncmp(reader, TOKEN, strlen(TOKEN)) == 0)
+        request->token = reader + strlen(TOKEN);
+    else
+        request->staff = tl_page_number(page, "reader", 0);
+    if (reader != NULL && request->token == NULL && request->staff == 0) {
+        tl_page_error(page, "reader", "choose a reader from the list");
+        return false;
+    }
+    return tl_staff_page_day(page, "since", &request->since) &&
+           tl_staff_page_day(page, "until", &request->until);
+}
+
+static struct tl_json *link_of(struct tl_page *page, const char *name, const char *value)
+{
+    return TL_LINK(PATH, "case", tl_page_value(page, "case"), "reader",
+                   tl_page_value(page, "reader"), "since", tl_page_value(page, "since"), "until",
+                   tl_page_value(page, "until"), name, value);
+}
+
+static void add_rows(struct tl_page *page, const struct tl_reads_request *request,
+                     const struct tl_json *rows)
+{
+    struct tl_json *list = tl_json_object();
+    struct tl_json *shown = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows) && i < TL_PAGE_ROWS; i++)
+        tl_json_add(shown, worded(tl_json_at(rows, i), request->case_name != NULL));
+    tl_json_set(list, "has_rows", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set(list, "rows", shown);
+    tl_json_set(page->data, "list", list);
+    if (request->before != NULL)
+        tl_json_set(page->data, "first", link_of(page, "from", NULL));
+    if (tl_json_count(rows) > TL_PAGE_ROWS)
+        tl_json_set(page->data, "next",
+                    link_of(page, "from",
+                            tl_staff_row_text(tl_json_at(rows, TL_PAGE_ROWS - 1u), "cursor")));
+}
+
+/* True: the answer is the file. */
+static bool find_reads(struct tl_page *page, struct tl_reads_request *request)
+{
+    const bool csv = strcmp(tl_page_exact(page, "format"), "csv") == 0;
+    struct tl_sink *tree = tl_sink_tree();
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    request->each_case = csv;
+    request->limit = csv ? 0 : TL_PAGE_ROWS + 1u;
+    request->before = csv ? NULL : tl_page_value(page, "from");
+    status = tl_reads(page->ws, request, csv ? tl_page_csv(page, "reads.csv") : tree, &why);
+    if (status != TL_OK && why.field != NULL && strcmp(why.field, "case") == 0)
+        tl_page_error(page, "case", "no single case has that account number");
+    else if (status != TL_OK)
+        tl_page_error_of(page, status, &why);
+    else if (!csv)
+        add_rows(page, request, tl_sink_tree_value(tree));
+    tl_sink_free(tree);
+    return csv && status == TL_OK;
+}
+
+static void show_reads(struct tl_page *page)
+{
+    struct tl_reads_request request = {.limit = 0};
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (read_filters(page, &request) && find_reads(page, &request))
+        return;
+    status = add_readers(page, &why);
+    tl_json_set(page->data, "csv", link_of(page, "format", "csv"));
+    if (status == TL_OK)
+        tl_page_show(page, "staff/reads", "Who read whose data");
+    else
+        (void)tl_page_fail(page, status, &why);
+}
+
+const struct tl_page_route tl_reads_routes[] = {{"GET", PATH, show_reads, TL_CAN_OVERSEE, 0},
+                                                {.method = NULL}};

@@ -1,0 +1,57 @@
+/* Reads rows of results, and dates of forms. */
+#include "rows.h"
+
+#include "tl/entry.h"
+
+#include <string.h>
+
+const char *tl_staff_row_text(const struct tl_json *row, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL ? text : "";
+}
+
+int64_t tl_staff_row_number(const struct tl_json *row, const char *key)
+{
+    int64_t number;
+
+    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
+}
+
+bool tl_staff_row_is(const struct tl_json *row, const char *key, const char *word)
+{
+    return strcmp(tl_staff_row_text(row, key), word) == 0;
+}
+
+static void copy_member(void *to, const char *key, const struct tl_json *value)
+{
+    tl_json_set(to, key, tl_json_keep(value));
+}
+
+struct tl_json *tl_staff_row_copy(const struct tl_json *row)
+{
+    struct tl_json *copy = tl_json_object();
+
+    tl_json_each(row, copy_member, copy);
+    return copy;
+}
+
+void tl_staff_row_tag(struct tl_json *row, struct tl_json *take_text, const char *tone)
+{
+    struct tl_json *tag = tl_json_object();
+
+    tl_json_set(tag, "text", take_text);
+    tl_json_set_str(tag, "tone", tone);
+    tl_json_set(row, "tag", tag);
+}
+
+bool tl_staff_page_day(struct tl_page *page, const char *name, struct tl_day *out)
+{
+    const char *text = tl_page_value(page, name);
+
+    out->given = text != NULL && tl_date_parse(tl_bytes_str(text), &out->days);
+    if (text != NULL && !out->given)
+        tl_page_error(page, name, "write the date as year, month and day, like 2027-03-31");
+    return text == NULL || out->given;
+}

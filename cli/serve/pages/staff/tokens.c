@@ -1,0 +1,152 @@
+/* Tokens for the HTTP API, for an admin. */
+#include "pages/areas.h"
+#include "rows.h"
+#include "web/words.h"
+
+#include "tl/tokens.h"
+
+#include <string.h>
+
+#define PATH "/settings/tokens"
+
+/* In the order of their bits. */
+static const char *const right_says[] = {"Read cases and reports",
+                                         "Record payments and other facts",
+                                         "Read and change personal data", "Read the node’s health"};
+#define RIGHTS (sizeof right_says / sizeof right_says[0])
+
+static unsigned chosen_rights(struct tl_page *page)
+{
+    const struct tl_json *words = tl_page_values(page, "rights");
+    unsigned rights = 0;
+
+    for (size_t i = 0; i < tl_json_count(words); i++)
+        for (size_t bit = 0; bit < RIGHTS; bit++)
+            if (strcmp(tl_json_chars(tl_json_at(words, i)), tl_token_right_words.at[bit]) == 0)
+                rights |= 1u << bit;
+    return rights;
+}
+
+static struct tl_json *choices_of(unsigned rights)
+{
+    struct tl_json *choices = tl_json_array();
+
+    for (size_t bit = 0; bit < RIGHTS; bit++) {
+        struct tl_json *choice = tl_json_object();
+
+        tl_json_set_str(choice, "word", tl_token_right_words.at[bit]);
+        tl_json_set_str(choice, "says", right_says[bit]);
+        tl_json_set(choice, "chosen", tl_json_bool((rights >> bit & 1u) != 0));
+        tl_json_add(choices, choice);
+    }
+    return choices;
+}
+
+static struct tl_json *token_of(const struct tl_json *row)
+{
+    const bool active = tl_staff_row_is(row, "state", "active");
+    struct tl_json *token = tl_staff_row_copy(row);
+    struct tl_json *may = tl_json_array();
+
+    for (size_t bit = 0; bit < RIGHTS; bit++)
+        if (strstr(tl_staff_row_text(row, "rights"), tl_token_right_words.at[bit]) != NULL)
+            tl_json_add(may, tl_json_str(right_says[bit]));
+    tl_staff_row_tag(token,
+                     tl_staff_row_is(row, "state", "restored")
+                         ? tl_json_str("Ended by a restore")
+                         : tl_say_label(tl_staff_row_text(row, "state")),
+                     active ? "good" : "plain");
+    tl_json_set(token, "may", may);
+    tl_json_set(token, "active", tl_json_bool(active));
+    tl_json_set(token, "created", tl_say_date(tl_json_get(row, "created_at")));
+    tl_json_set(token, "expires", tl_say_date(tl_json_get(row, "expires_on")));
+    return token;
+}
+
+static void show_with(struct tl_page *page, unsigned rights)
+{
+    struct tl_json *tokens = tl_json_array();
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_token_list(page->ws, sink, &why);
+    const struct tl_json *rows = tl_sink_tree_value(sink);
+
+    for (int active = 1; active >= 0; active--)
+        for (size_t i = 0; i < tl_json_count(rows); i++)
+            if (tl_staff_row_is(tl_json_at(rows, i), "state", "active") == (active != 0))
+                tl_json_add(tokens, token_of(tl_json_at(rows, i)));
+    tl_json_set(page->data, "has_tokens", tl_json_bool(tl_json_count(tokens) > 0));
+    tl_json_set(page->data, "tokens", tokens);
+    tl_json_set(page->data, "choices", choices_of(rights));
+    if (status == TL_OK)
+        tl_page_show(page, "staff/tokens", "API tokens");
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_sink_free(sink);
+}
+
+static void show_tokens(struct tl_page *page)
+{
+    show_with(page, TL_MAY_READ);
+}
+
+/* A token acts under the server's key, not under the seat of the admin who made it. */
+static bool issue(struct tl_page *page, const struct tl_token_request *request)
+{
+    struct tl_workspace *ws = tl_workspace_new(page->server);
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_token_add(ws, request, sink, &why);
+
+    if (status == TL_OK) {
+        tl_page_notice(page, "Copy the token for %s now.  It is shown only this once",
+                       request->name);
+        tl_page_secret(page, tl_staff_row_text(tl_sink_tree_value(sink), "token"));
+        tl_page_go(page, PATH);
+    } else {
+        tl_page_error_of(page, status, &why);
+    }
+    tl_sink_free(sink);
+    tl_workspace_free(ws);
+    return status == TL_OK;
+}
+
+static void add_token(struct tl_page *page)
+{
+    struct tl_token_request request = {.name = tl_page_value(page, "name"),
+                                       .rights = chosen_rights(page)};
+
+    if (request.name == NULL || !tl_key_word_ok(request.name))
+        tl_page_error(page, "name",
+                      "name the token with up to %u lowercase letters, digits and "
+                      "hyphens, like billing-system",
+                      TL_MEMBER_ID_MAX);
+    else if (request.rights == 0)
+        tl_page_error(page, "rights", "choose what the program may do");
+    else if (tl_staff_page_day(page, "expires", &request.ends) && issue(page, &request))
+        return;
+    show_with(page, request.rights);
+}
+
+static void revoke_token(struct tl_page *page)
+{
+    const char *name = tl_page_exact(page, "token");
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_token_revoke(page->ws, name, sink, &why);
+
+    if (status == TL_OK) {
+        tl_page_notice(page, "The token for %s is revoked", name);
+        tl_page_go(page, PATH);
+    } else {
+        tl_page_error_of(page, status, &why);
+        show_tokens(page);
+    }
+    tl_sink_free(sink);
+}
+
+const struct tl_page_route tl_token_routes[] = {
+    {"GET", PATH, show_tokens, TL_CAN_ADMIN, 0},
+    {"POST", PATH, add_token, TL_CAN_ADMIN, 0},
+    {"POST", PATH "/revoke", revoke_token, TL_CAN_ADMIN, 0},
+    {.method = NULL}};

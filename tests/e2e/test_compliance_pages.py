@@ -1,0 +1,100 @@
+"""The pages Compliance and Node agree with the commands, and the log of reads names people and programs."""
+import csv
+import io
+
+from agencies import Agencies, after, same
+from consortium import MEMBERS, wait_until
+from paging import sign_in
+from serving import Server, today
+from test_agency_day import debt
+
+AGENCY = "agency-a"
+SCRIPT = "<script>"
+
+
+def table(visitor, path):
+    return list(csv.DictReader(io.StringIO(visitor.get(path).raw.decode("utf-8-sig"))))
+
+
+def place(ledger):
+    ledger.begin("US-TX")
+    ledger.load([debt(number, name, "TX", after(ledger.today, -200)) for number, name in (("A1", SCRIPT), ("B1", "Bob"), ("C1", "Cyd"))])
+    for number in ("A1", "B1", "C1"):
+        ledger.enter("creditor", "placement", "offer", number, AGENCY)
+    ledger.level("creditor", AGENCY)
+    ledger.enter(AGENCY, "placement", "accept", "--all")
+    wait_until(lambda: ledger.run(AGENCY, "vault", "get", "C1", "--purpose", "test", code=None).returncode == 0, 60, "the consumers' data")
+
+
+def break_rules(ledger):
+    """A call at night, and then no validation notice."""
+    ledger.run(AGENCY, "submit", "CONTACT_ATTEMPT", "--case", "A1", "--at", f"{ledger.today}T03:00-06:00",
+               *(word for field in ("channel=call", "outcome=conversation", "marks=disclosed") for word in ("--set", field)))
+    ledger.enter(AGENCY, "dispute", "B1", "--regime", "fcra_direct", "--ref", "b-1")
+    ledger.enter(AGENCY, "complaint", "B1", "--from", "cfpb")
+    ledger.enter(AGENCY, "complaint", "C1", "--from", "state", "--answer-by", today(20))
+    ledger.level(AGENCY, "creditor")
+    ledger.morning(today(-1))
+
+
+def duties(ledger, viewer):
+    counted = {row["rule"]: row["violations"] for row in ledger.ask(AGENCY, "report", "violations")}
+    rows = table(viewer, "/compliance/violations?format=csv")
+    same({rule: sum(row["rule"] == rule for row in rows) for rule in counted}, counted, "violations by rule")
+    page = viewer.get("/compliance").has("12 CFR 1006.6(b)(1)", "12 CFR 1006.34", f"{len(rows)} in 12 months", "1 late").lacks("Who read")
+    same(page.figure("Open complaints"), "2", "open complaints")
+    same([row[0] for row in page.rows("Open complaints")], ["B1", "C1"], "complaints, nearest first")
+    work = ledger.ask(AGENCY, "work", "--kind", "dispute_answer", "--kind", "complaint")
+    listed = table(viewer, "/compliance/deadlines?format=csv") + table(viewer, "/compliance/complaints?format=csv")
+    same(sorted((row["number"], row["deadline_on"]) for row in listed if row.get("kind") != "notice"),
+         sorted((row["number"], row["deadline_on"]) for row in work), "deadlines")
+    last = rows[0]
+    for query, wanted in ((f"rule={last['rule']}", [row for row in rows if row["rule"] == last["rule"]]),
+                          (f"until={after(last['date'], -1)}", [row for row in rows if row["date"] < last["date"]]),
+                          (f"since={last['date']}", [row for row in rows if row["date"] >= last["date"]])):
+        same(table(viewer, f"/compliance/violations?format=csv&{query}"), wanted, query)
+    same(len(list(viewer.get(f"/compliance/violations?from={last['leaf']}").main.all("tr"))), len(rows), "the heading and the older rows")
+    viewer.get("/compliance/violations?since=yesterday", 422).has("year, month and day")
+    viewer.get("/compliance/deadlines").has("Answer the dispute")
+    viewer.get("/compliance/complaints").has("CFPB", "days late")
+
+
+def reads(ledger, server, officer):
+    case = ledger.ask(AGENCY, "case", "show", "A1")["case"]
+    sign_in(server, "collector", SCRIPT).get(f"/cases/{case}")
+    dialer = server.client("dialer")
+    for _ in range(51):
+        dialer.get("/v1/cases/B1/person?purpose=call")
+    page = officer.get("/compliance").follow("Who read whose data")
+    same(len(list(page.main.all("tr"))), 51, "the heading and a page of reads")
+    older = [row.text for row in page.follow("Next page").lacks("Next page").main.all("tr")][1:]
+    same([(text.split()[0], text.split()[-1]) for text in older], [("dialer", "B1"), (SCRIPT, "A1")], "the oldest reads")
+    person = page.find("option", SCRIPT).get("value")
+    for choice, count in (({"case": "A1"}, 1), ({"reader": person}, 1), ({"reader": "token:dialer"}, 51),
+                          ({"case": "B1", "reader": person}, 0), ({"until": today(-2)}, 0), ({"since": today(-2)}, 52)):
+        same(len(table(officer, page.submit("Show", **choice).path + "&format=csv")), count, f"reads with {choice}")
+    page.submit("Show", 422, case="NO-SUCH").has("No single case")
+    same([(row["reader"], row["number"]) for row in ledger.ask(AGENCY, "staff", "log", "--case", "A1")], [(SCRIPT, "A1")], "the command's log")
+
+
+def node(ledger, viewer):
+    before = ledger[AGENCY].height()
+    page = viewer.get("/node").has("2 of 2 must agree", "waits until it is back", "Never")
+    same(before <= int(page.figure("Height")) <= ledger[AGENCY].height(), True, "the height is the node's")
+    ledger["creditor"].stop()
+    wait_until(lambda: "Too few members are up" in viewer.get("/node").text, 60, "the page to miss a member")
+    viewer.get("/node").has("Down")
+
+
+def compliance_pages(build, _):
+    with Agencies(build, today(-20), MEMBERS[:2]) as ledger:
+        ledger.environment["TZ"] = "UTC"
+        place(ledger)
+        with Server(ledger[AGENCY]) as server:
+            viewer, officer = sign_in(server, "viewer"), sign_in(server, "compliance")
+            viewer.get("/compliance").has("No violation is on record", "No complaint")
+            officer.get("/compliance/reads").has("No read is on record")
+            break_rules(ledger)
+            duties(ledger, viewer)
+            reads(ledger, server, officer)
+            node(ledger, viewer)
