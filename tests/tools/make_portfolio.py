@@ -18,6 +18,9 @@ FIRST = datetime.date(2023, 1, 2)
 LAST = datetime.date(2025, 3, 31)
 LEAST_SUIT = 100_000
 COURT_COSTS = 18_500
+# The first charged-off debt that `tally query` lists as eligible is the one that people try a credit report on.  It is
+# not medical, because a medical debt leaves the file once it is paid (FC-15).
+PRODUCTS = {"D00424": "credit-card"}
 SALES_HEADER = "case_id,seq,event,date"
 HEADER = "case_id,seq,event,date,debt_class,product,amount_cents,due_date,name,detail,cycle"
 
@@ -295,6 +298,7 @@ def debts():
         debt = Debt(number, dice)
         life = choose(dice)
         life(debt)
+        debt.product = PRODUCTS.get(debt.id, debt.product)
         yield debt, life
 
 
