@@ -21,5 +21,7 @@ tl_room(tl_library
     SOURCES ${sources} ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
     HEADERS ${headers}
     LINK tl_ledger tl_contracts tl_host tl_policy_yaml
-    PRIVATE_LINK tl_library_inside tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::ZIP
+    PRIVATE_LINK tl_library_inside tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB
         PkgConfig::EXPAT PkgConfig::SODIUM PkgConfig::CRYPTO PkgConfig::QRENCODE PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng Threads::Threads)
+set_source_files_properties(intake/zip_file.c PROPERTIES INCLUDE_DIRECTORIES "${ZIP_INCLUDE_DIRS}"
+    COMPILE_DEFINITIONS $<TARGET_PROPERTY:tl_zip,INTERFACE_COMPILE_DEFINITIONS>)

@@ -8,7 +8,8 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION share/doc/tallystick
 # For debian/rules.
 if(PQ_FOUND)
     add_executable(loaded_libraries loaded_libraries.c)
-    target_link_libraries(loaded_libraries PRIVATE tl_flags RocksDB::rocksdb-shared PkgConfig::PQ PkgConfig::CURL)
+    target_link_libraries(loaded_libraries PRIVATE tl_flags RocksDB::rocksdb-shared PkgConfig::PQ PkgConfig::CURL
+        PkgConfig::ZIP)
 endif()
 
 # Man pages, where their compiler is at hand.

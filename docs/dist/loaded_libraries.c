@@ -5,9 +5,10 @@
 #include <libpq-fe.h>
 #include <rocksdb/c.h>
 #include <stddef.h>
+#include <zip.h>
 
 int main(void)
 {
     return rocksdb_lru_cache_options_create() != NULL && PQenterPipelineMode(NULL) != 0 &&
-           curl_easy_init() != NULL;
+           curl_easy_init() != NULL && zip_open_from_source(NULL, 0, NULL) != NULL;
 }

@@ -1,7 +1,8 @@
-"""RocksDB and libpq are loaded on first use: other commands work without them, and the error names the library."""
+"""RocksDB, libpq and libzip are loaded on first use: other commands work without them, and the error names the library."""
 import os
 import re
 import subprocess
+import zipfile
 
 from consortium import MEMBERS, Consortium, expect, tail
 
@@ -14,7 +15,7 @@ def hide_libraries(consortium):
     folder = os.path.join(consortium.base, "broken")
     os.mkdir(folder)
     with open(consortium.tally_path, "rb") as program:
-        names = set(re.findall(rb"lib(?:rocksdb|pq)\.so[.0-9]+", program.read()))
+        names = set(re.findall(rb"lib(?:rocksdb|pq|zip)\.so[.0-9]+", program.read()))
     for name in names:
         open(os.path.join(folder, name.decode()), "w").close()
     return {"LD_LIBRARY_PATH": folder}, b" ".join(names).decode()
@@ -33,6 +34,13 @@ def libraries(build, _rng):
             done = node.run("book", "update", book=server, check=False)
             expect(done.returncode == EXIT_IO and "cannot load the PostgreSQL client library" in done.stderr
                    and PASSWORD not in done.stderr, f"without libpq: {done.returncode} {done.stderr}")
+
+        workbook = os.path.join(consortium.base, "list.xlsx")
+        with zipfile.ZipFile(workbook, "w") as file:
+            file.writestr("xl/workbook.xml", "<workbook/>")
+        done = node.run("import", workbook, "--suggest-map", check=False)
+        expect(done.returncode == EXIT_IO and "cannot load the zip library" in done.stderr,
+               f"a workbook without libzip: {done.returncode} {done.stderr}")
 
         consortium.stop()
         done = consortium.tool("audit", node.dir, check=False)

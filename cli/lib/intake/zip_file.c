@@ -1,8 +1,12 @@
-/* The adapter to libzip. */
+/* The adapter to libzip, which it loads on first use: few commands read a workbook. */
 #include "zip_file.h"
 
 #include "base/mem.h"
 
+#include "tl/check.h"
+#include "tl/shared_library.h"
+
+#include <pthread.h>
 #include <zip.h>
 
 #define PIECE_BYTES 65536u
@@ -13,19 +17,41 @@ struct tl_zip {
     uint64_t unpacked; /* of all parts so far, each time one is read */
 };
 
-enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
-{
-    zip_source_t *source = zip_source_buffer_create(data.ptr, data.len, 0, NULL);
-    zip_t *archive = source != NULL ? zip_open_from_source(source, ZIP_RDONLY, NULL) : NULL;
+/* clang-format off */
+#define FUNCTIONS(X) \
+    X(source_buffer_create) X(source_free) X(open_from_source) X(discard) X(get_num_entries) \
+    X(name_locate) X(stat_index) X(fopen_index) X(fread) X(fclose)
+/* clang-format on */
 
-    *out = NULL;
+static struct {
+#define POINTER(name) __typeof__(zip_##name) *(name);
+    FUNCTIONS(POINTER)
+} libzip;
+static enum tl_status load_status;
+static struct tl_why load_why;
+
+static void load_once(void)
+{
+#define ROW(name) {"zip_" #name, &libzip.name},
+    static const struct tl_shared_function functions[] = {FUNCTIONS(ROW)};
+    const struct tl_shared_library library = {"zip", TL_LIBZIP_FILE, functions,
+                                              sizeof functions / sizeof functions[0]};
+
+    load_status = tl_shared_library_load(&library, &load_why);
+}
+
+static enum tl_status open_archive(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
+{
+    zip_source_t *source = libzip.source_buffer_create(data.ptr, data.len, 0, NULL);
+    zip_t *archive = source != NULL ? libzip.open_from_source(source, ZIP_RDONLY, NULL) : NULL;
+
     if (archive == NULL) {
         if (source != NULL)
-            zip_source_free(source);
+            libzip.source_free(source);
         return tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged or cut short");
     }
-    if (zip_get_num_entries(archive, 0) > (zip_int64_t)TL_ZIP_PARTS_MAX) {
-        zip_discard(archive);
+    if (libzip.get_num_entries(archive, 0) > (zip_int64_t)TL_ZIP_PARTS_MAX) {
+        libzip.discard(archive);
         return tl_why_set(why, TL_ERR_LIMIT,
                           "the workbook has more than %u parts, the limit; save the sheet as CSV",
                           TL_ZIP_PARTS_MAX);
@@ -36,9 +62,19 @@ enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data, struct tl_
     return TL_OK;
 }
 
+enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data, struct tl_why *why)
+{
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+    *out = NULL;
+    TL_CHECK(pthread_once(&once, load_once) == 0);
+    return load_status == TL_OK ? open_archive(out, data, why)
+                                : tl_why_set(why, load_status, "%s", load_why.text);
+}
+
 static zip_int64_t place_of(struct tl_zip *zip, const char *part)
 {
-    return zip_name_locate(zip->archive, part[0] == '/' ? part + 1 : part, ZIP_FL_NOCASE);
+    return libzip.name_locate(zip->archive, part[0] == '/' ? part + 1 : part, ZIP_FL_NOCASE);
 }
 
 bool tl_zip_has(struct tl_zip *zip, const char *part)
@@ -51,8 +87,8 @@ static enum tl_status size_check(struct tl_zip *zip, zip_uint64_t place, uint64_
 {
     zip_stat_t info;
 
-    if (zip_stat_index(zip->archive, place, 0, &info) != 0 || (info.valid & ZIP_STAT_SIZE) == 0 ||
-        (info.valid & ZIP_STAT_COMP_SIZE) == 0)
+    if (libzip.stat_index(zip->archive, place, 0, &info) != 0 ||
+        (info.valid & ZIP_STAT_SIZE) == 0 || (info.valid & ZIP_STAT_COMP_SIZE) == 0)
         return tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged");
     if (info.size > TL_ZIP_PART_MAX)
         return tl_why_set(why, TL_ERR_LIMIT,
@@ -101,12 +137,12 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
 
     if (status != TL_OK)
         return status;
-    file = zip_fopen_index(zip->archive, (zip_uint64_t)place, 0);
+    file = libzip.fopen_index(zip->archive, (zip_uint64_t)place, 0);
     if (file == NULL)
         return tl_why_set(why, TL_ERR_CORRUPT, "the workbook has a password, or is damaged");
     piece = tl_mem_new(PIECE_BYTES, 1);
     while (status == TL_OK && got > 0) {
-        got = zip_fread(file, piece, PIECE_BYTES);
+        got = libzip.fread(file, piece, PIECE_BYTES);
         seen += got > 0 ? (uint64_t)got : 0;
         if (got < 0 || seen > size)
             status = tl_why_set(why, TL_ERR_CORRUPT, "the workbook is damaged");
@@ -116,7 +152,7 @@ enum tl_status tl_zip_read(struct tl_zip *zip, const char *part,
             status = take(context, tl_bytes(piece, (size_t)got));
     }
     tl_mem_free(piece);
-    (void)zip_fclose(file);
+    (void)libzip.fclose(file);
     return status;
 }
 
@@ -124,6 +160,6 @@ void tl_zip_close(struct tl_zip *zip)
 {
     if (zip == NULL)
         return;
-    zip_discard(zip->archive);
+    libzip.discard(zip->archive);
     tl_mem_free(zip);
 }

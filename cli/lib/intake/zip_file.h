@@ -15,7 +15,7 @@
 struct tl_zip;
 
 /* tl_zip_open borrows `data` until tl_zip_close.  TL_ERR_CORRUPT: no whole archive;
- * TL_ERR_LIMIT: too many parts. */
+ * TL_ERR_LIMIT: too many parts; TL_ERR_IO: libzip is not installed. */
 TL_MUST_USE enum tl_status tl_zip_open(struct tl_zip **out, struct tl_bytes data,
                                        struct tl_why *why);
 bool tl_zip_has(struct tl_zip *zip, const char *part);
