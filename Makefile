@@ -13,13 +13,15 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 
 # The commits of the releases, oldest first.
 RELEASES = 7a17442 bba9788
-LAST_RELEASE = $(lastword $(RELEASES))
+# All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
+# CI passed when lint grows slow.
+TIDY_PASSED = aa1a5234
 
 # What people use, without the tests.
 PROGRAMS = tally tally-send tally-serve tallyd tally-verify tally-verify-tiles
 
 .DEFAULT_GOAL := help
-.PHONY: help build check long older test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api browser demo demo-stop deb clean
+.PHONY: help build check more long test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -39,10 +41,14 @@ released = JOBS=$(JOBS) tests/tools/build_release.sh $(1) || [ $$? -eq 77 ]
 build: ## build the programs (release): build/release/cli/tally, build/release/node/tallyd
 	$(call built,release)
 
-check: ## build with every check on and run all tests
+check: ## build with every check on and test every feature at a small size
 	$(call built,dev)
-	$(call released,$(LAST_RELEASE))
 	cd build/dev && $(CTEST) --label-exclude long
+
+more: ## the longer end-to-end tests that CI adds to check, with upgrades from every release
+	$(call built,dev)
+	for release in $(RELEASES); do $(call released,$$release) || exit; done
+	cd build/dev && $(CTEST) --label-regex '^more$$'
 
 long: ## all that takes too long for check: long tests, random histories, simulators, MINUTES=30 of chaos
 	$(call built,release)
@@ -50,6 +56,7 @@ long: ## all that takes too long for check: long tests, random histories, simula
 	cd build/release && $(CTEST) --label-regex '^long$$'
 	cd build/release && TALLY_EVERY_BYTE=1 TMPDIR=$${TMPDIR:-/tmp} $(CTEST) --tests-regex '^(test|replay)_' --label-exclude long
 	$(MAKE) lint TIDY=all
+	tests/tools/check_same_root.sh all
 	for release in $(RELEASES); do \
 	  tests/tools/replay_release.sh $$release build/release && tests/tools/replay_exports.sh $$release build/release || exit; \
 	done
@@ -57,18 +64,13 @@ long: ## all that takes too long for check: long tests, random histories, simula
 	$(MAKE) sim SEEDS=$(or $(SEEDS),2000)
 	$(MAKE) chaos
 
-older: ## the upgrade tests from 0.1.0; check has those from the last release
-	$(call built,dev)
-	$(call released,$(firstword $(RELEASES)))
-	cd build/dev && $(CTEST) --tests-regex '^e2e_(.*_0[.]1[.]0|feedpast)$$'
-
 test: ## the unit tests only: fast
 	$(call built,dev)
 	cd build/dev && $(CTEST) --label-exclude 'e2e|slow|long'
 
 lint: ## house rules, layout, static checks, spelling; TIDY=all runs clang-tidy on unchanged files too
 	$(call built,dev,lint)
-	BASE=$(or $(BASE),$(LAST_RELEASE)) tests/tools/lint.sh
+	BASE=$(or $(BASE),$(TIDY_PASSED)) tests/tools/lint.sh
 
 # The unit tests, and the quicker ones of the simulator and of real nodes.
 SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector|library)$$)
@@ -137,9 +139,7 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
 	$(call built,dev,postgres,,$(PROGRAMS) tally_faults)
-	tests/e2e/run.py --build build/dev postgres
-	tests/e2e/run.py --build build/dev bank_postgres
-	tests/e2e/run.py --build build/dev send_postgres
+	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_)?postgres$$'
 
 api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool
 	$(call built,dev,api,,$(PROGRAMS) tally_faults)

@@ -1,6 +1,11 @@
 # Process-level tests: real tallyd processes, real disks, real signals.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
+# Too slow for `make check`, which has a shorter test of each one's feature.  `make more` and CI run them.
+set(more upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
+    portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
+    powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer)
+
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
 function(tl_e2e)
@@ -8,16 +13,19 @@ function(tl_e2e)
     foreach(name IN LISTS E2E_TESTS)
         set(test e2e_${name})
         set(size "")
+        set(labels ${E2E_LABELS})
         if(E2E_LARGE)
             set(test e2e_${name}_large)
             set(size --large)
-            set(E2E_LABELS long)
+            set(labels long)
+        elseif(name IN_LIST more)
+            list(APPEND labels long more)
         endif()
         add_test(NAME ${test} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run.py
                  --build ${CMAKE_BINARY_DIR} ${size} ${name})
-        set_tests_properties(${test} PROPERTIES LABELS "e2e;${E2E_LABELS}" TIMEOUT 1800 SKIP_RETURN_CODE 77
+        set_tests_properties(${test} PROPERTIES LABELS "e2e;${labels}" TIMEOUT 1800 SKIP_RETURN_CODE 77
             COST ${E2E_COST}
-            ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+            ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};PYTHONPYCACHEPREFIX=${CMAKE_BINARY_DIR}/pycache")
     endforeach()
 endfunction()
 
@@ -32,7 +40,8 @@ tl_e2e(COST 4 TESTS demo fines policydiff outcome understood openitems begin own
        allowance heartbeat inventory segments flip replay work approvals collector booktables vault vaultkeys states
        join liars damaged auditor deferred closed)
 # These need a PostgreSQL server, and the programs of 0.1.0, which take minutes to build.
-tl_e2e(COST 60 LABELS long TESTS postgres bank_postgres webhooks_postgres send_postgres feedpast)
+tl_e2e(COST 60 LABELS long TESTS postgres bank_postgres webhooks_postgres send_postgres)
+tl_e2e(COST 60 LABELS long more TESTS feedpast)
 
 # A file test_NAME.py is the test NAME, and needs no line above.
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
@@ -47,12 +56,11 @@ tl_e2e(COST 60 LABELS long tools TESTS ${with_tools})
 # These use such tools where they are installed.
 list(REMOVE_ITEM found webhooks metrics)
 tl_e2e(COST 30 LABELS tools TESTS webhooks metrics)
-tl_e2e(COST 90 TESTS options)
-tl_e2e(COST 30 TESTS growth lost_people)
+tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS api_nginx api_schema documents month_end half_year run_consumers)
+tl_e2e(LARGE COST 60 TESTS api_nginx api_schema documents month_end half_year run_consumers options)
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library

@@ -1,4 +1,6 @@
 """What earlier releases stored opens: their folders lie beside the source tree, with a script that checks them."""
+import os
+import pathlib
 import subprocess
 import sys
 
@@ -7,8 +9,11 @@ from consortium import Failure, shared
 
 def released(build, _rng):
     """Files and commands of earlier releases still work."""
-    done = subprocess.run([sys.executable, shared("released/check.py"), build], capture_output=True, text=True,
-                          check=False)
+    script = pathlib.Path(shared("released/check.py"))
+    # The first release has a run of its own, with TALLY_RELEASE=0.1.0.
+    first = os.environ.get("TALLY_RELEASE") == "0.1.0"
+    folders = [path.parent for path in sorted(script.parent.glob("*/version")) if ("0.1.0" in path.read_text()) == first]
+    done = subprocess.run([sys.executable, script, build, *folders], capture_output=True, text=True, check=False)
     print(done.stdout, end="")
     if done.returncode != 0:
         wrong = [line for line in done.stdout.splitlines() if line.startswith("not ok")]

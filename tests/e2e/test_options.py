@@ -1,7 +1,8 @@
 """Every option of every command has an effect or is refused.
 
 `tally help --json` gives the pairs of command and option.  Each needs a row in options.txt, which explains its format.
-TALLY_OPTIONS="import,work done" runs only the rows of those commands.
+The small size checks that no row is missing, and runs the rows of one command in eight; the large size runs all.
+TALLY_OPTIONS="import,work done" runs the rows of those commands instead: do so when you add a row.
 """
 import csv
 import dataclasses
@@ -15,8 +16,9 @@ import shlex
 import shutil
 import subprocess
 import zipfile
+import zlib
 
-from consortium import COMMAND_SECONDS, Consortium, Failure, expect, free_ports
+from consortium import COMMAND_SECONDS, Consortium, Failure, expect, free_ports, sized
 from one_member import ends
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -228,6 +230,12 @@ def prepare(consortium, bench, lines):
             bench.prepare(text)
 
 
+def is_chosen(command):
+    """By the name alone, so that a new command does not change which of the others run."""
+    only = os.environ.get("TALLY_OPTIONS")
+    return command in only.split(",") if only else sized(zlib.crc32(command.encode()) % 8 == 0, True)
+
+
 def options(build, rng):
     """Each option of each command has an effect or is refused."""
     members = (("creditor", "creditor,bureau,admin"), ("agency-a", "agency"), ("agency-b", "agency"))
@@ -239,9 +247,9 @@ def options(build, rng):
         bench = Bench(consortium.start())
         prepare(consortium, bench, preparation)
         contradictions(consortium["creditor"])
-        only, faults = os.environ.get("TALLY_OPTIONS"), []
+        faults = []
         for block in blocks:
-            if not only or block.command in only.split(","):
+            if is_chosen(block.command):
                 try:
                     faults.extend(f"## {block.command} {fault}" for fault in block.faults(bench, commands[block.command]))
                 except Failure as failure:

@@ -12,12 +12,11 @@ add_executable(test_released test_released.c released.c)
 target_link_libraries(test_released PRIVATE tl_flags tl_test_support tl_contracts PkgConfig::ZLIB PkgConfig::CMOCKA)
 tl_replay_releases(test_released)
 
-# e2e_upgrade and e2e_clients start from the last release.  These start from the one before, and run in `make older` (CI)
-# and `make long`: `make check` then compiles one old release, however many there are.
-foreach(name IN ITEMS upgrade clients)
+# e2e_upgrade, e2e_clients and e2e_released start from the last release.  These start from the one before.
+foreach(name IN ITEMS upgrade clients released)
     add_test(NAME e2e_${name}_0.1.0 COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/e2e/run.py
         --build ${CMAKE_BINARY_DIR} ${name})
-    set_tests_properties(e2e_${name}_0.1.0 PROPERTIES LABELS "e2e;long" TIMEOUT 1800 SKIP_RETURN_CODE 77
+    set_tests_properties(e2e_${name}_0.1.0 PROPERTIES LABELS "e2e;long;more" COST 40 TIMEOUT 1800 SKIP_RETURN_CODE 77
         ENVIRONMENT "TALLY_RELEASE=0.1.0;TALLY_SOURCE=${CMAKE_SOURCE_DIR};PYTHONDONTWRITEBYTECODE=1")
 endforeach()
 

@@ -1,12 +1,12 @@
 #!/bin/sh
 # The same blocks give the same roots with every compiler and optimization.
 #
-# Usage: check_same_root.sh
+# Usage: check_same_root.sh [all]
 #
-# Builds test_released with gcc and clang, at -O0 and -O3, with signed and unsigned char.  Each
-# build replays the recorded ledgers of every release, which hold every type of entry, and must
-# reach the recorded roots.  It then executes them by the newest rules, which nothing has recorded:
-# those roots must be the same in all builds.
+# Builds test_released with gcc at -O3 with unsigned char, and with clang at -O0 with signed char;
+# with "all" also the other way round.  Each build replays the recorded ledgers of every release,
+# which hold every type of entry, and must reach the recorded roots.  It then executes them by the
+# newest rules, which nothing has recorded: those roots must be the same in all builds.
 set -eu
 
 cd "$(dirname -- "$0")/../.."
@@ -32,6 +32,10 @@ rm -f "$work"/*.roots
 pids=''
 for compiler in gcc clang; do
     for flags in '-O0 -fsigned-char' '-O3 -funsigned-char'; do
+        case "${1:-} $compiler $flags" in
+        all* | *'gcc -O3'* | *'clang -O0'*) ;;
+        *) continue ;;
+        esac
         replay "$compiler" "$flags" &
         pids="$pids $!"
     done

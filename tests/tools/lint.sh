@@ -51,6 +51,19 @@ python_types() {
         xargs -r build/venv/bin/mypy --strict --follow-imports=silent --cache-dir=build/mypy
 }
 
+# clang-tidy runs beside the other checks, each of which uses one processor.
+tidy_log=$(mktemp)
+trap 'rm -f "$tidy_log"' EXIT
+tests/tools/run_tidy.sh "$build" >"$tidy_log" 2>&1 &
+tidy_pid=$!
+
+tidy() {
+    wait "$tidy_pid"
+    status=$?
+    cat "$tidy_log"
+    return "$status"
+}
+
 run house python3 tests/tools/check_house.py .
 run purity tests/tools/check_pure.sh "$build"
 run names tests/tools/check_names.sh "$build"
@@ -69,7 +82,7 @@ if git cat-file -e "$PYTHON_CHECKED_SINCE^{commit}" 2>/dev/null; then
 else
     echo "== ruff, mypy: skipped, this copy has no history that tells which files are new"
 fi
-run tidy tests/tools/run_tidy.sh "$build"
+run tidy tidy
 
 if [ -n "$failed" ]; then
     printf 'lint: failed:%s\n' "$failed"

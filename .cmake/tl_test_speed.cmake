@@ -1,0 +1,34 @@
+# What the presets for tests do to save time.  A build for users has none of it.
+
+# Tests spend longer compiling some targets than running them, and most of their time running a few others.
+foreach(target IN LISTS TL_UNOPTIMIZED)
+    target_compile_options(${target} PRIVATE -O0)
+endforeach()
+foreach(target IN LISTS TL_OPTIMIZED)
+    target_compile_options(${target} PRIVATE -O2)
+endforeach()
+
+# The tests start tally many thousand times, and the dynamic loader takes half the time of a short command.  mold takes
+# a symbol from the first library that has it, so archives at the front of its line replace the shared libraries.
+if(TL_QUICK_START AND TL_HAS_MOLD)
+    set(archives "")
+    foreach(name crypto sodium sqlite3 nng mbedtls mbedx509 mbedcrypto yaml csv jansson utf8proc expat z)
+        find_library(TL_ARCHIVE_${name} lib${name}.a)
+        if(TL_ARCHIVE_${name})
+            list(APPEND archives ${TL_ARCHIVE_${name}})
+        endif()
+    endforeach()
+    # Another distribution's archives may need libraries that are not in this list.
+    include(CheckCSourceCompiles)
+    block()
+        set(CMAKE_REQUIRED_LINK_OPTIONS -fuse-ld=mold -no-pie)
+        set(CMAKE_REQUIRED_LIBRARIES ${archives} m)
+        check_c_source_compiles("char X509_sign(), sqlite3_open(), nng_dial();
+            int main(void) { return X509_sign() + sqlite3_open() + nng_dial(); }" TL_ARCHIVES_LINK)
+    endblock()
+    if(TL_ARCHIVES_LINK)
+        foreach(program tally tallyd)
+            target_link_options(${program} PRIVATE -no-pie LINKER:--as-needed ${archives})
+        endforeach()
+    endif()
+endif()
