@@ -25,3 +25,13 @@ tl_room(tl_library
         PkgConfig::EXPAT PkgConfig::SODIUM PkgConfig::CRYPTO PkgConfig::QRENCODE PkgConfig::SQLITE $<$<BOOL:${PQ_FOUND}>:tl_pq> m nng::nng Threads::Threads)
 set_source_files_properties(intake/zip_file.c PROPERTIES INCLUDE_DIRECTORIES "${ZIP_INCLUDE_DIRS}"
     COMPILE_DEFINITIONS $<TARGET_PROPERTY:tl_zip,INTERFACE_COMPILE_DEFINITIONS>)
+
+# The shipped templates are part of the programs, so they need no installed files.
+file(GLOB_RECURSE templates CONFIGURE_DEPENDS wording/templates/*.txt wording/templates/*.html)
+add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/templates.embedded.c
+    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/wording/templates
+            -DHEADER=wording/files.h -DTYPE=tl_shipped_file
+            -DNAME=tl_shipped_templates -DOUT=${CMAKE_CURRENT_BINARY_DIR}/templates.embedded.c
+            -P ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake
+    DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake VERBATIM)
+target_sources(tl_library PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/templates.embedded.c)

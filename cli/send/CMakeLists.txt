@@ -9,15 +9,6 @@ target_link_libraries(tally-send PRIVATE tl_flags tl_send)
 set_target_properties(tally-send PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/cli)
 install(TARGETS tally-send RUNTIME)
 
-# The shipped templates are part of the program, so it needs no installed files.
-file(GLOB_RECURSE templates CONFIGURE_DEPENDS templates/*.txt templates/*.html)
-add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/templates.embedded.c
-    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/templates -DHEADER=wording/files.h -DTYPE=tl_shipped_file
-            -DNAME=tl_shipped_templates -DOUT=${CMAKE_CURRENT_BINARY_DIR}/templates.embedded.c
-            -P ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake
-    DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake VERBATIM)
-target_sources(tl_send PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/templates.embedded.c)
-
 # The clock of `make demo`.  It is never installed.
 add_library(tally_demo_clock MODULE demo/clock/shift.c)
 target_compile_definitions(tally_demo_clock PRIVATE _GNU_SOURCE)

@@ -25,12 +25,13 @@ LAYERS = {
     "contracts": ("money", "case", "policy", "law", "run", "person", "balance", "lifecycle", "entries", "members", "engine",
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
-    "cli/lib": ("base", "result", "db", "http", "intake", "fields", "template", "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
-                "workspace", "policy", "import", "post", "receipt", "cases", "report", "vault", "autopay", "work", "search",
+    "cli/lib": ("base", "result", "db", "http", "intake", "fields", "template", "wording",
+                "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
+                "workspace", "policy", "settings", "import", "post", "receipt", "cases", "report", "vault", "autopay", "work", "search",
                 "customer", "metro2", "actions", "debits", "messages", "bank", "reconcile", "uploads", "tokens", "staff", "compliance", "story", "operations", "events", "health"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
-    "cli/send": ("paper", "wording", "mail", "provider", "settings", "deliver", "run", ""),
+    "cli/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),
     "cli/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
 }
 
@@ -42,7 +43,6 @@ KNOWN_CIRCLES = {
 }
 # What only tests call and stays all the same: the name, and why.
 KNOWN_DOORS = {
-    "tl_fields_parse": "fuzzers and tests give settings as text",
     "tl_section_lacks": "public: a sink can check rows against their shape",
     "tl_policy_yaml_load": "the published policies, for tests and benchmarks of the contract; tally reads files by cli/lib/intake",
     "tl_type_at": "what goes through all types of entries: the tables of docs/FORMAT.md, tests, fuzzers",

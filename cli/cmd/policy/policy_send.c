@@ -10,8 +10,7 @@
 #include "client/outcome.h"
 #include "intake/text.h"
 
-enum tl_status tl_policy_file_encode(const char *path, struct tl_policy *policy, struct tl_buf *out,
-                                     struct tl_why *why)
+static enum tl_status compile(const char *path, struct tl_policy *policy, struct tl_why *why)
 {
     char *text;
     size_t len;
@@ -21,10 +20,22 @@ enum tl_status tl_policy_file_encode(const char *path, struct tl_policy *policy,
         status = tl_policy_yaml_parse(policy, path, tl_bytes(text, len), why);
         tl_mem_free(text);
     }
-    if (status == TL_OK && !tl_policy_encode(policy, out))
-        status =
-            tl_why_set(why, TL_ERR_LIMIT, "a policy has at most %u bytes", TL_POLICY_BYTES_MAX);
     return status;
+}
+
+static enum tl_status encode(const struct tl_policy *policy, struct tl_buf *out, struct tl_why *why)
+{
+    if (tl_policy_encode(policy, out))
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_LIMIT, "a policy has at most %u bytes", TL_POLICY_BYTES_MAX);
+}
+
+enum tl_status tl_policy_file_encode(const char *path, struct tl_policy *policy, struct tl_buf *out,
+                                     struct tl_why *why)
+{
+    const enum tl_status status = compile(path, policy, why);
+
+    return status == TL_OK ? encode(policy, out, why) : status;
 }
 
 static enum tl_status publish(struct tl_client *client, struct tl_bytes policy, int32_t date,
@@ -44,14 +55,13 @@ static enum tl_status publish(struct tl_client *client, struct tl_bytes policy, 
     return status;
 }
 
-enum tl_status tl_policy_publish(struct tl_client *client, const char *path,
-                                 struct tl_submitted_counts *counts, struct tl_why *why)
+enum tl_status tl_policy_send(struct tl_client *client, const struct tl_policy *policy,
+                              struct tl_submitted_counts *counts, struct tl_why *why)
 {
-    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     struct tl_buf bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
     int32_t closed_on = 0;
-    enum tl_status status = tl_policy_file_encode(path, policy, &bytes, why);
+    enum tl_status status = encode(policy, &bytes, why);
 
     if (status == TL_OK)
         status = tl_policy_fits_rules(policy, tl_names(client)->rules, why);
@@ -62,6 +72,17 @@ enum tl_status tl_policy_publish(struct tl_client *client, const char *path,
     if (status == TL_OK)
         status = tl_outcome_denied(client, counts, why);
     tl_mem_free(memory);
+    return status;
+}
+
+enum tl_status tl_policy_publish(struct tl_client *client, const char *path,
+                                 struct tl_submitted_counts *counts, struct tl_why *why)
+{
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    enum tl_status status = compile(path, policy, why);
+
+    if (status == TL_OK)
+        status = tl_policy_send(client, policy, counts, why);
     tl_mem_free(policy);
     return status;
 }

@@ -13,5 +13,8 @@ TL_MUST_USE enum tl_status tl_policy_file_encode(const char *path, struct tl_pol
 TL_MUST_USE enum tl_status tl_policy_publish(struct tl_client *client, const char *path,
                                              struct tl_submitted_counts *counts,
                                              struct tl_why *why);
+/* The same of a policy that is compiled. */
+TL_MUST_USE enum tl_status tl_policy_send(struct tl_client *client, const struct tl_policy *policy,
+                                          struct tl_submitted_counts *counts, struct tl_why *why);
 
 #endif

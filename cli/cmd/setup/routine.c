@@ -160,6 +160,8 @@ enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup, const struc
                                        !member->keep_days_open);
     setup->untouched = tl_settings_text(&(struct tl_args){.own = args->own},
                                         member->of_machine ? setup->backups : "backups", true);
+    if (status == TL_OK && tl_settings_fill(&setup->settings, args, why) != TL_OK)
+        status = tl_why_wrap(why, TL_ERR_USAGE, "cannot use the options");
     for (const struct tl_opt *option = options; option->name != NULL; option++)
         any |= tl_opt_given(args, option->name);
     return status == TL_OK && any ? settings_check(setup->settings, why) : status;
@@ -227,6 +229,22 @@ enum tl_status tl_routine_setup_write(const struct tl_routine_setup *setup, cons
     if (status == TL_OK)
         status = files_write(setup, dir, why);
     tl_owner_end(&owner);
+    return status;
+}
+
+enum tl_status tl_routine_setup_plain(const char *dir, struct tl_why *why)
+{
+    static const char machine[] = TL_MACHINE_MEMBERS "/";
+    struct tl_routine_setup setup = {.live = false};
+    char backups[TL_PATH_MAX] = "backups";
+    enum tl_status status;
+
+    if (strncmp(dir, machine, strlen(machine)) == 0)
+        (void)snprintf(backups, sizeof backups, TL_MACHINE_BACKUPS "/%s", dir + strlen(machine));
+    setup.settings = tl_settings_text(&(struct tl_args){.own = options}, backups, true);
+    setup.untouched = tl_mem_copy("", 0);
+    status = files_write(&setup, dir, why);
+    tl_routine_setup_free(&setup);
     return status;
 }
 

@@ -50,6 +50,8 @@ TL_MUST_USE enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup,
  */
 TL_MUST_USE enum tl_status tl_routine_setup_write(const struct tl_routine_setup *setup,
                                                   const char *dir, struct tl_why *why);
+/* tl_routine_setup_plain writes what no option gives, as this user. */
+TL_MUST_USE enum tl_status tl_routine_setup_plain(const char *dir, struct tl_why *why);
 void tl_routine_setup_free(struct tl_routine_setup *setup);
 
 /* tl_routine_setup_tell prints what to do next.  `sudo` goes before commands. */

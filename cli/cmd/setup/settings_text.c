@@ -2,28 +2,9 @@
 #include "settings_text.h"
 
 #include "base/mem.h"
-#include "base/words.h"
+#include "fields/edit.h"
 
 #include <stdio.h>
-
-/* In double quotes, with every character escaped that YAML would fold or refuse. */
-static void quoted(FILE *to, const char *text)
-{
-    (void)fputc('"', to);
-    for (struct tl_bytes rest = tl_bytes_str(text); rest.len > 0;) {
-        const uint8_t *at = rest.ptr;
-        const uint32_t letter = tl_word_next(&rest);
-
-        if (letter == '"' || letter == '\\')
-            (void)fprintf(to, "\\%c", (int)letter);
-        else if (letter < ' ' || (letter >= 0x7f && letter < 0xa0) || letter == 0x2028 ||
-                 letter == 0x2029)
-            (void)fprintf(to, "\\u%04x", letter);
-        else
-            (void)fwrite(at, 1, (size_t)(rest.ptr - at), to);
-    }
-    (void)fputc('"', to);
-}
 
 /* `key` has its indentation. */
 static void line(FILE *to, const char *key, const char *value, const char *example)
@@ -33,38 +14,51 @@ static void line(FILE *to, const char *key, const char *value, const char *examp
         return;
     }
     (void)fprintf(to, "%s: ", key);
-    quoted(to, value);
+    tl_fields_quote(to, value);
     (void)fputc('\n', to);
 }
 
-static void sender_write(FILE *to, const struct tl_args *args)
-{
-    (void)fprintf(to, "\n# What messages say about you.\n%ssender:\n",
-                  tl_opt_given(args, "sender") ? "" : "#");
-    line(to, "  name", tl_opt_value(args, "sender"), "Acme Supply");
-    line(to, "  address", tl_opt_value(args, "sender-address"), "12 Mill Road, Albany, NY 12207");
-    line(to, "  phone", tl_opt_value(args, "sender-phone"), "(518) 555-0100");
-    line(to, "  pay", tl_opt_value(args, "pay"), "Send a check to the address below.");
-}
+static const char examples[] =
+    "\n# What messages say about you.\n"
+    "#sender:\n"
+    "#  name: Acme Supply\n"
+    "#  address: 12 Mill Road, Albany, NY 12207\n"
+    "#  phone: (518) 555-0100\n"
+    "#  pay: Send a check to the address below.\n"
+    "\n# The server that sends email, and the mailbox in which replies and bounces arrive.\n"
+    "#email:\n"
+    "#  from: billing@example.com\n"
+    "#  smtp: smtps://mail.example.com\n"
+    "#  user: billing@example.com\n"
+    "#  password_file: " TL_SMTP_PASSWORD_FILE "\n"
+    "#  mailbox: imaps://mail.example.com\n"
+    "#  mailbox_user: billing@example.com\n"
+    "#  mailbox_password_file: " TL_SMTP_PASSWORD_FILE "\n";
 
-static void email_write(FILE *to, const struct tl_args *args)
+/* The pages make the same edits later. */
+enum tl_status tl_settings_fill(char **text, const struct tl_args *args, struct tl_why *why)
 {
     const char *user = tl_opt_value(args, "smtp-user");
     const char *mailbox = tl_opt_value(args, "mailbox");
     const bool logs_in = user != NULL && mailbox != NULL && mailbox[0] == 'i';
+    const struct tl_fields_edit edits[] = {
+        {"sender", "name", tl_opt_value(args, "sender"), false},
+        {"sender", "address", tl_opt_value(args, "sender-address"), false},
+        {"sender", "phone", tl_opt_value(args, "sender-phone"), false},
+        {"sender", "pay", tl_opt_value(args, "pay"), false},
+        {"email", "from", tl_opt_value(args, "from"), false},
+        {"email", "smtp", tl_opt_value(args, "smtp"), false},
+        {"email", "user", user, false},
+        {"email", "password_file", user != NULL ? TL_SMTP_PASSWORD_FILE : NULL, false},
+        {"email", "mailbox", mailbox, false},
+        {"email", "mailbox_user", logs_in ? user : NULL, false},
+        {"email", "mailbox_password_file", logs_in ? TL_SMTP_PASSWORD_FILE : NULL, false}};
+    enum tl_status status = TL_OK;
 
-    (void)fprintf(to,
-                  "\n# The server that sends email, and the mailbox in which replies and bounces "
-                  "arrive.\n%semail:\n",
-                  tl_opt_given(args, "from") ? "" : "#");
-    line(to, "  from", tl_opt_value(args, "from"), "billing@example.com");
-    line(to, "  smtp", tl_opt_value(args, "smtp"), "smtps://mail.example.com");
-    line(to, "  user", user, "billing@example.com");
-    line(to, "  password_file", user != NULL ? TL_SMTP_PASSWORD_FILE : NULL, TL_SMTP_PASSWORD_FILE);
-    line(to, "  mailbox", mailbox, "imaps://mail.example.com");
-    line(to, "  mailbox_user", logs_in ? user : NULL, "billing@example.com");
-    line(to, "  mailbox_password_file", logs_in ? TL_SMTP_PASSWORD_FILE : NULL,
-         TL_SMTP_PASSWORD_FILE);
+    for (size_t i = 0; i < sizeof edits / sizeof edits[0] && status == TL_OK; i++)
+        if (edits[i].value != NULL)
+            status = tl_fields_edit(text, &edits[i], why);
+    return status;
 }
 
 static void staff_write(FILE *to, const struct tl_args *args)
@@ -78,7 +72,7 @@ static void staff_write(FILE *to, const struct tl_args *args)
     (void)fputs("  staff: [", to);
     for (size_t i = 0; (address = tl_opt_nth(args, "staff", i)) != NULL; i++) {
         (void)fputs(i > 0 ? ", " : "", to);
-        quoted(to, address);
+        tl_fields_quote(to, address);
     }
     (void)fputs("]\n", to);
 }
@@ -132,8 +126,7 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
                   "counts.\n",
                   tl_opt_given(args, "live") ? "true" : "false");
     line(to, "time_zone", tl_opt_value(args, "time-zone"), "America/Chicago");
-    sender_write(to, args);
-    email_write(to, args);
+    (void)fputs(examples, to);
     (void)fprintf(to, "\n# Demands and notices, and reminders without an email address, as PDF to "
                       "print.\n#letters:\n#  folder: letters\n");
     run_write(to, args, backups, close_days);

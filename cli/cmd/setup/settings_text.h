@@ -4,10 +4,15 @@
 
 #include "call/opt.h"
 
+#include "tl/why.h"
+
 #define TL_SMTP_PASSWORD_FILE "smtp.password"
 #define TL_BACKUP_KEY_FILE    "backup.key.pub"
 
 /* What the options do not give is there as a comment.  Free the result with tl_mem_free. */
 char *tl_settings_text(const struct tl_args *args, const char *backups, bool close_days);
+/* tl_settings_fill puts the options about the sender and email into that text. */
+TL_MUST_USE enum tl_status tl_settings_fill(char **text, const struct tl_args *args,
+                                            struct tl_why *why);
 
 #endif

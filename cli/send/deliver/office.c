@@ -6,12 +6,6 @@
 #include "records/wording.h"
 #include "workspace/inside.h"
 
-static void take_unless_set(const char **out, const struct tl_json *letterhead, const char *key)
-{
-    if (*out == NULL)
-        *out = tl_json_chars(tl_json_get(letterhead, key));
-}
-
 static enum tl_status complete_sender(struct tl_office *office, struct tl_why *why)
 {
     struct tl_send_settings *settings = &office->settings;
@@ -21,8 +15,7 @@ static enum tl_status complete_sender(struct tl_office *office, struct tl_why *w
     if (status != TL_OK)
         return status;
     office->letterhead = tl_wording_read(records);
-    take_unless_set(&settings->sender.name, office->letterhead, "name");
-    take_unless_set(&settings->sender.address, office->letterhead, "address");
+    settings->sender = tl_sender_complete(&settings->sender, office->letterhead);
     if (settings->email.from_name == NULL)
         settings->email.from_name = settings->sender.name;
     if (settings->sender.name == NULL && tl_db_status(records->db, NULL) == TL_OK)

@@ -4,6 +4,7 @@
 #ifndef TL_SEND_EMAIL_H
 #define TL_SEND_EMAIL_H
 
+#include "base/email_address.h"
 #include "fields/fields.h"
 
 #include "tl/messages.h"
@@ -54,8 +55,6 @@ struct tl_email {
     size_t file_count;
 };
 
-/* tl_email_is_address: one plain address that SMTP can carry. */
-bool tl_email_is_address(const char *text);
 /* tl_email_write gives the message as it would be sent; free *out with tl_mem_free. */
 TL_MUST_USE enum tl_status tl_email_write(const struct tl_email_settings *settings,
                                           const struct tl_email *email, char **out, size_t *len,

@@ -1,7 +1,11 @@
 /* Reads and checks the tree of a page, so that a misspelled key cannot drop a disclosure. */
 #include "page.h"
 
+#include "wording/markup.h"
+
 #include <string.h>
+
+_Static_assert(TL_MARKUP_COLUMNS_MAX == TL_PAGE_TABLE_COLUMNS, "a page takes every table");
 
 enum form { STRING, FLAG, TEXT, LINES, TEXTS, ROWS, ALIGNS, REFERENCES, CHOICES, BLOCKS, INNER };
 struct key {

@@ -22,22 +22,23 @@ static enum tl_status save(const struct tl_round *round, const struct tl_summary
                            : status;
 }
 
-static void email_one(const struct tl_round *round, struct tl_smtp *smtp, const char *to,
-                      const struct tl_summary *summary, struct tl_handoff *handoff)
+void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
+                    const struct tl_email *words, struct tl_handoff *handoff)
 {
     char id[40];
     uint64_t chance;
     char *message = NULL;
     size_t len = 0;
     struct tl_why why = {0};
-    const struct tl_email email = {
-        .id = id, .to = to, .subject = summary->subject, .text = summary->text, .to_staff = true};
+    struct tl_email email = *words;
 
     tl_random(&chance, sizeof chance);
     (void)snprintf(id, sizeof id, "summary%016" PRIx64, chance);
+    email.id = id;
+    email.to_staff = true;
     *handoff = (struct tl_handoff){.kind = TL_HANDOFF_DOWN};
     if (tl_email_write(&round->settings->email, &email, &message, &len, &why) == TL_OK)
-        tl_smtp_send(smtp, to, tl_bytes(message, len), handoff);
+        tl_smtp_send(smtp, email.to, tl_bytes(message, len), handoff);
     else
         (void)snprintf(handoff->detail, sizeof handoff->detail, "%.*s",
                        (int)sizeof handoff->detail - 1, why.text);
@@ -60,7 +61,11 @@ static enum tl_status email_all(const struct tl_round *round, const struct tl_su
     for (size_t i = 0; i < plan->staff_count; i++) {
         struct tl_handoff handoff;
 
-        email_one(round, smtp, plan->staff[i], summary, &handoff);
+        tl_staff_email(round, smtp,
+                       &(struct tl_email){.to = plan->staff[i],
+                                          .subject = summary->subject,
+                                          .text = summary->text},
+                       &handoff);
         *left |= handoff.kind == TL_HANDOFF_TAKEN || handoff.kind == TL_HANDOFF_UNCLEAR;
         if (handoff.kind != TL_HANDOFF_TAKEN)
             status = tl_why_set(why, TL_ERR_IO, "staff address %zu: %s", i + 1u, handoff.detail);

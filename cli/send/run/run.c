@@ -3,6 +3,7 @@
 
 #include "run.h"
 
+#include "changes.h"
 #include "jobs.h"
 #include "summary.h"
 
@@ -16,6 +17,8 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
+#include "tl/clock.h"
+
 #include <grp.h>
 #include <pwd.h>
 #include <stdlib.h>
@@ -27,6 +30,7 @@
 #define BROKEN_WAIT_S  30
 #define ONCE_WITHIN_S  (25 * 3600) /* a timer may start it only once a day */
 #define NEW_FILES_RUNS 3
+#define BELL_EVERY_MS  200u
 
 struct loaded {
     struct tl_send_settings settings;
@@ -41,6 +45,8 @@ struct routine {
     char config[TL_PATH_MAX];
     char dir[TL_PATH_MAX];
     char tally[TL_PATH_MAX];
+    char bell[TL_PATH_MAX + sizeof TL_CHANGES_BELL]; /* empty: the records are elsewhere */
+    struct tl_workspace *ws;                         /* of round.records */
 };
 
 /* ---- before the first round ---- */
@@ -50,6 +56,15 @@ static void cut_last(char *path)
     char *slash = strrchr(path, '/');
 
     slash[slash == path] = '\0';
+}
+
+/* Staff can make the first settings on the pages, if the routine is there to write them. */
+static bool may_lack_settings(const struct routine *r)
+{
+    const struct tl_args *args = &r->call->args;
+
+    return r->bell[0] != '\0' && !tl_opt_given(args, "config") && !tl_opt_given(args, "summary") &&
+           (!r->round.once || tl_file_exists(r->bell));
 }
 
 /* The member's directory holds its records.  A client on another machine has only its settings. */
@@ -68,7 +83,9 @@ static enum tl_status places_find(struct routine *r, struct tl_why *why)
     if (status != TL_OK)
         return status;
     cut_last(r->dir);
-    if (!tl_file_exists(r->config))
+    if (ws->place.folder[0] != '\0')
+        (void)snprintf(r->bell, sizeof r->bell, "%s/" TL_CHANGES_BELL, ws->place.folder);
+    if (!tl_file_exists(r->config) && !may_lack_settings(r))
         return tl_why_field(why, TL_ERR_USAGE, "config", "there are no settings in '%s'",
                             r->config);
     if (!tl_sibling_path(r->tally, "tally"))
@@ -246,15 +263,27 @@ static uint32_t pause_s(const struct routine *r)
     return r->loaded != NULL ? r->loaded->plan.every_s : BROKEN_WAIT_S;
 }
 
+static bool bell_has_rung(const struct routine *r)
+{
+    return r->bell[0] != '\0' && unlink(r->bell) == 0;
+}
+
+static enum tl_status reload(void *routine, struct tl_why *why)
+{
+    return load(routine, why);
+}
+
 /* A broken edit may have meant to stop something, so only the summary goes on, by the last sound
  * settings. */
 static enum tl_status round_do(struct routine *r, struct tl_why *why)
 {
     struct tl_round *round = &r->round;
     struct tl_why broken = {0};
-    const enum tl_status loaded = load(r, &broken);
+    enum tl_status loaded;
     enum tl_status status;
 
+    (void)bell_has_rung(r);
+    loaded = tl_job_changes(&(struct tl_changes_host){round, r->ws, reload, r}, &broken);
     tl_round_begin(round);
     if (loaded == TL_OK) {
         tl_round_drop(round, TL_JOB_SETTINGS);
@@ -310,10 +339,22 @@ static enum tl_status with_records(struct routine *r,
     if (status == TL_OK)
         status = tl_routine_need(r->round.records, why);
     if (status == TL_OK)
+        status = tl_changes_need(r->round.records, why);
+    r->ws = ws;
+    if (status == TL_OK)
         status = act(r, why);
+    r->ws = NULL;
     r->round.records = NULL;
     tl_workspace_free(ws);
     return status;
+}
+
+static void rest(const struct routine *r)
+{
+    const uint64_t until_ms = tl_clock_mono_ms() + (uint64_t)pause_s(r) * 1000u;
+
+    while (!tl_stop_asked() && tl_clock_mono_ms() < until_ms && !bell_has_rung(r))
+        tl_stop_wait(BELL_EVERY_MS);
 }
 
 static enum tl_status loop(struct routine *r, struct tl_why *why)
@@ -325,7 +366,7 @@ static enum tl_status loop(struct routine *r, struct tl_why *why)
 
         if (with_records(r, round_do, &failure) != TL_OK)
             tl_warning("%s", failure.text);
-        tl_stop_wait((uint64_t)pause_s(r) * 1000u);
+        rest(r);
     }
     return with_records(r, stop_note, why);
 }

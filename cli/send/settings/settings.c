@@ -156,6 +156,18 @@ void tl_send_settings_close(struct tl_send_settings *settings)
     tl_fields_close(&settings->fields);
 }
 
+struct tl_sender tl_sender_complete(const struct tl_sender *sender,
+                                    const struct tl_json *letterhead)
+{
+    struct tl_sender whole = *sender;
+
+    if (whole.name == NULL)
+        whole.name = tl_json_chars(tl_json_get(letterhead, "name"));
+    if (whole.address == NULL)
+        whole.address = tl_json_chars(tl_json_get(letterhead, "address"));
+    return whole;
+}
+
 void tl_send_settings_use_zone(const struct tl_send_settings *settings)
 {
     if (settings->time_zone != NULL && setenv("TZ", settings->time_zone, 1) == 0)

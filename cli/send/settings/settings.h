@@ -6,7 +6,7 @@
 #include "mail/email.h"
 #include "paper/batch.h"
 #include "provider/provider.h"
-#include "sender.h"
+#include "wording/sender.h"
 
 #include "call/cmd.h"
 
@@ -38,6 +38,9 @@ TL_MUST_USE enum tl_status tl_send_settings_open(struct tl_send_settings *settin
 TL_MUST_USE enum tl_status tl_send_settings_read(struct tl_send_settings *settings,
                                                  struct tl_why *why);
 void tl_send_settings_close(struct tl_send_settings *settings);
+/* The name and address that messages state, also from the letterhead, which lends them. */
+struct tl_sender tl_sender_complete(const struct tl_sender *sender,
+                                    const struct tl_json *letterhead);
 /* tl_send_settings_use_zone makes the member's time zone that of this process and its children. */
 void tl_send_settings_use_zone(const struct tl_send_settings *settings);
 

@@ -24,6 +24,7 @@ static const struct tl_page_route *const areas[] = {
     /* portfolio */
 
     /* settings */
+    tl_settings_routes,
 
     NULL};
 /* clang-format on */

@@ -1,0 +1,123 @@
+/* Stores a change, wakes the routine, and waits a moment for its answer. */
+#include "checks.h"
+
+#include "workspace/inside.h"
+
+#include "tl/clock.h"
+
+#include <string.h>
+
+#define POLL_MS 50u
+
+static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
+{
+    switch (c->change->setting) {
+    case TL_SETTING_TEMPLATE:
+        return tl_template_check(c, why);
+    case TL_SETTING_SCHEDULE:
+        return tl_schedule_check(c, why);
+    case TL_SETTING_SENDER:
+    case TL_SETTING_MAIL:
+    case TL_SETTING_MODE:
+    case TL_SETTING_TEST_EMAIL:
+    case TL_SETTING_COUNT:
+        break;
+    }
+    return tl_sending_check(c, why);
+}
+
+/* Without the bell, the routine finds the change in its next round. */
+static void ring(const struct tl_workspace *ws)
+{
+    char path[TL_PATH_MAX];
+    FILE *bell = ws->place.folder[0] != '\0' &&
+                         tl_path_join(path, sizeof path, ws->place.folder, TL_CHANGES_BELL)
+                     ? tl_file_open(path, TL_FILE_SECRET, true)
+                     : NULL;
+
+    if (bell != NULL)
+        (void)fclose(bell);
+}
+
+static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
+                            const struct tl_setting_request *request, struct tl_why *why)
+{
+    struct tl_setting_change change = {.setting = request->setting,
+                                       .at_s = (int64_t)(tl_clock_wall_ms() / 1000u)};
+    struct tl_json *typed = NULL;
+    enum tl_status status = tl_typed_values(request->setting, request->values, &typed, why);
+
+    (void)snprintf(change.reference, sizeof change.reference, "%s", request->reference);
+    change.values = tl_json_object();
+    if (status == TL_OK)
+        status = check(&(struct tl_checking){ws, records, typed, &change}, why);
+    if (status == TL_OK && change.what[0] != '\0') {
+        status = tl_change_add(records, &change, request, why);
+        ring(ws);
+    }
+    tl_json_free(change.values);
+    tl_json_free(typed);
+    return status;
+}
+
+static struct tl_json *answer(struct tl_records *records, const struct tl_setting_request *request)
+{
+    const uint64_t until_ms = tl_clock_mono_ms() + request->wait_ms;
+    struct tl_json *change = tl_change_find(records, request->reference);
+
+    while (tl_json_get(change, "waiting") != NULL && tl_clock_mono_ms() < until_ms &&
+           tl_routine_runs(records)) {
+        tl_clock_sleep_ms(POLL_MS);
+        tl_json_free(change);
+        change = tl_change_find(records, request->reference);
+    }
+    return change;
+}
+
+enum tl_status tl_setting_ask(struct tl_workspace *ws, const struct tl_setting_request *request,
+                              struct tl_json **change, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *found;
+    enum tl_status status = tl_settings_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (request->reference == NULL || request->reference[0] == '\0' ||
+        strlen(request->reference) >= TL_CHANGE_TEXT || request->name == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "reference",
+                            "a change needs a reference and a person's name");
+    found = tl_change_find(records, request->reference);
+    if (found == NULL)
+        status = store(ws, records, request, why);
+    tl_json_free(found);
+    if (status != TL_OK)
+        return status;
+    found = answer(records, request);
+    if (tl_json_get(found, "failed") == NULL)
+        return tl_settings_result(records, found, change, why);
+    status = tl_why_set(why, TL_ERR_REFUSED, "%s", tl_setting_text(found, "outcome"));
+    tl_json_free(found);
+    return status;
+}
+
+enum tl_status tl_settings_changes(struct tl_workspace *ws, struct tl_json **out,
+                                   struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_settings_records(ws, &records, why);
+
+    return status == TL_OK ? tl_settings_result(records, tl_changes_recent(records), out, why)
+                           : status;
+}
+
+enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_setting setting,
+                               const char *subject, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_settings_records(ws, &records, why);
+
+    return status == TL_OK
+               ? tl_settings_result(records, tl_change_last(records, setting, subject), out, why)
+               : status;
+}

@@ -1,0 +1,222 @@
+/* Stores changes and copies.  A change's values are sealed, because they can hold a password. */
+#include "changes.h"
+
+#include "base/mem.h"
+#include "records/messages.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* The numbers are stored. */
+enum state { WAITING, DONE, FAILED };
+
+static const char *const steps[] = {
+    "CREATE TABLE setting_change (reference TEXT PRIMARY KEY, number INTEGER NOT NULL,"
+    " setting INTEGER NOT NULL, subject TEXT NOT NULL, what TEXT NOT NULL, staff INTEGER NOT NULL,"
+    " name TEXT NOT NULL, at_s INTEGER NOT NULL, state INTEGER NOT NULL, outcome TEXT NOT NULL,"
+    " sealed BLOB);"
+    "CREATE INDEX setting_change_order ON setting_change (number);"
+    "CREATE TABLE setting_copy (name TEXT PRIMARY KEY, body TEXT NOT NULL);"};
+static const struct tl_records_part part = {"settings", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+const char *tl_setting_text(const struct tl_json *values, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(values, key));
+
+    return text != NULL ? text : "";
+}
+
+/* The seal also covers what the change is and when it was asked for. */
+#define SEAL_TEXT (2u * TL_CHANGE_TEXT + 64u)
+static const char *seal_name(char out[SEAL_TEXT], const struct tl_setting_change *change)
+{
+    (void)snprintf(out, SEAL_TEXT, "setting %d %" PRId64 " %s %s", (int)change->setting,
+                   change->at_s, change->reference, change->subject);
+    return out;
+}
+
+enum tl_status tl_change_add(struct tl_records *records, const struct tl_setting_change *change,
+                             const struct tl_setting_request *by, struct tl_why *why)
+{
+    char name[SEAL_TEXT];
+    const struct tl_bytes sealed = tl_sealed_new(records, seal_name(name, change), change->values);
+    struct tl_cell cells[] = {tl_cell_text(change->reference),
+                              tl_cell_int(0),
+                              tl_cell_int(change->setting),
+                              tl_cell_text(change->subject),
+                              tl_cell_text(change->what),
+                              tl_cell_int(by->staff),
+                              tl_cell_text(by->name),
+                              tl_cell_int(change->at_s),
+                              tl_cell_blob(sealed)};
+
+    tl_db_begin(records->db);
+    cells[1].number =
+        1 + tl_db_number(records->db,
+                         "SELECT number FROM setting_change ORDER BY number DESC LIMIT 1", NULL, 0,
+                         0);
+    (void)tl_db_run(records->db,
+                    "INSERT INTO setting_change VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, '', ?)"
+                    " ON CONFLICT DO NOTHING",
+                    cells, 9);
+    tl_mem_free((void *)sealed.ptr);
+    return tl_records_commit(records->db, why);
+}
+
+struct waiting {
+    struct tl_setting_change change;
+    char *sealed;
+    size_t len;
+    int64_t number;
+};
+
+static bool waiting_take(void *host, const struct tl_db_row *row)
+{
+    struct waiting *w = host;
+    const struct tl_bytes sealed = row->cell[6].bytes;
+
+    w->number = row->cell[0].number;
+    w->change = (struct tl_setting_change){.setting = (enum tl_setting)row->cell[1].number,
+                                           .at_s = row->cell[2].number};
+    tl_cell_copy(w->change.reference, TL_CHANGE_TEXT, &row->cell[3]);
+    tl_cell_copy(w->change.subject, TL_CHANGE_TEXT, &row->cell[4]);
+    tl_cell_copy(w->change.what, TL_CHANGE_TEXT, &row->cell[5]);
+    w->sealed = tl_mem_copy(sealed.len > 0 ? (const char *)sealed.ptr : "", sealed.len);
+    w->len = sealed.len;
+    return false;
+}
+
+void tl_changes_waiting(struct tl_records *records,
+                        void (*visit)(void *host, const struct tl_setting_change *change),
+                        void *host)
+{
+    for (struct waiting w = {.number = 0};;) {
+        const struct tl_cell after = tl_cell_int(w.number);
+        char name[SEAL_TEXT];
+        struct tl_cell sealed;
+
+        w.sealed = NULL;
+        tl_db_few(records->db,
+                  "SELECT number, setting, at_s, reference, subject, what, sealed FROM"
+                  " setting_change WHERE state = 0 AND number > ? ORDER BY number LIMIT 1",
+                  &after, 1, &(struct tl_db_visitor){waiting_take, &w});
+        if (w.sealed == NULL)
+            return;
+        sealed = tl_cell_blob(tl_bytes(w.sealed, w.len));
+        w.change.values = tl_sealed_open(records, seal_name(name, &w.change), &sealed);
+        if (w.change.values == NULL) /* one such row must not stop the routine */
+            tl_db_reset(records->db);
+        visit(host, &w.change);
+        tl_json_free(w.change.values);
+        tl_mem_free(w.sealed);
+    }
+}
+
+void tl_change_end(struct tl_records *records, const char *reference, bool done,
+                   const char *outcome)
+{
+    const struct tl_cell cells[] = {tl_cell_int(done ? DONE : FAILED), tl_cell_text(outcome),
+                                    tl_cell_text(reference)};
+
+    (void)tl_db_run(records->db,
+                    "UPDATE setting_change SET state = ?, outcome = ?, sealed = NULL"
+                    " WHERE reference = ?",
+                    cells, 3);
+}
+
+#define SHOWN "SELECT name, at_s, what, state, outcome FROM setting_change WHERE "
+
+static bool shown_take(void *rows, const struct tl_db_row *row)
+{
+    struct tl_json *item = tl_json_object();
+    const int64_t state = row->cell[3].number;
+
+    tl_json_set(item, "by", tl_json_text(row->cell[0].bytes));
+    tl_json_set_int(item, "at_s", row->cell[1].number);
+    tl_json_set(item, "what", tl_json_text(row->cell[2].bytes));
+    tl_json_set(item,
+                state == WAITING ? "waiting"
+                : state == DONE  ? "done"
+                                 : "failed",
+                tl_json_bool(true));
+    if (row->cell[4].bytes.len > 0)
+        tl_json_set(item, "outcome", tl_json_text(row->cell[4].bytes));
+    tl_json_add(rows, item);
+    return true;
+}
+
+static struct tl_json *shown_one(struct tl_records *records, const char *sql,
+                                 const struct tl_cell *cells, size_t count)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *first;
+
+    tl_db_few(records->db, sql, cells, count, &(struct tl_db_visitor){shown_take, rows});
+    first = tl_json_keep(tl_json_at(rows, 0));
+    tl_json_free(rows);
+    return first;
+}
+
+struct tl_json *tl_change_find(struct tl_records *records, const char *reference)
+{
+    const struct tl_cell cell = tl_cell_text(reference);
+
+    return shown_one(records, SHOWN "reference = ?", &cell, 1);
+}
+
+struct tl_json *tl_change_last(struct tl_records *records, enum tl_setting setting,
+                               const char *subject)
+{
+    const struct tl_cell cells[] = {tl_cell_int(setting), tl_cell_text(subject)};
+
+    return subject != NULL
+               ? shown_one(records,
+                           SHOWN "setting = ? AND subject = ? ORDER BY number DESC LIMIT 1", cells,
+                           2)
+               : shown_one(records, SHOWN "setting = ? ORDER BY number DESC LIMIT 1", cells, 1);
+}
+
+struct tl_json *tl_changes_recent(struct tl_records *records)
+{
+    const struct tl_cell cell = tl_cell_int(TL_SETTING_COUNT);
+    struct tl_json *rows = tl_json_array();
+
+    tl_db_few(records->db, SHOWN "setting <> ? ORDER BY number DESC LIMIT 50", &cell, 1,
+              &(struct tl_db_visitor){shown_take, rows});
+    return rows;
+}
+
+static bool copy_take(void *host, const struct tl_db_row *row)
+{
+    char ignored[80];
+
+    *(struct tl_json **)host = tl_json_parse(row->cell[0].bytes, ignored, sizeof ignored);
+    return false;
+}
+
+struct tl_json *tl_settings_copy(struct tl_records *records, const char *name)
+{
+    const struct tl_cell cell = tl_cell_text(name);
+    struct tl_json *copy = NULL;
+
+    tl_db_few(records->db, "SELECT body FROM setting_copy WHERE name = ?", &cell, 1,
+              &(struct tl_db_visitor){copy_take, (void *)&copy});
+    return copy;
+}
+
+void tl_settings_copy_keep(struct tl_records *records, const char *name, const struct tl_json *copy)
+{
+    char *text = tl_json_dump_sorted(copy);
+    const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_text(text)};
+
+    (void)tl_db_run(records->db,
+                    "INSERT INTO setting_copy VALUES (?, ?) ON CONFLICT (name) DO UPDATE"
+                    " SET body = excluded.body WHERE setting_copy.body <> excluded.body",
+                    cells, 2);
+    tl_mem_free(text);
+}

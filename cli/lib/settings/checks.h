@@ -1,0 +1,34 @@
+/* checks.h -- turns what a person typed into a change (changes.h).
+ *
+ * Each fills in `subject`, `values` and `what`, which stays empty if nothing differs. */
+#ifndef TL_SETTINGS_CHECKS_H
+#define TL_SETTINGS_CHECKS_H
+
+#include "changes.h"
+
+struct tl_checking {
+    struct tl_workspace *ws;
+    struct tl_records *records;
+    const struct tl_json *typed; /* every key of the setting, trimmed, with \n alone */
+    struct tl_setting_change *change;
+};
+
+/* SENDER, MAIL, MODE and TEST_EMAIL. */
+TL_MUST_USE enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why);
+
+/* typed.c.  tl_typed_values gives the caller `typed`.  TL_ERR_USAGE: a value is too long or has
+ * control characters. */
+TL_MUST_USE enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *values,
+                                           struct tl_json **out, struct tl_why *why);
+/* Opens the member's records with the tables of changes.h. */
+TL_MUST_USE enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **records,
+                                               struct tl_why *why);
+/* Gives the caller *tree if the records had no failure, and else frees it. */
+TL_MUST_USE enum tl_status tl_settings_result(const struct tl_records *records,
+                                              struct tl_json *tree, struct tl_json **out,
+                                              struct tl_why *why);
+bool tl_routine_runs(struct tl_records *records);
+
+#endif

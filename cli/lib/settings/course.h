@@ -1,0 +1,16 @@
+/* course.h -- a policy's timed steps in plain words, and what a new version does to open debts. */
+#ifndef TL_SETTINGS_COURSE_H
+#define TL_SETTINGS_COURSE_H
+
+#include "book/casebook.h"
+
+#include "tl/json.h"
+#include "tl/policy.h"
+
+/* Sets `course` and `due_on` (tl/settings.h), for an invoice that falls due on that day. */
+void tl_course_set(struct tl_json *out, const struct tl_policy *policy, int32_t due_on);
+/* Sets `effect`, `open`, `under_minimum` and `weeks`.  Failures stay in book->db. */
+void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *member,
+                   const struct tl_policy *const versions[2]);
+
+#endif

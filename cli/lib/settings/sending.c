@@ -1,0 +1,282 @@
+/* The sender, the mail server and the mode: what is in force, and what a person may ask for. */
+#include "checks.h"
+
+#include "base/email_address.h"
+
+#include <string.h>
+
+#define URL_TEXT   520u
+#define HOST_BYTES "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]"
+
+/* ---- servers ---- */
+
+static const char *scheme_of(const char *key)
+{
+    return strcmp(key, "smtp") == 0 ? "smtp" : strcmp(key, "mailbox") == 0 ? "imap" : NULL;
+}
+
+/* Ports 465 and 993 begin with TLS (RFC 8314); on others, the client asks for it. */
+static const char *url_of(char out[URL_TEXT], const char *scheme, const char *typed)
+{
+    const char *port = strrchr(typed, ':');
+    const bool at_once = port == NULL || strchr(port, ']') != NULL ||
+                         strncmp(port, scheme[0] == 's' ? ":465" : ":993", 4) == 0;
+
+    if (typed[0] == '\0' || strstr(typed, "://") != NULL || strncmp(typed, "maildir:", 8) == 0)
+        return typed;
+    (void)snprintf(out, URL_TEXT, "%s%s://%s", scheme, at_once ? "s" : "", typed);
+    return out;
+}
+
+/* The shortest text that means the URL. */
+static const char *typed_of(const char *scheme, const char *url)
+{
+    const char *mark = strstr(url, "://");
+    char again[URL_TEXT];
+
+    return mark != NULL && strcmp(url_of(again, scheme, mark + 3), url) == 0 ? mark + 3 : url;
+}
+
+/* A folder is no server: staff must not choose where the routine writes. */
+static bool is_server(const char *scheme, const char *url)
+{
+    const char *host = strstr(url, "://");
+
+    if (host == NULL || strncmp(url, scheme, 4) != 0 || host - url > 5)
+        return false;
+    host += 3;
+    return strspn(host, HOST_BYTES) > 0 && strspn(host, HOST_BYTES) == strcspn(host, "/");
+}
+
+/* ---- what is in force ---- */
+
+static void values_take(struct tl_json *into, enum tl_setting setting, const struct tl_json *from)
+{
+    for (const char *const *key = tl_setting_keys(setting); *key != NULL; key++) {
+        const char *text = tl_json_chars(tl_json_get(from, *key));
+
+        if (text != NULL && strstr(*key, "password") == NULL)
+            tl_json_set_str(into, *key,
+                            scheme_of(*key) != NULL ? typed_of(scheme_of(*key), text) : text);
+    }
+}
+
+static struct tl_json *values_of(const struct tl_json *copy)
+{
+    struct tl_json *values = tl_json_object();
+
+    tl_json_set_str(values, "mode", "list");
+    values_take(values, TL_SETTING_SENDER, tl_json_get(copy, "sender"));
+    values_take(values, TL_SETTING_MAIL, copy);
+    values_take(values, TL_SETTING_MODE, copy);
+    return values;
+}
+
+static void waiting_take(void *asked, const struct tl_setting_change *change)
+{
+    if (change->setting <= TL_SETTING_MODE)
+        values_take(asked, change->setting, change->values);
+}
+
+static struct tl_json *asked_of(struct tl_records *records, const struct tl_json *copy)
+{
+    struct tl_json *asked = values_of(copy);
+
+    tl_changes_waiting(records, waiting_take, asked);
+    return asked;
+}
+
+enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    static const char *const more[] = {"problem", "has_password", "letters",
+                                       "texts",   "voice",        "hours"};
+    struct tl_records *records;
+    struct tl_json *copy;
+    struct tl_json *shown;
+    const enum tl_status status = tl_settings_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    copy = tl_settings_copy(records, TL_COPY_SENDING);
+    shown = values_of(copy);
+    tl_json_set(shown, "asked", asked_of(records, copy));
+    tl_json_set(shown, "known", tl_json_bool(copy != NULL));
+    tl_json_set(shown, "runs", tl_json_bool(tl_routine_runs(records)));
+    for (size_t i = 0; i < sizeof more / sizeof more[0]; i++)
+        tl_json_set(shown, more[i], tl_json_keep(tl_json_get(copy, more[i])));
+    tl_json_free(copy);
+    return tl_settings_result(records, shown, out, why);
+}
+
+/* ---- what is asked ---- */
+
+static bool is_empty(const struct tl_json *values, const char *key)
+{
+    return tl_setting_text(values, key)[0] == '\0';
+}
+
+static bool changes(const struct tl_checking *c, const char *key)
+{
+    return tl_json_get(c->change->values, key) != NULL;
+}
+
+static const char *noun_of(const char *key)
+{
+    static const char *const nouns[][2] = {{"name", "business name"},
+                                           {"address", "postal address"},
+                                           {"phone", "phone number"},
+                                           {"pay", "how to pay"},
+                                           {"from", "sending address"},
+                                           {"smtp", "mail server"},
+                                           {"user", "user name"},
+                                           {"mailbox_user", "mailbox user name"},
+                                           {"mailbox_password", "mailbox password"}};
+
+    for (size_t i = 0; i < sizeof nouns / sizeof nouns[0]; i++)
+        if (strcmp(nouns[i][0], key) == 0)
+            return nouns[i][1];
+    return key;
+}
+
+/* Only what differs is asked for, so that an operator's recent edit of another key stays. */
+static void differences_take(const struct tl_checking *c, const struct tl_json *asked)
+{
+    char *what = c->change->what;
+
+    for (const char *const *key = tl_setting_keys(c->change->setting); *key != NULL; key++) {
+        const char *scheme = scheme_of(*key);
+        const char *now = tl_setting_text(c->typed, *key);
+        const char *was = tl_setting_text(asked, *key);
+        char urls[2][URL_TEXT];
+
+        now = scheme != NULL ? url_of(urls[0], scheme, now) : now;
+        was = scheme != NULL ? url_of(urls[1], scheme, was) : was;
+        if (strcmp(now, was) == 0)
+            continue;
+        tl_json_set_str(c->change->values, *key, now);
+        (void)snprintf(what + strlen(what), TL_CHANGE_TEXT - strlen(what), "%s%s",
+                       what[0] != '\0' ? ", " : "Changed: ", noun_of(*key));
+    }
+}
+
+static enum tl_status need_address(const struct tl_checking *c, const char *key, struct tl_why *why)
+{
+    if (tl_email_is_address(tl_setting_text(c->typed, key)))
+        return TL_OK;
+    return tl_why_field(why, TL_ERR_USAGE, key,
+                        "enter one email address without a name, such as billing@example.com");
+}
+
+static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why)
+{
+    const struct tl_json *typed = c->typed;
+    const bool own_login = !is_empty(typed, "mailbox_user");
+    const char *mailbox_password = own_login ? "mailbox_password" : "password";
+
+    if (need_address(c, "from", why) != TL_OK)
+        return TL_ERR_USAGE;
+    if (is_empty(typed, "smtp") ||
+        (changes(c, "smtp") && !is_server("smtp", tl_setting_text(c->change->values, "smtp"))))
+        return tl_why_field(why, TL_ERR_USAGE, "smtp",
+                            "enter the mail server like smtp.example.com or smtp.example.com:587");
+    if (changes(c, "mailbox") && !is_empty(typed, "mailbox") &&
+        !is_server("imap", tl_setting_text(c->change->values, "mailbox")))
+        return tl_why_field(why, TL_ERR_USAGE, "mailbox",
+                            "enter the mailbox's server like imap.example.com");
+    if (is_empty(typed, "user") && !is_empty(typed, "password"))
+        return tl_why_field(why, TL_ERR_USAGE, "user", "a password needs a user name");
+    if (!is_empty(typed, "user") && is_empty(typed, "password") &&
+        (changes(c, "smtp") || changes(c, "user")))
+        return tl_why_field(why, TL_ERR_USAGE, "password",
+                            "enter the password: a saved one is never used for another server or "
+                            "user name");
+    if (is_empty(typed, "mailbox") && (own_login || !is_empty(typed, "mailbox_password")))
+        return tl_why_field(why, TL_ERR_USAGE, "mailbox", "the mailbox's login needs its server");
+    if (is_empty(typed, "mailbox") || (!changes(c, "mailbox") && !changes(c, "mailbox_user")))
+        return TL_OK;
+    if (!own_login && is_empty(typed, "user"))
+        return tl_why_field(why, TL_ERR_USAGE, "user", "the mailbox needs a user name");
+    if (is_empty(typed, mailbox_password) && is_empty(typed, "mailbox_password"))
+        return tl_why_field(why, TL_ERR_USAGE, mailbox_password,
+                            "enter the password: a saved one is never used for another mailbox");
+    return TL_OK;
+}
+
+static enum tl_status sender_need(const struct tl_json *asked, struct tl_why *why)
+{
+    if (is_empty(asked, "name") || is_empty(asked, "address"))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "messages need your business's name and postal address; save them first");
+    return TL_OK;
+}
+
+static enum tl_status mode_check(const struct tl_checking *c, const struct tl_json *asked,
+                                 struct tl_why *why)
+{
+    const char *mode = tl_setting_text(c->typed, "mode");
+    const char *to = tl_setting_text(c->typed, "test_address");
+    const bool test = strcmp(mode, "test") == 0;
+    const bool live = strcmp(mode, "live") == 0;
+
+    if (!test && !live && strcmp(mode, "list") != 0)
+        return tl_why_field(why, TL_ERR_USAGE, "mode", "choose off, test or live");
+    if (test && need_address(c, "test_address", why) != TL_OK)
+        return TL_ERR_USAGE;
+    if ((test || live) && sender_need(asked, why) != TL_OK)
+        return TL_ERR_USAGE;
+    if (test && is_empty(asked, "from"))
+        return tl_why_set(why, TL_ERR_USAGE, "test messages need a mail server; set it up first");
+    /* Always asked for: the copy may be older than an operator's edit, and `off` must work. */
+    tl_json_set_str(c->change->values, "mode", mode);
+    tl_json_set_str(c->change->values, "test_address", test ? to : "");
+    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s%.150s",
+                   test   ? "Set sending to test, to "
+                   : live ? "Set sending to live"
+                          : "Turned sending off",
+                   test ? to : "");
+    return TL_OK;
+}
+
+static enum tl_status test_check(const struct tl_checking *c, const struct tl_json *asked,
+                                 struct tl_why *why)
+{
+    const char *to = tl_setting_text(c->typed, "to");
+
+    if (is_empty(asked, "from"))
+        return tl_why_set(why, TL_ERR_USAGE, "a test email needs a mail server; set it up first");
+    tl_json_set_str(c->change->values, "to", to);
+    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Test email to %.150s", to);
+    return need_address(c, "to", why);
+}
+
+static enum tl_status check_against(const struct tl_checking *c, const struct tl_json *asked,
+                                    struct tl_why *why)
+{
+    const enum tl_setting setting = c->change->setting;
+
+    if (setting == TL_SETTING_MODE)
+        return mode_check(c, asked, why);
+    if (setting == TL_SETTING_TEST_EMAIL)
+        return test_check(c, asked, why);
+    if (setting == TL_SETTING_COUNT) {
+        (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Counted today's messages");
+        return sender_need(asked, why);
+    }
+    differences_take(c, asked);
+    if (setting == TL_SETTING_MAIL)
+        return mail_check(c, why);
+    return is_empty(c->typed, "name")
+               ? tl_why_field(why, TL_ERR_USAGE, "name", "enter your business's name")
+               : TL_OK;
+}
+
+enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why)
+{
+    struct tl_json *copy = tl_settings_copy(c->records, TL_COPY_SENDING);
+    struct tl_json *asked = asked_of(c->records, copy);
+    const enum tl_status status = check_against(c, asked, why);
+
+    tl_json_free(asked);
+    tl_json_free(copy);
+    return status;
+}

@@ -1,0 +1,356 @@
+/* The templates that staff can edit, and their previews. */
+#include "checks.h"
+
+#include "wording/files.h"
+#include "wording/samples.h"
+
+#include <string.h>
+
+enum group { WRITTEN, LETTERS, SHORT, PARTS };
+/* Which made-up debt shows a part. */
+enum needs { ANY, COLLECTOR };
+
+static const struct listed {
+    const char *name;
+    const char *title;
+    enum group group;
+    enum tl_form form; /* that its preview shows */
+    enum needs needs;
+} listed[] = {
+    {"predue_reminder", "Reminder before the due date", WRITTEN, TL_FORM_PREDUE, ANY},
+    {"reminder_1", "First reminder", WRITTEN, TL_FORM_REMINDER_1, ANY},
+    {"reminder_2", "Second reminder", WRITTEN, TL_FORM_REMINDER_2, ANY},
+    {"reminder_3", "Later reminders", WRITTEN, TL_FORM_REMINDER_3, ANY},
+    {"demand", "Demand", WRITTEN, TL_FORM_DEMAND, ANY},
+    {"settlement_offer", "Settlement offer", LETTERS, TL_FORM_OFFER, ANY},
+    {"validation", "Validation notice", LETTERS, TL_FORM_VALIDATION, COLLECTOR},
+    {"legal_notice", "Notice of legal action", LETTERS, TL_FORM_LEGAL, ANY},
+    {"correction", "Correction of an amount", LETTERS, TL_FORM_CORRECTION, ANY},
+    {"notice", "Other notices", LETTERS, TL_FORM_NOTICE, ANY},
+    {"debit_notice", "Notice of a debit", LETTERS, TL_FORM_DEBIT, ANY},
+    {"text_predue_reminder", "Text before the due date", SHORT, TL_FORM_TEXT_PREDUE, ANY},
+    {"text_reminder", "Reminder by text", SHORT, TL_FORM_TEXT_REMINDER, ANY},
+    {"call_business", "Recorded call to a business", SHORT, TL_FORM_CALL_BUSINESS, ANY},
+    {"call_consumer", "Recorded call to a consumer", SHORT, TL_FORM_CALL_CONSUMER, COLLECTOR},
+    {"opening", "Greeting", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"debts", "List of debts", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"how_to_pay", "How to pay", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"contact", "How to reach you", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"closing", "Closing and opt-out", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"itemization", "Itemized amount", PARTS, TL_FORM_NOTICE, ANY},
+    {"text_ending", "End of a text", PARTS, TL_FORM_TEXT_REMINDER, ANY},
+    {"collector_subject", "Subject of a collector's email", PARTS, TL_FORM_REMINDER_1, COLLECTOR}};
+#define LISTED (sizeof listed / sizeof listed[0])
+
+#define FILE_TEXT 80u
+static const char *file_of(char out[FILE_TEXT], const char *language, const struct listed *item)
+{
+    (void)snprintf(out, FILE_TEXT, "%s/%s.txt", language, item->name);
+    return out;
+}
+
+static const char *channels_of(const struct listed *item)
+{
+    const unsigned media = tl_forms[item->form].media;
+
+    if (item->group == PARTS)
+        return "";
+    if ((media >> TL_BY_EMAIL & 1u) != 0)
+        return "Email and letter";
+    return (media >> TL_BY_LETTER & 1u) != 0 ? "Letter"
+           : (media >> TL_BY_TEXT & 1u) != 0 ? "Text"
+                                             : "Call";
+}
+
+/* ---- the member's own ---- */
+
+static void other_keep(void *host, const char *key, const struct tl_json *value)
+{
+    if (!tl_json_is_null(value))
+        tl_json_set(host, key, tl_json_keep(value));
+}
+
+static void waiting_take(void *texts, const struct tl_setting_change *change)
+{
+    const struct tl_json *text = tl_json_get(change->values, "text");
+
+    if (change->setting == TL_SETTING_TEMPLATE && change->values != NULL)
+        tl_json_set(texts, change->subject, text != NULL ? tl_json_keep(text) : tl_json_null());
+}
+
+/* With the changes that wait.  Without the file `but`, if one is named. */
+static struct tl_json *own_texts(struct tl_records *records, const char *but)
+{
+    struct tl_json *copy = tl_settings_copy(records, TL_COPY_TEMPLATES);
+    struct tl_json *texts = tl_json_object();
+
+    copy = copy != NULL ? copy : tl_json_object();
+    tl_changes_waiting(records, waiting_take, copy);
+    if (but != NULL)
+        tl_json_set(copy, but, tl_json_null());
+    tl_json_each(copy, other_keep, texts);
+    tl_json_free(copy);
+    return texts;
+}
+
+/* An exported file that nobody edited is not the member's own wording. */
+static bool is_own(const struct tl_json *texts, const char *file)
+{
+    const char *text = tl_json_chars(tl_json_get(texts, file));
+
+    return text != NULL && strcmp(text, tl_wording_shipped(file)) != 0;
+}
+
+static struct tl_json *row_of(const struct listed *item)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "template", item->name);
+    tl_json_set_str(row, "title", item->title);
+    tl_json_set_str(row, "channels", channels_of(item));
+    return row;
+}
+
+static struct tl_json *group_of(const struct tl_json *texts, enum group group)
+{
+    static const char *const titles[] = {"Reminders and demands", "Other letters",
+                                         "Texts and calls", "Shared parts"};
+    struct tl_json *out = tl_json_object();
+    struct tl_json *rows = tl_json_array();
+    char file[FILE_TEXT];
+
+    for (const struct listed *item = listed; item < listed + LISTED; item++) {
+        struct tl_json *row = item->group == group ? row_of(item) : NULL;
+
+        if (row == NULL)
+            continue;
+        tl_json_set(row, "own_en", tl_json_bool(is_own(texts, file_of(file, "en", item))));
+        tl_json_set(row, "own_es", tl_json_bool(is_own(texts, file_of(file, "es", item))));
+        tl_json_add(rows, row);
+    }
+    tl_json_set_str(out, "title", titles[group]);
+    tl_json_set(out, "templates", rows);
+    return out;
+}
+
+enum tl_status tl_templates_list(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *groups;
+    struct tl_json *texts;
+    const enum tl_status status = tl_settings_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    texts = own_texts(records, NULL);
+    groups = tl_json_array();
+    for (unsigned group = WRITTEN; group <= PARTS; group++)
+        tl_json_add(groups, group_of(texts, (enum group)group));
+    tl_json_free(texts);
+    return tl_settings_result(records, groups, out, why);
+}
+
+/* ---- trying a draft ---- */
+
+struct trial {
+    const struct listed *item;
+    enum tl_language language;
+    char file[FILE_TEXT];
+    struct tl_json *copy; /* lends the sender's texts */
+    struct tl_sender sender;
+    struct tl_json *texts;
+};
+
+static enum tl_status trial_find(struct trial *t, const char *language, const char *name,
+                                 struct tl_why *why)
+{
+    *t = (struct trial){.item = listed,
+                        .language = strcmp(language, "es") == 0 ? TL_SPANISH : TL_ENGLISH};
+    while (t->item < listed + LISTED && strcmp(t->item->name, name) != 0)
+        t->item++;
+    if (t->item == listed + LISTED || strcmp(language, tl_language_codes[t->language]) != 0)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "template", "there is no such template");
+    (void)file_of(t->file, language, t->item);
+    return TL_OK;
+}
+
+static void trial_sender(struct trial *t, struct tl_records *records)
+{
+    const struct tl_json *own;
+
+    t->copy = tl_settings_copy(records, TL_COPY_SENDING);
+    own = tl_json_get(t->copy, "sender");
+    t->sender = (struct tl_sender){.name = tl_fact_text(own, "name"),
+                                   .address = tl_fact_text(own, "address"),
+                                   .phone = tl_fact_text(own, "phone"),
+                                   .email = tl_fact_text(own, "email"),
+                                   .hours = tl_fact_text(own, "hours"),
+                                   .contact = tl_fact_text(own, "contact"),
+                                   .pay = tl_fact_text(own, "pay"),
+                                   .pay_url = tl_fact_text(own, "pay_url"),
+                                   .language = "en"};
+    if (t->sender.name == NULL)
+        t->sender = tl_sample_sender;
+}
+
+static void trial_free(struct trial *t)
+{
+    tl_json_free(t->copy);
+    tl_json_free(t->texts);
+}
+
+static enum tl_status sample_add(struct tl_json *previews, const struct tl_wording *wording,
+                                 const struct tl_sample *sample, struct tl_why *why)
+{
+    static const char *const titles[] = {"As a letter", "As an email", "As a text", "As a call"};
+    struct tl_json *facts = tl_sample_facts(sample);
+    struct tl_composed composed;
+    const enum tl_status status = tl_compose(wording, facts, NULL, &composed, why);
+    struct tl_json *row = status == TL_OK ? tl_json_object() : NULL;
+
+    tl_json_free(facts);
+    if (status != TL_OK)
+        return status;
+    tl_json_set_str(row, "title", titles[sample->medium]);
+    tl_json_set(row, "first", tl_json_bool(tl_json_count(previews) == 0));
+    if (composed.subject != NULL)
+        tl_json_set_str(row, "subject", composed.subject);
+    tl_json_set_str(row, "text", composed.text);
+    tl_json_add(previews, row);
+    tl_composed_free(&composed);
+    return TL_OK;
+}
+
+static enum tl_status samples_add(struct tl_json *previews, const struct trial *t,
+                                  const struct tl_wording *wording, struct tl_why *why)
+{
+    static const enum tl_medium media[] = {TL_BY_EMAIL, TL_BY_LETTER, TL_BY_TEXT, TL_BY_VOICE};
+    const struct tl_form_kind *kind = &tl_forms[t->item->form];
+    struct tl_sample sample = {.form = t->item->form,
+                               .language = t->language,
+                               .level = kind->level != 0 ? kind->level : 1,
+                               .consumer = t->item->needs != ANY,
+                               .third_party = t->item->needs != ANY,
+                               .full = true};
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < sizeof media / sizeof media[0] && status == TL_OK; i++) {
+        sample.medium = media[i];
+        if ((kind->media >> media[i] & 1u) != 0)
+            status = sample_add(previews, wording, &sample, why);
+    }
+    return status;
+}
+
+/* `previews` is optional. */
+static enum tl_status trial_run(const struct trial *t, const struct tl_sender *sender,
+                                struct tl_json *previews, struct tl_why *why)
+{
+    struct tl_wording *wording = NULL;
+    enum tl_status status = tl_wording_open_texts(&wording, t->texts, sender, why);
+
+    if (status == TL_OK && previews != NULL)
+        status = samples_add(previews, t, wording, why);
+    tl_wording_close(wording);
+    return status;
+}
+
+/* A sender that lacks what this message states sees it with a made-up one. */
+static void previews_set(struct tl_json *row, const struct trial *t)
+{
+    struct tl_json *previews = tl_json_array();
+    struct tl_why fault = {0};
+    enum tl_status status = trial_run(t, &t->sender, previews, &fault);
+
+    if (status == TL_ERR_USAGE) {
+        tl_json_free(previews);
+        previews = tl_json_array();
+        status = trial_run(t, &tl_sample_sender, previews, &fault);
+    }
+    if (status == TL_OK)
+        tl_json_set(row, "previews", tl_json_keep(previews));
+    else
+        tl_json_set_str(row, "fault", fault.text);
+    tl_json_free(previews);
+}
+
+static enum tl_status draft_put(struct trial *t, const char *text, struct tl_why *why)
+{
+    struct tl_json *values = tl_json_object();
+    struct tl_json *typed = NULL;
+    enum tl_status status;
+
+    tl_json_set_str(values, "text", text);
+    status = tl_typed_values(TL_SETTING_TEMPLATE, values, &typed, why);
+    tl_json_set(t->texts, t->file, tl_json_keep(tl_json_get(typed, "text")));
+    tl_json_free(typed);
+    tl_json_free(values);
+    return status;
+}
+
+enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_template_draft *draft,
+                                   struct tl_json **out, struct tl_why *why)
+{
+    struct tl_records *records = NULL;
+    struct tl_why fault = {0};
+    struct tl_json *row;
+    struct trial t;
+    const char *in_use;
+    enum tl_status status = trial_find(&t, draft->language, draft->name, why);
+
+    if (status == TL_OK)
+        status = tl_settings_records(ws, &records, why);
+    if (status != TL_OK)
+        return status;
+    trial_sender(&t, records);
+    t.texts = own_texts(records, NULL);
+    in_use = tl_json_chars(tl_json_get(t.texts, t.file));
+    row = row_of(t.item);
+    tl_json_set_str(row, "file", t.file);
+    tl_json_set(row, "own", tl_json_bool(is_own(t.texts, t.file)));
+    tl_json_set_str(row, "text",
+                    draft->text != NULL ? draft->text
+                    : in_use != NULL    ? in_use
+                                        : tl_wording_shipped(t.file));
+    if (draft->text != NULL && draft_put(&t, draft->text, &fault) != TL_OK)
+        tl_json_set_str(row, "fault", fault.text);
+    else
+        previews_set(row, &t);
+    trial_free(&t);
+    return tl_settings_result(records, row, out, why);
+}
+
+/* The shipped text is never stored, so that it follows new releases. */
+enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why)
+{
+    const char *text = tl_setting_text(c->typed, "text");
+    struct trial t;
+    const char *in_use;
+    bool reset;
+    enum tl_status status = trial_find(&t, tl_setting_text(c->typed, "language"),
+                                       tl_setting_text(c->typed, "template"), why);
+
+    if (status != TL_OK)
+        return status;
+    reset = tl_setting_text(c->typed, "reset")[0] != '\0' ||
+            strcmp(text, tl_wording_shipped(t.file)) == 0;
+    t.texts = own_texts(c->records, NULL);
+    in_use = tl_json_chars(tl_json_get(t.texts, t.file));
+    if (reset ? in_use != NULL : in_use == NULL || strcmp(in_use, text) != 0)
+        (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s: %s, in %s",
+                       reset ? "Restored the standard wording" : "Edited the wording",
+                       t.item->title, t.language == TL_SPANISH ? "Spanish" : "English");
+    (void)snprintf(c->change->subject, TL_CHANGE_TEXT, "%s", t.file);
+    tl_json_free(t.texts);
+    t.texts = own_texts(c->records, t.file);
+    trial_sender(&t, c->records);
+    if (!reset) {
+        tl_json_set_str(t.texts, t.file, text);
+        tl_json_set_str(c->change->values, "text", text);
+    }
+    status = trial_run(&t, &t.sender, NULL, why);
+    trial_free(&t);
+    if (status != TL_OK && why != NULL)
+        why->field = "text";
+    return status == TL_OK ? TL_OK : TL_ERR_USAGE;
+}

@@ -1,0 +1,112 @@
+/* What all settings share: their keys, the cleaning of typed text, and the records. */
+#include "checks.h"
+
+#include "base/ascii.h"
+#include "base/mem.h"
+#include "records/routine.h"
+#include "workspace/inside.h"
+
+#include "tl/clock.h"
+
+#include <string.h>
+
+#define LINE_BYTES     500u
+#define LINES_BYTES    2000u
+#define TEMPLATE_BYTES (64u << 10)
+
+const char *const *tl_setting_keys(enum tl_setting setting)
+{
+    static const char *const keys[][16] = {
+        [TL_SETTING_SENDER] = {"name", "address", "phone", "pay"},
+        [TL_SETTING_MAIL] = {"from", "smtp", "user", "password", "mailbox", "mailbox_user",
+                             "mailbox_password"},
+        [TL_SETTING_MODE] = {"mode", "test_address"},
+        [TL_SETTING_TEMPLATE] = {"language", "template", "text", "reset"},
+        [TL_SETTING_SCHEDULE] = {"policy", "version", "remind_before_due", "reminders", "call",
+                                 "demand", "demand_deadline", "follow_up_every", "minimum_balance",
+                                 "handoff", "handoff_minimum", "agencies", "commission",
+                                 "charge_off"},
+        [TL_SETTING_TEST_EMAIL] = {"to"},
+        [TL_SETTING_COUNT] = {NULL}};
+
+    return keys[setting];
+}
+
+static enum tl_status clean(struct tl_json *into, const char *key, const char *text,
+                            struct tl_why *why)
+{
+    const bool template = strcmp(key, "text") == 0;
+    const bool lines = template || strcmp(key, "address") == 0 || strcmp(key, "pay") == 0;
+    const bool exact = template || strstr(key, "password") != NULL;
+    const size_t most = template ? TEMPLATE_BYTES : lines ? LINES_BYTES : LINE_BYTES;
+    const struct tl_bytes raw =
+        exact ? tl_bytes_str(text) : tl_trimmed(tl_bytes_str(text), " \t\r\n", " \t\r\n");
+    char *kept = tl_mem_new(raw.len + 1u, 1);
+    bool plain = true;
+    size_t len = 0;
+
+    for (size_t i = 0; i < raw.len; i++) {
+        const uint8_t c = raw.ptr[i] == '\t' && !exact ? ' ' : raw.ptr[i];
+
+        if (c == '\r' && lines && i + 1u < raw.len && raw.ptr[i + 1u] == '\n')
+            continue;
+        plain = plain && c != 0x7f && (c >= ' ' || (lines && c == '\n') || (template && c == '\t'));
+        kept[len++] = (char)c;
+    }
+    tl_json_set_str(into, key, kept);
+    tl_wipe(kept, len);
+    tl_mem_free(kept);
+    if (len > most)
+        return tl_why_field(why, TL_ERR_USAGE, key, "the text is too long: the limit is %zu bytes",
+                            most);
+    if (!plain)
+        return tl_why_field(why, TL_ERR_USAGE, key,
+                            "the text has a character that cannot be printed; type it again");
+    return TL_OK;
+}
+
+enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *values,
+                               struct tl_json **out, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    struct tl_json *typed = tl_json_object();
+
+    for (const char *const *key = tl_setting_keys(setting); *key != NULL && status == TL_OK; key++)
+        status = clean(typed, *key, tl_setting_text(values, *key), why);
+    if (status == TL_OK)
+        *out = typed;
+    else
+        tl_json_free(typed);
+    return status;
+}
+
+enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **records,
+                                   struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_records(ws, records, why);
+
+    if (status == TL_OK && (*records)->apart)
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "the member's records are out of reach, and the settings with them");
+    return status == TL_OK ? tl_changes_need(*records, why) : status;
+}
+
+enum tl_status tl_settings_result(const struct tl_records *records, struct tl_json *tree,
+                                  struct tl_json **out, struct tl_why *why)
+{
+    const enum tl_status status = tl_db_status(records->db, why);
+
+    if (status == TL_OK)
+        *out = tree;
+    else
+        tl_json_free(tree);
+    return status;
+}
+
+bool tl_routine_runs(struct tl_records *records)
+{
+    struct tl_routine_job pulse;
+
+    tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
+    return pulse.period >= (int64_t)(tl_clock_wall_ms() / 1000u);
+}

@@ -1,0 +1,68 @@
+/* occasion.h -- which message is being written, and the list of templates. */
+#ifndef TL_WORDING_OCCASION_H
+#define TL_WORDING_OCCASION_H
+
+#include "compose.h"
+
+enum tl_language { TL_ENGLISH, TL_SPANISH, TL_LANGUAGES };
+enum tl_medium { TL_BY_LETTER, TL_BY_EMAIL, TL_BY_TEXT, TL_BY_VOICE, TL_BY_ATTACHMENT };
+
+/* One template in each language. */
+enum tl_form {
+    TL_FORM_PREDUE,
+    TL_FORM_REMINDER_1,
+    TL_FORM_REMINDER_2,
+    TL_FORM_REMINDER_3,
+    TL_FORM_DEMAND,
+    TL_FORM_OFFER,
+    TL_FORM_VALIDATION,
+    TL_FORM_LEGAL,
+    TL_FORM_CORRECTION,
+    TL_FORM_NOTICE,
+    TL_FORM_DEBIT,
+    TL_FORM_TEXT_PREDUE,
+    TL_FORM_TEXT_REMINDER,
+    TL_FORM_CALL_BUSINESS,
+    TL_FORM_CALL_CONSUMER,
+    TL_FORM_STATEMENT,
+    TL_FORM_COLLECTOR_SUBJECT,
+    TL_FORMS
+};
+
+struct tl_form_kind {
+    const char *file;   /* without folder and ending */
+    const char *step;   /* NULL: it is a part of other messages */
+    const char *amount; /* the name of the amount that it must state; optional */
+    unsigned media;     /* 1 << enum tl_medium */
+    int level;          /* 0: any */
+    bool deadline;      /* it must state pay_by */
+    bool discreet;      /* anybody may see or hear it, so it gets no facts of the debt */
+};
+extern const struct tl_form_kind tl_forms[TL_FORMS];
+extern const char *const tl_language_codes[TL_LANGUAGES];
+extern const char *const tl_medium_names[TL_BY_ATTACHMENT];
+
+struct tl_occasion {
+    const struct tl_json *facts;
+    const struct tl_sender *sender;
+    struct tl_opt_out_ways ways;
+    enum tl_form form;
+    enum tl_medium medium;
+    enum tl_language language;
+    int level;
+    bool consumer;
+    bool third_party;
+    bool collector;
+};
+
+/* tl_occasion_read fills the rest from `facts` and `sender`.  It fails as tl_compose does. */
+TL_MUST_USE enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why);
+/* TL_ERR_USAGE: the sender lacks what this message must state. */
+TL_MUST_USE enum tl_status tl_occasion_check_sender(const struct tl_occasion *o,
+                                                    struct tl_why *why);
+
+/* A text that is there and not empty, or NULL. */
+const char *tl_fact_text(const struct tl_json *object, const char *key);
+bool tl_fact_holds(const struct tl_json *object, const char *key);
+
+#endif

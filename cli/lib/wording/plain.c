@@ -1,0 +1,160 @@
+#include "plain.h"
+
+#include "markup.h"
+#include "spans.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+
+/* One long cell must not push all other rows apart. */
+#define COLUMN_WIDTH_MAX 40u
+
+bool tl_block_is(const struct tl_json *block, const char *type)
+{
+    return strcmp(tl_json_chars(tl_json_get(block, "type")), type) == 0;
+}
+
+/* Appends the cell on one line, and gives its width in characters. */
+static size_t add_cell(struct tl_draft *to, const struct tl_json *cell, bool amounts)
+{
+    struct tl_draft words = {0};
+    size_t width = 0;
+
+    tl_spans_plain(&words, cell);
+    for (const char *c = words.text; *c != '\0'; c++) {
+        if (*c == '\n')
+            tl_draft_add(to, amounts ? " + " : " / ");
+        else
+            tl_draft_put(to, c, 1);
+        width += *c == '\n' ? 3u : ((uint8_t)*c & 0xc0) != 0x80;
+    }
+    tl_mem_free(words.text);
+    return width;
+}
+
+static size_t width_of(const struct tl_json *cell)
+{
+    struct tl_draft unused = {0};
+    const size_t width = add_cell(&unused, cell, false);
+
+    tl_mem_free(unused.text);
+    return width;
+}
+
+static void measure(size_t *widths, const struct tl_json *row)
+{
+    for (size_t i = 0; i < tl_json_count(row); i++) {
+        const size_t width = width_of(tl_json_at(row, i));
+
+        if (width > widths[i] && width <= COLUMN_WIDTH_MAX)
+            widths[i] = width;
+    }
+}
+
+static void pad(struct tl_draft *to, size_t width, size_t until)
+{
+    for (; width < until; width++)
+        tl_draft_add(to, " ");
+}
+
+static void add_row(struct tl_draft *to, const size_t *widths, const struct tl_json *row)
+{
+    for (size_t i = 0; i + 1u < tl_json_count(row); i++) {
+        pad(to, add_cell(to, tl_json_at(row, i), false), widths[i]);
+        tl_draft_add(to, "  ");
+    }
+    if (tl_json_count(row) > 0) {
+        const size_t last = tl_json_count(row) - 1u;
+
+        pad(to, width_of(tl_json_at(row, last)), widths[last]);
+        (void)add_cell(to, tl_json_at(row, last), true);
+        tl_draft_add(to, "\n");
+    }
+}
+
+static void add_table(struct tl_draft *to, const struct tl_json *table)
+{
+    const struct tl_json *rows = tl_json_get(table, "rows");
+    size_t widths[TL_MARKUP_COLUMNS_MAX] = {0};
+
+    measure(widths, tl_json_get(table, "header"));
+    measure(widths, tl_json_get(table, "total"));
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        measure(widths, tl_json_at(rows, i));
+    add_row(to, widths, tl_json_get(table, "header"));
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        add_row(to, widths, tl_json_at(rows, i));
+    add_row(to, widths, tl_json_get(table, "total"));
+}
+
+static void add_line(struct tl_draft *to, const char *before, const struct tl_json *text)
+{
+    if (text == NULL)
+        return;
+    tl_draft_add(to, before);
+    tl_spans_plain(to, text);
+    tl_draft_add(to, "\n");
+}
+
+static void add_lines(struct tl_draft *to, const char *before, const struct tl_json *texts)
+{
+    for (size_t i = 0; i < tl_json_count(texts); i++)
+        add_line(to, before, tl_json_at(texts, i));
+}
+
+static void add_form(struct tl_draft *to, const struct tl_json *form)
+{
+    const struct tl_json *choices = tl_json_get(form, "choices");
+
+    add_line(to, "", tl_json_get(form, "heading"));
+    add_line(to, "", tl_json_get(form, "hint"));
+    for (size_t i = 0; i < tl_json_count(choices); i++) {
+        const struct tl_json *choice = tl_json_at(choices, i);
+
+        add_line(to, tl_json_get(choice, "indent") != NULL ? "    [ ] " : "[ ] ",
+                 tl_json_get(choice, "text"));
+        add_line(to, "    ", tl_json_get(choice, "after"));
+    }
+    add_line(to, "", tl_json_get(form, "reply_label"));
+    add_lines(to, "    ", tl_json_get(form, "reply"));
+}
+
+static void add_block(struct tl_draft *to, const struct tl_json *block)
+{
+    if (to->len > 0)
+        tl_draft_add(to, "\n");
+    if (tl_block_is(block, "table")) {
+        add_table(to, block);
+    } else if (tl_block_is(block, "list")) {
+        add_lines(to, "- ", tl_json_get(block, "items"));
+    } else if (tl_block_is(block, "tear_off")) {
+        add_form(to, block);
+    } else if (tl_block_is(block, "button")) {
+        tl_spans_plain(to, tl_json_get(block, "text"));
+        add_line(to, ": ", tl_json_get(block, "url"));
+    } else {
+        add_line(to, "", tl_json_get(block, "text"));
+    }
+}
+
+static void add_column(struct tl_draft *to, const struct tl_json *blocks)
+{
+    for (size_t i = 0; i < tl_json_count(blocks); i++)
+        add_block(to, tl_json_at(blocks, i));
+}
+
+char *tl_blocks_plain(const struct tl_json *blocks)
+{
+    struct tl_draft text = {0};
+
+    for (size_t i = 0; i < tl_json_count(blocks); i++) {
+        const struct tl_json *block = tl_json_at(blocks, i);
+
+        if (!tl_block_is(block, "columns"))
+            add_block(&text, block);
+        add_column(&text, tl_json_get(block, "left"));
+        add_column(&text, tl_json_get(block, "right"));
+    }
+    return tl_draft_take(&text);
+}

@@ -1,0 +1,168 @@
+/* Loads the templates, and tries a user's with sample facts. */
+#include "wording.h"
+
+#include "files.h"
+#include "html.h"
+#include "postal.h"
+#include "samples.h"
+#include "view.h"
+
+#include "base/mem.h"
+#include "tl/check.h"
+
+#include <string.h>
+
+/* Partials are in the folder of their template, and have its ending. */
+struct shelf {
+    struct tl_wording_files *files;
+    const char *language; /* NULL for HTML */
+};
+
+static bool find(void *host, const char *name, struct tl_template_source *out)
+{
+    const struct shelf *shelf = host;
+    char file[160];
+
+    if (shelf->language != NULL)
+        (void)snprintf(file, sizeof file, "%s/%s.txt", shelf->language, name);
+    else
+        (void)snprintf(file, sizeof file, "%s.html", name);
+    return tl_wording_files_find(shelf->files, file, out);
+}
+
+static enum tl_status load(struct tl_loaded *out, struct shelf *shelf, const char *name,
+                           struct tl_json *take_shape, struct tl_why *why)
+{
+    const struct tl_template_config config = {
+        shelf->language != NULL ? TL_TEMPLATE_TEXT : TL_TEMPLATE_HTML, take_shape, find, shelf};
+    struct tl_template_source source;
+    const bool shipped = find(shelf, name, &source);
+    enum tl_status status;
+
+    TL_CHECK(shipped);
+    out->file = tl_mem_copy(source.file, strlen(source.file));
+    status = tl_template_open(&out->template, &source, &config, why);
+    tl_json_free(take_shape);
+    return status;
+}
+
+static enum tl_status load_all(struct tl_wording *w, struct tl_wording_files *files,
+                               struct tl_why *why)
+{
+    enum tl_status status =
+        load(&w->html, &(struct shelf){files, NULL}, "email", tl_html_shape(), why);
+
+    for (size_t language = 0; language < TL_LANGUAGES; language++)
+        for (size_t form = 0; form < TL_FORMS && status == TL_OK; form++)
+            status =
+                load(&w->form[language][form], &(struct shelf){files, tl_language_codes[language]},
+                     tl_forms[form].file, tl_view_shape(tl_forms[form].discreet), why);
+    return status == TL_OK ? tl_wording_files_all_used(files, why) : status;
+}
+
+static enum tl_status try_sample(const struct tl_wording *w, const struct tl_sample *sample,
+                                 struct tl_why *why)
+{
+    struct tl_json *facts = tl_sample_facts(sample);
+    struct tl_wording stand_in = *w;
+    struct tl_composed composed;
+    enum tl_status status = tl_compose(w, facts, NULL, &composed, why);
+
+    /* This sender cannot send such a message yet, but its template must be right all the same. */
+    if (status == TL_ERR_USAGE) {
+        stand_in.sender = &tl_sample_sender;
+        if (why != NULL)
+            *why = (struct tl_why){0};
+        status = tl_compose(&stand_in, facts, NULL, &composed, why);
+    }
+    if (status == TL_OK)
+        tl_composed_free(&composed);
+    tl_json_free(facts);
+    return status;
+}
+
+static enum tl_status try_samples(const struct tl_wording *w, struct tl_why *why)
+{
+    static const char *const parties[2][2] = {
+        {"a creditor to a business", "an agency to a business"},
+        {"a creditor to a consumer", "a collector"}};
+    struct tl_sample s;
+
+    for (size_t at = 0; tl_sample_at(&at, &s);) {
+        const enum tl_status status = try_sample(w, &s, why);
+
+        if (status != TL_OK)
+            return tl_why_wrap(why, status, "in a sample %s from %s",
+                               s.medium == TL_BY_VOICE ? "call" : tl_medium_names[s.medium],
+                               parties[s.consumer][s.third_party]);
+    }
+    return TL_OK;
+}
+
+static enum tl_status check_sender(const struct tl_sender *sender, struct tl_why *why)
+{
+    struct tl_json *name = tl_typed_line(sender->name);
+    const bool named = name != NULL;
+
+    tl_json_free(name);
+    if (!named)
+        return tl_why_field(why, TL_ERR_USAGE, "name", "the sender has no name");
+    if (sender->pay_url != NULL && strncmp(sender->pay_url, "https://", 8) != 0)
+        return tl_why_field(why, TL_ERR_USAGE, "pay_url",
+                            "the sender's payment link must begin with https://");
+    return TL_OK;
+}
+
+static enum tl_status open_from(struct tl_wording **out, const char *folder,
+                                const struct tl_json *texts, const struct tl_sender *sender,
+                                struct tl_why *why)
+{
+    struct tl_wording *w = tl_mem_new(1, sizeof *w);
+    struct tl_wording_files files = {0};
+    enum tl_status status = check_sender(sender, why);
+
+    w->sender = sender;
+    if (status == TL_OK && folder != NULL)
+        status = tl_wording_files_read(&files, folder, why);
+    if (status == TL_OK && texts != NULL)
+        status = tl_wording_files_take(&files, texts, why);
+    if (status == TL_OK)
+        status = load_all(w, &files, why);
+    if (status == TL_OK && files.count > 0) /* the tests try the shipped ones */
+        status = try_samples(w, why);
+    tl_wording_files_free(&files);
+    if (status == TL_OK)
+        *out = w;
+    else
+        tl_wording_close(w);
+    return status;
+}
+
+enum tl_status tl_wording_open(struct tl_wording **out, const char *folder,
+                               const struct tl_sender *sender, struct tl_why *why)
+{
+    return open_from(out, folder, NULL, sender, why);
+}
+
+enum tl_status tl_wording_open_texts(struct tl_wording **out, const struct tl_json *texts,
+                                     const struct tl_sender *sender, struct tl_why *why)
+{
+    return open_from(out, NULL, texts, sender, why);
+}
+
+static void unload(struct tl_loaded *loaded)
+{
+    tl_template_close(loaded->template);
+    tl_mem_free(loaded->file);
+}
+
+void tl_wording_close(struct tl_wording *wording)
+{
+    if (wording == NULL)
+        return;
+    for (size_t language = 0; language < TL_LANGUAGES; language++)
+        for (size_t form = 0; form < TL_FORMS; form++)
+            unload(&wording->form[language][form]);
+    unload(&wording->html);
+    tl_mem_free(wording);
+}

@@ -1,0 +1,20 @@
+/* wording.h -- the loaded templates. */
+#ifndef TL_WORDING_LOADED_H
+#define TL_WORDING_LOADED_H
+
+#include "occasion.h"
+
+#include "tl/template.h"
+
+struct tl_loaded {
+    struct tl_template *template;
+    char *file;
+};
+
+struct tl_wording {
+    const struct tl_sender *sender;
+    struct tl_loaded form[TL_LANGUAGES][TL_FORMS];
+    struct tl_loaded html;
+};
+
+#endif

@@ -1,0 +1,337 @@
+/* Takes the changes in their order, and answers each. */
+#include "changes.h"
+
+#include "jobs.h"
+
+#include "base/mem.h"
+#include "policy/policy_send.h"
+#include "records/wording.h"
+#include "settings/schedule.h"
+#include "setup/routine.h"
+#include "wording/compose.h"
+#include "workspace/inside.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define ANSWER_WITHIN_S 600
+
+struct changing {
+    const struct tl_changes_host *host;
+    const struct tl_round *round;
+    enum tl_status loaded;
+    struct tl_why broken;
+    char outcome[TL_ROUTINE_TEXT];
+};
+
+/* ---- the copy ---- */
+
+static void text_set(struct tl_json *object, const char *key, const char *text)
+{
+    if (text != NULL)
+        tl_json_set_str(object, key, text);
+}
+
+static struct tl_json *sender_copy(const struct tl_round *round)
+{
+    struct tl_json *letterhead = tl_wording_read(round->records);
+    const struct tl_sender sender = tl_sender_complete(&round->settings->sender, letterhead);
+    const char *const texts[][2] = {{"name", sender.name},   {"address", sender.address},
+                                    {"phone", sender.phone}, {"email", sender.email},
+                                    {"hours", sender.hours}, {"contact", sender.contact},
+                                    {"pay", sender.pay},     {"pay_url", sender.pay_url}};
+    struct tl_json *copy = tl_json_object();
+
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        text_set(copy, texts[i][0], texts[i][1]);
+    tl_json_free(letterhead);
+    return copy;
+}
+
+static struct tl_json *sending_copy(const struct tl_round *round)
+{
+    const struct tl_send_settings *settings = round->settings;
+    const struct tl_email_settings *email = &settings->email;
+    const struct tl_send_rules *rules = &settings->rules;
+    const char *user = email->smtp_access.user;
+    const char *mailbox_user = email->mailbox_access.user;
+    struct tl_json *copy = tl_json_object();
+    char hours[48];
+
+    tl_json_set(copy, "sender", sender_copy(round));
+    text_set(copy, "from", email->from);
+    text_set(copy, "smtp", email->smtp);
+    text_set(copy, "user", user);
+    text_set(copy, "mailbox", email->mailbox);
+    if (mailbox_user != NULL && (user == NULL || strcmp(user, mailbox_user) != 0))
+        text_set(copy, "mailbox_user", mailbox_user);
+    text_set(copy, "mode",
+             !settings->live                  ? "list"
+             : settings->test_address != NULL ? "test"
+                                              : "live");
+    text_set(copy, "test_address", settings->test_address);
+    tl_json_set(copy, "has_password", tl_json_bool(user != NULL));
+    tl_json_set(copy, "letters", tl_json_bool(rules->letters));
+    tl_json_set(copy, "texts", tl_json_bool(tl_provider_has(settings->provider, TL_WAY_TEXTS)));
+    tl_json_set(copy, "voice", tl_json_bool(rules->voice));
+    (void)snprintf(hours, sizeof hours, "%02u:%02u-%02u:%02u", rules->from_min / 60u,
+                   rules->from_min % 60u, rules->to_min / 60u, rules->to_min % 60u);
+    text_set(copy, "hours", hours);
+    return copy;
+}
+
+/* While the settings have an error, the last sound copy stays, with the error. */
+static void copies_keep(const struct changing *c)
+{
+    const struct tl_round *round = c->round;
+    const bool sound = c->loaded == TL_OK;
+    const bool there = tl_file_exists(round->config);
+    struct tl_json *copy = sound   ? sending_copy(round)
+                           : there ? tl_settings_copy(round->records, TL_COPY_SENDING)
+                                   : NULL;
+    struct tl_json *texts = NULL;
+    struct tl_why fault = c->broken;
+    char problem[TL_ROUTINE_TEXT] = "";
+
+    copy = copy != NULL ? copy : tl_json_object();
+    if (sound && round->settings->templates == NULL)
+        texts = tl_json_object();
+    else if (there &&
+             (!sound || tl_wording_texts(round->settings->templates, &texts, &fault) != TL_OK))
+        tl_run_append(problem, "%s", fault.text);
+    if (problem[0] != '\0')
+        tl_json_set_str(copy, "problem", problem);
+    tl_settings_copy_keep(round->records, TL_COPY_SENDING, copy);
+    if (texts != NULL)
+        tl_settings_copy_keep(round->records, TL_COPY_TEMPLATES, texts);
+    tl_json_free(texts);
+    tl_json_free(copy);
+}
+
+static void reload(struct changing *c)
+{
+    c->broken = (struct tl_why){0};
+    c->loaded = c->host->load(c->host->host, &c->broken);
+    copies_keep(c);
+}
+
+/* ---- what changes no file ---- */
+
+static enum tl_status test_send(struct changing *c, const char *to, struct tl_why *why)
+{
+    const struct tl_email words = {
+        .to = to,
+        .subject = "Test email from Tallystick",
+        .text = "This is the test that you asked for under Settings.\n\n"
+                "Your mail server accepts messages from Tallystick. No customer got this one.\n"};
+    struct tl_handoff handoff = {.kind = TL_HANDOFF_DOWN};
+    struct tl_smtp *smtp = NULL;
+    enum tl_status status;
+
+    if (c->round->settings->email.from == NULL || !tl_email_is_address(to))
+        return tl_why_set(why, TL_ERR_USAGE, "a test email needs a mail server and an address");
+    status = tl_smtp_new(&smtp, &c->round->settings->email, why);
+    if (status != TL_OK)
+        return status;
+    tl_staff_email(c->round, smtp, &words, &handoff);
+    tl_smtp_free(smtp);
+    if (handoff.kind != TL_HANDOFF_TAKEN)
+        return tl_why_set(why, TL_ERR_IO, "the test email was not accepted: %s", handoff.detail);
+    tl_run_append(c->outcome, "The mail server accepted it. Look in your inbox, and in spam.");
+    return TL_OK;
+}
+
+static enum tl_status child_failed(const struct tl_run_result *result, struct tl_why *why)
+{
+    const char *error = tl_result_error(result, "text");
+    char cause[200];
+
+    tl_result_cause(cause, sizeof cause, result);
+    return tl_why_set(why, TL_ERR_IO, "%s", error != NULL ? error : cause);
+}
+
+static void count_say(struct changing *c, const struct tl_json *counts)
+{
+    const int64_t waiting = tl_run_number(counts, "waiting");
+    size_t said = 0;
+
+    for (size_t i = 0; i < TL_SENT_KINDS; i++) {
+        const int64_t count = tl_run_number(counts, tl_sent_kinds[i].key);
+
+        if (count > 0)
+            tl_run_append(c->outcome, "%s%" PRId64 " %s%s",
+                          said++ > 0 ? ", " : "Due to go out today: ", count, tl_sent_kinds[i].noun,
+                          tl_run_plural(count));
+    }
+    tl_run_append(c->outcome, said > 0 ? "." : "No message is due to go out today.");
+    if (waiting > 0)
+        tl_run_append(c->outcome, " %" PRId64 " due step%s would wait, or stay with your staff.",
+                      waiting, tl_run_plural(waiting));
+    if (tl_run_text(counts, "held")[0] != '\0')
+        tl_run_append(c->outcome, " Everything would be held for now: %s.",
+                      tl_run_text(counts, "held"));
+}
+
+static enum tl_status count(struct changing *c, struct tl_why *why)
+{
+    struct tl_run_words words = tl_run_words_of("send --dry-run");
+    struct tl_run_result *result;
+    enum tl_status status = TL_OK;
+
+    tl_run_option(&words, "config", c->round->config);
+    result = tl_round_call(c->round, &words, TL_RUN_NO_ROWS);
+    if (tl_result_is_whole(result))
+        count_say(c, result->child.result);
+    else
+        status = child_failed(result, why);
+    tl_result_free(result);
+    return status;
+}
+
+/* ---- the schedule ---- */
+
+struct moves {
+    int64_t moved;
+    int64_t denied;
+    char reason[TL_WHY_MAX];
+};
+
+static void move_see(void *host, const char *list, const struct tl_json *row)
+{
+    struct moves *m = host;
+
+    if (strcmp(list, "versions") == 0)
+        m->moved += tl_run_number(row, "moved");
+    if (strcmp(list, "denials") == 0) {
+        m->denied += tl_run_number(row, "cases");
+        (void)snprintf(m->reason, sizeof m->reason, "%s", tl_run_text(row, "reason"));
+    }
+}
+
+static enum tl_status cases_move(struct changing *c, const char *policy, struct tl_why *why)
+{
+    struct tl_run_words words = tl_run_words_of("policy move --yes");
+    struct moves m = {.moved = 0};
+    struct tl_run_result *result;
+    enum tl_status status = TL_OK;
+
+    if (policy[0] == '-')
+        return tl_why_set(why, TL_ERR_USAGE, "the schedule's name begins with a hyphen");
+    tl_run_word(&words, "%s", policy);
+    result = tl_round_call(c->round, &words, (struct tl_rows_visitor){move_see, &m});
+    if (!tl_result_is_whole(result) && m.denied == 0) {
+        status = child_failed(result, why);
+        status = tl_result_may_pass(result) ? TL_ERR_UNREACHABLE : status;
+    }
+    tl_result_free(result);
+    tl_run_append(c->outcome, "New debts and %" PRId64 " open debt%s now follow it.", m.moved,
+                  tl_run_plural(m.moved));
+    if (m.denied > 0)
+        tl_run_append(c->outcome, " The old schedule stays for %" PRId64 ": %s.", m.denied,
+                      m.reason);
+    return status;
+}
+
+static enum tl_status schedule_change(struct changing *c, const struct tl_json *values,
+                                      struct tl_why *why)
+{
+    struct tl_workspace *ws = c->host->ws;
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    struct tl_submitted_counts counts;
+    bool published = false;
+    enum tl_status status = tl_schedule_next(ws, values, policy, &published, why);
+
+    if (status == TL_OK && !published)
+        status = tl_why_wrap(why, tl_policy_send(ws->client, policy, &counts, why),
+                             "the ledger did not accept the schedule");
+    if (status == TL_OK)
+        status = tl_why_wrap(why, cases_move(c, policy->name, why),
+                             "new debts follow the new schedule, but open debts were not moved");
+    tl_mem_free(policy);
+    return status;
+}
+
+/* ---- one change ---- */
+
+static bool is_in_files(enum tl_setting setting)
+{
+    return setting == TL_SETTING_SENDER || setting == TL_SETTING_MAIL ||
+           setting == TL_SETTING_MODE || setting == TL_SETTING_TEMPLATE;
+}
+
+static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
+{
+    char dir[TL_PATH_MAX];
+    enum tl_status status;
+
+    (void)snprintf(dir, sizeof dir, "%.*s",
+                   (int)(strrchr(c->round->config, '/') - c->round->config), c->round->config);
+    status = tl_routine_setup_plain(dir, why);
+    reload(c);
+    return status;
+}
+
+static enum tl_status carry_out(struct changing *c, const struct tl_setting_change *change,
+                                struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    if (change->values == NULL || change->setting > TL_SETTING_COUNT)
+        return tl_why_set(why, TL_ERR_CORRUPT, "the request cannot be read; make the change again");
+    if (tl_round_now_s() - change->at_s > TL_SETTING_WAIT_S)
+        return tl_why_set(why, TL_ERR_REFUSED,
+                          "it waited for more than a day; make the change again");
+    if (!tl_file_exists(c->round->config))
+        status = settings_begin(c, why);
+    if (status == TL_OK && is_in_files(change->setting)) {
+        status = tl_settings_rewrite(c->round, change, why);
+        reload(c);
+        return status;
+    }
+    if (status != TL_OK)
+        return status;
+    if (c->loaded != TL_OK)
+        return tl_why_set(why, TL_ERR_USAGE, "the settings have an error: %s", c->broken.text);
+    if (change->setting == TL_SETTING_SCHEDULE)
+        return schedule_change(c, change->values, why);
+    return change->setting == TL_SETTING_COUNT
+               ? count(c, why)
+               : test_send(c, tl_setting_text(change->values, "to"), why);
+}
+
+/* A schedule waits for a node that is down.  The changes after it go on: one may turn sending off.
+ */
+static void take(void *host, const struct tl_setting_change *change)
+{
+    struct changing *c = host;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (tl_stop_asked())
+        return;
+    tl_round_pulse(c->round, ANSWER_WITHIN_S);
+    c->outcome[0] = '\0';
+    status = carry_out(c, change, &why);
+    if (change->setting == TL_SETTING_SCHEDULE &&
+        (status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL)) {
+        tl_warning("a change of the schedule waits: %s", why.text);
+        return;
+    }
+    if (status != TL_OK) {
+        c->outcome[0] = '\0';
+        tl_run_append(c->outcome, "%s", why.text);
+    }
+    tl_change_end(c->round->records, change->reference, status == TL_OK, c->outcome);
+    if (change->setting <= TL_SETTING_SCHEDULE)
+        tl_note("settings: a change by the staff %s", status == TL_OK ? "is in force" : "failed");
+}
+
+enum tl_status tl_job_changes(const struct tl_changes_host *host, struct tl_why *why)
+{
+    struct changing c = {.host = host, .round = host->round};
+
+    reload(&c);
+    tl_changes_waiting(c.round->records, take, &c);
+    *why = c.broken;
+    return c.loaded;
+}

@@ -1,0 +1,45 @@
+/* The routes under /settings, and its overview. */
+#include "shared.h"
+
+#include "pages/areas.h"
+
+static void overview(struct tl_page *page)
+{
+    struct tl_json *shown = tl_settings_frame(page, "overview");
+    struct tl_json *changes = NULL;
+    struct tl_json *rows;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    rows = tl_json_array();
+    status = tl_settings_changes(page->ws, &changes, &why);
+    for (size_t i = 0; i < tl_json_count(changes); i++)
+        tl_json_add(rows, tl_change_words(tl_json_at(changes, i)));
+    tl_json_set(page->data, "changes", rows);
+    tl_json_set(page->data, "any", tl_json_bool(tl_json_count(changes) > 0));
+    tl_json_set(page->data, tl_settings_word(shown, "mode"), tl_json_bool(true));
+    if (status == TL_OK)
+        tl_page_show(page, "settings/overview", "Settings");
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_json_free(changes);
+    tl_json_free(shown);
+}
+
+#define TEMPLATE "/settings/templates/{language}/{template}"
+
+const struct tl_page_route tl_settings_routes[] = {
+    {"GET", "/settings", overview, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/sending", tl_sending_page, TL_CAN_MANAGE, 0},
+    {"POST", "/settings/sending/sender", tl_sender_post, TL_CAN_MANAGE, 0},
+    {"POST", "/settings/sending/mail", tl_mail_post, TL_CAN_ADMIN, 0},
+    {"POST", "/settings/sending/test", tl_test_email_post, TL_CAN_MANAGE, 0},
+    {"POST", "/settings/sending/mode", tl_mode_post, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/schedule", tl_schedule_page, TL_CAN_MANAGE, 0},
+    {"POST", "/settings/schedule", tl_schedule_post, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/templates", tl_templates_page, TL_CAN_MANAGE, 0},
+    {"GET", TEMPLATE, tl_template_page, TL_CAN_MANAGE, 0},
+    {"POST", TEMPLATE, tl_template_post, TL_CAN_MANAGE, 0},
+    {.method = NULL}};

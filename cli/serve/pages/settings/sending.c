@@ -1,0 +1,137 @@
+/* The sender, the mail server, a test email and the mode. */
+#include "shared.h"
+
+#include "base/email_address.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define HERE "/settings/sending"
+
+/* After an error, the form that was sent has what was typed.  No password is ever shown. */
+static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked, int sent)
+{
+    struct tl_json *form = tl_json_object();
+    const char *mode =
+        sent == TL_SETTING_MODE ? tl_page_exact(page, "mode") : tl_settings_word(asked, "mode");
+
+    for (int setting = TL_SETTING_SENDER; setting <= TL_SETTING_MODE; setting++)
+        for (const char *const *key = tl_setting_keys((enum tl_setting)setting); *key != NULL;
+             key++)
+            if (strstr(*key, "password") == NULL)
+                tl_json_set_str(form, *key,
+                                setting == sent ? tl_page_exact(page, *key)
+                                                : tl_settings_word(asked, *key));
+    if (tl_settings_word(form, "test_address")[0] == '\0' && tl_email_is_address(page->me.login))
+        tl_json_set_str(form, "test_address", page->me.login);
+    tl_json_set(form,
+                strcmp(mode, "live") == 0   ? "live"
+                : strcmp(mode, "test") == 0 ? "test"
+                                            : "list",
+                tl_json_bool(true));
+    return form;
+}
+
+static struct tl_json *minute_of(const char *text)
+{
+    return tl_say_minute((int32_t)(strtol(text, NULL, 10) * 60 + strtol(text + 3, NULL, 10)));
+}
+
+static void state_set(struct tl_page *page, const struct tl_json *shown)
+{
+    const char *hours = tl_settings_word(shown, "hours");
+
+    tl_json_set(page->data, "now", tl_json_keep(shown));
+    tl_json_set(page->data, tl_settings_word(shown, "mode"), tl_json_bool(true));
+    if (strlen(hours) == 11) {
+        tl_json_set(page->data, "opens", minute_of(hours));
+        tl_json_set(page->data, "closes", minute_of(hours + 6));
+    }
+}
+
+static void show(struct tl_page *page, int sent)
+{
+    struct tl_json *shown = tl_settings_frame(page, "sending");
+
+    if (shown == NULL)
+        return;
+    state_set(page, shown);
+    tl_json_set(page->data, "form", form_of(page, tl_json_get(shown, "asked"), sent));
+    if (tl_email_is_address(page->me.login))
+        tl_json_set_str(page->data, "my_address", page->me.login);
+    if (tl_last_change_set(page, "last_sender", TL_SETTING_SENDER, NULL) &&
+        tl_last_change_set(page, "last_mail", TL_SETTING_MAIL, NULL) &&
+        tl_last_change_set(page, "last_test", TL_SETTING_TEST_EMAIL, NULL) &&
+        tl_last_change_set(page, "last_mode", TL_SETTING_MODE, NULL))
+        tl_page_show(page, "settings/sending", "Sending settings");
+    tl_json_free(shown);
+}
+
+void tl_sending_page(struct tl_page *page)
+{
+    show(page, -1);
+}
+
+static void post(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
+                 const char *done)
+{
+    if (tl_change_tell(page, setting, take_values, done))
+        tl_page_go(page, HERE);
+    else
+        show(page, (int)setting);
+}
+
+void tl_sender_post(struct tl_page *page)
+{
+    post(page, TL_SETTING_SENDER, tl_form_values(page, TL_SETTING_SENDER),
+         "Your business's details are saved.");
+}
+
+void tl_mail_post(struct tl_page *page)
+{
+    post(page, TL_SETTING_MAIL, tl_form_values(page, TL_SETTING_MAIL),
+         "The mail server is saved. Send a test email to try it.");
+}
+
+void tl_test_email_post(struct tl_page *page)
+{
+    struct tl_json *values = tl_form_values(page, TL_SETTING_TEST_EMAIL);
+
+    if (tl_email_is_address(page->me.login))
+        tl_json_set_str(values, "to", page->me.login);
+    post(page, TL_SETTING_TEST_EMAIL, values, "The test email is on its way.");
+}
+
+static void live_offer(struct tl_page *page)
+{
+    struct tl_json *count = NULL;
+    struct tl_json *shown;
+
+    if (!tl_change_ask(page, TL_SETTING_COUNT, tl_json_object(), &count)) {
+        show(page, TL_SETTING_MODE);
+        return;
+    }
+    shown = tl_settings_frame(page, "sending");
+    if (shown != NULL) {
+        state_set(page, shown);
+        tl_json_set(page->data, "count", tl_json_keep(tl_json_get(count, "outcome")));
+        tl_page_show(page, "settings/live", "Go live");
+    }
+    tl_json_free(shown);
+    tl_json_free(count);
+}
+
+void tl_mode_post(struct tl_page *page)
+{
+    const char *mode = tl_page_value(page, "mode");
+    const bool live = mode != NULL && strcmp(mode, "live") == 0;
+
+    if (live && tl_page_value(page, "confirm") == NULL)
+        live_offer(page);
+    else
+        post(page, TL_SETTING_MODE, tl_form_values(page, TL_SETTING_MODE),
+             live ? "Sending is live. Customers get messages as they fall due."
+             : mode != NULL && strcmp(mode, "test") == 0
+                 ? "Every message now goes to the test address."
+                 : "Sending is off.");
+}

@@ -1,0 +1,110 @@
+#include "shared.h"
+
+/* The routine answers within a second, unless it is in a long job or waits for a mail server. */
+#define ANSWER_WAIT_MS 10000u
+
+const char *tl_settings_word(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
+{
+    struct tl_json *shown = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_settings_show(page->ws, &shown, &why);
+    struct tl_json *tabs;
+    struct tl_json *routine;
+
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return NULL;
+    }
+    tabs = tl_json_object();
+    routine = tl_json_object();
+    tl_json_set(tabs, tab, tl_json_bool(true));
+    tl_json_set(routine, "runs", tl_json_keep(tl_json_get(shown, "runs")));
+    tl_json_set(routine, "known", tl_json_keep(tl_json_get(shown, "known")));
+    tl_json_set(routine, "problem", tl_json_keep(tl_json_get(shown, "problem")));
+    tl_json_set(page->data, "tab", tabs);
+    tl_json_set(page->data, "routine", routine);
+    return shown;
+}
+
+struct tl_json *tl_change_words(const struct tl_json *change)
+{
+    static const char *const kept[] = {"by", "what", "waiting", "done", "failed"};
+    struct tl_json *words = change != NULL ? tl_json_object() : NULL;
+    int64_t at_s = 0;
+
+    if (words == NULL)
+        return NULL;
+    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+        tl_json_set(words, kept[i], tl_json_keep(tl_json_get(change, kept[i])));
+    (void)tl_json_number(tl_json_get(change, "at_s"), &at_s);
+    tl_json_set(words, "when", tl_say_time(at_s));
+    if (tl_json_get(change, "outcome") != NULL)
+        tl_json_set(words, "outcome", tl_say_sentence(tl_settings_word(change, "outcome")));
+    return words;
+}
+
+bool tl_last_change_set(struct tl_page *page, const char *key, enum tl_setting setting,
+                        const char *subject)
+{
+    struct tl_json *change = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_setting_last(page->ws, setting, subject, &change, &why);
+
+    tl_json_set(page->data, key, tl_change_words(change));
+    tl_json_free(change);
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+struct tl_json *tl_form_values(struct tl_page *page, enum tl_setting setting)
+{
+    struct tl_json *values = tl_json_object();
+
+    for (const char *const *key = tl_setting_keys(setting); *key != NULL; key++)
+        tl_json_set_str(values, *key, tl_page_exact(page, *key));
+    return values;
+}
+
+bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
+                   struct tl_json **change)
+{
+    const struct tl_setting_request request = {.setting = setting,
+                                               .values = take_values,
+                                               .reference = tl_page_ref(page),
+                                               .staff = page->me.id,
+                                               .name = page->me.name,
+                                               .wait_ms = ANSWER_WAIT_MS};
+    struct tl_why why = {0};
+    const enum tl_status status = tl_setting_ask(page->ws, &request, change, &why);
+
+    tl_json_free(take_values);
+    if (status != TL_OK)
+        tl_page_error_of(page, status, &why);
+    return status == TL_OK;
+}
+
+bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
+                    const char *done)
+{
+    struct tl_json *change = NULL;
+    const char *outcome;
+
+    if (!tl_change_ask(page, setting, take_values, &change))
+        return false;
+    outcome = tl_settings_word(change, "outcome");
+    if (change == NULL)
+        tl_page_notice(page, "nothing was changed");
+    else if (tl_json_get(change, "done") != NULL)
+        tl_page_notice(page, "%s%s%s", done, outcome[0] != '\0' ? " " : "", outcome);
+    else
+        tl_page_warn(page, "your request is saved, but not carried out yet. Reload this page "
+                           "later to see how it went");
+    tl_json_free(change);
+    return true;
+}

@@ -1,0 +1,43 @@
+/* shared.h -- what the pages under /settings have in common, and their handlers. */
+#ifndef TL_SERVE_SETTINGS_SHARED_H
+#define TL_SERVE_SETTINGS_SHARED_H
+
+#include "web/page.h"
+#include "web/words.h"
+
+#include "tl/settings.h"
+
+/* tl_settings_frame sets `tab` and `routine`, and gives the caller what tl_settings_show does.
+ * NULL: it failed, and the page says so. */
+struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab);
+/* The caller's copy of a change (tl/settings.h) for settings/parts/change.  Accepts NULL. */
+struct tl_json *tl_change_words(const struct tl_json *change);
+/* Sets `key` to the last change, if there is one.  False: it failed, and the page says so. */
+bool tl_last_change_set(struct tl_page *page, const char *key, enum tl_setting setting,
+                        const char *subject);
+/* The caller's object of a setting's values, as the form has them. */
+struct tl_json *tl_form_values(struct tl_page *page, enum tl_setting setting);
+/* Asks for a change with those values, and takes them.  *change is the caller's, or NULL if nothing
+ * differs.  False: the page has the error, and must show its form again. */
+bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
+                   struct tl_json **change);
+/* The same, and says what happened.  `done` is the sentence for a change that is in force. */
+bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
+                    const char *done);
+/* A text of an object, or "". */
+const char *tl_settings_word(const struct tl_json *object, const char *key);
+
+void tl_sending_page(struct tl_page *page);
+void tl_sender_post(struct tl_page *page);
+void tl_mail_post(struct tl_page *page);
+void tl_test_email_post(struct tl_page *page);
+void tl_mode_post(struct tl_page *page);
+
+void tl_schedule_page(struct tl_page *page);
+void tl_schedule_post(struct tl_page *page);
+
+void tl_templates_page(struct tl_page *page);
+void tl_template_page(struct tl_page *page);
+void tl_template_post(struct tl_page *page);
+
+#endif

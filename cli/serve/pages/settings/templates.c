@@ -1,0 +1,73 @@
+/* The list of templates, and the editor of one. */
+#include "shared.h"
+
+#include <string.h>
+
+void tl_templates_page(struct tl_page *page)
+{
+    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_json *groups = NULL;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    status = tl_templates_list(page->ws, &groups, &why);
+    tl_json_set(page->data, "groups", groups);
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+    else if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, NULL))
+        tl_page_show(page, "settings/templates", "Templates");
+}
+
+/* `text` is NULL for the one in use.  After a failed save, the page has its error already. */
+static void edit(struct tl_page *page, const char *text, bool has_error)
+{
+    const struct tl_template_draft draft = {tl_page_exact(page, "language"),
+                                            tl_page_exact(page, "template"), text};
+    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_json *item = NULL;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    status = tl_template_preview(page->ws, &draft, &item, &why);
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    if (tl_json_get(item, "fault") != NULL && text == NULL)
+        tl_page_warn(page, "%s", tl_settings_word(item, "fault"));
+    else if (tl_json_get(item, "fault") != NULL && !has_error)
+        tl_page_error(page, "text", "%s", tl_settings_word(item, "fault"));
+    tl_json_set(page->data, "item", item);
+    tl_json_set_str(page->data, "language", draft.language);
+    tl_json_set(page->data, "spanish", tl_json_bool(strcmp(draft.language, "es") == 0));
+    tl_json_set(page->data, "unsaved", tl_json_bool(text != NULL));
+    if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_settings_word(item, "file")))
+        tl_page_show(page, "settings/template", tl_settings_word(item, "title"));
+}
+
+void tl_template_page(struct tl_page *page)
+{
+    edit(page, NULL, false);
+}
+
+void tl_template_post(struct tl_page *page)
+{
+    const bool reset = tl_page_value(page, "reset") != NULL;
+    const char *text = reset ? NULL : tl_page_exact(page, "text");
+
+    if (!reset && tl_page_value(page, "save") == NULL)
+        edit(page, text, false);
+    else if (tl_change_tell(page, TL_SETTING_TEMPLATE, tl_form_values(page, TL_SETTING_TEMPLATE),
+                            reset ? "The standard wording is back."
+                                  : "The wording is saved. The next messages use it."))
+        tl_page_go(page, "/settings/templates/%s/%s", tl_page_exact(page, "language"),
+                   tl_page_exact(page, "template"));
+    else
+        edit(page, text, true);
+}
