@@ -29,6 +29,8 @@
 #define TL_TESTED      "test"
 /* For a WHERE clause: it reached the person, or may have. */
 #define TL_COUNTS " state NOT IN ('unsent', 'test', 'bounced', 'undelivered')"
+/* Likewise: it left, or is a letter that was written. */
+#define TL_WENT_OUT " state NOT IN ('unsent', 'test', 'unclear')"
 /* The beginning of the `detail` of a message that the ledger did not take without fault. */
 #define TL_FLAGGED "the ledger: "
 /* The same of one that a server put off, of a letter that news has overtaken, and of such a letter
@@ -38,6 +40,9 @@
 #define TL_PULLED   "pulled: "
 /* Why a step waits that is claimed. */
 #define TL_GONE_OUT "it was exported or handed over, and has no result yet"
+/* The same of one that a pass only listed or tested. */
+#define TL_NOT_LIVE  "it would go out, but sending is not live"
+#define TL_TO_TESTER "it went to the test address"
 
 struct tl_journal_row {
     char id[TL_MESSAGE_ID_TEXT];

@@ -254,6 +254,7 @@ enum tl_status tl_letters_end(struct tl_workspace *ws, const struct tl_batch_req
         rows.item[i].ended_on = day;
         tl_journal_move(&given, &rows.item[i], states[request->end]);
     }
+    tl_letter_files_drop(records);
     if (request->end == TL_LETTERS_CANCELED)
         tl_journal_wake(records, true);
     if (count != NULL)
@@ -296,6 +297,7 @@ enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,
                        rows.item[i].detail + strlen(TL_OUTDATED));
         tl_journal_move(&given, &letter, TL_UNSENT);
     }
+    tl_letter_files_drop(records);
     tl_journal_wake(records, true);
     tl_mem_free(rows.item);
     return tl_given_end(&given, why);

@@ -187,24 +187,36 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
     const bool of_case = filter->case_name.name != NULL;
     const char *state = filter->state != NULL ? filter->state : "";
     struct listing l = {.ws = ws, .sink = sink, .why = why};
-    struct tl_cell cells[4] = {tl_cell_int(of_case || state[0] != '\0' ? TL_DATE_MIN : tl_today()),
+    const bool unclear = strcmp(state, TL_UNCLEAR) == 0;
+    size_t count = of_case ? 4 : 3;
+    char sql[512];
+    struct tl_cell cells[6] = {tl_cell_int(of_case || state[0] != '\0' ? TL_DATE_MIN : tl_today()),
                                tl_cell_text(state), tl_cell_text(state)};
     char hex[2u * TL_ID_BYTES + 1u];
     struct tl_id id = {{0}};
 
     if (filter->state != NULL && !is_state(state))
         return tl_why_field(why, TL_ERR_USAGE, "state", "unknown state '%.40s'", state);
+    if (filter->skip != 0 && filter->newest == 0)
+        return tl_why_field(why, TL_ERR_USAGE, "skip", "only a list of the newest can skip some");
     l.status = of_case ? tl_workspace_case(ws, &filter->case_name, &id, why) : TL_OK;
     if (l.status != TL_OK || begin(&l, &tl_message_log_shape) != TL_OK)
         return l.status;
     if (filter->since.given)
         cells[0] = tl_cell_int(filter->since.days);
     cells[3] = tl_cell_case(hex, &id);
-    tl_db_each(l.records->db,
-               of_case ? TL_JOURNAL_SELECT FILTERED " AND id IN (SELECT message FROM message_case"
-                                                    " WHERE case_id = ?) ORDER BY time_s, id"
-                       : TL_JOURNAL_SELECT FILTERED " ORDER BY time_s, id",
-               cells, of_case ? 4 : 3, &(struct tl_db_visitor){emit_message, &l});
+    if (filter->newest > 0) {
+        cells[count++] = tl_cell_int(filter->newest);
+        cells[count++] = tl_cell_int((int64_t)(filter->skip & INT32_MAX));
+    }
+    /* An unclear message is never on the ledger, and an index has those that are not. */
+    (void)snprintf(sql, sizeof sql, TL_JOURNAL_SELECT FILTERED "%s%s ORDER BY %s",
+                   of_case ? " AND id IN (SELECT message FROM message_case WHERE case_id = ?)" : "",
+                   unclear ? " AND state <> recorded AND state = '" TL_UNCLEAR "'" : "",
+                   filter->newest == 0 ? "time_s, id"
+                   : unclear           ? "time_s DESC, id LIMIT ? OFFSET ?"
+                                       : "day DESC, time_s DESC, id DESC LIMIT ? OFFSET ?");
+    tl_db_each(l.records->db, sql, cells, count, &(struct tl_db_visitor){emit_message, &l});
     return end(&l);
 }
 
@@ -293,17 +305,24 @@ static bool emit_pulled(void *host, const struct tl_db_row *found)
 enum tl_status tl_letters_pull(struct tl_workspace *ws, const char *batch, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct listing l = {.ws = ws, .sink = sink, .why = why};
     char name[TL_MESSAGE_TRACKING];
+    const enum tl_status status = tl_letters_withdraw(ws, batch, name, why);
 
-    l.status = tl_letters_withdraw(ws, batch, name, why);
-    if (l.status != TL_OK || begin(&l, &tl_letters_pull_shape) != TL_OK)
+    return status == TL_OK ? tl_letters_pulled(ws, name, sink, why) : status;
+}
+
+enum tl_status tl_letters_pulled(struct tl_workspace *ws, const char *batch, struct tl_sink *sink,
+                                 struct tl_why *why)
+{
+    struct listing l = {.ws = ws, .sink = sink, .why = why};
+
+    if (begin(&l, &tl_letters_pull_shape) != TL_OK)
         return l.status;
     tl_db_each(l.records->db,
                "SELECT m.id, (SELECT max(d.place) FROM letter_debt d WHERE d.message = m.id) AS"
                " place, m.sealed, m.case_id, m.detail FROM message m WHERE m.tracking <> '' AND"
                " m.tracking = ? AND m.detail LIKE '" TL_PULLED "%' ORDER BY 2",
-               (const struct tl_cell[]){tl_cell_text(name)}, 1,
+               (const struct tl_cell[]){tl_cell_text(batch)}, 1,
                &(struct tl_db_visitor){emit_pulled, &l});
     return end(&l);
 }

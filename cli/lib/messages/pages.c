@@ -197,9 +197,8 @@ static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage,
 
 static enum tl_status note_all(struct page *g, struct tl_why *why)
 {
-    static const char *const unsent[] = {[TL_SEND_LIST] =
-                                             "it would go out, but sending is not live",
-                                         [TL_SEND_TEST] = "it went to the test address"};
+    static const char *const unsent[] = {
+        [TL_SEND_LIST] = TL_NOT_LIVE, [TL_SEND_TEST] = TL_TO_TESTER};
     const enum tl_send_mode mode = g->p->request->mode;
 
     if (g->p->request->dry_run)

@@ -108,6 +108,9 @@ TL_MUST_USE enum tl_status tl_letters_review(struct tl_workspace *ws, struct tl_
 TL_MUST_USE enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,
                                                char name[TL_MESSAGE_TRACKING], struct tl_why *why);
 
+/* letter_files.c.  In a transaction, deletes the PDFs of batches that wait no longer. */
+void tl_letter_files_drop(struct tl_records *records);
+
 /* ledger.c.  It adds to *flagged what the ledger did not take without fault. */
 TL_MUST_USE enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *flagged,
                                             struct tl_why *why);

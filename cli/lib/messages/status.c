@@ -11,6 +11,11 @@
 
 #define REASONS_MAX "20"
 #define RECENT_DAYS 7
+#define UNCLEAR     "SELECT count(*) FROM message WHERE state <> recorded AND state = 'unclear'"
+#define BATCHES                                                                                    \
+    "SELECT tracking, count(*) AS letters, min(day) AS day, count(CASE WHEN detail"                \
+    " LIKE '" TL_OUTDATED "%' THEN 1 END) AS outdated FROM message WHERE state <>"                 \
+    " recorded AND state = '" TL_PRINTED "' GROUP BY tracking ORDER BY 3, 1"
 
 static const struct tl_column columns[] = {TL_COLUMN("topic", "topic", WORD, .rank = 3),
                                            TL_COLUMN("count", "count", NUMBER, .rank = 2),
@@ -138,8 +143,8 @@ static void add_needs(struct telling *t)
         {"replies", "SELECT count(*) FROM inbound WHERE handled_s IS NULL AND customer = ''",
          "reply matches no message that was sent, so reminders may go on until a person acts.",
          "replies match no message that was sent, so reminders may go on until a person acts."},
-        {"unclear", "SELECT count(*) FROM message WHERE state <> recorded AND state = 'unclear'",
-         "message may or may not have left.", "messages may or may not have left."},
+        {"unclear", UNCLEAR, "message may or may not have left.",
+         "messages may or may not have left."},
         {"flagged", "SELECT count(*) FROM message WHERE day > ? AND detail LIKE '" TL_FLAGGED "%'",
          "message of the last 7 days was denied or flagged by the ledger.",
          "messages of the last 7 days were denied or flagged by the ledger."}};
@@ -148,18 +153,12 @@ static void add_needs(struct telling *t)
     add_holds(t);
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
-    tl_db_each(t->records->db,
-               "SELECT tracking, count(*) AS letters, min(day) AS day, count(CASE WHEN detail"
-               " LIKE '" TL_OUTDATED "%' THEN 1 END) AS outdated FROM message WHERE state <>"
-               " recorded AND state = '" TL_PRINTED "' GROUP BY tracking ORDER BY 3, 1",
-               NULL, 0, &(struct tl_db_visitor){add_batch, t});
+    tl_db_each(t->records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){add_batch, t});
     add_waits(t);
     t->needs_person = false;
 }
 
-#define TODAY(way)                                                                                 \
-    "SELECT count(*) FROM message WHERE day = ? AND way = " #way " AND state NOT IN ('unsent',"    \
-    " 'test', 'unclear')"
+#define TODAY(way) "SELECT count(*) FROM message WHERE day = ? AND way = " #way " AND" TL_WENT_OUT
 _Static_assert(TL_WAY_LETTERS == 0 && TL_WAY_EMAIL == 2 && TL_WAY_TEXTS == 3 && TL_WAY_VOICE == 4 &&
                    TL_INBOUND_OPT_OUT == 2,
                "the records store these numbers");
@@ -227,5 +226,74 @@ enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink, str
     if (status == TL_OK)
         return tl_emit(sink, &tl_send_status_shape, &t.rows, why);
     tl_json_free(t.rows);
+    return status;
+}
+
+/* ---- for programs ---- */
+
+static bool take_batch(void *batches, const struct tl_db_row *row)
+{
+    struct tl_json *batch = tl_json_object();
+    char day[11];
+
+    tl_date_text(day, (int32_t)row->cell[2].number);
+    tl_json_set(batch, "batch", tl_json_text(row->cell[0].bytes));
+    tl_json_set_int(batch, "letters", row->cell[1].number);
+    tl_json_set_str(batch, "day", day);
+    tl_json_set_int(batch, "outdated", row->cell[3].number);
+    tl_json_add(batches, batch);
+    return true;
+}
+
+static void note_file(struct tl_records *records, const struct tl_json *row)
+{
+    struct tl_json *batch = tl_json_keep(row);
+    const struct tl_cell name = tl_cell_text(tl_json_chars(tl_json_get(row, "batch")));
+
+    tl_json_set(batch, "has_file",
+                tl_json_bool(tl_db_number(records->db, "SELECT 1 FROM letter_file WHERE batch = ?",
+                                          &name, 1, 0) != 0));
+    tl_json_free(batch);
+}
+
+static void set_named(struct tl_records *records, struct tl_json *state, const char *name,
+                      const char *time_key, const char *text_key)
+{
+    const int64_t time_s = tl_sender_number(records, name);
+    char text[512];
+
+    tl_moment_text(text, time_s, tl_local_offset_min(time_s));
+    if (time_key != NULL && time_s != 0)
+        tl_json_set_str(state, time_key, text);
+    tl_sender_text(records, name, text, sizeof text);
+    if (text_key != NULL && text[0] != '\0')
+        tl_json_set_str(state, text_key, text);
+}
+
+enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *batches;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+
+    *out = NULL;
+    if (status != TL_OK)
+        return status;
+    *out = tl_json_object();
+    batches = tl_json_array();
+    set_named(records, *out, "pass", "pass_at", "mode");
+    set_named(records, *out, "stopped", "paused_at", NULL);
+    set_named(records, *out, "held", NULL, "held");
+    tl_json_set_int(*out, "unclear", tl_db_number(records->db, UNCLEAR, NULL, 0, 0));
+    tl_db_each(records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){take_batch, batches});
+    for (size_t i = 0; i < tl_json_count(batches); i++)
+        note_file(records, tl_json_at(batches, i));
+    tl_json_set(*out, "batches", batches);
+    status = tl_db_status(records->db, why);
+    if (status != TL_OK) {
+        tl_json_free(*out);
+        *out = NULL;
+    }
     return status;
 }

@@ -53,7 +53,9 @@ static const char *const steps[] = {
     "CREATE TABLE letter_debt (message TEXT NOT NULL, case_id TEXT NOT NULL, place INTEGER NOT "
     "NULL,"
     " owed_minor INTEGER NOT NULL, paid_minor INTEGER NOT NULL, marks INTEGER NOT NULL,"
-    " PRIMARY KEY (message, case_id));"};
+    " PRIMARY KEY (message, case_id));",
+    "CREATE INDEX message_newest ON message (day, time_s, id); DROP INDEX message_day;"
+    "CREATE TABLE letter_file (batch TEXT PRIMARY KEY, sealed BLOB NOT NULL);"};
 static const struct tl_records_part part = {"messages", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why)
@@ -78,6 +80,12 @@ void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id)
     tl_db_put(records->db, "UPDATE message SET sealed = NULL, person = '' WHERE id" OF_CASE, &cell,
               1);
     tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE message" OF_CASE, &cell, 1);
+    if (tl_db_has(records->db, "letter_file"))
+        tl_db_put(
+            records->db,
+            "DELETE FROM letter_file WHERE batch IN (SELECT tracking FROM message WHERE id" OF_CASE
+            ")",
+            &cell, 1);
 }
 
 /* ---- aliases ---- */

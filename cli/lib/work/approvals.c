@@ -1,16 +1,19 @@
 /* Lists the proposals, suits and offers that wait for the member's answer. */
 #include "tl/worklist.h"
 
+#include "list.h"
 #include "work_words.h"
 
 #include "base/mem.h"
 #include "book/table.h"
 #include "client/names.h"
 #include "client/requests.h"
+#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"
+#include "tl/check.h"
 #include "tl/epoch.h"
 #include "tl/policy.h"
 
@@ -38,6 +41,7 @@ struct waiting {
     struct tl_casebook *book;
     struct tl_json *rows;
     uint32_t place; /* of the member */
+    bool more;      /* rows get keys that the shape lacks */
 };
 
 /* The released value of `answer` is a command line. */
@@ -147,6 +151,7 @@ struct about_case {
     const char *command; /* that answers, up to the case's id */
     int64_t minor;
     int64_t currency;
+    int64_t balance_minor; /* where `minor` is less */
 };
 
 /* Cells: since, number, customer, case_id. */
@@ -164,6 +169,10 @@ static void add_case(struct waiting *w, const struct about_case *about, const st
     tl_json_set_str(row, "case", id);
     if (customer != NULL)
         tl_json_set_str(row, "customer", customer);
+    if (w->more && number != NULL)
+        tl_json_set_str(row, "number", number);
+    if (w->more && about->balance_minor != 0)
+        tl_json_set_int(row, "balance_minor", about->balance_minor);
     tl_json_set_int(row, "owed_minor", about->minor);
     tl_work_currency(text, about->currency);
     tl_json_set_str(row, "currency", text);
@@ -179,10 +188,11 @@ static void add_case(struct waiting *w, const struct about_case *about, const st
 static bool take_step(void *host, const struct tl_db_row *row)
 {
     bool suit = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str("legal_review"));
-    const struct about_case about = {
-        suit ? "suit" : "offer of a debtor",
-        suit ? "submit LEGAL_RELEASE --case" : "submit SETTLEMENT_OFFER --case",
-        suit ? row->cell[6].number : row->cell[7].number, row->cell[5].number};
+    const struct about_case about = {suit ? TL_WAITS_SUIT : TL_WAITS_OFFER,
+                                     suit ? "submit LEGAL_RELEASE --case"
+                                          : "submit SETTLEMENT_OFFER --case",
+                                     suit ? row->cell[6].number : row->cell[7].number,
+                                     row->cell[5].number, suit ? 0 : row->cell[6].number};
 
     add_case(host, &about, row->cell);
     return true;
@@ -204,16 +214,16 @@ static bool take_offer(void *host, const struct tl_db_row *row)
     about.minor = tl_case_owed(&c, w->book->closed_on);
     about.currency = c.currency;
     if (c.for_sale && c.sale_to == w->place) {
-        about.what = c.sale_back ? "sale to be undone" : "debt for sale";
+        about.what = c.sale_back ? TL_WAITS_BUYBACK : TL_WAITS_SALE;
         about.command =
             c.sale_back ? "submit DEBT_BUYBACK_ACCEPT --case" : "submit DEBT_SALE_ACCEPT --case";
     } else if (c.placement == TL_PLACEMENT_OFFERED && c.agency == w->place) {
-        about.what = "offered to you";
+        about.what = TL_WAITS_PLACEMENT;
         about.command = "submit PLACEMENT_ACCEPT --case";
         tl_date_text(since, c.offered_on);
         cell[0] = tl_cell_text(since);
     } else if (c.holder == w->place && c.recall_notice_on != TL_DATE_NONE) {
-        about.what = "recall announced";
+        about.what = TL_WAITS_RECALL;
         about.command = "placement keep";
         tl_date_text(since, c.recall_notice_on);
         cell[0] = tl_cell_text(since);
@@ -223,26 +233,54 @@ static bool take_offer(void *host, const struct tl_db_row *row)
     return true;
 }
 
+#define STEPS(from)                                                                                \
+    "SELECT w.due_on, w.number, w.customer, w.case_id, w.kind, w.currency, w.owed_minor,"          \
+    " a.balance_minor FROM " from " w JOIN action a ON a.leaf = w.leaf"                            \
+    " WHERE w.kind = 'legal_review' OR (w.kind = 'review' AND w.rule = 'engine.counter')"          \
+    " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf"
+#define OFFERS                                                                                     \
+    "SELECT (SELECT max(l.date) FROM leaf l WHERE l.case_id = c.case_id AND l.void = 0"            \
+    " AND l.type IN ('DEBT_SALE', 'DEBT_BUYBACK')) AS since,"                                      \
+    " n.number, n.customer, c.case_id, c.record FROM case_now c"                                   \
+    " CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE c.party <> 0"          \
+    " AND ((c.owner <> p.member AND c.holder <> p.member) OR c.stage = 'sold' OR"                  \
+    " (c.owner <> p.member AND EXISTS (SELECT 1 FROM leaf l WHERE l.case_id = c.case_id"           \
+    " AND l.type IN ('RECALL_NOTICE', 'RECALL_ANNOUNCED'))))"
+
 static void add_cases(struct waiting *w)
 {
     struct tl_db *db = w->book->db;
 
-    tl_db_each(db,
-               "SELECT w.due_on, w.number, w.customer, w.case_id, w.kind, w.currency, w.owed_minor,"
-               " a.balance_minor FROM work_today w JOIN action a ON a.leaf = w.leaf"
-               " WHERE w.kind = 'legal_review' OR (w.kind = 'review' AND w.rule = 'engine.counter')"
-               " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
-               NULL, 0, &(struct tl_db_visitor){take_step, w});
-    tl_db_each(db,
-               "SELECT (SELECT max(l.date) FROM leaf l WHERE l.case_id = c.case_id AND l.void = 0"
-               " AND l.type IN ('DEBT_SALE', 'DEBT_BUYBACK')) AS since,"
-               " n.number, n.customer, c.case_id, c.record FROM case_now c"
-               " CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE c.party <> 0"
-               " AND ((c.owner <> p.member AND c.holder <> p.member) OR c.stage = 'sold' OR"
-               " (c.owner <> p.member AND EXISTS (SELECT 1 FROM leaf l WHERE l.case_id = c.case_id"
-               " AND l.type IN ('RECALL_NOTICE', 'RECALL_ANNOUNCED'))))"
-               " ORDER BY c.owed_minor DESC, c.case_id",
-               NULL, 0, &(struct tl_db_visitor){take_offer, w});
+    tl_db_each(db, STEPS("work_today"), NULL, 0, &(struct tl_db_visitor){take_step, w});
+    tl_db_each(db, OFFERS " ORDER BY c.owed_minor DESC, c.case_id", NULL, 0,
+               &(struct tl_db_visitor){take_offer, w});
+}
+
+enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id *id,
+                                    struct tl_json *rows, struct tl_why *why)
+{
+    struct waiting w = {.client = book->client, .book = book, .rows = rows, .more = true};
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    const enum tl_status status = tl_client_place(w.client, &w.place, why);
+    char sql[6144];
+
+    if (status != TL_OK)
+        return status;
+    TL_CHECK(snprintf(sql, sizeof sql, STEPS("(%s)"), tl_book_work_of_case) < (int)sizeof sql);
+    tl_db_few(book->db, sql, (const struct tl_cell[]){cell, cell, cell, cell}, 4,
+              &(struct tl_db_visitor){take_step, &w});
+    tl_db_few(book->db, OFFERS " AND c.case_id = ?", &cell, 1,
+              &(struct tl_db_visitor){take_offer, &w});
+    return tl_db_status(book->db, why);
+}
+
+enum tl_status tl_work_proposals(struct tl_casebook *book, struct tl_json *rows, struct tl_why *why)
+{
+    struct waiting w = {.client = book->client, .book = book, .rows = rows};
+    const enum tl_status status = tl_client_place(w.client, &w.place, why);
+
+    return status == TL_OK ? add_motions(&w, why) : status;
 }
 
 enum tl_status tl_work_approvals(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)

@@ -1,7 +1,12 @@
 /* Gives each row its reference, and claims it against other exports. */
+#include "call_claims.h"
 #include "outgoing.h"
 
+#include "tl/clock.h"
+
 #include <inttypes.h>
+
+#define COLLECTOR_RETRY_S 1800
 
 /* Whether an export that a restore lost can have known this day.  The margin is for time zones, and
  * for lists made a day ahead. */
@@ -94,11 +99,26 @@ static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
     return true;
 }
 
+/* A dialer or a recording must not call the person whom a collector is about to call. */
+static bool is_with_collector(struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    const struct tl_call_claim claim = {.collector = "",
+                                        .now_s = (int64_t)(tl_clock_wall_ms() / 1000u)};
+    bool claimed = false;
+
+    for (size_t i = 0; i < row->count && !claimed && tl_way_is_spoken(o->request.way); i++)
+        claimed = tl_call_claimed(o, row->place[i].step, &claim) == TL_CALL_CLAIMED;
+    for (size_t i = 0; i < row->count && claimed; i++)
+        tl_outgoing_defer(o, row->place[i].step, "a collector is working on this customer",
+                          claim.now_s + COLLECTOR_RETRY_S);
+    return claimed;
+}
+
 void tl_outgoing_claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
 {
     char reference[TL_GIVEN_REFERENCE];
 
-    if (!take_row(o, row)) {
+    if (is_with_collector(o, row) || !take_row(o, row)) {
         tl_json_free(row->json);
         row->json = NULL;
         return;

@@ -16,6 +16,8 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
+#include "tl/check.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -316,6 +318,42 @@ struct tl_json *tl_work_case_row(struct tl_casebook *book, struct tl_outlook *ou
     return object;
 }
 
+#define ITEMS(from)                                                                                \
+    "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency, w.owed_minor,"          \
+    " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, c.record FROM " from         \
+    " w JOIN case_now c ON c.case_id = w.case_id"
+
+struct finding {
+    struct tl_casebook *book;
+    struct tl_outlook *outlook;
+    struct tl_json *row;
+};
+
+static bool take_item(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+
+    f->row = tl_work_case_row(f->book, f->outlook, columns, row);
+    return false;
+}
+
+struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outlook,
+                             const struct tl_id *id, const char *kind, uint64_t leaf)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    struct finding f = {.book = book, .outlook = outlook};
+    char sql[6144];
+
+    TL_CHECK(snprintf(sql, sizeof sql, ITEMS("(%s)") " WHERE w.kind = ? AND w.leaf = ?",
+                      tl_book_work_of_case) < (int)sizeof sql);
+    tl_db_few(book->db, sql,
+              (const struct tl_cell[]){cell, cell, cell, cell, tl_cell_text(kind),
+                                       tl_cell_int((int64_t)leaf)},
+              6, &(struct tl_db_visitor){take_item, &f});
+    return f.row;
+}
+
 static bool has_room(const struct listing *l)
 {
     return l->status == TL_OK && (!l->filter->limited || l->shown < l->filter->limit);
@@ -336,8 +374,7 @@ static bool emit_row(void *host, const struct tl_db_row *row)
 }
 
 /* The debt may have left the member, so the row has no more than the member's records. */
-static void emit_complaint(struct listing *l, struct tl_workspace *ws,
-                           const struct tl_complaint *complaint)
+struct tl_json *tl_work_complaint(struct tl_workspace *ws, const struct tl_complaint *complaint)
 {
     struct tl_json *row = tl_json_object();
     char text[32];
@@ -352,8 +389,7 @@ static void emit_complaint(struct listing *l, struct tl_workspace *ws,
     tl_date_text(text, complaint->deadline_on);
     tl_json_set_str(row, "deadline_on", text);
     tl_json_set_str(row, "ref", complaint->ref);
-    l->shown++;
-    l->status = tl_emit_row(l->sink, 0, row, l->why);
+    return row;
 }
 
 static void emit_reply(struct listing *l, struct tl_workspace *ws,
@@ -379,16 +415,13 @@ static enum tl_status emit_all(struct listing *l, struct tl_workspace *ws)
     enum tl_status status;
 
     l->status = tl_emit_begin(l->sink, &tl_work_shape, l->why);
-    for (size_t i = 0; i < l->complaints.count && has_room(l); i++)
-        emit_complaint(l, ws, &l->complaints.item[i]);
+    for (size_t i = 0; i < l->complaints.count && has_room(l); i++, l->shown++)
+        l->status = tl_emit_row(l->sink, 0, tl_work_complaint(ws, &l->complaints.item[i]), l->why);
     for (size_t i = 0; i < l->replies.count && has_room(l); i++)
         emit_reply(l, ws, &l->replies.item[i]);
     if (has_room(l))
         tl_db_each(l->book->db,
-                   "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency,"
-                   " w.owed_minor, w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref,"
-                   " c.record FROM work_today w JOIN case_now c ON c.case_id = w.case_id"
-                   " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
+                   ITEMS("work_today") " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
                    NULL, 0, &(struct tl_db_visitor){emit_row, l});
     if (l->status != TL_OK)
         return l->status;

@@ -1,6 +1,7 @@
 /* Opens an export, runs its stages, and frees it. */
 #include "outgoing.h"
 
+#include "call_claims.h"
 #include "restores.h"
 
 #include "base/mem.h"
@@ -17,6 +18,8 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
         status = tl_workspace_records(ws, &o->records, why);
     if (status == TL_OK)
         status = tl_given_open(&o->given, o->records, why);
+    if (status == TL_OK && tl_way_is_spoken(o->request.way))
+        status = tl_call_claims_need(o->records, why);
     if (status == TL_OK)
         status = tl_restores_last(o->records, &o->restored_s, why);
     if (status == TL_OK)

@@ -136,6 +136,10 @@ bool tl_outgoing_is_alone(const struct tl_due *due);
 /* unmatched.c: skips the steps of consumers who are protected on a debt that is not tied to them.
  */
 TL_MUST_USE enum tl_status tl_outgoing_guard(struct tl_outgoing *o, struct tl_why *why);
+/* For one call after another: after a success, tl_outgoing_guard_keep leaves what was read with the
+ * workspace, and tl_outgoing_guard_resume reads only what has changed since. */
+void tl_outgoing_guard_keep(struct tl_outgoing *o);
+TL_MUST_USE enum tl_status tl_outgoing_guard_resume(struct tl_outgoing *o, struct tl_why *why);
 void tl_outgoing_guard_free(struct tl_outgoing_guard *guard);
 
 /* debit_notices.c: adds to `due` the notices that debits wait for. */
@@ -156,6 +160,8 @@ TL_MUST_USE enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const s
  * person, and returns false then.  tl_outgoing_count counts a row that goes out. */
 bool tl_outgoing_within_limit(struct tl_outgoing *o, const struct tl_outgoing_row *row);
 void tl_outgoing_count(struct tl_outgoing *o, const struct tl_outgoing_row *row);
+/* None of the rows so far goes out. */
+void tl_outgoing_uncount(struct tl_outgoing *o);
 /* The step is a reminder, and a letter or email about another debt has just asked for this one. */
 bool tl_outgoing_just_told(struct tl_outgoing *o, const struct tl_due *due);
 void tl_spacing_free(struct tl_spacing *spacing);

@@ -12,11 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Outer calling window, local time.  State rules and the consumer's preferences can only narrow it.
- */
-#define FIRST_MIN (8 * 60)
-#define LAST_MIN  (21 * 60)
-#define STEP_MIN  30
+#define STEP_MIN 30
 
 static struct tl_body_act plan_of(const struct tl_due *due, enum tl_way way)
 {
@@ -59,6 +55,11 @@ static const char *const causes[TL_LAW_COUNT] = {
     [TL_LAW_PM_03] = "the consumer opted out or withdrew consent",
     [TL_LAW_ST_01] = "the state's or city's limit on contacts is reached",
     [TL_LAW_ST_02] = "the state's limit on contacts at work is reached"};
+
+const char *tl_permission_cause(uint8_t law)
+{
+    return law < TL_LAW_COUNT ? causes[law] : NULL;
+}
 
 static void name_holds(char *out, size_t cap, uint32_t holds)
 {
@@ -155,16 +156,16 @@ static int32_t up(int32_t minute)
 /* The longer part of the day without the hours that he refuses. */
 static struct span awake(const struct tl_due *due)
 {
-    struct span all = {FIRST_MIN, LAST_MIN};
-    struct span before = {FIRST_MIN, up(due->quiet_from_min) - STEP_MIN};
-    struct span after = {up(due->quiet_to_min), LAST_MIN};
+    struct span all = {TL_CALLS_FROM_MIN, TL_CALLS_TO_MIN};
+    struct span before = {TL_CALLS_FROM_MIN, up(due->quiet_from_min) - STEP_MIN};
+    struct span after = {up(due->quiet_to_min), TL_CALLS_TO_MIN};
 
     if (due->quiet_from_min == due->quiet_to_min)
         return all;
-    if (before.to > LAST_MIN)
-        before.to = LAST_MIN;
-    if (after.from < FIRST_MIN)
-        after.from = FIRST_MIN;
+    if (before.to > TL_CALLS_TO_MIN)
+        before.to = TL_CALLS_TO_MIN;
+    if (after.from < TL_CALLS_FROM_MIN)
+        after.from = TL_CALLS_FROM_MIN;
     if (due->quiet_from_min > due->quiet_to_min) /* over midnight */
         return (struct span){after.from, before.to};
     return before.to - before.from > after.to - after.from ? before : after;

@@ -10,6 +10,11 @@
 
 #include "due.h"
 
+/* Outer calling window, local time.  State rules and the consumer's preferences can only narrow it.
+ */
+#define TL_CALLS_FROM_MIN (8 * 60)
+#define TL_CALLS_TO_MIN   (21 * 60)
+
 #define TL_PERMISSION_REASON 200u
 struct tl_permission {
     bool allowed;
@@ -32,6 +37,8 @@ TL_MUST_USE enum tl_status tl_permission_ask(struct tl_permission *out, struct t
 TL_MUST_USE enum tl_status tl_permission_ask_at(struct tl_permission *out, struct tl_client *client,
                                                 const struct tl_due *due, enum tl_way way,
                                                 int64_t time_s, struct tl_why *why);
+/* Why a rule (enum tl_law) denies a contact, as static text; or NULL. */
+const char *tl_permission_cause(uint8_t law);
 /* That time on the debtor's first clock, or on the member's if none is known. */
 struct tl_moment tl_due_moment(const struct tl_due *due, int64_t time_s);
 /* tl_permission_join keeps of the hours those that suit another debt as well, whatever clock tells

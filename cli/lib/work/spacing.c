@@ -174,6 +174,12 @@ void tl_outgoing_count(struct tl_outgoing *o, const struct tl_outgoing_row *row)
         tally_of(&o->spacing, key)->rows++;
 }
 
+void tl_outgoing_uncount(struct tl_outgoing *o)
+{
+    for (size_t i = 0; i < o->spacing.count; i++)
+        o->spacing.tally[i].rows = 0;
+}
+
 bool tl_outgoing_just_told(struct tl_outgoing *o, const struct tl_due *due)
 {
     return due->kind == TL_DUE_REMINDER &&

@@ -5,11 +5,16 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/labels.h"
+#include "workspace/inside.h"
 
 #include "tl/case.h"
+#include "tl/clock.h"
 #include "tl/file.h"
 
 #include <string.h>
+
+#define KEEP_MS 3600000u
 
 struct protected_debt {
     struct tl_id id;
@@ -31,6 +36,10 @@ struct tl_outgoing_guard {
     struct protected_debt *debt;
     size_t count;
     size_t cap;
+    /* What it is current with. */
+    uint64_t next_leaf;
+    int64_t labels;
+    uint64_t began_ms;
 };
 
 static int32_t covers_until(const struct tl_case *c, const struct tl_debtor *d, enum tl_way way)
@@ -73,21 +82,55 @@ static bool take_protected(void *host, const struct tl_db_row *row)
     return true;
 }
 
+#define PROTECTED_AMONG                                                                            \
+    "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id"        \
+    " WHERE c.party <> 0 AND c.case_id IN "
+#define PROTECTS                                                                                   \
+    "(rule = 'engine.person' OR type IN ('DECEASED', 'BANKRUPTCY_FILED', 'BANKRUPTCY_DISCHARGED'," \
+    " 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK', 'OPT_OUT', 'ADDRESS'))"
+
+static bool take_changed(void *host, const struct tl_db_row *row)
+{
+    struct tl_outgoing_guard *g = host;
+    struct tl_id id;
+
+    for (size_t i = 0; i < g->count && tl_cell_to_case(&id, &row->cell[0]); i++)
+        if (memcmp(g->debt[i].id.b, id.b, TL_ID_BYTES) == 0) {
+            tl_mem_free(g->debt[i].customer);
+            g->debt[i] = g->debt[--g->count];
+            break;
+        }
+    return true;
+}
+
+/* The limit keeps SQLite from reading the index of all cases to drop repeats. */
+#define CHANGED                                                                                    \
+    "SELECT t.case_id FROM (SELECT DISTINCT case_id FROM (SELECT case_id FROM leaf WHERE leaf >= " \
+    "?"                                                                                            \
+    " ORDER BY leaf LIMIT 1000000000) l) t WHERE EXISTS (SELECT 1 FROM leaf WHERE case_id ="       \
+    " t.case_id AND " PROTECTS ")"
+
+/* Reads all protected debts, or those that have changed since it last did. */
 static enum tl_status read_protected(struct tl_outgoing_guard *g, struct tl_why *why)
 {
+    struct tl_db *db = g->o->book->db;
+    const struct tl_cell since = tl_cell_int((int64_t)g->next_leaf);
+    const bool all = g->next_leaf == 0;
     enum tl_status status;
+    size_t from;
 
+    if (!all)
+        tl_db_each(db, CHANGED, &since, 1, &(struct tl_db_visitor){take_changed, g});
+    from = g->count;
+    g->next_leaf = g->o->book->next;
     g->facets = tl_mem_new(1, sizeof *g->facets);
-    tl_db_each(g->o->book->db,
-               "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id ="
-               " c.case_id WHERE c.party <> 0 AND c.case_id IN (SELECT case_id FROM leaf WHERE"
-               " rule = 'engine.person' OR type IN ('DECEASED', 'BANKRUPTCY_FILED',"
-               " 'BANKRUPTCY_DISCHARGED', 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK', 'OPT_OUT',"
-               " 'ADDRESS'))",
-               NULL, 0, &(struct tl_db_visitor){take_protected, g});
+    tl_db_each(db,
+               all ? PROTECTED_AMONG "(SELECT case_id FROM leaf WHERE " PROTECTS ")"
+                   : PROTECTED_AMONG "(" CHANGED ")",
+               &since, !all, &(struct tl_db_visitor){take_protected, g});
     tl_mem_free(g->facets);
-    status = tl_db_status(g->o->book->db, why);
-    for (size_t i = 0; i < g->count && status == TL_OK; i++) {
+    status = tl_db_status(db, why);
+    for (size_t i = from; i < g->count && status == TL_OK; i++) {
         struct protected_debt *debt = &g->debt[i];
         struct tl_work_person person;
 
@@ -181,6 +224,8 @@ enum tl_status tl_outgoing_guard(struct tl_outgoing *o, struct tl_why *why)
     if (any && o->guard == NULL) {
         o->guard = tl_mem_new(1, sizeof *o->guard);
         o->guard->o = o;
+        o->guard->labels = tl_labels_last(o->records);
+        o->guard->began_ms = tl_clock_mono_ms();
         status = read_protected(o->guard, why);
     }
     if (!any || status != TL_OK || o->guard->count == 0)
@@ -190,6 +235,36 @@ enum tl_status tl_outgoing_guard(struct tl_outgoing *o, struct tl_why *why)
     skip_protected(o->guard, first);
     tl_mem_free(first);
     return TL_OK;
+}
+
+static void free_kept(void *guard)
+{
+    tl_outgoing_guard_free(guard);
+}
+
+void tl_outgoing_guard_keep(struct tl_outgoing *o)
+{
+    if (o->guard == NULL)
+        return;
+    o->ws->kept = (struct tl_workspace_kept){.what = o->guard, .free = free_kept};
+    o->guard = NULL;
+}
+
+enum tl_status tl_outgoing_guard_resume(struct tl_outgoing *o, struct tl_why *why)
+{
+    struct tl_outgoing_guard *g = o->ws->kept.what;
+
+    o->ws->kept = (struct tl_workspace_kept){.what = NULL};
+    if (g == NULL)
+        return TL_OK;
+    if (o->book->rebuilt || o->book->next < g->next_leaf ||
+        tl_clock_mono_ms() - g->began_ms > KEEP_MS || tl_labels_last(o->records) != g->labels) {
+        tl_outgoing_guard_free(g);
+        return TL_OK;
+    }
+    o->guard = g;
+    g->o = o;
+    return read_protected(g, why);
 }
 
 void tl_outgoing_guard_free(struct tl_outgoing_guard *guard)

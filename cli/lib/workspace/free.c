@@ -5,6 +5,8 @@ void tl_workspace_free(struct tl_workspace *ws)
 {
     if (ws == NULL)
         return;
+    if (ws->kept.what != NULL)
+        ws->kept.free(ws->kept.what);
     tl_workspace_book_close(ws);
     tl_workspace_release(ws);
 }

@@ -30,6 +30,12 @@ struct tl_workspace_salts {
     size_t len[TL_WORKSPACE_SALTS];
 };
 
+/* What the queue of calls keeps between operations (work/unmatched.c). */
+struct tl_workspace_kept {
+    void *what;
+    void (*free)(void *what);
+};
+
 struct tl_workspace {
     struct tl_workspace_config
         config; /* its texts are the workspace's, and its defaults filled in */
@@ -47,6 +53,7 @@ struct tl_workspace {
     char book_path[TL_PATH_MAX];
     bool has_lock; /* locks.h */
     uint32_t lock;
+    struct tl_workspace_kept kept;
 };
 
 /* tl_workspace_release frees a workspace whose reporting database is closed. */

@@ -17,6 +17,19 @@ static enum tl_batch_end end_of_finished(const struct tl_letter_settings *letter
     return letters->confirm ? TL_LETTERS_WRITTEN : TL_LETTERS_MAILED;
 }
 
+/* For the staff's pages.  Without the copy, the file is still in its folder. */
+static void keep_copy(struct tl_office *office, const char *name)
+{
+    const struct tl_letter_settings *letters = &office->settings.letters;
+    struct tl_why why = {0};
+    char path[TL_PATH_MAX];
+
+    if (letters->confirm && letters->format == TL_LETTERS_PDF &&
+        snprintf(path, sizeof path, "%s/%s.pdf", letters->folder, name) < (int)sizeof path &&
+        tl_letters_keep(office->ws, name, path, &why) != TL_OK)
+        tl_warning("staff cannot download the batch %s from their pages: %s", name, why.text);
+}
+
 /* The journal first: once the part is gone, nothing shows that its letters never left. */
 static enum tl_status settle(struct tl_office *office, const char *name, struct tl_why *why)
 {
@@ -28,8 +41,11 @@ static enum tl_status settle(struct tl_office *office, const char *name, struct 
         .end = state == TL_LETTER_BATCH_FINISHED     ? end_of_finished(letters)
                : state == TL_LETTER_BATCH_UNFINISHED ? TL_LETTERS_CANCELED
                                                      : TL_LETTERS_UNCLEAR};
-    const enum tl_status status = tl_letters_end(office->ws, &request, NULL, why);
+    enum tl_status status;
 
+    if (state == TL_LETTER_BATCH_FINISHED)
+        keep_copy(office, name);
+    status = tl_letters_end(office->ws, &request, NULL, why);
     return status == TL_OK && state == TL_LETTER_BATCH_UNFINISHED
                ? tl_letter_batch_discard(letters, name, why)
                : status;
@@ -104,6 +120,7 @@ enum tl_status tl_office_batch_end(struct tl_office *office, struct tl_why *why)
     }
     tl_note("letters: %u in the batch %s, in '%s'", (unsigned)office->batched, office->batch_name,
             office->settings.letters.folder);
+    keep_copy(office, office->batch_name);
     return tl_letters_end(office->ws, &request, NULL, why);
 }
 

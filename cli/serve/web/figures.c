@@ -21,7 +21,8 @@
 #define LIFE_MS       (4u * 24u * 60u * MINUTE_MS)
 
 struct count {
-    char *text; /* JSON with "figures" and "warnings"; NULL after a failure */
+    char *text;             /* JSON with "figures" and "warnings"; NULL after a failure */
+    struct tl_json *shared; /* the figures, if pages share them; then the text lacks them */
     enum tl_status status;
     struct tl_why why;
     uint64_t cost_ms; /* of the processor */
@@ -38,6 +39,7 @@ struct kept {
     uint64_t asked_ms;
     uint32_t users; /* who are counting it or waiting for it */
     bool wanted;
+    bool shares;
 };
 
 struct tl_figures {
@@ -84,7 +86,10 @@ static struct count count_now(struct tl_workspace *ws, const struct kept *kept,
     count.cost_ms = processor_ms() - count.cost_ms;
     count.ended_ms = tl_clock_mono_ms();
     count.took_ms = count.ended_ms - count.took_ms;
-    tl_json_set(result, "figures", figures);
+    if (kept->shares)
+        count.shared = figures;
+    else
+        tl_json_set(result, "figures", figures);
     tl_json_set(result, "warnings", tl_json_keep(warnings));
     count.text = count.status == TL_OK ? tl_json_dump(result) : NULL;
     tl_json_free(result);
@@ -108,6 +113,7 @@ static void renew(struct tl_figures *all, struct kept *kept, struct tl_workspace
         count.took_ms = kept->count.took_ms;
     }
     tl_mem_free(kept->count.text);
+    tl_json_free(kept->count.shared);
     kept->count = count;
     kept->wanted = false;
     tl_monitor_wake(&all->monitor);
@@ -192,6 +198,7 @@ static void forget(struct kept *kept)
 {
     tl_mem_free(kept->args);
     tl_mem_free(kept->count.text);
+    tl_json_free(kept->count.shared);
     *kept = (struct kept){.kind = NULL};
 }
 
@@ -213,7 +220,7 @@ void tl_figures_free(struct tl_figures *all)
 
 /* NULL: every place is in use. */
 static struct kept *place_of(struct tl_figures *all, const struct tl_figures_kind *kind,
-                             const char *args)
+                             const char *args, bool shares)
 {
     struct kept *oldest = NULL;
 
@@ -225,7 +232,8 @@ static struct kept *place_of(struct tl_figures *all, const struct tl_figures_kin
     }
     if (oldest != NULL) {
         forget(oldest);
-        *oldest = (struct kept){.kind = kind, .args = tl_mem_copy(args, strlen(args))};
+        *oldest =
+            (struct kept){.kind = kind, .args = tl_mem_copy(args, strlen(args)), .shares = shares};
     }
     return oldest;
 }
@@ -262,11 +270,12 @@ static const struct tl_json *lend(struct tl_page *page, const struct count *coun
         visit->as_of_s = count->began_s;
         tl_json_set(visit->says, "as_of", tl_say_clock(count->began_s));
     }
-    return tl_json_get(result, "figures");
+    return count->shared != NULL ? tl_visit_lend(visit, tl_json_keep(count->shared))
+                                 : tl_json_get(result, "figures");
 }
 
-const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figures_kind *kind,
-                                      struct tl_json *take_args)
+static const struct tl_json *figures_of(struct tl_page *page, const struct tl_figures_kind *kind,
+                                        struct tl_json *take_args, bool shares)
 {
     struct tl_figures *all = page->visit->web->figures;
     struct tl_json *args = take_args != NULL ? take_args : tl_json_object();
@@ -275,7 +284,7 @@ const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figu
     struct kept *kept;
 
     tl_monitor_enter(&all->monitor);
-    kept = place_of(all, kind, key);
+    kept = place_of(all, kind, key, shares);
     if (kept != NULL)
         kept->asked_ms = tl_clock_mono_ms();
     if (kept != NULL && is_quick(all, &kept->count)) {
@@ -293,4 +302,16 @@ const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figu
     tl_mem_free(key);
     tl_json_free(args);
     return figures;
+}
+
+const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figures_kind *kind,
+                                      struct tl_json *take_args)
+{
+    return figures_of(page, kind, take_args, false);
+}
+
+const struct tl_json *tl_page_figures_shared(struct tl_page *page,
+                                             const struct tl_figures_kind *kind)
+{
+    return figures_of(page, kind, NULL, true);
 }

@@ -18,13 +18,14 @@ static const struct {
     const char *icon;
     unsigned needs_any;
     const char *paths; /* their first segments, between blanks */
-} menu[] = {{"Today", "/", "inbox", TL_CAN_VIEW, "  next work replies approvals sending setup "},
-            {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases customers search "},
-            {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
-            {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
-            {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
-            {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
-            {"Node", "/node", "server", TL_CAN_VIEW, " node "}};
+} menu[] = {
+    {"Today", "/", "inbox", TL_CAN_VIEW, "  next work lists replies approvals sending setup "},
+    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases customers search "},
+    {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
+    {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
+    {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
+    {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
+    {"Node", "/node", "server", TL_CAN_VIEW, " node "}};
 
 static struct tl_json *menu_of(const struct tl_page *page)
 {

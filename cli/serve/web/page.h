@@ -127,5 +127,8 @@ struct tl_figures_kind {
  * page says how old it is.  NULL: it failed or is still being counted, and the page says so. */
 const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figures_kind *kind,
                                       struct tl_json *take_args);
+/* The same for a large result, which pages share without a copy: do not change it. */
+const struct tl_json *tl_page_figures_shared(struct tl_page *page,
+                                             const struct tl_figures_kind *kind);
 
 #endif

@@ -177,6 +177,17 @@ TL_MUST_USE enum tl_status tl_letters_end(struct tl_workspace *ws,
 extern const struct tl_shape tl_letters_pull_shape;
 TL_MUST_USE enum tl_status tl_letters_pull(struct tl_workspace *ws, const char *batch,
                                            struct tl_sink *sink, struct tl_why *why);
+/* The same rows without withdrawing any; also of a batch that has ended. */
+TL_MUST_USE enum tl_status tl_letters_pulled(struct tl_workspace *ws, const char *batch,
+                                             struct tl_sink *sink, struct tl_why *why);
+/* tl_letters_keep copies a batch's PDF into the member's records, encrypted.  It stays until the
+ * batch is mailed or canceled, or one of its people is erased.  tl_letters_file writes it to a
+ * stream, and adds the ids of its cases to an array.  TL_ERR_NOT_FOUND: there is no copy. */
+#define TL_LETTERS_FILE_MAX (64u << 20)
+TL_MUST_USE enum tl_status tl_letters_keep(struct tl_workspace *ws, const char *batch,
+                                           const char *path, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_letters_file(struct tl_workspace *ws, const char *batch, FILE *to,
+                                           struct tl_json *cases, struct tl_why *why);
 /* *names is the caller's array of the batches that were begun and not ended. */
 TL_MUST_USE enum tl_status tl_letters_unfinished(struct tl_workspace *ws, struct tl_json **names,
                                                  struct tl_why *why);
@@ -248,6 +259,15 @@ TL_MUST_USE enum tl_status tl_replies_read(struct tl_workspace *ws, int64_t unti
 extern const struct tl_shape tl_send_status_shape;
 TL_MUST_USE enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sink *sink,
                                           struct tl_why *why);
+/* The same facts for a program, as the caller's tree.  A key without a value is absent.
+ *
+ *   mode, pass_at   of the last pass: list, test or live, and its time
+ *   paused_at       when somebody stopped sending
+ *   held            why the last pass held messages
+ *   unclear         how many messages are
+ *   batches         that wait to be mailed: batch, letters, day, outdated, has_file */
+TL_MUST_USE enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out,
+                                         struct tl_why *why);
 /* Stops all sending, also a pass that is under way, or lets it go on. */
 TL_MUST_USE enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *why);
 
@@ -255,6 +275,8 @@ struct tl_message_filter {
     struct tl_case_name case_name; /* optional */
     const char *state;             /* optional */
     struct tl_day since;           /* default: today, unless a case or state is given */
+    uint32_t newest;               /* only so many, newest first; 0: all, oldest first */
+    uint64_t skip;                 /* with `newest`: so many of the newest are left out */
 };
 extern const struct tl_shape tl_message_log_shape;
 TL_MUST_USE enum tl_status tl_message_log(struct tl_workspace *ws,
@@ -265,6 +287,10 @@ TL_MUST_USE enum tl_status tl_message_log(struct tl_workspace *ws,
 extern const struct tl_shape tl_message_shape;
 TL_MUST_USE enum tl_status tl_message_show(struct tl_workspace *ws, const char *id, const char *out,
                                            struct tl_sink *sink, struct tl_why *why);
+/* tl_message_read gives the caller a tree with id, channel, at, case, number, customer, step, state
+ * and detail; and, unless they were erased, address, subject and text.  It takes a whole id. */
+TL_MUST_USE enum tl_status tl_message_read(struct tl_workspace *ws, const char *id,
+                                           struct tl_json **out, struct tl_why *why);
 /* Settles an unclear message.  One that was not sent is due again. */
 TL_MUST_USE enum tl_status tl_message_resolve(struct tl_workspace *ws, const char *id, bool sent,
                                               struct tl_why *why);
@@ -277,6 +303,13 @@ TL_MUST_USE enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_si
 extern const struct tl_shape tl_replies_shape;
 TL_MUST_USE enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink,
                                       struct tl_why *why);
+/* The same rows as the caller's array, most urgent first. */
+TL_MUST_USE enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_json **out,
+                                             struct tl_why *why);
+/* As tl_message_read.  Instead of step, state and detail it has `done_at`, `stopped` (its address
+ * has opted out) and `answers`, which is our message. */
+TL_MUST_USE enum tl_status tl_reply_read(struct tl_workspace *ws, const char *id,
+                                         struct tl_json **out, struct tl_why *why);
 /* A person has dealt with it, so reminders go on. */
 TL_MUST_USE enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id,
                                          struct tl_why *why);

@@ -40,7 +40,14 @@ extern const struct tl_shape tl_work_next_shape;
 TL_MUST_USE enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink,
                                         struct tl_why *why);
 
-/* A row for each proposal, suit or offer that waits for the member's answer. */
+/* A row for each proposal, suit or offer that waits for the member's answer.  `what` is one of
+ * these in a row about a debt. */
+#define TL_WAITS_SUIT      "suit"
+#define TL_WAITS_OFFER     "offer of a debtor"
+#define TL_WAITS_PLACEMENT "offered to you"
+#define TL_WAITS_RECALL    "recall announced"
+#define TL_WAITS_SALE      "debt for sale"
+#define TL_WAITS_BUYBACK   "sale to be undone"
 extern const struct tl_shape tl_approvals_shape;
 TL_MUST_USE enum tl_status tl_work_approvals(struct tl_workspace *ws, struct tl_sink *sink,
                                              struct tl_why *why);

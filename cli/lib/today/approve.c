@@ -1,0 +1,181 @@
+/* Answers a suit, offer, placement or sale that waits for the member's approval. */
+#include "survey.h"
+
+#include "base/date_read.h"
+#include "base/today.h"
+#include "work/list.h"
+#include "workspace/inside.h"
+
+#include "tl/agency.h"
+#include "tl/post.h"
+
+#include <string.h>
+
+struct answering {
+    struct tl_workspace *ws;
+    const struct tl_approval_request *request;
+    struct tl_target target;
+    const char *word; /* of the answer's row below */
+    struct tl_sink *sink;
+    struct tl_why *why;
+};
+
+static enum tl_status post(const struct answering *a, const char *type,
+                           const struct tl_named_value *fields, size_t count)
+{
+    const struct tl_post_request request = {.type = type,
+                                            .case_name.name = a->target.name,
+                                            .when.date = {.given = true, .days = tl_today()},
+                                            .ref = a->request->ref,
+                                            .fields = fields,
+                                            .field_count = count};
+
+    return tl_post(a->ws, &request, a->sink, a->why);
+}
+
+static enum tl_status accept_sale(const struct answering *a)
+{
+    return post(a, a->word, NULL, 0);
+}
+
+/* The contract has no entry for a refusal: the step counts as handled. */
+static enum tl_status decline(const struct answering *a)
+{
+    return post(a, "RECORD", (const struct tl_named_value[]){{"act", a->word}, {"note", "refused"}},
+                2);
+}
+
+static enum tl_status release_suit(const struct answering *a)
+{
+    const struct tl_approval_request *request = a->request;
+    char until[TL_DATE_TEXT];
+
+    if (!request->until.given || request->until.days < tl_today())
+        return tl_why_field(a->why, TL_ERR_USAGE, "until",
+                            "a suit needs the last day to sue, which is today or later");
+    if (request->venue == NULL || request->venue[0] == '\0')
+        return tl_why_field(a->why, TL_ERR_USAGE, "venue", "a suit needs its venue, such as US-NY");
+    tl_date_text(until, request->until.days);
+    return post(a, "LEGAL_RELEASE",
+                (const struct tl_named_value[]){
+                    {"approver", request->approver != NULL ? request->approver : ""},
+                    {"venue", request->venue},
+                    {"sue_until_on", until}},
+                3);
+}
+
+static enum tl_status settle(const struct answering *a)
+{
+    const struct tl_settle_request request = {
+        .target = a->target, .amount.minor = a->request->amount_minor, .pay_by = a->request->until};
+
+    return tl_settle(a->ws, &request, a->sink, a->why);
+}
+
+static enum tl_status place(const struct answering *a)
+{
+    const struct tl_placement_request request = {.target = a->target,
+                                                 .step = a->word != NULL       ? TL_PLACE_KEEP
+                                                         : a->request->approve ? TL_PLACE_ACCEPT
+                                                                               : TL_PLACE_REJECT};
+
+    return tl_placement(a->ws, &request, a->sink, a->why);
+}
+
+static const struct answer {
+    const char *what;
+    enum tl_status (*approve)(const struct answering *a);
+    enum tl_status (*refuse)(const struct answering *a);
+    const char *word;
+} answers[] = {{TL_WAITS_SUIT, release_suit, decline, "legal_review"},
+               {TL_WAITS_OFFER, settle, decline, "review"},
+               {TL_WAITS_PLACEMENT, place, place, NULL},
+               {TL_WAITS_RECALL, NULL, place, "keep"},
+               {TL_WAITS_SALE, accept_sale, NULL, "DEBT_SALE_ACCEPT"},
+               {TL_WAITS_BUYBACK, accept_sale, NULL, "DEBT_BUYBACK_ACCEPT"}};
+
+static struct answer answer_to(const char *what)
+{
+    for (size_t i = 0; what != NULL && i < sizeof answers / sizeof answers[0]; i++)
+        if (strcmp(answers[i].what, what) == 0)
+            return answers[i];
+    return (struct answer){.what = NULL};
+}
+
+unsigned tl_approval_answers(const char *what)
+{
+    const struct answer answer = answer_to(what);
+
+    return (answer.approve != NULL ? TL_MAY_APPROVE : 0u) |
+           (answer.refuse != NULL ? TL_MAY_REFUSE : 0u);
+}
+
+enum tl_status tl_approvals_of(struct tl_workspace *ws, const struct tl_id *id,
+                               struct tl_json **out, struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_casebook *book;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK)
+        status = tl_work_approvals_of(book, id, rows, why);
+    return tl_survey_give(rows, status, out);
+}
+
+static enum tl_status still_waits(const struct answering *a)
+{
+    const struct tl_approval_request *request = a->request;
+    struct tl_json *rows;
+    enum tl_status status = tl_approvals_of(a->ws, &request->case_id, &rows, a->why);
+    const struct tl_json *row = tl_survey_find(rows, "what", request->what);
+
+    if (status == TL_OK && row == NULL)
+        status = tl_why_set(a->why, TL_ERR_NOT_FOUND, "this was answered or withdrawn already");
+    else if (status == TL_OK && strcmp(request->what, TL_WAITS_OFFER) == 0 &&
+             tl_survey_number(row, "owed_minor") != request->amount_minor)
+        status = tl_why_set(a->why, TL_ERR_CONFLICT, "the customer has made a new offer since");
+    tl_json_free(rows);
+    return status;
+}
+
+/* The contract's own words, from the result of an action or of a post. */
+static const char *finding_of(const struct tl_json *result)
+{
+    const struct tl_json *decisions = tl_json_get(result, "decisions");
+    const char *text = tl_survey_text(tl_json_at(tl_json_get(result, "entries"), 0), "reason");
+
+    if (text[0] == '\0')
+        text = tl_survey_text(tl_json_at(tl_json_get(result, "findings"), 0), "found");
+    for (size_t i = 0; i < tl_json_count(decisions) && text[0] == '\0'; i++)
+        text = tl_survey_text(tl_json_get(tl_json_at(decisions, i), "body"), "why");
+    return text[0] != '\0' ? text : "the policy does not allow it";
+}
+
+enum tl_status tl_approval_answer(struct tl_workspace *ws,
+                                  const struct tl_approval_request *request, struct tl_why *why)
+{
+    const struct answer answer = answer_to(request->what);
+    enum tl_status (*const give)(const struct answering *) =
+        request->approve ? answer.approve : answer.refuse;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct answering a = {.ws = ws,
+                          .request = request,
+                          .target = {.name = hex, .kind = TL_TARGET_INVOICE, .ref = request->ref},
+                          .word = answer.word,
+                          .why = why};
+    enum tl_status status;
+
+    if (give == NULL || request->ref == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, give == NULL ? "what" : "ref",
+                            "this cannot be answered that way");
+    tl_hex(hex, tl_bytes(request->case_id.b, TL_ID_BYTES));
+    status = still_waits(&a);
+    if (status != TL_OK)
+        return status;
+    a.sink = tl_sink_tree();
+    status = give(&a);
+    if ((status == TL_ERR_REFUSED || status == TL_ERR_PARTIAL) && why->text[0] == '\0')
+        (void)tl_why_set(why, status, "%s", finding_of(tl_sink_tree_value(a.sink)));
+    tl_sink_free(a.sink);
+    return status;
+}

@@ -1,0 +1,100 @@
+/* Writes and reads the lists and figures of a survey. */
+#include "survey.h"
+
+#include "base/mem.h"
+
+#include "tl/check.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define ID_CHARS   (2u * (size_t)TL_ID_BYTES)
+#define LEAF_CHARS 12u
+#define NO_PLACE   0x8000u
+
+void tl_items_add(struct tl_items *items, const struct tl_item *item)
+{
+    char *at;
+
+    items->text =
+        tl_mem_grow(items->text, &items->cap, (items->count + 1u) * TL_ITEM_CHARS + 1u, 1);
+    at = items->text + items->count++ * TL_ITEM_CHARS;
+    tl_hex(at, tl_bytes(item->case_id.b, TL_ID_BYTES));
+    (void)snprintf(at + ID_CHARS, TL_ITEM_CHARS - ID_CHARS + 1u, "%012" PRIx64 "%04x",
+                   item->leaf & UINT64_C(0xffffffffffff),
+                   item->has_place ? (unsigned)(uint16_t)item->place : NO_PLACE);
+}
+
+void tl_items_put(struct tl_items *take, struct tl_json *object)
+{
+    tl_json_set_int(object, "count", (int64_t)take->count);
+    tl_json_set_str(object, "items", take->count > 0 ? take->text : "");
+    tl_mem_free(take->text);
+    *take = (struct tl_items){.text = NULL};
+}
+
+uint64_t tl_items_count(const struct tl_json *object)
+{
+    return (uint64_t)tl_survey_number(object, "count");
+}
+
+static uint64_t number_at(const char *at, size_t digits)
+{
+    uint64_t number = 0;
+
+    for (size_t i = 0; i < digits; i++)
+        number = number * 16u + (uint64_t)(at[i] >= 'a' ? at[i] - 'a' + 10 : at[i] - '0');
+    return number;
+}
+
+struct tl_item tl_items_at(const struct tl_json *object, uint64_t at)
+{
+    const char *text = tl_survey_text(object, "items");
+    struct tl_item item;
+    uint64_t place;
+
+    TL_CHECK(at < tl_items_count(object));
+    text += at * TL_ITEM_CHARS;
+    for (size_t i = 0; i < TL_ID_BYTES; i++)
+        item.case_id.b[i] = (uint8_t)number_at(text + 2u * i, 2);
+    item.leaf = number_at(text + ID_CHARS, LEAF_CHARS);
+    place = number_at(text + ID_CHARS + LEAF_CHARS, 4);
+    item.has_place = place != NO_PLACE;
+    item.place = (int16_t)(uint16_t)place;
+    return item;
+}
+
+int64_t tl_survey_number(const struct tl_json *object, const char *key)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
+}
+
+const char *tl_survey_text(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+void tl_survey_add(struct tl_json *object, const char *key, int64_t more)
+{
+    tl_json_set_int(object, key, tl_survey_number(object, key) + more);
+}
+
+const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text)
+{
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        if (strcmp(tl_survey_text(tl_json_at(rows, i), key), text) == 0)
+            return tl_json_at(rows, i);
+    return NULL;
+}
+
+enum tl_status tl_survey_give(struct tl_json *take, enum tl_status status, struct tl_json **out)
+{
+    *out = status == TL_OK ? take : NULL;
+    if (status != TL_OK)
+        tl_json_free(take);
+    return status;
+}

@@ -1,0 +1,151 @@
+/* Gives pages of a survey's lists, with each row as it is now. */
+#include "survey.h"
+
+#include "base/mem.h"
+#include "records/complaints.h"
+#include "work/list.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const struct tl_json *kind,
+                             uint64_t from, uint64_t count)
+{
+    const char *word = tl_survey_text(kind, "kind");
+    const bool broken = strcmp(word, TL_BROKEN_PROMISE) == 0;
+    uint64_t gone = 0;
+
+    for (uint64_t at = from; at < from + count && at < tl_items_count(kind); at++) {
+        const struct tl_item item = tl_items_at(kind, at);
+        struct tl_json *row = tl_work_item(reading->book, reading->outlook, &item.case_id,
+                                           broken ? "call" : word, item.leaf);
+
+        gone += row == NULL;
+        if (row == NULL)
+            continue;
+        tl_json_set_str(row, "kind", word);
+        tl_json_add(reading->rows, row);
+    }
+    return gone;
+}
+
+static enum tl_status give(struct tl_json *rows, uint64_t total, enum tl_status status,
+                           struct tl_json **out)
+{
+    struct tl_json *page = tl_json_object();
+
+    tl_json_set_int(page, "total", (int64_t)total);
+    tl_json_set(page, "rows", rows);
+    return tl_survey_give(page, status, out);
+}
+
+enum tl_status tl_today_work(struct tl_workspace *ws, const struct tl_today_part *part,
+                             struct tl_json **out, struct tl_why *why)
+{
+    const struct tl_json *kinds = tl_json_get(part->survey, "kinds");
+    const uint64_t end = part->from + part->count;
+    struct tl_survey_reading reading = {.rows = tl_json_array()};
+    uint64_t total = 0;
+    uint64_t gone = 0;
+    enum tl_status status = tl_workspace_book(ws, &reading.book, why);
+
+    if (status != TL_OK)
+        return give(reading.rows, 0, status, out);
+    reading.outlook = tl_outlook_new(reading.book->client);
+    for (size_t i = 0; i < tl_json_count(kinds); i++) {
+        const struct tl_json *kind = tl_json_at(kinds, i);
+        const uint64_t from = part->from > total ? part->from : total;
+
+        if (part->of != NULL && strcmp(part->of, tl_survey_text(kind, "kind")) != 0)
+            continue;
+        if (from < end)
+            gone += tl_survey_still_due(&reading, kind, from - total, end - from);
+        total += tl_items_count(kind);
+    }
+    status = tl_db_status(reading.book->db, why);
+    if (status == TL_OK)
+        status = tl_outlook_status(reading.outlook, why);
+    tl_outlook_free(reading.outlook);
+    return give(reading.rows, total - gone, status, out);
+}
+
+enum tl_status tl_today_complaints(struct tl_workspace *ws, struct tl_json **out,
+                                   struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_complaints open = {.item = NULL};
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status == TL_OK) {
+        open = tl_complaints_read(records, NULL);
+        status = tl_db_status(records->db, why);
+    }
+    for (size_t i = 0; i < open.count; i++)
+        tl_json_add(rows, tl_work_complaint(ws, &open.item[i]));
+    tl_mem_free(open.item);
+    return tl_survey_give(rows, status, out);
+}
+
+enum tl_status tl_today_approvals(struct tl_workspace *ws, const struct tl_today_part *part,
+                                  struct tl_json **out, struct tl_why *why)
+{
+    const struct tl_json *list = tl_json_get(part->survey, "approvals");
+    struct tl_json *rows = tl_json_array();
+    uint64_t total = tl_items_count(list);
+    struct tl_casebook *book;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK && part->from == 0)
+        status = tl_work_proposals(book, rows, why);
+    total += tl_json_count(rows);
+    for (uint64_t at = part->from;
+         at < part->from + part->count && at < tl_items_count(list) && status == TL_OK; at++) {
+        const struct tl_item item = tl_items_at(list, at);
+        const size_t before = tl_json_count(rows);
+
+        status = tl_work_approvals_of(book, &item.case_id, rows, why);
+        total -= tl_json_count(rows) == before;
+    }
+    return give(rows, total, status, out);
+}
+
+static bool take_case(void *rows, const struct tl_db_row *row)
+{
+    static const struct tl_column columns[] = {
+        TL_COLUMN("case", "", CASE), TL_COLUMN("number", "", TEXT), TL_COLUMN("customer", "", TEXT),
+        TL_COLUMN("currency", "", CURRENCY), TL_COLUMN("owed_minor", "", MONEY)};
+
+    tl_json_add(rows, tl_work_row(columns, row));
+    return false;
+}
+
+enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_part *part,
+                                struct tl_json **out, struct tl_why *why)
+{
+    const struct tl_json *cause =
+        tl_survey_find(tl_json_get(tl_json_get(part->survey, "blocked"), "causes"), "key",
+                       part->of != NULL ? part->of : "");
+    struct tl_json *rows = tl_json_array();
+    struct tl_casebook *book;
+    enum tl_status status =
+        cause != NULL ? tl_workspace_book(ws, &book, why)
+                      : tl_why_set(why, TL_ERR_NOT_FOUND, "nothing is blocked for this cause now");
+
+    for (uint64_t at = part->from;
+         at < part->from + part->count && at < tl_items_count(cause) && status == TL_OK; at++) {
+        const struct tl_item item = tl_items_at(cause, at);
+        char hex[2u * TL_ID_BYTES + 1u];
+
+        tl_db_few(book->db,
+                  "SELECT c.case_id, n.number, n.customer, c.currency, c.owed_minor FROM case_now c"
+                  " LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND c.party <> 0",
+                  (const struct tl_cell[]){tl_cell_case(hex, &item.case_id)}, 1,
+                  &(struct tl_db_visitor){take_case, rows});
+        status = tl_db_status(book->db, why);
+    }
+    status = give(rows, tl_items_count(cause), status, out);
+    if (status == TL_OK)
+        tl_json_set(*out, "cause", tl_json_keep(cause));
+    return status;
+}

@@ -1,0 +1,210 @@
+/* Ranks what needs a person. */
+#include "survey.h"
+
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "messages/journal.h"
+#include "records/register.h"
+#include "records/routine.h"
+#include "workspace/inside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define LOOK_AHEAD 10u /* times the rows wanted, for items that are done by now */
+
+enum rank { SAFETY, PROTECTED, DEADLINE_NEAR, REPLY, DEADLINE, PROMISE, REVIEW, CALL };
+
+/* Letters and reminders are not here: the sender or a vendor takes them.  A notice is, once its
+ * deadline is near. */
+static const struct {
+    const char *kind;
+    enum rank rank;
+} kinds[] = {{"dispute_answer", DEADLINE},
+             {"bureau_dispute", DEADLINE},
+             {"negative_notice", DEADLINE},
+             {TL_BROKEN_PROMISE, PROMISE},
+             {"review", REVIEW},
+             {"call", CALL},
+             {"campaign", CALL}};
+
+struct need {
+    struct tl_json *row;
+    enum rank rank;
+    size_t place;
+};
+
+struct ranking {
+    struct tl_survey_reading reading;
+    struct need *need;
+    size_t count;
+    size_t cap;
+    uint64_t wanted;
+    int64_t total;
+};
+
+static bool is_near(const struct tl_json *row)
+{
+    int32_t deadline;
+
+    return tl_date_parse(tl_bytes_str(tl_survey_text(row, "deadline_on")), &deadline) &&
+           deadline <= tl_today() + TL_DEADLINE_NEAR_DAYS;
+}
+
+static void add(struct ranking *r, const struct tl_json *row, enum rank rank)
+{
+    struct need need = {.row = tl_json_keep(row), .rank = rank, .place = r->count};
+
+    if (is_near(row)) {
+        need.rank = DEADLINE_NEAR;
+        tl_json_set(need.row, "urgent", tl_json_bool(true));
+    }
+    r->need = tl_mem_grow(r->need, &r->cap, r->count + 1u, sizeof *r->need);
+    r->need[r->count++] = need;
+}
+
+static int by_rank(const void *a, const void *b)
+{
+    const struct need *x = a;
+    const struct need *y = b;
+    const int order =
+        strcmp(tl_survey_text(x->row, "deadline_on"), tl_survey_text(y->row, "deadline_on"));
+
+    if (x->rank != y->rank)
+        return x->rank < y->rank ? -1 : 1;
+    if (order != 0)
+        return order;
+    return x->place < y->place ? -1 : x->place > y->place;
+}
+
+static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank rank)
+{
+    r->reading.rows = tl_json_array();
+    r->total += (int64_t)tl_items_count(kind);
+    for (uint64_t at = 0; at < tl_items_count(kind) && at < r->wanted * LOOK_AHEAD &&
+                          tl_json_count(r->reading.rows) < r->wanted;
+         at++)
+        r->total -= (int64_t)tl_survey_still_due(&r->reading, kind, at, 1);
+    for (size_t i = 0; i < tl_json_count(r->reading.rows); i++)
+        add(r, tl_json_at(r->reading.rows, i), rank);
+    tl_json_free(r->reading.rows);
+}
+
+/* The survey has those with a deadline first. */
+static void add_notices(struct ranking *r, const struct tl_json *kind)
+{
+    struct tl_json *near = tl_json_object();
+
+    tl_json_set_str(near, "kind", "notice");
+    tl_json_set(near, "items", tl_json_keep(tl_json_get(kind, "items")));
+    tl_json_set_int(near, "count", tl_survey_number(kind, "near"));
+    add_kind(r, near, DEADLINE);
+    tl_json_free(near);
+}
+
+static enum tl_status add_work(struct tl_workspace *ws, struct ranking *r,
+                               const struct tl_json *survey, struct tl_why *why)
+{
+    const struct tl_json *all = tl_json_get(survey, "kinds");
+    enum tl_status status = tl_workspace_book(ws, &r->reading.book, why);
+
+    if (status != TL_OK)
+        return status;
+    r->reading.outlook = tl_outlook_new(r->reading.book->client);
+    add_notices(r, tl_survey_find(all, "kind", "notice"));
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+        add_kind(r, tl_survey_find(all, "kind", kinds[i].kind), kinds[i].rank);
+    status = tl_db_status(r->reading.book->db, why);
+    if (status == TL_OK)
+        status = tl_outlook_status(r->reading.outlook, why);
+    tl_outlook_free(r->reading.outlook);
+    return status;
+}
+
+static enum tl_status add_replies(struct tl_workspace *ws, struct ranking *r, struct tl_json *needs,
+                                  struct tl_why *why)
+{
+    struct tl_json *replies;
+    const enum tl_status status = tl_replies_ranked(ws, &replies, why);
+
+    for (size_t i = 0; i < tl_json_count(replies) && i < r->wanted; i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(replies, i));
+        const char *urgency = tl_survey_text(row, "urgency");
+
+        tl_json_set_str(row, "kind", "reply");
+        add(r, row,
+            strcmp(urgency, "safety") == 0  ? SAFETY
+            : strcmp(urgency, "legal") == 0 ? PROTECTED
+                                            : REPLY);
+        tl_json_free(row);
+    }
+    r->total += (int64_t)tl_json_count(replies);
+    tl_json_set_int(needs, "replies", (int64_t)tl_json_count(replies));
+    tl_json_free(replies);
+    return status;
+}
+
+static enum tl_status add_complaints(struct tl_workspace *ws, struct ranking *r,
+                                     struct tl_json *needs, struct tl_why *why)
+{
+    struct tl_json *complaints;
+    const enum tl_status status = tl_today_complaints(ws, &complaints, why);
+
+    for (size_t i = 0; i < tl_json_count(complaints) && i < r->wanted; i++)
+        add(r, tl_json_at(complaints, i), DEADLINE);
+    r->total += (int64_t)tl_json_count(complaints);
+    tl_json_set_int(needs, "complaints", (int64_t)tl_json_count(complaints));
+    tl_json_free(complaints);
+    return status;
+}
+
+static enum tl_status add_records(struct tl_workspace *ws, struct tl_json *needs,
+                                  struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_register_waiting waiting;
+    struct tl_routine_job pulse;
+    char day[TL_DATE_TEXT];
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    waiting = tl_register_waiting(records);
+    tl_json_set_int(needs, "receipts", waiting.entries);
+    tl_date_text(day, waiting.oldest_on);
+    if (waiting.entries > 0)
+        tl_json_set_str(needs, "receipts_since", day);
+    tl_json_set(needs, "problems", tl_routine_problems(records));
+    tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
+    if (pulse.at_s != 0 && pulse.period < tl_now_s())
+        tl_json_set_int(needs, "routine_stopped_s", pulse.at_s);
+    return tl_db_status(records->db, why);
+}
+
+enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *survey, uint32_t count,
+                              struct tl_json **out, struct tl_why *why)
+{
+    struct ranking r = {.wanted = count};
+    struct tl_json *needs = tl_json_object();
+    struct tl_json *rows = tl_json_array();
+    enum tl_status status = add_replies(ws, &r, needs, why);
+
+    if (status == TL_OK)
+        status = add_complaints(ws, &r, needs, why);
+    if (status == TL_OK)
+        status = add_work(ws, &r, survey, why);
+    if (status == TL_OK)
+        status = add_records(ws, needs, why);
+    if (r.count > 0)
+        qsort(r.need, r.count, sizeof *r.need, by_rank);
+    for (size_t i = 0; i < r.count; i++)
+        if (i < count)
+            tl_json_add(rows, r.need[i].row);
+        else
+            tl_json_free(r.need[i].row);
+    tl_mem_free(r.need);
+    tl_json_set(needs, "rows", rows);
+    tl_json_set_int(needs, "total", r.total);
+    return tl_survey_give(needs, status, out);
+}

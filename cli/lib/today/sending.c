@@ -1,0 +1,244 @@
+/* Surveys today's messages, the steps that will follow, and those that are blocked, by cause. */
+#include "survey.h"
+
+#include "base/fnv.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "messages/pass.h"
+
+#include "tl/law.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define HOURS      24
+#define CAUSES_MAX 64u /* the last one takes all the rest */
+#define RULE_CHARS 5u  /* RF-12 */
+
+struct cause {
+    char text[TL_REASON_TEXT];
+    const struct tl_law_rule *rule;
+    struct tl_items items;
+    struct tl_json *cases; /* that it has */
+};
+
+struct counting {
+    struct tl_json *survey;
+    struct tl_json *sent;
+    struct tl_json *hour[HOURS];
+    struct cause cause[CAUSES_MAX];
+    size_t causes;
+    struct tl_json *blocked; /* cases */
+    int64_t now_s;
+};
+
+static void count_at(struct counting *c, int64_t time_s, const char *key, int64_t count)
+{
+    const struct tl_moment moment = tl_moment_of(time_s, tl_local_offset_min(time_s));
+    const int32_t hour = moment.date < tl_today()   ? 0
+                         : moment.date > tl_today() ? HOURS - 1
+                                                    : tl_moment_minute(&moment) / 60;
+
+    if (c->hour[hour] == NULL)
+        c->hour[hour] = tl_json_object();
+    tl_json_set_int(c->hour[hour], "hour", hour);
+    tl_survey_add(c->hour[hour], key, count);
+}
+
+/* way, a time in the quarter of an hour, count */
+static bool take_sent(void *host, const struct tl_db_row *row)
+{
+    struct counting *c = host;
+    const char *channel = tl_ways[(uint64_t)row->cell[0].number % TL_ALL_WAYS].word;
+
+    tl_survey_add(c->sent, channel, row->cell[2].number);
+    tl_survey_add(c->sent, "count", row->cell[2].number);
+    count_at(c, row->cell[1].number, channel, row->cell[2].number);
+    return true;
+}
+
+/* ---- causes ---- */
+
+static struct cause *cause_of(struct counting *c, const struct tl_law_rule *rule, const char *text)
+{
+    struct cause *cause = c->cause;
+
+    while (cause < c->cause + c->causes && (cause->rule != rule || strcmp(cause->text, text) != 0))
+        cause++;
+    if (cause == c->cause + CAUSES_MAX)
+        return cause - 1;
+    if (cause == c->cause + c->causes) {
+        const bool last = ++c->causes == CAUSES_MAX;
+
+        cause->rule = last ? NULL : rule;
+        cause->cases = tl_json_object();
+        (void)snprintf(cause->text, sizeof cause->text, "%s", last ? "other causes" : text);
+    }
+    return cause;
+}
+
+static void block(struct counting *c, const struct tl_cell *id, struct tl_bytes rule,
+                  const char *text)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_item item = {.leaf = 0};
+    struct cause *cause;
+    uint8_t law;
+
+    if (!tl_cell_to_case(&item.case_id, id))
+        return;
+    tl_cell_copy(hex, sizeof hex, id);
+    cause = cause_of(c, tl_law_find(rule, &law) ? tl_law_rule((enum tl_law)law) : NULL, text);
+    if (tl_json_get(cause->cases, hex) == NULL)
+        tl_items_add(&cause->items, &item);
+    tl_json_set(cause->cases, hex, tl_json_bool(true));
+    tl_json_set(c->blocked, hex, tl_json_bool(true));
+}
+
+/* Where the text goes on after "email: " or the like; NULL if it names no channel. */
+static char *after_channel(char *text)
+{
+    for (uint32_t way = 0; way < TL_ALL_WAYS; way++) {
+        const size_t len = strlen(tl_ways[way].word);
+
+        if (strncmp(text, tl_ways[way].word, len) == 0 && strncmp(text + len, ": ", 2) == 0)
+            return text + len + 2;
+    }
+    return NULL;
+}
+
+/* The sender's reason has a part for each channel that it tried: "email: RF-12: ...; text: ...". */
+static void block_by_parts(struct counting *c, const struct tl_cell *id, char *part)
+{
+    while (part != NULL) {
+        char *next = strstr(part, "; ");
+        char *text = after_channel(part) != NULL ? after_channel(part) : part;
+        uint8_t law;
+
+        while (next != NULL && after_channel(next + 2) == NULL)
+            next = strstr(next + 2, "; ");
+        if (next != NULL)
+            *next = '\0';
+        if (strlen(text) > RULE_CHARS + 2u && tl_law_find(tl_bytes(text, RULE_CHARS), &law))
+            block(c, id, tl_bytes(text, RULE_CHARS), text + RULE_CHARS + 2u);
+        else
+            block(c, id, TL_BYTES_NONE, text);
+        part = next != NULL ? next + 2 : NULL;
+    }
+}
+
+/* case_id, retry_s, reason */
+static bool take_wait(void *host, const struct tl_db_row *row)
+{
+    static const struct tl_send_rules no_voice = {.voice = false};
+    struct counting *c = host;
+    const int64_t retry_s = row->cell[1].number;
+    char reason[TL_REASON_TEXT];
+
+    tl_cell_copy(reason, sizeof reason, &row->cell[2]);
+    if (strcmp(reason, TL_GONE_OUT) == 0 ||
+        strcmp(reason, tl_queue_lacks_channel(&no_voice, TL_DUE_CALL)) == 0)
+        return true;
+    if (strcmp(reason, TL_NOT_LIVE) == 0 || strcmp(reason, TL_TO_TESTER) == 0) {
+        tl_survey_add(c->survey, "listed", 1);
+    } else if (retry_s != 0) {
+        tl_survey_add(c->survey, "planned", 1);
+        count_at(c, retry_s > c->now_s ? retry_s : c->now_s, "planned", 1);
+    } else {
+        block_by_parts(c, &row->cell[0], reason);
+    }
+    return true;
+}
+
+/* case_id, law, why */
+static bool take_held(void *host, const struct tl_db_row *row)
+{
+    char text[TL_REASON_TEXT];
+    uint8_t law;
+
+    tl_cell_copy(text, sizeof text, &row->cell[2]);
+    block(host, &row->cell[0], row->cell[1].bytes,
+          tl_law_find(row->cell[1].bytes, &law) && tl_permission_cause(law) != NULL &&
+                  strstr(text, tl_law_rule((enum tl_law)law)->says) != NULL
+              ? tl_permission_cause(law)
+              : text);
+    return true;
+}
+
+static int by_count(const void *a, const void *b)
+{
+    const struct cause *x = a;
+    const struct cause *y = b;
+
+    if (x->items.count != y->items.count)
+        return x->items.count > y->items.count ? -1 : 1;
+    return strcmp(x->text, y->text);
+}
+
+static void count_key(void *count, const char *key, const struct tl_json *value)
+{
+    (void)key;
+    (void)value;
+    ++*(int64_t *)count;
+}
+
+static struct tl_json *blocked_of(struct counting *c)
+{
+    struct tl_json *blocked = tl_json_object();
+    struct tl_json *causes = tl_json_array();
+    int64_t count = 0;
+
+    qsort(c->cause, c->causes, sizeof c->cause[0], by_count);
+    for (struct cause *cause = c->cause; cause < c->cause + c->causes; cause++) {
+        const char *rule = cause->rule != NULL ? cause->rule->id : "";
+        struct tl_json *row = tl_json_object();
+        char key[17];
+
+        (void)snprintf(key, sizeof key, "%016" PRIx64,
+                       tl_fnv(tl_fnv(TL_FNV_START, tl_bytes_str(rule)), tl_bytes_str(cause->text)));
+        tl_json_set_str(row, "key", key);
+        tl_json_set_str(row, "text", cause->text);
+        if (cause->rule != NULL) {
+            tl_json_set_str(row, "rule", rule);
+            tl_json_set_str(row, "citation", cause->rule->citation);
+        }
+        tl_items_put(&cause->items, row);
+        tl_json_free(cause->cases);
+        tl_json_add(causes, row);
+    }
+    tl_json_each(c->blocked, count_key, &count);
+    tl_json_set_int(blocked, "count", count);
+    tl_json_set(blocked, "causes", causes);
+    return blocked;
+}
+
+void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct tl_records *records)
+{
+    const struct tl_cell today = tl_cell_int(tl_today());
+    struct counting *c = tl_mem_new(1, sizeof *c);
+    struct tl_json *hours = tl_json_array();
+
+    c->survey = survey;
+    c->sent = tl_json_object();
+    c->blocked = tl_json_object();
+    c->now_s = tl_now_s();
+    tl_json_set_int(c->sent, "count", 0);
+    tl_db_each(records->db,
+               "SELECT way, min(time_s) AS at_s, count(*) AS messages FROM message WHERE day = ?"
+               " AND" TL_WENT_OUT " GROUP BY way, time_s / 900",
+               &today, 1, &(struct tl_db_visitor){take_sent, c});
+    tl_db_each(records->db,
+               "SELECT case_id, retry_s, reason FROM message_wait WHERE day >= ? ORDER BY case_id",
+               &today, 1, &(struct tl_db_visitor){take_wait, c});
+    tl_db_each(book->db, "SELECT case_id, law, why FROM held WHERE state = 'waits'", NULL, 0,
+               &(struct tl_db_visitor){take_held, c});
+    for (size_t i = 0; i < HOURS; i++)
+        if (c->hour[i] != NULL)
+            tl_json_add(hours, c->hour[i]);
+    tl_json_set(survey, "sent", c->sent);
+    tl_json_set(survey, "hours", hours);
+    tl_json_set(survey, "blocked", blocked_of(c));
+    tl_json_free(c->blocked);
+    tl_mem_free(c);
+}

@@ -1,0 +1,327 @@
+/* Surveys the day: its figures from the reports, and the work and approvals that wait. */
+#include "survey.h"
+
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "messages/journal.h"
+#include "work/work_words.h"
+#include "workspace/inside.h"
+
+#include "tl/reports.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- figures ---- */
+
+struct summing {
+    struct tl_sink sink;
+    struct tl_json *survey;
+    struct tl_json *collected;
+    const char *member;
+};
+
+static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                                    struct tl_why *why)
+{
+    const struct summing *s = (const struct summing *)sink;
+    struct tl_json *sum;
+    char code[12];
+
+    (void)section;
+    (void)why;
+    tl_work_currency(code, strtol(tl_survey_text(row, "currency"), NULL, 10));
+    sum = tl_json_keep(tl_survey_find(s->collected, "currency", code));
+    if (sum == NULL) {
+        sum = tl_json_object();
+        tl_json_set_str(sum, "currency", code);
+        tl_json_add(s->collected, tl_json_keep(sum));
+    }
+    tl_survey_add(sum, "collected_minor", tl_survey_number(row, "collected_minor"));
+    tl_survey_add(sum, "payments", tl_survey_number(row, "payments"));
+    tl_json_free(sum);
+    return TL_OK;
+}
+
+static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                                   struct tl_why *why)
+{
+    const struct summing *s = (const struct summing *)sink;
+    const char *kind = tl_survey_text(row, "kind");
+
+    (void)section;
+    (void)why;
+    if (strcmp(kind, "plan") == 0)
+        tl_survey_add(s->survey, "plans", tl_survey_number(row, "accepted"));
+    if (strcmp(kind, "promise") == 0)
+        tl_survey_add(s->survey, "promises", tl_survey_number(row, "made"));
+    return TL_OK;
+}
+
+static enum tl_status sum_violations(struct tl_sink *sink, size_t section,
+                                     const struct tl_json *row, struct tl_why *why)
+{
+    const struct summing *s = (const struct summing *)sink;
+
+    (void)section;
+    (void)why;
+    if (strcmp(tl_survey_text(row, "party"), s->member) == 0)
+        tl_survey_add(s->survey, "violations", tl_survey_number(row, "violations"));
+    return TL_OK;
+}
+
+static bool take_member(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, TL_MEMBER_ID_MAX + 1u, &row->cell[0]);
+    return false;
+}
+
+static enum tl_status add_figures(struct tl_workspace *ws, struct tl_casebook *book,
+                                  struct tl_json *survey, struct tl_why *why)
+{
+    const int32_t today = tl_today();
+    const int32_t first = today - (int32_t)tl_date_to_civil(today).day + 1;
+    const struct {
+        enum tl_report_kind report;
+        int32_t since;
+        struct tl_sink sink;
+        const char *key;
+    } figures[] = {{TL_REPORT_COLLECTED, today, {.row = sum_collected}, NULL},
+                   {TL_REPORT_PROMISES, today, {.row = sum_promises}, "plans"},
+                   {TL_REPORT_VIOLATIONS, first, {.row = sum_violations}, "violations"}};
+    char member[TL_MEMBER_ID_MAX + 1u] = "";
+    char day[TL_DATE_TEXT];
+    struct summing s = {.survey = survey, .collected = tl_json_array(), .member = member};
+    enum tl_status status;
+
+    tl_db_few(book->db, "SELECT member FROM progress", NULL, 0,
+              &(struct tl_db_visitor){take_member, member});
+    tl_date_text(day, first);
+    tl_json_set_int(survey, "contacts",
+                    tl_db_number(book->db,
+                                 "SELECT count(*) FROM contact WHERE kind = 'attempt' AND author ="
+                                 " ? AND date >= ?",
+                                 (const struct tl_cell[]){tl_cell_text(member), tl_cell_text(day)},
+                                 2, 0));
+    status = tl_db_status(book->db, why);
+    for (size_t i = 0; i < sizeof figures / sizeof figures[0] && status == TL_OK; i++) {
+        const struct tl_report_request request = {.report = figures[i].report,
+                                                  .has_since = true,
+                                                  .since = figures[i].since,
+                                                  .has_until = true,
+                                                  .until = today};
+
+        if (figures[i].key != NULL)
+            tl_json_set_int(survey, figures[i].key, 0);
+        s.sink = figures[i].sink;
+        status = tl_report(ws, &request, &s.sink, why);
+    }
+    tl_json_set(survey, "collected", s.collected);
+    return status;
+}
+
+/* ---- work ---- */
+
+/* Most urgent first.  Kinds that are not named here come last. */
+static const char *const urgent[] = {"dispute_answer",  "bureau_dispute",   "notice",
+                                     "negative_notice", TL_BROKEN_PROMISE,  "review",
+                                     "legal_review",    "bureau_update",    "call",
+                                     "demand",          "settlement_offer", "reminder"};
+#define URGENT    (sizeof urgent / sizeof urgent[0])
+#define KINDS_MAX 32u
+
+struct kind {
+    char word[32];
+    char oldest[TL_DATE_TEXT];
+    int64_t near; /* deadlines */
+    struct tl_items items;
+};
+
+struct sorting {
+    struct kind kind[KINDS_MAX];
+    struct tl_due_list calls; /* by leaf */
+    int32_t near_on;
+};
+
+static int by_leaf(const void *a, const void *b)
+{
+    const struct tl_due *x = a;
+    const struct tl_due *y = b;
+
+    return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
+}
+
+/* kind, due_on, case_id, leaf, deadline_on */
+static bool take_work(void *host, const struct tl_db_row *row)
+{
+    struct sorting *s = host;
+    struct tl_item item = {.leaf = (uint64_t)row->cell[3].number};
+    const struct tl_due *call = NULL;
+    struct kind *kind = s->kind;
+    char day[TL_DATE_TEXT];
+    int32_t deadline;
+
+    if (!tl_cell_to_case(&item.case_id, &row->cell[2]))
+        return true;
+    while (kind < &s->kind[KINDS_MAX - 1u] && kind->word[0] != '\0' &&
+           !tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kind->word)))
+        kind++;
+    tl_cell_copy(kind->word, sizeof kind->word, &row->cell[0]);
+    tl_cell_copy(day, sizeof day, &row->cell[1]);
+    if (kind->items.count == 0 || strcmp(day, kind->oldest) < 0)
+        (void)memcpy(kind->oldest, day, sizeof day);
+    kind->near += tl_date_parse(row->cell[4].bytes, &deadline) && deadline <= s->near_on;
+    if (s->calls.count > 0)
+        call = bsearch(&(struct tl_due){.leaf = item.leaf}, s->calls.item, s->calls.count,
+                       sizeof *call, by_leaf);
+    if (call != NULL && call->places > 0) {
+        item.has_place = true;
+        item.place = call->place[0];
+    }
+    tl_items_add(&kind->items, &item);
+    return true;
+}
+
+/* What an export of that way would look at. */
+static struct tl_json *due_by(const struct sorting *s, enum tl_way way)
+{
+    struct tl_json *due = tl_json_object();
+    const char *oldest = NULL;
+
+    for (const struct kind *kind = s->kind; kind < s->kind + KINDS_MAX; kind++) {
+        uint8_t number = TL_DUE_CALL;
+
+        if (kind->items.count == 0 ||
+            (strcmp(kind->word, TL_BROKEN_PROMISE) != 0 &&
+             !tl_work_kind_find(tl_bytes_str(kind->word), &number)) ||
+            (tl_ways[way].kinds & TL_WORK_KIND(number)) == 0)
+            continue;
+        tl_survey_add(due, "count", (int64_t)kind->items.count);
+        if (kind->oldest[0] != '\0' && (oldest == NULL || strcmp(kind->oldest, oldest) < 0))
+            oldest = kind->oldest;
+    }
+    if (oldest != NULL)
+        tl_json_set_str(due, "oldest_on", oldest);
+    return due;
+}
+
+static void add_work(struct tl_json *survey, struct tl_casebook *book)
+{
+    struct sorting *s = tl_mem_new(1, sizeof *s);
+    struct tl_json *kinds = tl_json_array();
+
+    for (size_t i = 0; i < URGENT; i++)
+        (void)snprintf(s->kind[i].word, sizeof s->kind[i].word, "%s", urgent[i]);
+    s->near_on = tl_today() + TL_DEADLINE_NEAR_DAYS;
+    tl_due_load(&s->calls, book, TL_WAY_CALLS, UINT32_MAX);
+    if (s->calls.count > 0)
+        qsort(s->calls.item, s->calls.count, sizeof *s->calls.item, by_leaf);
+    tl_db_each(book->db,
+               "SELECT CASE WHEN w.kind = 'call' AND EXISTS (SELECT 1 FROM promise p WHERE"
+               " p.case_id = w.case_id AND p.latest <> 0 AND p.outcome = 'broken' AND NOT EXISTS"
+               " (SELECT 1 FROM answer t WHERE t.case_id = p.case_id AND t.kind = 'call' AND"
+               " t.again = 0 AND t.date > p.ended_on)) THEN '" TL_BROKEN_PROMISE "' ELSE w.kind END"
+               " AS sort, w.due_on, w.case_id, w.leaf, w.deadline_on FROM work_today w ORDER BY"
+               " coalesce(w.deadline_on, '9999'), w.due_on, w.owed_minor DESC, w.leaf",
+               NULL, 0, &(struct tl_db_visitor){take_work, s});
+    tl_json_set(survey, "letters", due_by(s, TL_WAY_LETTERS));
+    tl_json_set(survey, "calls", due_by(s, TL_WAY_CALLS));
+    for (size_t i = 0; i < KINDS_MAX; i++) {
+        struct tl_json *kind;
+
+        if (s->kind[i].items.count == 0)
+            continue;
+        kind = tl_json_object();
+        tl_json_set_str(kind, "kind", s->kind[i].word);
+        if (s->kind[i].oldest[0] != '\0')
+            tl_json_set_str(kind, "oldest_on", s->kind[i].oldest);
+        tl_json_set_int(kind, "near", s->kind[i].near);
+        tl_items_put(&s->kind[i].items, kind);
+        tl_json_add(kinds, kind);
+    }
+    tl_json_set(survey, "kinds", kinds);
+    tl_due_free(&s->calls);
+    tl_mem_free(s);
+}
+
+/* ---- approvals ---- */
+
+struct noting {
+    struct tl_sink sink;
+    struct tl_items items;
+    struct tl_json *seen;
+};
+
+static enum tl_status note_approval(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                                    struct tl_why *why)
+{
+    struct noting *n = (struct noting *)sink;
+    const char *id = tl_survey_text(row, "case");
+    const struct tl_cell cell = tl_cell_text(id);
+    struct tl_item item = {.leaf = 0};
+
+    (void)section;
+    (void)why;
+    if (tl_json_get(n->seen, id) == NULL && tl_cell_to_case(&item.case_id, &cell))
+        tl_items_add(&n->items, &item);
+    tl_json_set(n->seen, id, tl_json_bool(true));
+    return TL_OK;
+}
+
+static enum tl_status add_approvals(struct tl_workspace *ws, struct tl_json *survey,
+                                    struct tl_why *why)
+{
+    struct noting n = {.sink = {.row = note_approval}, .seen = tl_json_object()};
+    const enum tl_status status = tl_work_approvals(ws, &n.sink, why);
+    struct tl_json *approvals = tl_json_object();
+
+    tl_items_put(&n.items, approvals);
+    tl_json_set(survey, "approvals", approvals);
+    tl_json_free(n.seen);
+    return status;
+}
+
+static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    struct tl_records *records;
+    struct tl_given given;
+    char day[TL_DATE_TEXT];
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK)
+        status = tl_messages_open(ws, &given, &records, why);
+    if (status != TL_OK)
+        return status;
+    tl_date_text(day, tl_today());
+    tl_json_set_str(survey, "day", day);
+    tl_date_text(day, book->closed_on);
+    if (book->closed_on != TL_DATE_NONE)
+        tl_json_set_str(survey, "closed_on", day);
+    add_work(survey, book);
+    tl_survey_sending(survey, book, records);
+    status = tl_db_status(records->db, why);
+    if (status == TL_OK)
+        status = add_figures(ws, book, survey, why);
+    return status == TL_OK ? add_approvals(ws, survey, why) : status;
+}
+
+enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_json *survey = tl_json_object();
+
+    return tl_survey_give(survey, tl_why_wrap(why, fill(ws, survey, why), "cannot survey the day"),
+                          out);
+}
+
+enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    const enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status != TL_OK)
+        return status;
+    *out = tl_db_number(book->db, "SELECT 1 FROM case_now LIMIT 1", NULL, 0, 0) != 0;
+    return tl_db_status(book->db, why);
+}

@@ -1,0 +1,59 @@
+/* survey.h -- the lists in a survey (tl/today.h).
+ *
+ * A list can name every case of the member, so it is one text, of items with a fixed length: the
+ * case, the record that asks for the work, and the first clock of its person, in hex digits. */
+#ifndef TL_TODAY_SURVEY_H
+#define TL_TODAY_SURVEY_H
+
+#include "book/casebook.h"
+#include "records/records.h"
+#include "show/outlook.h"
+
+#include "tl/today.h"
+
+#define TL_BROKEN_PROMISE "broken_promise"
+#define TL_ITEM_CHARS     48u
+
+struct tl_item {
+    struct tl_id case_id;
+    uint64_t leaf;
+    bool has_place;
+    int16_t place; /* tl/zones.h */
+};
+
+struct tl_items {
+    char *text;
+    size_t count;
+    size_t cap;
+};
+void tl_items_add(struct tl_items *items, const struct tl_item *item);
+/* Sets the object's "count" and "items", and frees the list. */
+void tl_items_put(struct tl_items *take, struct tl_json *object);
+/* Of such an object; NULL has none. */
+uint64_t tl_items_count(const struct tl_json *object);
+struct tl_item tl_items_at(const struct tl_json *object, uint64_t at);
+
+/* 0 and "" if the object lacks the key. */
+int64_t tl_survey_number(const struct tl_json *object, const char *key);
+const char *tl_survey_text(const struct tl_json *object, const char *key);
+void tl_survey_add(struct tl_json *object, const char *key, int64_t more);
+/* The first row of an array with that text under the key, or NULL. */
+const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text);
+/* Gives *out the tree after a success, and frees it otherwise. */
+enum tl_status tl_survey_give(struct tl_json *take, enum tl_status status, struct tl_json **out);
+
+/* sending.c: adds what the sender did and plans, and what is blocked. */
+void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book,
+                       struct tl_records *records);
+
+/* lists.c: adds to `rows` those of `count` items of a kind, from `from` on, that are still due.
+ * Returns how many are not. */
+struct tl_survey_reading {
+    struct tl_casebook *book;
+    struct tl_outlook *outlook;
+    struct tl_json *rows;
+};
+uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const struct tl_json *kind,
+                             uint64_t from, uint64_t count);
+
+#endif

@@ -1,0 +1,86 @@
+/* Stores and checks collectors' claims on people. */
+#include "call_claims.h"
+
+#include "records/labels.h"
+
+#define ALIASES_MAX (1u + TL_TIES_MAX + TL_PERSON_MARKS)
+
+/* call_claim: `until_s` is 0 once it is released; until `skip_s` its collector is served others.
+ * call_passed: calls that a long search found not to be possible, so that the next one gets on. */
+static const char *const steps[] = {
+    "CREATE TABLE call_claim (person TEXT NOT NULL, collector TEXT NOT NULL, case_id TEXT NOT NULL,"
+    " ref TEXT NOT NULL, until_s INTEGER NOT NULL, skip_s INTEGER NOT NULL,"
+    " PRIMARY KEY (person, collector));"
+    "CREATE INDEX call_claim_of ON call_claim (collector, until_s);"
+    "CREATE TABLE call_passed (case_id TEXT PRIMARY KEY, cause INTEGER NOT NULL,"
+    " until_s INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"calls", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_call_claims_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+static struct tl_alias alias_of(const struct tl_outgoing *o, const struct tl_hash *hash)
+{
+    char hex[2u * TL_HASH_BYTES + 1u];
+
+    tl_hex(hex, tl_bytes(hash->b, TL_HASH_BYTES));
+    return tl_alias_of(o->records, "claim", hex);
+}
+
+static size_t aliases_of(const struct tl_outgoing *o, size_t step, struct tl_alias *out)
+{
+    const struct tl_due *due = &o->due.item[step];
+    const struct tl_debt_of debt = {step, due->customer, due->owner, !due->business};
+    struct tl_mark_of mark[TL_PERSON_MARKS];
+    const size_t marks = o->read ? tl_person_marks(mark, &o->step[step].person, &debt) : 0;
+    size_t count = 0;
+
+    out[count++] = tl_outgoing_customer(o, due);
+    for (uint32_t i = 0; i < due->ties.count; i++)
+        out[count++] = alias_of(o, &due->ties.key[i]);
+    for (size_t i = 0; i < marks; i++)
+        out[count++] = alias_of(o, &mark[i].mark);
+    return count;
+}
+
+enum tl_call_claimed tl_call_claimed(const struct tl_outgoing *o, size_t step,
+                                     const struct tl_call_claim *claim)
+{
+    struct tl_alias alias[ALIASES_MAX];
+    const size_t count = aliases_of(o, step, alias);
+    int64_t most = TL_CALL_FREE;
+
+    for (size_t i = 0; i < count && most != TL_CALL_CLAIMED; i++) {
+        const struct tl_cell cells[] = {tl_cell_int(claim->now_s), tl_cell_text(claim->collector),
+                                        tl_cell_int(claim->now_s), tl_cell_text(alias[i].text)};
+        const int64_t found =
+            tl_db_number(o->records->db,
+                         "SELECT max(CASE WHEN until_s > ? THEN 2 WHEN collector = ? AND skip_s > ?"
+                         " THEN 1 ELSE 0 END) FROM call_claim WHERE person = ?",
+                         cells, 4, 0);
+
+        most = found > most ? found : most;
+    }
+    return (enum tl_call_claimed)most;
+}
+
+void tl_call_claim(const struct tl_outgoing *o, size_t step, const struct tl_id *served,
+                   const struct tl_call_claim *claim)
+{
+    struct tl_alias alias[ALIASES_MAX];
+    const size_t count = aliases_of(o, step, alias);
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    for (size_t i = 0; i < count; i++)
+        tl_db_put(o->records->db,
+                  "INSERT INTO call_claim VALUES (?, ?, ?, ?, ?, 0) ON CONFLICT (person, collector)"
+                  " DO UPDATE SET case_id = excluded.case_id, ref = excluded.ref,"
+                  " until_s = excluded.until_s",
+                  (const struct tl_cell[]){tl_cell_text(alias[i].text),
+                                           tl_cell_text(claim->collector),
+                                           tl_cell_case(hex, served), tl_cell_text(claim->ref),
+                                           tl_cell_int(claim->until_s)},
+                  5);
+}

@@ -1,0 +1,28 @@
+/* call_claims.h -- which people the collectors are working on, in the member's records (ADR 61).
+ *
+ * A person is claimed under every alias that can tell them: the customer number, the ledger's ties
+ * and the vault's marks.  Two people who share one are claimed together, which only delays a call.
+ * Failures stay in records->db. */
+#ifndef TL_WORK_CALL_CLAIMS_H
+#define TL_WORK_CALL_CLAIMS_H
+
+#include "outgoing.h"
+
+TL_MUST_USE enum tl_status tl_call_claims_need(struct tl_records *records, struct tl_why *why);
+
+struct tl_call_claim {
+    const char *collector; /* "": an export asks */
+    const char *ref;
+    int64_t now_s;
+    int64_t until_s;
+};
+enum tl_call_claimed { TL_CALL_FREE, TL_CALL_SKIPPED, TL_CALL_CLAIMED };
+/* Whether another collector has the step's person, or this one has skipped them.  Before the steps
+ * are `read`, it knows only the customer number and the ties. */
+enum tl_call_claimed tl_call_claimed(const struct tl_outgoing *o, size_t step,
+                                     const struct tl_call_claim *claim);
+/* In the transaction of that check.  `served` is the case that the collector gets. */
+void tl_call_claim(const struct tl_outgoing *o, size_t step, const struct tl_id *served,
+                   const struct tl_call_claim *claim);
+
+#endif

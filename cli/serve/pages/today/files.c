@@ -1,0 +1,220 @@
+/* Lists for a letter vendor or a dialer, and the results that come back. */
+#include "today.h"
+
+#include "base/date_read.h"
+#include "base/spool.h"
+#include "base/today.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define FAULTS_SHOWN 200u
+
+static const struct way {
+    const char *word;
+    enum tl_way way;
+    const char *one;
+    const char *many;
+} ways[] = {{"letters", TL_WAY_LETTERS, "letter or reminder", "letters and reminders"},
+            {"calls", TL_WAY_CALLS, "call", "calls"}};
+#define WAYS (sizeof ways / sizeof ways[0])
+
+void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey)
+{
+    struct tl_json *exports = tl_json_object();
+
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        const struct tl_json *due = tl_json_get(survey, way->word);
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set(row, "count", tl_desk_count(tl_desk_number(due, "count"), way->one, way->many));
+        tl_desk_date(row, due, "oldest_on");
+        tl_json_set(exports, way->word, row);
+    }
+    tl_json_set(page->data, "exports", exports);
+}
+
+void tl_desk_files(struct tl_page *page)
+{
+    const struct tl_json *survey = tl_desk_survey(page);
+
+    if (survey != NULL)
+        tl_desk_add_exports(page, survey);
+    tl_desk_show(page, "work", "files", "Letters and calls");
+}
+
+/* ---- a list ---- */
+
+/* Passes the rows on, and keeps why others were left out. */
+struct listing {
+    struct tl_sink sink;
+    struct tl_sink *csv;
+    struct tl_json *left_out;
+    uint64_t rows;
+};
+
+static enum tl_status begin_list(struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_sink *csv = ((struct listing *)sink)->csv;
+
+    csv->shape = sink->shape;
+    return csv->begin != NULL ? csv->begin(csv, why) : TL_OK;
+}
+
+static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                               struct tl_why *why)
+{
+    struct listing *l = (struct listing *)sink;
+
+    l->rows += section == 0;
+    if (section != 0) {
+        struct tl_json *shown = tl_json_object();
+
+        tl_json_set(shown, "reason", tl_desk_cause(tl_desk_text(row, "reason")));
+        tl_json_set(shown, "count",
+                    tl_say_number((int64_t)tl_json_count(tl_json_get(row, "numbers"))));
+        tl_json_add(l->left_out, shown);
+    }
+    return l->csv->row(l->csv, section, row, why);
+}
+
+static enum tl_status end_list(struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_sink *csv = ((struct listing *)sink)->csv;
+
+    return csv->end != NULL ? csv->end(csv, why) : TL_OK;
+}
+
+void tl_desk_export(struct tl_page *page)
+{
+    struct listing l = {.sink = {.begin = begin_list, .row = take_row, .end = end_list}};
+    struct tl_export_request request = {.again = tl_page_value(page, "again") != NULL,
+                                        .requester = tl_page_ref(page)};
+    const struct way *way = ways;
+    struct tl_why why = {0};
+    char day[TL_DATE_TEXT];
+    char name[48];
+    enum tl_status status;
+
+    while (way < ways + WAYS && strcmp(way->word, tl_page_exact(page, "list")) != 0)
+        way++;
+    if (way == ways + WAYS) {
+        tl_page_error(page, NULL, "choose letters or calls");
+        tl_desk_files(page);
+        return;
+    }
+    request.way = way->way;
+    tl_date_text(day, tl_today());
+    (void)snprintf(name, sizeof name, "%s-%s.csv", way->word, day);
+    l.csv = tl_page_csv(page, name);
+    l.left_out = tl_json_array();
+    status = tl_export_take(page->ws, &request, &l.sink, &why);
+    tl_json_set(page->data, "left_out", l.left_out);
+    if (status == TL_OK && l.rows > 0) {
+        tl_page_saw(page, NULL);
+        return;
+    }
+    if (status == TL_OK)
+        tl_page_warn(page, "there are no %s to download now", way->word);
+    else
+        tl_page_error_of(page, status, &why);
+    tl_desk_files(page);
+}
+
+/* ---- results ---- */
+
+static void add_faults(struct tl_json *to, const struct tl_json *rows, const char *key,
+                       const char *what)
+{
+    for (size_t i = 0; i < tl_json_count(rows) && tl_json_count(to) < FAULTS_SHOWN; i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *fault = tl_json_object();
+
+        tl_json_set_int(fault, "line", tl_desk_number(row, "line"));
+        tl_json_set(fault, "what",
+                    tl_say_label(what != NULL ? what : tl_desk_text(row, "verdict")));
+        tl_json_set(fault, "why", tl_desk_cause(tl_desk_text(row, key)));
+        tl_json_add(to, fault);
+    }
+}
+
+static struct tl_json *outcome_of(const struct tl_json *result)
+{
+    static const char *const keys[] = {"rejected", "known", "changed", "denied", "violations"};
+    struct tl_json *outcome = tl_json_object();
+    struct tl_json *faults = tl_json_array();
+
+    tl_json_set(outcome, "read", tl_say_number(tl_desk_number(result, "rows")));
+    tl_json_set(outcome, "sent", tl_say_number(tl_desk_number(result, "sent")));
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (tl_desk_number(result, keys[i]) > 0)
+            tl_json_set(outcome, keys[i], tl_say_number(tl_desk_number(result, keys[i])));
+    add_faults(faults, tl_json_get(result, "rejects"), "reason", "not recorded");
+    add_faults(faults, tl_json_get(result, "faults"), "why", NULL);
+    tl_json_set(outcome, "cut", tl_json_bool(tl_json_count(faults) == FAULTS_SHOWN));
+    tl_json_set(outcome, "has_faults", tl_json_bool(tl_json_count(faults) > 0));
+    tl_json_set(outcome, "faults", faults);
+    return outcome;
+}
+
+/* The library names the temporary file, which means nothing to the person. */
+static void drop_path(struct tl_why *why, const char *path)
+{
+    for (char *at = strstr(why->text, path); at != NULL; at = strstr(why->text, path)) {
+        (void)memcpy(at, "file", 4);
+        (void)memmove(at + 4, at + strlen(path), strlen(at + strlen(path)) + 1u);
+    }
+}
+
+static enum tl_status record(struct tl_page *page, struct tl_results_request *request,
+                             struct tl_bytes bytes, struct tl_why *why)
+{
+    FILE *file = tl_spool_file(page->seat->temp_dir);
+    struct tl_sink *sink = tl_sink_tree();
+    char path[32];
+    enum tl_status status = TL_OK;
+
+    if (file == NULL || fwrite(bytes.ptr, 1, bytes.len, file) != bytes.len || fflush(file) != 0)
+        status = tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
+    if (status == TL_OK) {
+        (void)snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
+        request->path = path;
+        status = tl_work_record(page->ws, request, sink, why);
+        request->path = NULL;
+        drop_path(why, path);
+    }
+    if (tl_sink_tree_value(sink) != NULL)
+        tl_json_set(page->data, "outcome", outcome_of(tl_sink_tree_value(sink)));
+    tl_sink_free(sink);
+    if (file != NULL)
+        (void)fclose(file);
+    return status;
+}
+
+void tl_desk_results(struct tl_page *page)
+{
+    const char *order = tl_page_exact(page, "order");
+    const char *date = tl_page_value(page, "date");
+    struct tl_results_request request = {
+        .date.given = date != NULL,
+        .date_order = strcmp(order, "mdy") == 0   ? TL_RESULTS_ORDER_MDY
+                      : strcmp(order, "dmy") == 0 ? TL_RESULTS_ORDER_DMY
+                                                  : TL_RESULTS_ORDER_UNKNOWN};
+    struct tl_upload upload;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (!tl_page_upload(page, "file", &upload))
+        status = tl_why_field(&why, TL_ERR_USAGE, "file", "choose the file with the results");
+    else if (date != NULL && !tl_date_parse(tl_bytes_str(date), &request.date.days))
+        status = tl_why_field(&why, TL_ERR_USAGE, "date", "enter a date such as 2027-03-09");
+    else
+        status = record(page, &request, upload.bytes, &why);
+    if (status == TL_OK)
+        tl_page_notice(page, "the results are recorded");
+    else if (status == TL_ERR_PARTIAL && tl_json_get(page->data, "outcome") != NULL)
+        tl_page_warn(page, "some rows need your attention. The other results are recorded");
+    else
+        tl_page_error_of(page, status, &why);
+    tl_desk_files(page);
+}

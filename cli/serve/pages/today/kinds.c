@@ -1,0 +1,118 @@
+/* The staff's words for each kind of work, and a row of it. */
+#include "today.h"
+
+#include "base/today.h"
+
+#include "tl/entry.h"
+
+#include <string.h>
+
+static const struct tl_desk_kind kinds[] = {
+    {"complaint", "Complaint", "Complaints", "warn", "Answer the complaint."},
+    {"dispute_answer", "Dispute", "Disputes", "info", "Check the debt, and answer the dispute."},
+    {"bureau_dispute", "Bureau dispute", "Bureau disputes", "info", "Answer the credit bureau."},
+    {"bureau_update", "Bureau update", "Bureau updates", "", "Update the credit bureaus."},
+    {"negative_notice", "Credit report notice", "Credit report notices", "warn",
+     "Tell the customer of the negative report."},
+    {"notice", "Notice", "Notices", "warn", "Send the notice."},
+    {"broken_promise", "Broken promise", "Broken promises", "warn",
+     "The agreed payment did not come. Call."},
+    {"review", "Review", "Reviews", "info", "Look at the case, and decide how to go on."},
+    {"legal_review", "Suit to approve", "Suits to approve", "info", "Decide whether to sue."},
+    {"call", "Call", "Calls", "", "Call about the overdue amount."},
+    {"campaign", "Campaign call", "Campaign calls", "", "Call about the old debt."},
+    {"demand", "Demand letter", "Demand letters", "", "Send the demand letter."},
+    {"settlement_offer", "Settlement offer", "Settlement offers", "", "Send the offer."},
+    {"reminder", "Reminder", "Reminders", "", "Send a reminder."},
+    {"predue_reminder", "Early reminder", "Early reminders", "",
+     "Remind the customer before the due date."},
+    {"debit", "Debit", "Debits", "", "Collect the payment by debit."},
+    {"", "Other work", "Other work", "", "Open the case."}};
+
+const struct tl_desk_kind *tl_desk_kind(const char *kind)
+{
+    const struct tl_desk_kind *at = kinds;
+
+    while (at->kind[0] != '\0' && strcmp(at->kind, kind) != 0)
+        at++;
+    return at;
+}
+
+static void set_deadline(struct tl_json *to, const struct tl_json *row)
+{
+    int32_t day;
+    struct tl_json *date;
+
+    if (!tl_date_parse(tl_bytes_str(tl_desk_text(row, "deadline_on")), &day))
+        return;
+    date = tl_say_day(day);
+    tl_json_set(to, "when",
+                day == tl_today()
+                    ? tl_json_str("Today")
+                    : tl_say("%s %s", day < tl_today() ? "Late since" : "By", tl_json_chars(date)));
+    tl_json_set(to, "late", tl_json_bool(day <= tl_today()));
+    tl_json_free(date);
+}
+
+void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const struct tl_desk_kind *kind = tl_desk_kind(tl_desk_text(row, "kind"));
+    const char *rule = tl_desk_text(row, "rule");
+    const bool offer = strcmp(rule, "engine.counter") == 0;
+    struct tl_json *since = tl_say_date(tl_json_get(row, "due_on"));
+
+    (void)page;
+    tl_json_set_str(to, "label", offer ? "Customer's offer" : kind->one);
+    tl_json_set_str(to, "tone", kind->tone);
+    tl_json_set_str(to, "todo",
+                    offer ? "The customer offers to settle for less."
+                    : strcmp(rule, "work.says_paid") == 0
+                        ? "Said it was paid, but no payment came. Call."
+                        : kind->todo);
+    if (offer || strcmp(kind->kind, "legal_review") == 0)
+        tl_json_set(to, "open", tl_say("/approvals/%s", tl_desk_text(row, "case")));
+    tl_json_set(to, "owed",
+                tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
+    tl_json_set(
+        to, "past_due",
+        tl_desk_count(tl_desk_number(row, "days_past_due"), "day past due", "days past due"));
+    tl_json_set(to, "barred", tl_json_bool(strcmp(tl_desk_text(row, "time_barred"), "yes") == 0));
+    if (since != NULL)
+        tl_json_set(to, "since", tl_say("Since %s", tl_json_chars(since)));
+    set_deadline(to, row);
+    tl_json_free(since);
+}
+
+/* The words of a safety concern are not for a list that anybody may walk past. */
+void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const char *urgency = tl_desk_text(row, "urgency");
+    const bool safety = strcmp(urgency, "safety") == 0;
+    const bool legal = strcmp(urgency, "legal") == 0;
+    const bool personal = (page->can & TL_CAN_PERSONAL) != 0;
+    struct tl_json *channel = tl_say_label(tl_desk_text(row, "channel"));
+    struct tl_json *at = tl_say_date(tl_json_get(row, "at"));
+
+    /* What a reply is about is personal too. */
+    tl_json_set(to, "label",
+                tl_say_label(personal && tl_json_get(row, "about") != NULL
+                                 ? tl_desk_text(row, "about")
+                                 : "reply"));
+    tl_json_set_str(to, "tone", !personal ? "" : safety ? "bad" : legal ? "warn" : "");
+    tl_json_set(to, "urgent", tl_json_bool(safety && personal));
+    tl_json_set(to, "late", tl_json_bool(safety && personal));
+    if (personal && (safety || legal))
+        tl_json_set_str(to, "when", safety ? "Now" : "Today");
+    if (personal)
+        tl_json_set(to, "open", tl_say("/replies/%s", tl_desk_text(row, "id")));
+    if (personal && !safety)
+        tl_json_set(to, "quote", tl_json_keep(tl_json_get(row, "begins")));
+    tl_json_set_str(to, "todo", personal ? "Open this message to read it." : "A customer wrote.");
+    tl_json_set_str(to, "note",
+                    tl_json_get(row, "case") != NULL
+                        ? "Reminders wait until it is marked done."
+                        : "It matches no customer, so reminders may go on.");
+    tl_json_set(to, "since", tl_say("%s · %s", tl_json_chars(channel), tl_json_chars(at)));
+    tl_json_free(channel);
+    tl_json_free(at);
+}

@@ -1,0 +1,102 @@
+/* Serves a collector the next account, or says why there is none. */
+#include "today.h"
+
+#include "tl/entry.h"
+
+#include <inttypes.h>
+
+#define COLLECTOR_TEXT 32u
+
+static const char *collector_of(char out[COLLECTOR_TEXT], const struct tl_page *page)
+{
+    (void)snprintf(out, COLLECTOR_TEXT, "staff %" PRId64, page->me.id);
+    return out;
+}
+
+bool tl_desk_add_claim(struct tl_page *page)
+{
+    struct tl_next_account account = {.found = false};
+    char collector[COLLECTOR_TEXT];
+    struct tl_why why = {0};
+    struct tl_json *claim;
+
+    if ((page->can & TL_CAN_COLLECT) != 0 &&
+        !tl_desk_went_well(
+            page, tl_next_claimed(page->ws, collector_of(collector, page), &account, &why), &why))
+        return false;
+    if (!account.found)
+        return true;
+    claim = tl_json_object();
+    tl_json_set(claim, "case", tl_json_hex(tl_bytes(account.case_id.b, TL_ID_BYTES)));
+    tl_json_set(claim, "until", tl_say_clock(account.until_s));
+    tl_json_set(page->data, "claim", claim);
+    return true;
+}
+
+void tl_desk_next(struct tl_page *page)
+{
+    if (tl_desk_add_claim(page))
+        tl_desk_show(page, "today", "next", "Next account");
+}
+
+static struct tl_json *none_of(const struct tl_next_account *account)
+{
+    struct tl_json *none = tl_json_object();
+    const struct {
+        const char *key;
+        uint64_t count;
+    } counts[] = {{"outside_hours", account->outside_hours},
+                  {"with_others", account->with_others},
+                  {"skipped", account->skipped},
+                  {"exported", account->exported},
+                  {"blocked", account->blocked}};
+    bool any = false;
+
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        tl_json_set(none, counts[i].key, tl_desk_count((int64_t)counts[i].count, "call", "calls"));
+        any = any || counts[i].count > 0;
+    }
+    tl_json_set(none, "any", tl_json_bool(any));
+    tl_json_set(none, "unfinished", tl_json_bool(account->more));
+    tl_json_set(none, "reason", tl_desk_cause(account->reason));
+    if (account->opens_s != 0)
+        tl_json_set(none, "opens", tl_say_time(account->opens_s));
+    return none;
+}
+
+void tl_desk_next_take(struct tl_page *page)
+{
+    char collector[COLLECTOR_TEXT];
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_next_request request = {.survey = tl_desk_survey(page),
+                                            .collector = collector_of(collector, page),
+                                            .ref = tl_page_ref(page)};
+    struct tl_next_account account;
+    struct tl_why why = {0};
+
+    if (request.survey == NULL) {
+        tl_desk_next(page);
+        return;
+    }
+    if (!tl_desk_went_well(page, tl_next_take(page->ws, &request, &account, &why), &why))
+        return;
+    if (!account.found) {
+        tl_json_set(page->data, "none", none_of(&account));
+        tl_desk_show(page, "today", "next", "Next account");
+        return;
+    }
+    tl_hex(hex, tl_bytes(account.case_id.b, TL_ID_BYTES));
+    tl_page_go(page, "/cases/%s?from=next", hex);
+}
+
+void tl_desk_next_release(struct tl_page *page)
+{
+    char collector[COLLECTOR_TEXT];
+    struct tl_why why = {0};
+
+    if (!tl_desk_went_well(page, tl_next_release(page->ws, collector_of(collector, page), &why),
+                           &why))
+        return;
+    tl_page_notice(page, "the account is back in the queue");
+    tl_page_go(page, "/");
+}

@@ -1,0 +1,203 @@
+/* What goes out today, what is blocked, and the state of the sender. */
+#include "today.h"
+
+#include "charts/chart.h"
+
+#include <string.h>
+
+#define HOURS       24
+#define HOURS_LEAST 8 /* in a chart, so that one bar does not fill it */
+
+bool tl_desk_add_sender(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    struct tl_json *state;
+    struct tl_json *sender;
+    struct tl_json *batches;
+    const char *mode;
+
+    if (!tl_desk_went_well(page, tl_send_state(page->ws, &state, &why), &why))
+        return false;
+    sender = tl_json_object();
+    batches = tl_json_array();
+    mode = tl_desk_text(state, "mode");
+    tl_json_set(sender, mode[0] != '\0' ? mode : "never", tl_json_bool(true));
+    tl_desk_date(sender, state, "pass_at");
+    tl_desk_date(sender, state, "paused_at");
+    if (tl_json_get(state, "paused_at") == NULL && strcmp(mode, "list") != 0)
+        tl_json_set(sender, "held", tl_desk_cause(tl_desk_text(state, "held")));
+    tl_json_set(sender, "unclear",
+                tl_desk_count(tl_desk_number(state, "unclear"), "message", "messages"));
+    for (size_t i = 0; i < tl_json_count(tl_json_get(state, "batches")); i++) {
+        const struct tl_json *batch = tl_json_at(tl_json_get(state, "batches"), i);
+        struct tl_json *row = tl_json_object();
+
+        tl_desk_copy(row, batch, "batch");
+        tl_desk_copy(row, batch, "has_file");
+        tl_desk_date(row, batch, "day");
+        tl_json_set(row, "letters",
+                    tl_say_count(tl_desk_number(batch, "letters"), "letter", "letters"));
+        tl_json_set(
+            row, "outdated",
+            tl_desk_count(tl_desk_number(batch, "outdated"), "is outdated", "are outdated"));
+        tl_json_add(batches, row);
+    }
+    tl_json_set(page->data, "sender", sender);
+    tl_json_set(page->data, "batches", batches);
+    tl_json_free(state);
+    return true;
+}
+
+/* ---- by hour ---- */
+
+enum series { EMAIL, TEXT, OTHER, PLANNED, SERIES };
+
+struct hours {
+    int64_t value[SERIES][HOURS];
+    bool used[SERIES];
+    char label[HOURS][8];
+    struct tl_chart_point point[HOURS];
+    int first;
+    int last;
+};
+
+static void read_hours(struct hours *h, const struct tl_json *rows)
+{
+    h->first = (int)tl_desk_number(tl_json_at(rows, 0), "hour");
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+
+        h->last = (int)tl_desk_number(row, "hour") % HOURS;
+        h->value[EMAIL][h->last] = tl_desk_number(row, "email");
+        h->value[TEXT][h->last] = tl_desk_number(row, "text");
+        h->value[OTHER][h->last] = tl_desk_number(row, "letter") + tl_desk_number(row, "voice");
+        h->value[PLANNED][h->last] = tl_desk_number(row, "planned");
+        for (int s = 0; s < SERIES; s++)
+            h->used[s] = h->used[s] || h->value[s][h->last] > 0;
+    }
+    while (h->last - h->first + 1 < HOURS_LEAST)
+        if (h->last + 1 < HOURS && (h->first == 0 || (h->last - h->first) % 2 == 0))
+            h->last++;
+        else
+            h->first--;
+    for (int hour = 0; hour < HOURS; hour++) {
+        (void)snprintf(h->label[hour], sizeof h->label[hour], "%d %s", (hour + 11) % 12 + 1,
+                       hour < 12 ? "am" : "pm");
+        h->point[hour].label = h->label[hour];
+    }
+}
+
+static void add_hours(struct tl_json *out, const struct tl_json *rows)
+{
+    static const char *const names[SERIES] = {"Email", "Text", "Letter or call", "Planned"};
+    static const char *const keys[SERIES] = {"email", "text", "other", "planned"};
+    struct tl_chart chart = {.summary =
+                                 "Today's messages by hour. The table below has the figures."};
+    struct tl_json *table = tl_json_array();
+    struct hours h = {.first = 0};
+
+    read_hours(&h, rows);
+    chart.point = &h.point[h.first];
+    chart.points = (size_t)(h.last - h.first) + 1u;
+    for (int s = 0; s < SERIES; s++)
+        chart.series[s] = (struct tl_chart_series){.name = names[s],
+                                                   .color = (enum tl_chart_color)s,
+                                                   .value = h.used[s] ? &h.value[s][h.first] : NULL,
+                                                   .count = chart.points};
+    for (int hour = h.first; hour <= h.last; hour++) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_str(row, "hour", h.label[hour]);
+        for (int s = 0; s < SERIES; s++)
+            tl_json_set(row, keys[s], tl_say_number(h.value[s][hour]));
+        tl_json_add(table, row);
+    }
+    tl_json_set(out, "chart", tl_chart_bars(&chart));
+    tl_json_set(out, "hours", table);
+}
+
+static struct tl_json *blocked_of(const struct tl_json *blocked, size_t causes_max)
+{
+    const struct tl_json *causes = tl_json_get(blocked, "causes");
+    struct tl_json *shown = tl_json_object();
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(causes) && i < causes_max; i++) {
+        const struct tl_json *cause = tl_json_at(causes, i);
+        struct tl_json *row = tl_json_object();
+
+        tl_desk_copy(row, cause, "key");
+        tl_desk_copy(row, cause, "citation");
+        tl_json_set(row, "text", tl_desk_cause(tl_desk_text(cause, "text")));
+        tl_json_set(row, "count", tl_say_number(tl_desk_number(cause, "count")));
+        tl_json_add(rows, row);
+    }
+    tl_json_set(shown, "debts", tl_desk_count(tl_desk_number(blocked, "count"), "debt", "debts"));
+    tl_json_set(shown, "others",
+                tl_desk_count((int64_t)(tl_json_count(causes) - tl_json_count(rows)), "more cause",
+                              "more causes"));
+    tl_json_set(shown, "causes", rows);
+    return shown;
+}
+
+void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, size_t causes_max)
+{
+    static const char *const channels[][3] = {{"email", "email", "emails"},
+                                              {"text", "text", "texts"},
+                                              {"voice", "recorded call", "recorded calls"},
+                                              {"letter", "letter", "letters"}};
+    const struct tl_json *sent = tl_json_get(survey, "sent");
+    struct tl_json *out = tl_json_object();
+    struct tl_json *counts = tl_json_array();
+
+    for (size_t i = 0; i < sizeof channels / sizeof channels[0]; i++)
+        if (tl_desk_number(sent, channels[i][0]) > 0)
+            tl_json_add(counts, tl_say_count(tl_desk_number(sent, channels[i][0]), channels[i][1],
+                                             channels[i][2]));
+    tl_json_set(out, "sent", tl_say_number(tl_desk_number(sent, "count")));
+    tl_json_set(out, "channels", counts);
+    tl_json_set(out, "to_come", tl_desk_count(tl_desk_number(survey, "planned"), "debt", "debts"));
+    tl_json_set(out, "listed", tl_desk_count(tl_desk_number(survey, "listed"), "debt", "debts"));
+    if (tl_json_count(tl_json_get(survey, "hours")) > 0)
+        add_hours(out, tl_json_get(survey, "hours"));
+    tl_json_set(page->data, "out", out);
+    tl_json_set(page->data, "blocked", blocked_of(tl_json_get(survey, "blocked"), causes_max));
+}
+
+/* ---- the cases behind a cause ---- */
+
+static void fill_owed(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    (void)page;
+    tl_json_set(to, "owed",
+                tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
+}
+
+void tl_desk_blocked(struct tl_page *page)
+{
+    const struct tl_today_part part = {.survey = tl_desk_survey(page),
+                                       .of = tl_page_exact(page, "cause"),
+                                       .from = tl_desk_from(page),
+                                       .count = TL_PAGE_ROWS};
+    struct tl_why why = {0};
+    struct tl_json *list;
+    char path[64];
+    const enum tl_status status = tl_today_blocked(page->ws, &part, &list, &why);
+
+    if (status != TL_ERR_NOT_FOUND && !tl_desk_went_well(page, status, &why))
+        return;
+    if (status == TL_OK) {
+        const struct tl_json *cause = tl_json_get(list, "cause");
+
+        (void)snprintf(path, sizeof path, "/sending/blocked/%s", tl_desk_text(cause, "key"));
+        tl_json_set(page->data, "cause", tl_desk_cause(tl_desk_text(cause, "text")));
+        tl_desk_copy(page->data, cause, "citation");
+        tl_json_set(page->data, "debts",
+                    tl_say_count(tl_desk_number(list, "total"), "debt", "debts"));
+        tl_json_set(page->data, "rows", tl_desk_rows(page, tl_json_get(list, "rows"), fill_owed));
+        tl_desk_pager(page,
+                      &(struct tl_desk_list){.path = path, .total = tl_desk_number(list, "total")});
+    }
+    tl_json_free(list);
+    tl_desk_show(page, "sending", "blocked", "Blocked today");
+}

@@ -1,0 +1,109 @@
+/* Replies that wait for a person. */
+#include "today.h"
+
+#include <string.h>
+
+void tl_desk_replies(struct tl_page *page)
+{
+    const uint64_t from = tl_desk_from(page);
+    struct tl_why why = {0};
+    struct tl_json *all;
+    struct tl_json *rows;
+
+    if (!tl_desk_went_well(page, tl_replies_ranked(page->ws, &all, &why), &why))
+        return;
+    rows = tl_json_array();
+    for (uint64_t at = from; at < from + TL_PAGE_ROWS && at < tl_json_count(all); at++)
+        tl_json_add(rows, tl_json_keep(tl_json_at(all, at)));
+    tl_json_set(page->data, "needs", tl_desk_rows(page, rows, tl_desk_fill_reply));
+    tl_json_set(page->data, "waiting",
+                tl_desk_count((int64_t)tl_json_count(all), "reply waits", "replies wait"));
+    tl_desk_pager(page,
+                  &(struct tl_desk_list){.path = "/replies", .total = (int64_t)tl_json_count(all)});
+    tl_json_free(rows);
+    tl_json_free(all);
+    tl_desk_show(page, "replies", "replies", "Replies");
+}
+
+static void fill_words(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    (void)page;
+    tl_desk_copy(to, row, "id");
+    tl_desk_copy(to, row, "address");
+    tl_desk_copy(to, row, "subject");
+    tl_desk_copy(to, row, "text");
+    tl_json_set(to, "channel", tl_say_label(tl_desk_text(row, "channel")));
+    tl_desk_date(to, row, "at");
+}
+
+static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    fill_words(page, to, row);
+    tl_desk_date(to, row, "done_at");
+    tl_desk_copy(to, row, "stopped");
+    tl_json_set(to, "about", tl_say_label(tl_json_chars(tl_json_get(row, "about"))));
+    tl_json_set(to, "safety", tl_json_bool(strcmp(tl_desk_text(row, "urgency"), "safety") == 0));
+    tl_json_set(to, "legal", tl_json_bool(strcmp(tl_desk_text(row, "urgency"), "legal") == 0));
+    if (tl_json_get(row, "answers") != NULL) {
+        struct tl_json *ours = tl_json_object();
+
+        fill_words(page, ours, tl_json_get(row, "answers"));
+        tl_json_set(to, "ours", ours);
+    }
+}
+
+/* The tree is the caller's. */
+static struct tl_json *reply_asked(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    struct tl_json *reply;
+
+    (void)tl_desk_went_well(page, tl_reply_read(page->ws, tl_page_exact(page, "id"), &reply, &why),
+                            &why);
+    return reply;
+}
+
+void tl_desk_reply(struct tl_page *page)
+{
+    struct tl_json *reply = reply_asked(page);
+    struct tl_json *rows;
+
+    if (reply == NULL)
+        return;
+    rows = tl_json_array();
+    tl_json_add(rows, reply);
+    tl_json_set(page->data, "reply", tl_desk_rows(page, rows, fill_reply));
+    tl_json_free(rows);
+    tl_desk_show(page, "replies", "reply", "Reply");
+}
+
+void tl_desk_reply_done(struct tl_page *page)
+{
+    struct tl_why why = {0};
+
+    if (!tl_desk_went_well(page, tl_reply_done(page->ws, tl_page_exact(page, "id"), &why), &why))
+        return;
+    tl_page_notice(page, "the reply is marked done, and holds no reminders any more");
+    tl_page_go(page, "/replies");
+}
+
+void tl_desk_reply_stop(struct tl_page *page)
+{
+    struct tl_json *reply = reply_asked(page);
+    struct tl_why why = {0};
+    bool stopped = false;
+    enum tl_status status = TL_OK;
+
+    if (reply == NULL)
+        return;
+    if (!tl_json_truth(tl_json_get(reply, "stopped"), &stopped) || !stopped)
+        status = tl_address_stop(page->ws, tl_desk_text(reply, "address"), true, &why);
+    if (status == TL_OK) {
+        tl_page_notice(page, "no more automatic messages go to this address");
+        tl_page_go(page, "/replies/%s", tl_desk_text(reply, "id"));
+    } else {
+        tl_page_error_of(page, status, &why);
+        tl_desk_reply(page);
+    }
+    tl_json_free(reply);
+}

@@ -1,0 +1,194 @@
+/* What the lists of this area share: the survey, people's names, and pages. */
+#include "today.h"
+
+#include "tl/case_names.h"
+#include "tl/law.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define PAGES_MAX  1000000
+#define RULE_CHARS 5u
+
+const char *tl_desk_text(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+int64_t tl_desk_number(const struct tl_json *object, const char *key)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
+}
+
+void tl_desk_copy(struct tl_json *to, const struct tl_json *from, const char *key)
+{
+    tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
+}
+
+void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *key)
+{
+    tl_json_set(to, key, tl_say_date(tl_json_get(from, key)));
+}
+
+struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many)
+{
+    return number > 0 ? tl_say_count(number, one, many) : NULL;
+}
+
+struct tl_json *tl_desk_cause(const char *text)
+{
+    static const char *const words[][2] = {{"in the vault", "on file"},
+                                           {"the vault: ", ""},
+                                           {"the ledger: ", ""},
+                                           {"the rule's row", "the state rule table"}};
+    char plain[1024];
+    size_t len = 0;
+    uint8_t law;
+
+    if (strlen(text) > RULE_CHARS + 2u && tl_law_find(tl_bytes(text, RULE_CHARS), &law))
+        text += RULE_CHARS + 2u;
+    while (*text != '\0' && len + 32u < sizeof plain) {
+        size_t i = 0;
+
+        while (i < sizeof words / sizeof words[0] &&
+               strncmp(text, words[i][0], strlen(words[i][0])) != 0)
+            i++;
+        if (i == sizeof words / sizeof words[0]) {
+            plain[len++] = *text == '_' ? ' ' : *text;
+            text++;
+            continue;
+        }
+        len += (size_t)snprintf(plain + len, sizeof plain - len, "%s", words[i][1]);
+        text += strlen(words[i][0]);
+    }
+    plain[len] = '\0';
+    if (plain[0] >= 'a' && plain[0] <= 'z')
+        plain[0] = (char)(plain[0] - 'a' + 'A');
+    return len > 0 ? tl_json_str(plain) : NULL;
+}
+
+static enum tl_status survey(struct tl_workspace *ws, const struct tl_json *args,
+                             struct tl_json **out, struct tl_why *why)
+{
+    (void)args;
+    return tl_today_survey(ws, out, why);
+}
+
+const struct tl_json *tl_desk_survey(struct tl_page *page)
+{
+    static const struct tl_figures_kind kind = {.name = "today", .count = survey};
+
+    return tl_page_figures_shared(page, &kind);
+}
+
+bool tl_desk_went_well(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    return status == TL_OK || tl_page_fail(page, status, why);
+}
+
+void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title)
+{
+    struct tl_json *tabs = tl_json_object();
+    static const char *const lists[] = {"rows",     "needs",    "approvals",
+                                        "problems", "left_out", "batches"};
+    char path[64];
+
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        (void)snprintf(path, sizeof path, "has_%s", lists[i]);
+        tl_json_set(page->data, path,
+                    tl_json_bool(tl_json_count(tl_json_get(page->data, lists[i])) > 0));
+    }
+    tl_json_set(tabs, tab, tl_json_bool(true));
+    tl_json_set(page->data, "tab", tabs);
+    (void)snprintf(path, sizeof path, "today/%s", name);
+    tl_page_show(page, path, title);
+}
+
+static struct tl_json *who_of(const struct tl_json *row)
+{
+    const char *id = tl_desk_text(row, "case");
+    const char *name = tl_desk_text(row, "name");
+    const char *number = tl_desk_text(row, "number");
+    struct tl_json *who = tl_json_object();
+
+    if (id[0] == '\0') {
+        tl_json_set_str(who, "title", "Unknown sender");
+        return who;
+    }
+    tl_json_set(who, "link", tl_say("/cases/%s", id));
+    tl_json_set(who, "title",
+                name[0] != '\0'     ? tl_json_str(name)
+                : number[0] != '\0' ? tl_json_str(number)
+                                    : tl_say("Case %.8s", id));
+    if (name[0] != '\0' && number[0] != '\0')
+        tl_json_set_str(who, "number", number);
+    return who;
+}
+
+struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, tl_desk_fill *fill)
+{
+    const bool personal = (page->can & TL_CAN_PERSONAL) != 0;
+    struct tl_json *named = tl_json_keep(rows);
+    struct tl_json *shown = tl_json_array();
+    struct tl_why why = {0};
+
+    if (personal && tl_json_count(rows) > 0 &&
+        tl_case_names_add(page->ws, named, "work-list", &why) != TL_OK)
+        tl_page_warn(page, "names are missing, because the node does not answer");
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *to = tl_json_object();
+
+        if (personal)
+            tl_page_saw(page, tl_json_chars(tl_json_get(row, "case")));
+        tl_json_set(to, "who", who_of(row));
+        fill(page, to, row);
+        tl_json_add(shown, to);
+    }
+    tl_json_free(named);
+    return shown;
+}
+
+static int64_t page_number(struct tl_page *page)
+{
+    const int64_t number = tl_page_number(page, "page", 1);
+
+    return number < 1 ? 1 : number > PAGES_MAX ? PAGES_MAX : number;
+}
+
+uint64_t tl_desk_from(struct tl_page *page)
+{
+    return (uint64_t)(page_number(page) - 1) * TL_PAGE_ROWS;
+}
+
+static struct tl_json *link_to(const struct tl_desk_list *list, int64_t number)
+{
+    char digits[24];
+
+    (void)snprintf(digits, sizeof digits, "%" PRId64, number);
+    return TL_LINK(list->path, "page", digits, list->name, list->value);
+}
+
+void tl_desk_pager(struct tl_page *page, const struct tl_desk_list *list)
+{
+    const int64_t number = page_number(page);
+    const int64_t pages = (list->total + (int64_t)TL_PAGE_ROWS - 1) / (int64_t)TL_PAGE_ROWS;
+    const bool more = list->total < 0 ? list->more : number < pages;
+    struct tl_json *pager;
+
+    if (number == 1 && !more)
+        return;
+    pager = tl_json_object();
+    tl_json_set(pager, "at",
+                number <= pages ? tl_say("Page %" PRId64 " of %" PRId64, number, pages)
+                                : tl_say("Page %" PRId64, number));
+    if (number > 1)
+        tl_json_set(pager, "before", link_to(list, number - 1));
+    if (more)
+        tl_json_set(pager, "after", link_to(list, number + 1));
+    tl_json_set(page->data, "pager", pager);
+}

@@ -1,0 +1,147 @@
+/* Today's messages, those that are unclear, and the switch. */
+#include "today.h"
+
+#include <string.h>
+
+static const struct state {
+    const char *state;
+    const char *label;
+    const char *tone;
+} states[] = {{"sent", "Sent", "good"},
+              {"sending", "On its way", ""},
+              {"calling", "Calling", ""},
+              {"batched", "Being written", ""},
+              {"printed", "To be mailed", "info"},
+              {"unclear", "Unclear", "warn"},
+              {"bounced", "Bounced", "bad"},
+              {"undelivered", "Not delivered", "bad"},
+              {"test", "Test", "info"},
+              {NULL, "Not sent", ""}};
+
+static void fill_message(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const char *step = tl_desk_text(row, "step");
+    const struct tl_desk_kind *kind = tl_desk_kind(step);
+    const struct state *state = states;
+
+    (void)page;
+    while (state->state != NULL && strcmp(state->state, tl_desk_text(row, "state")) != 0)
+        state++;
+    tl_desk_copy(to, row, "id");
+    tl_desk_date(to, row, "at");
+    tl_json_set(to, "channel", tl_say_label(tl_desk_text(row, "channel")));
+    tl_json_set(to, "step", kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step));
+    tl_json_set_str(to, "label", state->label);
+    tl_json_set_str(to, "tone", state->tone);
+    tl_json_set(to, "unsettled", tl_json_bool(strcmp(tl_desk_text(row, "state"), "unclear") == 0));
+    tl_json_set(to, "detail", tl_desk_cause(tl_desk_text(row, "detail")));
+}
+
+static bool add_log(struct tl_page *page, const char *state)
+{
+    const struct tl_message_filter filter = {
+        .state = state, .newest = TL_PAGE_ROWS + 1u, .skip = tl_desk_from(page)};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_json *rows = tl_json_array();
+    struct tl_why why = {0};
+    const bool went_well =
+        tl_desk_went_well(page, tl_message_log(page->ws, &filter, sink, &why), &why);
+    const size_t count = tl_json_count(tl_sink_tree_value(sink));
+
+    for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
+        tl_json_add(rows, tl_json_keep(tl_json_at(tl_sink_tree_value(sink), i)));
+    tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_message));
+    tl_desk_pager(page, &(struct tl_desk_list){.path = "/sending",
+                                               .name = "only",
+                                               .value = state,
+                                               .total = -1,
+                                               .more = count > TL_PAGE_ROWS});
+    tl_json_free(rows);
+    tl_sink_free(sink);
+    return went_well;
+}
+
+void tl_desk_sending(struct tl_page *page)
+{
+    const bool unclear = strcmp(tl_page_exact(page, "only"), "unclear") == 0;
+    const struct tl_json *survey = unclear ? NULL : tl_desk_survey(page);
+
+    if (!tl_desk_add_sender(page) || !add_log(page, unclear ? "unclear" : NULL))
+        return;
+    if (survey != NULL)
+        tl_desk_add_outgoing(page, survey, SIZE_MAX);
+    tl_json_set(page->data, "todo",
+                tl_json_bool(tl_json_count(tl_json_get(page->data, "batches")) > 0 ||
+                             tl_json_get(tl_json_get(page->data, "sender"), "unclear") != NULL));
+    tl_json_set(page->data, "only_unclear", tl_json_bool(unclear));
+    tl_desk_show(page, "sending", "sending", "Sending");
+}
+
+static void turn(struct tl_page *page, bool on)
+{
+    struct tl_why why = {0};
+
+    if (!tl_desk_went_well(page, tl_send_switch(page->ws, on, &why), &why))
+        return;
+    tl_page_notice(page, on ? "sending is no longer paused" : "you have paused sending");
+    tl_page_go(page, strcmp(tl_page_exact(page, "from"), "sending") == 0 ? "/sending" : "/");
+}
+
+void tl_desk_pause(struct tl_page *page)
+{
+    turn(page, false);
+}
+
+void tl_desk_resume(struct tl_page *page)
+{
+    turn(page, true);
+}
+
+/* ---- one message ---- */
+
+static void fill_whole(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    fill_message(page, to, row);
+    tl_desk_copy(to, row, "address");
+    tl_desk_copy(to, row, "subject");
+    tl_desk_copy(to, row, "text");
+}
+
+void tl_desk_message(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    struct tl_json *message;
+    struct tl_json *rows;
+
+    if (!tl_desk_went_well(
+            page, tl_message_read(page->ws, tl_page_exact(page, "id"), &message, &why), &why))
+        return;
+    rows = tl_json_array();
+    tl_json_add(rows, message);
+    tl_json_set(page->data, "message", tl_desk_rows(page, rows, fill_whole));
+    tl_json_free(rows);
+    tl_desk_show(page, "sending", "message", "Message");
+}
+
+void tl_desk_message_settle(struct tl_page *page)
+{
+    const char *word = tl_page_exact(page, "was");
+    const bool sent = strcmp(word, "sent") == 0;
+    struct tl_why why = {0};
+    enum tl_status status =
+        sent || strcmp(word, "unsent") == 0
+            ? tl_message_resolve(page->ws, tl_page_exact(page, "id"), sent, &why)
+            : tl_why_set(&why, TL_ERR_USAGE, "say whether the message left");
+
+    if (status == TL_ERR_REFUSED)
+        status = tl_why_set(&why, status, "this message is settled already");
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_desk_message(page);
+        return;
+    }
+    if (sent && tl_messages_record(page->ws, &why) != TL_OK)
+        tl_page_warn(page, "the case's history will show it after the sender's next round");
+    tl_page_notice(page, sent ? "the message counts as sent" : "the message will be sent again");
+    tl_page_go(page, "/sending");
+}

@@ -1,0 +1,106 @@
+/* today.h -- what the pages of the area Today share, and their handlers.
+ *
+ * A function that returns false or NULL has put the cause on the page. */
+#ifndef TL_PAGES_TODAY_H
+#define TL_PAGES_TODAY_H
+
+#include "web/page.h"
+#include "web/words.h"
+
+#include "tl/messages.h"
+#include "tl/today.h"
+
+/* ---- rows.c ---- */
+
+/* "" and 0 if the object lacks the key. */
+const char *tl_desk_text(const struct tl_json *object, const char *key);
+int64_t tl_desk_number(const struct tl_json *object, const char *key);
+/* These copy a value under the same key: as it is, and as a date. */
+void tl_desk_copy(struct tl_json *to, const struct tl_json *from, const char *key);
+void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *key);
+/* NULL for 0, so that a template can leave it out. */
+struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many);
+/* A cause that the library gives, without rule numbers and in the staff's words. */
+struct tl_json *tl_desk_cause(const char *text);
+
+const struct tl_json *tl_desk_survey(struct tl_page *page);
+/* Answers with a refusal unless the status is TL_OK. */
+bool tl_desk_went_well(struct tl_page *page, enum tl_status status, const struct tl_why *why);
+/* Marks the tab, sets has_rows and the like for lists, and shows today/NAME. */
+void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title);
+
+/* tl_desk_rows gives a row for each of `rows`: `who` for parts/who, and what `fill` adds.  It reads
+ * and logs the names if the person may see them. */
+typedef void tl_desk_fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row);
+struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, tl_desk_fill *fill);
+
+/* The first row of the page that is asked for. */
+uint64_t tl_desk_from(struct tl_page *page);
+/* Sets `pager` for parts/pager.  `name` and `value` are a filter that the links keep. */
+struct tl_desk_list {
+    const char *path;
+    const char *name;
+    const char *value;
+    int64_t total; /* -1: not known */
+    bool more;     /* if it is not */
+};
+void tl_desk_pager(struct tl_page *page, const struct tl_desk_list *list);
+
+/* ---- kinds.c ---- */
+
+struct tl_desk_kind {
+    const char *kind;
+    const char *one;
+    const char *many;
+    const char *tone; /* of its tag */
+    const char *todo;
+};
+/* Never NULL. */
+const struct tl_desk_kind *tl_desk_kind(const char *kind);
+/* For a row of work, a complaint or a reply: label, tone, todo, quote, when, since, owed, open. */
+tl_desk_fill tl_desk_fill_work;
+tl_desk_fill tl_desk_fill_reply;
+
+/* ---- parts of Today, from their own pages ---- */
+
+/* Sets `sender` for parts/sender, and `batches`. */
+bool tl_desk_add_sender(struct tl_page *page);
+/* Sets `out` and `blocked`. */
+void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, size_t causes_max);
+/* Sets `approvals`, and returns how many there are in all; -1 after a refusal. */
+int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *part);
+/* Sets `exports`. */
+void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey);
+/* Sets `claim` if the person has an account. */
+bool tl_desk_add_claim(struct tl_page *page);
+
+/* ---- handlers ---- */
+
+void tl_desk_today(struct tl_page *page);
+void tl_desk_next(struct tl_page *page);
+void tl_desk_next_take(struct tl_page *page);
+void tl_desk_next_release(struct tl_page *page);
+void tl_desk_work(struct tl_page *page);
+void tl_desk_files(struct tl_page *page);
+void tl_desk_export(struct tl_page *page);
+void tl_desk_results(struct tl_page *page);
+void tl_desk_replies(struct tl_page *page);
+void tl_desk_reply(struct tl_page *page);
+void tl_desk_reply_done(struct tl_page *page);
+void tl_desk_reply_stop(struct tl_page *page);
+void tl_desk_approvals(struct tl_page *page);
+void tl_desk_approval(struct tl_page *page);
+void tl_desk_approval_answer(struct tl_page *page);
+void tl_desk_offers_accept(struct tl_page *page);
+void tl_desk_sending(struct tl_page *page);
+void tl_desk_pause(struct tl_page *page);
+void tl_desk_resume(struct tl_page *page);
+void tl_desk_blocked(struct tl_page *page);
+void tl_desk_message(struct tl_page *page);
+void tl_desk_message_settle(struct tl_page *page);
+void tl_desk_batch(struct tl_page *page);
+void tl_desk_batch_file(struct tl_page *page);
+void tl_desk_batch_pull(struct tl_page *page);
+void tl_desk_batch_end(struct tl_page *page);
+
+#endif
