@@ -29,7 +29,7 @@ def place(ledger):
 def break_rules(ledger):
     """A call at night, and then no validation notice."""
     ledger.run(AGENCY, "submit", "CONTACT_ATTEMPT", "--case", "A1", "--at", f"{ledger.today}T03:00-06:00",
-               *(word for field in ("channel=call", "outcome=conversation", "marks=disclosed") for word in ("--set", field)))
+               *(word for field in ("channel=call", "outcome=conversation", "marks=disclosed") for word in ("--set", field)), code=8)
     ledger.enter(AGENCY, "dispute", "B1", "--regime", "fcra_direct", "--ref", "b-1")
     ledger.enter(AGENCY, "complaint", "B1", "--from", "cfpb")
     ledger.enter(AGENCY, "complaint", "C1", "--from", "state", "--answer-by", today(20))

@@ -13,7 +13,7 @@ struct tl_node_health tl_node_health(struct tl_workspace *ws)
     struct tl_list members;
     struct tl_peer peer;
 
-    if (tl_workspace_connect(ws, &ignored) != TL_OK ||
+    if (tl_workspace_reach(ws, &ignored) != TL_OK ||
         tl_ask_status(ws->client, &node.status, &ignored) != TL_OK)
         return node;
     node.up = true;

@@ -13,7 +13,7 @@
 /* If the node is down, the genesis file must do. */
 static const struct tl_genesis *members_of(struct tl_workspace *ws, bool *current)
 {
-    *current = tl_workspace_connect(ws, &(struct tl_why){0}) == TL_OK &&
+    *current = tl_workspace_reach(ws, &(struct tl_why){0}) == TL_OK &&
                tl_names_renew(ws->client, &(struct tl_why){0}) == TL_OK;
     return *current ? tl_names(ws->client) : &ws->genesis.genesis;
 }

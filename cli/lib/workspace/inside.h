@@ -65,6 +65,9 @@ TL_MUST_USE enum tl_status tl_workspace_genesis(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_workspace_client(struct tl_workspace *ws, struct tl_client **client,
                                                struct tl_why *why);
 
+/* tl_workspace_reach is tl_workspace_connect for a caller that must not wait for a node to come
+ * back.  A connection that exists retries until the timeout, but a new one is refused at once. */
+TL_MUST_USE enum tl_status tl_workspace_reach(struct tl_workspace *ws, struct tl_why *why);
 /* tl_workspace_identity reads the genesis and key files. */
 TL_MUST_USE enum tl_status tl_workspace_identity(struct tl_workspace *ws, struct tl_why *why);
 /* tl_workspace_place fills in ws->place as far as it can be found. */

@@ -139,6 +139,16 @@ enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
     return status == TL_OK ? client_open(ws, why) : status;
 }
 
+enum tl_status tl_workspace_reach(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_client *fresh = NULL;
+    const enum tl_status status =
+        ws->client != NULL ? tl_client_open(&fresh, tl_client_config(ws->client), why) : TL_OK;
+
+    tl_client_close(fresh);
+    return status == TL_OK ? tl_workspace_connect(ws, why) : status;
+}
+
 enum tl_status tl_workspace_client(struct tl_workspace *ws, struct tl_client **client,
                                    struct tl_why *why)
 {

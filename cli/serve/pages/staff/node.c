@@ -9,15 +9,16 @@
 #include <string.h>
 
 #define DAY_S         86400
-#define BACKUP_OLD_S  (2 * DAY_S)
+#define BACKUP_OLD_S  ((int64_t)2 * DAY_S)
+#define WAIT_MS       10000u
 #define DISK_FEW_DAYS 30
 
 static struct tl_json *say_age(int64_t seconds)
 {
-    return seconds < 120         ? tl_say_count(seconds, "second", "seconds")
-           : seconds < 7200      ? tl_say_count(seconds / 60, "minute", "minutes")
-           : seconds < 2 * DAY_S ? tl_say_count(seconds / 3600, "hour", "hours")
-                                 : tl_say_count(seconds / DAY_S, "day", "days");
+    return seconds < 120                  ? tl_say_count(seconds, "second", "seconds")
+           : seconds < 7200               ? tl_say_count(seconds / 60, "minute", "minutes")
+           : seconds < (int64_t)2 * DAY_S ? tl_say_count(seconds / 3600, "hour", "hours")
+                                          : tl_say_count(seconds / DAY_S, "day", "days");
 }
 
 /* "creditor,law_firm" becomes "Creditor, law firm". */
@@ -112,11 +113,25 @@ static void fill(struct tl_json *data, const struct tl_json *node)
         tl_json_set(data, "tolerance", tolerance_of(node));
 }
 
+/* A node that hangs must not keep this page waiting as long as any other. */
+static enum tl_status look(const struct tl_page *page, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_workspace_config config = *page->seat;
+    struct tl_workspace *ws;
+    enum tl_status status;
+
+    config.timeout_ms = WAIT_MS;
+    ws = tl_workspace_new(&config);
+    status = tl_node_overview(ws, sink, why);
+    tl_workspace_free(ws);
+    return status;
+}
+
 static void show_node(struct tl_page *page)
 {
     struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
-    const enum tl_status status = tl_node_overview(page->ws, sink, &why);
+    const enum tl_status status = look(page, sink, &why);
 
     if (status == TL_OK) {
         fill(page->data, tl_sink_tree_value(sink));
