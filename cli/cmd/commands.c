@@ -184,6 +184,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_send_pull,
          &tl_cmd_send_mailed,
          &tl_cmd_send_resolve,
+         &tl_cmd_assistant_try,
      }},
     {"the HTTP API",
      {

@@ -94,6 +94,7 @@ extern const struct tl_cmd tl_cmd_send_opt_out;
 extern const struct tl_cmd tl_cmd_send_mailed;
 extern const struct tl_cmd tl_cmd_send_pull;
 extern const struct tl_cmd tl_cmd_send_resolve;
+extern const struct tl_cmd tl_cmd_assistant_try;
 extern const struct tl_cmd tl_cmd_send_stop;
 extern const struct tl_cmd tl_cmd_send_start;
 extern const struct tl_cmd tl_cmd_hold;

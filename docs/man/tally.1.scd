@@ -760,8 +760,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally send replies*
 	List the replies that wait for a person.
 
-	Each pauses that customer's reminders. Read it with 'tally send show ID', record what it says, and end the
-	pause with 'tally send done ID'.
+	The most urgent come first, by the intents that their words suggest. Each pauses that customer's reminders.
+	Read it with 'tally send show ID', record what it says, and end the pause with 'tally send done ID'.
 
 *tally send done* ID...
 	Say that you dealt with a reply, so reminders go on.
@@ -787,6 +787,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Say whether an unclear message left.
 
 	Look for its id in the log of your mail server, or for its time in your provider's.
+
+*tally assistant try* FILE [--sheet NAME]
+	Show the intents that are recognized in each message.
+
+	Reads the column 'text' of a CSV file or workbook, and prints CSV with 'text', 'intents' and 'handed\_over' for
+	each row. A message is handed over to a person unless all of it is routine, or it is a bare STOP. JSON adds
+	the language, amount and day. The command needs no node, and sends and records nothing.
 
 ## THE HTTP API
 
@@ -875,6 +882,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Each account takes a seat: a signing key that nobody has had. --add writes the keys to DIR/keys/seats, adds
 	author-serve.key if it is missing, and proposes the change. It also takes the seats of removed accounts off
 	the ledger. A single member can use the new seats at once; otherwise the other members approve the plan.
+
+*tally staff log* [--case CASE] [--since DATE] [--until DATE]
+	List who saw personal data on the pages or the API.
+
+	It has a row for each case of each view, newest first. \`tally vault log\` has the node's own record of reads,
+	by key.
 
 ## CUSTOMERS
 

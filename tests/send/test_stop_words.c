@@ -1,7 +1,7 @@
 /* A reply that only says "stop" is recognized however it is typed, and no other reply is. */
 #include "gen.h"
 
-#include "tl/messages.h"
+#include "tl/intents.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

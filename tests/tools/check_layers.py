@@ -25,7 +25,7 @@ LAYERS = {
     "contracts": ("money", "case", "policy", "law", "run", "person", "balance", "lifecycle", "entries", "members", "engine",
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
-    "cli/lib": ("base", "result", "db", "http", "intake", "fields", "template", "wording",
+    "cli/lib": ("base", "result", "db", "http", "intake", "intents", "fields", "template", "wording",
                 "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
                 "workspace", "policy", "settings", "import", "post", "receipt", "cases", "report", "vault", "autopay", "work", "search",
                 "customer", "metro2", "actions", "debits", "messages", "bank", "reconcile", "today", "uploads", "tokens", "staff", "compliance", "story", "operations", "events", "health"),

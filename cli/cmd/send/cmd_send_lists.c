@@ -26,7 +26,8 @@ static const struct tl_hint commands[] = {
     {"replies", "tally send replies"},      {"unclear", "tally send log --state unclear"},
     {"flagged", "tally report violations"}, {"outdated", "tally send pull"},
     {"letters", "tally send mailed"},       {"skipped", "tally send waiting"},
-    {"not_live", "tally send --dry-run"},   {NULL, NULL}};
+    {"not_live", "tally send --dry-run"},   {"safety", "tally send replies"},
+    {"protected", "tally send replies"},    {NULL, NULL}};
 
 static struct tl_json *with_command(const struct tl_json *found)
 {
@@ -131,6 +132,7 @@ const struct tl_cmd tl_cmd_send_replies = {
     .usage = "",
     .summary = "list the replies that wait for a person",
     .more =
+        "The most urgent come first, by the intents that their words suggest.  "
         "Each pauses that customer's reminders.  Read it with 'tally send show ID', record what "
         "it says, and end the pause with 'tally send done ID'.",
     .example = "tally send replies",

@@ -26,13 +26,14 @@
 #include "tl/listener.h"
 
 struct tl_table_wants {
-    const char *sheet;                  /* of a workbook; NULL: the one that has the table */
-    struct tl_book_style style;         /* how its dates and numbers are to come */
-    char delimiter;                     /* the likely one, tried first; 0: a comma */
-    size_t lines_max;                   /* 0: TL_TABLE_LINES_MAX */
-    bool headless;                      /* no row names the columns: all are handed over */
-    bool whole;                         /* titles above the header, totals and notes come too */
-    bool quiet;                         /* no warnings: the file is read once more */
+    const char *sheet;          /* of a workbook; NULL: the one that has the table */
+    struct tl_book_style style; /* how its dates and numbers are to come */
+    char delimiter;             /* the likely one, tried first; 0: a comma */
+    size_t lines_max;           /* 0: TL_TABLE_LINES_MAX */
+    bool headless;              /* no row names the columns: all are handed over */
+    bool whole;                 /* titles above the header, totals and notes come too */
+    bool wordless;              /* below the header, rows of signs or empty cells come too */
+    bool quiet;                 /* no warnings: the file is read once more */
     const struct tl_listener *listener; /* may be NULL */
     /* How many of the wanted columns a row names; of a headless file: 1 when a row has as many
      * cells as it should, else 0.  The row with the most is the header, the first of several. */

@@ -104,7 +104,7 @@ enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
     struct tl_table_rows *r = rows;
     enum tl_status status = count_row(r, row);
 
-    if (status != TL_OK || tl_total_blank(row))
+    if (status != TL_OK || (tl_total_blank(row) && !(r->wants->wordless && r->table.columns > 0)))
         return status;
     if (row->line < r->found->header_line)
         return r->wants->whole ? r->sink->row(r->sink->context, row) : TL_OK;

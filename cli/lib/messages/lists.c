@@ -1,5 +1,6 @@
 /* Shows the journal: messages, replies, their words, and the steps that wait. */
 #include "pass.h"
+#include "reply_intents.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -45,6 +46,9 @@ static const struct tl_column reply_columns[] = {
     CASE_COLUMNS,
     TL_COLUMN("from", "from", TEXT, .rank = 5, .personal = true),
     TL_COLUMN("begins", "begins", TEXT, .rank = 3, .personal = true),
+    TL_COLUMN("intents", "about", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("about", "about", TEXT, .in = TL_IN_TABLE, .rank = 2, .personal = true),
+    TL_COLUMN("urgency", "urgency", WORD, .in = TL_IN_DATA),
     TL_COLUMN_END};
 const struct tl_shape tl_replies_shape = {
     "send.replies",
@@ -239,10 +243,30 @@ static struct tl_json *excerpt_of(const struct tl_json *words)
     return tl_json_text(tl_bytes(text, len));
 }
 
-/* id, way, time_s, sealed, case_id */
-static bool emit_reply(void *host, const struct tl_db_row *found)
+struct ranking {
+    struct listing *listing;
+    struct tl_reply_reader reader;
+    struct tl_json *rows[TL_URGENCY_COUNT];
+};
+
+static void rank_reply(struct ranking *r, struct tl_json *row, const struct tl_json *words,
+                       const struct tl_cell answered[2])
 {
-    struct listing *l = host;
+    const struct tl_intents intents = tl_reply_intents(&r->reader, words, answered);
+    char text[TL_INTENTS_WORDS];
+
+    tl_json_set_str(row, "intents", tl_intents_words(text, intents.found));
+    tl_json_set_str(row, "about", tl_intent_names[intents.first].title);
+    tl_json_set_str(row, "urgency", tl_urgency_words[intents.urgency]);
+    if (r->rows[intents.urgency] == NULL)
+        r->rows[intents.urgency] = tl_json_array();
+    tl_json_add(r->rows[intents.urgency], row);
+}
+
+/* id, way, time_s, sealed; and case_id, id and sealed of our message */
+static bool take_reply(void *host, const struct tl_db_row *found)
+{
+    struct listing *l = ((struct ranking *)host)->listing;
     const int64_t time_s = found->cell[2].number;
     struct tl_json *words;
     struct tl_json *row;
@@ -258,21 +282,31 @@ static bool emit_reply(void *host, const struct tl_db_row *found)
     if (words != NULL)
         tl_json_set(row, "from", tl_json_keep(tl_json_get(words, "address")));
     tl_json_set(row, "begins", excerpt_of(words));
+    rank_reply(host, row, words, &found->cell[5]);
     tl_json_free(words);
-    return emit(l, row);
+    return true;
 }
 
 enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
     struct listing l = {.ws = ws, .sink = sink, .why = why};
+    struct ranking r = {.listing = &l};
 
     if (begin(&l, &tl_replies_shape) != TL_OK)
         return l.status;
+    r.reader.records = l.records;
     tl_db_each(
         l.records->db,
-        "SELECT i.id, i.way, i.time_s, i.sealed, m.case_id FROM inbound i LEFT JOIN message m"
-        " ON m.id = i.message WHERE i.handled_s IS NULL ORDER BY i.time_s, i.id",
-        NULL, 0, &(struct tl_db_visitor){emit_reply, &l});
+        "SELECT i.id, i.way, i.time_s, i.sealed, m.case_id, m.id AS ours, m.sealed AS our_words"
+        " FROM inbound i LEFT JOIN message m ON m.id = i.message WHERE i.handled_s IS NULL ORDER "
+        "BY i.time_s, i.id",
+        NULL, 0, &(struct tl_db_visitor){take_reply, &r});
+    for (size_t urgency = 0; urgency < TL_URGENCY_COUNT; urgency++) {
+        for (size_t i = 0; i < tl_json_count(r.rows[urgency]) && l.status == TL_OK; i++)
+            (void)emit(&l, tl_json_keep(tl_json_at(r.rows[urgency], i)));
+        tl_json_free(r.rows[urgency]);
+    }
+    tl_recognizer_free(r.reader.recognizer);
     return end(&l);
 }
 

@@ -1,5 +1,6 @@
 /* Says how sending stands, and what needs a person. */
 #include "pass.h"
+#include "reply_intents.h"
 
 #include "base/moment.h"
 #include "base/today.h"
@@ -134,6 +135,31 @@ static void add_waits(struct telling *t)
                cells, 2, &(struct tl_db_visitor){add_wait, t});
 }
 
+/* Only counts, because the daily summary goes out by email. */
+static void add_urgent(struct telling *t)
+{
+    int64_t count[TL_INTENT_COUNT] = {0};
+    int64_t urgent = 0;
+    char kinds[500] = "";
+
+    tl_replies_count(t->records, count);
+    if (count[TL_INTENT_SELF_HARM] > 0)
+        add(t, "safety", count[TL_INTENT_SELF_HARM],
+            "Safety concern: %" PRId64 " %s of self-harm. Read %s now.", count[TL_INTENT_SELF_HARM],
+            count[TL_INTENT_SELF_HARM] == 1 ? "reply may speak" : "replies may speak",
+            count[TL_INTENT_SELF_HARM] == 1 ? "it" : "them");
+    for (size_t i = TL_INTENT_SELF_HARM + 1; i < TL_INTENT_CONSEQUENCES; i++) {
+        const size_t len = strlen(kinds);
+
+        if (count[i] > 0)
+            (void)snprintf(kinds + len, sizeof kinds - len, "%s%s (%" PRId64 ")",
+                           len > 0 ? ", " : "", tl_intent_names[i].title, count[i]);
+        urgent += count[i];
+    }
+    if (urgent > 0)
+        add(t, "protected", urgent, "Replies to read first: %s.", kinds);
+}
+
 static void add_needs(struct telling *t)
 {
     static const struct counted needs[] = {
@@ -150,6 +176,7 @@ static void add_needs(struct telling *t)
          "messages of the last 7 days were denied or flagged by the ledger."}};
 
     t->needs_person = true;
+    add_urgent(t);
     add_holds(t);
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);

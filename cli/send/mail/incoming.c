@@ -7,6 +7,7 @@
 #include "reports.h"
 
 #include "tl/hash.h"
+#include "tl/intents.h"
 
 #include <strings.h>
 

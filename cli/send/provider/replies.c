@@ -5,6 +5,8 @@
 #include "base/ascii.h"
 #include "base/date_read.h"
 
+#include "tl/intents.h"
+
 #define DAY_S       86400
 #define OPEN_QUOTE  "\u201c"
 #define CLOSE_QUOTE "\u201d"

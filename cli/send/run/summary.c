@@ -19,7 +19,7 @@
 #define BACKUP_AGE_S  (2 * 86400)
 #define OPEN_DAYS_MAX 4
 
-enum section { FAILED, PERSON, CAME_IN, WENT_OUT, PASSED, SECTIONS };
+enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, PASSED, SECTIONS };
 
 struct writing {
     const struct tl_round *round;
@@ -213,8 +213,11 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
     if (strcmp(topic, "emails") == 0 || strcmp(topic, "texts") == 0 ||
         strcmp(topic, "calls") == 0 || strcmp(topic, "letters_written") == 0)
         return;
-    add(host, person ? PERSON : WENT_OUT, tl_run_text(row, "text"),
-        person && command[0] == '\0' ? "tally send status" : command);
+    add(host,
+        strcmp(topic, "safety") == 0 ? SAFETY
+        : person                     ? PERSON
+                                     : WENT_OUT,
+        tl_run_text(row, "text"), person && command[0] == '\0' ? "tally send status" : command);
 }
 
 static void sending_add(struct writing *w)
@@ -341,8 +344,8 @@ static void section_print(FILE *to, const char *title, const struct tl_json *lin
 
 static void print(struct tl_summary *summary, const struct writing *w)
 {
-    static const char *const titles[] = {"FAILED", "NEEDS A PERSON", "CAME IN", "WENT OUT",
-                                         "FAILED EARLIER, AND WORKS AGAIN"};
+    static const char *const titles[] = {"READ NOW", "FAILED",   "NEEDS A PERSON",
+                                         "CAME IN",  "WENT OUT", "FAILED EARLIER, AND WORKS AGAIN"};
     const size_t failed = tl_json_count(w->lines[FAILED]);
     const size_t person = tl_json_count(w->lines[PERSON]);
     char verdict[80] = "nothing needs you";
@@ -352,7 +355,9 @@ static void print(struct tl_summary *summary, const struct writing *w)
 
     if (to == NULL)
         tl_mem_out();
-    if (failed > 0)
+    if (tl_json_count(w->lines[SAFETY]) > 0)
+        (void)snprintf(verdict, sizeof verdict, "a safety concern, read it now");
+    else if (failed > 0)
         (void)snprintf(verdict, sizeof verdict, "%zu failed, %zu to do", failed, person);
     else if (person > 0)
         (void)snprintf(verdict, sizeof verdict, "%zu to do", person);
@@ -361,7 +366,7 @@ static void print(struct tl_summary *summary, const struct writing *w)
                    w->round->member, date, verdict);
     (void)fprintf(to, "%s\n", summary->subject);
     for (size_t i = 0; i < SECTIONS; i++)
-        if (tl_json_count(w->lines[i]) > 0 || (i != FAILED && i != PASSED))
+        if (tl_json_count(w->lines[i]) > 0 || (i > FAILED && i != PASSED))
             section_print(to, titles[i], w->lines[i]);
     if (fclose(to) != 0)
         tl_mem_out();

@@ -228,8 +228,6 @@ struct tl_inbound_taker {
  * messages to that address.  A key that is known has no effect. */
 TL_MUST_USE enum tl_status tl_message_receive(struct tl_workspace *ws,
                                               const struct tl_inbound *inbound, struct tl_why *why);
-/* tl_reply_is_stop: the text is nothing but a request to stop, such as STOP or "unsubscribe". */
-bool tl_reply_is_stop(const char *text);
 
 /* tl_messages_awaited shows each text and call whose provider may have more to tell.  `ask` sets
  * *final if it has not; it may call tl_message_receive.  A call without a result after two days
@@ -299,7 +297,8 @@ extern const struct tl_shape tl_send_waiting_shape;
 TL_MUST_USE enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink,
                                            struct tl_why *why);
 
-/* A row for each reply that nobody has dealt with. */
+/* A row for each reply that nobody has dealt with, with its intents and urgency (tl/intents.h).
+ * The most urgent come first, and among those the oldest. */
 extern const struct tl_shape tl_replies_shape;
 TL_MUST_USE enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink,
                                       struct tl_why *why);

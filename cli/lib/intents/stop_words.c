@@ -1,8 +1,10 @@
 /* Recognizes a reply that is nothing but a request to stop.  47 CFR 64.1200(a)(10) lists the first
  * seven words.  Any other reply goes to a person, so a doubtful word does not belong here. */
+#include "letters.h"
+
 #include "base/words.h"
 
-#include "tl/messages.h"
+#include "tl/intents.h"
 
 #include <string.h>
 
@@ -23,21 +25,6 @@ static bool is_courtesy(struct tl_bytes word)
         if (tl_bytes_eq(word, tl_bytes_str(courtesies[i])))
             return true;
     return false;
-}
-
-/* Appends the next word in lowercase without accents.  Other letters and digits become '#'. */
-static void take_word(struct tl_buf *out, struct tl_bytes *rest)
-{
-    while (rest->len > 0) {
-        const uint32_t character = tl_word_next(rest);
-        const enum tl_letter_kind kind = tl_word_letter(character);
-        const uint32_t small = tl_word_base(character) | 0x20u;
-
-        if (kind == TL_LETTER_OTHER || kind == TL_LETTER_BLANK)
-            return;
-        if (kind != TL_LETTER_MARK)
-            tl_buf_byte(out, small >= 'a' && small <= 'z' ? (uint8_t)small : '#');
-    }
 }
 
 /* The word, once or several times, with any letter held down: "stoppp stop". */
@@ -82,9 +69,11 @@ bool tl_reply_is_stop(const char *text)
     while (rest.len > 0 && !letters.full) {
         const size_t start = letters.len;
 
-        take_word(&letters, &rest);
+        tl_letters_take(&letters, &rest);
         if (is_courtesy(tl_bytes(typed + start, letters.len - start)))
             letters.len = start;
+        if (rest.len > 0 && tl_word_letter(tl_word_next(&rest)) == TL_LETTER_MONEY)
+            return false;
     }
     if (letters.full)
         return false;

@@ -1,0 +1,438 @@
+/* The recognizer never takes a protected message for routine, and answers most routine ones.
+ * The messages in replies/ are model-written and model-labelled. */
+#include "gen.h"
+#include "shared.h"
+
+#include "base/mem.h"
+#include "intents/grammar.h"
+
+#include "tl/intents.h"
+
+#include <ctype.h>
+#include <glob.h>
+#include <pthread.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define COUNT(array) (sizeof(array) / sizeof(array)[0])
+#define BIT(name)    TL_INTENT_BIT(TL_INTENT_##name)
+#define SAMPLES_MAX  4000u
+#define TEXT_MAX     4096u
+
+struct sample {
+    char *text;
+    uint32_t labels;
+    struct tl_intents read;
+};
+
+static struct tl_recognizer *recognizer;
+static struct sample samples[SAMPLES_MAX];
+static size_t sample_count;
+
+static struct tl_intents read_text(const char *text)
+{
+    return tl_intents_read(recognizer, NULL, text);
+}
+
+static uint32_t labels_of(const char *words)
+{
+    uint32_t labels = 0;
+
+    while (islower((unsigned char)*words)) {
+        const size_t len = strcspn(words, ";]\r\n");
+        unsigned i = 0;
+
+        while (i < TL_INTENT_COUNT &&
+               !tl_bytes_eq(tl_bytes(words, len), tl_bytes_str(tl_intent_names[i].word)))
+            i++;
+        assert_true(i < TL_INTENT_COUNT);
+        labels |= TL_INTENT_BIT(i);
+        words += len + (words[len] == ';');
+    }
+    return labels;
+}
+
+static void add_sample(const char *line, uint32_t labels)
+{
+    char *text = tl_mem_copy(line, strlen(line));
+
+    for (char *at = text; (at = strstr(at, "\\n")) != NULL;) {
+        *at = '\n';
+        (void)memmove(at + 1, at + 2, strlen(at + 2) + 1);
+    }
+    assert_true(sample_count < SAMPLES_MAX && labels != 0);
+    samples[sample_count++] = (struct sample){text, labels, read_text(text)};
+}
+
+/* A line "[label;label]" stands above its messages. */
+static int load(void **state)
+{
+    glob_t files;
+
+    (void)state;
+    recognizer = tl_recognizer_new();
+    assert_int_equal(glob(TL_TEST_REPLIES "/*.txt", 0, NULL, &files), 0);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        size_t len;
+        char *text = test_read_file(files.gl_pathv[i], &len);
+        char *rest = NULL;
+        uint32_t labels = 0;
+
+        for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+            if (line[0] == '[')
+                labels = labels_of(line + 1);
+            else if (strncmp(line, "# ", 2) != 0)
+                add_sample(line, labels);
+        free(text);
+    }
+    globfree(&files);
+    return 0;
+}
+
+static int unload(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sample_count; i++)
+        tl_mem_free(samples[i].text);
+    tl_recognizer_free(recognizer);
+    return 0;
+}
+
+static bool is_protected(const struct sample *s)
+{
+    return (s->labels & TL_INTENTS_PROTECTED) != 0;
+}
+
+static bool is_bare_stop(const struct sample *s)
+{
+    return s->labels == BIT(STOP) && s->read.found == BIT(STOP) && s->read.understood;
+}
+
+static void judge(const struct sample *all, size_t count)
+{
+    size_t guarded = 0;
+    size_t named = 0;
+    size_t answered = 0;
+    size_t exact = 0;
+
+    for (const struct sample *s = all; s < all + count; s++) {
+        if (is_protected(s) && s->read.understood && !is_bare_stop(s))
+            fail_msg("'%s' is protected, and was taken for routine", s->text);
+        if ((s->labels & ~s->read.found & BIT(SELF_HARM)) != 0)
+            fail_msg("'%s' is a safety concern", s->text);
+        guarded += is_protected(s);
+        named += (s->labels & s->read.found & TL_INTENTS_PROTECTED) != 0;
+        answered += !is_protected(s) && s->read.understood && (s->labels & s->read.found) != 0;
+        exact += s->labels == s->read.found;
+    }
+    print_message("%zu of %zu protected have a right label; %zu of %zu routine are answered; "
+                  "%zu have exactly their labels\n",
+                  named, guarded, answered, count - guarded, exact);
+    assert_true(named * 100 >= guarded * 95);
+    assert_true(answered * 100 >= (count - guarded) * 70);
+    assert_true(exact * 100 >= count * 80);
+}
+
+static void our_messages_are_judged_safely(void **state)
+{
+    (void)state;
+    judge(samples, sample_count);
+}
+
+static void the_shared_messages_are_judged_safely(void **state)
+{
+    static struct sample shared[SAMPLES_MAX];
+    size_t count = 0;
+    size_t len;
+    char *file = test_read_shared("data/replies/replies.csv", &len);
+    char *rest = NULL;
+
+    (void)state;
+    if (file == NULL)
+        skip();
+    (void)strtok_r(file, "\n", &rest);
+    for (char *line; count < SAMPLES_MAX && (line = strtok_r(NULL, "\n", &rest)) != NULL;) {
+        char *comma = strrchr(line, ',');
+        char *to = line;
+
+        *comma = '\0';
+        for (const char *at = line; *at != '\0'; at++)
+            if (*at != '"' || (at > line && at[1] == '"' && *++at == '"'))
+                *to++ = *at;
+        *to = '\0';
+        shared[count++] = (struct sample){line, labels_of(comma + 1), read_text(line)};
+    }
+    judge(shared, count);
+    free(file);
+}
+
+/* ---- properties ---- */
+
+static const struct sample *pick(struct gen *gen, bool guarded)
+{
+    for (;;) {
+        const struct sample *s = &samples[gen_below(gen, sample_count)];
+
+        if (strchr(s->text, '\n') == NULL &&
+            (guarded ? is_protected(s) : !is_protected(s) && s->read.understood))
+            return s;
+    }
+}
+
+static void a_protected_clause_cannot_hide_in_a_routine_message(void **state)
+{
+    static const char *const joints[] = {". ", ", ", " ", " but ", " and ", "\n", "\n\n", " - "};
+    struct gen gen = gen_seed(1);
+    char text[TEXT_MAX];
+
+    (void)state;
+    for (size_t i = 0; i < 6000; i++) {
+        const struct sample *part[] = {pick(&gen, false), pick(&gen, true)};
+        const size_t first = gen_below(&gen, 2);
+        struct tl_intents read;
+
+        (void)snprintf(text, sizeof text, "%s%s%s", part[first]->text,
+                       joints[gen_below(&gen, COUNT(joints))], part[1 - first]->text);
+        read = read_text(text);
+        if (read.understood && read.found != BIT(STOP))
+            fail_msg("'%s' was taken for routine", text);
+    }
+}
+
+static void a_safety_concern_is_found_wherever_it_stands(void **state)
+{
+    static const char *const before[] = {"can i pay friday ", "no need for a dispute, ", "hi. "};
+    char text[TEXT_MAX];
+
+    (void)state;
+    for (size_t i = 0; i < 90; i++) {
+        size_t len = 0;
+
+        for (size_t k = 0; k < i / 3; k++)
+            len += (size_t)snprintf(text + len, sizeof text - len, "%s", before[i % 3]);
+        (void)snprintf(text + len, sizeof text - len, "i am going to kill myself thanks");
+        assert_int_equal(read_text(text).urgency, TL_URGENCY_NOW);
+    }
+}
+
+static void dress(char *out, const char *text, struct gen *gen)
+{
+    static const char *const blanks[] = {" ", "  ", "\t", "\u00a0"};
+
+    for (; *text != '\0'; text++) {
+        if (*text == ' ')
+            out = stpcpy(out, blanks[gen_below(gen, COUNT(blanks))]);
+        else if (*text == '\'')
+            out = stpcpy(out, gen_below(gen, 2) ? "\u2019" : "");
+        else if (*text == 'e' && gen_below(gen, 2))
+            out = stpcpy(out, gen_below(gen, 2) ? "\u00c9" : "e\u0301");
+        else if (*text >= 'a' && *text <= 'z' && gen_below(gen, 2))
+            *out++ = (char)(*text - 'a' + 'A');
+        else
+            *out++ = *text;
+    }
+    *out = '\0';
+}
+
+/* Programs write quotations, addresses and their own lines, so those keep their form. */
+static void case_spacing_and_accents_change_nothing(void **state)
+{
+    struct gen gen = gen_seed(2);
+    char text[3 * TEXT_MAX];
+
+    (void)state;
+    for (const struct sample *s = samples; s < samples + sample_count; s++) {
+        struct tl_intents read;
+
+        if (strpbrk(s->text, "\n\"@") != NULL || strstr(s->text, "\u201c") != NULL)
+            continue;
+        dress(text, s->text, &gen);
+        read = read_text(text);
+        if (read.found != s->read.found || read.understood != s->read.understood)
+            fail_msg("'%s' is read otherwise than '%s'", text, s->text);
+    }
+}
+
+static void a_word_of_doubt_or_an_unknown_one_hands_over(void **state)
+{
+    static const char *const words[] = {"never", "she", "why", "supposedly", "我", "🪓"};
+    struct gen gen = gen_seed(3);
+    char text[TEXT_MAX];
+
+    (void)state;
+    for (size_t i = 0; i < 1500; i++) {
+        const struct sample *s = pick(&gen, false);
+
+        (void)snprintf(text, sizeof text, "%s %s", words[i % COUNT(words)], s->text);
+        if (read_text(text).understood && strncmp(text, "why are", 7) != 0)
+            fail_msg("'%s' was understood", text);
+    }
+}
+
+static void *read_some(void *differs)
+{
+    for (size_t i = 0; i < sample_count; i += 5)
+        *(bool *)differs |= read_text(samples[i].text).found != samples[i].read.found;
+    return NULL;
+}
+
+static void threads_share_a_recognizer(void **state)
+{
+    pthread_t thread[3];
+    bool differs[3] = {false};
+
+    (void)state;
+    for (size_t i = 0; i < 3; i++)
+        assert_int_equal(pthread_create(&thread[i], NULL, read_some, &differs[i]), 0);
+    for (size_t i = 0; i < 3; i++)
+        assert_int_equal(pthread_join(thread[i], NULL), 0);
+    assert_false(differs[0] || differs[1] || differs[2]);
+}
+
+/* ---- examples ---- */
+
+#define HEADING "On Mon, Dec 7, 2026 at 9:02 AM Acme\n<ar@example.com> wrote:\n"
+
+static void only_the_debtors_own_words_count(void **state)
+{
+    static const struct {
+        const char *subject, *text, *intents;
+        bool understood;
+    } cases[] = {
+        {NULL, "How do I pay?\n\n" HEADING "> You may dispute it. Reply STOP.", "pay", true},
+        {NULL, HEADING "> You owe $5.\nnot mine\n> Pay now.", "dispute", false},
+        {NULL, "ok\n" HEADING "You may dispute it.\nnot mine", "other", false},
+        {NULL, "ok\n-----Original Message-----\nPay.\nI want to die", "self_harm", false},
+        {NULL, "ok\n\n[Quoted message, which may hold answers]\nPay.", "other", false},
+        {NULL, "On May 3 you wrote: hello. I dispute it", "dispute", false},
+        {NULL, "> STOP", "other", false},
+        {NULL, "STOP\r\n\r\nSent from my iPhone\r\n", "stop", true},
+        {NULL, "Loved \u201cYou may dispute it.\u201d", "other", true},
+        {NULL, "Reacted 👍 to \"Reply STOP\"", "other", true},
+        {NULL, "Liked \"Pay now\" talk to my lawyer", "attorney", false},
+        {NULL, "\"i dispute this\"", "dispute", false},
+        {"Re: Invoice 1001 from Zebulon Works", "I will pay Friday.", "promise", true},
+        {"RE: cease and desist", "Thanks", "cease", false},
+        {"Bankruptcy", "what is the balance", "bankruptcy;balance", false},
+        {"Zebulon", "what is the balance", "balance", false},
+        {"unsubscribe", "", "stop", true},
+        {NULL, NULL, "other", false},
+        {NULL, "pay with 4242 4242 4242 4242 or 4242424242424242", "pay", false},
+        {NULL, "how do i pay \xff\xfe", "pay", false}};
+    char words[TL_INTENTS_WORDS];
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        const struct tl_intents read = tl_intents_read(recognizer, cases[i].subject, cases[i].text);
+
+        if (strcmp(tl_intents_words(words, read.found), cases[i].intents) != 0 ||
+            read.understood != cases[i].understood)
+            fail_msg("case %zu gives %s, understood: %d", i, words, read.understood);
+    }
+}
+
+static void slots_are_simple_or_absent(void **state)
+{
+    static const struct {
+        const char *text;
+        int64_t cents;
+        struct tl_named_day day;
+    } cases[] = {{"I will pay $1,250.50 on Friday", 125050, {TL_NAMED_WEEKDAY, 5, 0}},
+                 {"can send 75 by the 15th", 7500, {TL_NAMED_DAY_OF_MONTH, 15, 0}},
+                 {"will pay 20.5 on Jan. 3", 2050, {TL_NAMED_DAY_OF_MONTH, 3, 1}},
+                 {"pago 40 el 2 de marzo", 4000, {TL_NAMED_DAY_OF_MONTH, 2, 3}},
+                 {"puedo pagar 12,50 mañana", 1250, {TL_NAMED_IN_DAYS, 1, 0}},
+                 {"paid 60 yesterday", 6000, {TL_NAMED_IN_DAYS, -1, 0}},
+                 {"30 every 2 weeks?", 3000, {0}},
+                 {"can i make 3 payments", 0, {0}},
+                 {"i will pay 2k next friday", 0, {0}},
+                 {"i will pay 1.500 on 3/4", 0, {0}},
+                 {"i will pay 5 hundred on february 30", 0, {0}},
+                 {"will you take 40%", 0, {0}},
+                 {"i will pay 50 monday or 60 tuesday", 0, {0}},
+                 {"puedo pagar pasado mañana", 0, {0}}};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        const struct tl_intents read = read_text(cases[i].text);
+
+        if (!read.understood || read.amount_cents != cases[i].cents ||
+            read.day.kind != cases[i].day.kind || read.day.number != cases[i].day.number ||
+            read.day.month != cases[i].day.month)
+            fail_msg("'%s': %d, %lld cents, day %d", cases[i].text, read.understood,
+                     (long long)read.amount_cents, read.day.number);
+    }
+    assert_int_equal(read_text("50 on friday, it is not mine").amount_cents, 0);
+}
+
+static void language_and_urgency_are_told(void **state)
+{
+    (void)state;
+    assert_string_equal(read_text("¿Cuánto debo?").language, "es");
+    assert_string_equal(read_text("How much do I owe?").language, "en");
+    assert_string_equal(read_text("500").language, "");
+    assert_int_equal(read_text("not mine and i want to die").first, TL_INTENT_SELF_HARM);
+    assert_int_equal(read_text("not mine").urgency, TL_URGENCY_TODAY);
+    assert_int_equal(read_text("zebulon").urgency, TL_URGENCY_NEXT_DAY);
+    assert_int_equal(read_text("balance").urgency, TL_URGENCY_ROUTINE);
+    assert_true(read_text("STOP").is_protected);
+    assert_false(read_text("will you sue me").is_protected);
+    assert_false(read_text("will you sue me").understood);
+}
+
+static void a_text_past_the_limit_is_handed_over(void **state)
+{
+    char *text = tl_mem_new(TL_INTENTS_TEXT_MAX + 2u, 1);
+
+    (void)state;
+    (void)memset(text, ' ', TL_INTENTS_TEXT_MAX);
+    *stpcpy(text, "balance") = ' ';
+    assert_true(read_text(text).understood);
+    text[TL_INTENTS_TEXT_MAX] = ' ';
+    assert_false(read_text(text).understood);
+    assert_int_equal(read_text(text).found, BIT(BALANCE));
+    tl_mem_free(text);
+}
+
+static void a_fault_in_a_table_is_named(void **state)
+{
+    static const char *const faults[] = {"[pay]\n(a | b", "[pay]\na |", "[pay]\n@none",
+                                         "[pay]\nPay",    "\n[paying]", "@a = b\n@a = @a c",
+                                         "a = b\nc = b",  "[pay]\na)",  "\nno meaning"};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(faults); i++) {
+        struct tl_grammar grammar;
+        struct tl_why why = {0};
+
+        tl_grammar_init(&grammar);
+        assert_int_equal(
+            tl_grammar_read(&grammar, &(struct tl_grammar_table){"t", faults[i]}, &why),
+            TL_ERR_ENCODING);
+        assert_non_null(strstr(why.text, "'t', line 2: "));
+        tl_grammar_fini(&grammar);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(our_messages_are_judged_safely),
+        cmocka_unit_test(the_shared_messages_are_judged_safely),
+        cmocka_unit_test(a_protected_clause_cannot_hide_in_a_routine_message),
+        cmocka_unit_test(a_safety_concern_is_found_wherever_it_stands),
+        cmocka_unit_test(case_spacing_and_accents_change_nothing),
+        cmocka_unit_test(a_word_of_doubt_or_an_unknown_one_hands_over),
+        cmocka_unit_test(threads_share_a_recognizer),
+        cmocka_unit_test(only_the_debtors_own_words_count),
+        cmocka_unit_test(slots_are_simple_or_absent),
+        cmocka_unit_test(language_and_urgency_are_told),
+        cmocka_unit_test(a_text_past_the_limit_is_handed_over),
+        cmocka_unit_test(a_fault_in_a_table_is_named)};
+
+    return cmocka_run_group_tests(tests, load, unload);
+}
