@@ -927,6 +927,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	violations       violations by rule and party
 	timers           what falls due soon, case by case
 	productivity     work done and money received, grouped with --by
+	portfolio        the Portfolio page: --by week (default), month, age, move,
+	placement, agency, creditor, collector or strategy
 	collection-time  days from due date to payment
 	trial-balance    debits and credits by account and member
 	remittances      monthly amounts due, remitted and invoiced

@@ -6,7 +6,8 @@
 
 static const struct tl_opt options[] = {
     {"by", "WHAT",
-     "aging: customer or invoice; productivity: actor (default), agency, strategy or segment"},
+     "aging: customer or invoice; productivity: actor (default), agency, strategy or segment; "
+     "portfolio: see below"},
     TL_OPT_BANDS,
     {"since", "DATE", "the first day to count; roll-rates and cure: the start"},
     {"until", "DATE", "the last day to count; aging: as of the end of this day"},
@@ -82,6 +83,8 @@ const struct tl_cmd tl_cmd_report = {
         "  violations       violations by rule and party\n"
         "  timers           what falls due soon, case by case\n"
         "  productivity     work done and money received, grouped with --by\n"
+        "  portfolio        the Portfolio page: --by week (default), month, age, move,\n"
+        "                   placement, agency, creditor, collector or strategy\n"
         "  collection-time  days from due date to payment\n"
         "  trial-balance    debits and credits by account and member\n"
         "  remittances      monthly amounts due, remitted and invoiced\n"

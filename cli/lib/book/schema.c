@@ -34,6 +34,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_deadline,  /* after next_step: a notice that is listed gets no second row */
     &tl_table_account,
     &tl_table_name,
+    &tl_table_signer,
     &figures,
     NULL};
 /* clang-format on */

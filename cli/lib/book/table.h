@@ -68,6 +68,7 @@ extern const struct tl_table tl_table_next_step;
 extern const struct tl_table tl_table_deadline;
 extern const struct tl_table tl_table_account;
 extern const struct tl_table tl_table_name;
+extern const struct tl_table tl_table_signer;
 
 /* table_leaf.c: false: the book has it. */
 bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf,

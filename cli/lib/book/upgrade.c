@@ -92,6 +92,7 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         add_next_steps(book);
     }
     tl_db_script(book->db, TL_BOOK_MONEY_WAITS_TABLE);
+    tl_db_script(book->db, tl_table_signer.tables);
     if (from < 16)
         add_deadlines(book);
     replace_views(book->db, tl_book_figures);

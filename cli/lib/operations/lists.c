@@ -64,7 +64,7 @@ static const char *report_word(size_t index)
 static const struct tl_shape *report_shapes(size_t index)
 {
     for (unsigned report = 0; report < TL_REPORT_KINDS; report++) {
-        for (unsigned by = 0; by <= TL_REPORT_BY_INVOICE; by++) {
+        for (unsigned by = 0; by < TL_REPORT_GROUPINGS; by++) {
             const struct tl_shape *shape = tl_report_shape(report, by);
 
             if (shape != NULL && index-- == 0)
@@ -78,7 +78,8 @@ static const struct tl_param band = TL_PARAM("band", "", NUMBER, .min = 1, .max 
 static const struct tl_param report_params[] = {
     TL_PARAM("report", "its name", WORD, .word_at = report_word, .max = TL_REPORT_KINDS - 1u,
              .required = true),
-    TL_PARAM("by", "of aging and productivity: the grouping", WORD, .words = &tl_report_by_words),
+    TL_PARAM("by", "of aging, productivity and portfolio: the grouping", WORD,
+             .words = &tl_report_by_words),
     TL_PARAM("since", "on or after", DAY),
     TL_PARAM("until", "on or before", DAY),
     TL_PARAM("within", "of timers: days ahead; default: 30", NUMBER, .max = TL_REPORT_WITHIN_MAX),

@@ -1,6 +1,8 @@
 /* The table of reports, and the check of a request against it. */
 #include "report.h"
 
+#include "portfolio.h"
+
 #include "tl/entry.h"
 
 #include <stdio.h>
@@ -23,10 +25,12 @@ static const struct tl_report *const reports[TL_REPORT_KINDS] = {
     [TL_REPORT_COLLECTED] = &tl_report_collected,
     [TL_REPORT_DSO] = &tl_report_dso,
     [TL_REPORT_CALL_FIRST] = &tl_report_call_first,
-    [TL_REPORT_AGENCIES] = &tl_report_agencies};
+    [TL_REPORT_AGENCIES] = &tl_report_agencies,
+    [TL_REPORT_PORTFOLIO] = &tl_report_portfolio};
 
-static const char groupings[] = "aging is grouped by customer or invoice, and productivity by "
-                                "actor, agency, strategy or segment";
+static const char groupings[] =
+    "aging is grouped by customer or invoice; productivity by actor, agency, strategy or segment; "
+    "portfolio by age, move, week, month, placement, agency, creditor, collector or strategy";
 
 const struct tl_report_info *tl_report_info(enum tl_report_kind report)
 {
@@ -39,6 +43,8 @@ static const struct tl_question *question_of(enum tl_report_kind report, enum tl
 
     if (info == NULL)
         return NULL;
+    if (report == TL_REPORT_PORTFOLIO)
+        return tl_figure_by(by) != NULL ? &tl_figure_by(by)->question : NULL;
     if (by == TL_REPORT_BY_DEFAULT)
         return reports[report]->questions;
     if (report == TL_REPORT_AGING)
@@ -75,15 +81,24 @@ enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, st
     return tl_why_field(why, TL_ERR_USAGE, "report", "there is no report '%s': use %s", name, all);
 }
 
-static const char *const by_words[] = {
-    [TL_REPORT_BY_ACTOR] = "actor",       [TL_REPORT_BY_AGENCY] = "agency",
-    [TL_REPORT_BY_STRATEGY] = "strategy", [TL_REPORT_BY_SEGMENT] = "segment",
-    [TL_REPORT_BY_CUSTOMER] = "customer", [TL_REPORT_BY_INVOICE] = "invoice"};
-const struct tl_names tl_report_by_words = {by_words, TL_REPORT_BY_INVOICE + 1};
+static const char *const by_words[] = {[TL_REPORT_BY_ACTOR] = "actor",
+                                       [TL_REPORT_BY_AGENCY] = "agency",
+                                       [TL_REPORT_BY_STRATEGY] = "strategy",
+                                       [TL_REPORT_BY_SEGMENT] = "segment",
+                                       [TL_REPORT_BY_CUSTOMER] = "customer",
+                                       [TL_REPORT_BY_INVOICE] = "invoice",
+                                       [TL_REPORT_BY_AGE] = "age",
+                                       [TL_REPORT_BY_MOVE] = "move",
+                                       [TL_REPORT_BY_WEEK] = "week",
+                                       [TL_REPORT_BY_MONTH] = "month",
+                                       [TL_REPORT_BY_PLACEMENT] = "placement",
+                                       [TL_REPORT_BY_CREDITOR] = "creditor",
+                                       [TL_REPORT_BY_COLLECTOR] = "collector"};
+const struct tl_names tl_report_by_words = {by_words, TL_REPORT_GROUPINGS};
 
 enum tl_status tl_report_by_named(const char *name, enum tl_report_by *by, struct tl_why *why)
 {
-    for (unsigned i = TL_REPORT_BY_ACTOR; i <= TL_REPORT_BY_INVOICE; i++) {
+    for (unsigned i = TL_REPORT_BY_ACTOR; i < TL_REPORT_GROUPINGS; i++) {
         if (strcmp(by_words[i], name) == 0) {
             *by = (enum tl_report_by)i;
             return TL_OK;
@@ -148,18 +163,23 @@ static enum tl_status check_values(const struct tl_report_job *job)
     return TL_OK;
 }
 
-enum tl_status tl_report(struct tl_workspace *ws, const struct tl_report_request *request,
-                         struct tl_sink *sink, struct tl_why *why)
+enum tl_status tl_report_check(const struct tl_report_job *job)
 {
-    const struct tl_report_info *info = tl_report_info(request->report);
-    const struct tl_report_job job = {ws, request, question_of(request->report, request->by), sink,
-                                      why};
+    const struct tl_report_info *info = tl_report_info(job->request->report);
     enum tl_status status;
 
     if (info == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "report", "unknown report");
-    status = check_takes(request, info, why);
-    if (status == TL_OK)
-        status = check_values(&job);
+        return tl_why_field(job->why, TL_ERR_USAGE, "report", "unknown report");
+    status = check_takes(job->request, info, job->why);
+    return status == TL_OK ? check_values(job) : status;
+}
+
+enum tl_status tl_report(struct tl_workspace *ws, const struct tl_report_request *request,
+                         struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_report_job job = {ws, request, question_of(request->report, request->by), sink,
+                                      why};
+    const enum tl_status status = tl_report_check(&job);
+
     return status == TL_OK ? reports[request->report]->run(&job) : status;
 }

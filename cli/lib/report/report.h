@@ -46,6 +46,10 @@ extern const struct tl_report tl_report_agencies;
 extern const struct tl_report tl_report_collected;
 extern const struct tl_report tl_report_dso;
 extern const struct tl_report tl_report_call_first;
+extern const struct tl_report tl_report_portfolio;
+
+/* report.c: TL_ERR_USAGE if a field of the request has no effect or is out of range. */
+TL_MUST_USE enum tl_status tl_report_check(const struct tl_report_job *job);
 
 /* A report's result is one list. */
 #define TL_REPORT_SHAPE(NAME, TITLE, COLUMNS)                                                      \

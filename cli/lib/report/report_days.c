@@ -201,7 +201,7 @@ static enum tl_status run_moves(const struct tl_report_job *job)
     enum tl_status status = gather(job, &history);
 
     if (status != TL_OK)
-        return tl_report_instead(job, status, "the aging and vintage reports");
+        return tl_report_instead(job, status, "the portfolio report by move, and the aging report");
     if (!request.has_until)
         request.until = history.closed_on;
     if (!request.has_since)

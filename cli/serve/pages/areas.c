@@ -18,6 +18,7 @@ static const struct tl_page_route *const areas[] = {
     tl_money_routes,
 
     /* portfolio */
+    tl_portfolio_routes,
 
     /* settings */
     tl_settings_routes,

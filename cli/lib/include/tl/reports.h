@@ -27,9 +27,10 @@ enum tl_report_kind {
     TL_REPORT_COLLECTED,
     TL_REPORT_DSO,
     TL_REPORT_CALL_FIRST,
-    TL_REPORT_AGENCIES
+    TL_REPORT_AGENCIES,
+    TL_REPORT_PORTFOLIO /* see also tl/portfolio.h */
 };
-#define TL_REPORT_KINDS 17u
+#define TL_REPORT_KINDS 18u
 
 enum tl_report_by {
     TL_REPORT_BY_DEFAULT,
@@ -37,9 +38,17 @@ enum tl_report_by {
     TL_REPORT_BY_AGENCY,
     TL_REPORT_BY_STRATEGY,
     TL_REPORT_BY_SEGMENT,
-    TL_REPORT_BY_CUSTOMER, /* these two are for aging, and the others for productivity */
-    TL_REPORT_BY_INVOICE
+    TL_REPORT_BY_CUSTOMER, /* these two are for aging, and those above for productivity */
+    TL_REPORT_BY_INVOICE,
+    TL_REPORT_BY_AGE, /* these, AGENCY and STRATEGY are for the portfolio */
+    TL_REPORT_BY_MOVE,
+    TL_REPORT_BY_WEEK,
+    TL_REPORT_BY_MONTH,
+    TL_REPORT_BY_PLACEMENT,
+    TL_REPORT_BY_CREDITOR,
+    TL_REPORT_BY_COLLECTOR
 };
+#define TL_REPORT_GROUPINGS 14u
 extern const struct tl_names tl_report_by_words;
 
 /* Bands of days past due, in rising order.  {3, {30, 60, 90}} is the default: current, 1-30, 31-60,

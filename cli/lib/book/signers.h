@@ -1,0 +1,22 @@
+/* signers.h -- table signer: which of the member's keys recorded each call and promise.
+ *
+ * The feed names only the member, so the key comes from the record's receipt, when a report first
+ * needs it.  `key` is in hex; "(not known)" where the node no longer has the block.  One thread. */
+#ifndef TL_BOOK_SIGNERS_H
+#define TL_BOOK_SIGNERS_H
+
+#include "casebook.h"
+
+#define TL_BOOK_SIGNER_TABLE                                                                       \
+    "CREATE TABLE IF NOT EXISTS signer (leaf INTEGER PRIMARY KEY, key TEXT NOT NULL);"
+
+/* A condition on a contact `t`: it takes a person, unlike a letter, an email or a recorded call. */
+#define TL_BOOK_BY_A_PERSON                                                                        \
+    "(t.kind IN ('inbound', 'location call') OR (t.kind = 'attempt' AND t.channel IN ('call',"     \
+    " 'visit')))"
+
+/* tl_book_signers adds the rows that are missing, with a few requests for each batch of entries.
+ * After a failure, the next call continues. */
+TL_MUST_USE enum tl_status tl_book_signers(struct tl_casebook *book, struct tl_why *why);
+
+#endif
