@@ -98,7 +98,7 @@ def type_line(line, build, where):
     expect(words[0] == "make", f"no test knows how to run this: {line}")
     env = {k: v for k, v in os.environ.items() if not k.startswith("MAKE")}
     recipe = ran(["make", "--dry-run", *words[1:]], ROOT, env=env)
-    if words[1:] != ["demo"] and words[1] == "demo":
+    if words[1] == "demo" and words[-1].startswith("DATA="):
         last = recipe.strip().splitlines()[-1]
         expect(last.startswith("build/release/cli/tally "), f"'{line}' would not run the demo but: {last}")
         synthetic.write_log(os.path.join(where, "fines.csv"), 10, random.Random(3), "T-")
