@@ -130,7 +130,7 @@ static void list_show(struct tl_page *page, bool decided)
     tl_money_pager(page, decided ? "/money/entries" : "/money/inbox", NULL, more);
     tl_json_set(page->data, decided ? "at_entries" : "at_inbox", tl_json_bool(true));
     tl_page_show(page, decided ? "money/entries" : "money/inbox",
-                 decided ? "Bank entries" : "Unmatched receipts");
+                 decided ? "Receipts and returns" : "Unmatched receipts");
 }
 
 void tl_money_inbox(struct tl_page *page)

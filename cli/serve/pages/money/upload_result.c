@@ -53,6 +53,8 @@ static struct tl_json *sum_add(struct tl_page *page, const char *label, const st
 
 static void change_add(struct tl_page *page, const struct tl_json *view, const struct tl_json *row)
 {
+    static const char blocked[] = "blocked: ";
+    const char *note = tl_money_word(row, "note");
     const bool is_new = tl_money_is(row, "change", "new");
     const bool bad = tl_money_flag(row, "blocked") || tl_money_is(row, "change", "not recorded");
     struct tl_json *item = tl_money_add(page->data, "changes");
@@ -72,8 +74,10 @@ static void change_add(struct tl_page *page, const struct tl_json *view, const s
     tl_json_set(item, "before", tl_money_amount(row, "ledger_minor"));
     tl_json_set(item, "listed", tl_money_amount(row, "list_minor"));
     tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
+    if (tl_money_flag(row, "blocked"))
+        tl_json_set_str(item, "change", "Blocked");
     if (!tl_money_is(row, "note", ""))
-        tl_json_set(item, "note", tl_say_sentence(tl_money_word(row, "note")));
+        tl_json_set(item, "note", tl_say_sentence(note + (strncmp(note, blocked, strlen(blocked)) == 0 ? strlen(blocked) : 0)));
     if (bad)
         tl_money_copy(item, row, "line");
 }
@@ -133,7 +137,7 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
     figure_add(page, "Changes", tl_say_number(changes),
                tl_say_count(group_rows(view, "new"), "is new", "are new"));
     figure_add(page, "Names and addresses", tl_say_number(tl_money_number(result, "people")),
-               tl_json_str("Invoices with new details"));
+               tl_json_str("To store, one for each invoice"));
     skipped_set(page, tl_json_get(result, "skipped"));
     tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(result, "as_of")));
     tl_money_copy(page->data, result, "source");
