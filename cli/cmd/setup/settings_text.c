@@ -108,6 +108,8 @@ static void run_write(FILE *to, const struct tl_args *args, const char *backups,
 
 char *tl_settings_text(const struct tl_args *args, const char *backups, bool close_days)
 {
+    /* Without a mail server, letters are the only way that needs no further setup. */
+    const char *letters = tl_opt_given(args, "from") ? "#" : "";
     char *text = NULL;
     size_t len;
     FILE *to = open_memstream(&text, &len);
@@ -128,7 +130,7 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
     line(to, "time_zone", tl_opt_value(args, "time-zone"), "America/Chicago");
     (void)fputs(examples, to);
     (void)fprintf(to, "\n# Demands and notices, and reminders without an email address, as PDF to "
-                      "print.\n#letters:\n#  folder: letters\n");
+                      "print.\n%sletters:\n%s  folder: letters\n", letters, letters);
     run_write(to, args, backups, close_days);
     if (fclose(to) != 0)
         tl_mem_out();

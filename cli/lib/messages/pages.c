@@ -195,14 +195,25 @@ static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage,
 
 /* ---- one page ---- */
 
+static void tell_skipped(const struct page *g)
+{
+    const struct tl_carrier *carrier = &g->p->request->carrier;
+
+    for (size_t i = 0; i < g->count && carrier->skip != NULL; i++)
+        if (g->tried[i].wait.reason != NULL)
+            carrier->skip(carrier->host, &g->tried[i].step->case_id, g->tried[i].reason);
+}
+
 static enum tl_status note_all(struct page *g, struct tl_why *why)
 {
     static const char *const unsent[] = {
         [TL_SEND_LIST] = TL_NOT_LIVE, [TL_SEND_TEST] = TL_TO_TESTER};
     const enum tl_send_mode mode = g->p->request->mode;
 
-    if (g->p->request->dry_run)
+    if (g->p->request->dry_run) {
+        tell_skipped(g);
         return TL_OK;
+    }
     tl_db_begin(g->p->records->db);
     for (size_t i = 0; i < g->count; i++) {
         struct tried *t = &g->tried[i];

@@ -81,6 +81,8 @@ struct tl_carrier {
                             struct tl_why *why);
     /* Hands over the message that was written last, or adds the letter to its batch. */
     void (*hand)(void *host, const struct tl_outbound *message, struct tl_handoff *out);
+    /* In a dry run, hears of each due step that would not go out.  Optional. */
+    void (*skip)(void *host, const struct tl_id *case_id, const char *reason);
     void *host;
 };
 

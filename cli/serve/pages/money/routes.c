@@ -23,4 +23,8 @@ const struct tl_page_route tl_money_routes[] = {
     {"POST", "/money/entries/{entry}/assign", tl_money_assign, BOOKS, 0},
     {"POST", "/money/entries/{entry}/aside", tl_money_aside, BOOKS, 0},
     {"POST", "/money/entries/{entry}/undo", tl_money_entry_undo, BOOKS, 0},
+    {"GET", "/setup", tl_setup_page, TL_CAN_VIEW, 0},
+    {"GET", "/setup/messages", tl_setup_messages, TL_CAN_PERSONAL, 0},
+    {"GET", "/setup/messages/{case}", tl_setup_message, TL_CAN_PERSONAL, 0},
+    {"POST", "/setup/live", tl_setup_switch_on, TL_CAN_MANAGE, 0},
     {NULL, NULL, NULL, 0, 0}};

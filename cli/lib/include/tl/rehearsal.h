@@ -1,0 +1,46 @@
+/* tl/rehearsal.h -- what a member would send, for a program that cannot read its settings.
+ *
+ * It works from the routine's copy of the settings (tl/settings.h), and sends and records nothing.
+ * tl/workspace.h has the rules for errors, ownership and threads.  Trees are the caller's. */
+#ifndef TL_REHEARSAL_H
+#define TL_REHEARSAL_H
+
+#include "tl/json.h"
+#include "tl/workspace.h"
+
+/* tl_first_steps gives tl_settings_show's object, with what else sending needs:
+ *   has_sender    the name and the postal address are in force
+ *   has_debts     some debt is open
+ *   has_channel   a reminder has a way to go
+ * and, once the routine has read the settings:
+ *   weekdays      bits, from Monday, of the days on which messages go; sends_today, a flag
+ *   from_min, to_min   of those days
+ *   list_days     after which a list is too old to send on; 0: never */
+TL_MUST_USE enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out,
+                                          struct tl_why *why);
+
+#define TL_REHEARSAL_ROWS    1000u
+#define TL_REHEARSAL_REASONS 20u
+/* tl_rehearsal makes the day's messages as the sender would, whatever the day of the week and the
+ * hour, and so reads every step that is due.  It has no personal data but account numbers:
+ *   messages   the first TL_REHEARSAL_ROWS: {case, number, channel, step, debts, total_minor, currency}
+ *   skipped    the steps that would not go out, by reason: {reason, steps, case (the first)}
+ *   emails, texts, calls, letters, steps_skipped   counts of all
+ *   held       why nothing would go out for now, if so
+ * TL_ERR_REFUSED: the routine has not read the settings yet, or they name no sender. */
+TL_MUST_USE enum tl_status tl_rehearsal(struct tl_workspace *ws, struct tl_json **out,
+                                        struct tl_why *why);
+
+/* As a row of `messages` has them. */
+struct tl_rehearsal_request {
+    const char *case_id;
+    const char *channel;
+    const char *step;
+};
+/* tl_rehearsal_message gives {name, to, subject, text}; a letter has `address` for the middle two.
+ */
+TL_MUST_USE enum tl_status tl_rehearsal_message(struct tl_workspace *ws,
+                                                const struct tl_rehearsal_request *request,
+                                                struct tl_json **out, struct tl_why *why);
+
+#endif

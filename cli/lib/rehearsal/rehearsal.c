@@ -1,0 +1,258 @@
+/* Runs the sender's dry run with the routine's copy of the settings. */
+#include "tl/rehearsal.h"
+
+#include "rules.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "settings/checks.h"
+#include "wording/compose.h"
+#include "work/ways.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+#define EVERY_DAY 0x7fu
+
+/* ---- the first steps ---- */
+
+static bool has(const struct tl_json *object, const char *key)
+{
+    return tl_setting_text(object, key)[0] != '\0';
+}
+
+static void times_set(struct tl_json *steps, const struct tl_send_rules *rules)
+{
+    const uint32_t weekday = (uint32_t)(tl_today() + 3) % 7u;
+
+    tl_json_set_int(steps, "weekdays", rules->weekdays);
+    tl_json_set(steps, "sends_today", tl_json_bool((rules->weekdays >> weekday & 1u) != 0));
+    tl_json_set_int(steps, "from_min", rules->from_min);
+    tl_json_set_int(steps, "to_min", rules->to_min);
+    tl_json_set_int(steps, "list_days", rules->max_age[TL_SOURCE_LIST].days);
+}
+
+enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    struct tl_send_rules rules;
+    struct tl_json *steps = NULL;
+    struct tl_json *copy;
+    bool debts = false;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK) {
+        debts = tl_db_number(book->db, "SELECT 1 FROM next_step LIMIT 1", NULL, 0, 0) != 0;
+        status = tl_casebook_status(book, why);
+    }
+    if (status == TL_OK)
+        status = tl_settings_show(ws, &steps, why);
+    if (status != TL_OK)
+        return status;
+    copy = tl_settings_copy(&ws->records, TL_COPY_SENDING);
+    if (tl_send_rules_take(&rules, tl_json_get(copy, "rules")))
+        times_set(steps, &rules);
+    tl_json_set(steps, "has_sender", tl_json_bool(has(steps, "name") && has(steps, "address")));
+    tl_json_set(steps, "has_debts", tl_json_bool(debts));
+    tl_json_set(steps, "has_channel", tl_json_bool(rules.reminder_count > 0));
+    tl_json_free(copy);
+    return tl_settings_result(&ws->records, steps, out, why);
+}
+
+/* ---- the words ---- */
+
+struct rehearsal {
+    struct tl_sink sink;
+    struct tl_json *copy; /* lends the sender's texts */
+    struct tl_sender sender;
+    struct tl_send_rules rules;
+    struct tl_wording *wording;
+    struct tl_composed composed;
+    struct tl_id written; /* the case of the last message */
+    struct tl_json *result;
+    struct tl_json *messages;
+    struct tl_json *skipped;
+    int64_t steps_skipped;
+};
+
+static const char *text_of(const struct tl_json *object, const char *key)
+{
+    return tl_json_chars(tl_json_get(object, key));
+}
+
+static enum tl_status rehearsal_open(struct rehearsal *r, struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *texts;
+    enum tl_status status = tl_settings_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    r->copy = tl_settings_copy(records, TL_COPY_SENDING);
+    r->sender = tl_sender_of_copy(r->copy);
+    status = tl_db_status(records->db, why);
+    if (status != TL_OK)
+        return status;
+    if (!tl_send_rules_take(&r->rules, tl_json_get(r->copy, "rules")) || r->sender.name == NULL)
+        return tl_why_set(why, TL_ERR_REFUSED, "messages need the name of your business");
+    r->rules.name = r->sender.name;
+    texts = tl_settings_copy(records, TL_COPY_TEMPLATES);
+    status = tl_wording_open_texts(&r->wording, texts, &r->sender, why);
+    tl_json_free(texts);
+    return status;
+}
+
+static void rehearsal_close(struct rehearsal *r)
+{
+    tl_composed_free(&r->composed);
+    tl_wording_close(r->wording);
+    tl_json_free(r->copy);
+    tl_json_free(r->result);
+}
+
+static enum tl_status compose(struct rehearsal *r, const struct tl_json *facts, struct tl_why *why)
+{
+    const struct tl_opt_out_ways ways = {
+        .address = text_of(r->copy, has(r->copy, "reply_to") ? "reply_to" : "from")};
+
+    tl_composed_free(&r->composed);
+    r->composed = (struct tl_composed){.language = NULL};
+    return tl_compose(r->wording, facts, &ways, &r->composed, why);
+}
+
+/* ---- the day ---- */
+
+static enum tl_status write_words(void *host, const struct tl_outbound *message, struct tl_written *out, struct tl_why *why)
+{
+    struct rehearsal *r = host;
+    const enum tl_status status = compose(r, message->facts, why);
+
+    r->written = message->case_id;
+    *out = (struct tl_written){.subject = r->composed.subject, .text = r->composed.text};
+    return status;
+}
+
+/* A list hands nothing over. */
+static void hand(void *host, const struct tl_outbound *message, struct tl_handoff *out)
+{
+    (void)host;
+    (void)message;
+    out->kind = TL_HANDOFF_DOWN;
+}
+
+static void skip(void *host, const struct tl_id *case_id, const char *reason)
+{
+    struct rehearsal *r = host;
+    struct tl_json *row = NULL;
+    int64_t steps = 0;
+
+    r->steps_skipped++;
+    for (size_t i = 0; i < tl_json_count(r->skipped) && row == NULL; i++)
+        if (strcmp(tl_setting_text(tl_json_at(r->skipped, i), "reason"), reason) == 0)
+            row = tl_json_keep(tl_json_at(r->skipped, i));
+    if (row == NULL && tl_json_count(r->skipped) == TL_REHEARSAL_REASONS)
+        return;
+    if (row == NULL) {
+        row = tl_json_object();
+        tl_json_set_str(row, "reason", reason);
+        tl_json_set(row, "case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES)));
+        tl_json_add(r->skipped, tl_json_keep(row));
+    }
+    (void)tl_json_number(tl_json_get(row, "steps"), &steps);
+    tl_json_set_int(row, "steps", steps + 1);
+    tl_json_free(row);
+}
+
+static void keys_copy(struct tl_json *to, const struct tl_json *from, const char *const *keys)
+{
+    for (; *keys != NULL; keys++)
+        tl_json_set(to, *keys, tl_json_keep(tl_json_get(from, *keys)));
+}
+
+/* A message's row follows its words. */
+static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row, struct tl_why *why)
+{
+    static const char *const counts[] = {"emails", "texts", "calls", "letters", "held", NULL};
+    static const char *const keys[] = {"number", "channel", "step", "debts", "total_minor", "currency", NULL};
+    struct rehearsal *r = (struct rehearsal *)sink;
+    struct tl_json *message;
+
+    (void)why;
+    if (!sink->shape->section[section].list)
+        keys_copy(r->result, row, counts);
+    if (!sink->shape->section[section].list || tl_json_count(r->messages) == TL_REHEARSAL_ROWS)
+        return TL_OK;
+    message = tl_json_object();
+    tl_json_set(message, "case", tl_json_hex(tl_bytes(r->written.b, TL_ID_BYTES)));
+    keys_copy(message, row, keys);
+    tl_json_add(r->messages, message);
+    return TL_OK;
+}
+
+enum tl_status tl_rehearsal(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct rehearsal r = {.sink = {.row = take_row}, .result = tl_json_object(),
+                          .messages = tl_json_array(), .skipped = tl_json_array()};
+    enum tl_status status = rehearsal_open(&r, ws, why);
+
+    tl_json_set(r.result, "messages", r.messages);
+    tl_json_set(r.result, "skipped", r.skipped);
+    r.rules.weekdays = EVERY_DAY;
+    if (status == TL_OK)
+        status = tl_messages_send(ws,
+            &(struct tl_send_request){.mode = TL_SEND_LIST, .rules = r.rules, .dry_run = true,
+                .carrier = {.write = write_words, .hand = hand, .skip = skip, .host = &r}},
+            &r.sink, why);
+    tl_json_set_int(r.result, "steps_skipped", r.steps_skipped);
+    if (status == TL_OK)
+        *out = tl_json_keep(r.result);
+    rehearsal_close(&r);
+    return status;
+}
+
+/* ---- one message ---- */
+
+static struct tl_json *message_of(const struct rehearsal *r, const struct tl_json *facts, const char *to)
+{
+    static const char *const lines[] = {"street", "street2", "city", "state", "postcode", "country"};
+    struct tl_json *message = tl_json_object();
+    struct tl_json *address = tl_json_array();
+
+    tl_json_set_str(message, "name", tl_setting_text(facts, "name"));
+    tl_json_set_str(message, "text", r->composed.text);
+    if (r->composed.subject != NULL)
+        tl_json_set_str(message, "subject", r->composed.subject);
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
+        if (has(facts, lines[i]))
+            tl_json_add(address, tl_json_str(text_of(facts, lines[i])));
+    tl_json_set(message, to != NULL ? "to" : "address", to != NULL ? tl_json_str(to) : tl_json_keep(address));
+    tl_json_free(address);
+    return message;
+}
+
+enum tl_status tl_rehearsal_message(struct tl_workspace *ws, const struct tl_rehearsal_request *request,
+                                    struct tl_json **out, struct tl_why *why)
+{
+    struct rehearsal r = {.copy = NULL};
+    struct tl_preview_request preview = {.case_name = {.name = request->case_id}, .step = request->step};
+    struct tl_json *facts = NULL;
+    char *to = NULL;
+    enum tl_status status;
+
+    while (preview.way < TL_ALL_WAYS && strcmp(tl_ways[preview.way].word, request->channel) != 0)
+        preview.way++;
+    if (preview.way == TL_ALL_WAYS)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "channel", "there is no such channel");
+    status = rehearsal_open(&r, ws, why);
+    preview.name = r.sender.name;
+    if (status == TL_OK)
+        status = tl_message_preview(ws, &preview, &to, &facts, why);
+    if (status == TL_OK)
+        status = compose(&r, facts, why);
+    if (status == TL_OK)
+        *out = message_of(&r, facts, to);
+    tl_json_free(facts);
+    tl_mem_free(to);
+    rehearsal_close(&r);
+    return status;
+}

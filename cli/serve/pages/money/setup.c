@@ -1,0 +1,220 @@
+/* A new creditor's first steps, and the messages that would go out. */
+#include "money.h"
+
+#include "tl/case_names.h"
+#include "tl/rehearsal.h"
+#include "tl/settings.h"
+
+#include <string.h>
+
+#define ANSWER_WITHIN_MS 15000u
+
+static const char *const channels[] = {"email", "Email", "letter", "Letter", "text", "Text", "voice", "Call", NULL};
+static const char *const steps_words[] = {"predue_reminder", "Reminder before the due date", "reminder", "Reminder",
+    "demand", "Demand for payment", "settlement_offer", "Settlement offer", "validation", "Validation notice",
+    "legal_notice", "Notice of legal action", "correction", "Correction of an amount", "notice", "Notice",
+    "debit_notice", "Notice of a debit", "call", "Recorded call", NULL};
+
+/* ---- the checklist ---- */
+
+static struct tl_json *days_say(int64_t weekdays)
+{
+    static const char *const names[] = {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"};
+    char text[48] = "";
+
+    if (weekdays == 0x1f || weekdays == 0x7f)
+        return tl_json_str(weekdays == 0x1f ? "Monday to Friday" : "every day");
+    for (size_t i = 0; i < 7; i++)
+        if (((uint64_t)weekdays >> i & 1u) != 0)
+            (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s", text[0] != '\0' ? ", " : "on ", names[i]);
+    return tl_json_str(text);
+}
+
+static void times_set(struct tl_json *data, const struct tl_json *steps)
+{
+    struct tl_json *times = tl_json_object();
+
+    tl_json_set(times, "days", days_say(tl_money_number(steps, "weekdays")));
+    tl_json_set(times, "begin", tl_say_minute((int32_t)tl_money_number(steps, "from_min")));
+    tl_json_set(times, "end", tl_say_minute((int32_t)tl_money_number(steps, "to_min")));
+    tl_money_copy(times, steps, "sends_today");
+    tl_json_set(data, "times", times);
+}
+
+static void steps_set(struct tl_json *data, const struct tl_json *steps)
+{
+    static const char *const copied[] = {"has_sender", "has_debts", "has_channel", "runs", "name", "from", "letters", "list_days"};
+    const bool sender = tl_money_flag(steps, "has_sender") && tl_money_flag(steps, "has_channel");
+    const bool debts = tl_money_flag(steps, "has_debts");
+    const bool live = tl_money_is(steps, "mode", "live");
+
+    for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
+        tl_money_copy(data, steps, copied[i]);
+    if (!tl_money_is(steps, "problem", ""))
+        tl_json_set(data, "problem", tl_say_sentence(tl_money_word(steps, "problem")));
+    if (tl_json_get(steps, "weekdays") != NULL)
+        times_set(data, steps);
+    tl_json_set(data, "sender_done", tl_json_bool(sender));
+    tl_json_set(data, "at_list", tl_json_bool(sender && !debts));
+    tl_json_set(data, "ready", tl_json_bool(sender && debts));
+    tl_json_set(data, "live", tl_json_bool(live));
+    tl_json_set(data, "test", tl_json_bool(tl_money_is(steps, "mode", "test")));
+    tl_json_set(data, "asked", tl_json_bool(!live && tl_money_is(tl_json_get(steps, "asked"), "mode", "live")));
+}
+
+static bool steps_read(struct tl_page *page)
+{
+    struct tl_json *steps = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_first_steps(page->ws, &steps, &why);
+
+    if (status != TL_OK)
+        return tl_page_fail(page, status, &why);
+    steps_set(page->data, steps);
+    tl_json_free(steps);
+    return true;
+}
+
+void tl_setup_page(struct tl_page *page)
+{
+    if (steps_read(page))
+        tl_page_show(page, "setup/steps", "First steps");
+}
+
+/* ---- the messages ---- */
+
+static enum tl_status rehearse(struct tl_workspace *ws, const struct tl_json *args, struct tl_json **out, struct tl_why *why)
+{
+    (void)args;
+    return tl_rehearsal(ws, out, why);
+}
+
+static void message_add(struct tl_page *page, const struct tl_json *row)
+{
+    struct tl_json *item = tl_money_add(page->data, "messages");
+    char path[64];
+
+    (void)snprintf(path, sizeof path, "/setup/messages/%s", tl_money_word(row, "case"));
+    tl_money_copy(item, row, "case");
+    tl_money_copy(item, row, "number");
+    tl_json_set(item, "link", TL_LINK(path, "by", tl_money_word(row, "channel"), "step", tl_money_word(row, "step")));
+    tl_json_set_str(item, "channel", tl_money_wording(channels, tl_money_word(row, "channel")));
+    tl_json_set_str(item, "what", tl_money_wording(steps_words, tl_money_word(row, "step")));
+    tl_json_set(item, "formal", tl_json_bool(strstr(tl_money_word(row, "step"), "reminder") == NULL));
+    tl_json_set(item, "total", tl_money_amount(row, "total_minor"));
+    if (tl_money_number(row, "debts") > 1)
+        tl_json_set(item, "others", tl_say_number(tl_money_number(row, "debts") - 1));
+    tl_page_saw(page, tl_money_word(row, "case"));
+}
+
+static void skipped_add(struct tl_page *page, const struct tl_json *row)
+{
+    struct tl_json *item = tl_money_add(page->data, "skipped");
+
+    tl_money_copy(item, row, "case");
+    tl_json_set(item, "reason", tl_say_sentence(tl_money_word(row, "reason")));
+    tl_json_set(item, "count", tl_say_number(tl_money_number(row, "steps")));
+    tl_page_saw(page, tl_money_word(row, "case"));
+}
+
+static bool names_add(struct tl_page *page, const char *list)
+{
+    struct tl_json *rows = tl_json_keep(tl_json_get(page->data, list));
+    struct tl_why why = {0};
+    const enum tl_status status = rows != NULL ? tl_case_names_add(page->ws, rows, "pages", &why) : TL_OK;
+
+    tl_json_free(rows);
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
+{
+    const struct tl_json *messages = tl_json_get(day, "messages");
+    const struct tl_json *skipped = tl_json_get(day, "skipped");
+    const uint64_t offset = tl_money_offset(page);
+    const int64_t spoken = tl_money_number(day, "texts") + tl_money_number(day, "calls");
+    const int64_t all = spoken + tl_money_number(day, "emails") + tl_money_number(day, "letters");
+    struct tl_json *counts = tl_json_object();
+
+    for (size_t i = offset; i < tl_json_count(messages) && i < offset + TL_PAGE_ROWS; i++)
+        message_add(page, tl_json_at(messages, i));
+    for (size_t i = 0; i < tl_json_count(skipped); i++)
+        skipped_add(page, tl_json_at(skipped, i));
+    tl_json_set(counts, "emails", tl_say_number(tl_money_number(day, "emails")));
+    tl_json_set(counts, "letters", tl_say_number(tl_money_number(day, "letters")));
+    tl_json_set(counts, "others", tl_say_number(spoken));
+    tl_json_set(counts, "skipped", tl_say_number(tl_money_number(day, "steps_skipped")));
+    tl_json_set(page->data, "counts", counts);
+    tl_json_set(page->data, "has_messages", tl_json_bool(offset < tl_json_count(messages)));
+    tl_json_set(page->data, "has_skipped", tl_json_bool(tl_json_count(skipped) > 0));
+    if (all > (int64_t)tl_json_count(messages))
+        tl_json_set(page->data, "first_only", tl_say_number((int64_t)tl_json_count(messages)));
+    if (!tl_money_is(day, "held", ""))
+        tl_json_set_str(page->data, "held", tl_money_word(day, "held"));
+    tl_money_pager(page, "/setup/messages", NULL, offset + TL_PAGE_ROWS < tl_json_count(messages));
+    return names_add(page, "messages") && names_add(page, "skipped");
+}
+
+void tl_setup_messages(struct tl_page *page)
+{
+    static const struct tl_figures_kind kind = {"rehearsal", rehearse};
+    const struct tl_json *day;
+
+    if (!steps_read(page))
+        return;
+    if (!tl_money_flag(page->data, "ready")) {
+        tl_page_go(page, "/setup");
+        return;
+    }
+    day = tl_page_figures(page, &kind, NULL);
+    if (day == NULL || rehearsal_set(page, day))
+        tl_page_show(page, "setup/messages", "What would go out");
+}
+
+void tl_setup_message(struct tl_page *page)
+{
+    const struct tl_rehearsal_request request = {.case_id = tl_page_exact(page, "case"),
+        .channel = tl_page_exact(page, "by"), .step = tl_page_value(page, "step")};
+    struct tl_json *message = NULL;
+    struct tl_why why = {0};
+    const bool is_id = strlen(request.case_id) == 32 && strspn(request.case_id, "0123456789abcdef") == 32;
+    const enum tl_status status = is_id ? tl_rehearsal_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
+
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    tl_page_saw(page, request.case_id);
+    tl_json_set(page->data, "message", message);
+    tl_json_set_str(page->data, "case", request.case_id);
+    tl_json_set_str(page->data, "channel", tl_money_wording(channels, request.channel));
+    tl_page_show(page, "setup/message", request.step != NULL ? tl_money_wording(steps_words, request.step) : "Message");
+}
+
+/* ---- switching on ---- */
+
+void tl_setup_switch_on(struct tl_page *page)
+{
+    struct tl_json *values = tl_json_object();
+    const struct tl_setting_request request = {.setting = TL_SETTING_MODE, .values = values,
+        .reference = tl_page_ref(page), .staff = page->me.id, .name = page->me.name, .wait_ms = ANSWER_WITHIN_MS};
+    struct tl_json *change = NULL;
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+    const bool read = steps_read(page);
+
+    tl_json_set_str(values, "mode", "live");
+    if (read && !tl_money_flag(page->data, "ready"))
+        status = tl_why_set(&why, TL_ERR_USAGE, "finish the first two steps before you switch on");
+    else if (read)
+        status = tl_setting_ask(page->ws, &request, &change, &why);
+    if (read && status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_page_show(page, "setup/steps", "First steps");
+    } else if (read) {
+        tl_page_notice(page, "%s", tl_money_flag(change, "waiting") ? "sending will be switched on as soon as the daily routine takes your request" : "sending is on");
+        tl_page_go(page, "/setup");
+    }
+    tl_json_free(change);
+    tl_json_free(values);
+}
