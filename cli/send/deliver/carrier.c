@@ -227,5 +227,5 @@ static void hand_message(void *host, const struct tl_outbound *message, struct t
 
 struct tl_carrier tl_office_carrier(struct tl_office *office)
 {
-    return (struct tl_carrier){write_message, hand_message, office};
+    return (struct tl_carrier){.write = write_message, .hand = hand_message, .host = office};
 }

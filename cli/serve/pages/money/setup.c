@@ -57,6 +57,7 @@ static void steps_set(struct tl_json *data, const struct tl_json *steps)
     tl_json_set(data, "sender_done", tl_json_bool(sender));
     tl_json_set(data, "at_list", tl_json_bool(sender && !debts));
     tl_json_set(data, "ready", tl_json_bool(sender && debts));
+    tl_json_set(data, "seen", tl_json_bool(sender && debts && live));
     tl_json_set(data, "live", tl_json_bool(live));
     tl_json_set(data, "test", tl_json_bool(tl_money_is(steps, "mode", "test")));
     tl_json_set(data, "asked", tl_json_bool(!live && tl_money_is(tl_json_get(steps, "asked"), "mode", "live")));
