@@ -129,8 +129,10 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
                   tl_opt_given(args, "live") ? "true" : "false");
     line(to, "time_zone", tl_opt_value(args, "time-zone"), "America/Chicago");
     (void)fputs(examples, to);
-    (void)fprintf(to, "\n# Demands and notices, and reminders without an email address, as PDF to "
-                      "print.\n%sletters:\n%s  folder: letters\n", letters, letters);
+    (void)fprintf(to,
+                  "\n# Demands and notices, and reminders without an email address, as PDF to "
+                  "print.\n%sletters:\n%s  folder: letters\n",
+                  letters, letters);
     run_write(to, args, backups, close_days);
     if (fclose(to) != 0)
         tl_mem_out();

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "settings/checks.h"
+#include "settings/sender_copy.h"
 #include "wording/compose.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
@@ -80,7 +81,8 @@ static const char *text_of(const struct tl_json *object, const char *key)
     return tl_json_chars(tl_json_get(object, key));
 }
 
-static enum tl_status rehearsal_open(struct rehearsal *r, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status rehearsal_open(struct rehearsal *r, struct tl_workspace *ws,
+                                     struct tl_why *why)
 {
     struct tl_records *records;
     struct tl_json *texts;
@@ -122,7 +124,8 @@ static enum tl_status compose(struct rehearsal *r, const struct tl_json *facts, 
 
 /* ---- the day ---- */
 
-static enum tl_status write_words(void *host, const struct tl_outbound *message, struct tl_written *out, struct tl_why *why)
+static enum tl_status write_words(void *host, const struct tl_outbound *message,
+                                  struct tl_written *out, struct tl_why *why)
 {
     struct rehearsal *r = host;
     const enum tl_status status = compose(r, message->facts, why);
@@ -170,10 +173,12 @@ static void keys_copy(struct tl_json *to, const struct tl_json *from, const char
 }
 
 /* A message's row follows its words. */
-static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row, struct tl_why *why)
+static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                               struct tl_why *why)
 {
     static const char *const counts[] = {"emails", "texts", "calls", "letters", "held", NULL};
-    static const char *const keys[] = {"number", "channel", "step", "debts", "total_minor", "currency", NULL};
+    static const char *const keys[] = {"number",      "channel",  "step", "debts",
+                                       "total_minor", "currency", NULL};
     struct rehearsal *r = (struct rehearsal *)sink;
     struct tl_json *message;
 
@@ -191,16 +196,22 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
 
 enum tl_status tl_rehearsal(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    struct rehearsal r = {.sink = {.row = take_row}, .result = tl_json_object(),
-                          .messages = tl_json_array(), .skipped = tl_json_array()};
+    struct rehearsal r = {.sink = {.row = take_row},
+                          .result = tl_json_object(),
+                          .messages = tl_json_array(),
+                          .skipped = tl_json_array()};
     enum tl_status status = rehearsal_open(&r, ws, why);
 
     tl_json_set(r.result, "messages", r.messages);
     tl_json_set(r.result, "skipped", r.skipped);
     r.rules.weekdays = EVERY_DAY;
     if (status == TL_OK)
-        status = tl_messages_send(ws,
-            &(struct tl_send_request){.mode = TL_SEND_LIST, .rules = r.rules, .dry_run = true,
+        status = tl_messages_send(
+            ws,
+            &(struct tl_send_request){
+                .mode = TL_SEND_LIST,
+                .rules = r.rules,
+                .dry_run = true,
                 .carrier = {.write = write_words, .hand = hand, .skip = skip, .host = &r}},
             &r.sink, why);
     tl_json_set_int(r.result, "steps_skipped", r.steps_skipped);
@@ -212,9 +223,11 @@ enum tl_status tl_rehearsal(struct tl_workspace *ws, struct tl_json **out, struc
 
 /* ---- one message ---- */
 
-static struct tl_json *message_of(const struct rehearsal *r, const struct tl_json *facts, const char *to)
+static struct tl_json *message_of(const struct rehearsal *r, const struct tl_json *facts,
+                                  const char *to)
 {
-    static const char *const lines[] = {"street", "street2", "city", "state", "postcode", "country"};
+    static const char *const lines[] = {"street", "street2",  "city",
+                                        "state",  "postcode", "country"};
     struct tl_json *message = tl_json_object();
     struct tl_json *address = tl_json_array();
 
@@ -225,16 +238,19 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
         if (has(facts, lines[i]))
             tl_json_add(address, tl_json_str(text_of(facts, lines[i])));
-    tl_json_set(message, to != NULL ? "to" : "address", to != NULL ? tl_json_str(to) : tl_json_keep(address));
+    tl_json_set(message, to != NULL ? "to" : "address",
+                to != NULL ? tl_json_str(to) : tl_json_keep(address));
     tl_json_free(address);
     return message;
 }
 
-enum tl_status tl_rehearsal_message(struct tl_workspace *ws, const struct tl_rehearsal_request *request,
+enum tl_status tl_rehearsal_message(struct tl_workspace *ws,
+                                    const struct tl_rehearsal_request *request,
                                     struct tl_json **out, struct tl_why *why)
 {
     struct rehearsal r = {.copy = NULL};
-    struct tl_preview_request preview = {.case_name = {.name = request->case_id}, .step = request->step};
+    struct tl_preview_request preview = {.case_name = {.name = request->case_id},
+                                         .step = request->step};
     struct tl_json *facts = NULL;
     char *to = NULL;
     enum tl_status status;

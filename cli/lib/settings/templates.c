@@ -1,5 +1,6 @@
 /* The templates that staff can edit, and their previews. */
 #include "checks.h"
+#include "sender_copy.h"
 
 #include "wording/files.h"
 #include "wording/samples.h"
@@ -176,19 +177,8 @@ static enum tl_status trial_find(struct trial *t, const char *language, const ch
 
 static void trial_sender(struct trial *t, struct tl_records *records)
 {
-    const struct tl_json *own;
-
     t->copy = tl_settings_copy(records, TL_COPY_SENDING);
-    own = tl_json_get(t->copy, "sender");
-    t->sender = (struct tl_sender){.name = tl_fact_text(own, "name"),
-                                   .address = tl_fact_text(own, "address"),
-                                   .phone = tl_fact_text(own, "phone"),
-                                   .email = tl_fact_text(own, "email"),
-                                   .hours = tl_fact_text(own, "hours"),
-                                   .contact = tl_fact_text(own, "contact"),
-                                   .pay = tl_fact_text(own, "pay"),
-                                   .pay_url = tl_fact_text(own, "pay_url"),
-                                   .language = "en"};
+    t->sender = tl_sender_of_copy(t->copy);
     if (t->sender.name == NULL)
         t->sender = tl_sample_sender;
 }

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "policy/policy_send.h"
 #include "records/wording.h"
+#include "rehearsal/rules.h"
 #include "settings/schedule.h"
 #include "setup/routine.h"
 #include "wording/compose.h"
@@ -44,6 +45,7 @@ static struct tl_json *sender_copy(const struct tl_round *round)
 
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         text_set(copy, texts[i][0], texts[i][1]);
+    text_set(copy, "language", sender.language);
     tl_json_free(letterhead);
     return copy;
 }
@@ -59,7 +61,9 @@ static struct tl_json *sending_copy(const struct tl_round *round)
     char hours[48];
 
     tl_json_set(copy, "sender", sender_copy(round));
+    tl_json_set(copy, "rules", tl_send_rules_copy(rules));
     text_set(copy, "from", email->from);
+    text_set(copy, "reply_to", email->reply_to);
     text_set(copy, "smtp", email->smtp);
     text_set(copy, "user", user);
     text_set(copy, "mailbox", email->mailbox);

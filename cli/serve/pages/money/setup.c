@@ -9,11 +9,29 @@
 
 #define ANSWER_WITHIN_MS 15000u
 
-static const char *const channels[] = {"email", "Email", "letter", "Letter", "text", "Text", "voice", "Call", NULL};
-static const char *const steps_words[] = {"predue_reminder", "Reminder before the due date", "reminder", "Reminder",
-    "demand", "Demand for payment", "settlement_offer", "Settlement offer", "validation", "Validation notice",
-    "legal_notice", "Notice of legal action", "correction", "Correction of an amount", "notice", "Notice",
-    "debit_notice", "Notice of a debit", "call", "Recorded call", NULL};
+static const char *const channels[] = {"email", "Email", "letter", "Letter", "text",
+                                       "Text",  "voice", "Call",   NULL};
+static const char *const steps_words[] = {"predue_reminder",
+                                          "Reminder before the due date",
+                                          "reminder",
+                                          "Reminder",
+                                          "demand",
+                                          "Demand for payment",
+                                          "settlement_offer",
+                                          "Settlement offer",
+                                          "validation",
+                                          "Validation notice",
+                                          "legal_notice",
+                                          "Notice of legal action",
+                                          "correction",
+                                          "Correction of an amount",
+                                          "notice",
+                                          "Notice",
+                                          "debit_notice",
+                                          "Notice of a debit",
+                                          "call",
+                                          "Recorded call",
+                                          NULL};
 
 /* ---- the checklist ---- */
 
@@ -26,7 +44,8 @@ static struct tl_json *days_say(int64_t weekdays)
         return tl_json_str(weekdays == 0x1f ? "Monday to Friday" : "every day");
     for (size_t i = 0; i < 7; i++)
         if (((uint64_t)weekdays >> i & 1u) != 0)
-            (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s", text[0] != '\0' ? ", " : "on ", names[i]);
+            (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s",
+                           text[0] != '\0' ? ", " : "on ", names[i]);
     return tl_json_str(text);
 }
 
@@ -43,7 +62,8 @@ static void times_set(struct tl_json *data, const struct tl_json *steps)
 
 static void steps_set(struct tl_json *data, const struct tl_json *steps)
 {
-    static const char *const copied[] = {"has_sender", "has_debts", "has_channel", "runs", "name", "from", "letters", "list_days"};
+    static const char *const copied[] = {"has_sender", "has_debts", "has_channel", "runs",
+                                         "name",       "from",      "letters",     "list_days"};
     const bool sender = tl_money_flag(steps, "has_sender") && tl_money_flag(steps, "has_channel");
     const bool debts = tl_money_flag(steps, "has_debts");
     const bool live = tl_money_is(steps, "mode", "live");
@@ -60,7 +80,8 @@ static void steps_set(struct tl_json *data, const struct tl_json *steps)
     tl_json_set(data, "seen", tl_json_bool(sender && debts && live));
     tl_json_set(data, "live", tl_json_bool(live));
     tl_json_set(data, "test", tl_json_bool(tl_money_is(steps, "mode", "test")));
-    tl_json_set(data, "asked", tl_json_bool(!live && tl_money_is(tl_json_get(steps, "asked"), "mode", "live")));
+    tl_json_set(data, "asked",
+                tl_json_bool(!live && tl_money_is(tl_json_get(steps, "asked"), "mode", "live")));
 }
 
 static bool steps_read(struct tl_page *page)
@@ -84,7 +105,8 @@ void tl_setup_page(struct tl_page *page)
 
 /* ---- the messages ---- */
 
-static enum tl_status rehearse(struct tl_workspace *ws, const struct tl_json *args, struct tl_json **out, struct tl_why *why)
+static enum tl_status rehearse(struct tl_workspace *ws, const struct tl_json *args,
+                               struct tl_json **out, struct tl_why *why)
 {
     (void)args;
     return tl_rehearsal(ws, out, why);
@@ -98,10 +120,13 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
     (void)snprintf(path, sizeof path, "/setup/messages/%s", tl_money_word(row, "case"));
     tl_money_copy(item, row, "case");
     tl_money_copy(item, row, "number");
-    tl_json_set(item, "link", TL_LINK(path, "by", tl_money_word(row, "channel"), "step", tl_money_word(row, "step")));
+    tl_json_set(
+        item, "link",
+        TL_LINK(path, "by", tl_money_word(row, "channel"), "step", tl_money_word(row, "step")));
     tl_json_set_str(item, "channel", tl_money_wording(channels, tl_money_word(row, "channel")));
     tl_json_set_str(item, "what", tl_money_wording(steps_words, tl_money_word(row, "step")));
-    tl_json_set(item, "formal", tl_json_bool(strstr(tl_money_word(row, "step"), "reminder") == NULL));
+    tl_json_set(item, "formal",
+                tl_json_bool(strstr(tl_money_word(row, "step"), "reminder") == NULL));
     tl_json_set(item, "total", tl_money_amount(row, "total_minor"));
     if (tl_money_number(row, "debts") > 1)
         tl_json_set(item, "others", tl_say_number(tl_money_number(row, "debts") - 1));
@@ -122,7 +147,8 @@ static bool names_add(struct tl_page *page, const char *list)
 {
     struct tl_json *rows = tl_json_keep(tl_json_get(page->data, list));
     struct tl_why why = {0};
-    const enum tl_status status = rows != NULL ? tl_case_names_add(page->ws, rows, "pages", &why) : TL_OK;
+    const enum tl_status status =
+        rows != NULL ? tl_case_names_add(page->ws, rows, "pages", &why) : TL_OK;
 
     tl_json_free(rows);
     return status == TL_OK || tl_page_fail(page, status, &why);
@@ -175,11 +201,14 @@ void tl_setup_messages(struct tl_page *page)
 void tl_setup_message(struct tl_page *page)
 {
     const struct tl_rehearsal_request request = {.case_id = tl_page_exact(page, "case"),
-        .channel = tl_page_exact(page, "by"), .step = tl_page_value(page, "step")};
+                                                 .channel = tl_page_exact(page, "by"),
+                                                 .step = tl_page_value(page, "step")};
     struct tl_json *message = NULL;
     struct tl_why why = {0};
-    const bool is_id = strlen(request.case_id) == 32 && strspn(request.case_id, "0123456789abcdef") == 32;
-    const enum tl_status status = is_id ? tl_rehearsal_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
+    const bool is_id =
+        strlen(request.case_id) == 32 && strspn(request.case_id, "0123456789abcdef") == 32;
+    const enum tl_status status =
+        is_id ? tl_rehearsal_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
 
     if (status != TL_OK) {
         (void)tl_page_fail(page, status, &why);
@@ -189,7 +218,8 @@ void tl_setup_message(struct tl_page *page)
     tl_json_set(page->data, "message", message);
     tl_json_set_str(page->data, "case", request.case_id);
     tl_json_set_str(page->data, "channel", tl_money_wording(channels, request.channel));
-    tl_page_show(page, "setup/message", request.step != NULL ? tl_money_wording(steps_words, request.step) : "Message");
+    tl_page_show(page, "setup/message",
+                 request.step != NULL ? tl_money_wording(steps_words, request.step) : "Message");
 }
 
 /* ---- switching on ---- */
@@ -197,8 +227,12 @@ void tl_setup_message(struct tl_page *page)
 void tl_setup_switch_on(struct tl_page *page)
 {
     struct tl_json *values = tl_json_object();
-    const struct tl_setting_request request = {.setting = TL_SETTING_MODE, .values = values,
-        .reference = tl_page_ref(page), .staff = page->me.id, .name = page->me.name, .wait_ms = ANSWER_WITHIN_MS};
+    const struct tl_setting_request request = {.setting = TL_SETTING_MODE,
+                                               .values = values,
+                                               .reference = tl_page_ref(page),
+                                               .staff = page->me.id,
+                                               .name = page->me.name,
+                                               .wait_ms = ANSWER_WITHIN_MS};
     struct tl_json *change = NULL;
     struct tl_why why = {0};
     enum tl_status status = TL_OK;
@@ -213,7 +247,11 @@ void tl_setup_switch_on(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         tl_page_show(page, "setup/steps", "First steps");
     } else if (read) {
-        tl_page_notice(page, "%s", tl_money_flag(change, "waiting") ? "sending will be switched on as soon as the daily routine takes your request" : "sending is on");
+        tl_page_notice(
+            page, "%s",
+            tl_money_flag(change, "waiting")
+                ? "sending will be switched on as soon as the daily routine takes your request"
+                : "sending is on");
         tl_page_go(page, "/setup");
     }
     tl_json_free(change);

@@ -77,7 +77,10 @@ static void change_add(struct tl_page *page, const struct tl_json *view, const s
     if (tl_money_flag(row, "blocked"))
         tl_json_set_str(item, "change", "Blocked");
     if (!tl_money_is(row, "note", ""))
-        tl_json_set(item, "note", tl_say_sentence(note + (strncmp(note, blocked, strlen(blocked)) == 0 ? strlen(blocked) : 0)));
+        tl_json_set(
+            item, "note",
+            tl_say_sentence(note +
+                            (strncmp(note, blocked, strlen(blocked)) == 0 ? strlen(blocked) : 0)));
     if (bad)
         tl_money_copy(item, row, "line");
 }
