@@ -137,6 +137,7 @@ const struct tl_subject tl_subjects[] = {
      {
          &tl_cmd_case_show,
          &tl_cmd_case_history,
+         &tl_cmd_case_timeline,
          &tl_cmd_case_why,
          &tl_cmd_case_statement,
          &tl_cmd_case_dossier,

@@ -130,6 +130,7 @@ extern const struct tl_cmd tl_cmd_erasure_list;
 extern const struct tl_cmd tl_cmd_erasure_receipt;
 extern const struct tl_cmd tl_cmd_case_show;
 extern const struct tl_cmd tl_cmd_case_history;
+extern const struct tl_cmd tl_cmd_case_timeline;
 extern const struct tl_cmd tl_cmd_case_why;
 extern const struct tl_cmd tl_cmd_case_dossier;
 extern const struct tl_cmd tl_cmd_case_statement;

@@ -2,6 +2,7 @@
 #include "commands.h"
 
 #include "tl/cases.h"
+#include "tl/story.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -38,6 +39,17 @@ static enum tl_status show(struct tl_call *call, struct tl_why *why)
 static enum tl_status history(struct tl_call *call, struct tl_why *why)
 {
     return on_case(call, tl_cases_history, why);
+}
+
+static enum tl_status story_of(struct tl_workspace *ws, const struct tl_case_name *name,
+                               struct tl_sink *sink, struct tl_why *why)
+{
+    return tl_case_story(ws, &(struct tl_story_request){.name = *name}, sink, why);
+}
+
+static enum tl_status timeline(struct tl_call *call, struct tl_why *why)
+{
+    return on_case(call, story_of, why);
 }
 
 static enum tl_status leaf_read(const char *word, uint64_t *leaf, struct tl_why *why)
@@ -95,6 +107,15 @@ const struct tl_cmd tl_cmd_case_history = {
     .summary = "list every entry and decision of a case, oldest first",
     .options = options,
     .act = history};
+
+const struct tl_cmd tl_cmd_case_timeline = {
+    .name = "case timeline",
+    .usage = "CASE [--map FILE]",
+    .summary = "tell what happened to a case in sentences, newest first",
+    .more = "It leaves out bookkeeping, notes and the words of messages.  With --json or --csv, a\n"
+            "decision also has the conditions of its rule.",
+    .options = options,
+    .act = timeline};
 
 const struct tl_cmd tl_cmd_case_why = {
     .name = "case why",

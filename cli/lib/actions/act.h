@@ -147,6 +147,12 @@ void tl_act_send(struct tl_acting *a);
 void tl_act_report(struct tl_acting *a, struct tl_sink *sink);
 enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink);
 
+/* ---- notes.c ---- */
+
+/* tl_notes_field gives the caller the notes in a person's field, from 1; NULL: there is no such
+ * field.  A note is an array: date, text, and perhaps the version of the data that added it. */
+struct tl_json *tl_notes_field(struct tl_list fields, unsigned number);
+
 /* ---- credit.c ---- */
 
 /* tl_act_credit_case plans a case without debt for the customer, and returns its place. */

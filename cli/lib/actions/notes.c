@@ -21,6 +21,7 @@ const struct tl_shape tl_case_notes_shape = {
 /* The notes of one case. */
 struct notes {
     bool stored;          /* the vault has data of it */
+    uint32_t version;     /* of that data */
     unsigned fields;      /* that hold notes */
     struct tl_json *last; /* the last of them */
 };
@@ -38,7 +39,7 @@ static struct tl_json *note_row(const struct tl_act_debt *debt, const struct tl_
     return row;
 }
 
-static struct tl_json *field_of(struct tl_list fields, unsigned number)
+struct tl_json *tl_notes_field(struct tl_list fields, unsigned number)
 {
     struct tl_personal_field field;
     char name[TL_VAULT_NAME_MAX];
@@ -74,9 +75,11 @@ static enum tl_status read_notes(struct tl_acting *a, const struct tl_act_debt *
     if (!notes->stored)
         return tl_casebook_status(a->book, a->why);
     status = tl_ask_vault_get(a->ws->client, &query, &data, a->why);
-    while (status == TL_OK && (field = field_of(data.fields, notes->fields + 1u)) != NULL) {
+    if (status == TL_OK)
+        notes->version = data.version;
+    while (status == TL_OK && (field = tl_notes_field(data.fields, notes->fields + 1u)) != NULL) {
         for (size_t i = 0; i < tl_json_count(field); i++)
-            if (tl_json_count(tl_json_at(field, i)) == 2)
+            if (tl_json_count(tl_json_at(field, i)) >= 2)
                 tl_json_add(rows, note_row(debt, tl_json_at(field, i)));
         tl_json_free(notes->last);
         notes->last = field;
@@ -181,6 +184,7 @@ static void add_note(struct tl_acting *a, const char *text, struct tl_sink *sink
     tl_json_add(note, tl_json_str(day));
     tl_json_add(note, tl_json_str(text));
     a->status = read_notes(a, &a->debt[at], &notes, rows);
+    tl_json_add(note, tl_json_int((int64_t)notes.version + 1));
     if (a->status == TL_OK && has_note(rows, day, text))
         tl_inform(tl_workspace_listener(a->ws), NULL, "this is already recorded; nothing changed");
     else if (a->status == TL_OK)

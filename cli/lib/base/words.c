@@ -20,6 +20,11 @@ uint32_t tl_word_next(struct tl_bytes *rest)
     return (uint32_t)character;
 }
 
+uint32_t tl_word_lower(uint32_t character)
+{
+    return (uint32_t)utf8proc_tolower((utf8proc_int32_t)character);
+}
+
 uint32_t tl_word_base(uint32_t character)
 {
     utf8proc_int32_t parts[8];

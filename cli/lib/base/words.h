@@ -26,6 +26,7 @@ uint32_t tl_word_next(struct tl_bytes *rest);
 enum tl_letter_kind tl_word_letter(uint32_t character);
 /* tl_word_base is the character without its accents: e for é. */
 uint32_t tl_word_base(uint32_t character);
+uint32_t tl_word_lower(uint32_t character);
 
 /* tl_word_clean appends `text` in its one form, in one line (with a comma where one ended),
  * without blanks around it, and gives what it appended.  What is no UTF-8 stays as it is. */

@@ -7,11 +7,23 @@
 #include "table.h"
 
 /* Written into the file; a book of another format is made anew, unless it can be upgraded. */
-#define TL_BOOK_FORMAT       17
+#define TL_BOOK_FORMAT       18
 #define TL_BOOK_FORMAT_0_2_0 12
 
 /* Finds a customer by one of its account numbers. */
 #define TL_BOOK_NUMBER_INDEX "CREATE INDEX IF NOT EXISTS name_number ON name (number);"
+
+/* For tl/case_list.h.  Each order has the columns of the filters, so that a rare match costs no
+ * visit to the table.  Only that list says `party = 1`, so no other query's plan changes. */
+#define TL_BOOK_LIST_FILTERS "case_id, undone, ended, stage, holder, currency, strategy"
+#define TL_BOOK_LIST_INDEXES                                                                       \
+    "CREATE INDEX IF NOT EXISTS case_by_owed ON case_now (owed_minor, " TL_BOOK_LIST_FILTERS       \
+    ", days_past_due) WHERE party = 1;"                                                            \
+    "CREATE INDEX IF NOT EXISTS case_by_days ON case_now (days_past_due, " TL_BOOK_LIST_FILTERS    \
+    ") WHERE party = 1;"                                                                           \
+    "CREATE INDEX IF NOT EXISTS case_by_stage ON case_now (stage, owed_minor, case_id) WHERE"      \
+    " party = 1;"                                                                                  \
+    "CREATE INDEX IF NOT EXISTS placement_by_day ON placement (placed_day);"
 
 /* figures.sql */
 extern const char tl_book_figures[];

@@ -95,6 +95,7 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     tl_db_script(book->db, tl_table_signer.tables);
     if (from < 16)
         add_deadlines(book);
+    tl_db_script(book->db, TL_BOOK_LIST_INDEXES);
     replace_views(book->db, tl_book_figures);
     replace_views(book->db, tl_table_next_step.views);
     tl_db_put(book->db, "UPDATE progress SET format = ?", &format, 1);

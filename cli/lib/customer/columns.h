@@ -31,6 +31,8 @@
         TL_COLUMN("disputed_minor", "disputed", MONEY),                                            \
         TL_COLUMN("past_due_minor", "past due", MONEY, .rank = 3),                                 \
         TL_COLUMN("days_past_due", "days", NUMBER, .rank = 4)
+/* statement.c: what people read for a kind of posting that raises the balance, or lowers it. */
+const char *tl_posting_words(const char *kind, int64_t amount);
 /* list.c */
 void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *sums);
 

@@ -41,8 +41,7 @@ const struct tl_shape tl_customer_statement_shape = {
      [ITEMS] = {"open_items", "OPEN ITEMS", "None.", .list = true, .columns = items},
      [AGING] = {"aging", "DAYS PAST DUE", .list = true, .columns = aging}}};
 
-/* What the customer reads for a kind of posting that raises the balance, or lowers it. */
-static const char *description_of(const char *kind, int64_t amount)
+const char *tl_posting_words(const char *kind, int64_t amount)
 {
     static const char *const words[][3] = {
         {"invoice", "Invoice", "Invoice"},
@@ -96,7 +95,7 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     s->balance += amount;
     tl_report_set_date(row, "date", on);
     tl_json_set_str(row, "kind", kind);
-    tl_json_set_str(row, "description", description_of(kind, amount));
+    tl_json_set_str(row, "description", tl_posting_words(kind, amount));
     tl_report_set_currency(row, s->currency);
     if (amount != 0)
         tl_json_set_int(row, "amount_minor", amount);

@@ -37,21 +37,22 @@ static struct tl_bytes name_of(const char *path)
     return tl_bytes_str(slash != NULL ? slash + 1 : path);
 }
 
-static enum tl_status file_check(const char *path, struct tl_why *why)
+static enum tl_status file_check(const char *path, const struct tl_bytes *content,
+                                 struct tl_why *why)
 {
-    struct stat info;
+    struct stat info = {.st_size = content != NULL ? (off_t)content->len : 0};
 
     if (name_of(path).len > TL_DOCUMENT_NAME_MAX || !tl_utf8_ok(name_of(path)))
         return tl_why_set(
             why, TL_ERR_USAGE,
             "a file's name must be printable UTF-8 of at most %u bytes; rename the file",
             TL_DOCUMENT_NAME_MAX);
-    if (stat(path, &info) != 0)
+    if (content == NULL && stat(path, &info) != 0)
         return tl_why_errno(why, tl_file_exists(path) ? TL_ERR_IO : TL_ERR_NOT_FOUND,
                             "cannot read '%s'", path);
     if (S_ISDIR(info.st_mode))
         return tl_why_set(why, TL_ERR_USAGE, "'%s' is a folder; name the files in it", path);
-    if (S_ISREG(info.st_mode) && info.st_size == 0)
+    if ((content != NULL || S_ISREG(info.st_mode)) && info.st_size == 0)
         return tl_why_set(why, TL_ERR_USAGE, "'%s' is empty", path);
     if (info.st_size > (off_t)TL_DOCUMENT_BYTES_MAX)
         return tl_why_set(why, TL_ERR_LIMIT,
@@ -114,18 +115,21 @@ static enum tl_status record(const struct attaching *a, uint32_t bytes, struct t
     return status;
 }
 
-static enum tl_status attach_one(const struct attaching *a, const char *path, struct tl_json *rows)
+static enum tl_status attach_one(const struct attaching *a, const char *path,
+                                 const struct tl_bytes *given, struct tl_json *rows)
 {
     struct tl_file_bytes file = {NULL, 0};
     struct tl_document_id id = {.leaf = 0};
     struct tl_json *row;
     uint32_t bytes;
     bool known;
-    enum tl_status status = tl_file_read(path, TL_DOCUMENT_BYTES_MAX, &file, a->why);
+    enum tl_status status =
+        given != NULL ? TL_OK : tl_file_read(path, TL_DOCUMENT_BYTES_MAX, &file, a->why);
+    const struct tl_bytes content = given != NULL ? *given : tl_bytes(file.text, file.len);
 
-    bytes = (uint32_t)file.len;
+    bytes = (uint32_t)content.len;
     if (status == TL_OK)
-        status = bytes != 0 ? upload(a, name_of(path), tl_bytes(file.text, file.len), &id)
+        status = bytes != 0 ? upload(a, name_of(path), content, &id)
                             : tl_why_set(a->why, TL_ERR_USAGE, "it is empty");
     tl_file_bytes_free(&file);
     known = id.leaf != UINT64_MAX;
@@ -147,6 +151,11 @@ static enum tl_status attach_one(const struct attaching *a, const char *path, st
     return TL_OK;
 }
 
+static const struct tl_bytes *content_of(const struct tl_attach_request *request, size_t file)
+{
+    return request->contents != NULL ? &request->contents[file] : NULL;
+}
+
 enum tl_status tl_attach(struct tl_workspace *ws, const struct tl_attach_request *request,
                          struct tl_sink *sink, struct tl_why *why)
 {
@@ -162,7 +171,7 @@ enum tl_status tl_attach(struct tl_workspace *ws, const struct tl_attach_request
     if (request->file_count == 0)
         return tl_why_field(why, TL_ERR_USAGE, "files", "no file is given");
     for (size_t i = 0; status == TL_OK && i < request->file_count; i++)
-        status = file_check(request->files[i], why);
+        status = file_check(request->files[i], content_of(request, i), why);
     if (status == TL_OK)
         status = tl_workspace_case(ws, &request->case_name, &a.id, why);
     if (status == TL_OK)
@@ -171,7 +180,7 @@ enum tl_status tl_attach(struct tl_workspace *ws, const struct tl_attach_request
         status = tl_business_date(a.client, &a.closed_on, why);
     rows = tl_json_array();
     for (size_t i = 0; status == TL_OK && i < request->file_count; i++)
-        status = attach_one(&a, request->files[i], rows);
+        status = attach_one(&a, request->files[i], content_of(request, i), rows);
     if (status == TL_OK)
         return tl_emit(sink, &tl_attach_shape, &rows, why);
     tl_json_free(rows);

@@ -190,17 +190,21 @@ enum tl_status tl_attachment_get(struct tl_workspace *ws,
     if (request->purpose == NULL || !tl_access_purpose_ok(tl_bytes_str(request->purpose)))
         return tl_why_field(why, TL_ERR_USAGE, "purpose",
                             "a read of a document needs a purpose: one word of a-z 0-9 - _");
-    if (request->out == NULL)
+    if (request->out == NULL && request->to == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "out", "a document needs a file to be written to");
-    if (tl_file_exists(request->out))
+    if (request->to == NULL && tl_file_exists(request->out))
         return tl_why_field(why, TL_ERR_USAGE, "out", "'%s' already exists", request->out);
     query.purpose = tl_bytes_str(request->purpose);
     status = open_case(ws, request, &client, &query.case_id, why);
     if (status != TL_OK)
         return status;
     status = fetch(client, &query, &file, &document, why);
-    if (status == TL_OK)
+    if (status == TL_OK && request->to != NULL) {
+        (void)fwrite(file.content.ptr, 1, file.content.len, request->to);
+        status = tl_emit_flush(request->to, why);
+    } else if (status == TL_OK) {
         status = tl_file_create(request->out, file.content, TL_FILE_SECRET, why);
+    }
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot get document %u of case '%s'",
                            (unsigned)request->number, request->case_name.name);

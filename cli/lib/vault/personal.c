@@ -191,7 +191,7 @@ enum tl_status tl_personal_put(struct tl_workspace *ws,
                                const struct tl_personal_put_request *request, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct putting p = {.why = why};
+    struct putting p = {.first = request->first, .why = why};
     struct tl_json *row;
     enum tl_status status = tl_workspace_case(ws, &request->case_name, &p.id, why);
 

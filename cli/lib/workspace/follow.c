@@ -9,6 +9,7 @@
 #include "records/labels.h"
 #include "records/messages.h"
 #include "records/register.h"
+#include "records/search.h"
 #include "records/strays.h"
 
 #include "tl/clock.h"
@@ -117,6 +118,7 @@ static void erase(struct tl_labeling *labeling, const struct tl_id *id)
     tl_exported_erase(labeling->records, id);
     tl_register_erase(labeling->records, id);
     tl_message_tables_erase(labeling->records, id);
+    tl_search_tables_erase(labeling->records, id);
     replies_erase(labeling->records->db);
 }
 
@@ -159,7 +161,7 @@ static enum tl_status take_page(struct following *f, struct tl_list cases, struc
     struct tl_records *records = &f->ws->records;
     struct tl_labeling labeling;
     struct tl_case_item item;
-    struct tl_vault vault;
+    struct tl_vault vault = {.stage = TL_VAULT_OPEN};
 
     if (cases.count == 0)
         return TL_OK;
@@ -171,6 +173,8 @@ static enum tl_status take_page(struct following *f, struct tl_list cases, struc
             erase(&labeling, &item.case_id);
         else if (vault.version != 0 && (vault.entitled >> f->self & 1u) != 0)
             want(f, &vault);
+        if (vault.stage == TL_VAULT_OPEN && (tl_vault_custodians(&vault) >> f->self & 1u) == 0)
+            tl_search_tables_erase(records, &item.case_id);
     }
     f->erased = f->erased || labeling.erased > 0;
     return tl_records_commit(records->db, why);

@@ -13,6 +13,7 @@ static const struct tl_page_route *const areas[] = {
     tl_today_routes,
 
     /* cases */
+    tl_case_routes,
 
     /* money */
     tl_money_routes,
@@ -35,6 +36,6 @@ static bool follow_ledger(struct tl_workspace *ws)
     return false;
 }
 
-static const struct tl_chore chores[] = {{follow_ledger}, {NULL}};
+static const struct tl_chore chores[] = {{follow_ledger}, {tl_index_people}, {NULL}};
 
 const struct tl_web_pages tl_staff_pages = {areas, chores};

@@ -17,6 +17,8 @@ extern const struct tl_page_route tl_node_routes[];
 extern const struct tl_page_route tl_today_routes[];
 
 extern const struct tl_page_route tl_case_routes[];
+/* A chore that fills the search index. */
+bool tl_index_people(struct tl_workspace *ws);
 
 extern const struct tl_page_route tl_money_routes[];
 

@@ -14,6 +14,7 @@ struct tl_attach_request {
     const char *kind;         /* contract, statement, judgment, bill_of_sale, letter or other */
     const char *const *files; /* each of 1 byte to 20 MiB */
     size_t file_count;
+    const struct tl_bytes *contents; /* of each file; then `files` are only names.  Optional */
 };
 /* A row for each file.  Content that the case already has is not attached again, so a repeat after
  * a failure finishes the job.  Nothing is attached if one of the files is missing or too large. */
@@ -27,6 +28,7 @@ struct tl_attachment_request {
     uint32_t number;     /* from 1, in the order of attachment; a list takes none */
     const char *purpose; /* only for tl_attachment_get: one word of a-z, 0-9, - and _ */
     const char *out;     /* only for tl_attachment_get: a file that does not exist yet */
+    FILE *to;            /* instead of `out` */
 };
 /* A row for each document of the case, including withdrawn ones. */
 extern const struct tl_shape tl_attachments_shape;

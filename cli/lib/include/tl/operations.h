@@ -86,6 +86,11 @@ const struct tl_param *tl_param_named(const struct tl_param *params, const char 
 /* tl_param_from_text gives the caller the value that a text in a URL stands for.  Text that does
  * not fit the parameter stays text, which tl_operation_check refuses. */
 struct tl_json *tl_param_from_text(const struct tl_param *param, const char *text);
+/* tl_param_from_typed does so for a form, where people write $1,500 and 12/31/2026.  An amount is
+ * in `currency` (ISO 4217).  TL_ERR_USAGE: an amount or day cannot be read, or has two readings. */
+TL_MUST_USE enum tl_status tl_param_from_typed(const struct tl_param *param, const char *text,
+                                               uint16_t currency, struct tl_json **out,
+                                               struct tl_why *why);
 /* tl_param_schema and tl_params_schema give the caller a JSON Schema (2020-12). */
 struct tl_json *tl_param_schema(const struct tl_param *param);
 struct tl_json *tl_params_schema(const struct tl_param *params);
@@ -109,7 +114,7 @@ TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struc
 struct tl_json *tl_result_rules(const struct tl_json *result);
 
 extern const struct tl_operation tl_op_pay, tl_op_pay_reverse, tl_op_credit, tl_op_credit_apply,
-    tl_op_refund, tl_op_void, tl_op_due_date, tl_op_promise, tl_op_plan, tl_op_settle;
+    tl_op_refund, tl_op_void, tl_op_due_date, tl_op_promise, tl_op_plan, tl_op_settle, tl_op_call;
 extern const struct tl_operation tl_op_dispute, tl_op_dispute_resolve, tl_op_dispute_verify,
     tl_op_hold, tl_op_hold_release, tl_op_consumer_report, tl_op_consumer_undo, tl_op_complaint,
     tl_op_complaint_answer, tl_op_placement;

@@ -13,6 +13,7 @@ struct tl_personal_put_request {
     size_t field_count;
     const struct tl_json *object; /* more fields, each a string; optional */
     bool add;                     /* keep the stored fields that are not named here */
+    bool first;                   /* with `add`: the case may have no data yet */
 };
 extern const struct tl_shape tl_personal_put_shape;
 TL_MUST_USE enum tl_status tl_personal_put(struct tl_workspace *ws,

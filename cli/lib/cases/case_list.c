@@ -1,0 +1,202 @@
+/* Lists cases page by page. */
+#include "tl/case_list.h"
+
+#include "base/currency.h"
+#include "base/date_read.h"
+#include "db/db_json.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/case.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("case", "case", CASE, .rank = 1),
+    TL_COLUMN("number", "account", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("stage", "stage", WORD, .rank = 3),
+    TL_COLUMN("holder", "holder", MEMBER),
+    TL_COLUMN("due_on", "due", DATE),
+    TL_COLUMN("days_past_due", "days past due", NUMBER, .rank = 4),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("strategy", "strategy", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("customer", "customer", TEXT, .personal = true),
+    TL_COLUMN_END};
+static const struct tl_column end_columns[] = {TL_COLUMN("next", "next page", TEXT), TL_COLUMN_END};
+const struct tl_shape tl_case_list_shape = {
+    "case.list",
+    "Cases",
+    {{.key = "cases", .list = true, .empty = "No case matches.", .columns = columns},
+     {.in = TL_IN_JSON, .columns = end_columns}}};
+
+struct listing {
+    const struct tl_case_list_request *request;
+    bool by_days;
+    char sql[1200];
+    struct tl_cell cell[16];
+    size_t cells;
+    size_t rows;
+    char last[TL_CASE_LIST_CURSOR];
+    bool more;
+    struct tl_sink *sink;
+    struct tl_why *why;
+    enum tl_status status;
+};
+
+static void say(struct listing *l, const char *sql)
+{
+    const size_t len = strlen(l->sql);
+
+    (void)snprintf(l->sql + len, sizeof l->sql - len, "%s", sql);
+}
+
+/* A cell without a value adds nothing. */
+static void filter(struct listing *l, const char *sql, struct tl_cell cell)
+{
+    if (cell.kind == TL_CELL_NONE)
+        return;
+    say(l, sql);
+    l->cell[l->cells++] = cell;
+}
+
+static void refuse(struct listing *l, const char *field, const char *text, const char *what)
+{
+    if (l->status == TL_OK)
+        l->status = tl_why_field(l->why, TL_ERR_USAGE, field, "'%.60s' is not %s", text, what);
+}
+
+static void filter_stage(struct listing *l, const char *stage)
+{
+    uint8_t known;
+
+    if (stage == NULL || strcmp(stage, "all") == 0)
+        return;
+    if (strcmp(stage, "open") == 0 || strcmp(stage, "ended") == 0)
+        filter(l, " AND c.ended = ?", tl_cell_int(stage[0] == 'e'));
+    else if (tl_name_find(&tl_stage_names, tl_bytes_str(stage), &known))
+        filter(l, l->by_days ? " AND c.stage || '' = ?" : " AND c.stage = ?", tl_cell_text(stage));
+    else
+        refuse(l, "stage", stage, "a stage");
+}
+
+static void filter_placed(struct listing *l, const char *month, const char *agency)
+{
+    char first[16];
+    int32_t day = 0;
+
+    if (month == NULL && agency == NULL)
+        return;
+    (void)snprintf(first, sizeof first, "%.8s-01", month != NULL ? month : "");
+    if (month != NULL && !tl_date_parse(tl_bytes_str(first), &day))
+        refuse(l, "placed_month", month, "a month like 2026-03");
+    /* A month has few placements, and an agency may have most of the cases. */
+    say(l, month != NULL ? " AND c.case_id IN (SELECT p.case_id FROM placement p WHERE 1 = 1"
+                         : " AND EXISTS (SELECT 1 FROM placement p WHERE p.case_id = c.case_id");
+    if (month != NULL) {
+        filter(l, " AND p.placed_day >= ?", tl_cell_int(day));
+        filter(l, " AND p.placed_day < ?", tl_cell_int(day + 31));
+        filter(l, " AND substr(p.placed_on, 1, 7) = ?", tl_cell_text(month));
+    }
+    filter(l, " AND p.agency = ?", tl_cell_text(agency));
+    say(l, ")");
+}
+
+static void filter_after(struct listing *l, const char *after)
+{
+    struct tl_id id;
+    long long value;
+    char *end;
+
+    if (after == NULL)
+        return;
+    errno = 0;
+    value = strtoll(after, &end, 10);
+    if (errno != 0 || end == after || *end != '.' || !tl_unhex(id.b, sizeof id.b, end + 1)) {
+        refuse(l, "after", after, "a place in this list");
+        return;
+    }
+    filter(l,
+           l->by_days ? " AND (c.days_past_due, c.case_id) < (?,"
+                      : " AND (c.owed_minor, c.case_id) < (?,",
+           tl_cell_int(value));
+    filter(l, " ?)", tl_cell_text(end + 1));
+}
+
+/* `party = 1` chooses the indexes that are made for this list.  A filter on an expression makes
+ * the database walk the order's index, instead of sorting all that passes the filter. */
+static void plan(struct listing *l, const struct tl_case_list_request *r)
+{
+    const struct tl_currency *currency =
+        r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency)) : NULL;
+
+    l->by_days = r->sort != NULL && strcmp(r->sort, "days") == 0;
+    if (r->sort != NULL && !l->by_days && strcmp(r->sort, "owed") != 0)
+        refuse(l, "sort", r->sort, "an order: owed or days");
+    if (r->currency != NULL && currency == NULL)
+        refuse(l, "currency", r->currency, "a currency");
+    say(l, "SELECT c.case_id AS \"case\", c.owed_minor, c.days_past_due, n.number, c.stage,"
+           " c.holder, c.due_on, c.currency, c.strategy");
+    say(l, r->anonymous ? "" : ", n.customer");
+    say(l, " FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.party = 1 AND"
+           " c.undone = 0");
+    filter_stage(l, r->stage);
+    filter(l, " AND c.holder = ?", tl_cell_text(r->holder));
+    filter(l, " AND c.strategy = ?", tl_cell_text(r->strategy));
+    if (currency != NULL)
+        filter(l, " AND c.currency = ?", tl_cell_int(currency->number));
+    if (r->past_due.has_min)
+        filter(l, l->by_days ? " AND c.days_past_due >= ?" : " AND c.days_past_due + 0 >= ?",
+               tl_cell_int(r->past_due.min));
+    if (r->past_due.has_max)
+        filter(l, l->by_days ? " AND c.days_past_due <= ?" : " AND c.days_past_due + 0 <= ?",
+               tl_cell_int(r->past_due.max));
+    filter_placed(l, r->placed_month, r->agency);
+    filter_after(l, r->after);
+    say(l, l->by_days ? " ORDER BY c.days_past_due DESC, c.case_id DESC"
+                      : " ORDER BY c.owed_minor DESC, c.case_id DESC");
+    if (r->limit != 0)
+        filter(l, " LIMIT ?", tl_cell_int((int64_t)r->limit + 1));
+}
+
+static bool emit_row(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+
+    l->more = l->request->limit != 0 && l->rows++ == l->request->limit;
+    if (l->more)
+        return false;
+    (void)snprintf(l->last, sizeof l->last, "%" PRId64 ".%.*s",
+                   row->cell[l->by_days ? 2 : 1].number, (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    l->status = tl_emit_row(l->sink, 0, tl_db_json(row), l->why);
+    return l->status == TL_OK;
+}
+
+enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_request *request,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    struct listing l = {.request = request, .sink = sink, .why = why};
+    struct tl_casebook *book = NULL;
+
+    plan(&l, request);
+    if (l.status == TL_OK)
+        l.status = tl_workspace_book(ws, &book, why);
+    if (l.status == TL_OK)
+        l.status = tl_emit_begin(sink, &tl_case_list_shape, why);
+    if (l.status != TL_OK)
+        return l.status;
+    tl_db_each(book->db, l.sql, l.cell, l.cells, &(struct tl_db_visitor){emit_row, &l});
+    if (l.status == TL_OK)
+        l.status = tl_casebook_status(book, why);
+    if (l.status == TL_OK && l.more) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_str(row, "next", l.last);
+        l.status = tl_emit_row(sink, 1, row, why);
+    }
+    return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;
+}

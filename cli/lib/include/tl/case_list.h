@@ -1,0 +1,33 @@
+/* tl/case_list.h -- one page of the member's cases, from indexes of the reporting database.
+ *
+ * tl/workspace.h has the rules for errors, ownership and threads. */
+#ifndef TL_CASE_LIST_H
+#define TL_CASE_LIST_H
+
+#include "tl/query.h"
+
+#define TL_CASE_LIST_CURSOR 64u
+
+/* A case must pass every filter that is set.  TL_ERR_USAGE names a field that cannot be read. */
+struct tl_case_list_request {
+    /* A stage's name; or "open", "ended" or "all".  Default: all. */
+    const char *stage;
+    const char *holder;             /* a member's id */
+    const char *currency;           /* its code */
+    struct tl_query_range past_due; /* days */
+    const char *placed_month;       /* 2026-03: it was placed then, with `agency` if that is set */
+    const char *agency;             /* it is or was placed with this member */
+    const char *strategy;           /* a policy and its version, as reports name them */
+    const char *sort;               /* "owed" (the default) or "days"; the largest comes first */
+    const char *after;              /* the "next" of the page before */
+    size_t limit;                   /* 0: all */
+    bool anonymous;                 /* leave out customer numbers, which may be names */
+};
+
+/* Rows under "cases", and then "next" if there are more. */
+extern const struct tl_shape tl_case_list_shape;
+TL_MUST_USE enum tl_status tl_case_list(struct tl_workspace *ws,
+                                        const struct tl_case_list_request *request,
+                                        struct tl_sink *sink, struct tl_why *why);
+
+#endif

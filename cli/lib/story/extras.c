@@ -1,0 +1,233 @@
+/* Adds to a story what the ledger does not have: notes, and the words of messages. */
+#include "telling.h"
+
+#include "actions/act.h"
+#include "base/mem.h"
+#include "base/moment.h"
+#include "client/vault_read.h"
+#include "messages/journal.h"
+#include "work/ways.h"
+
+#include <string.h>
+
+static struct tl_json *event_new(const char *case_id, const char *topic)
+{
+    struct tl_json *event = tl_json_object();
+
+    tl_json_set_str(event, "case", case_id);
+    tl_json_set_str(event, "topic", topic);
+    return event;
+}
+
+/* ---- notes ---- */
+
+struct noting {
+    struct tl_telling *t;
+    const struct tl_id *id;
+    struct tl_json *events;
+};
+
+static void add_note(const struct noting *n, const char *case_id, const struct tl_json *note)
+{
+    struct tl_json *event = event_new(case_id, "note");
+    char pattern[48];
+    int64_t version = 0;
+    int64_t leaf;
+
+    (void)tl_json_number(tl_json_at(note, 2), &version);
+    (void)snprintf(pattern, sizeof pattern, "{\"version\":%lld,%%", (long long)version);
+    leaf =
+        tl_db_number(n->t->book->db,
+                     "SELECT leaf FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND void ="
+                     " 0 AND replace(body, ' ', '') LIKE ?",
+                     (const struct tl_cell[]){tl_cell_text(case_id), tl_cell_text(pattern)}, 2, -1);
+    if (leaf >= 0)
+        tl_json_set_int(event, "leaf", leaf);
+    tl_json_set_str(event, "title", "Note");
+    tl_json_set(event, "date", tl_json_keep(tl_json_at(note, 0)));
+    tl_json_set(event, "words", tl_json_keep(tl_json_at(note, 1)));
+    tl_json_add(n->events, event);
+}
+
+static void take_notes(void *host, size_t index, const struct tl_answer *answer)
+{
+    const struct noting *n = host;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_personal data;
+    struct tl_json *notes;
+
+    if (answer->status != TL_OK ||
+        tl_record_decode(&tl_personal_record, &data, answer->body) != TL_OK)
+        return;
+    tl_hex(hex, tl_bytes(n->id[index].b, TL_ID_BYTES));
+    for (unsigned field = 1; (notes = tl_notes_field(data.fields, field)) != NULL; field++) {
+        for (size_t i = 0; i < tl_json_count(notes); i++)
+            if (tl_json_chars(tl_json_at(tl_json_at(notes, i), 1)) != NULL)
+                add_note(n, hex, tl_json_at(notes, i));
+        tl_json_free(notes);
+    }
+}
+
+enum tl_status tl_story_notes(struct tl_telling *t, const struct tl_json *cases,
+                              const char *purpose, struct tl_json *events, struct tl_why *why)
+{
+    struct tl_id *id = tl_mem_new(tl_json_count(cases) + 1u, sizeof *id);
+    size_t count = 0;
+    enum tl_status status;
+
+    for (size_t i = 0; i < tl_json_count(cases); i++)
+        if (tl_number_of(tl_json_at(cases, i), "stored") != 0 &&
+            tl_unhex(id[count].b, TL_ID_BYTES, tl_text_of(tl_json_at(cases, i), "case")))
+            count++;
+    status = tl_vault_read_each(
+        t->ws->client,
+        &(struct tl_vault_reading){id, count, purpose, take_notes, &(struct noting){t, id, events}},
+        why);
+    tl_mem_free(id);
+    return status;
+}
+
+/* ---- messages ---- */
+
+struct listing {
+    struct tl_telling *t;
+    const char *case_id;
+    struct tl_json *events;
+    struct tl_json *by_ref;
+    const struct tl_journal_row *message;
+};
+
+static void add_message(const struct listing *l, const char *id, struct tl_moment moment,
+                        struct tl_line *title)
+{
+    struct tl_json *event = event_new(l->case_id, "message");
+    char text[TL_MOMENT_TEXT];
+
+    tl_line_set(title, event, "title");
+    tl_date_text(text, moment.date);
+    tl_json_set_str(event, "date", text);
+    tl_moment_text(text, moment.time_s, moment.offset_min);
+    tl_json_set_str(event, "at", text);
+    tl_json_set_str(event, "message", id);
+    tl_json_add(l->events, event);
+}
+
+/* leaf, given_on */
+static bool take_step(void *host, const struct tl_db_row *row)
+{
+    const struct listing *l = host;
+    int32_t day[2] = {l->message->day, l->message->day};
+    char ref[TL_GIVEN_ENTRY_REF];
+
+    if (!tl_date_parse(row->cell[1].bytes, &day[1]))
+        day[1] = day[0];
+    for (size_t i = 0; i < 2u; i++) {
+        tl_given_entry_ref(ref, (uint64_t)row->cell[0].number, l->message->reference, day[i]);
+        tl_json_set_str(l->by_ref, ref, l->message->id);
+    }
+    return true;
+}
+
+/* NULL: it did not go to the customer. */
+static const char *state_words(const struct tl_journal_row *m)
+{
+    static const char *const words[][2] = {
+        {TL_SENDING, " is being sent"},      {TL_UNCLEAR, " may or may not have been sent"},
+        {TL_CALLING, " is under way"},       {TL_BATCHED, " is being printed"},
+        {TL_PRINTED, " waits to be mailed"}, {TL_SENT, " sent"},
+        {TL_BOUNCED, " came back"},          {TL_UNDELIVERED, " was not delivered"}};
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (tl_journal_is(m, words[i][0]))
+            return words[i][1];
+    return NULL;
+}
+
+/* id, way, time_s */
+static bool take_reply(void *host, const struct tl_db_row *row)
+{
+    const struct listing *l = host;
+    struct tl_line title = {.currency = 0};
+    char ref[32];
+    char id[33];
+
+    tl_cell_copy(id, sizeof id, &row->cell[0]);
+    (void)snprintf(ref, sizeof ref, "in-%.24s", id);
+    tl_json_set_str(l->by_ref, ref, id);
+    tl_line_add(&title, "The customer wrote by ");
+    tl_line_word(&title, tl_ways[(uint64_t)row->cell[1].number % TL_ALL_WAYS].word);
+    add_message(l, id, tl_moment_of(row->cell[2].number, l->message->offset_min), &title);
+    return true;
+}
+
+static bool take_message(void *host, const struct tl_db_row *row)
+{
+    struct listing l = *(const struct listing *)host;
+    struct tl_db *db = l.t->records->db;
+    struct tl_line title = {.currency = 0};
+    struct tl_journal_row m;
+
+    tl_journal_row_read(&m, row);
+    if (state_words(&m) == NULL)
+        return true;
+    l.message = &m;
+    tl_line_word(&title, tl_ways[m.way].word);
+    tl_line_add(&title, state_words(&m));
+    add_message(&l, m.id, (struct tl_moment){m.time_s, m.offset_min, m.day}, &title);
+    tl_db_few(db, "SELECT leaf, given_on FROM given WHERE reference = ?",
+              (const struct tl_cell[]){tl_cell_text(m.reference)}, 1,
+              &(struct tl_db_visitor){take_step, &l});
+    tl_db_few(db, "SELECT id, way, time_s FROM inbound WHERE message = ? AND kind IN (?, ?)",
+              (const struct tl_cell[]){tl_cell_text(m.id), tl_cell_int(TL_INBOUND_REPLY),
+                                       tl_cell_int(TL_INBOUND_OPT_OUT)},
+              3, &(struct tl_db_visitor){take_reply, &l});
+    return true;
+}
+
+void tl_story_messages(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events,
+                       struct tl_json *by_ref)
+{
+    struct listing l = {.t = t, .events = events, .by_ref = by_ref};
+
+    if (!tl_message_tables_exist(t->records))
+        return;
+    for (size_t i = 0; i < tl_json_count(cases); i++) {
+        l.case_id = tl_text_of(tl_json_at(cases, i), "case");
+        tl_db_each(t->records->db,
+                   TL_JOURNAL_SELECT "id IN (SELECT message FROM message_case WHERE case_id = ?)",
+                   (const struct tl_cell[]){tl_cell_text(l.case_id)}, 1,
+                   &(struct tl_db_visitor){take_message, &l});
+    }
+}
+
+struct opening {
+    struct tl_telling *t;
+    struct tl_json *event;
+};
+
+static bool take_words(void *host, const struct tl_db_row *row)
+{
+    const struct opening *o = host;
+    struct tl_json *words =
+        tl_sealed_open(o->t->records, tl_text_of(o->event, "message"), &row->cell[0]);
+
+    if (tl_text_of(words, "subject")[0] != '\0')
+        tl_json_set_str(o->event, "subject", tl_text_of(words, "subject"));
+    if (tl_text_of(words, "text")[0] != '\0')
+        tl_json_set_str(o->event, "words", tl_text_of(words, "text"));
+    tl_json_set(o->event, "ours", tl_json_bool(row->cell[1].number != 0));
+    tl_json_free(words);
+    return false;
+}
+
+void tl_story_words(struct tl_telling *t, struct tl_json *event)
+{
+    const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(event, "message")));
+
+    if (id.kind == TL_CELL_TEXT)
+        tl_db_few(t->records->db,
+                  "SELECT sealed, 1 FROM message WHERE id = ? UNION ALL SELECT sealed, 0 FROM"
+                  " inbound WHERE id = ?",
+                  (const struct tl_cell[]){id, id}, 2,
+                  &(struct tl_db_visitor){take_words, &(struct opening){t, event}});
+}

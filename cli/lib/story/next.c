@@ -1,0 +1,228 @@
+/* Says what happens next with a case, and what staff must know before they touch it. */
+#include "telling.h"
+
+#include "base/mem.h"
+#include "book/money_waits.h"
+#include "book/receivables.h"
+#include "db/db_json.h"
+#include "records/complaints.h"
+
+#include "book/table.h"
+
+#include "tl/law.h"
+
+#include <string.h>
+
+static const char *pattern_of(const char *const table[][2], const char *word, const char *unless)
+{
+    for (size_t i = 0; table[i][0] != NULL; i++)
+        if (strcmp(table[i][0], word) == 0)
+            return table[i][1];
+    return unless;
+}
+
+/* ---- the next step ---- */
+
+static const char *const steps[][2] = {{"reminder", "send a reminder"},
+                                       {"predue_reminder", "remind before the due date"},
+                                       {"call", "call the customer"},
+                                       {"campaign", "contact the customer"},
+                                       {"demand", "send a demand letter"},
+                                       {"notice", "send a notice"},
+                                       {"review", "review the case"},
+                                       {"legal_review", "review the case for legal action"},
+                                       {"dispute_answer", "answer the dispute"},
+                                       {"debit", "debit the account"},
+                                       {"settlement_offer", "offer a settlement"},
+                                       {"placement", "offer the case to an agency"},
+                                       {"recall_notice", "announce a recall"},
+                                       {"recall", "recall the case from the agency"},
+                                       {"charge_off", "charge off the debt"},
+                                       {NULL, NULL}};
+static const char *const waits[][2] = {
+    {"dispute", "Collection waits until the dispute is answered."},
+    {"hold", "Collection is on hold ({hold})[ until {until_on}]."},
+    {"promise", "The customer promised to pay[ by {until_on}]."},
+    {"plan", "A payment plan is running.[ It is checked on {until_on}.]"},
+    {"settlement", "A settlement waits for payment[ until {until_on}]."},
+    {"deadline", "The demand's deadline has not passed.[ It is {until_on}.]"},
+    {"agency_answer", "The agency has not answered the offer yet."},
+    {"with_agency", "The agency is working the case."},
+    {"suit", "A suit is under way."},
+    {"blocked", "The step is blocked: {why}."},
+    {"below_minimum", "The balance is below the policy's minimum."},
+    {"no_due_date", "The debt has no due date."},
+    {"installment", "Nothing is late before the next installment[ on {until_on}]."},
+    {"no_rule", "The policy has no further step."},
+    {"says_paid", "The customer says it is paid. Reminders pause[ through {until_on}]."},
+    {"bank_inbox", "A bank receipt may be this customer's. Reminders wait until it is matched."},
+    {NULL, NULL}};
+
+#define PAUSED "x.says_paid_until > p.closed_on AND x.waits_for IS DISTINCT FROM 'dispute'"
+static const char next_sql[] =
+    "SELECT x.step, x.due_on, x.owner, x.member, x.detail AS hold, x.detail AS why, CASE "
+    "WHEN " PAUSED " THEN 'says_paid' WHEN coalesce(x.waits_for, 'task') = 'task' "
+    "AND " TL_BOOK_MONEY_WAITS(
+        "x.case_id",
+        "n.customer") " THEN 'bank_inbox' ELSE x.waits_for END AS waits_for, CASE WHEN " PAUSED
+                      " THEN x.says_paid_until ELSE x.until_on END AS until_on FROM next_step x"
+                      " CROSS JOIN progress p LEFT JOIN name n ON n.case_id = x.case_id WHERE"
+                      " x.case_id = ?";
+
+/* What is on today's work list comes before the policy's forecast. */
+static struct tl_json *due_today(struct tl_telling *t)
+{
+    const struct tl_cell id = tl_cell_text(t->hex);
+
+    return tl_db_json_rows(t->book->db, tl_book_work_of_case,
+                           (const struct tl_cell[]){id, id, id, id}, 4);
+}
+
+/* A step that a wait has overtaken has no date anymore, and may never come. */
+static const char *coming_step(const struct tl_telling *t, const struct tl_json *next)
+{
+    const char *wait = tl_text_of(next, "waits_for");
+    int32_t on;
+
+    if (pattern_of(waits, wait, NULL) != NULL && strcmp(wait, "with_agency") != 0 &&
+        tl_date_parse(tl_bytes_str(tl_text_of(next, "due_on")), &on) &&
+        on <= t->book->closed_on + 1)
+        return "";
+    return tl_text_of(next, "step");
+}
+
+static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl_json *next)
+{
+    const char *member = tl_text_of(next, "member");
+
+    if (strcmp(tl_text_of(next, "owner"), "contract") == 0)
+        tl_line_fill(line, " This happens by itself[ on {due_on}].", next);
+    else if (member[0] != '\0' && strcmp(member, t->ws->key.member) != 0)
+        tl_line_fill(line, " This is up to {member}[, from {due_on}].", next);
+    else
+        tl_line_fill(line, "[ This step falls due on {due_on}.]", next);
+}
+
+void tl_standing_next(struct tl_telling *t, struct tl_json *row)
+{
+    struct tl_json *rows =
+        tl_db_json_rows(t->book->db, next_sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
+    struct tl_json *due = due_today(t);
+    const struct tl_json *next = tl_json_at(rows, 0);
+    const struct tl_json *now = tl_json_at(due, 0);
+    const char *step = now != NULL ? tl_text_of(now, "kind") : coming_step(t, next);
+    struct tl_line line = {.currency = t->c.currency};
+
+    if (step[0] != '\0') {
+        tl_json_set_str(row, "next_step", step);
+        tl_json_set(row, "next_is_due", tl_json_bool(now != NULL));
+        tl_line_add(&line, "Next: ");
+        tl_line_word(&line, pattern_of(steps, step, step));
+    } else {
+        tl_line_add(&line, tl_case_ended(&t->c) ? "This case is closed" : "Nothing to do for now");
+    }
+    tl_line_set(&line, row, "next_title");
+    tl_line_fill(&line, pattern_of(waits, tl_text_of(next, "waits_for"), NULL), next);
+    if (now != NULL)
+        tl_line_fill(&line, "[ Due since {due_on}.][ The deadline is {deadline_on}.]", now);
+    else if (step[0] != '\0')
+        say_step(t, &line, next);
+    tl_line_set(&line, row, "next_detail");
+    tl_json_free(due);
+    tl_json_free(rows);
+}
+
+/* ---- flags ---- */
+
+struct flagging {
+    struct tl_json *rows;
+    struct tl_line line;
+};
+
+static void flag(struct flagging *f, const char *kind, const char *key)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "kind", kind);
+    if (key != NULL)
+        tl_json_set_str(row, "key", key);
+    tl_line_set(&f->line, row, "text");
+    tl_json_add(f->rows, row);
+}
+
+static void flag_dated(struct flagging *f, const char *kind, const char *text, int32_t day)
+{
+    tl_line_add(&f->line, text);
+    tl_line_day(&f->line, day);
+    flag(f, kind, NULL);
+}
+
+/* A hold that follows from a fact, such as a bankruptcy, ends only with that fact. */
+static void flag_holds(struct flagging *f, const struct tl_case *c)
+{
+    const uint32_t holds = tl_receivable_holds(c);
+
+    for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
+        if ((holds >> hold & 1u) == 0)
+            continue;
+        tl_line_add(&f->line, "On hold: ");
+        tl_line_add(&f->line, tl_hold_title(tl_name_of(&tl_hold_names, hold)));
+        if ((c->manual_holds >> hold & 1u) != 0)
+            flag(f, "hold", tl_name_of(&tl_hold_names, hold));
+        else
+            flag(f, "protection", NULL);
+    }
+}
+
+static void flag_deals(struct flagging *f, const struct tl_case *c)
+{
+    const bool plan = c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_PLAN_OFFERED;
+    const bool offered = c->deal == TL_DEAL_PLAN_OFFERED || c->deal == TL_DEAL_SETTLEMENT_OFFERED;
+
+    if (c->promise_on != TL_DATE_NONE) {
+        tl_line_add(&f->line, "Promised ");
+        tl_line_money(&f->line, c->promise_minor);
+        flag_dated(f, "promise", " by ", c->promise_on);
+    }
+    if (c->deal == TL_DEAL_NONE)
+        return;
+    tl_line_add(&f->line, plan ? "Payment plan " : "Settlement ");
+    tl_line_add(&f->line, offered ? "offered: " : "agreed: ");
+    if (plan) {
+        tl_line_number(&f->line, c->deal_parts);
+        tl_line_add(&f->line, c->deal_parts == 1 ? " installment" : " installments");
+    } else {
+        tl_line_money(&f->line, c->deal_minor);
+    }
+    flag(f, plan ? "plan" : "settlement", NULL);
+}
+
+struct tl_json *tl_standing_flags(struct tl_telling *t)
+{
+    struct flagging f = {.rows = tl_json_array(), .line.currency = t->c.currency};
+    struct tl_complaints complaints = tl_complaints_read(t->records, &t->c.id);
+    struct tl_list disputes = t->c.disputes;
+    struct tl_open_dispute dispute;
+
+    flag_holds(&f, &t->c);
+    while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
+        flag_dated(&f, "dispute", "Disputed since ", dispute.opened_on);
+    for (size_t i = 0; i < complaints.count; i++) {
+        if (complaints.item[i].answered_on != TL_DATE_NONE)
+            continue;
+        tl_line_add(&f.line, "Complaint: answer by ");
+        tl_line_day(&f.line, complaints.item[i].deadline_on);
+        flag(&f, "complaint", complaints.item[i].ref);
+    }
+    tl_mem_free(complaints.item);
+    if (tl_case_ended(&t->c))
+        return f.rows;
+    flag_deals(&f, &t->c);
+    if (t->c.validation_until_on != TL_DATE_NONE && t->c.validation_until_on > t->book->closed_on)
+        flag_dated(&f, "validation", "Validation period ends ", t->c.validation_until_on);
+    if (tl_outlook_barred(t->outlook, &t->c, t->book->closed_on + 1) == TL_BARRED_YES) {
+        tl_line_add(&f.line, "Time-barred: do not threaten suit");
+        flag(&f, "barred", NULL);
+    }
+    return f.rows;
+}

@@ -1,0 +1,296 @@
+/* How one case stands: its figures, its person, and why it is with an agency. */
+#include "telling.h"
+
+#include "customer/columns.h"
+#include "db/db_json.h"
+#include "records/labels.h"
+#include "report/report.h"
+#include "result/emit.h"
+#include "show/show.h"
+#include "work/person.h"
+
+#include "tl/file.h"
+
+#include <string.h>
+
+#define PERSONAL(KEY, TITLE) TL_COLUMN(KEY, TITLE, TEXT, .personal = true)
+static const struct tl_column case_columns[] = {
+    TL_COLUMN("case", "case", TEXT),
+    TL_COLUMN("number", "account number", TEXT),
+    PERSONAL("customer", "customer"),
+    TL_COLUMN("cases", "the customer's cases", NUMBER),
+    TL_COLUMN("creditor", "creditor", TEXT),
+    TL_COLUMN("stage", "stage", WORD),
+    TL_COLUMN("ended", "closed", FLAG),
+    TL_COLUMN("consumer", "a consumer's debt", FLAG),
+    TL_COLUMN("debtors", "debtors", NUMBER),
+    TL_COLUMN("owner", "owner", MEMBER),
+    TL_COLUMN("holder", "holder", MEMBER),
+    TL_COLUMN("agency", "agency", MEMBER),
+    TL_COLUMN("placement", "placement", WORD),
+    TL_COLUMN("owned", "your member owns it", FLAG),
+    TL_COLUMN("held", "your member holds it", FLAG),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("net_minor", "balance", MONEY),
+    TL_COLUMN("closed_on", "last closed day", DATE),
+    TL_COLUMN("due_on", "due on", DATE),
+    TL_COLUMN("days_past_due", "days past due", NUMBER),
+    TL_COLUMN("last_paid_minor", "last payment", MONEY),
+    TL_COLUMN("last_paid_on", "  on", DATE),
+    TL_COLUMN("contacted_on", "last contact", DATE),
+    TL_COLUMN("calls", "calls in 7 days", NUMBER),
+    TL_COLUMN("calls_allowed", "  of", NUMBER),
+    TL_COLUMN("local_time", "the debtor's time", TIME),
+    TL_COLUMN("next_step", "next step", WORD),
+    TL_COLUMN("next_is_due", "  is due", FLAG),
+    TL_COLUMN("next_title", "  in words", TEXT),
+    TL_COLUMN("next_detail", "  detail", TEXT),
+    TL_COLUMN("placed", "why an agency has it", TREE),
+    TL_COLUMN("payments", "payments that stand", TREE),
+    TL_COLUMN("disputes", "open disputes", TREE),
+    TL_COLUMN("agencies", "the ledger's agencies", TREE),
+    TL_COLUMN_END};
+static const struct tl_column person_columns[] = {
+    PERSONAL("name", "name"),     PERSONAL("phone", "phone"),  PERSONAL("email", "email"),
+    PERSONAL("street", "street"), PERSONAL("street2", "unit"), PERSONAL("city", "city"),
+    PERSONAL("state", "state"),   PERSONAL("zip", "ZIP code"), TL_COLUMN_END};
+static const struct tl_column flag_columns[] = {TL_COLUMN("kind", "kind", WORD),
+                                                TL_COLUMN("key", "which", WORD),
+                                                TL_COLUMN("text", "what", TEXT), TL_COLUMN_END};
+static const struct tl_column sum_columns[] = {
+    TL_COLUMN("what", "what", TEXT), TL_COLUMN("amount_minor", "amount", MONEY),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA), TL_COLUMN_END};
+static const struct tl_column channel_columns[] = {
+    TL_COLUMN("channel", "channel", WORD), TL_COLUMN("allowed", "possible", FLAG),
+    TL_COLUMN("forbidden", "forbidden by a rule", FLAG), TL_COLUMN("reasons", "reasons", TREE),
+    TL_COLUMN_END};
+
+enum { CASE, PERSON, FLAGS, SUMS, CHANNELS, SECTIONS };
+const struct tl_shape tl_standing_shape = {
+    "case.standing",
+    "How a case stands",
+    {[CASE] = {.columns = case_columns},
+     [PERSON] = {.key = "person", .columns = person_columns},
+     [FLAGS] = {.key = "flags", .list = true, .columns = flag_columns},
+     [SUMS] = {.key = "sums", .list = true, .columns = sum_columns},
+     [CHANNELS] = {.key = "channels", .list = true, .columns = channel_columns}}};
+
+static void set_text(struct tl_json *row, const char *key, const char *text)
+{
+    if (text != NULL && text[0] != '\0')
+        tl_json_set_str(row, key, text);
+}
+
+static struct tl_json *rows_of(const struct tl_telling *t, const char *sql)
+{
+    return tl_db_json_rows(t->book->db, sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
+}
+
+static bool take_creditor(void *host, const struct tl_label *label)
+{
+    if (label->creditor.len > 0)
+        tl_json_set(host, "creditor", tl_json_text(label->creditor));
+    return false;
+}
+
+/* The record's balance lacks the interest since it was last booked. */
+static int64_t accrued(const struct tl_telling *t)
+{
+    return tl_case_owed(&t->c, t->book->closed_on) - tl_case_balance(&t->c);
+}
+
+static void set_parties(const struct tl_telling *t, struct tl_json *row)
+{
+    const struct tl_genesis *names = t->book->names;
+    struct tl_json *agencies = tl_json_array();
+    struct tl_member member;
+
+    tl_json_set(row, "owner", tl_show_member(names, t->c.owner));
+    tl_json_set(row, "holder", tl_show_member(names, t->c.holder));
+    tl_json_set_str(row, "placement", tl_name_of(&tl_placement_names, t->c.placement));
+    if (t->c.placement != TL_PLACEMENT_NONE)
+        tl_json_set(row, "agency", tl_show_member(names, t->c.agency));
+    tl_json_set(row, "owned", tl_json_bool(t->c.owner == t->self));
+    tl_json_set(row, "held", tl_json_bool(t->c.holder == t->self));
+    for (uint32_t i = 0; i < TL_MEMBERS_MAX; i++)
+        if (i != t->self && tl_genesis_member(names, i, &member) &&
+            (member.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)) != 0)
+            tl_json_add(agencies, tl_json_text(member.id));
+    tl_json_set(row, "agencies", agencies);
+    tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_creditor, row});
+}
+
+static void set_money(const struct tl_telling *t, struct tl_json *row)
+{
+    struct tl_json *payments = rows_of(
+        t, "SELECT payment, max(paid_on) AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor"
+           " FROM payment WHERE case_id = ? AND payment IS NOT NULL GROUP BY payment HAVING"
+           " sum(amount_minor) > 0 ORDER BY 2 DESC, max(leaf) DESC LIMIT 50");
+    int64_t days;
+
+    tl_json_set_int(row, "currency", t->c.currency);
+    tl_json_set_int(row, "net_minor", tl_case_net(&t->c) + accrued(t));
+    tl_report_set_date(row, "closed_on", t->book->closed_on);
+    tl_report_set_date(row, "due_on", t->c.due_on);
+    if (!tl_case_ended(&t->c) &&
+        tl_case_feature(&t->c, TL_FEATURE_DAYS_PAST_DUE, t->book->closed_on, &days))
+        tl_json_set_int(row, "days_past_due", days);
+    tl_json_set(row, "last_paid_minor",
+                tl_json_keep(tl_json_get(tl_json_at(payments, 0), "amount_minor")));
+    tl_json_set(row, "last_paid_on", tl_json_keep(tl_json_get(tl_json_at(payments, 0), "date")));
+    tl_json_set(row, "payments", payments);
+}
+
+static bool take_event(void *host, const struct tl_db_row *row)
+{
+    enum tl_topic topic;
+
+    *(struct tl_json **)host = tl_event_of(row, &topic);
+    return false;
+}
+
+static struct tl_json *last_event(struct tl_telling *t, const char *type)
+{
+    struct tl_json *event = NULL;
+
+    tl_db_few(t->book->db,
+              TL_EVENT_SELECT
+              "case_now c CROSS JOIN leaf l WHERE c.case_id = ? AND l.case_id ="
+              " c.case_id AND l.type = ? AND l.void = 0 ORDER BY l.leaf DESC LIMIT 1",
+              (const struct tl_cell[]){tl_cell_text(t->hex), tl_cell_text(type)}, 2,
+              &(struct tl_db_visitor){take_event, (void *)&event});
+    return event;
+}
+
+/* The offer has the reason: a rule of the policy, or the entry of a person right before it. */
+static void set_placed(struct tl_telling *t, struct tl_json *row)
+{
+    struct tl_json *offered = last_event(t, "PLACEMENT_OFFERED");
+    struct tl_json *chosen = last_event(t, "PLACEMENT_OFFER");
+    const struct tl_cell leaf = tl_cell_int(tl_number_of(offered, "leaf"));
+
+    if (chosen != NULL && tl_db_number(t->book->db, "SELECT cause FROM leaf WHERE leaf = ?", &leaf,
+                                       1, -1) == tl_number_of(chosen, "leaf")) {
+        tl_json_free(offered);
+        offered = tl_json_keep(chosen);
+    }
+    if (offered != NULL)
+        tl_event_explain(t, offered);
+    tl_json_set(row, "placed", offered);
+    tl_json_free(chosen);
+}
+
+static struct tl_json *case_row(struct tl_telling *t, bool personal)
+{
+    struct tl_json *row = tl_json_object();
+    struct tl_json *contact = rows_of(t, "SELECT max(date) AS date FROM contact WHERE case_id = ?");
+    const struct tl_facets *facets = tl_outlook_of(t->outlook, &t->c).facets;
+
+    tl_json_set_str(row, "case", t->hex);
+    set_text(row, "number", t->number);
+    set_text(row, "customer", personal ? t->customer : NULL);
+    tl_json_set_int(row, "cases",
+                    t->customer == NULL
+                        ? 1
+                        : tl_db_number(t->book->db,
+                                       "SELECT count(*) FROM name n CROSS JOIN case_now c WHERE"
+                                       " c.case_id = n.case_id AND c.party <> 0 AND c.undone = 0"
+                                       " AND n.customer = ?",
+                                       (const struct tl_cell[]){tl_cell_text(t->customer)}, 1, 1));
+    tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, t->c.stage));
+    tl_json_set(row, "ended", tl_json_bool(tl_case_ended(&t->c)));
+    tl_json_set(row, "consumer", tl_json_bool(t->c.debt_class == TL_DEBT_CONSUMER));
+    if (facets != NULL)
+        tl_json_set_int(row, "debtors", tl_facets_debtors(facets));
+    set_text(row, "contacted_on", tl_text_of(tl_json_at(contact, 0), "date"));
+    tl_json_set(row, "disputes",
+                rows_of(t, "SELECT name AS dispute, opened_on, reason, regime FROM dispute WHERE"
+                           " case_id = ? AND open <> 0 ORDER BY leaf"));
+    set_parties(t, row);
+    set_money(t, row);
+    tl_standing_next(t, row);
+    if (t->c.placement != TL_PLACEMENT_NONE)
+        set_placed(t, row);
+    tl_json_free(contact);
+    return row;
+}
+
+static void add_sum(const struct tl_telling *t, struct tl_json *rows, const char *what,
+                    int64_t minor)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "what", what);
+    tl_json_set_int(row, "amount_minor", minor);
+    tl_json_set_int(row, "currency", t->c.currency);
+    tl_json_add(rows, row);
+}
+
+static void add_sums(const struct tl_telling *t, struct tl_json *rows)
+{
+    struct tl_json *kinds = rows_of(
+        t, "SELECT CASE WHEN kind = 'accrual' THEN 'interest' ELSE kind END AS kind,"
+           " CAST(sum(amount_minor) AS BIGINT) AS minor FROM posting WHERE case_id = ? GROUP BY 1"
+           " HAVING sum(amount_minor) <> 0 ORDER BY min(day), min(leaf)");
+
+    for (size_t i = 0; i < tl_json_count(kinds); i++) {
+        const char *kind = tl_text_of(tl_json_at(kinds, i), "kind");
+        const int64_t minor = tl_number_of(tl_json_at(kinds, i), "minor");
+
+        add_sum(t, rows,
+                strcmp(kind, "payment") == 0 && minor < 0 ? "Payments"
+                                                          : tl_posting_words(kind, minor),
+                minor);
+    }
+    if (accrued(t) != 0)
+        add_sum(t, rows, "Interest not billed yet", accrued(t));
+    tl_json_free(kinds);
+}
+
+static enum tl_status add_person(struct tl_telling *t, const struct tl_standing_request *request,
+                                 struct tl_json *take[SECTIONS], struct tl_why *why)
+{
+    struct tl_work_person p;
+    enum tl_status status = tl_work_person_read(&p, t->ws->client, &t->c.id, request->purpose, why);
+
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
+        *why = (struct tl_why){0};
+        status = TL_OK;
+    }
+    take[PERSON] = tl_json_object();
+    set_text(take[PERSON], "name", p.name);
+    set_text(take[PERSON], "phone", p.phone);
+    set_text(take[PERSON], "email", p.email);
+    set_text(take[PERSON], "street", p.street);
+    set_text(take[PERSON], "street2", p.street2);
+    set_text(take[PERSON], "city", p.city);
+    set_text(take[PERSON], "state", p.state);
+    set_text(take[PERSON], "zip", p.postcode);
+    if (status == TL_OK && !request->brief && !tl_case_ended(&t->c) && t->c.holder == t->self)
+        status = tl_standing_channels(t, &p, take[CASE], take[CHANNELS], why);
+    tl_wipe(&p, sizeof p);
+    return status;
+}
+
+enum tl_status tl_case_standing(struct tl_workspace *ws, const struct tl_standing_request *request,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *take[SECTIONS] = {[SUMS] = tl_json_array(), [CHANNELS] = tl_json_array()};
+    struct tl_telling t;
+    enum tl_status status = tl_telling_open(&t, ws, &request->name, why);
+
+    if (status == TL_OK) {
+        take[CASE] = case_row(&t, request->purpose != NULL);
+        take[FLAGS] = tl_standing_flags(&t);
+        if (!request->brief)
+            add_sums(&t, take[SUMS]);
+        if (request->purpose != NULL)
+            status = add_person(&t, request, take, why);
+    }
+    status = tl_telling_close(&t, status, why);
+    if (status == TL_OK)
+        return tl_emit(sink, &tl_standing_shape, take, why);
+    for (size_t i = 0; i < SECTIONS; i++)
+        tl_json_free(take[i]);
+    return status;
+}

@@ -1,0 +1,227 @@
+/* Merges the records, messages and notes of a case or customer into one timeline. */
+#include "telling.h"
+
+#include "base/mem.h"
+#include "db/db_json.h"
+#include "result/emit.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static const char *const parts[] = {"main", "messages", "money", "decisions", "everything"};
+const struct tl_names tl_story_part_words = {parts, sizeof parts / sizeof parts[0]};
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("date", "date", DATE, .rank = 2),
+    TL_COLUMN("title", "what", TEXT, .rank = 1),
+    TL_COLUMN("detail", "detail", TEXT, .rank = 4),
+    TL_COLUMN("reason", "reason", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("rule", "rule", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("citation", "source", TEXT, .rank = 5),
+    TL_COLUMN("person", "by", TEXT, .sparse = true),
+    TL_COLUMN("member", "member", MEMBER, .in = TL_IN_DATA),
+    TL_COLUMN("leaf", "record", LEAF, .rank = 3),
+    TL_COLUMN("void", "without effect", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("number", "account", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("topic", "topic", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("kind", "kind", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("type", "type", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("ref", "reference", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("at", "local time", TIME, .in = TL_IN_DATA),
+    TL_COLUMN("recorded", "recorded", TIME, .in = TL_IN_DATA),
+    TL_COLUMN("message", "message", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("ours", "sent by us", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("subject", "subject", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("words", "words", TEXT, .sparse = true, .personal = true),
+    TL_COLUMN_END};
+static const struct tl_column end_columns[] = {TL_COLUMN("more", "more", FLAG), TL_COLUMN_END};
+const struct tl_shape tl_story_shape = {
+    "case.timeline",
+    "Timeline",
+    {{.key = "events", .list = true, .empty = "Nothing has happened yet.", .columns = columns},
+     {.in = TL_IN_JSON, .columns = end_columns}}};
+
+struct story {
+    struct tl_telling t;
+    const struct tl_story_request *request;
+    struct tl_json *by_ref;
+    struct tl_json *told; /* the messages that have an event */
+    struct tl_json **event;
+    size_t count;
+    size_t cap;
+};
+
+static void keep(struct story *s, struct tl_json *take)
+{
+    s->event = tl_mem_grow((void *)s->event, &s->cap, s->count + 1u, sizeof(struct tl_json *));
+    s->event[s->count++] = take;
+}
+
+static bool is_wanted(enum tl_story_part part, enum tl_topic topic, bool decision)
+{
+    switch (part) {
+    case TL_STORY_MAIN:
+        return topic != TL_TOPIC_BOOKKEEPING;
+    case TL_STORY_MESSAGES:
+        return topic == TL_TOPIC_MESSAGE || topic == TL_TOPIC_CALL || topic == TL_TOPIC_NOTE;
+    case TL_STORY_MONEY:
+        return topic == TL_TOPIC_MONEY || topic == TL_TOPIC_DEAL;
+    case TL_STORY_DECISIONS:
+        return decision && topic != TL_TOPIC_BOOKKEEPING;
+    case TL_STORY_EVERYTHING:
+        break;
+    }
+    return true;
+}
+
+/* A recorded call's reference goes on with its result. */
+static const char *message_of(const struct story *s, const struct tl_json *event)
+{
+    const char *ref = tl_text_of(event, "ref");
+    const char *result = strstr(ref, "-r");
+    char start[TL_EXT_REF_MAX + 1u];
+
+    (void)snprintf(start, sizeof start, "%.*s",
+                   (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
+    return tl_json_chars(tl_json_get(s->by_ref, start));
+}
+
+/* A message about several debts is on the ledger for each, and is told once.  All records are
+ * read, because the journal's own event stands only for a message that has none. */
+static bool take_record(void *host, const struct tl_db_row *row)
+{
+    struct story *s = host;
+    enum tl_topic topic;
+    struct tl_json *event = tl_event_of(row, &topic);
+    const char *message = message_of(s, event);
+    const bool again = message != NULL && tl_json_get(s->told, message) != NULL;
+    const bool repeats = again && (topic == TL_TOPIC_MESSAGE || topic == TL_TOPIC_CALL) &&
+                         s->request->part != TL_STORY_EVERYTHING;
+
+    if (repeats ||
+        !is_wanted(s->request->part, topic, strcmp(tl_text_of(event, "kind"), "decision") == 0)) {
+        tl_json_free(event);
+        return true;
+    }
+    if (message != NULL && !again) {
+        tl_json_set_str(event, "message", message);
+        tl_json_set_int(s->told, message, 1);
+    }
+    keep(s, event);
+    return true;
+}
+
+static void keep_extras(struct story *s, const struct tl_json *extras)
+{
+    for (size_t i = 0; i < tl_json_count(extras); i++) {
+        const char *message = tl_json_chars(tl_json_get(tl_json_at(extras, i), "message"));
+
+        if (message != NULL && tl_json_get(s->told, message) != NULL)
+            continue;
+        if (message != NULL)
+            tl_json_set_int(s->told, message, 1);
+        keep(s, tl_json_keep(tl_json_at(extras, i)));
+    }
+}
+
+#define OF_CUSTOMER                                                                                \
+    "name n CROSS JOIN case_now c%s WHERE c.case_id = n.case_id AND c.party <> 0 AND n.customer "  \
+    "= ?"
+#define OF_CASE "case_now c%s WHERE c.case_id = ?"
+
+static enum tl_status gather(struct story *s, struct tl_why *why)
+{
+    const bool whole = s->request->customer && s->t.customer != NULL;
+    const struct tl_cell key = tl_cell_text(whole ? s->t.customer : s->t.hex);
+    struct tl_json *extras = tl_json_array();
+    enum tl_status status = TL_OK;
+    char from[2][200];
+    char sql[600];
+
+    (void)snprintf(from[0], sizeof from[0], whole ? OF_CUSTOMER : OF_CASE, "");
+    (void)snprintf(from[1], sizeof from[1], whole ? OF_CUSTOMER : OF_CASE, " CROSS JOIN leaf l");
+    if (is_wanted(s->request->part, TL_TOPIC_MESSAGE, false)) {
+        struct tl_json *cases;
+
+        (void)snprintf(sql, sizeof sql,
+                       "SELECT c.case_id AS \"case\", (SELECT count(*) FROM leaf l WHERE l.case_id"
+                       " = c.case_id AND l.type = 'VAULT_PUT') AS stored FROM %s",
+                       from[0]);
+        cases = tl_db_json_rows(s->t.book->db, sql, &key, 1);
+        tl_story_messages(&s->t, cases, extras, s->by_ref);
+        if (s->request->purpose != NULL)
+            status = tl_story_notes(&s->t, cases, s->request->purpose, extras, why);
+        tl_json_free(cases);
+    }
+    (void)snprintf(sql, sizeof sql, TL_EVENT_SELECT "%s AND l.case_id = c.case_id ORDER BY l.leaf",
+                   from[1]);
+    tl_db_each(s->t.book->db, sql, &key, 1, &(struct tl_db_visitor){take_record, s});
+    keep_extras(s, extras);
+    tl_json_free(extras);
+    return status;
+}
+
+/* Within a day, what the ledger lacks is the newest. */
+static int newest_first(const void *left, const void *right)
+{
+    const struct tl_json *pair[2] = {*(const struct tl_json *const *)left,
+                                     *(const struct tl_json *const *)right};
+    static const char *const ties[] = {"at", "message", "words"};
+    int order = strcmp(tl_text_of(pair[1], "date"), tl_text_of(pair[0], "date"));
+    int64_t leaf[2];
+
+    for (size_t i = 0; i < 2u; i++)
+        if (!tl_json_number(tl_json_get(pair[i], "leaf"), &leaf[i]))
+            leaf[i] = INT64_MAX;
+    if (order == 0)
+        order = (leaf[1] > leaf[0]) - (leaf[1] < leaf[0]);
+    for (size_t i = 0; order == 0 && i < sizeof ties / sizeof ties[0]; i++)
+        order = strcmp(tl_text_of(pair[1], ties[i]), tl_text_of(pair[0], ties[i]));
+    return order;
+}
+
+static void finish(struct story *s, struct tl_json *event)
+{
+    struct tl_json *own = tl_json_object();
+
+    tl_event_explain(&s->t, event);
+    if (s->request->purpose != NULL)
+        tl_story_words(&s->t, event);
+    tl_json_set_str(own, "case", tl_text_of(event, "case"));
+    tl_casebook_own(s->t.book, own, false);
+    tl_json_set(event, "number", tl_json_keep(tl_json_get(own, "number")));
+    tl_json_free(own);
+}
+
+enum tl_status tl_case_story(struct tl_workspace *ws, const struct tl_story_request *request,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    struct story s = {.request = request, .by_ref = tl_json_object(), .told = tl_json_object()};
+    struct tl_json *take[] = {tl_json_array(), tl_json_object()};
+    enum tl_status status = tl_telling_open(&s.t, ws, &request->name, why);
+    size_t at = request->offset;
+
+    if (status == TL_OK)
+        status = gather(&s, why);
+    if (s.count > 1)
+        qsort((void *)s.event, s.count, sizeof(struct tl_json *), newest_first);
+    for (; status == TL_OK && at < s.count &&
+           (request->limit == 0 || at - request->offset < request->limit);
+         at++) {
+        finish(&s, s.event[at]);
+        tl_json_add(take[0], tl_json_keep(s.event[at]));
+    }
+    tl_json_set(take[1], "more", tl_json_bool(at < s.count));
+    for (size_t i = 0; i < s.count; i++)
+        tl_json_free(s.event[i]);
+    tl_mem_free((void *)s.event);
+    tl_json_free(s.by_ref);
+    tl_json_free(s.told);
+    status = tl_telling_close(&s.t, status, why);
+    if (status == TL_OK)
+        return tl_emit(sink, &tl_story_shape, take, why);
+    tl_json_free(take[0]);
+    tl_json_free(take[1]);
+    return status;
+}

@@ -1,0 +1,248 @@
+/* Finds the case, and tells one record with its reason or its author. */
+#include "telling.h"
+
+#include "base/mem.h"
+#include "client/names.h"
+#include "client/requests.h"
+#include "db/db_json.h"
+#include "show/show.h"
+#include "workspace/find_case.h"
+
+#include "tl/law.h"
+#include "tl/receipt.h"
+#include "tl/staff.h"
+
+#include <ctype.h>
+#include <string.h>
+
+const char *tl_text_of(const struct tl_json *row, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL ? text : "";
+}
+
+int64_t tl_number_of(const struct tl_json *row, const char *key)
+{
+    int64_t number;
+
+    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
+}
+
+/* ---- the case ---- */
+
+static char *copy(const struct tl_cell *cell)
+{
+    return cell->kind == TL_CELL_NONE ? NULL
+                                      : tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
+}
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct tl_telling *t = host;
+
+    t->record = copy(&row->cell[0]);
+    t->number = copy(&row->cell[1]);
+    t->customer = copy(&row->cell[2]);
+    if (tl_case_decode(&t->c, tl_bytes(t->record, row->cell[0].bytes.len)) != TL_OK)
+        tl_db_fail(t->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
+    return false;
+}
+
+enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
+                               const struct tl_case_name *name, struct tl_why *why)
+{
+    struct tl_cell cell;
+    struct tl_id id;
+    enum tl_status status = tl_workspace_case(ws, name, &id, why);
+
+    *t = (struct tl_telling){.ws = ws};
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &t->book, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &t->records, why);
+    if (status == TL_OK)
+        status = tl_client_place(ws->client, &t->self, why);
+    if (status != TL_OK)
+        return status;
+    t->outlook = tl_outlook_new(ws->client);
+    tl_hex(t->hex, tl_bytes(id.b, TL_ID_BYTES));
+    cell = tl_cell_text(t->hex);
+    tl_db_few(t->book->db,
+              "SELECT c.record, n.number, n.customer FROM case_now c LEFT JOIN name n ON n.case_id"
+              " = c.case_id WHERE c.case_id = ? AND c.party <> 0 AND c.record IS NOT NULL",
+              &cell, 1, &(struct tl_db_visitor){take_case, t});
+    status = tl_casebook_status(t->book, why);
+    if (status == TL_OK && t->record == NULL)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "name", "your member has no such case");
+    return status;
+}
+
+enum tl_status tl_telling_close(struct tl_telling *t, enum tl_status status, struct tl_why *why)
+{
+    if (status == TL_OK)
+        status = tl_casebook_status(t->book, why);
+    if (status == TL_OK)
+        status = tl_db_status(t->records->db, why);
+    if (status == TL_OK)
+        status = tl_outlook_status(t->outlook, why);
+    tl_outlook_free(t->outlook);
+    tl_mem_free(t->record);
+    tl_mem_free(t->number);
+    tl_mem_free(t->customer);
+    return status;
+}
+
+/* ---- one record ---- */
+
+enum { LEAF, CASE, DATE, TYPE, KIND, RULE, VOID, MEMBER, RECORDED, REF, BODY, CURRENCY };
+
+/* PLACEMENT_STANDING becomes "placement standing", and the detail lists its fields. */
+static void say_unknown(struct tl_line *line, struct tl_json *event, struct tl_json *body)
+{
+    struct tl_json *shown = tl_json_object();
+
+    tl_line_word(line, tl_text_of(event, "type"));
+    for (char *at = line->text; *at != '\0'; at++)
+        *at = (char)tolower((unsigned char)*at);
+    tl_line_set(line, event, "title");
+    tl_json_set(shown, "body", tl_json_keep(body));
+    tl_show_words(shown, line->currency);
+    tl_line_word(line, tl_text_of(shown, "words"));
+    tl_line_set(line, event, "detail");
+    tl_json_free(shown);
+}
+
+struct tl_json *tl_event_of(const struct tl_db_row *row, enum tl_topic *topic)
+{
+    static const char *const topics[] = {"message",  "call",   "money",      "deal",
+                                         "step",     "agency", "protection", "problem",
+                                         "document", "note",   "other",      "bookkeeping"};
+    struct tl_json *event = tl_db_json(&(struct tl_db_row){BODY, row->name, row->cell});
+    struct tl_line line = {.currency = row->cell[CURRENCY].number};
+    char fault[80];
+    struct tl_json *body = tl_json_parse(row->cell[BODY].bytes, fault, sizeof fault);
+    const struct tl_sentence *sentence = tl_sentence_of(tl_text_of(event, "type"), body);
+
+    *topic = sentence != NULL ? sentence->topic : TL_TOPIC_OTHER;
+    tl_json_set_str(event, "topic", topics[*topic]);
+    tl_json_set(event, "void", tl_json_bool(row->cell[VOID].number != 0));
+    if (sentence != NULL) {
+        tl_line_fill(&line, sentence->title, body);
+        tl_line_set(&line, event, "title");
+        tl_line_fill(&line, sentence->detail, body);
+        tl_line_set(&line, event, "detail");
+    } else {
+        say_unknown(&line, event, body);
+    }
+    tl_json_free(body);
+    return event;
+}
+
+/* ---- its reason ---- */
+
+struct explaining {
+    struct tl_telling *t;
+    struct tl_json *event;
+};
+
+/* The query leaves out a case that has moved to another policy since: its rule of that name is not
+ * the one that decided. */
+static bool take_conditions(void *host, const struct tl_db_row *row)
+{
+    const struct explaining *e = host;
+    const struct tl_policy *policy;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
+        return false;
+    policy = tl_outlook_of(e->t->outlook, &c).policy;
+    for (uint32_t i = 0; policy != NULL && i < policy->rule_count; i++) {
+        struct tl_line line = {.currency = c.currency};
+
+        if (strcmp(policy->rule[i].id, tl_text_of(e->event, "rule")) != 0)
+            continue;
+        tl_line_rule(&line, &policy->rule[i]);
+        tl_line_set(&line, e->event, "reason");
+    }
+    return false;
+}
+
+/* The contract puts a caveat before the source, which people should read first. */
+static void set_citation(struct tl_json *event, const char *citation)
+{
+    static const char caveat[] = "by rows nobody reviewed: ";
+    const char *source = strstr(citation, "; ");
+    struct tl_line line = {.currency = 0};
+
+    if (source != NULL && strncmp(citation, caveat, strlen(caveat)) == 0)
+        (void)snprintf(line.text, sizeof line.text,
+                       "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
+                       (int)(source - citation - (ptrdiff_t)strlen(caveat)),
+                       citation + strlen(caveat));
+    else
+        tl_line_add(&line, citation);
+    tl_line_set(&line, event, "citation");
+}
+
+static void explain_decision(struct tl_telling *t, struct tl_json *event)
+{
+    const struct tl_cell cells[] = {tl_cell_text(tl_text_of(event, "case")),
+                                    tl_cell_int(tl_number_of(event, "leaf"))};
+    uint8_t law;
+
+    if (tl_law_find(tl_bytes_str(tl_text_of(event, "rule")), &law)) {
+        struct tl_line line = {.currency = 0};
+
+        tl_line_add(&line, "The rule: ");
+        tl_line_add(&line, tl_law_rule((enum tl_law)law)->says);
+        tl_line_add(&line, ".");
+        tl_line_set(&line, event, "reason");
+        return;
+    }
+    tl_db_few(t->book->db,
+              "SELECT c.record FROM case_now c WHERE c.case_id = ? AND NOT EXISTS (SELECT 1 FROM"
+              " leaf l WHERE l.case_id = c.case_id AND l.leaf > ? AND l.type LIKE 'POLICY%')",
+              cells, 2, &(struct tl_db_visitor){take_conditions, &(struct explaining){t, event}});
+}
+
+/* ---- its author ---- */
+
+static void name_key(struct tl_telling *t, struct tl_json *event, const struct tl_pubkey *key)
+{
+    char name[TL_STAFF_NAME_TEXT];
+    struct tl_why ignored = {0};
+    struct tl_author author;
+    struct tl_member member;
+
+    if (tl_staff_of_key(t->ws, key, name, &ignored) == TL_OK)
+        tl_json_set_str(event, "person", name);
+    if (tl_genesis_author(t->book->names, key, &author) &&
+        tl_genesis_member(t->book->names, author.member, &member))
+        tl_json_set(event, "member", tl_json_text(member.id));
+}
+
+/* The reporting database lacks the citation, the time and the key.  A node that has pruned the
+ * record leaves the event without them. */
+void tl_event_explain(struct tl_telling *t, struct tl_json *event)
+{
+    const struct tl_leaf_query query = {(uint64_t)tl_number_of(event, "leaf")};
+    struct tl_authorship authorship;
+    struct tl_why ignored = {0};
+    struct tl_receipt receipt;
+    struct tl_json *shown;
+    struct tl_blob blob;
+
+    if (tl_json_get(event, "leaf") == NULL ||
+        tl_ask_receipt(t->ws->client, &query, &blob, &ignored) != TL_OK ||
+        tl_record_decode(&tl_receipt_record, &receipt, blob.bytes) != TL_OK)
+        return;
+    shown = tl_show_leaf(t->book->names, receipt.index, receipt.leaf);
+    tl_json_set(event, "at", tl_json_keep(tl_json_get(shown, "at")));
+    set_citation(event, tl_text_of(shown, "citation"));
+    tl_json_free(shown);
+    if (strcmp(tl_text_of(event, "kind"), "decision") == 0)
+        explain_decision(t, event);
+    else if (tl_list_next(&receipt.authorship, &tl_authorship_record, &authorship))
+        name_key(t, event, &authorship.author);
+}

@@ -1,0 +1,74 @@
+/* telling.h -- the case that an operation of tl/story.h is about, and how its records are told.
+ *
+ * Failures stay in the handles of the reporting database and the records. */
+#ifndef TL_STORY_TELLING_H
+#define TL_STORY_TELLING_H
+
+#include "line.h"
+
+#include "show/outlook.h"
+#include "workspace/inside.h"
+
+#include "tl/story.h"
+
+struct tl_telling {
+    struct tl_workspace *ws;
+    struct tl_casebook *book;
+    struct tl_records *records;
+    struct tl_outlook *outlook;
+    uint32_t self;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_case c; /* borrows `record` */
+    char *record;
+    char *number; /* NULL: none */
+    char *customer;
+};
+
+/* ---- telling.c ---- */
+
+/* Close it also after a failure. */
+TL_MUST_USE enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
+                                           const struct tl_case_name *name, struct tl_why *why);
+/* Returns `status`, or else the first failure of the handles. */
+TL_MUST_USE enum tl_status tl_telling_close(struct tl_telling *t, enum tl_status status,
+                                            struct tl_why *why);
+const char *tl_text_of(const struct tl_json *row, const char *key); /* "": none */
+int64_t tl_number_of(const struct tl_json *row, const char *key);   /* 0: none */
+
+/* The start of a query for tl_event_of, on leaf l and case_now c. */
+#define TL_EVENT_SELECT                                                                            \
+    "SELECT l.leaf, l.case_id AS \"case\", l.date, l.type, l.kind, l.rule, l.void, l.author AS"    \
+    " member, l.recorded, l.ref, l.body, c.currency FROM "
+/* tl_event_of gives the caller a row of tl_story_shape without its reason and author. */
+struct tl_json *tl_event_of(const struct tl_db_row *row, enum tl_topic *topic);
+/* tl_event_explain adds the rule behind a decision, or who wrote an entry and when. */
+void tl_event_explain(struct tl_telling *t, struct tl_json *event);
+
+/* ---- extras.c: what the ledger lacks.  `cases` are rows with "case" and "stored" ---- */
+
+/* Adds the notes to `events`. */
+TL_MUST_USE enum tl_status tl_story_notes(struct tl_telling *t, const struct tl_json *cases,
+                                          const char *purpose, struct tl_json *events,
+                                          struct tl_why *why);
+/* Adds each message and reply, and gives `by_ref` its id under the references of its entries. */
+void tl_story_messages(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events,
+                       struct tl_json *by_ref);
+/* Adds the words of the event's "message". */
+void tl_story_words(struct tl_telling *t, struct tl_json *event);
+
+/* ---- next.c ---- */
+
+void tl_standing_next(struct tl_telling *t, struct tl_json *row);
+struct tl_json *tl_standing_flags(struct tl_telling *t);
+
+/* ---- channels.c ---- */
+
+struct tl_work_person;
+/* Adds the person's local time and the calls of the last 7 days to `row`, and gives a row for each
+ * channel. */
+TL_MUST_USE enum tl_status tl_standing_channels(struct tl_telling *t,
+                                                const struct tl_work_person *person,
+                                                struct tl_json *row, struct tl_json *channels,
+                                                struct tl_why *why);
+
+#endif

@@ -1,0 +1,96 @@
+/* case.h -- what the pages of cases and customers share. */
+#ifndef TL_SERVE_CASE_H
+#define TL_SERVE_CASE_H
+
+#include "web/fields.h"
+#include "web/words.h"
+
+#include "tl/story.h"
+
+/* The case that the path names. */
+struct tl_open_case {
+    struct tl_page *page;
+    const char *id;
+    const char *from; /* "next" or "customer": where the person came from; or NULL */
+    char path[48];
+    struct tl_sink *sink;
+    const struct tl_json *standing; /* tl_standing_shape */
+};
+
+/* ---- open.c ---- */
+
+enum tl_case_depth { TL_CASE_ANONYMOUS, TL_CASE_BRIEF, TL_CASE_WHOLE };
+/* False: it has answered.  Otherwise the template has "head"; close it. */
+bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth);
+void tl_case_close(struct tl_open_case *c);
+/* For the vault's log; NULL if the person may not see personal data. */
+const char *tl_case_purpose(const struct tl_page *page, const char *purpose);
+const char *tl_row_text(const struct tl_json *row, const char *key); /* "": none */
+int64_t tl_row_number(const struct tl_json *row, const char *key);
+bool tl_row_is(const struct tl_json *row, const char *key);
+void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key);
+/* The account number, or else the beginning of the id. */
+struct tl_json *tl_case_number(const struct tl_json *row);
+struct tl_json *tl_stage_tag(const char *stage);
+
+/* ---- history.c ---- */
+
+/* Gives the template "history".  False: it has answered. */
+bool tl_case_history(const struct tl_open_case *c, const char *path, bool customer);
+struct tl_json *tl_case_event(const struct tl_json *event);
+
+/* ---- forms.c, form_list.c ---- */
+
+/* How a case can stand, for the forms that need it to. */
+enum {
+    TL_IS_OPEN = 1,
+    TL_IS_PAID_ON = 2,
+    TL_IS_DISPUTED = 4,
+    TL_IS_ON_HOLD = 8,
+    TL_IS_COMPLAINED_OF = 16,
+    TL_IS_PLACEABLE = 32,
+    TL_IS_PLACED_OUT = 64,
+    TL_IS_OFFERED_IN = 128,
+    TL_IS_PLACED_IN = 256,
+    TL_IS_OWNED = 512,
+    TL_IS_CONSUMERS = 1024
+};
+enum tl_form_group { TL_FORMS_COLLECT, TL_FORMS_MONEY, TL_FORMS_PROTECT, TL_FORMS_CASE };
+
+struct tl_case_form {
+    const char *path; /* NULL ends the list */
+    const char *title;
+    const char *about;
+    const char *button;
+    const char *done;
+    const struct tl_form_field *fields;
+    const struct tl_operation *operation;
+    const char *step; /* a fixed argument of that name; optional */
+    /* Instead of an operation. */
+    enum tl_status (*run)(const struct tl_open_case *c, struct tl_why *why);
+    enum tl_form_group group;
+    unsigned can; /* TL_CAN_ bits */
+    unsigned is;  /* TL_IS_ bits */
+    bool whole;   /* it is for all of a customer's cases, unless the person chooses one */
+};
+extern const struct tl_case_form tl_case_forms[];
+
+/* The forms that the person can use now: by group, and their links by path. */
+void tl_case_offer_forms(const struct tl_open_case *c, const char *scope);
+/* Shows the form with that path, or saves it. */
+void tl_case_form(struct tl_page *page, const char *path);
+
+/* ---- person.c ---- */
+
+enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why);
+enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why *why);
+
+/* ---- the other handlers ---- */
+
+void tl_case_page(struct tl_page *page);
+void tl_customer_page(struct tl_page *page);
+void tl_cases_page(struct tl_page *page);
+void tl_cases_file(struct tl_page *page);
+void tl_search_page(struct tl_page *page);
+
+#endif

@@ -1,0 +1,120 @@
+/* The page of a customer. */
+#include "case.h"
+
+#include "tl/customers.h"
+
+#include <string.h>
+
+static struct tl_json *money_of(const struct tl_json *row, const char *key)
+{
+    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
+}
+
+static struct tl_json *balances_of(const struct tl_json *rows)
+{
+    struct tl_json *items = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        const int64_t days = tl_row_number(row, "days_past_due");
+        struct tl_json *item = tl_json_object();
+
+        tl_json_set(item, "net", money_of(row, "net_minor"));
+        tl_json_set(item, "open",
+                    tl_say_count(tl_row_number(row, "open"), "open case", "open cases"));
+        tl_json_set(item, "past_due", money_of(row, "past_due_minor"));
+        tl_json_set(item, "oldest", days > 0 ? tl_say_count(days, "day", "days") : NULL);
+        tl_json_set(item, "disputed", money_of(row, "disputed_minor"));
+        tl_json_set(item, "credit", money_of(row, "credit_minor"));
+        tl_json_add(items, item);
+    }
+    return items;
+}
+
+static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_json *arrangements)
+{
+    struct tl_json *tags = tl_json_array();
+
+    tl_json_add(tags, tl_stage_tag(tl_row_text(invoice, "stage")));
+    for (size_t i = 0; i < tl_json_count(arrangements); i++) {
+        const char *kind = tl_row_text(tl_json_at(arrangements, i), "kind");
+        struct tl_json *tag;
+
+        if (strcmp(tl_row_text(tl_json_at(arrangements, i), "case"),
+                   tl_row_text(invoice, "case")) != 0)
+            continue;
+        tag = tl_json_object();
+        tl_json_set(tag, "text", tl_say_label(kind));
+        tl_json_set_str(tag, "tone", strstr("hold dispute", kind) != NULL ? "bad" : "good");
+        tl_json_add(tags, tag);
+    }
+    return tags;
+}
+
+static struct tl_json *invoice_of(const struct tl_json *row, const struct tl_json *arrangements)
+{
+    struct tl_json *item = tl_json_object();
+
+    tl_json_set(item, "number", tl_case_number(row));
+    tl_json_set(item, "link", tl_say("/cases/%s", tl_row_text(row, "case")));
+    tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
+    tl_json_set(item, "amount", money_of(row, "amount_minor"));
+    tl_json_set(item, "balance", money_of(row, "net_minor"));
+    tl_json_set(item, "tags", tags_of(row, arrangements));
+    return item;
+}
+
+/* Those with a balance come first. */
+static void add_invoices(struct tl_page *page, const char *path, const struct tl_json *customer)
+{
+    const struct tl_json *rows = tl_json_get(customer, "invoices");
+    const size_t count = tl_json_count(rows);
+    const size_t first = (size_t)tl_page_number(page, "first", 0);
+    struct tl_json *items = tl_json_array();
+    size_t place = 0;
+
+    for (size_t i = 0; i < 2u * count; i++) {
+        const struct tl_json *row = tl_json_at(rows, i < count ? i : 2u * count - 1u - i);
+
+        if ((tl_row_number(row, "net_minor") > 0) == (i < count) && place++ >= first &&
+            tl_json_count(items) < TL_PAGE_ROWS)
+            tl_json_add(items, invoice_of(row, tl_json_get(customer, "arrangements")));
+    }
+    if (first < count && count - first > TL_PAGE_ROWS)
+        tl_json_set(page->data, "more_invoices",
+                    tl_say("%s?first=%zu", path, first + TL_PAGE_ROWS));
+    tl_json_set(page->data, "has_invoices", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set(page->data, "invoices", items);
+}
+
+void tl_customer_page(struct tl_page *page)
+{
+    struct tl_sink *sink;
+    struct tl_open_case c;
+    struct tl_why why = {0};
+    enum tl_status status;
+    char path[48];
+
+    if (!tl_case_open(&c, page, TL_CASE_BRIEF))
+        return;
+    sink = tl_sink_tree();
+    status = tl_customer_show(
+        page->ws,
+        &(struct tl_customer_show_request){.customer.text = c.id, .reader.anonymous = true}, sink,
+        &why);
+    (void)snprintf(path, sizeof path, "/customers/%s", c.id);
+    if (status == TL_OK) {
+        tl_json_set(page->data, "balances",
+                    balances_of(tl_json_get(tl_sink_tree_value(sink), "balances")));
+        add_invoices(page, path, tl_sink_tree_value(sink));
+        tl_row_copy(page->data, c.standing, "person");
+        tl_row_copy(page->data, c.standing, "customer");
+        tl_case_offer_forms(&c, "customer");
+    }
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+    else if (tl_case_history(&c, path, true))
+        tl_page_show(page, "case/customer", "Customer");
+    tl_sink_free(sink);
+    tl_case_close(&c);
+}

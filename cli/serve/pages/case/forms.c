@@ -1,0 +1,412 @@
+/* Shows and saves any form of a case. */
+#include "case.h"
+
+#include "tl/permit.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* ---- which forms fit ---- */
+
+static bool has_flag(const struct tl_json *s, const char *kind)
+{
+    const struct tl_json *flags = tl_json_get(s, "flags");
+
+    for (size_t i = 0; i < tl_json_count(flags); i++)
+        if (strcmp(tl_row_text(tl_json_at(flags, i), "kind"), kind) == 0)
+            return true;
+    return false;
+}
+
+/* Why the form does not fit the case, or NULL. */
+static const char *obstacle_of(const struct tl_case_form *form, const struct tl_json *s)
+{
+    const bool owned = tl_row_is(s, "owned");
+    const bool placed = strcmp(tl_row_text(s, "placement"), "placed") == 0;
+    const bool offered = strcmp(tl_row_text(s, "placement"), "offered") == 0;
+    const struct {
+        unsigned bit;
+        bool holds;
+        const char *otherwise;
+    } states[] = {
+        {TL_IS_OPEN, !tl_row_is(s, "ended"), "This case is closed."},
+        {TL_IS_OWNED, owned, "Only the creditor can do this."},
+        {TL_IS_CONSUMERS, tl_row_is(s, "consumer"), "This is only for a consumer's debt."},
+        {TL_IS_PAID_ON, tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
+        {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},
+        {TL_IS_ON_HOLD, has_flag(s, "hold"), "Staff have set no hold on this case."},
+        {TL_IS_COMPLAINED_OF, has_flag(s, "complaint"), "No complaint waits for an answer."},
+        {TL_IS_PLACEABLE, !placed && !offered, "An agency has this case, or an offer of it."},
+        {TL_IS_PLACEABLE, tl_json_count(tl_json_get(s, "agencies")) > 0,
+         "No agency is a member of this ledger."},
+        {TL_IS_PLACED_OUT, placed || offered, "No agency has this case."},
+        {TL_IS_OFFERED_IN, offered && !owned, "This case is not on offer to you."},
+        {TL_IS_PLACED_IN, placed && !owned, "This case is not placed with you."}};
+
+    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
+        if ((form->is & states[i].bit) != 0 && !states[i].holds)
+            return states[i].otherwise;
+    return NULL;
+}
+
+static bool takes_scope(const struct tl_case_form *form)
+{
+    const struct tl_form_field *field = form->fields;
+
+    while (field->name != NULL && strcmp(field->name, "scope") != 0)
+        field++;
+    return field->name != NULL;
+}
+
+/* For a customer, the state of the one case in the path says nothing. */
+static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *form, bool whole)
+{
+    if (((form->can | TL_CAN_PERSONAL) & ~c->page->can) != 0)
+        return false;
+    if (whole && tl_row_number(c->standing, "cases") > 1)
+        return takes_scope(form) && (form->is & ~(unsigned)TL_IS_OPEN) == 0;
+    return obstacle_of(form, c->standing) == NULL;
+}
+
+void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
+{
+    static const char *const titles[] = {"Collect", "Money", "Protect", "Case"};
+    struct tl_json *groups = tl_json_array();
+    struct tl_json *links = tl_json_object();
+
+    for (unsigned g = 0; g < sizeof titles / sizeof titles[0]; g++) {
+        struct tl_json *group = tl_json_object();
+        struct tl_json *items = tl_json_array();
+
+        for (const struct tl_case_form *form = tl_case_forms; form->path != NULL; form++) {
+            struct tl_json *item;
+            char path[96];
+
+            if (form->group != g || !is_offered(c, form, scope != NULL))
+                continue;
+            (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
+            item = tl_json_object();
+            tl_json_set_str(item, "title", form->title);
+            tl_json_set(item, "link", TL_LINK(path, "from", scope != NULL ? scope : c->from));
+            tl_json_set(links, form->path, tl_json_keep(tl_json_get(item, "link")));
+            tl_json_add(items, item);
+        }
+        tl_json_set_str(group, "heading", titles[g]);
+        if (tl_json_count(items) > 0)
+            tl_json_add(groups, tl_json_keep(group));
+        tl_json_set(group, "forms", items);
+        tl_json_free(group);
+    }
+    tl_json_set(c->page->data, "has_forms", tl_json_bool(tl_json_count(groups) > 0));
+    tl_json_set(c->page->data, "groups", groups);
+    tl_json_set(c->page->data, "to", links);
+}
+
+/* ---- choices that depend on the case ---- */
+
+static void offer(struct tl_json *offered, const char *field, const char *value,
+                  struct tl_json *label)
+{
+    struct tl_json *choices = tl_json_keep(tl_json_get(offered, field));
+    struct tl_json *choice = tl_json_object();
+
+    if (choices == NULL)
+        choices = tl_json_array();
+    tl_json_set_str(choice, "value", value);
+    tl_json_set(choice, "label", label);
+    tl_json_add(choices, choice);
+    tl_json_set(offered, field, choices);
+}
+
+static void offer_dated(struct tl_json *offered, const char *field, const struct tl_json *row,
+                        struct tl_json *what, const char *date)
+{
+    struct tl_json *day = tl_say_date(tl_json_get(row, date));
+
+    offer(offered, field, tl_row_text(row, field),
+          tl_say("%s on %s", tl_json_chars(what),
+                 day != NULL ? tl_json_chars(day) : "an unknown day"));
+    tl_json_free(day);
+    tl_json_free(what);
+}
+
+static void offer_rows(struct tl_json *offered, const struct tl_json *s)
+{
+    const struct tl_json *payments = tl_json_get(s, "payments");
+    const struct tl_json *disputes = tl_json_get(s, "disputes");
+    const struct tl_json *agencies = tl_json_get(s, "agencies");
+    const struct tl_json *flags = tl_json_get(s, "flags");
+
+    for (size_t i = 0; i < tl_json_count(payments); i++)
+        offer_dated(offered, "payment", tl_json_at(payments, i),
+                    tl_say_money(tl_row_number(tl_json_at(payments, i), "amount_minor"),
+                                 tl_row_number(s, "currency")),
+                    "date");
+    for (size_t i = 0; tl_json_count(disputes) > 1 && i < tl_json_count(disputes); i++)
+        offer_dated(offered, "dispute", tl_json_at(disputes, i),
+                    tl_say("Dispute %zu, opened", i + 1u), "opened_on");
+    for (size_t i = 0; i < tl_json_count(agencies); i++)
+        offer(offered, "agency", tl_json_chars(tl_json_at(agencies, i)),
+              tl_json_keep(tl_json_at(agencies, i)));
+    for (size_t i = 0; i < tl_json_count(flags); i++) {
+        const struct tl_json *flag = tl_json_at(flags, i);
+
+        if (tl_json_get(flag, "key") != NULL)
+            offer(offered, strcmp(tl_row_text(flag, "kind"), "hold") == 0 ? "kind" : "complaint",
+                  tl_row_text(flag, "key"), tl_json_str(tl_row_text(flag, "text")));
+    }
+}
+
+static struct tl_json *offered_for(const struct tl_json *s)
+{
+    const int64_t cases = tl_row_number(s, "cases");
+    struct tl_json *offered = tl_json_object();
+    struct tl_json *number = tl_case_number(s);
+
+    offer_rows(offered, s);
+    if (cases > 1) {
+        offer(offered, "scope", "case", tl_say("Only %s", tl_json_chars(number)));
+        offer(offered, "scope", "customer", tl_json_str("All of this customer's open cases"));
+        offer(offered, "others", "true",
+              tl_json_str("All of this customer's cases that are due for a call"));
+        offer(offered, "others", "false", tl_say("Only %s", tl_json_chars(number)));
+    }
+    for (int64_t i = 0; tl_row_number(s, "debtors") > 1 && i < tl_row_number(s, "debtors"); i++)
+        offer(offered, "debtor", (const char[]){(char)('0' + i), '\0'},
+              i == 0 ? tl_json_str("The first debtor") : tl_say("Joint debtor %" PRId64, i));
+    if (tl_row_is(s, "consumer")) {
+        offer(offered, "moved", "false", tl_json_str("No"));
+        offer(offered, "moved", "true", tl_json_str("Yes: that state's rules apply from now on"));
+    }
+    tl_json_free(number);
+    return offered;
+}
+
+/* ---- the law ---- */
+
+static bool is_from_customer(const struct tl_open_case *c)
+{
+    return c->from != NULL && strcmp(c->from, "customer") == 0;
+}
+
+/* Gives the template the rules that forbid a placement.  False: there are some, or it is unknown.
+ */
+static bool may_place(const struct tl_open_case *c)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_permit_check(
+        c->page->ws, &(struct tl_permit_request){.case_name.name = c->id, .act = "placement"}, sink,
+        &why);
+
+    if (status != TL_OK) {
+        tl_json_set(c->page->data, "obstacle",
+                    why.text[0] != '\0' ? tl_say_sentence(why.text)
+                                        : tl_json_str("This case may not be placed now."));
+        tl_row_copy(c->page->data, tl_sink_tree_value(sink), "findings");
+    }
+    tl_sink_free(sink);
+    return status == TL_OK;
+}
+
+static void warn_of_call(const struct tl_open_case *c)
+{
+    const struct tl_json *call = tl_json_at(tl_json_get(c->standing, "channels"), 0);
+
+    if (tl_row_is(call, "forbidden"))
+        tl_json_set(c->page->data, "no_call", tl_json_keep(call));
+    else if (!tl_row_is(c->standing, "held"))
+        tl_page_warn(c->page,
+                     "%s has this case, so do not call.  A call that has happened can "
+                     "still be recorded",
+                     tl_row_text(c->standing, "holder"));
+    tl_row_copy(c->page->data, tl_json_get(c->standing, "person"), "phone");
+}
+
+/* ---- showing ---- */
+
+static struct tl_json *way_back(const struct tl_open_case *c)
+{
+    return is_from_customer(c) ? tl_say("/customers/%s", c->id) : TL_LINK(c->path, "from", c->from);
+}
+
+static void show(const struct tl_open_case *c, const struct tl_case_form *form, const char *invalid)
+{
+    struct tl_json *data = c->page->data;
+    struct tl_json *offered = offered_for(c->standing);
+    struct tl_json *presets = tl_json_object();
+    char path[96];
+
+    for (const struct tl_form_field *f = form->fields; form->run != NULL && f->name != NULL; f++)
+        tl_row_copy(presets, tl_json_get(c->standing, "person"), f->name);
+    tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
+    (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
+    tl_json_set_str(data, "title", form->title);
+    tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
+    tl_json_set_str(data, "button", form->button);
+    tl_json_set(data, "action", TL_LINK(path, "from", c->from));
+    tl_json_set(data, "back", way_back(c));
+    tl_json_set(data, "upload", tl_json_bool(form->run == tl_case_save_document));
+    tl_json_set(data, "form",
+                tl_form_tree(c->page, &(struct tl_form){form->fields, offered, presets, invalid}));
+    if (form->operation == &tl_op_call)
+        warn_of_call(c);
+    tl_page_show(c->page, "case/form", form->title);
+    tl_json_free(presets);
+    tl_json_free(offered);
+}
+
+/* ---- saving ---- */
+
+static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    const char *scope = tl_page_value(c->page, "scope");
+
+    return takes_scope(form) && tl_row_number(c->standing, "cases") > 1 &&
+           (scope != NULL ? strcmp(scope, "customer") == 0 : is_from_customer(c));
+}
+
+static const struct tl_json *entry_that_is(const struct tl_json *result, const char *outcome)
+{
+    const struct tl_json *entries = tl_json_get(result, "entries");
+
+    for (size_t i = 0; i < tl_json_count(entries); i++)
+        if (strcmp(tl_row_text(tl_json_at(entries, i), "outcome"), outcome) == 0)
+            return tl_json_at(entries, i);
+    return NULL;
+}
+
+/* The library has warned of each entry that was refused or flagged. */
+static void tell(struct tl_page *page, const struct tl_case_form *form,
+                 const struct tl_json *result, bool whole)
+{
+    const struct tl_json *row = tl_json_at(tl_json_get(result, whole ? "customer" : "entries"), 0);
+    struct tl_json *balance =
+        form->group == TL_FORMS_MONEY &&
+                (!whole || tl_json_count(tl_json_get(result, "customer")) == 1)
+            ? tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency"))
+            : NULL;
+
+    if (entry_that_is(result, "denied") != NULL)
+        tl_page_warn(page, "only a part of this was recorded; see the history");
+    else if (entry_that_is(result, "violation") != NULL)
+        tl_page_warn(page, "%s  It broke a compliance rule, which is on record too", form->done);
+    else if (entry_that_is(result, "unchanged") != NULL &&
+             entry_that_is(result, "recorded") == NULL)
+        tl_page_notice(page, "this was already recorded, so nothing changed");
+    else if (balance != NULL)
+        tl_page_notice(page, "%s  The %sbalance is now %s", form->done, whole ? "customer's " : "",
+                       tl_json_chars(balance));
+    else
+        tl_page_notice(page, "%s", form->done);
+    tl_json_free(balance);
+}
+
+static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_case_form *form,
+                                 bool whole)
+{
+    struct tl_json *args = tl_json_object();
+    char room[TL_CELL_WORDS];
+
+    tl_json_set_str(args, whole ? "customer" : "case",
+                    whole ? tl_row_text(c->standing, "customer") : c->id);
+    if (form->step != NULL)
+        tl_json_set_str(args, "step", form->step);
+    /* A customer may owe in several currencies, and the amount was read in this case's. */
+    if (whole && tl_param_named(form->operation->params, "currency") != NULL)
+        tl_json_set_str(args, "currency",
+                        tl_cell_words(room, &tl_standing_shape.section[0],
+                                      &(struct tl_column)TL_COLUMN("currency", "", CURRENCY),
+                                      c->standing));
+    return args;
+}
+
+static enum tl_status operate(const struct tl_open_case *c, const struct tl_case_form *form,
+                              struct tl_why *why)
+{
+    const bool whole = is_for_customer(c, form) || (form->whole && !takes_scope(form) &&
+                                                    tl_row_number(c->standing, "cases") > 1);
+    struct tl_json *args = target_of(c, form, whole);
+    struct tl_sink *sink = tl_sink_tree();
+    enum tl_status status =
+        tl_form_read(c->page, form->fields, form->operation,
+                     (uint16_t)tl_row_number(c->standing, "currency"), args, why);
+
+    if (status == TL_OK)
+        status = tl_operation_run(c->page->ws,
+                                  &(struct tl_arguments){.operation = form->operation,
+                                                         .args = args,
+                                                         .ref = tl_page_ref(c->page)},
+                                  sink, NULL, why);
+    if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
+        status = TL_OK;
+    if (status == TL_ERR_REFUSED && why->text[0] == '\0')
+        (void)tl_why_set(why, status, "this had no effect: %s",
+                         tl_row_text(entry_that_is(tl_sink_tree_value(sink), "denied"), "reason"));
+    if (status == TL_OK)
+        tell(c->page, form, tl_sink_tree_value(sink), whole);
+    tl_sink_free(sink);
+    tl_json_free(args);
+    return status;
+}
+
+static void save(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    struct tl_why why = {0};
+    enum tl_status status = tl_form_check(c->page, form->fields, &why);
+    struct tl_json *back;
+
+    if (status == TL_OK)
+        status = form->run != NULL ? form->run(c, &why) : operate(c, form, &why);
+    if (status != TL_OK) {
+        tl_page_error_of(c->page, status, &why);
+        show(c, form, why.field);
+        return;
+    }
+    if (form->run != NULL)
+        tl_page_notice(c->page, "%s", form->done);
+    /* After these, the member may no longer see the case. */
+    back = (form->is & (TL_IS_OFFERED_IN | TL_IS_PLACED_IN)) != 0 && form->step != NULL &&
+                   strstr("return reject", form->step) != NULL
+               ? tl_json_str("/cases")
+               : way_back(c);
+    tl_page_go(c->page, "%s", tl_json_chars(back));
+    tl_json_free(back);
+}
+
+static bool fits(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    const char *obstacle = is_for_customer(c, form) ? NULL : obstacle_of(form, c->standing);
+
+    if (obstacle != NULL)
+        tl_json_set_str(c->page->data, "obstacle", obstacle);
+    return obstacle == NULL && ((form->is & TL_IS_PLACEABLE) == 0 || may_place(c));
+}
+
+void tl_case_form(struct tl_page *page, const char *path)
+{
+    const bool post = strcmp(page->ask->method, "POST") == 0;
+    const struct tl_case_form *form = tl_case_forms;
+    struct tl_open_case c;
+
+    while (form->path != NULL && (path == NULL || strcmp(form->path, path) != 0))
+        form++;
+    if (form->path == NULL) {
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+    } else if ((form->can & ~page->can) != 0) {
+        (void)tl_page_refuse(page, 403,
+                             "your role, %s, does not allow this.  An admin can change it",
+                             tl_staff_role_words.at[page->me.role]);
+    } else if (tl_case_open(&c, page,
+                            form->operation == &tl_op_call ? TL_CASE_WHOLE : TL_CASE_BRIEF)) {
+        const bool open = fits(&c, form);
+
+        if (post && !open)
+            tl_page_error(page, NULL, "nothing was recorded");
+        if (post && open)
+            save(&c, form);
+        else
+            show(&c, form, NULL);
+        tl_case_close(&c);
+    }
+}

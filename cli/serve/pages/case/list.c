@@ -1,0 +1,234 @@
+/* The list of cases, and the search. */
+#include "case.h"
+
+#include "tl/case.h"
+#include "tl/case_list.h"
+#include "tl/case_names.h"
+#include "tl/search.h"
+
+#include <string.h>
+
+/* The first five have no control on the page: other pages link with them. */
+static const char *const filters[][2] = {
+    {"holder", "Held by"},    {"agency", "Placed with"}, {"placed_month", "Placed in"},
+    {"strategy", "Strategy"}, {"currency", "Currency"},  {"stage", NULL},
+    {"past_due_min", NULL},   {"past_due_max", NULL},    {"sort", NULL}};
+#define FILTERS (sizeof filters / sizeof filters[0])
+
+/* A link to the cases behind a figure about placements or strategies means closed ones too. */
+static const char *stage_of(struct tl_page *page)
+{
+    const char *stage = tl_page_value(page, "stage");
+
+    if (stage != NULL)
+        return stage;
+    return tl_page_value(page, "agency") != NULL || tl_page_value(page, "placed_month") != NULL ||
+                   tl_page_value(page, "strategy") != NULL
+               ? "all"
+               : "open";
+}
+
+static enum tl_status read_days(struct tl_page *page, const char *name, bool *has, int64_t *days,
+                                struct tl_why *why)
+{
+    *has = tl_page_value(page, name) != NULL;
+    *days = tl_page_number(page, name, -1);
+    return *has && *days < 0
+               ? tl_why_field(why, TL_ERR_USAGE, name, "days past due are a whole number, like 30")
+               : TL_OK;
+}
+
+static enum tl_status list(struct tl_page *page, size_t limit, struct tl_sink *sink,
+                           struct tl_why *why)
+{
+    struct tl_case_list_request r = {.stage = stage_of(page),
+                                     .holder = tl_page_value(page, "holder"),
+                                     .currency = tl_page_value(page, "currency"),
+                                     .placed_month = tl_page_value(page, "placed_month"),
+                                     .agency = tl_page_value(page, "agency"),
+                                     .strategy = tl_page_value(page, "strategy"),
+                                     .sort = tl_page_value(page, "sort"),
+                                     .after = limit != 0 ? tl_page_value(page, "after") : NULL,
+                                     .limit = limit,
+                                     .anonymous = (page->can & TL_CAN_PERSONAL) == 0};
+    enum tl_status status =
+        read_days(page, "past_due_min", &r.past_due.has_min, &r.past_due.min, why);
+
+    if (status == TL_OK)
+        status = read_days(page, "past_due_max", &r.past_due.has_max, &r.past_due.max, why);
+    return status == TL_OK ? tl_case_list(page->ws, &r, sink, why) : status;
+}
+
+/* With the page's filters, but for one. */
+static struct tl_json *link_to(struct tl_page *page, const char *path, const char *without,
+                               const char *after)
+{
+    const char *pairs[2u * FILTERS + 3u] = {"after", after};
+
+    for (size_t i = 0; i < FILTERS; i++) {
+        pairs[2u * i + 2u] = filters[i][0];
+        if (strcmp(filters[i][0], without) != 0)
+            pairs[2u * i + 3u] = tl_page_value(page, filters[i][0]);
+    }
+    return tl_page_link(path, pairs);
+}
+
+static void add_stage(struct tl_json *stages, const char *value, const char *text,
+                      const char *chosen)
+{
+    struct tl_json *stage = tl_json_object();
+
+    tl_json_set_str(stage, "value", value);
+    tl_json_set_str(stage, "text", text);
+    tl_json_set(stage, "chosen", tl_json_bool(strcmp(value, chosen) == 0));
+    tl_json_add(stages, stage);
+}
+
+static void add_controls(struct tl_page *page)
+{
+    const char *sort = tl_page_value(page, "sort");
+    struct tl_json *stages = tl_json_array();
+    struct tl_json *chips = tl_json_array();
+    bool filtered = false;
+
+    add_stage(stages, "open", "All open cases", stage_of(page));
+    add_stage(stages, "ended", "All closed cases", stage_of(page));
+    add_stage(stages, "all", "Open and closed", stage_of(page));
+    for (size_t i = 0; i < tl_stage_names.count; i++)
+        if (tl_stage_names.at[i] != NULL)
+            add_stage(stages, tl_stage_names.at[i], tl_stage_title(tl_stage_names.at[i]),
+                      stage_of(page));
+    for (size_t i = 0; i < FILTERS; i++) {
+        const char *value = tl_page_value(page, filters[i][0]);
+        struct tl_json *chip;
+
+        filtered = filtered || value != NULL;
+        if (value == NULL || filters[i][1] == NULL)
+            continue;
+        chip = tl_json_object();
+        tl_json_set_str(chip, "name", filters[i][0]);
+        tl_json_set_str(chip, "label", filters[i][1]);
+        tl_json_set_str(chip, "value", value);
+        tl_json_set(chip, "without", link_to(page, "/cases", filters[i][0], NULL));
+        tl_json_add(chips, chip);
+    }
+    tl_json_set(page->data, "stages", stages);
+    tl_json_set(page->data, "chips", chips);
+    tl_json_set(page->data, "filtered", tl_json_bool(filtered));
+    tl_json_set(page->data, "by_days", tl_json_bool(sort != NULL && strcmp(sort, "days") == 0));
+}
+
+/* Of a row of either list. */
+static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
+{
+    const char *name = tl_row_text(row, tl_json_get(row, "name") != NULL ? "name" : "customer");
+    const int64_t cases = tl_row_number(row, "cases");
+    const int64_t days = tl_row_number(row, "days_past_due");
+    struct tl_json *item = tl_json_object();
+
+    if (name[0] != '\0') {
+        tl_json_set_str(item, "name", name);
+        tl_page_saw(page, tl_row_text(row, "case"));
+    }
+    tl_json_set(item, "number",
+                cases > 1 ? tl_say_count(cases, "case", "cases") : tl_case_number(row));
+    tl_json_set(item, "link",
+                tl_say("/%s/%s", cases > 1 ? "customers" : "cases", tl_row_text(row, "case")));
+    if (tl_row_text(row, "stage")[0] != '\0')
+        tl_json_set(item, "stage", tl_stage_tag(tl_row_text(row, "stage")));
+    tl_json_set(item, "days", days > 0 ? tl_say_count(days, "day", "days") : NULL);
+    tl_json_set(item, "owed",
+                tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
+    tl_row_copy(item, row, "holder");
+    tl_row_copy(item, row, "city");
+    return item;
+}
+
+static void add_items(struct tl_page *page, const struct tl_json *rows)
+{
+    struct tl_json *items = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        tl_json_add(items, item_of(page, tl_json_at(rows, i)));
+    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set(page->data, "rows", items);
+}
+
+void tl_cases_page(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    enum tl_status status = list(page, TL_PAGE_ROWS, sink, &why);
+    const struct tl_json *result = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
+    struct tl_json *rows = tl_json_keep(tl_json_get(result, "cases"));
+
+    if (status == TL_OK && (page->can & TL_CAN_PERSONAL) != 0)
+        status = tl_case_names_add(page->ws, rows, "case-list", &why);
+    if (status == TL_ERR_USAGE)
+        tl_page_error_of(page, status, &why);
+    if (status == TL_OK || status == TL_ERR_USAGE) {
+        add_controls(page);
+        add_items(page, rows);
+        tl_json_set(page->data, "csv", link_to(page, "/cases.csv", "", NULL));
+        if (tl_json_get(result, "next") != NULL)
+            tl_json_set(page->data, "next",
+                        link_to(page, "/cases", "", tl_row_text(result, "next")));
+        if (tl_page_value(page, "after") != NULL)
+            tl_json_set(page->data, "first", link_to(page, "/cases", "", NULL));
+        tl_page_show(page, "case/list", "Cases");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_json_free(rows);
+    tl_sink_free(sink);
+}
+
+void tl_cases_file(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    const enum tl_status status = list(page, 0, tl_page_csv(page, "cases.csv"), &why);
+
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+    else if ((page->can & TL_CAN_PERSONAL) != 0)
+        tl_page_saw(page, NULL);
+}
+
+static void show_hits(struct tl_page *page, const struct tl_json *result)
+{
+    const struct tl_json *hits = tl_json_get(result, "hits");
+    const int64_t waiting = tl_row_number(result, "waiting");
+
+    if (tl_json_count(hits) == 1 &&
+        strcmp(tl_row_text(tl_json_at(hits, 0), "matched"), "account") == 0) {
+        tl_page_go(page, "/cases/%s", tl_row_text(tl_json_at(hits, 0), "case"));
+        return;
+    }
+    add_items(page, hits);
+    tl_row_copy(page->data, result, "more");
+    tl_json_set(page->data, "asked", tl_json_bool(true));
+    tl_json_set(page->data, "incomplete", tl_json_bool(!tl_row_is(result, "complete")));
+    if (waiting > 0)
+        tl_json_set(page->data, "waiting", tl_say_count(waiting, "case is", "cases are"));
+    tl_page_show(page, "case/search", "Search");
+}
+
+void tl_search_page(struct tl_page *page)
+{
+    const struct tl_search_request request = {.text = tl_page_value(page, "q"),
+                                              .purpose = tl_case_purpose(page, "search")};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status =
+        request.text != NULL ? tl_search(page->ws, &request, sink, &why) : TL_ERR_USAGE;
+
+    if (status == TL_ERR_USAGE && request.text != NULL)
+        tl_page_error_of(page, status, &why);
+    if (status == TL_OK)
+        show_hits(page, tl_sink_tree_value(sink));
+    else if (status == TL_ERR_USAGE)
+        tl_page_show(page, "case/search", "Search");
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_sink_free(sink);
+}

@@ -1,0 +1,137 @@
+/* Reads the case that a path names, and words the head of its pages. */
+#include "case.h"
+
+#include <string.h>
+
+const char *tl_row_text(const struct tl_json *row, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL ? text : "";
+}
+
+int64_t tl_row_number(const struct tl_json *row, const char *key)
+{
+    int64_t number;
+
+    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
+}
+
+bool tl_row_is(const struct tl_json *row, const char *key)
+{
+    bool truth;
+
+    return tl_json_truth(tl_json_get(row, key), &truth) && truth;
+}
+
+void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key)
+{
+    if (!tl_json_is_null(tl_json_get(from, key)))
+        tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
+}
+
+const char *tl_case_purpose(const struct tl_page *page, const char *purpose)
+{
+    return (page->can & TL_CAN_PERSONAL) != 0 ? purpose : NULL;
+}
+
+struct tl_json *tl_case_number(const struct tl_json *row)
+{
+    return tl_row_text(row, "number")[0] != '\0' ? tl_json_str(tl_row_text(row, "number"))
+                                                 : tl_say("%.12s…", tl_row_text(row, "case"));
+}
+
+struct tl_json *tl_stage_tag(const char *stage)
+{
+    struct tl_json *tag = tl_json_object();
+
+    tl_json_set_str(tag, "text", tl_stage_title(stage));
+    tl_json_set_str(tag, "tone",
+                    strcmp(stage, "paid") == 0 || strcmp(stage, "settled") == 0   ? "good"
+                    : strcmp(stage, "placed") == 0 || strcmp(stage, "legal") == 0 ? "info"
+                                                                                  : "plain");
+    return tag;
+}
+
+static struct tl_json *tags_of(const struct tl_json *standing)
+{
+    const struct tl_json *flags = tl_json_get(standing, "flags");
+    struct tl_json *tags = tl_json_array();
+
+    tl_json_add(tags, tl_stage_tag(tl_row_text(standing, "stage")));
+    for (size_t i = 0; i < tl_json_count(flags); i++) {
+        const char *kind = tl_row_text(tl_json_at(flags, i), "kind");
+        struct tl_json *tag = tl_json_object();
+
+        tl_row_copy(tag, tl_json_at(flags, i), "text");
+        tl_json_set_str(tag, "tone",
+                        strstr("hold protection dispute barred", kind) != NULL ? "bad"
+                        : strstr("promise plan settlement", kind) != NULL      ? "good"
+                                                                               : "warn");
+        tl_json_add(tags, tag);
+    }
+    return tags;
+}
+
+static struct tl_json *head_of(const struct tl_open_case *c)
+{
+    const struct tl_json *s = c->standing;
+    const char *name = tl_row_text(tl_json_get(s, "person"), "name");
+    struct tl_json *head = tl_json_object();
+    char customer[48];
+
+    if (name[0] == '\0')
+        name = tl_row_text(s, "customer");
+    if (name[0] != '\0')
+        tl_json_set_str(head, "name", name);
+    tl_json_set(head, "number", tl_case_number(s));
+    tl_json_set_str(head, "path", c->path);
+    tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
+    tl_json_set(head, "serving", tl_json_bool(c->from != NULL && strcmp(c->from, "next") == 0));
+    tl_json_set(head, "tags", tags_of(s));
+    tl_json_set(head, "owed",
+                tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency")));
+    if (!tl_row_is(s, "owned"))
+        tl_json_set_str(head, "creditor",
+                        tl_row_text(s, tl_json_get(s, "creditor") != NULL ? "creditor" : "owner"));
+    (void)snprintf(customer, sizeof customer, "/customers/%s", c->id);
+    tl_json_set_str(head, "customer_link", customer);
+    if (tl_row_number(s, "cases") > 1)
+        tl_json_set(head, "cases", tl_say_count(tl_row_number(s, "cases"), "case", "cases"));
+    return head;
+}
+
+bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
+{
+    const char *from = tl_page_value(page, "from");
+    struct tl_standing_request request = {
+        .purpose = depth != TL_CASE_ANONYMOUS ? tl_case_purpose(page, "case-page") : NULL,
+        .brief = depth != TL_CASE_WHOLE};
+    struct tl_why why = {0};
+    enum tl_status status = TL_ERR_NOT_FOUND;
+
+    *c = (struct tl_open_case){
+        .page = page, .id = tl_page_value(page, "id"), .sink = tl_sink_tree()};
+    request.name.name = c->id;
+    if (from != NULL && (strcmp(from, "next") == 0 || strcmp(from, "customer") == 0))
+        c->from = from;
+    if (c->id != NULL && strlen(c->id) == 2u * TL_ID_BYTES &&
+        strspn(c->id, "0123456789abcdef") == 2u * TL_ID_BYTES)
+        status = tl_case_standing(page->ws, &request, c->sink, &why);
+    if (status != TL_OK) {
+        tl_case_close(c);
+        return tl_page_fail(page, status, &why);
+    }
+    (void)snprintf(c->path, sizeof c->path, "/cases/%s", c->id);
+    c->standing = tl_sink_tree_value(c->sink);
+    tl_json_set(page->data, "head", head_of(c));
+    if (request.purpose != NULL)
+        tl_page_saw(page, c->id);
+    return true;
+}
+
+void tl_case_close(struct tl_open_case *c)
+{
+    tl_sink_free(c->sink);
+    c->sink = NULL;
+}

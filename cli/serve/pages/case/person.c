@@ -1,0 +1,125 @@
+/* Saves a person's contact details, and a document. */
+#include "case.h"
+
+#include "tl/attachments.h"
+#include "tl/consumer.h"
+#include "tl/customers.h"
+#include "tl/personal.h"
+
+#include <string.h>
+
+static const char *const names[] = {"name",    "phone", "email", "street",
+                                    "street2", "city",  "state", "zip"};
+#define NAMES   (sizeof names / sizeof names[0])
+#define ADDRESS 3u /* the place of its first part */
+
+static const char *typed(struct tl_page *page, const char *name)
+{
+    const char *value = tl_page_value(page, name);
+
+    return value != NULL ? value : "";
+}
+
+/* An address goes whole, since another case of the customer may have had another. */
+static size_t changes_of(const struct tl_open_case *c, struct tl_named_value out[NAMES])
+{
+    const struct tl_json *person = tl_json_get(c->standing, "person");
+    bool changed[NAMES];
+    bool moved = false;
+    size_t count = 0;
+
+    for (size_t i = 0; i < NAMES; i++) {
+        changed[i] = strcmp(typed(c->page, names[i]), tl_row_text(person, names[i])) != 0;
+        moved = moved || (changed[i] && i >= ADDRESS);
+    }
+    for (size_t i = 0; i < NAMES; i++)
+        if (i >= ADDRESS ? moved : changed[i])
+            out[count++] = (struct tl_named_value){names[i], typed(c->page, names[i])};
+    return count;
+}
+
+static enum tl_status put(struct tl_workspace *ws, struct tl_personal_put_request request,
+                          const char *id, struct tl_why *why)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    enum tl_status status;
+
+    request.case_name.name = id;
+    status = tl_personal_put(ws, &request, sink, why);
+    tl_sink_free(sink);
+    return status;
+}
+
+static enum tl_status put_others(const struct tl_open_case *c,
+                                 const struct tl_personal_put_request *request, struct tl_why *why)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    enum tl_status status = tl_customer_show(
+        c->page->ws,
+        &(struct tl_customer_show_request){.customer.text = c->id, .reader.anonymous = true}, sink,
+        why);
+    const struct tl_json *rows =
+        status == TL_OK ? tl_json_get(tl_sink_tree_value(sink), "invoices") : NULL;
+
+    for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+
+        if (tl_row_number(row, "net_minor") > 0 && strcmp(tl_row_text(row, "case"), c->id) != 0)
+            status = put(c->page->ws, *request, tl_row_text(row, "case"), why);
+    }
+    tl_sink_free(sink);
+    return status;
+}
+
+static enum tl_status move(const struct tl_open_case *c, bool whole, struct tl_why *why)
+{
+    const struct tl_consumer_move_request request = {
+        .who.target = {.name = whole ? tl_row_text(c->standing, "customer") : c->id,
+                       .kind = whole ? TL_TARGET_CUSTOMER : TL_TARGET_INVOICE,
+                       .ref = tl_page_ref(c->page),
+                       .not_personal = true},
+        .state = typed(c->page, "state")};
+    struct tl_sink *sink = tl_sink_tree();
+    const enum tl_status status = tl_consumer_move(c->page->ws, &request, sink, why);
+
+    tl_sink_free(sink);
+    return status;
+}
+
+/* This case comes last: after a failure it still shows what is to change. */
+enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why)
+{
+    const bool whole = strcmp(typed(c->page, "scope"), "customer") == 0;
+    const bool moved = strcmp(typed(c->page, "moved"), "true") == 0;
+    struct tl_named_value changes[NAMES];
+    const struct tl_personal_put_request request = {
+        .fields = changes, .field_count = changes_of(c, changes), .add = true, .first = true};
+    enum tl_status status = moved ? move(c, whole, why) : TL_OK;
+
+    if (request.field_count == 0)
+        return moved ? status : tl_why_set(why, TL_ERR_USAGE, "you have not changed anything");
+    if (status == TL_OK && whole)
+        status = put_others(c, &request, why);
+    return status == TL_OK ? put(c->page->ws, request, c->id, why) : status;
+}
+
+enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why *why)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_upload upload;
+    enum tl_status status = TL_ERR_USAGE;
+
+    if (tl_page_upload(c->page, "file", &upload))
+        status = tl_attach(c->page->ws,
+                           &(struct tl_attach_request){.case_name.name = c->id,
+                                                       .kind = tl_page_value(c->page, "kind"),
+                                                       .files = &upload.name,
+                                                       .file_count = 1,
+                                                       .contents = &upload.bytes},
+                           sink, why);
+    if (status == TL_OK &&
+        strcmp(tl_row_text(tl_json_at(tl_sink_tree_value(sink), 0), "outcome"), "attached") != 0)
+        tl_page_warn(c->page, "the case already had this document");
+    tl_sink_free(sink);
+    return status;
+}

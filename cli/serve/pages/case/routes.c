@@ -1,0 +1,149 @@
+/* The routes of cases and customers, and their downloads. */
+#include "case.h"
+
+#include "pages/areas.h"
+
+#include "tl/attachments.h"
+#include "tl/customers.h"
+#include "tl/proofs.h"
+#include "tl/search.h"
+
+#include <inttypes.h>
+
+#define INDEX_STEP 1024u
+
+static void give_statement(struct tl_page *page)
+{
+    struct tl_customer_statement_request request = {.reader.purpose = "statement"};
+    struct tl_sink *sink;
+    struct tl_open_case c;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
+        return;
+    request.customer.text = c.id;
+    sink = tl_sink_statement_page(tl_page_document(page));
+    status = tl_customer_statement(page->ws, &request, sink, &why);
+    tl_sink_free(sink);
+    if (status == TL_OK)
+        tl_page_saw(page, c.id);
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_case_close(&c);
+}
+
+static void give_bytes(struct tl_page *page, const char *type, struct tl_json *name,
+                       struct tl_bytes bytes)
+{
+    (void)fwrite(bytes.ptr, 1, bytes.len, tl_page_file(page, type, tl_json_chars(name)));
+    tl_json_free(name);
+}
+
+static void give_dossier(struct tl_page *page)
+{
+    struct tl_proven_dossier dossier;
+    struct tl_open_case c;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
+        return;
+    status = tl_prove_dossier(page->ws, &(struct tl_case_name){.name = c.id}, &dossier, &why);
+    if (status == TL_OK)
+        give_bytes(page, "text/html; charset=utf-8", tl_say("dossier-%.12s.html", c.id),
+                   dossier.page);
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_proven_dossier_free(&dossier);
+    tl_case_close(&c);
+}
+
+static void give_proof(struct tl_page *page)
+{
+    const int64_t record = tl_page_number(page, "record", -1);
+    struct tl_proven_receipt receipt = {.facts = NULL};
+    struct tl_open_case c;
+    struct tl_why why = {0};
+    enum tl_status status = TL_ERR_NOT_FOUND;
+
+    if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
+        return;
+    if (record >= 0)
+        status = tl_prove_record(page->ws, (uint64_t)record, &receipt, &why);
+    if (status == TL_OK)
+        give_bytes(page, "application/octet-stream", tl_say("record-%" PRId64 ".receipt", record),
+                   receipt.bytes);
+    else
+        (void)tl_page_fail(page, status == TL_ERR_DENIED ? TL_ERR_NOT_FOUND : status, &why);
+    tl_proven_receipt_free(&receipt);
+    tl_case_close(&c);
+}
+
+/* Whatever it is, the browser saves it and never shows it. */
+static void give_document(struct tl_page *page)
+{
+    const int64_t number = tl_page_number(page, "number", 0);
+    struct tl_attachment_request request = {.number = 0};
+    struct tl_sink *sink[2];
+    const struct tl_json *row = NULL;
+    struct tl_open_case c;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
+        return;
+    sink[0] = tl_sink_tree();
+    sink[1] = tl_sink_tree();
+    request.case_name.name = c.id;
+    status = tl_attachments(page->ws, &request, sink[0], &why);
+    if (status == TL_OK && number > 0)
+        row = tl_json_at(tl_sink_tree_value(sink[0]), (size_t)number - 1u);
+    if (row != NULL) {
+        request.number = (uint32_t)number;
+        request.purpose = "download";
+        request.to = tl_page_file(page, "application/octet-stream", tl_row_text(row, "name"));
+        status = tl_attachment_get(page->ws, &request, sink[1], &why);
+    }
+    if (status == TL_OK && row != NULL)
+        tl_page_saw(page, c.id);
+    else
+        (void)tl_page_fail(page, status == TL_OK ? TL_ERR_NOT_FOUND : status, &why);
+    tl_sink_free(sink[0]);
+    tl_sink_free(sink[1]);
+    tl_case_close(&c);
+}
+
+static void post_document(struct tl_page *page)
+{
+    tl_case_form(page, "document");
+}
+
+static void use_form(struct tl_page *page)
+{
+    tl_case_form(page, tl_page_value(page, "form"));
+}
+
+/* A search reports a failure. */
+bool tl_index_people(struct tl_workspace *ws)
+{
+    bool more;
+
+    return tl_search_catch_up(ws, INDEX_STEP, &more, &(struct tl_why){0}) == TL_OK && more;
+}
+
+/* A form checks the abilities that it needs. */
+const struct tl_page_route tl_case_routes[] = {
+    {"GET", "/search", tl_search_page, TL_CAN_VIEW, 0},
+    {"GET", "/cases", tl_cases_page, TL_CAN_VIEW, 0},
+    {"GET", "/cases.csv", tl_cases_file, TL_CAN_VIEW, 0},
+    {"GET", "/customers/{id}", tl_customer_page, TL_CAN_VIEW, 0},
+    {"GET", "/cases/{id}", tl_case_page, TL_CAN_VIEW, 0},
+    {"GET", "/cases/{id}/statement", give_statement, TL_CAN_PERSONAL, 0},
+    {"GET", "/cases/{id}/dossier", give_dossier, TL_CAN_VIEW, 0},
+    {"GET", "/cases/{id}/proof/{record}", give_proof, TL_CAN_VIEW, 0},
+    {"GET", "/cases/{id}/documents/{number}", give_document, TL_CAN_PERSONAL, 0},
+    {"POST", "/cases/{id}/document", post_document, TL_CAN_PERSONAL, TL_PAGE_UPLOAD},
+    {"GET", "/cases/{id}/{form}", use_form, TL_CAN_PERSONAL, 0},
+    {"POST", "/cases/{id}/{form}", use_form, TL_CAN_PERSONAL, 0},
+    {.method = NULL}};

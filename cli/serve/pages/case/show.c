@@ -1,0 +1,175 @@
+/* The page of one case. */
+#include "case.h"
+
+#include "base/moment.h"
+
+#include "tl/attachments.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static void add_figure(struct tl_json *figures, const char *label, struct tl_json *value,
+                       const char *before, const struct tl_json *date)
+{
+    struct tl_json *figure = tl_json_object();
+    struct tl_json *day = tl_say_date(date);
+
+    tl_json_set_str(figure, "label", label);
+    tl_json_set(figure, "value", value != NULL ? value : tl_json_str("None"));
+    if (day != NULL)
+        tl_json_set(figure, "note", tl_say("%s %s", before, tl_json_chars(day)));
+    tl_json_free(day);
+    tl_json_add(figures, figure);
+}
+
+static struct tl_json *figures_of(const struct tl_json *s)
+{
+    const int64_t currency = tl_row_number(s, "currency");
+    const int64_t net = tl_row_number(s, "net_minor");
+    const int64_t days = tl_row_number(s, "days_past_due");
+    struct tl_json *figures = tl_json_array();
+
+    add_figure(figures, net < 0 ? "Credit" : "Owed", tl_say_money(net < 0 ? -net : net, currency),
+               "", NULL);
+    add_figure(figures, "Past due",
+               days > 0 ? tl_say_count(days, "day", "days") : tl_json_str("No"), "due on",
+               tl_json_get(s, "due_on"));
+    add_figure(figures, "Last payment",
+               tl_say_amount(tl_json_get(s, "last_paid_minor"), tl_json_get(s, "currency")), "on",
+               tl_json_get(s, "last_paid_on"));
+    if (tl_json_get(s, "calls") != NULL)
+        add_figure(figures, "Calls in 7 days",
+                   tl_say("%" PRId64 " of %" PRId64, tl_row_number(s, "calls"),
+                          tl_row_number(s, "calls_allowed")),
+                   "last contact on", tl_json_get(s, "contacted_on"));
+    else
+        add_figure(figures, "Last contact", tl_say_date(tl_json_get(s, "contacted_on")), "", NULL);
+    return figures;
+}
+
+static struct tl_json *channels_of(const struct tl_json *s)
+{
+    const struct tl_json *channels = tl_json_get(s, "channels");
+    struct tl_json *card = tl_json_object();
+    struct tl_json *items = tl_json_array();
+    struct tl_moment now;
+
+    for (size_t i = 0; i < tl_json_count(channels); i++) {
+        const char *channel = tl_row_text(tl_json_at(channels, i), "channel");
+        struct tl_json *item = tl_json_object();
+
+        tl_json_set(item, "title", tl_say_label(channel));
+        tl_json_set_str(item, "icon", strcmp(channel, "call") == 0 ? "phone" : channel);
+        tl_row_copy(item, tl_json_at(channels, i), "allowed");
+        tl_row_copy(item, tl_json_at(channels, i), "reasons");
+        tl_json_add(items, item);
+    }
+    tl_json_set(card, "channels", items);
+    if (tl_moment_read(tl_bytes_str(tl_row_text(s, "local_time")), &now) == TL_OK)
+        tl_json_set(card, "there", tl_say_minute(tl_moment_minute(&now)));
+    if (tl_json_count(channels) == 0)
+        tl_json_set(card, "nobody",
+                    tl_row_is(s, "ended")
+                        ? tl_json_str("No. This case is closed.")
+                        : tl_say("Leave that to %s, who has the case.", tl_row_text(s, "holder")));
+    return card;
+}
+
+static struct tl_json *sums_of(const struct tl_json *s)
+{
+    const struct tl_json *sums = tl_json_get(s, "sums");
+    struct tl_json *items = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(sums); i++) {
+        const int64_t minor = tl_row_number(tl_json_at(sums, i), "amount_minor");
+        struct tl_json *money =
+            tl_say_money(minor < 0 ? -minor : minor, tl_row_number(s, "currency"));
+        struct tl_json *item = tl_json_object();
+
+        tl_row_copy(item, tl_json_at(sums, i), "what");
+        tl_json_set(item, "amount",
+                    tl_say("%s%s",
+                           minor < 0 ? "− "
+                           : i > 0   ? "+ "
+                                     : "",
+                           tl_json_chars(money)));
+        tl_json_free(money);
+        tl_json_add(items, item);
+    }
+    return items;
+}
+
+static struct tl_json *placed_of(const struct tl_json *s)
+{
+    struct tl_json *placed = tl_case_event(tl_json_get(s, "placed"));
+
+    tl_json_set(placed, "question",
+                tl_say(strcmp(tl_row_text(s, "placement"), "placed") == 0
+                           ? "Why is this case with %s?"
+                           : "Why was this case offered to %s?",
+                       tl_row_text(s, "agency")));
+    return placed;
+}
+
+/* A ledger under older rules has no documents. */
+static void add_documents(const struct tl_open_case *c)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_json *items = tl_json_array();
+    struct tl_why why = {0};
+    const bool read =
+        tl_attachments(c->page->ws, &(struct tl_attachment_request){.case_name.name = c->id}, sink,
+                       &why) == TL_OK;
+    const struct tl_json *rows = read ? tl_sink_tree_value(sink) : NULL;
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *item = tl_json_object();
+
+        tl_json_set_str(item, "file",
+                        tl_row_text(row, "name")[0] != '\0' ? tl_row_text(row, "name")
+                                                            : "Document");
+        tl_json_set(item, "kind", tl_say_label(tl_row_text(row, "kind")));
+        tl_json_set(item, "when", tl_say_date(tl_json_get(row, "attached_on")));
+        if (strcmp(tl_row_text(row, "state"), "here") == 0)
+            tl_json_set(item, "link",
+                        tl_say("%s/documents/%" PRId64, c->path, tl_row_number(row, "document")));
+        else
+            tl_json_set(item, "state", tl_say_label(tl_row_text(row, "state")));
+        tl_json_add(items, item);
+    }
+    if (!read)
+        tl_json_set(c->page->data, "no_documents", tl_say_sentence(why.text));
+    tl_json_set(c->page->data, "has_documents", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set(c->page->data, "documents", items);
+    tl_sink_free(sink);
+}
+
+void tl_case_page(struct tl_page *page)
+{
+    struct tl_json *data = page->data;
+    struct tl_open_case c;
+
+    if (!tl_case_open(&c, page, TL_CASE_WHOLE))
+        return;
+    tl_json_set(data, "figures", figures_of(c.standing));
+    tl_json_set(data, "sums", sums_of(c.standing));
+    tl_row_copy(data, c.standing, "next_title");
+    tl_row_copy(data, c.standing, "next_detail");
+    tl_row_copy(data, c.standing, "person");
+    tl_row_copy(data, c.standing, "customer");
+    tl_json_set(
+        data, "call_is_due",
+        tl_json_bool(tl_row_is(c.standing, "next_is_due") &&
+                     strstr("call campaign", tl_row_text(c.standing, "next_step")) != NULL));
+    if (tl_json_get(c.standing, "placed") != NULL)
+        tl_json_set(data, "placed", placed_of(c.standing));
+    if ((page->can & TL_CAN_PERSONAL) != 0) {
+        tl_json_set(data, "contact", channels_of(c.standing));
+        add_documents(&c);
+    }
+    tl_case_offer_forms(&c, NULL);
+    if (tl_case_history(&c, c.path, false))
+        tl_page_show(page, "case/case", "Case");
+    tl_case_close(&c);
+}
