@@ -579,6 +579,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally case history* CASE [--map FILE]
 	List every entry and decision of a case, oldest first.
 
+*tally case timeline* CASE [--map FILE]
+	Tell what happened to a case in sentences, newest first.
+
+	It leaves out bookkeeping, notes and the words of messages. With --json or --csv, a decision also has the
+	conditions of its rule.
+
 *tally case why* CASE [RECORD] [--map FILE]
 	Explain what the rules did to a case, or one decision.
 

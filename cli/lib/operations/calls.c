@@ -13,7 +13,7 @@ static const struct tl_param params[] = {
              FLAG),
     TL_PARAM("debtor", "0 is the first debtor; joint debtors count from 1", NUMBER,
              .max = TL_DEBTORS_MAX - 1),
-    TL_PARAM("time", "on the debtor's clock, such as 14:30; default: now", TEXT, .max = 20),
+    TL_PARAM("time", "in the debtor's time zone, such as 14:30; default: now", TEXT, .max = 20),
     TL_AMOUNT_PARAM("of a promise", false),
     TL_PARAM("pay_by", "of a promise", DAY),
     TL_ENTRY_PARAMS,

@@ -61,7 +61,7 @@ static const struct tl_sentence sentences[] = {
     {"AUTOPAY_REVOKE", NULL, TL_TOPIC_DEAL, "Automatic payments revoked", NULL},
     {"CHARGED_OFF", NULL, TL_TOPIC_STEP, "Charged off with a balance of {balance_minor}", NULL},
     {"CANCEL_DEBT", NULL, TL_TOPIC_MONEY, "Debt canceled", "Reason: {reason}."},
-    {"UNDO", NULL, TL_TOPIC_MONEY, "An earlier entry was taken back", "[It was dated {entry_on}.]"},
+    {"UNDO", NULL, TL_TOPIC_MONEY, "An earlier entry was undone", "[It was dated {entry_on}.]"},
     {"PROMISE_TO_PAY", NULL, TL_TOPIC_DEAL, "Promised to pay {amount_minor}[ by {pay_by_on}]",
      NULL},
     {"PROMISE_KEPT", NULL, TL_TOPIC_DEAL, "Promise kept", "{paid_minor} paid of {amount_minor}."},

@@ -30,7 +30,7 @@ struct tl_call_request {
     bool inbound;     /* the debtor called */
     bool others;      /* it was also about the customer's other debts for which a call is due */
     uint32_t debtor;  /* 0: the first */
-    const char *time; /* on the debtor's clock, such as 14:30 or 2:30 pm; NULL: now */
+    const char *time; /* in the debtor's time zone, such as 14:30 or 2:30 pm; NULL: now */
     struct tl_amount amount; /* of a promise */
     struct tl_day pay_by;
 };
