@@ -37,7 +37,7 @@ def offer(m, number, cents):
 
 
 def fill(m):
-    """Four days later it is 10:05 am, and 5:05 am in Hawaii.  Six promises are broken, and the day's messages have gone out."""
+    """Two weeks later it is 10:05 am, and 5:05 am in Hawaii.  Six promises are broken, and the day's messages have gone out."""
     m.set(LETTERS, "max_age: {list: 0}")
     m.load(invoices())
     for number in range(FIRST, NO_PHONE + 1):
@@ -92,7 +92,9 @@ def overview(m, clerk, viewer):
          ["$1,040.25", "1", str(len(sent)), "0"], "the day's figures")
     today.has("2 payments", "1 message may or may not have left", "2 letters to print and mail", "Messages about 1 debt are planned")
     needs = today.rows("Needs a person")
-    same([row[1] for row in needs[:3]], ["Complaint", "Reply", "Reply"], "the most urgent")
+    same([row[0].split()[-1] for row in needs[:3]], [f"INV-{n}" for n in (AFRAID, COMPLAINS, WRITES)], "the most urgent")
+    today.has("Safety concern").lacks("kill myself")
+    today.follow("Open this message").has("kill myself", "988")
     today.has(f"{SCRIPT} INV-{WRITES}")
     today.follow("No address on file").has(f"INV-{NOWHERE}", "1 debt")
 
@@ -134,7 +136,7 @@ def queue(m, ann, bob, eve):
     take(m, bob)
     calls = table_of(eve.get("/lists").submit("Download CSV", list="calls"))
     same([row["number"] for row in calls], [f"INV-{OTHER}"], "calls that no collector has")
-    eve.get("/lists").submit("Download CSV", list="calls").has("no calls to download", "A collector is working")
+    eve.get("/lists").has("No phone number on file").submit("Download CSV", list="calls").has("no calls to download", "A collector is working")
     take(m, eve).has("Nobody can be called", "1 call: outside", "Today, 1:00 pm", "3 calls: with a colleague", "1 call: on a dialer",
                      "No phone number on file")
     # A call about one debt is not followed by one about the customer's other debt.
@@ -183,6 +185,7 @@ def messages(m, clerk):
     batch = batch.submit("Mark as mailed", 422).has("outdated").submit("Check for outdated")
     same([row[0] for row in batch.rows("Take these out")], [f"Zebulon Works {OUTDATED} INV-{OUTDATED}"], "letters to take out")
     batch.submit("Mark as mailed").has("1 letter is marked as mailed")
+    clerk.get("/").has("No address on file", "Messages about 1 debt are planned")
     clerk.get(batch.path + "/pdf", 404)
     clerk.get("/work").lacks(f"INV-{LETTER} ")
 

@@ -247,7 +247,9 @@ void tl_journal_wake(struct tl_records *records, bool all)
 {
     const struct tl_cell cell = tl_cell_int(all);
 
-    tl_db_put(records->db, "UPDATE message_wait SET retry_s = 1 WHERE lasting <= ?", &cell, 1);
+    /* No step has this stamp.  `retry_s` stays, because it tells planned steps from blocked ones.
+     */
+    tl_db_put(records->db, "UPDATE message_wait SET stamp = -1 WHERE lasting <= ?", &cell, 1);
 }
 
 void tl_journal_stop(struct tl_records *records, const struct tl_alias *address, enum tl_way way,

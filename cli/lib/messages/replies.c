@@ -1,5 +1,5 @@
 /* Gives staff the replies that wait, and one reply with the message that it answers. */
-#include "journal.h"
+#include "reply_intents.h"
 
 #include "base/moment.h"
 #include "base/today.h"
@@ -22,6 +22,26 @@ struct reading {
     struct tl_alias address;
     enum tl_way way;
 };
+
+/* id and sealed of the reply, then of our message */
+static bool take_intents(void *host, const struct tl_db_row *found)
+{
+    struct reading *r = host;
+    struct tl_reply_reader reader = {.records = r->records};
+    char text[TL_INTENTS_WORDS];
+    struct tl_intents intents;
+    struct tl_json *words;
+    char id[33];
+
+    tl_cell_copy(id, sizeof id, &found->cell[0]);
+    words = tl_sealed_open(r->records, id, &found->cell[1]);
+    intents = tl_reply_intents(&reader, words, &found->cell[2]);
+    tl_json_set_str(r->row, "intents", tl_intents_words(text, intents.found));
+    tl_json_set_str(r->row, "urgency", tl_urgency_words[intents.urgency]);
+    tl_recognizer_free(reader.recognizer);
+    tl_json_free(words);
+    return false;
+}
 
 /* id, way, time_s, sealed */
 static struct tl_json *words_row(struct reading *r, const struct tl_cell *cell)
@@ -98,6 +118,11 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
               &(struct tl_db_visitor){take_reply, &r});
     if (r.row == NULL)
         return NULL;
+    tl_db_few(records->db,
+              "SELECT i.id, i.sealed, m.id AS ours, m.sealed AS our_words FROM inbound i LEFT JOIN"
+              " message m ON m.id = i.message WHERE i.id = ?",
+              (const struct tl_cell[]){tl_cell_text(id)}, 1,
+              &(struct tl_db_visitor){take_intents, &r});
     message = message_of(records, r.message);
     tl_json_set(r.row, "case", tl_json_keep(tl_json_get(message, "case")));
     tl_json_set(r.row, "answers", message);

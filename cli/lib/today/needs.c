@@ -9,10 +9,13 @@
 #include "records/routine.h"
 #include "workspace/inside.h"
 
+#include "tl/intents.h"
+
 #include <stdlib.h>
 #include <string.h>
 
-#define LOOK_AHEAD 10u /* times the rows wanted, for items that are done by now */
+#define ROUTINE_ROWS 3u
+#define LOOK_AHEAD   10u /* times the rows wanted, for items that are done by now */
 
 enum rank { SAFETY, PROTECTED, DEADLINE_NEAR, REPLY, DEADLINE, PROMISE, REVIEW, CALL };
 
@@ -80,10 +83,13 @@ static int by_rank(const void *a, const void *b)
 
 static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank rank)
 {
+    /* Routine work of one kind must not hide the next kind. */
+    const uint64_t wanted = rank > DEADLINE && r->wanted > ROUTINE_ROWS ? ROUTINE_ROWS : r->wanted;
+
     r->reading.rows = tl_json_array();
     r->total += (int64_t)tl_items_count(kind);
     for (uint64_t at = 0; at < tl_items_count(kind) && at < r->wanted * LOOK_AHEAD &&
-                          tl_json_count(r->reading.rows) < r->wanted;
+                          tl_json_count(r->reading.rows) < wanted;
          at++)
         r->total -= (int64_t)tl_survey_still_due(&r->reading, kind, at, 1);
     for (size_t i = 0; i < tl_json_count(r->reading.rows); i++)
@@ -134,9 +140,9 @@ static enum tl_status add_replies(struct tl_workspace *ws, struct ranking *r, st
 
         tl_json_set_str(row, "kind", "reply");
         add(r, row,
-            strcmp(urgency, "safety") == 0  ? SAFETY
-            : strcmp(urgency, "legal") == 0 ? PROTECTED
-                                            : REPLY);
+            strcmp(urgency, tl_urgency_words[TL_URGENCY_NOW]) == 0     ? SAFETY
+            : strcmp(urgency, tl_urgency_words[TL_URGENCY_TODAY]) == 0 ? PROTECTED
+                                                                       : REPLY);
         tl_json_free(row);
     }
     r->total += (int64_t)tl_json_count(replies);

@@ -128,7 +128,7 @@ static void block_by_parts(struct counting *c, const struct tl_cell *id, char *p
     }
 }
 
-/* case_id, retry_s, reason */
+/* case_id, retry_s, reason, lasting */
 static bool take_wait(void *host, const struct tl_db_row *row)
 {
     static const struct tl_send_rules no_voice = {.voice = false};
@@ -142,6 +142,8 @@ static bool take_wait(void *host, const struct tl_db_row *row)
         return true;
     if (strcmp(reason, TL_NOT_LIVE) == 0 || strcmp(reason, TL_TO_TESTER) == 0) {
         tl_survey_add(c->survey, "listed", 1);
+    } else if (retry_s != 0 && row->cell[3].number != 0) {
+        block(c, &row->cell[0], TL_BYTES_NONE, "no channel reached the customer at the last try");
     } else if (retry_s != 0) {
         tl_survey_add(c->survey, "planned", 1);
         count_at(c, retry_s > c->now_s ? retry_s : c->now_s, "planned", 1);
@@ -229,7 +231,8 @@ void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct 
                " AND" TL_WENT_OUT " GROUP BY way, time_s / 900",
                &today, 1, &(struct tl_db_visitor){take_sent, c});
     tl_db_each(records->db,
-               "SELECT case_id, retry_s, reason FROM message_wait WHERE day >= ? ORDER BY case_id",
+               "SELECT case_id, retry_s, reason, lasting FROM message_wait WHERE day >= ? ORDER BY "
+               "case_id",
                &today, 1, &(struct tl_db_visitor){take_wait, c});
     tl_db_each(book->db, "SELECT case_id, law, why FROM held WHERE state = 'waits'", NULL, 0,
                &(struct tl_db_visitor){take_held, c});

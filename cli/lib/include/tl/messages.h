@@ -304,11 +304,11 @@ TL_MUST_USE enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_si
 extern const struct tl_shape tl_replies_shape;
 TL_MUST_USE enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink,
                                       struct tl_why *why);
-/* The same rows as the caller's array, most urgent first. */
+/* The same rows, as the caller's array. */
 TL_MUST_USE enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_json **out,
                                              struct tl_why *why);
-/* As tl_message_read.  Instead of step, state and detail it has `done_at`, `stopped` (its address
- * has opted out) and `answers`, which is our message. */
+/* As tl_message_read.  Instead of step, state and detail it has intents and urgency, `done_at`,
+ * `stopped` (its address has opted out) and `answers`, which is our message. */
 TL_MUST_USE enum tl_status tl_reply_read(struct tl_workspace *ws, const char *id,
                                          struct tl_json **out, struct tl_why *why);
 /* A person has dealt with it, so reminders go on. */

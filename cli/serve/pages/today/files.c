@@ -40,7 +40,7 @@ void tl_desk_files(struct tl_page *page)
 
     if (survey != NULL)
         tl_desk_add_exports(page, survey);
-    tl_desk_show(page, "work", "files", "Letters and calls");
+    tl_desk_show(page, "work", "files", "Lists and results");
 }
 
 /* ---- a list ---- */
@@ -85,6 +85,15 @@ static enum tl_status end_list(struct tl_sink *sink, struct tl_why *why)
     return csv->end != NULL ? csv->end(csv, why) : TL_OK;
 }
 
+/* A download has no page, so the next page says it. */
+static void tell_left_out(struct tl_page *page, const char *name, const struct tl_json *left_out)
+{
+    for (size_t i = 0; i < tl_json_count(left_out); i++)
+        tl_page_warn(page, "left out of %s: %s. %s", name,
+                     tl_desk_text(tl_json_at(left_out, i), "count"),
+                     tl_desk_text(tl_json_at(left_out, i), "reason"));
+}
+
 void tl_desk_export(struct tl_page *page)
 {
     struct listing l = {.sink = {.begin = begin_list, .row = take_row, .end = end_list}};
@@ -112,6 +121,7 @@ void tl_desk_export(struct tl_page *page)
     tl_json_set(page->data, "left_out", l.left_out);
     if (status == TL_OK && l.rows > 0) {
         tl_page_saw(page, NULL);
+        tell_left_out(page, name, l.left_out);
         return;
     }
     if (status == TL_OK)

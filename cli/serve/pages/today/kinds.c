@@ -4,6 +4,7 @@
 #include "base/today.h"
 
 #include "tl/entry.h"
+#include "tl/intents.h"
 
 #include <string.h>
 
@@ -83,29 +84,40 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
     tl_json_free(since);
 }
 
+struct tl_desk_about tl_desk_about(const struct tl_json *reply)
+{
+    const char *intents = tl_desk_text(reply, "intents");
+    const char *urgency = tl_desk_text(reply, "urgency");
+    const struct tl_bytes first = tl_bytes(intents, strcspn(intents, ";"));
+    struct tl_desk_about about = {.title = "reply",
+                                  .safety = strcmp(urgency, tl_urgency_words[TL_URGENCY_NOW]) == 0,
+                                  .legal =
+                                      strcmp(urgency, tl_urgency_words[TL_URGENCY_TODAY]) == 0};
+
+    for (size_t i = 0; i < TL_INTENT_OTHER; i++)
+        if (tl_bytes_eq(first, tl_bytes_str(tl_intent_names[i].word)))
+            about.title = tl_intent_names[i].title;
+    return about;
+}
+
 /* The words of a safety concern are not for a list that anybody may walk past. */
 void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    const char *urgency = tl_desk_text(row, "urgency");
-    const bool safety = strcmp(urgency, "safety") == 0;
-    const bool legal = strcmp(urgency, "legal") == 0;
     const bool personal = (page->can & TL_CAN_PERSONAL) != 0;
+    /* What a reply is about is personal too. */
+    const struct tl_desk_about about = tl_desk_about(personal ? row : NULL);
     struct tl_json *channel = tl_say_label(tl_desk_text(row, "channel"));
     struct tl_json *at = tl_say_date(tl_json_get(row, "at"));
 
-    /* What a reply is about is personal too. */
-    tl_json_set(to, "label",
-                tl_say_label(personal && tl_json_get(row, "about") != NULL
-                                 ? tl_desk_text(row, "about")
-                                 : "reply"));
-    tl_json_set_str(to, "tone", !personal ? "" : safety ? "bad" : legal ? "warn" : "");
-    tl_json_set(to, "urgent", tl_json_bool(safety && personal));
-    tl_json_set(to, "late", tl_json_bool(safety && personal));
-    if (personal && (safety || legal))
-        tl_json_set_str(to, "when", safety ? "Now" : "Today");
+    tl_json_set(to, "label", tl_say_label(about.title));
+    tl_json_set_str(to, "tone", about.safety ? "bad" : about.legal ? "warn" : "");
+    tl_json_set(to, "urgent", tl_json_bool(about.safety));
+    tl_json_set(to, "late", tl_json_bool(about.safety));
+    if (about.safety || about.legal)
+        tl_json_set_str(to, "when", about.safety ? "Now" : "Today");
     if (personal)
         tl_json_set(to, "open", tl_say("/replies/%s", tl_desk_text(row, "id")));
-    if (personal && !safety)
+    if (personal && !about.safety)
         tl_json_set(to, "quote", tl_json_keep(tl_json_get(row, "begins")));
     tl_json_set_str(to, "todo", personal ? "Open this message to read it." : "A customer wrote.");
     tl_json_set_str(to, "note",

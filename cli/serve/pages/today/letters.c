@@ -69,7 +69,7 @@ void tl_desk_batch_pull(struct tl_page *page)
         if (tl_json_count(tl_sink_tree_value(sink)) == 0)
             tl_page_notice(page, "every letter of this batch is still right");
         else
-            tl_page_warn(page, "take out the letters that are listed below, and shred them");
+            tl_page_warn(page, "take out the letters that are listed here, and shred them");
         tl_page_go(page, "/sending/letters/%s", name);
     }
     tl_sink_free(sink);

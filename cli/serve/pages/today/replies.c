@@ -1,8 +1,6 @@
 /* Replies that wait for a person. */
 #include "today.h"
 
-#include <string.h>
-
 void tl_desk_replies(struct tl_page *page)
 {
     const uint64_t from = tl_desk_from(page);
@@ -38,12 +36,14 @@ static void fill_words(struct tl_page *page, struct tl_json *to, const struct tl
 
 static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
+    const struct tl_desk_about about = tl_desk_about(row);
+
     fill_words(page, to, row);
     tl_desk_date(to, row, "done_at");
     tl_desk_copy(to, row, "stopped");
-    tl_json_set(to, "about", tl_say_label(tl_json_chars(tl_json_get(row, "about"))));
-    tl_json_set(to, "safety", tl_json_bool(strcmp(tl_desk_text(row, "urgency"), "safety") == 0));
-    tl_json_set(to, "legal", tl_json_bool(strcmp(tl_desk_text(row, "urgency"), "legal") == 0));
+    tl_json_set(to, "about", tl_say_label(about.title));
+    tl_json_set(to, "safety", tl_json_bool(about.safety));
+    tl_json_set(to, "legal", tl_json_bool(about.legal));
     if (tl_json_get(row, "answers") != NULL) {
         struct tl_json *ours = tl_json_object();
 

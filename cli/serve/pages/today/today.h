@@ -57,6 +57,12 @@ struct tl_desk_kind {
 };
 /* Never NULL. */
 const struct tl_desk_kind *tl_desk_kind(const char *kind);
+struct tl_desk_about {
+    const char *title;
+    bool safety;
+    bool legal; /* it may limit or end collection */
+};
+struct tl_desk_about tl_desk_about(const struct tl_json *reply);
 /* For a row of work, a complaint or a reply: label, tone, todo, quote, when, since, owed, open. */
 tl_desk_fill tl_desk_fill_work;
 tl_desk_fill tl_desk_fill_reply;
