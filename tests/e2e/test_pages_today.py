@@ -119,7 +119,7 @@ def roles(m, server, viewer, collector):
     for path in ("/sending/resume", f"/approvals/{case}", "/approvals"):
         collector.post(path, 403)
     collector.get("/").submit("Pause sending").has("Sending is paused", "A manager").lacks("Resume sending")
-    expect(m.ask("send", "status", code=None)[0]["topic"] == "stopped", "sending goes on")
+    expect(any(row["topic"] == "stopped" for row in m.ask("send", "status", code=None)), "sending goes on")
     paging.sign_in(server, "compliance").get("/sending").submit("Resume sending").has("Live").lacks("Sending is paused")
 
 

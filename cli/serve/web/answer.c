@@ -214,6 +214,17 @@ bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_w
 
 /* ---- redirects ---- */
 
+void tl_page_tell_later(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+
+    if (tl_json_count(visit->warnings) > 0)
+        tl_json_set(visit->says, "warnings", tl_json_keep(visit->warnings));
+    if (tl_json_get(visit->says, "notice") != NULL || tl_json_get(visit->says, "error") != NULL ||
+        tl_json_get(visit->says, "warnings") != NULL)
+        tl_outcomes_leave(visit->web->outcomes, visit->session, visit->says);
+}
+
 void tl_page_go(struct tl_page *page, const char *format, ...)
 {
     struct tl_visit *visit = page->visit;
@@ -231,11 +242,7 @@ void tl_page_go(struct tl_page *page, const char *format, ...)
     begin_answer(visit, 303, NULL, PAGE_POLICY);
     add_header(visit->answer, "Location", path);
     visit->location = tl_mem_copy(path, strlen(path));
-    if (tl_json_count(visit->warnings) > 0)
-        tl_json_set(visit->says, "warnings", tl_json_keep(visit->warnings));
-    if (tl_json_get(visit->says, "notice") != NULL || tl_json_get(visit->says, "error") != NULL ||
-        tl_json_get(visit->says, "warnings") != NULL)
-        tl_outcomes_leave(visit->web->outcomes, visit->session, visit->says);
+    tl_page_tell_later(page);
 }
 
 static bool is_unreserved(uint8_t c)

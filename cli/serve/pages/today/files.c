@@ -92,6 +92,7 @@ static void tell_left_out(struct tl_page *page, const char *name, const struct t
         tl_page_warn(page, "left out of %s: %s. %s", name,
                      tl_desk_text(tl_json_at(left_out, i), "count"),
                      tl_desk_text(tl_json_at(left_out, i), "reason"));
+    tl_page_tell_later(page);
 }
 
 void tl_desk_export(struct tl_page *page)
