@@ -139,7 +139,7 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
 	$(call built,dev,postgres,,$(PROGRAMS) tally_faults)
-	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_)?postgres$$'
+	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_|staff_)?postgres$$'
 
 api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool
 	$(call built,dev,api,,$(PROGRAMS) tally_faults)

@@ -34,6 +34,9 @@ _webhooks/_
 _genesis.tally_, _keys/author-serve.key_
 	The ledger, and the key that signs requests and entries.
 
+_keys/seats/_
+	The keys with which people sign on the pages.
+
 _socket/_
 	The node's socket.
 

@@ -75,13 +75,18 @@ class Proxy:
         return raw
 
 
+class WithoutSeats(Consortium):
+    """As release 0.2.0 made its members."""
+
+    def tool(self, *words, **options):
+        return super().tool(*words, *(("--seats", "0") if words[0] == "keygen" else ()), **options)
+
+
 def add_key(node):
-    """By the manual's commands."""
+    """By the manual's command."""
     expect("serve.md" in node.run("token", "add", "early", check=False).stderr, "a token without a key")
     lines = (DOCS / "operating/serve.md").read_text().split("`author-serve.key`\n")[1].split("```")[1].strip().splitlines()
-    keygen, propose = ([node.dir if word == "DIR" else word for word in line.split()[1:]] for line in lines)
-    node.consortium.tool(*keygen)
-    node.run(*propose)
+    node.run(*(node.dir if word == "DIR" else word for word in lines[0].split()[1:]))
     wait_until(lambda: node.run("token", "add", "first", check=False).returncode == 0, 60, "the key to be in force")
 
 
@@ -128,7 +133,7 @@ def large_reply(proxy, server):
 def api_nginx(build, _rng):
     """TLS, Host, the body limit, a long poll and a large reply through real nginx."""
     nginx = program("nginx")
-    with Consortium(build, (("acme", "creditor,servicer"),)) as m:
+    with WithoutSeats(build, (("acme", "creditor,servicer"),)) as m:
         node, folder = m["acme"], pathlib.Path(m.base, "nginx")
         folder.mkdir()
         m.start()

@@ -16,6 +16,12 @@ def table(visitor, path):
     return list(csv.DictReader(io.StringIO(visitor.get(path).raw.decode("utf-8-sig"))))
 
 
+def ledger_of(build):
+    ledger = Agencies(build, today(-20), MEMBERS[:2])
+    ledger.environment["TZ"] = "UTC"
+    return ledger
+
+
 def place(ledger):
     ledger.begin("US-TX")
     ledger.load([debt(number, name, "TX", after(ledger.today, -200)) for number, name in (("A1", SCRIPT), ("B1", "Bob"), ("C1", "Cyd"))])
@@ -87,8 +93,7 @@ def node(ledger, viewer):
 
 
 def compliance_pages(build, _):
-    with Agencies(build, today(-20), MEMBERS[:2]) as ledger:
-        ledger.environment["TZ"] = "UTC"
+    with ledger_of(build) as ledger:
         place(ledger)
         with Server(ledger[AGENCY]) as server:
             viewer, officer = sign_in(server, "viewer"), sign_in(server, "compliance")

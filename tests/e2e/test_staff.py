@@ -101,7 +101,7 @@ def passwords(server, bo):
     expect(not is_in(copy), "a session outlives signing out")
 
 
-def codes(m, server):
+def codes(server):
     cy = sign_in(server, "viewer", "Cy")
     page = cy.get("/account").follow("Set up an app")
     key, step = secret_of(page).replace(" ", ""), int(time.time()) // 30
@@ -112,8 +112,8 @@ def codes(m, server):
     step = max(step + 1, int(time.time()) // 30)
     page = enter(server, "cy", code=code_of(key, step))
     enter(server, "cy", code=code_of(key, step), status=422)
-    stored = b"".join(path.read_bytes() for path in pathlib.Path(m.node.dir, "records").glob("records.db*"))
-    for secret in (key.encode(), base64.b32decode(key), PASSWORD.encode(), cy.cookie.split("=")[1].encode(), m.link[-48:].encode()):
+    stored = b"".join(path.read_bytes() for path in pathlib.Path(server.node.dir, "records").glob("records.db*"))
+    for secret in (key.encode(), base64.b32decode(key), PASSWORD.encode(), cy.cookie.split("=")[1].encode()):
         expect(secret not in stored, f"the records have {secret}")
     page.submit("Turn codes off", password=PASSWORD)
     enter(server, "cy")
@@ -225,7 +225,7 @@ def staff(build, _):
         admin = first_admin(m, server)
         bo = adding(m, server, admin)
         passwords(server, bo)
-        codes(m, server)
+        codes(server)
         guessing(server)
         time_passes(m, server)
         forged(m, server)

@@ -16,23 +16,19 @@
 /* The log has the route's path.  The first beginning that fits counts. */
 static struct tl_json *say_page(const char *path)
 {
-    static const char *const pages[][2] = {{"/cases/{", "Case"},
-                                           {"/cases", "List of cases"},
-                                           {"/customers", "Customer"},
-                                           {"/search", "Search"},
-                                           {"/next", "Next account"},
-                                           {"/work/export", "File of the day’s work"},
-                                           {"/work", "Work list"},
-                                           {"/sending", "Messages"},
-                                           {"/settings", "Preview of a message"}};
+    static const char *const pages[][2] = {
+        {"/cases/{", "Case"},       {"/cases", "List of cases"},
+        {"/customers", "Customer"}, {"/search", "Search"},
+        {"/next", "Next account"},  {"/work", "Work list"},
+        {"/sending", "Messages"},   {"/settings", "Preview of a message"}};
     const char *last = strrchr(path, '/');
     char word[40];
 
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (strncmp(path, pages[i][0], strlen(pages[i][0])) != 0)
             continue;
-        return strchr(path, '{') != NULL && last[1] != '{' ? tl_say("%s: %s", pages[i][1], last + 1)
-                                                           : tl_json_str(pages[i][1]);
+        return last != path && last[1] != '{' ? tl_say("%s: %s", pages[i][1], last + 1)
+                                              : tl_json_str(pages[i][1]);
     }
     path += strspn(path, "/");
     (void)snprintf(word, sizeof word, "%.*s", (int)strcspn(path, "/"), path);

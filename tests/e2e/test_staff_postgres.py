@@ -1,0 +1,26 @@
+"""Accounts, sessions and the page Compliance work with the records and the reporting database in PostgreSQL."""
+import postgres
+from paging import sign_in
+from serving import Server
+from test_compliance_pages import AGENCY, break_rules, duties, ledger_of, place, reads
+from test_staff import codes, guessing
+
+
+def staff_postgres(build, _):
+    with postgres.Server() as database, ledger_of(build) as ledger:
+        place(ledger)
+        node = ledger[AGENCY]
+        node.stop()
+        ledger.environment["PGPASSWORD"] = postgres.PASSWORD
+        with open(f"{node.dir}/tallyd.conf", "a", encoding="utf-8") as file:
+            file.write(f"records: postgresql://tally@/ledger?host={database.base}\n")
+        ledger.start(AGENCY)
+        break_rules(ledger)
+        server = Server(node)
+        server.environment = server.environment | {"TALLY_BOOK": database.connection()}
+        with server:
+            duties(ledger, sign_in(server, "viewer"))
+            codes(server)
+            guessing(server)
+            node.run("staff", "remove", "di")
+            reads(ledger, server, sign_in(server, "compliance"))
