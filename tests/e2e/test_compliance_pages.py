@@ -48,7 +48,7 @@ def duties(ledger, viewer):
     rows = table(viewer, "/compliance/violations?format=csv")
     same({rule: sum(row["rule"] == rule for row in rows) for rule in counted}, counted, "violations by rule")
     page = viewer.get("/compliance").has("12 CFR 1006.6(b)(1)", "12 CFR 1006.34", f"{len(rows)} in 12 months", "1 late").lacks("Who read")
-    same(page.figure("Open complaints"), "2", "open complaints")
+    same([page.figure(name) for name in ("Overdue", "Due within 7 days", "Open complaints")], ["1", "0", "2"], "the counts")
     same([row[0] for row in page.rows("Open complaints")], ["B1", "C1"], "complaints, nearest first")
     work = ledger.ask(AGENCY, "work", "--kind", "dispute_answer", "--kind", "complaint")
     listed = table(viewer, "/compliance/deadlines?format=csv") + table(viewer, "/compliance/complaints?format=csv")
@@ -65,22 +65,33 @@ def duties(ledger, viewer):
     viewer.get("/compliance/complaints").has("CFPB", "days late")
 
 
+def an_answer(ledger, viewer, officer):
+    form = officer.get("/compliance/complaints").form("Mark as answered: B1")
+    form.send(403, visitor=viewer)
+    form.send().has("recorded as answered")
+    same([row["number"] for row in ledger.ask(AGENCY, "work", "--kind", "complaint")], ["C1"], "complaints after an answer")
+
+
 def reads(ledger, server, officer):
-    case = ledger.ask(AGENCY, "case", "show", "A1")["case"]
-    sign_in(server, "collector", SCRIPT).get(f"/cases/{case}")
+    collector = sign_in(server, "collector", SCRIPT)
+    collector.get("/work")
     dialer = server.client("dialer")
     for _ in range(51):
         dialer.get("/v1/cases/B1/person?purpose=call")
     page = officer.get("/compliance").follow("Who read whose data")
-    same(len(list(page.main.all("tr"))), 51, "the heading and a page of reads")
-    older = [row.text for row in page.follow("Next page").lacks("Next page").main.all("tr")][1:]
-    same([(text.split()[0], text.split()[-1]) for text in older], [("dialer", "B1"), (SCRIPT, "A1")], "the oldest reads")
+    rows = table(officer, "/compliance/reads?format=csv")
+    same({row["number"] for row in rows if (row["reader"], row["what"]) == (SCRIPT, "/work")}, {"A1", "B1", "C1"}, "the work list's cases")
+    pages = [[row.text.split()[0] for row in one.main.all("tr")][1:] for one in (page, page.follow("Next page").lacks("Next page"))]
+    same((pages[0], pages[1][:2]), (["dialer"] * 50, ["dialer", SCRIPT]), "two pages of reads")
     person = page.find("option", SCRIPT).get("value")
-    for choice, count in (({"case": "A1"}, 1), ({"reader": person}, 1), ({"reader": "token:dialer"}, 51),
-                          ({"case": "B1", "reader": person}, 0), ({"until": today(-2)}, 0), ({"since": today(-2)}, 52)):
-        same(len(table(officer, page.submit("Show", **choice).path + "&format=csv")), count, f"reads with {choice}")
+    for choice, wanted in (({"case": "A1"}, {"number": "A1"}), ({"reader": person}, {"reader": SCRIPT}),
+                           ({"reader": "token:dialer"}, {"through": "api"}), ({"since": today(-2)}, {}),
+                           ({"case": "B1", "reader": person}, {"number": "B1", "reader": SCRIPT}), ({"until": today(-2)}, {"time": ""})):
+        found = table(officer, page.submit("Show", **choice).path + "&format=csv")
+        same(sorted(map(str, found)), sorted(str(row) for row in rows if wanted.items() <= row.items()), f"reads with {choice}")
     page.submit("Show", 422, case="NO-SUCH").has("No single case")
-    same([(row["reader"], row["number"]) for row in ledger.ask(AGENCY, "staff", "log", "--case", "A1")], [(SCRIPT, "A1")], "the command's log")
+    same([row["reader"] for row in ledger.ask(AGENCY, "staff", "log", "--case", "B1")],
+         [row["reader"] for row in rows if row["number"] == "B1"], "the command's log")
 
 
 def node(ledger, viewer):
@@ -96,10 +107,11 @@ def compliance_pages(build, _):
     with ledger_of(build) as ledger:
         place(ledger)
         with Server(ledger[AGENCY]) as server:
-            viewer, officer = sign_in(server, "viewer"), sign_in(server, "compliance")
+            viewer = sign_in(server, "viewer")
             viewer.get("/compliance").has("No violation is on record", "No complaint")
-            officer.get("/compliance/reads").has("No read is on record")
             break_rules(ledger)
             duties(ledger, viewer)
+            officer = sign_in(server, "compliance")
+            an_answer(ledger, viewer, officer)
             reads(ledger, server, officer)
             node(ledger, viewer)

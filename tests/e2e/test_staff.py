@@ -9,7 +9,7 @@ import sqlite3
 import time
 import urllib.parse
 
-from consortium import expect
+from consortium import expect, wait_until
 from paging import PASSWORD, Visitor, invite, sign_in
 from receivables import same
 from serving import Client, Creditor, Server
@@ -106,6 +106,7 @@ def codes(server):
     page = cy.get("/account").follow("Set up an app")
     key, step = secret_of(page).replace(" ", ""), int(time.time()) // 30
     page = page.submit("Turn codes on", 422, password=PASSWORD, code=code_of(key, step - 100)).has("code is wrong")
+    step = int(time.time()) // 30
     page.submit("Turn codes on", password=PASSWORD, code=code_of(key, step)).has("now takes a code")
     for code in ("", code_of(key, step), code_of(key, step + 100)):
         enter(server, "cy", code=code, status=422)
@@ -122,7 +123,7 @@ def codes(server):
 def guessing(server):
     """Tries that come at once count too."""
     sign_in(server, "viewer", "Di")
-    for login in ("di", "nobody"):
+    for login in ("nobody", "di"):
         with concurrent.futures.ThreadPoolExecutor(7) as pool:
             texts = [page.text.lower() for page in pool.map(lambda n, who=login: enter(server, who, f"guess {n}", status=422), range(7))]
         same((sum(WRONG in text for text in texts), sum("too many tries" in text for text in texts)), (5, 2), f"guesses at {login}")
@@ -186,6 +187,22 @@ def seats(m, server, admin, bo):
     same(len(books), 1, f"reporting databases {books}")
 
 
+def new_keys(m, server):
+    """Seats give way to new ones, and a link moves an account."""
+    m.tool("keygen", m.node.dir, "--rotate", "author")
+    refused(m, 6, "differs from the ledger", "seats", "--add", "1")
+    m.node.run("members", "propose", "--replace", m.node.dir)
+    wait_until(lambda: as_seat(m, "staff-16") == 0, 60, "the new seats")
+    for name in ("main", "serve"):
+        successor = pathlib.Path(m.node.dir, f"keys/author-{name}.next.key")
+        if successor.exists():
+            successor.replace(successor.with_name(f"author-{name}.key"))
+    server.stop()
+    server.start()
+    enter(server, "ada@example.com", status=403).has("new sign-in link")
+    same(m.node.ask("staff", "link", "ada@example.com")["seat"], "staff-16", "the seat after new keys")
+
+
 def a_restore(m, server, admin):
     link = invite(m.node, "admin", "Late")
     m.tool("backup", "keygen", f"{m.base}/backup.key")
@@ -232,3 +249,4 @@ def staff(build, _):
         tokens(m, server, admin)
         seats(m, server, admin, bo)
         a_restore(m, server, admin)
+        new_keys(m, server)

@@ -56,7 +56,7 @@ static const struct tl_column total_columns[] = {
     TL_COLUMN("misfits", "entries that did not fit, in 12 months", NUMBER),
     TL_COLUMN("month_from", "the month began", DATE),
     TL_COLUMN("year_from", "the 12 months began", DATE),
-    TL_COLUMN("deadlines", "deadlines", NUMBER),
+    TL_COLUMN("deadlines", "deadlines ahead", NUMBER),
     TL_COLUMN("deadlines_soon", "within 7 days", NUMBER),
     TL_COLUMN("deadlines_passed", "passed", NUMBER),
     TL_COLUMN("complaints", "open complaints", NUMBER),
@@ -249,6 +249,7 @@ static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json 
     const int32_t today = tl_today();
     const int32_t month = today - (int32_t)tl_date_to_civil(today).day + 1;
     const int32_t year = today - YEAR_DAYS + 1;
+    const int64_t passed = count_by(db, "SELECT count(*)" DEADLINES, today - 1);
     char text[TL_DATE_TEXT];
     struct tl_cell cell;
 
@@ -259,12 +260,11 @@ static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json 
     tl_json_set_int(totals, "violations_month", count_by(db, COUNT_VIOLATIONS("<>"), month));
     tl_json_set_int(totals, "violations_year", count_by(db, COUNT_VIOLATIONS("<>"), year));
     tl_json_set_int(totals, "misfits", count_by(db, COUNT_VIOLATIONS("="), year));
-    tl_json_set_int(totals, "deadlines",
-                    count_by(db, "SELECT count(*)" DEADLINES, today + TL_DEADLINE_DAYS));
+    tl_json_set_int(totals, "deadlines_passed", passed);
     tl_json_set_int(totals, "deadlines_soon",
-                    count_by(db, "SELECT count(*)" DEADLINES, today + SOON_DAYS));
-    tl_json_set_int(totals, "deadlines_passed",
-                    count_by(db, "SELECT count(*)" DEADLINES, today - 1));
+                    count_by(db, "SELECT count(*)" DEADLINES, today + SOON_DAYS) - passed);
+    tl_json_set_int(totals, "deadlines",
+                    count_by(db, "SELECT count(*)" DEADLINES, today + TL_DEADLINE_DAYS) - passed);
     tl_db_each(db,
                "SELECT rule, min(why) AS why, count(*) AS violations FROM violation WHERE date >= ?"
                " AND rule <> '" TL_RULE_OF_MISFITS "' GROUP BY rule ORDER BY 3 DESC, 1",

@@ -3,6 +3,7 @@
 #include "rows.h"
 #include "web/words.h"
 
+#include "tl/agency.h"
 #include "tl/compliance.h"
 
 #include <string.h>
@@ -80,6 +81,22 @@ static struct tl_json *say_word(const char *word)
     return tl_say_label(word);
 }
 
+/* A rule's own words leave its numbers to the policy. */
+static struct tl_json *say_rule(const char *text)
+{
+    static const char blank[] = "so many ";
+    char plain[400] = "";
+    size_t len = 0;
+
+    for (const char *at; (at = strstr(text, blank)) != NULL && len < sizeof plain;
+         text = at + strlen(blank))
+        len += (size_t)snprintf(plain + len, sizeof plain - len, "%.*sthe set number of ",
+                                (int)(at - text), text);
+    if (len < sizeof plain)
+        (void)snprintf(plain + len, sizeof plain - len, "%s", text);
+    return plain[0] != '\0' ? tl_say_sentence(plain) : tl_json_str("");
+}
+
 static void tag_days(struct tl_json *row, int64_t days)
 {
     tl_staff_row_tag(row,
@@ -104,9 +121,7 @@ static struct tl_json *worded(const struct tl_json *row)
         tag_days(out, tl_staff_row_number(row, "days_left"));
     if (tl_json_get(row, "violations") != NULL)
         tl_json_set(out, "violations", tl_say_number(tl_staff_row_number(row, "violations")));
-    tl_json_set(out, "why",
-                tl_json_get(row, "why") != NULL ? tl_say_sentence(tl_staff_row_text(row, "why"))
-                                                : tl_json_str(""));
+    tl_json_set(out, "why", say_rule(tl_staff_row_text(row, "why")));
     tl_json_set(out, "about",
                 tl_json_get(row, "about") != NULL ? tl_say_label(tl_staff_row_text(row, "about"))
                                                   : NULL);
@@ -265,10 +280,32 @@ static void show_deadlines(struct tl_page *page)
 
 static void show_complaints(struct tl_page *page)
 {
+    tl_json_set(page->data, "answers", tl_json_bool((page->can & TL_CAN_DECIDE) != 0));
     show_list(page, "complaints", "staff/complaints", "Open complaints");
 }
 
+/* A complaint can outlast the member's custody of the debt, and with it the case's page. */
+static void answer_complaint(struct tl_page *page)
+{
+    const struct tl_complaint_request request = {
+        .target = {.name = tl_page_exact(page, "case"), .ref = tl_page_value(page, "ref")},
+        .answer = true};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_complaint(page->ws, &request, sink, &why);
+
+    tl_sink_free(sink);
+    if (status == TL_OK) {
+        tl_page_notice(page, "The complaint is recorded as answered today");
+        tl_page_go(page, "/compliance/complaints");
+    } else {
+        tl_page_error_of(page, status, &why);
+        show_complaints(page);
+    }
+}
+
 const struct tl_page_route tl_compliance_routes[] = {
+    {"POST", "/compliance/complaints", answer_complaint, TL_CAN_DECIDE, 0},
     {"GET", "/compliance", show_overview, TL_CAN_VIEW, 0},
     {"GET", "/compliance/violations", show_violations, TL_CAN_VIEW, 0},
     {"GET", "/compliance/deadlines", show_deadlines, TL_CAN_VIEW, 0},

@@ -96,6 +96,7 @@ static void show_people(struct tl_page *page)
     tl_json_set(page->data, "roles", roles_of(tl_page_value(page, "role")));
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));
+    tl_staff_page_tab(page, "staff");
     if (status == TL_OK)
         tl_page_show(page, "staff/people", "Staff");
     else

@@ -32,7 +32,7 @@ static struct tl_json *say_page(const char *path)
     }
     path += strspn(path, "/");
     (void)snprintf(word, sizeof word, "%.*s", (int)strcspn(path, "/"), path);
-    return tl_say_label(word[0] != '\0' ? word : "today");
+    return tl_say_label(word[0] != '\0' ? word : "the page Today");
 }
 
 static struct tl_json *worded(const struct tl_json *row, bool one_case)
@@ -43,8 +43,7 @@ static struct tl_json *worded(const struct tl_json *row, bool one_case)
 
     tl_json_set(out, "time", tl_say_date(tl_json_get(row, "time")));
     tl_json_set(out, "api", tl_json_bool(api));
-    if (!api)
-        tl_json_set(out, "what", say_page(tl_staff_row_text(row, "what")));
+    tl_json_set(out, "what", (api ? tl_say_label : say_page)(tl_staff_row_text(row, "what")));
     if (tl_json_get(row, "purpose") != NULL)
         tl_json_set(out, "purpose", tl_say_label(tl_staff_row_text(row, "purpose")));
     if (tl_json_get(row, "number") == NULL)

@@ -14,5 +14,7 @@ struct tl_json *tl_staff_row_copy(const struct tl_json *row);
 void tl_staff_row_tag(struct tl_json *row, struct tl_json *take_text, const char *tone);
 /* Reads an optional date of the form or the query.  False: it is wrong, and the page says so. */
 bool tl_staff_page_day(struct tl_page *page, const char *name, struct tl_day *out);
+/* Marks the current one of the tabs of Settings. */
+void tl_staff_page_tab(struct tl_page *page, const char *name);
 
 #endif

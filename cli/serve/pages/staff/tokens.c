@@ -78,6 +78,7 @@ static void show_with(struct tl_page *page, unsigned rights)
     tl_json_set(page->data, "has_tokens", tl_json_bool(tl_json_count(tokens) > 0));
     tl_json_set(page->data, "tokens", tokens);
     tl_json_set(page->data, "choices", choices_of(rights));
+    tl_staff_page_tab(page, "tokens");
     if (status == TL_OK)
         tl_page_show(page, "staff/tokens", "API tokens");
     else
