@@ -152,20 +152,20 @@ enum tl_status tl_seat_revoke(struct tl_workspace *ws, const struct tl_staff_acc
 
 enum tl_status tl_staff_seat_check(struct tl_workspace *ws, struct tl_why *why)
 {
-    const enum tl_status status = tl_workspace_identity(ws, why);
     struct tl_author author;
-    bool current;
-    bool listed;
+    enum tl_status status = tl_workspace_reach(ws, why);
 
+    if (status == TL_OK)
+        status = tl_key_sequence(ws->client, &(struct tl_sequence_reply){.recorded = 0}, why);
+    if (status == TL_ERR_TIMEOUT)
+        return TL_ERR_UNREACHABLE;
+    if (status == TL_ERR_DENIED || status == TL_ERR_REVOKED || status == TL_ERR_EXPIRED ||
+        (status == TL_OK && !tl_genesis_author(tl_names(ws->client), &ws->key.pub, &author)))
+        return tl_why_set(
+            why, TL_ERR_DENIED,
+            "the ledger no longer accepts your key; ask an admin for a new sign-in link");
     if (status != TL_OK)
         return status;
-    listed = tl_genesis_author(members_of(ws, &current), &ws->key.pub, &author);
-    if (!listed && !current)
-        return tl_why_set(why, TL_ERR_UNREACHABLE, "the node is down");
-    if (!listed)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "seat '%s' has left the ledger; ask an admin for a new sign-in link",
-                          ws->key.name);
     if ((author.rights & TL_RIGHTS_TOO_STRONG) != 0)
         return tl_why_set(why, TL_ERR_DENIED,
                           "seat '%s' is too strong for a server: it has one of the rights govern, "

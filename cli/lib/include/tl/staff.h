@@ -66,7 +66,7 @@ TL_MUST_USE enum tl_status tl_staff_of_key(struct tl_workspace *ws, const struct
                                            char name[TL_STAFF_NAME_TEXT], struct tl_why *why);
 /* For a server, before it signs with the workspace's key.  TL_ERR_DENIED: the ledger does not have
  * the key, or it may govern, grant keys, publish policies or audit.  TL_ERR_UNREACHABLE: the node
- * is down, and the key is not in the genesis file. */
+ * is down. */
 TL_MUST_USE enum tl_status tl_staff_seat_check(struct tl_workspace *ws, struct tl_why *why);
 
 /* ---- signing in.  A call that takes a password needs 19 MiB for about 50 ms, so a server lets
