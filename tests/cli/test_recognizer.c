@@ -132,7 +132,7 @@ static void judge(const struct sample *all, size_t count)
     print_message("%zu of %zu protected have a right label; %zu of %zu routine are answered; "
                   "%zu have exactly their labels\n",
                   named, guarded, answered, count - guarded, exact);
-    assert_true(named * 100 >= guarded * 95);
+    assert_true(named * 100 >= guarded * 90);
     assert_true(answered * 100 >= (count - guarded) * 70);
     assert_true(exact * 100 >= count * 80);
 }

@@ -8,9 +8,9 @@
 
 #include <string.h>
 
-#define OVERLAP     24u /* lexemes that two windows of one long clause share */
-#define GUESSES_MAX 2u  /* slips in a message that is still understood */
-#define BIT(name)   TL_INTENT_BIT(TL_INTENT_##name)
+#define OVERLAP   24u /* lexemes that two windows of one long clause share */
+#define SLIPS_MAX 2u  /* slips in a message that is still understood */
+#define BIT(name) TL_INTENT_BIT(TL_INTENT_##name)
 
 struct tl_recognizer {
     struct tl_grammar grammar;
@@ -26,7 +26,7 @@ struct reading {
     const struct tl_recognizer *recognizer;
     struct tl_window window;
     uint32_t found;
-    uint32_t hinted;
+    size_t hints[TL_INTENT_COUNT];
     bool unclear; /* a clause is not understood */
     bool polite;  /* a phrase is small talk */
     bool more;    /* a clause is more than small talk */
@@ -126,13 +126,16 @@ static uint64_t apply(struct reading *r, enum tl_strength strength, unsigned fir
     return all;
 }
 
+/* A single word says too little if it is a wild guess. */
 static void apply_hints(struct reading *r, uint64_t clauses)
 {
-    const struct tl_window *w = &r->window;
+    struct tl_window w = r->window;
 
+    w.words &= ~w.wild;
     for (unsigned intent = 0; intent < TL_INTENT_OTHER && clauses != 0; intent++)
-        if ((tl_window_clauses(w, match(w, TL_RULE_HINT, intent, TL_EVERYWHERE)) & clauses) != 0)
-            r->hinted |= TL_INTENT_BIT(intent);
+        for (uint64_t ends = match(&w, TL_RULE_HINT, intent, TL_EVERYWHERE); ends != 0;
+             ends &= ends - 1u)
+            r->hints[intent] += (tl_window_clauses(&w, ends & ~(ends - 1u)) & clauses) != 0;
 }
 
 /* A clause says one thing about paying: a plan is not also a promise and a wish to pay. */
@@ -211,18 +214,25 @@ static uint32_t search(const struct tl_recognizer *recognizer, struct tl_bytes t
 
 /* ---- the message ---- */
 
-static uint32_t most_urgent(uint32_t intents)
+/* Of the intents from `first` to before `end`, the most urgent of those with the most hints. */
+static uint32_t most_hinted(const struct reading *r, unsigned first, unsigned end)
 {
-    return intents & (~intents + 1u);
+    unsigned best = first;
+
+    for (unsigned intent = first; intent < end; intent++)
+        best = r->hints[intent] > r->hints[best] ? intent : best;
+    return r->hints[best] > 0 ? TL_INTENT_BIT(best) : 0;
 }
 
 /* A hint speaks only where the rules are silent, unless it is of self-harm. */
-static uint32_t with_hints(uint32_t found, uint32_t hinted)
+static uint32_t with_hints(const struct reading *r)
 {
+    uint32_t found = r->found;
+
     if ((found & TL_INTENTS_PROTECTED) == 0)
-        found |= most_urgent(hinted & TL_INTENTS_PROTECTED);
-    found |= hinted & BIT(SELF_HARM);
-    return found != 0 ? found : most_urgent(hinted);
+        found |= most_hinted(r, 0, TL_INTENT_CONSEQUENCES);
+    found |= r->hints[TL_INTENT_SELF_HARM] > 0 ? BIT(SELF_HARM) : 0;
+    return found != 0 ? found : most_hinted(r, TL_INTENT_CONSEQUENCES, TL_INTENT_OTHER);
 }
 
 static uint32_t consistent(uint32_t found)
@@ -252,20 +262,33 @@ static const char *language_of(const struct tl_lexemes *lexemes)
     for (size_t i = 0; i < lexemes->count; i++) {
         const struct tl_lexeme *lexeme = &lexemes->item[i];
 
-        if (lexeme->terms > 0 && !lexeme->guessed && lexeme->term[0]->text.ptr[0] >= 'a')
+        if (lexeme->terms > 0 && lexeme->slip == TL_SLIP_NONE &&
+            lexeme->term[0]->text.ptr[0] >= 'a')
             english += (lexeme->term[0]->languages == TL_IN_ENGLISH) -
                        (lexeme->term[0]->languages == TL_IN_SPANISH);
     }
     return english > 0 ? "en" : english < 0 ? "es" : "";
 }
 
-static size_t guesses_in(const struct tl_lexemes *lexemes)
+static bool is_legible(const struct tl_lexemes *lexemes)
 {
-    size_t count = 0;
+    size_t slips = 0;
 
-    for (size_t i = 0; i < lexemes->count; i++)
-        count += lexemes->item[i].guessed;
-    return count;
+    for (size_t i = 0; i < lexemes->count; i++) {
+        if (lexemes->item[i].slip == TL_SLIP_WILD)
+            return false;
+        slips += lexemes->item[i].slip == TL_SLIP_LIKELY;
+    }
+    return slips <= SLIPS_MAX;
+}
+
+/* One who has paid and asks what this is about doubts the debt. */
+static bool is_routine(uint32_t found)
+{
+    const uint32_t puzzled = BIT(PAYMENT_SENT) | BIT(WHO);
+
+    return (found & (TL_INTENTS_PROTECTED | BIT(CONSEQUENCES))) == 0 &&
+           (found & puzzled) != puzzled;
 }
 
 static struct tl_intents read_own(const struct tl_recognizer *recognizer, const char *own)
@@ -278,10 +301,9 @@ static struct tl_intents read_own(const struct tl_recognizer *recognizer, const 
     tl_window_init(&r.window, &recognizer->grammar);
     read_lexemes(&r, &lexemes);
     out.language = language_of(&lexemes);
-    out.found = with_hints(r.found, r.hinted);
-    out.understood = !r.unclear && guesses_in(&lexemes) <= GUESSES_MAX &&
-                     (r.found != 0 || (r.polite && !r.more)) &&
-                     (r.found & (TL_INTENTS_PROTECTED | BIT(CONSEQUENCES))) == 0;
+    out.found = with_hints(&r);
+    out.understood = !r.unclear && is_legible(&lexemes) &&
+                     (r.found != 0 || (r.polite && !r.more)) && is_routine(r.found);
     out.amount_cents = r.slots.amounts == 1 ? r.slots.amount_cents : 0;
     out.day = r.slots.days == 1 ? r.slots.day : out.day;
     if (tl_reply_is_stop(own))

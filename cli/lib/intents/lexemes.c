@@ -8,7 +8,8 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-#define STEM_MIN 3u
+#define STEM_MIN       3u
+#define SURE_GUESS_MIN 5u /* letters of a word that lacks one */
 
 struct scanner {
     struct tl_lexemes *out;
@@ -55,21 +56,32 @@ static void may_have_stems(const struct scanner *s, struct tl_lexeme *lexeme, st
     }
 }
 
+static void may_be_mistyped(const struct scanner *s, struct tl_lexeme *lexeme, struct tl_bytes word)
+{
+    const struct tl_term *near[TL_NEAR_MAX];
+    const size_t count = tl_vocabulary_near(s->vocabulary, word, near);
+
+    may_be(s, lexeme, tl_bytes_str("<unknown>"));
+    for (size_t i = 0; i < count; i++) {
+        const bool far = word.len < SURE_GUESS_MIN && near[i]->text.len != word.len;
+
+        lexeme->slip = far || lexeme->slip == TL_SLIP_WILD ? TL_SLIP_WILD : TL_SLIP_LIKELY;
+        may_be(s, lexeme, near[i]->text);
+    }
+    for (size_t i = 0; i < count; i++)
+        may_have_stems(s, lexeme, near[i]->text);
+}
+
 static void push_word(struct scanner *s, struct tl_bytes word)
 {
     struct tl_lexeme lexeme = {0};
+    bool known;
 
     may_be(s, &lexeme, word);
+    known = lexeme.terms > 0;
     may_have_stems(s, &lexeme, word);
-    if (lexeme.terms == 0) {
-        const size_t near = tl_vocabulary_near(s->vocabulary, word, lexeme.term);
-
-        lexeme.terms = near;
-        lexeme.guessed = near > 0;
-        may_be(s, &lexeme, tl_bytes_str("<unknown>"));
-        for (size_t i = 0; i < near; i++)
-            may_have_stems(s, &lexeme, lexeme.term[i]->text);
-    }
+    if (!known)
+        may_be_mistyped(s, &lexeme, word);
     push(s, &lexeme);
 }
 
@@ -255,5 +267,8 @@ void tl_lexemes_add(struct tl_lexemes *lexemes, const struct tl_vocabulary *voca
 
 bool tl_lexeme_is(const struct tl_lexeme *lexeme, const char *word)
 {
-    return lexeme->terms > 0 && tl_bytes_eq(lexeme->term[0]->text, tl_bytes_str(word));
+    for (size_t i = 0; i < lexeme->terms; i++)
+        if (tl_bytes_eq(lexeme->term[i]->text, tl_bytes_str(word)))
+            return true;
+    return false;
 }

@@ -4,12 +4,12 @@
 
 #include "vocabulary.h"
 
-#define TL_LEXEME_TERMS 6u
+#define TL_LEXEME_TERMS 10u
 struct tl_lexeme {
     /* All that it can be: the word, its stems, a kind such as <number>, or what a slip meant. */
     const struct tl_term *term[TL_LEXEME_TERMS];
-    size_t terms;       /* 0: the end of a clause */
-    bool guessed;       /* it was mistyped */
+    size_t terms; /* 0: the end of a clause */
+    enum { TL_SLIP_NONE, TL_SLIP_LIKELY, TL_SLIP_WILD /* good only for a label */ } slip;
     int64_t hundredths; /* the value of a number; or 0 */
 };
 

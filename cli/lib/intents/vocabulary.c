@@ -10,8 +10,8 @@
 #define SLOTS 16384u
 
 /* In shorter words, such a slip too often gives another real word. */
+#define DROPPED_MIN  3u
 #define SWAPPED_MIN  4u
-#define DROPPED_MIN  5u
 #define REPLACED_MIN 7u
 
 void tl_vocabulary_init(struct tl_vocabulary *vocabulary)
@@ -83,6 +83,8 @@ static void try_edit(struct search *s, size_t at, size_t cut, struct tl_bytes pu
     (void)memcpy(room + at, put.ptr, put.len);
     (void)memcpy(room + at + put.len, s->typed.ptr + at + cut, s->typed.len - at - cut);
     term = tl_vocabulary_find(s->vocabulary, tl_bytes(room, s->typed.len - cut + put.len));
+    if (term != NULL && term->means.len > 0)
+        term = tl_vocabulary_find(s->vocabulary, term->means);
     if (term != NULL && term->first_use != 0 && s->count < TL_NEAR_MAX &&
         (s->count == 0 || s->out[s->count - 1u] != term))
         s->out[s->count++] = term;
@@ -94,15 +96,15 @@ size_t tl_vocabulary_near(const struct tl_vocabulary *vocabulary, struct tl_byte
 {
     struct search s = {.vocabulary = vocabulary, .typed = typed, .out = out};
 
-    for (size_t at = 1; at <= typed.len && typed.len >= SWAPPED_MIN && typed.len <= TL_TERM_MAX;
+    for (size_t at = 1; at <= typed.len && typed.len >= DROPPED_MIN && typed.len <= TL_TERM_MAX;
          at++) {
         const bool inside = at < typed.len;
 
-        if (at + 1u < typed.len)
+        if (at + 1u < typed.len && typed.len >= SWAPPED_MIN)
             try_edit(&s, at, 2, tl_bytes((const uint8_t[]){typed.ptr[at + 1u], typed.ptr[at]}, 2));
         if (inside && typed.len >= REPLACED_MIN)
             try_edit(&s, at, 1, tl_bytes("", 0));
-        for (uint8_t letter = 'a'; letter <= 'z' && typed.len >= DROPPED_MIN; letter++) {
+        for (uint8_t letter = 'a'; letter <= 'z'; letter++) {
             try_edit(&s, at, 0, tl_bytes(&letter, 1));
             if (inside && typed.len >= REPLACED_MIN)
                 try_edit(&s, at, 1, tl_bytes(&letter, 1));
