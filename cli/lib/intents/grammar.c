@@ -45,6 +45,17 @@ static bool accept(struct reader *r, const char *sign)
     return true;
 }
 
+static uint32_t opening_of(const struct tl_grammar *g, uint32_t at)
+{
+    const struct tl_pattern *p = &g->pattern[at];
+
+    if (p->kind == TL_PATTERN_SEQUENCE)
+        p = &g->pattern[at = p->child];
+    if (p->kind == TL_PATTERN_CHOICE && p->child == p->set && g->pattern[p->child].next == 0)
+        return p->set;
+    return p->kind == TL_PATTERN_WORDS ? at : 0;
+}
+
 /* All single words of a choice become one set, which costs one step to match. */
 static void choice_add(struct tl_grammar *g, uint32_t choice, uint32_t branch)
 {
@@ -56,6 +67,7 @@ static void choice_add(struct tl_grammar *g, uint32_t choice, uint32_t branch)
         return;
     }
     to->set = word ? branch : to->set;
+    g->pattern[branch].opening = opening_of(g, branch);
     g->pattern[branch].next = to->child;
     to->child = branch;
 }

@@ -27,8 +27,9 @@ struct tl_pattern {
     enum tl_pattern_kind kind;
     uint32_t child;
     uint32_t next;
-    uint32_t set;   /* WORDS: the pattern that took over its word.  CHOICE: its child of words */
-    uint32_t words; /* GAP: at most so many */
+    uint32_t set;     /* WORDS: the pattern that took over its word.  CHOICE: its child of words */
+    uint32_t opening; /* in a choice: the set of words with which it must begin; 0: any */
+    uint32_t words;   /* GAP: at most so many */
 };
 
 enum tl_strength {

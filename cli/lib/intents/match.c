@@ -78,11 +78,23 @@ static uint64_t match_repeated(const struct tl_window *window, uint32_t pattern,
     return reached;
 }
 
+/* Most alternatives fail at their first word, so that is tried without a call. */
+static uint64_t match_choice(const struct tl_window *window, const struct tl_pattern *choice,
+                             uint64_t from)
+{
+    const struct tl_pattern *all = window->grammar->pattern;
+    uint64_t reached = 0;
+
+    for (uint32_t at = choice->child; at != 0; at = all[at].next)
+        if (all[at].opening == 0 || (window->before[all[at].opening] & from) != 0)
+            reached |= tl_window_match(window, at, from);
+    return reached;
+}
+
 uint64_t tl_window_match(const struct tl_window *window, uint32_t pattern, uint64_t from)
 {
     const struct tl_pattern *all = window->grammar->pattern;
     const struct tl_pattern *p = &all[pattern];
-    uint64_t reached = 0;
 
     switch (p->kind) {
     case TL_PATTERN_WORDS:
@@ -92,9 +104,7 @@ uint64_t tl_window_match(const struct tl_window *window, uint32_t pattern, uint6
             from = tl_window_match(window, at, from);
         return from;
     case TL_PATTERN_CHOICE:
-        for (uint32_t at = p->child; at != 0; at = all[at].next)
-            reached |= tl_window_match(window, at, from);
-        return reached;
+        return match_choice(window, p, from);
     case TL_PATTERN_CLASS:
         return tl_window_match(window, p->child, from);
     case TL_PATTERN_OPTIONAL:
@@ -117,11 +127,10 @@ uint64_t tl_window_match(const struct tl_window *window, uint32_t pattern, uint6
 
 uint64_t tl_window_matched(const struct tl_window *window, uint32_t pattern)
 {
+    const uint64_t all = tl_window_match(window, pattern, window->words);
     uint64_t matched = 0;
 
-    if (tl_window_match(window, pattern, window->words) == 0)
-        return 0;
-    for (uint64_t place = 1; place != 0 && place <= window->words; place <<= 1) {
+    for (uint64_t place = 1; place <= all >> 1; place <<= 1) {
         const uint64_t ends = tl_window_match(window, pattern, place & window->words);
 
         for (uint64_t word = place; word != 0 && word <= ends >> 1; word <<= 1)
