@@ -4,6 +4,7 @@ tl_test(test_debit_scheme SOURCES test_debit_scheme.c LINK tl_commands LABELS cl
 tl_test(test_cli_csv SOURCES test_csv.c LINK tl_commands LABELS cli)
 tl_test(test_chart SOURCES test_chart.c LINK tl_serve m LABELS cli)
 tl_test(test_page_words SOURCES test_page_words.c LINK tl_serve LABELS cli)
+tl_test(test_uploads SOURCES test_uploads.c LINK tl_commands LABELS cli)
 tl_test(test_cli_map SOURCES test_map.c LINK tl_commands LABELS cli)
 tl_test(test_policy_yaml SOURCES test_policy_yaml.c LINK tl_policy_yaml tl_host LABELS cli)
 tl_test(test_alone SOURCES test_alone.c LINK tl_commands LABELS cli)

@@ -163,6 +163,22 @@ def bank(server, clerk):
     clerk.get("/money/entries/ffffffff", 404)
 
 
+def bank_questions(server, clerk):
+    def check(name, text):
+        return ended(clerk.get("/money").submit("Check the bank file", statement=(name, text.encode())))
+
+    page = check("old.csv", "Date;Description;Amount;Currency\n03/04/2020;INTEREST;1,50;CAD\n").has("month or the day")
+    ended(page.submit("Continue", answer="dmy")).has("Apr 3, 2020").submit("Cancel")
+    day, before = serving.today(-1), owed(server.node)
+    page = check("back.csv", f"Date,Description,Amount\n{day},RETURNED ITEM ACH CREDIT BIRCH TOOLS,-250.00\n").has("Reverses a payment")
+    ended(page.submit("Record this file")).has("Payment reversed")
+    expect(owed(server.node) == before | {"1004": 25000, "1005": 25000}, "the return did not take back the payment")
+    clerk.get("/money/entries").follow("RETURNED").follow("See the payment that came back").has("Receipt: $250.00")
+    sums = f"Date,Description,Amount,Balance\n{day},ONE,1.00,11.00\n{day},TWO,2.00,13.00\n{day},THREE,4.00,99.00\n"
+    page = check("sums.csv", sums).has("A check has stopped this file").lacks("Record this file")
+    ended(page.submit("The entries are right")).has("Record this file")
+
+
 def pages_money(build, _):
     with serving.Creditor(build, "--policy", "us-commercial", "--sender", "Acme Supply") as acme, serving.Server(acme.node) as server:
         acme.node.run("day", "close", "--catch-up")
@@ -171,3 +187,4 @@ def pages_money(build, _):
         questions(server, clerk)
         checks_and_changes(server, clerk)
         bank(server, clerk)
+        bank_questions(server, clerk)

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "records/messages.h"
 #include "settings/checks.h"
 #include "settings/sender_copy.h"
 #include "wording/compose.h"
@@ -56,6 +57,9 @@ enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, str
     tl_json_set(steps, "has_sender", tl_json_bool(has(steps, "name") && has(steps, "address")));
     tl_json_set(steps, "has_debts", tl_json_bool(debts));
     tl_json_set(steps, "has_channel", tl_json_bool(rules.reminder_count > 0));
+    tl_json_set(steps, "paused",
+                tl_json_bool(tl_message_tables_exist(&ws->records) &&
+                             tl_sender_number(&ws->records, "stopped") != 0));
     tl_json_free(copy);
     return tl_settings_result(&ws->records, steps, out, why);
 }

@@ -12,6 +12,7 @@
  *   has_sender    the name and the postal address are in force
  *   has_debts     some debt is open
  *   has_channel   a reminder has a way to go
+ *   paused        a person has stopped sending
  * and, once the routine has read the settings:
  *   weekdays      bits, from Monday, of the days on which messages go; sends_today, a flag
  *   from_min, to_min   of those days

@@ -190,12 +190,13 @@ static void tell(struct tl_page *page, const struct tl_json *row)
         "waiting",  "is back in the inbox",
         "recorded", "counts as recorded already, so nothing was posted",
         NULL};
-    const bool out = tl_money_number(row, "amount_minor") < 0;
-    struct tl_json *amount = tl_money_amount(row, "amount_minor");
+    const int64_t minor = tl_money_number(row, "amount_minor");
+    struct tl_json *size = tl_json_int(minor < 0 ? -minor : minor);
+    struct tl_json *amount = tl_say_amount(size, tl_json_get(row, "currency"));
 
-    tl_page_notice(page, "the %s of %s %s", out ? "return" : "receipt",
-                   tl_json_chars(amount) + (tl_json_chars(amount)[0] == '-'),
+    tl_page_notice(page, "the %s of %s %s", minor < 0 ? "return" : "receipt", tl_json_chars(amount),
                    tl_money_wording(endings, tl_money_word(row, "state")));
+    tl_json_free(size);
     tl_json_free(amount);
 }
 

@@ -1,6 +1,8 @@
 /* A new creditor's first steps, and the messages that would go out. */
 #include "money.h"
 
+#include "pages/today/today.h"
+
 #include "tl/case_names.h"
 #include "tl/rehearsal.h"
 #include "tl/settings.h"
@@ -62,8 +64,8 @@ static void times_set(struct tl_json *data, const struct tl_json *steps)
 
 static void steps_set(struct tl_json *data, const struct tl_json *steps)
 {
-    static const char *const copied[] = {"has_sender", "has_debts", "has_channel", "runs",
-                                         "name",       "from",      "letters",     "list_days"};
+    static const char *const copied[] = {"paused", "has_sender", "has_debts", "has_channel", "runs",
+                                         "name",   "from",       "letters",   "list_days"};
     const bool sender = tl_money_flag(steps, "has_sender") && tl_money_flag(steps, "has_channel");
     const bool debts = tl_money_flag(steps, "has_debts");
     const bool live = tl_money_is(steps, "mode", "live");
@@ -138,7 +140,7 @@ static void skipped_add(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "skipped");
 
     tl_money_copy(item, row, "case");
-    tl_json_set(item, "reason", tl_say_sentence(tl_money_word(row, "reason")));
+    tl_json_set(item, "reason", tl_desk_cause(tl_money_word(row, "reason")));
     tl_json_set(item, "count", tl_say_number(tl_money_number(row, "steps")));
     tl_page_saw(page, tl_money_word(row, "case"));
 }

@@ -164,6 +164,15 @@ static void choice_add(struct tl_json *to, const struct option *option,
         tl_money_copy(item, choice, "example");
 }
 
+/* The page names the file already, and a question is no failure. */
+static const char *cause_of(const char *text)
+{
+    static const char failed[] = "cannot read '";
+    const char *end = strncmp(text, failed, strlen(failed)) == 0 ? strstr(text, "': ") : NULL;
+
+    return end != NULL ? end + 3 : text;
+}
+
 void tl_money_question(struct tl_page *page, const struct tl_json *view)
 {
     const struct tl_json *asked = tl_json_get(view, "question");
@@ -172,7 +181,7 @@ void tl_money_question(struct tl_page *page, const struct tl_json *view)
     struct tl_json *question = tl_json_object();
 
     tl_money_copy(question, asked, "option");
-    tl_json_set(question, "text", tl_say_sentence(tl_money_word(asked, "text")));
+    tl_json_set(question, "text", tl_say_sentence(cause_of(tl_money_word(asked, "text"))));
     tl_json_set_str(question, "label", option != NULL ? option->label : "Your answer");
     tl_json_set(question, "is_day", tl_json_bool(tl_money_is(asked, "option", "as_of")));
     tl_json_set(question, "has_choices", tl_json_bool(tl_json_count(choices) > 0));

@@ -140,7 +140,7 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
     figure_add(page, "Changes", tl_say_number(changes),
                tl_say_count(group_rows(view, "new"), "is new", "are new"));
     figure_add(page, "Names and addresses", tl_say_number(tl_money_number(result, "people")),
-               tl_json_str("To store, one for each invoice"));
+               tl_json_str("Counted once for each invoice"));
     skipped_set(page, tl_json_get(result, "skipped"));
     tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(result, "as_of")));
     tl_money_copy(page->data, result, "source");
