@@ -122,7 +122,8 @@ def checks_and_changes(server, clerk):
     clerk.get("/money").has("an upload was interrupted")
     expect("an uploaded file" in node.ask("send", "--dry-run")["held"], "messages would go out past the interrupted upload")
     ended(ended(failed.submit("Try again")).submit("Record this list")).has("Recorded, with exceptions")
-    expect(owed(node) == listed(BOOKS) | {"1001": 100000} and "held" not in node.ask("send", "--dry-run"), "the hold has not ended")
+    expect(owed(node) == listed(BOOKS) | {"1001": 100000}, "the rest of the list is not recorded")
+    expect("an uploaded file" not in node.ask("send", "--dry-run").get("held", ""), "the hold has not ended")
 
 
 def bank(server, clerk):

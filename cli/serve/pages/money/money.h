@@ -22,6 +22,12 @@ struct tl_json *tl_money_amount(const struct tl_json *row, const char *key);
  */
 const char *tl_money_wording(const char *const *words, const char *word);
 
+/* The person's name for tl/uploads.h. */
+struct tl_money_owner {
+    char text[24];
+};
+struct tl_money_owner tl_money_owner(const struct tl_page *page);
+
 /* How many rows come before the page that was asked for. */
 uint64_t tl_money_offset(struct tl_page *page);
 /* Sets "pager" for parts/pager.html.  `show` is kept in its links, and may be NULL. */
@@ -58,11 +64,6 @@ void tl_money_cancel(struct tl_page *page);
 
 /* ---- upload_page.c, upload_options.c, upload_result.c ---- */
 
-/* The person's name for tl/uploads.h. */
-struct tl_money_owner {
-    char text[24];
-};
-struct tl_money_owner tl_money_owner(const struct tl_page *page);
 void tl_money_upload_page(struct tl_page *page);
 /* These add parts of a view to page->data. */
 void tl_money_question(struct tl_page *page, const struct tl_json *view);

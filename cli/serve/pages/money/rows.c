@@ -60,6 +60,14 @@ const char *tl_money_wording(const char *const *words, const char *word)
     return word;
 }
 
+struct tl_money_owner tl_money_owner(const struct tl_page *page)
+{
+    struct tl_money_owner owner;
+
+    (void)snprintf(owner.text, sizeof owner.text, "%lld", (long long)page->me.id);
+    return owner;
+}
+
 static int64_t page_number(struct tl_page *page)
 {
     const int64_t number = tl_page_number(page, "page", 1);

@@ -3,14 +3,6 @@
 
 #include "tl/uploads.h"
 
-struct tl_money_owner tl_money_owner(const struct tl_page *page)
-{
-    struct tl_money_owner owner;
-
-    (void)snprintf(owner.text, sizeof owner.text, "%lld", (long long)page->me.id);
-    return owner;
-}
-
 static struct tl_upload_file file_of(struct tl_page *page, const char *field)
 {
     struct tl_upload upload;
