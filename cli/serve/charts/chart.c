@@ -8,7 +8,7 @@
 
 /* Pixels. */
 #define TOP          16.0
-#define BOTTOM       (TL_CHART_HEIGHT - 24.0)
+#define BELOW        24.0 /* for the labels */
 #define BAR_GAP      1.5
 #define BAR_LEAST    1.0 /* so that no amount is invisible */
 #define LINE_OF_TEXT 13.0
@@ -70,7 +70,12 @@ static double value_of(const struct tl_chart *chart, size_t series, size_t point
 
 /* ---- what bars and lines share ---- */
 
-static struct tl_axis axis_of(const struct tl_chart *chart, bool stacked)
+struct scale {
+    struct tl_axis axis;
+    double bottom;
+};
+
+static struct scale scale_of(const struct tl_chart *chart, bool stacked)
 {
     double least = 0;
     double most = 0;
@@ -86,12 +91,13 @@ static struct tl_axis axis_of(const struct tl_chart *chart, bool stacked)
             most = fmax(most, above);
         }
     }
-    return tl_axis_fit(least, most, &chart->unit);
+    return (struct scale){tl_axis_fit(least, most, &chart->unit),
+                          fmax(chart->height, TL_CHART_HEIGHT) - BELOW};
 }
 
-static double y_of(const struct tl_axis *axis, double value)
+static double y_of(const struct scale *scale, double value)
 {
-    return BOTTOM - tl_axis_share(axis, value) * (BOTTOM - TOP);
+    return scale->bottom - tl_axis_share(&scale->axis, value) * (scale->bottom - TOP);
 }
 
 static double x_of(size_t point, size_t points, bool bars)
@@ -101,17 +107,17 @@ static double x_of(size_t point, size_t points, bool bars)
     return 100 * (double)point / (double)(points - 1);
 }
 
-static struct tl_json *grid_of(const struct tl_chart *chart, const struct tl_axis *axis)
+static struct tl_json *grid_of(const struct tl_chart *chart, const struct scale *scale)
 {
     struct tl_json *grid = tl_json_array();
 
-    for (int32_t n = axis->low; n <= axis->high; n++) {
+    for (int32_t n = scale->axis.low; n <= scale->axis.high; n++) {
         struct tl_json *line = tl_json_object();
         char label[TL_AXIS_LABEL];
 
-        set_number(line, "y", y_of(axis, tl_axis_value(axis, n)));
-        tl_json_set_str(line, "label", tl_axis_label(label, axis, n, &chart->unit));
-        tl_json_set(line, "zero", tl_json_bool(n == 0 && axis->low < 0));
+        set_number(line, "y", y_of(scale, tl_axis_value(&scale->axis, n)));
+        tl_json_set_str(line, "label", tl_axis_label(label, &scale->axis, n, &chart->unit));
+        tl_json_set(line, "zero", tl_json_bool(n == 0 && scale->axis.low < 0));
         tl_json_add(grid, line);
     }
     return grid;
@@ -133,7 +139,7 @@ static struct tl_json *ticks_of(const struct tl_chart *chart, bool bars)
     return ticks;
 }
 
-static struct tl_json *frame_of(const struct tl_chart *chart, const struct tl_axis *axis, bool bars)
+static struct tl_json *frame_of(const struct tl_chart *chart, const struct scale *scale, bool bars)
 {
     struct tl_json *frame = tl_json_object();
     struct tl_json *legend = tl_json_array();
@@ -148,8 +154,9 @@ static struct tl_json *frame_of(const struct tl_chart *chart, const struct tl_ax
         tl_json_add(legend, item);
     }
     tl_json_set_str(frame, "summary", chart->summary != NULL ? chart->summary : "");
+    set_number(frame, "height", scale->bottom + BELOW);
     tl_json_set(frame, "legend", legend);
-    tl_json_set(frame, "grid", grid_of(chart, axis));
+    tl_json_set(frame, "grid", grid_of(chart, scale));
     tl_json_set(frame, "ticks", ticks_of(chart, bars));
     return frame;
 }
@@ -157,17 +164,17 @@ static struct tl_json *frame_of(const struct tl_chart *chart, const struct tl_ax
 /* ---- bars ---- */
 
 /* The part from one value to another that is further from zero. */
-static void place_part(struct tl_json *part, const struct tl_axis *axis, double from, double to)
+static void place_part(struct tl_json *part, const struct scale *scale, double from, double to)
 {
-    const double whole = fabs(y_of(axis, to) - y_of(axis, from));
+    const double whole = fabs(y_of(scale, to) - y_of(scale, from));
     const double gap = from != 0 && whole > 2 * BAR_GAP ? BAR_GAP : 0;
     const double height = fmax(whole - gap, BAR_LEAST);
 
-    set_number(part, "y", to > 0 ? y_of(axis, from) - gap - height : y_of(axis, from) + gap);
+    set_number(part, "y", to > 0 ? y_of(scale, from) - gap - height : y_of(scale, from) + gap);
     set_number(part, "height", height);
 }
 
-static struct tl_json *parts_of(const struct tl_chart *chart, const struct tl_axis *axis,
+static struct tl_json *parts_of(const struct tl_chart *chart, const struct scale *scale,
                                 size_t point)
 {
     const double width = fmin(100 * BAR_FILL / (double)chart->points, BAR_WIDEST);
@@ -184,7 +191,7 @@ static struct tl_json *parts_of(const struct tl_chart *chart, const struct tl_ax
         part = colored(chart->series[s].color);
         set_number(part, "x", x_of(point, chart->points, true) - width / 2);
         set_number(part, "width", width);
-        place_part(part, axis, *from, *from + value);
+        place_part(part, scale, *from, *from + value);
         *from += value;
         tl_json_add(parts, part);
     }
@@ -193,8 +200,8 @@ static struct tl_json *parts_of(const struct tl_chart *chart, const struct tl_ax
 
 struct tl_json *tl_chart_bars(const struct tl_chart *chart)
 {
-    const struct tl_axis axis = axis_of(chart, true);
-    struct tl_json *frame = frame_of(chart, &axis, true);
+    const struct scale scale = scale_of(chart, true);
+    struct tl_json *frame = frame_of(chart, &scale, true);
     struct tl_json *bars = tl_json_array();
 
     for (size_t i = 0; i < chart->points; i++) {
@@ -203,7 +210,7 @@ struct tl_json *tl_chart_bars(const struct tl_chart *chart)
         set_text(bar, "title", chart->point[i].title);
         set_text(bar, "href", chart->point[i].href);
         tl_json_set(bar, "later", tl_json_bool(chart->point[i].later));
-        tl_json_set(bar, "parts", parts_of(chart, &axis, i));
+        tl_json_set(bar, "parts", parts_of(chart, &scale, i));
         tl_json_add(bars, bar);
     }
     tl_json_set(frame, "bars", bars);
@@ -237,6 +244,7 @@ static void set_path(struct tl_json *line, const struct spot *spot, size_t count
 struct labels {
     struct spot at[TL_CHART_SERIES_MAX];
     size_t count;
+    double bottom;
 };
 
 static bool is_free(const struct labels *labels, struct spot at)
@@ -245,7 +253,7 @@ static bool is_free(const struct labels *labels, struct spot at)
         if (fabs(labels->at[i].x - at.x) < LABEL_WIDTH &&
             fabs(labels->at[i].y - at.y) < LINE_OF_TEXT)
             return false;
-    return at.y >= LINE_OF_TEXT / 2 && at.y <= BOTTOM;
+    return at.y >= LINE_OF_TEXT / 2 && at.y <= labels->bottom;
 }
 
 /* Above the line's end, or else at the nearest height that is free.  Three other labels block at
@@ -260,7 +268,7 @@ static double label_y(struct labels *labels, struct spot end)
     return at.y;
 }
 
-static struct tl_json *line_of(const struct tl_chart *chart, const struct tl_axis *axis,
+static struct tl_json *line_of(const struct tl_chart *chart, const struct scale *scale,
                                size_t series, struct labels *labels)
 {
     const size_t count = count_of(chart, series);
@@ -270,7 +278,7 @@ static struct tl_json *line_of(const struct tl_chart *chart, const struct tl_axi
 
     for (size_t i = 0; i < count; i++)
         end = spot[i] =
-            (struct spot){x_of(i, chart->points, false), y_of(axis, value_of(chart, series, i))};
+            (struct spot){x_of(i, chart->points, false), y_of(scale, value_of(chart, series, i))};
     set_path(line, spot, count);
     set_number(line, "x", end.x);
     set_number(line, "y", end.y);
@@ -284,14 +292,14 @@ static struct tl_json *line_of(const struct tl_chart *chart, const struct tl_axi
 
 struct tl_json *tl_chart_lines(const struct tl_chart *chart)
 {
-    const struct tl_axis axis = axis_of(chart, false);
-    struct tl_json *frame = frame_of(chart, &axis, false);
+    const struct scale scale = scale_of(chart, false);
+    struct tl_json *frame = frame_of(chart, &scale, false);
     struct tl_json *lines = tl_json_array();
-    struct labels labels = {.count = 0};
+    struct labels labels = {.bottom = scale.bottom};
 
     for (size_t s = 0; s < TL_CHART_SERIES_MAX; s++)
         if (count_of(chart, s) > 0)
-            tl_json_add(lines, line_of(chart, &axis, s, &labels));
+            tl_json_add(lines, line_of(chart, &scale, s, &labels));
     tl_json_set(frame, "lines", lines);
     return frame;
 }

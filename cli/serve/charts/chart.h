@@ -39,6 +39,7 @@ struct tl_chart {
     struct tl_chart_unit unit;
     const struct tl_chart_point *point;
     size_t points;
+    uint32_t height; /* in pixels; at least TL_CHART_HEIGHT is taken */
     struct tl_chart_series series[TL_CHART_SERIES_MAX]; /* those without `value` are left out */
 };
 

@@ -9,7 +9,8 @@
 #include <string.h>
 
 #define PERIODS_MAX 12u
-#define RANKED_MAX  5u /* the table has all */
+#define BAND_PIXELS 42u /* the chart is as tall as the list of bands beside it */
+#define RANKED_MAX  5u  /* the table has all */
 
 /* Lends a text until `texts` is freed.  NULL gives NULL. */
 static const char *hold(struct tl_json *texts, struct tl_json *take)
@@ -67,15 +68,19 @@ static struct tl_chart_point point_of(const struct tl_shown *shown, const struct
     struct tl_json *cell = tl_shown_cell(shown, row, "collected_minor");
     const char *name = hold(texts, tl_shown_name(shown, row));
     const int brief = shown->view->by == TL_REPORT_BY_MONTH ? 3 : (int)strcspn(name, ",");
+    const bool running =
+        shown->view->by == TL_REPORT_BY_MONTH && row == tl_shown_row(shown, shown->count - 1);
 
     tl_json_add(texts, cell);
     return (struct tl_chart_point){
         .label = hold(texts, tl_say("%.*s", brief, name)),
-        .title = hold(texts, tl_say("%s: %s", name, money(texts, row, "collected_minor"))),
+        .title = hold(texts, tl_say("%s: %s%s", name, money(texts, row, "collected_minor"),
+                                    running ? " so far" : "")),
+        .later = running,
         .href = tl_json_chars(tl_json_get(cell, "link"))};
 }
 
-static struct tl_json *collected_chart(const struct tl_shown *shown)
+static struct tl_json *collected_chart(const struct tl_shown *shown, size_t bands)
 {
     static const char *const keys[] = {"by_agencies_minor", "with_staff_minor",
                                        "without_staff_minor"};
@@ -85,6 +90,7 @@ static struct tl_json *collected_chart(const struct tl_shown *shown)
     struct tl_json *texts = tl_json_array();
     struct tl_chart chart = {.unit = unit_of(shown->currency),
                              .point = point,
+                             .height = (uint32_t)bands * BAND_PIXELS,
                              .points = shown->count < PERIODS_MAX ? shown->count : PERIODS_MAX};
     struct tl_json *tree;
 
@@ -127,7 +133,8 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
     if (fits && unexplained != 0 && tl_counts_last(counts, "creditor") == NULL)
         tl_json_set(card, "unexplained", tl_say_money(unexplained, counts->currency));
     if (shown.total != NULL)
-        tl_json_set(card, "chart", collected_chart(&shown));
+        tl_json_set(card, "chart",
+                    collected_chart(&shown, tl_counts_figure(counts, TL_REPORT_BY_AGE).count));
     return card;
 }
 
@@ -171,6 +178,7 @@ struct tl_json *tl_card_moves(const struct tl_counts *counts)
             {tl_shown_value(row, "worse"), TL_CHART_AMBER}};
         struct tl_json *bar = bar_of(&shown, row, "roll_bp", tl_chart_meter(parts, 4, cases));
 
+        tl_json_set_str(bar, "share", "worse");
         tl_json_set(bar, "note",
                     tl_say("%s of %s got worse, %s paid",
                            hold(texts, tl_say_number(parts[3].value)),
@@ -299,6 +307,20 @@ static bool is_tie(const struct ranking *r, const char *key)
     return tl_shown_value(r->row[0], key) / 10 == tl_shown_value(r->row[1], key) / 10;
 }
 
+static struct tl_json *verdict_of(const struct tl_shown *shown, const struct ranking *r,
+                                  const struct ranking *early, struct tl_json *texts)
+{
+    const char *leader = hold(texts, tl_shown_name(shown, r->row[0]));
+
+    if (is_tie(r, "recovery_bp"))
+        return tl_say("No agency is ahead in this period.");
+    if (early->count < 2 || early->row[0] == r->row[0] || is_tie(early, "recovery_90_bp"))
+        return tl_say("In this period, %s recovered the largest share.", leader);
+    return tl_say("In this period, %s recovered the largest share, but %s does better in an "
+                  "account’s first 90 days.",
+                  leader, hold(texts, tl_shown_name(shown, early->row[0])));
+}
+
 static void set_verdict(struct tl_json *card, const struct tl_shown *shown, const struct ranking *r,
                         struct tl_json *texts)
 {
@@ -306,22 +328,23 @@ static void set_verdict(struct tl_json *card, const struct tl_shown *shown, cons
 
     if (r->count > 1) {
         tl_json_set_str(card, "heading", "Which agency recovers more?");
-        tl_json_set(card, "verdict",
-                    is_tie(r, "recovery_bp")
-                        ? tl_say("No agency is ahead in this period.")
-                        : tl_say("%s recovered the largest share of what it was given.",
-                                 hold(texts, tl_shown_name(shown, r->row[0]))));
+        tl_json_set(card, "verdict", verdict_of(shown, r, &early, texts));
     }
     if (early.count > 1)
         tl_json_set(card, "same_time",
-                    tl_say("Given the same time, each account’s first 90 days, %s recovered %s of "
-                           "%s, and %s %s of %s.",
+                    tl_say("First 90 days: %s recovered %s of %s, and %s %s of %s.",
                            hold(texts, tl_shown_name(shown, early.row[0])),
                            rate(texts, early.row[0], "recovery_90_bp"),
                            money(texts, early.row[0], "base_90_minor"),
                            hold(texts, tl_shown_name(shown, early.row[1])),
                            rate(texts, early.row[1], "recovery_90_bp"),
                            money(texts, early.row[1], "base_90_minor")));
+}
+
+/* A full bar would read as 100%, and rates of a few percent would be hard to tell apart on that. */
+static int64_t track_for(int64_t best_bp)
+{
+    return best_bp < 8000 ? best_bp + best_bp / 4 : best_bp < 10000 ? 10000 : best_bp;
 }
 
 struct tl_json *tl_card_ranking(const struct tl_counts *counts)
@@ -344,7 +367,7 @@ struct tl_json *tl_card_ranking(const struct tl_counts *counts)
         const struct tl_chart_part part = {tl_shown_value(r.row[i], "recovery_bp"), TL_CHART_GREEN};
         struct tl_json *bar =
             bar_of(&shown, r.row[i], "recovery_bp",
-                   tl_chart_meter(&part, 1, tl_shown_value(r.row[0], "recovery_bp")));
+                   tl_chart_meter(&part, 1, track_for(tl_shown_value(r.row[0], "recovery_bp"))));
 
         tl_json_set(bar, "note",
                     tl_say("%s of %s, on %s", money(texts, r.row[i], "recovered_minor"),

@@ -99,8 +99,8 @@ static struct tl_json *collected(const struct tl_counts *counts)
     for (; series.count < shown.count && series.count < PERIODS_MAX; series.count++)
         value[series.count] = tl_shown_value(tl_shown_row(&shown, series.count), "collected_minor");
     set_change(item, now, before);
-    set_note(item, NULL, now != before ? "from " : "The same as ",
-             say_briefly(before, shown.currency), " in the period before");
+    set_note(item, NULL,
+             now != before ? "from " : "As before: ", say_briefly(before, shown.currency), "");
     tl_json_set(item, "spark", tl_chart_spark(&series));
     return item;
 }
@@ -150,8 +150,7 @@ static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency
                      "", true, tl_say_count(tl_shown_value(dso, "dso_days"), "day", "days"), link));
 
     set_note(item, say_briefly(tl_shown_value(dso, "sales_minor"), currency),
-             " of sales in 90 days; at best ",
-             tl_say_count(tl_shown_value(dso, "best_dso_days"), "day", "days"), "");
+             " of sales in 90 days", NULL, "");
     return item;
 }
 
