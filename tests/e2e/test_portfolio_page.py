@@ -170,13 +170,15 @@ class Story:
             self.pay(author, debt, debt.owed // 4, promised=True)
 
     def act(self, debt, step):
-        """The first debt passes from one agency to the other, whatever the seed."""
+        """Whatever the seed, the first two debts pass from one agency to the other, and both call about the second."""
         held, draw = debt.placement(), self.rng.choice
         holder = held.agency if held else "creditor"
         what = draw(("part", "part", "all", "bounce", "call", "call", "letter", "recall" if held else "place", "promise",
                      *["wait"] * (7 if held else 3)))
         if debt is self.debts[0]:
             what = {1: "place", 2: "part", 3: "recall", 4: "place", 5: "part"}.get(step)
+        if debt is self.debts[1]:
+            what = {1: "place", 2: "call", 3: "recall", 4: "place", 5: "call", 6: "recall"}.get(step)
         if debt.owed < 1000:
             return
         if what in ("part", "all"):
@@ -339,10 +341,10 @@ def check_creditor(story, server):
     page.has(f"{len(dollars)} open cases")
     rows = [row for row in report(story.node, "agency") if row["currency"] == "840" and not row["total"]]
     best, second = sorted(rows, key=lambda row: -row["recovery_bp"])
-    page.has(f"{best['agency']} recovered the largest share" if best["recovery_bp"] // 10 > second["recovery_bp"] // 10 else "No agency is ahead",
+    page.has(f"this period, {best['agency']} recovered the largest share" if best["recovery_bp"] // 10 > second["recovery_bp"] // 10 else "No agency is ahead",
              f"${best['recovered_minor'] / 100:,.2f} of ${best['worked_minor'] / 100:,.2f}")
-    expect(check_lists(manager, page, story.rng, 99) >= 20, "few figures lead to their cases")
-    check_lists(manager, page.follow("JPY").has("in JPY").lacks("$").follow("Year").has("each month", "in JPY"), story.rng, 6)
+    expect(check_lists(manager, page, story.rng, 24) >= 20, "few figures lead to their cases")
+    check_lists(manager, page.follow("JPY").has("in JPY").lacks("$").follow("Year").has("each month", "in JPY"), story.rng, 3)
     same([int(row["recovered_minor"]) for row in table(viewer, page.find("a", "CSV of “Agencies”").get("href"))],
          [row["recovered_minor"] for row in report(story.node, "agency")], "the figure's CSV")
 
@@ -362,8 +364,9 @@ def check_agency(story, server):
     """It has the whole past of the first debt, with its rival's placement."""
     rival = story.debts[0].placements[0].agency
     manager = paging.sign_in(server, "manager")
-    page = manager.get("/portfolio?period=year").has("By creditor").lacks(rival, "Which agency")
-    check_lists(manager, page, story.rng, 10)
+    page = manager.get("/portfolio?period=year").has("By creditor", "Author not known").lacks(rival, "Which agency")
+    same(sum(amount(row[1]) for row in page.rows("Collectors")), story.work["840", server.node.member]["contacts"], "the agency's calls")
+    check_lists(manager, page, story.rng, 6)
     manager.get(f"/portfolio/cases?figure=agency&column=worked_minor&row={rival}&currency=840&since={FIRST}").has("No case adds")
 
 

@@ -34,9 +34,10 @@ struct tl_casebook {
     const struct tl_genesis *names;
     /* Ids that were found there, by place; "": not yet. */
     char member[TL_MEMBERS_MAX][TL_MEMBER_ID_MAX + 1];
-    uint64_t next;     /* leaf to go on with */
-    uint64_t height;   /* that the last page was of */
-    uint64_t began_ms; /* the transaction */
+    uint64_t next;         /* leaf to go on with */
+    uint64_t height;       /* that the last page was of */
+    uint64_t began_ms;     /* the transaction */
+    uint64_t signers_next; /* signers.h */
     struct tl_book_last last;
     struct tl_block_mark stored;  /* in the book, when last read */
     struct tl_block_mark checked; /* a stored one that the node is known to have */

@@ -1,7 +1,8 @@
 /* signers.h -- table signer: which of the member's keys recorded each call and promise.
  *
- * The feed names only the member, so the key comes from the record's receipt, when a report first
- * needs it.  `key` is in hex; "(not known)" where the node no longer has the block.  One thread. */
+ * The feed names only the member, so the key comes from the record's receipt.  `key` is in hex, or
+ * "(not known)" if the case had left the member by then or the node has pruned the block.  One
+ * thread. */
 #ifndef TL_BOOK_SIGNERS_H
 #define TL_BOOK_SIGNERS_H
 
@@ -18,5 +19,8 @@
 /* tl_book_signers adds the rows that are missing, with a few requests for each batch of entries.
  * After a failure, the next call continues. */
 TL_MUST_USE enum tl_status tl_book_signers(struct tl_casebook *book, struct tl_why *why);
+/* The same for a few hundred records after the last call's; it is quick if nothing is new. */
+TL_MUST_USE enum tl_status tl_book_signers_step(struct tl_casebook *book, bool *more,
+                                                struct tl_why *why);
 
 #endif

@@ -11,16 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define COMMIT_EVERY 512u
-
-struct wanted {
-    struct {
-        int64_t leaf;
-        int64_t height;
-    } * item;
-    size_t count;
-    size_t cap;
-};
+#define STEP 512u /* also in the query */
 
 struct envelope {
     char key[2 * sizeof(struct tl_pubkey) + 1];
@@ -28,37 +19,53 @@ struct envelope {
     size_t entries;
 };
 
+struct item {
+    int64_t leaf;
+    int64_t height;
+    bool party;
+    struct envelope envelope;
+};
+
+struct wanted {
+    struct item item[STEP];
+    size_t count;
+};
+
 /* clang-format off */
 #define UNSIGNED(table, test) \
-    "SELECT t.leaf, (SELECT l.height FROM leaf l WHERE l.leaf = t.leaf) FROM progress a CROSS JOIN " \
-    table " t WHERE " test " AND NOT EXISTS (SELECT 1 FROM signer g WHERE g.leaf = t.leaf)"
+    "SELECT t.leaf, (SELECT l.height FROM leaf l WHERE l.leaf = t.leaf), (SELECT c.party FROM" \
+    " case_now c WHERE c.case_id = t.case_id) FROM " table " t WHERE t.leaf >= ? AND " test \
+    " = (SELECT member FROM progress) AND NOT EXISTS (SELECT 1 FROM signer g WHERE g.leaf = t.leaf)"
 static const char missing[] =
-    UNSIGNED("contact", "t.author = a.member AND " TL_BOOK_BY_A_PERSON) " UNION ALL "
-    UNSIGNED("promise", "t.party = a.member AND t.kind = 'promise'") " ORDER BY 1";
+    UNSIGNED("contact", TL_BOOK_BY_A_PERSON " AND t.author") " UNION ALL "
+    UNSIGNED("promise", "t.kind = 'promise' AND t.party") " ORDER BY 1 LIMIT 512";
 /* clang-format on */
 
 static bool want(void *host, const struct tl_db_row *row)
 {
     struct wanted *wanted = host;
 
-    wanted->item = tl_mem_grow(wanted->item, &wanted->cap, wanted->count + 1, sizeof *wanted->item);
-    wanted->item[wanted->count].leaf = row->cell[0].number;
-    wanted->item[wanted->count++].height = row->cell[1].number;
-    return true;
+    wanted->item[wanted->count++] = (struct item){.leaf = row->cell[0].number,
+                                                  .height = row->cell[1].number,
+                                                  .party = row->cell[2].number != 0};
+    return wanted->count < STEP;
 }
 
-static enum tl_status envelope_of(struct tl_casebook *book, int64_t leaf, struct envelope *out,
-                                  struct tl_why *why)
+/* A node refuses receipts of a case that the member no longer has, and logs the attempt. */
+static enum tl_status envelope_of(struct tl_casebook *book, const struct item *item,
+                                  struct envelope *out, struct tl_why *why)
 {
-    const struct tl_leaf_query query = {(uint64_t)leaf};
+    const struct tl_leaf_query query = {(uint64_t)item->leaf};
     struct tl_authorship author;
     struct tl_receipt receipt;
     struct tl_blob blob;
-    const enum tl_status status = tl_ask_receipt(book->client, &query, &blob, why);
+    const enum tl_status status =
+        item->party ? tl_ask_receipt(book->client, &query, &blob, why) : TL_ERR_DENIED;
 
-    *out = (struct envelope){.key = TL_PORTFOLIO_UNKNOWN, .entries = SIZE_MAX};
+    *out = (struct envelope){.key = TL_PORTFOLIO_UNKNOWN,
+                             .entries = status == TL_ERR_PRUNED ? STEP : 1};
     if (status != TL_OK)
-        return status == TL_ERR_PRUNED ? TL_OK : status;
+        return status == TL_ERR_PRUNED || status == TL_ERR_DENIED ? TL_OK : status;
     if (tl_record_decode(&tl_receipt_record, &receipt, blob.bytes) != TL_OK ||
         !tl_list_next(&receipt.authorship, &tl_authorship_record, &author))
         return tl_why_set(why, TL_ERR_ENCODING, "the node's receipt names no author");
@@ -73,7 +80,7 @@ static enum tl_status envelope_of(struct tl_casebook *book, int64_t leaf, struct
 static enum tl_status find_run(struct tl_casebook *book, const struct wanted *wanted, size_t first,
                                size_t *last, struct envelope *found, struct tl_why *why)
 {
-    enum tl_status status = envelope_of(book, wanted->item[first].leaf, found, why);
+    enum tl_status status = envelope_of(book, &wanted->item[first], found, why);
     size_t more = 0;
 
     while (status == TL_OK && first + more + 1 < wanted->count && more + 1 < found->entries &&
@@ -82,7 +89,7 @@ static enum tl_status find_run(struct tl_casebook *book, const struct wanted *wa
     for (; status == TL_OK && more > 0; more /= 2) {
         struct envelope other;
 
-        status = envelope_of(book, wanted->item[first + more].leaf, &other, why);
+        status = envelope_of(book, &wanted->item[first + more], &other, why);
         if (other.sequence == found->sequence && strcmp(other.key, found->key) == 0)
             break;
     }
@@ -90,46 +97,63 @@ static enum tl_status find_run(struct tl_casebook *book, const struct wanted *wa
     return status;
 }
 
-/* The node is asked first, because a server must have no transaction open meanwhile. */
-static enum tl_status add_some(struct tl_casebook *book, const struct wanted *wanted, size_t *next,
-                               struct tl_why *why)
+static enum tl_status find_all(struct tl_casebook *book, struct wanted *wanted, struct tl_why *why)
 {
-    struct envelope *found = tl_mem_new(COMMIT_EVERY, sizeof *found);
-    size_t last[COMMIT_EVERY];
-    size_t runs = 0;
     enum tl_status status = TL_OK;
 
-    for (size_t at = *next; status == TL_OK && runs < COMMIT_EVERY && at < wanted->count;) {
-        status = find_run(book, wanted, at, &last[runs], &found[runs], why);
-        at = last[runs] + 1;
-        runs += status == TL_OK;
-    }
-    tl_db_begin(book->db);
-    for (size_t run = 0; run < runs; run++) {
-        for (; *next <= last[run]; ++*next) {
-            const struct tl_cell cells[] = {tl_cell_int(wanted->item[*next].leaf),
-                                            tl_cell_text(found[run].key)};
+    for (size_t at = 0, last = 0; status == TL_OK && at < wanted->count;) {
+        struct envelope found;
 
-            TL_BOOK_RUN(book, "INSERT INTO signer (leaf, key) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                        cells);
-        }
+        status = find_run(book, wanted, at, &last, &found, why);
+        for (; at <= last; at++)
+            wanted->item[at].envelope = found;
     }
-    tl_db_script(book->db, "COMMIT");
-    tl_mem_free(found);
-    return status == TL_OK ? tl_db_status(book->db, why) : status;
+    return status;
 }
 
-enum tl_status tl_book_signers(struct tl_casebook *book, struct tl_why *why)
+static void put_all(struct tl_casebook *book, const struct wanted *wanted)
 {
-    struct wanted wanted = {.item = NULL};
+    tl_db_begin(book->db);
+    for (size_t i = 0; i < wanted->count; i++) {
+        const struct tl_cell cells[] = {tl_cell_int(wanted->item[i].leaf),
+                                        tl_cell_text(wanted->item[i].envelope.key)};
+
+        TL_BOOK_RUN(book, "INSERT INTO signer (leaf, key) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                    cells);
+    }
+    tl_db_script(book->db, "COMMIT");
+}
+
+/* The node is asked first, because a server must have no transaction open meanwhile. */
+enum tl_status tl_book_signers_step(struct tl_casebook *book, bool *more, struct tl_why *why)
+{
+    const struct tl_cell from = tl_cell_int((int64_t)book->signers_next);
+    struct wanted *wanted = tl_mem_new(1, sizeof *wanted);
     enum tl_status status;
 
-    tl_db_each(book->db, missing, NULL, 0, &(struct tl_db_visitor){want, &wanted});
-    status = tl_db_status(book->db, why);
-    for (size_t next = 0; status == TL_OK && next < wanted.count;)
-        status = add_some(book, &wanted, &next, why);
-    tl_mem_free(wanted.item);
+    tl_db_each(book->db, missing, (const struct tl_cell[]){from, from}, 2,
+               &(struct tl_db_visitor){want, wanted});
+    status = find_all(book, wanted, why);
+    if (status == TL_OK && wanted->count > 0)
+        put_all(book, wanted);
+    if (status == TL_OK)
+        status = tl_db_status(book->db, why);
+    *more = status == TL_OK && wanted->count == STEP;
+    if (status == TL_OK)
+        book->signers_next = *more ? (uint64_t)wanted->item[STEP - 1].leaf + 1 : book->next;
+    tl_mem_free(wanted);
     return tl_why_wrap(why, status, "cannot find out who recorded the calls");
+}
+
+/* From the start, because another program may have made the database anew. */
+enum tl_status tl_book_signers(struct tl_casebook *book, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    book->signers_next = 0;
+    for (bool more = true; more;)
+        status = tl_book_signers_step(book, &more, why);
+    return status;
 }
 
 const struct tl_table tl_table_signer = {.tables = TL_BOOK_SIGNER_TABLE};

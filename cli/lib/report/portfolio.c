@@ -258,6 +258,15 @@ static void add_periods(struct table *t)
     }
 }
 
+enum tl_status tl_portfolio_keep_up(struct tl_workspace *ws, bool *more, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    const enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    *more = false;
+    return status == TL_OK ? tl_book_signers_step(book, more, why) : status;
+}
+
 /* A key that no person holds or held is a program's, or the command line's. */
 static enum tl_status name_collector(struct table *t, struct tl_json *row, const char *hex,
                                      struct tl_why *why)

@@ -3,6 +3,8 @@
 
 #include "workspace/inside.h"
 
+#include "tl/portfolio.h"
+
 /* clang-format off: one a line, so that a new one is one line. */
 static const struct tl_page_route *const areas[] = {
     /* signing in, staff, compliance and the node */
@@ -36,6 +38,14 @@ static bool follow_ledger(struct tl_workspace *ws)
     return false;
 }
 
-static const struct tl_chore chores[] = {{follow_ledger}, {tl_index_people}, {NULL}};
+static bool note_signers(struct tl_workspace *ws)
+{
+    bool more;
+
+    return tl_portfolio_keep_up(ws, &more, &(struct tl_why){0}) == TL_OK && more;
+}
+
+static const struct tl_chore chores[] = {
+    {follow_ledger}, {note_signers}, {tl_index_people}, {NULL}};
 
 const struct tl_web_pages tl_staff_pages = {areas, chores};

@@ -16,6 +16,12 @@
 TL_MUST_USE enum tl_status tl_portfolio_today(struct tl_workspace *ws, int32_t *today,
                                               struct tl_why *why);
 
+/* tl_portfolio_keep_up notes which keys recorded the newest calls and promises.  An agency cannot
+ * learn that after a case has left it, so a server calls this every few seconds.  It does a bounded
+ * piece of work, and sets *more if some is left. */
+TL_MUST_USE enum tl_status tl_portfolio_keep_up(struct tl_workspace *ws, bool *more,
+                                                struct tl_why *why);
+
 struct tl_portfolio_cases_request {
     struct tl_report_request report; /* as for the figure */
     uint16_t currency;

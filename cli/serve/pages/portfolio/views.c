@@ -93,7 +93,7 @@ struct tl_json *tl_view_row_name(const struct tl_view *view, const char *value)
     struct tl_json *date;
 
     if (strcmp(value, TL_PORTFOLIO_UNKNOWN) == 0)
-        return tl_say(view->by == TL_REPORT_BY_COLLECTOR ? "Not known"
+        return tl_say(view->by == TL_REPORT_BY_COLLECTOR ? "Author not known"
                                                          : "Accounts you no longer have");
     if (view->by == TL_REPORT_BY_AGE || view->by == TL_REPORT_BY_MOVE)
         return band_name(value);
