@@ -138,9 +138,10 @@ def schedule(acme, manager):
     effect = page.submit("Preview the effect", reminders="3, 10, 20", call="", demand="30").has(f"Of {len(LATE)} open debts")
     rows = {row[0]: row[1:] for row in effect.rows("Debts that reach")}
     for step, was, now in (("First reminder", 5, 3), ("Second reminder", 15, 10), ("Demand letter", 35, 30)):
-        counts = (sum(was - 28 <= late < was for late in LATE), sum(now - 28 <= late < was for late in LATE),
-                  sum(now <= late < was for late in LATE))
-        expect(rows[step] == [f"Day {was}", f"Day {now} {was - now} days earlier", *map(str, counts)], f"{step}: {rows[step]}")
+        soon, at_once = sum(now - 28 <= late < was for late in LATE), sum(now <= late < was for late in LATE)
+        expect(rows[step] == [f"Day {was}", f"Day {now} {was - now} days earlier", str(sum(was - 28 <= late < was for late in LATE)),
+                              f"{soon} {at_once} of them at once" if at_once else str(soon)], f"{step}: {rows[step]}")
+    expect(rows["Third reminder"][2:] == ["0", "7 1 of them at once"], f"the debt of 22 days is past the added step: {rows}")
     expect("Removed" in rows["Call"][1] and "Added" in rows["Third reminder"][1], rows)
     said = outcome(effect, "Save this schedule")
     expect(f"{len(LATE)} open debts now follow it" in said and "Done" in said, said)

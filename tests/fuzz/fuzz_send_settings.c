@@ -5,6 +5,7 @@
 #include "settings/settings.h"
 
 #include "base/mem.h"
+#include "fields/edit.h"
 #include "records/messages.h"
 
 #include "tl/check.h"
@@ -40,6 +41,21 @@ static void try_phone(const uint8_t *data, size_t size)
     tl_mem_free(text);
 }
 
+/* An edit that succeeds once succeeds again. */
+static void try_edit(const uint8_t *data, size_t size)
+{
+    static const struct tl_fields_edit edits[] = {{"sender", "name", "A \"b\" #c", false},
+                                                  {"email", "from", NULL, false},
+                                                  {NULL, "live", "false", true}};
+    char *text = tl_mem_copy((const char *)data, size);
+    struct tl_why why = {0};
+
+    for (size_t i = 0; i < sizeof edits / sizeof edits[0]; i++)
+        if (tl_fields_edit(&text, &edits[i], &why) == TL_OK)
+            TL_CHECK(tl_fields_edit(&text, &edits[i], &why) == TL_OK);
+    tl_mem_free(text);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct tl_send_settings settings = {.live = false};
@@ -48,6 +64,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size == 0)
         return 0;
     try_phone(data, size);
+    try_edit(data, size);
     if (tl_fields_parse(&settings.fields, tl_bytes(data, size), "/nonexistent", &why) == TL_OK &&
         tl_send_settings_read(&settings, &why) == TL_OK)
         check_rules(&settings);

@@ -42,10 +42,19 @@ static const char *line_at(const char *text, uint32_t number)
     return text;
 }
 
+/* The parser also ends lines at characters other than \n, so its place can lie outside the line. */
+static const char *value_at(const char *text, const struct tl_yaml_node *node)
+{
+    const char *line = line_at(text, node->line);
+    const size_t len = strcspn(line, "\n");
+
+    return line + (node->column - 1u < len ? node->column - 1u : len);
+}
+
 /* Where an entry ends.  Comments after it are not its own, but a block of text has no comments. */
 static const char *entry_end(const char *text, const struct tl_yaml_node *node)
 {
-    const char *start = line_at(text, node->line) + node->column - 1u;
+    const char *start = value_at(text, node);
     const bool block = node->quoted && (*start == '|' || *start == '>');
     const char *end = line_after(line_at(text, node->key_line));
 
@@ -63,20 +72,22 @@ static const char *entry_end(const char *text, const struct tl_yaml_node *node)
 }
 
 /* The comment after a scalar on one line, with the spaces before it. */
-static struct tl_bytes remark_of(const char *from, const char *end, const struct tl_yaml_node *node)
+static struct tl_bytes remark_of(const char *text, const struct tl_yaml_node *node)
 {
-    const char *at = from + node->column - 1u;
+    const char *end = entry_end(text, node);
+    const char *at = value_at(text, node);
     const char quote = *at;
 
-    if (end != line_after(from) || node->kind != TL_YAML_SCALAR || at >= end)
+    if (end != line_after(line_at(text, node->key_line)) || node->kind != TL_YAML_SCALAR ||
+        at >= end || node->text.len > (size_t)(end - at))
         return TL_BYTES_NONE;
     if (!node->quoted)
         at += node->text.len;
     for (bool open = node->quoted; open && ++at < end;) {
-        if ((quote == '"' && *at == '\\') || (quote == '\'' && at[0] == '\'' && at[1] == '\''))
-            at++;
-        else if (*at == quote)
-            open = false, at++;
+        const bool escaped = quote == '"' ? *at == '\\' : at[0] == '\'' && at[1] == '\'';
+
+        open = escaped || *at != quote;
+        at += (escaped || !open) && at + 1 < end;
     }
     if (at >= end || at[strspn(at, " \t")] != '#')
         return TL_BYTES_NONE;
@@ -131,7 +142,7 @@ static void replace(struct editing *e, const struct tl_yaml_node *node)
     const char *end = entry_end(e->text, node);
 
     cut(e, from, end);
-    entry_write(e->to, node->key_column - 1u, e->edit, remark_of(from, end, node));
+    entry_write(e->to, node->key_column - 1u, e->edit, remark_of(e->text, node));
 }
 
 static void insert(struct editing *e, const char *search_from, const char *otherwise, size_t indent)

@@ -78,7 +78,7 @@ static const char *anchor_words(const struct tl_rule *rule)
 static const char *when_words(char out[WHEN_TEXT], int32_t days, const char *anchor)
 {
     if (days == 0)
-        (void)snprintf(out, WHEN_TEXT, "On the day of %s", anchor);
+        (void)snprintf(out, WHEN_TEXT, "Right after %s", anchor);
     else
         (void)snprintf(out, WHEN_TEXT, "%d day%s %s %s", abs(days), abs(days) == 1 ? "" : "s",
                        days < 0 ? "before" : "after", anchor);
@@ -93,6 +93,19 @@ static void date_set(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, text);
 }
 
+/* The shipped policies' further charge-offs are for special debts, which the sample is not. */
+static bool is_dated(const struct tl_rule *rule)
+{
+    return rule->anchor == TL_FEATURE_DUE_ON && strstr(rule->id, ".charge-off-") == NULL;
+}
+
+static const char *source_of(const struct tl_rule *rule)
+{
+    static const char own[] = "Policy of the consortium, ";
+
+    return rule->citation + (strncmp(rule->citation, own, strlen(own)) == 0 ? strlen(own) : 0);
+}
+
 static struct tl_json *step_row(const struct tl_rule *rule, int32_t due_on)
 {
     struct tl_json *row = tl_json_object();
@@ -100,8 +113,8 @@ static struct tl_json *step_row(const struct tl_rule *rule, int32_t due_on)
 
     tl_json_set_str(row, "what", step_words(rule));
     tl_json_set_str(row, "when", when_words(when, rule->days, anchor_words(rule)));
-    tl_json_set_str(row, "source", rule->citation);
-    if (rule->anchor == TL_FEATURE_DUE_ON)
+    tl_json_set_str(row, "source", source_of(rule));
+    if (is_dated(rule))
         date_set(row, "on", due_on + rule->days);
     return row;
 }
@@ -109,7 +122,7 @@ static struct tl_json *step_row(const struct tl_rule *rule, int32_t due_on)
 /* Steps by the due date come first, in the order of their days. */
 static bool is_before(const struct tl_rule *a, const struct tl_rule *b)
 {
-    return a->anchor == TL_FEATURE_DUE_ON && (b->anchor != TL_FEATURE_DUE_ON || a->days < b->days);
+    return is_dated(a) && (!is_dated(b) || a->days < b->days);
 }
 
 void tl_course_set(struct tl_json *out, const struct tl_policy *policy, int32_t due_on)
@@ -166,8 +179,19 @@ static bool applies(const struct tl_rule *rule, int64_t owed_minor)
     return rule != NULL && owed_minor >= tl_schedule_minimum(rule);
 }
 
-/* A step whose day is past in the old version is taken, or waits for another cause.  One that the
- * old version lacks is not made up for here: whether the contract does depends on each history. */
+/* A debt skips a step that lies before one it has had (contracts/engine/policy_move.c), and gets no
+ * early reminder once it is late. */
+static bool is_behind(const struct counting *c, const struct tl_rule *rule, int64_t late_days,
+                      int64_t owed_minor)
+{
+    for (size_t i = 0; i < STEPS; i++)
+        if (applies(c->rule[i][0], owed_minor) && c->rule[i][0]->days <= late_days &&
+            c->rule[i][1] != NULL && c->rule[i][1]->days >= rule->days)
+            return true;
+    return rule->days < 0 && late_days > 0;
+}
+
+/* A step whose day is past in the old version counts as taken. */
 static void step_count(struct counting *c, size_t step, int64_t late_days, int64_t owed_minor)
 {
     const struct tl_rule *was = c->rule[step][0];
@@ -179,7 +203,7 @@ static void step_count(struct counting *c, size_t step, int64_t late_days, int64
         return;
     if (now->days > late_days) {
         c->soon[step][1] += now->days - late_days <= WEEKS * 7;
-    } else if (was_ahead) {
+    } else if (!is_behind(c, now, late_days, owed_minor)) {
         c->soon[step][1]++;
         c->at_once[step]++;
     }

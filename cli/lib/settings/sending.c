@@ -88,8 +88,8 @@ static struct tl_json *asked_of(struct tl_records *records, const struct tl_json
 
 enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    static const char *const more[] = {"problem", "has_password", "letters",
-                                       "texts",   "voice",        "hours"};
+    static const char *const more[] = {"problem", "has_password", "letters", "texts",
+                                       "voice",   "hours",        "days"};
     struct tl_records *records;
     struct tl_json *copy;
     struct tl_json *shown;

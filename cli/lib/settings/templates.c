@@ -50,9 +50,15 @@ static const char *file_of(char out[FILE_TEXT], const char *language, const stru
     return out;
 }
 
+/* A demand has the wording for an email too, but the sender only mails it. */
+static unsigned media_of(const struct listed *item)
+{
+    return item->form == TL_FORM_DEMAND ? 1u << TL_BY_LETTER : tl_forms[item->form].media;
+}
+
 static const char *channels_of(const struct listed *item)
 {
-    const unsigned media = tl_forms[item->form].media;
+    const unsigned media = media_of(item);
 
     if (item->group == PARTS)
         return "";
@@ -226,7 +232,7 @@ static enum tl_status samples_add(struct tl_json *previews, const struct trial *
 
     for (size_t i = 0; i < sizeof media / sizeof media[0] && status == TL_OK; i++) {
         sample.medium = media[i];
-        if ((kind->media >> media[i] & 1u) != 0)
+        if ((media_of(t->item) >> media[i] & 1u) != 0)
             status = sample_add(previews, wording, &sample, why);
     }
     return status;

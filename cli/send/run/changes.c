@@ -50,6 +50,17 @@ static struct tl_json *sender_copy(const struct tl_round *round)
     return copy;
 }
 
+static struct tl_json *days_copy(uint8_t weekdays)
+{
+    static const char *const names[] = {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"};
+    char days[TL_ROUTINE_TEXT] = "";
+
+    for (unsigned day = 0; day < 7; day++)
+        if ((weekdays >> day & 1u) != 0)
+            tl_run_append(days, "%s%s", days[0] != '\0' ? ", " : "", names[day]);
+    return tl_json_str(weekdays == 0x1f ? "Monday to Friday" : days);
+}
+
 static struct tl_json *sending_copy(const struct tl_round *round)
 {
     const struct tl_send_settings *settings = round->settings;
@@ -81,6 +92,7 @@ static struct tl_json *sending_copy(const struct tl_round *round)
     (void)snprintf(hours, sizeof hours, "%02u:%02u-%02u:%02u", rules->from_min / 60u,
                    rules->from_min % 60u, rules->to_min / 60u, rules->to_min % 60u);
     text_set(copy, "hours", hours);
+    tl_json_set(copy, "days", days_copy(rules->weekdays));
     return copy;
 }
 
@@ -164,10 +176,10 @@ static void count_say(struct changing *c, const struct tl_json *counts)
 
         if (count > 0)
             tl_run_append(c->outcome, "%s%" PRId64 " %s%s",
-                          said++ > 0 ? ", " : "Due to go out today: ", count, tl_sent_kinds[i].noun,
+                          said++ > 0 ? ", " : "Due today: ", count, tl_sent_kinds[i].noun,
                           tl_run_plural(count));
     }
-    tl_run_append(c->outcome, said > 0 ? "." : "No message is due to go out today.");
+    tl_run_append(c->outcome, said > 0 ? "." : "No message is due today.");
     if (waiting > 0)
         tl_run_append(c->outcome, " %" PRId64 " due step%s would wait, or stay with your staff.",
                       waiting, tl_run_plural(waiting));

@@ -62,7 +62,7 @@ TL_MUST_USE enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_sett
  *   runs, known       the routine is running; it has ever read the settings
  *   problem           why it cannot use the settings, if so
  *   has_password, letters, texts, voice    flags
- *   hours             in which messages go out, as 09:00-19:00 */
+ *   hours, days       when messages go out: 09:00-19:00, and the days in words */
 TL_MUST_USE enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out,
                                             struct tl_why *why);
 
@@ -99,8 +99,9 @@ TL_MUST_USE enum tl_status tl_schedule_show(struct tl_workspace *ws, const char 
  *
  * The effect has a row for each step, counted by due dates alone over the open debts that the
  * member owns and holds: {what, was, now, earlier, later, added, dropped, at_once, count_was,
- * count_now}. The counts are of debts that reach the step's day within `weeks`.  `at_once` are past
- * the new day and not the old one, and are part of count_now.  It reads every open debt. */
+ * count_now}.  The counts are of debts that reach the step's day within `weeks`.  `at_once` are
+ * past the new day without that step or a later one, and are part of count_now.  It reads every
+ * open debt. */
 TL_MUST_USE enum tl_status tl_schedule_preview(struct tl_workspace *ws,
                                                const struct tl_json *values, struct tl_json **out,
                                                struct tl_why *why);

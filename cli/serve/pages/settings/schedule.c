@@ -64,7 +64,8 @@ static struct tl_json *effect_words(const struct tl_json *effect)
             tl_json_set(row, "later", tl_say_count(number_of(from, "later"), "day", "days"));
         tl_json_set(row, "count_was", tl_say_number(number_of(from, "count_was")));
         tl_json_set(row, "count_now", tl_say_number(number_of(from, "count_now")));
-        tl_json_set(row, "at_once", tl_say_number(number_of(from, "at_once")));
+        if (number_of(from, "at_once") > 0)
+            tl_json_set(row, "at_once", tl_say_number(number_of(from, "at_once")));
         tl_json_add(rows, row);
     }
     return rows;

@@ -24,11 +24,12 @@ static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked
                                                 : tl_settings_word(asked, *key));
     if (tl_settings_word(form, "test_address")[0] == '\0' && tl_email_is_address(page->me.login))
         tl_json_set_str(form, "test_address", page->me.login);
-    tl_json_set(form,
-                strcmp(mode, "live") == 0   ? "live"
-                : strcmp(mode, "test") == 0 ? "test"
-                                            : "list",
-                tl_json_bool(true));
+    /* A mode that nobody has read yet is not shown as `off`. */
+    if (strcmp(mode, "live") == 0 || strcmp(mode, "test") == 0)
+        tl_json_set(form, mode, tl_json_bool(true));
+    else
+        tl_json_set(form, "list",
+                    tl_json_keep(tl_json_get(tl_json_get(page->data, "routine"), "known")));
     return form;
 }
 

@@ -1,0 +1,119 @@
+/* Edits of a settings file, and a policy as the values of the schedule's form. */
+#include "fields/edit.h"
+#include "settings/schedule_form.h"
+
+#include "base/mem.h"
+#include "gen.h"
+#include "policy/yaml/schedule.h"
+#include "settings/changes.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define COUNT(array) (sizeof(array) / sizeof(array)[0])
+
+static void edits_keep_the_rest(void **state)
+{
+    static const char *const cases[][3] = {
+        {"s:\n  k: old # ours\n  z: 1\n", "new", "s:\n  k: \"new\" # ours\n  z: 1\n"},
+        {"s:\n  k: 'it''s # not' # ours\n", "a\n\"b", "s:\n  k: \"a\\u000a\\\"b\" # ours\n"},
+        {"s:\n    k: |\n      one\n\n      # two\n# next\nt: 1\n", "v",
+         "s:\n    k: \"v\"\n# next\nt: 1\n"},
+        {"s:\n  k: one\n    two\n  z: 1\n", NULL, "s:\n  z: 1\n"},
+        {"s:\n    z: 1\n# next\nt: 1", "v", "s:\n    z: 1\n    k: \"v\"\n# next\nt: 1"},
+        {"t: 1\n#s:\n#  j: x\n#  k: x\n", "v", "t: 1\ns:\n#  j: x\n  k: \"v\"\n"},
+        {"t: 1", "v", "t: 1\ns:\n  k: \"v\"\n"},
+        {"s: {z: 1, y: \"a, b\",\n  k: x}\nt: 1\n", "v",
+         "s:\n  z: 1\n  y: \"a, b\"\n  k: \"v\"\nt: 1\n"},
+        {"s:\n  k: x\nt:\n- 1\n", NULL, "t:\n- 1\n"},
+        {"{s: {k: x}, t: 1}\n", "v", NULL},
+        {"s: 1\n", "v", NULL},
+        {"t: 1\n", "\xff", NULL}};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        char *text = tl_mem_copy(cases[i][0], strlen(cases[i][0]));
+        struct tl_why why = {0};
+        const enum tl_status status =
+            tl_fields_edit(&text, &(struct tl_fields_edit){"s", "k", cases[i][1], false}, &why);
+
+        assert_string_equal(text, cases[i][cases[i][2] != NULL ? 2 : 0]);
+        assert_int_equal(status, cases[i][2] != NULL ? TL_OK : TL_ERR_ENCODING);
+        tl_mem_free(text);
+    }
+}
+
+static void number_put(struct tl_json *values, const char *key, uint64_t number, const char *end)
+{
+    char text[32] = "";
+
+    if (number != 0)
+        (void)snprintf(text, sizeof text, "%u%s", (unsigned)number, end);
+    tl_json_set_str(values, key, text);
+}
+
+static void values_draw(struct tl_json *values, struct gen *gen)
+{
+    static const char *const reminders[] = {"", "4", "2, 9, 16", "1, 2, 3, 4, 5, 6, 7, 8"};
+    const bool handoff = gen_below(gen, 2) == 0;
+
+    tl_json_set_str(values, "reminders", reminders[gen_below(gen, COUNT(reminders))]);
+    number_put(values, "remind_before_due", gen_below(gen, 4), "");
+    number_put(values, "call", gen_below(gen, 4) * 7u, "");
+    number_put(values, "demand", 22u + gen_below(gen, 30), "");
+    number_put(values, "demand_deadline", 1u + gen_below(gen, 30), "");
+    number_put(values, "minimum_balance", 4u + gen_below(gen, 3), ".00");
+    number_put(values, "handoff", handoff ? 90 : 0, "");
+    number_put(values, "handoff_minimum", handoff ? 4u + gen_below(gen, 3) : 0, ".00");
+    if (handoff)
+        number_put(values, "commission", 20u + gen_below(gen, 3), ".50");
+    number_put(values, "charge_off", 100u + gen_below(gen, 81), "");
+}
+
+/* Whatever the form saves, it shows again as it was typed, and agreed terms are never lost. */
+static void saved_schedules_come_back(void **state)
+{
+    const unsigned char *const shipped[] = {tl_schedule_base_commercial, tl_schedule_base_consumer};
+    struct tl_policy *policy = tl_mem_new(2, sizeof *policy);
+    struct gen gen = gen_seed(64);
+
+    (void)state;
+    for (size_t i = 0; i < 24; i++) {
+        struct tl_json *values;
+        struct tl_json *again;
+
+        if (i % 12u == 0)
+            assert_int_equal(tl_policy_yaml_parse(policy, "shipped",
+                                                  tl_bytes_str((const char *)shipped[i / 12u]),
+                                                  NULL),
+                             TL_OK);
+        values = tl_schedule_values(&policy[0]);
+        assert_non_null(values);
+        values_draw(values, &gen);
+        assert_int_equal(tl_schedule_build(&policy[1], &policy[0], values, NULL), TL_OK);
+        assert_int_equal(policy[1].version, policy[0].version + 1u);
+        assert_memory_equal(policy[1].commission, policy[0].commission,
+                            policy[0].commission_count * sizeof policy->commission[0]);
+        again = tl_schedule_values(&policy[1]);
+        for (const char *const *key = tl_setting_keys(TL_SETTING_SCHEDULE); *key != NULL; key++)
+            if (strcmp(*key, "version") != 0)
+                assert_string_equal(tl_setting_text(again, *key), tl_setting_text(values, *key));
+        policy[0] = policy[1];
+        tl_json_free(again);
+        tl_json_free(values);
+    }
+    policy->law_count--;
+    assert_null(tl_schedule_values(policy));
+    tl_mem_free(policy);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(edits_keep_the_rest),
+                                       cmocka_unit_test(saved_schedules_come_back)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
