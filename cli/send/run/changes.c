@@ -240,8 +240,11 @@ static enum tl_status cases_move(struct changing *c, const char *policy, struct 
         status = tl_result_may_pass(result) ? TL_ERR_UNREACHABLE : status;
     }
     tl_result_free(result);
-    tl_run_append(c->outcome, "New debts and %" PRId64 " open debt%s now follow it.", m.moved,
-                  tl_run_plural(m.moved));
+    if (m.moved == 0)
+        tl_run_append(c->outcome, "New debts now follow it.");
+    else
+        tl_run_append(c->outcome, "New debts and %" PRId64 " open debt%s now follow it.", m.moved,
+                      tl_run_plural(m.moved));
     if (m.denied > 0)
         tl_run_append(c->outcome, " The old schedule stays for %" PRId64 ": %s.", m.denied,
                       m.reason);
