@@ -1,4 +1,4 @@
-/* Compiles the tables.  Recursion is as deep as a table's parentheses, which are ours. */
+/* Compiles the tables. */
 #include "grammar.h"
 
 #include "base/ascii.h"
@@ -133,6 +133,7 @@ static struct tl_bytes take_name(struct reader *r)
 
 static void read_choice(struct reader *r, uint32_t choice);
 
+/* NOLINTBEGIN(misc-no-recursion): as deep as the parentheses of our own tables */
 static uint32_t read_atom(struct reader *r)
 {
     const struct tl_bytes name = take_name(r);
@@ -206,6 +207,7 @@ static void read_choice(struct reader *r, uint32_t choice)
         choice_add(r->grammar, choice, sequence_end(r, &items));
     } while (accept(r, "|"));
 }
+/* NOLINTEND(misc-no-recursion) */
 
 /* ---- lines ---- */
 

@@ -1,4 +1,4 @@
-/* Recursion is as deep as the tables' classes are nested; a text cannot deepen it. */
+/* Matches patterns against a window of words. */
 #include "match.h"
 
 #include "base/mem.h"
@@ -51,6 +51,7 @@ void tl_window_load(struct tl_window *window, const struct tl_lexemes *lexemes, 
     }
 }
 
+/* NOLINTBEGIN(misc-no-recursion): as deep as the tables nest; a text cannot deepen it */
 static uint64_t match_gap(const struct tl_window *window, uint32_t words, uint64_t from)
 {
     struct tl_window inside = *window;
@@ -124,6 +125,7 @@ uint64_t tl_window_match(const struct tl_window *window, uint32_t pattern, uint6
     }
     return 0;
 }
+/* NOLINTEND(misc-no-recursion) */
 
 uint64_t tl_window_matched(const struct tl_window *window, uint32_t pattern)
 {
