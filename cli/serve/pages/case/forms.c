@@ -64,7 +64,9 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
     if (((form->can | TL_CAN_PERSONAL) & ~c->page->can) != 0)
         return false;
     if (whole && tl_row_number(c->standing, "cases") > 1)
-        return takes_scope(form) && (form->is & ~(unsigned)TL_IS_OPEN) == 0;
+        return (takes_scope(form) || form->operation == &tl_op_note ||
+                form->operation == &tl_op_call) &&
+               (form->is & ~(unsigned)TL_IS_OPEN) == 0;
     return obstacle_of(form, c->standing) == NULL;
 }
 

@@ -60,6 +60,8 @@ static struct tl_json *channels_of(const struct tl_json *s)
 
         tl_json_set(item, "title", tl_say_label(channel));
         tl_json_set_str(item, "icon", strcmp(channel, "call") == 0 ? "phone" : channel);
+        if (strcmp(channel, "call") == 0 && tl_row_is(tl_json_at(channels, i), "allowed"))
+            tl_json_set_str(item, "number", tl_row_text(tl_json_get(s, "person"), "phone"));
         tl_row_copy(item, tl_json_at(channels, i), "allowed");
         tl_row_copy(item, tl_json_at(channels, i), "reasons");
         tl_json_add(items, item);
