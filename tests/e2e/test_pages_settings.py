@@ -51,7 +51,8 @@ def first_settings(acme, admin, smtp, imap):
     password.write_text(LOGIN[1])
     acme.node.run("run", "setup", "--sender", NAME, "--sender-address", ADDRESS, "--pay", "By check.\nThanks", "--from", LOGIN[0],
                   "--smtp", smtp.url, "--smtp-user", LOGIN[0], "--smtp-password-file", str(password), "--mailbox", imap.url)
-    by_command = file.read_text()
+    # A file that begins without a mail server has letters switched on.
+    by_command = file.read_text().replace("#letters:\n#  folder", "letters:\n  folder")
     file.unlink()
     (file.parent / "smtp.password").unlink()
     shutil.rmtree(file.parent / "in")
