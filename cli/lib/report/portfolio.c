@@ -87,9 +87,11 @@ enum tl_status tl_figure_begin(struct tl_figure_run *run, const struct tl_report
     enum tl_status status;
 
     *run = (struct tl_figure_run){.figure = tl_figure_by(request->by)};
-    if (run->figure->days == TL_FIGURE_NOW && (request->has_since || request->has_until))
-        return tl_why_field(job->why, TL_ERR_USAGE, request->has_since ? "since" : "until",
-                            "the portfolio by age takes no dates; the aging report does");
+    if (run->figure->days == TL_FIGURE_NOW && (request->has_since || request->has_until)) {
+        (void)tl_why_field(job->why, TL_ERR_USAGE, request->has_since ? "since" : "until",
+                           "the portfolio by age takes no dates; the aging report does");
+        return TL_ERR_USAGE;
+    }
     status = tl_report_receivables(job, &run->book);
     if (status == TL_OK)
         status = settle_days(run, job);
