@@ -96,7 +96,7 @@ def overview(m, clerk, viewer):
     today.has("Safety concern").lacks("kill myself")
     today.follow("Open this message").has("kill myself", "988")
     today.has(f"{SCRIPT} INV-{WRITES}")
-    today.follow("No address on file").has(f"INV-{NOWHERE}", "1 debt")
+    today.follow("No mailing address on file").has(f"INV-{NOWHERE}", "1 debt")
 
     listed = [row for row in m.ask("work") if row["kind"] != "reply"]
     work = clerk.get("/work")
@@ -185,7 +185,7 @@ def messages(m, clerk):
     batch = batch.submit("Mark as mailed", 422).has("outdated").submit("Check for outdated")
     same([row[0] for row in batch.rows("Take these out")], [f"Zebulon Works {OUTDATED} INV-{OUTDATED}"], "letters to take out")
     batch.submit("Mark as mailed").has("1 letter is marked as mailed")
-    clerk.get("/").has("No address on file", "Messages about 1 debt are planned")
+    clerk.get("/").has("No mailing address on file", "Messages about 1 debt are planned")
     clerk.get(batch.path + "/pdf", 404)
     clerk.get("/work").lacks(f"INV-{LETTER} ")
 

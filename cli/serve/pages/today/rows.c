@@ -41,7 +41,8 @@ struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many)
 
 struct tl_json *tl_desk_cause(const char *text)
 {
-    static const char *const words[][2] = {{"in the vault", "on file"},
+    static const char *const words[][2] = {{"no address ", "no mailing address "},
+                                           {"in the vault", "on file"},
                                            {"the vault: ", ""},
                                            {"the ledger: ", ""},
                                            {"the rule's row", "the state rule table"}};
