@@ -128,10 +128,10 @@ enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_p
                        part->of != NULL ? part->of : "");
     struct tl_json *rows = tl_json_array();
     struct tl_casebook *book;
-    enum tl_status status =
-        cause != NULL ? tl_workspace_book(ws, &book, why)
-                      : tl_why_set(why, TL_ERR_NOT_FOUND, "nothing is blocked for this cause now");
+    enum tl_status status = tl_workspace_book(ws, &book, why);
 
+    if (status == TL_OK && cause == NULL)
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "nothing is blocked for this cause now");
     for (uint64_t at = part->from;
          at < part->from + part->count && at < tl_items_count(cause) && status == TL_OK; at++) {
         const struct tl_item item = tl_items_at(cause, at);

@@ -31,11 +31,10 @@ static enum tl_status open_claims(struct tl_workspace *ws, const char *collector
                                   struct tl_records **records, struct tl_why *why)
 {
     struct tl_given given;
-    const enum tl_status status =
-        collector != NULL && collector[0] != '\0'
-            ? tl_messages_open(ws, &given, records, why)
-            : tl_why_field(why, TL_ERR_USAGE, "collector", "a collector is needed");
+    const enum tl_status status = tl_messages_open(ws, &given, records, why);
 
+    if (status == TL_OK && (collector == NULL || collector[0] == '\0'))
+        return tl_why_field(why, TL_ERR_USAGE, "collector", "a collector is needed");
     return status == TL_OK ? tl_call_claims_need(*records, why) : status;
 }
 

@@ -172,8 +172,10 @@ static struct tl_json *outcome_of(const struct tl_json *result)
 static void drop_path(struct tl_why *why, const char *path)
 {
     for (char *at = strstr(why->text, path); at != NULL; at = strstr(why->text, path)) {
-        (void)memcpy(at, "file", 4);
-        (void)memmove(at + 4, at + strlen(path), strlen(at + strlen(path)) + 1u);
+        char rest[TL_WHY_MAX];
+
+        (void)snprintf(rest, sizeof rest, "file%s", at + strlen(path));
+        (void)memcpy(at, rest, strlen(rest) + 1u);
     }
 }
 
