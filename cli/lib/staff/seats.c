@@ -115,7 +115,7 @@ enum tl_status tl_seat_take(const struct tl_roster *roster, struct tl_staff_acco
 
 enum tl_status tl_staff_free_seats(struct tl_workspace *ws, uint32_t *count, struct tl_why *why)
 {
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     struct tl_list keys;
     bool current;

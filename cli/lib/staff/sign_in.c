@@ -141,7 +141,7 @@ enum tl_status tl_staff_sign_in(struct tl_workspace *ws, const struct tl_staff_c
                                 char session[TL_SESSION_TEXT], struct tl_why *why)
 {
     char login[TL_STAFF_LOGIN_TEXT];
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
@@ -187,7 +187,7 @@ static enum tl_status by_link(const struct tl_roster *roster, const char *secret
 enum tl_status tl_staff_link_find(struct tl_workspace *ws, const char *secret,
                                   struct tl_staff_member *out, struct tl_why *why)
 {
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 
@@ -217,7 +217,7 @@ enum tl_status tl_staff_welcome(struct tl_workspace *ws, const char *secret,
                                 char session[TL_SESSION_TEXT], struct tl_why *why)
 {
     char hash[TL_PASSWORD_HASH_TEXT];
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = tl_staff_link_find(ws, secret, &account.is, why);
 
@@ -265,7 +265,7 @@ enum tl_status tl_staff_change(struct tl_workspace *ws, const struct tl_staff_ch
                                struct tl_why *why)
 {
     char hash[TL_PASSWORD_HASH_TEXT] = "";
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = tl_roster_open(&roster, ws, why);
 

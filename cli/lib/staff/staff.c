@@ -280,7 +280,7 @@ enum tl_status tl_staff_link(struct tl_workspace *ws, const char *who, const cha
                              struct tl_sink *sink, struct tl_why *why)
 {
     char base[TL_STAFF_URL_TEXT];
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = base_of(ws, url, base, why);
 
@@ -325,7 +325,7 @@ static enum tl_status answer(const struct tl_roster *roster, struct tl_staff_acc
 enum tl_status tl_staff_set_role(struct tl_workspace *ws, const char *who, enum tl_staff_role role,
                                  struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = find(&roster, ws, who, &account, why);
 
@@ -343,7 +343,7 @@ enum tl_status tl_staff_set_role(struct tl_workspace *ws, const char *who, enum 
 enum tl_status tl_staff_remove(struct tl_workspace *ws, const char *who, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct tl_staff_account account;
+    struct tl_staff_account account = {.is.id = 0};
     struct tl_roster roster;
     enum tl_status status = find(&roster, ws, who, &account, why);
 
