@@ -167,11 +167,27 @@ static enum tl_status need_address(const struct tl_checking *c, const char *key,
                         "enter one email address without a name, such as billing@example.com");
 }
 
-static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why)
+static enum tl_status mailbox_login_check(const struct tl_checking *c, struct tl_why *why)
 {
     const struct tl_json *typed = c->typed;
     const bool own_login = !is_empty(typed, "mailbox_user");
     const char *mailbox_password = own_login ? "mailbox_password" : "password";
+
+    if (is_empty(typed, "mailbox") && (own_login || !is_empty(typed, "mailbox_password")))
+        return tl_why_field(why, TL_ERR_USAGE, "mailbox", "the mailbox's login needs its server");
+    if (is_empty(typed, "mailbox") || (!changes(c, "mailbox") && !changes(c, "mailbox_user")))
+        return TL_OK;
+    if (!own_login && is_empty(typed, "user"))
+        return tl_why_field(why, TL_ERR_USAGE, "user", "the mailbox needs a user name");
+    if (is_empty(typed, mailbox_password) && is_empty(typed, "mailbox_password"))
+        return tl_why_field(why, TL_ERR_USAGE, mailbox_password,
+                            "enter the password: a saved one is never used for another mailbox");
+    return TL_OK;
+}
+
+static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why)
+{
+    const struct tl_json *typed = c->typed;
 
     if (need_address(c, "from", why) != TL_OK)
         return TL_ERR_USAGE;
@@ -190,16 +206,7 @@ static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why
         return tl_why_field(why, TL_ERR_USAGE, "password",
                             "enter the password: a saved one is never used for another server or "
                             "user name");
-    if (is_empty(typed, "mailbox") && (own_login || !is_empty(typed, "mailbox_password")))
-        return tl_why_field(why, TL_ERR_USAGE, "mailbox", "the mailbox's login needs its server");
-    if (is_empty(typed, "mailbox") || (!changes(c, "mailbox") && !changes(c, "mailbox_user")))
-        return TL_OK;
-    if (!own_login && is_empty(typed, "user"))
-        return tl_why_field(why, TL_ERR_USAGE, "user", "the mailbox needs a user name");
-    if (is_empty(typed, mailbox_password) && is_empty(typed, "mailbox_password"))
-        return tl_why_field(why, TL_ERR_USAGE, mailbox_password,
-                            "enter the password: a saved one is never used for another mailbox");
-    return TL_OK;
+    return mailbox_login_check(c, why);
 }
 
 static enum tl_status sender_need(const struct tl_json *asked, struct tl_why *why)
