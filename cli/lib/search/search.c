@@ -15,7 +15,6 @@
 
 #include "tl/file.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #define STEP_PEOPLE    64u    /* that a search adds to the index itself */
@@ -115,8 +114,8 @@ static void find_numbers(struct search *s, const char *text)
     struct tl_cell cells[3];
 
     for (size_t i = 0; text[i] != '\0'; i++) {
-        form[0][i] = (char)tolower((unsigned char)text[i]);
-        form[1][i] = (char)toupper((unsigned char)text[i]);
+        form[0][i] = (char)(text[i] >= 'A' && text[i] <= 'Z' ? text[i] - 'A' + 'a' : text[i]);
+        form[1][i] = (char)(text[i] >= 'a' && text[i] <= 'z' ? text[i] - 'a' + 'A' : text[i]);
     }
     cells[0] = tl_cell_text(form[0]);
     cells[1] = tl_cell_text(form[1]);
