@@ -53,6 +53,9 @@ list(REMOVE_ITEM found half_year quarter)
 set(with_tools api_nginx api_schema)
 list(REMOVE_ITEM found ${with_tools})
 tl_e2e(COST 60 LABELS long tools TESTS ${with_tools})
+# This needs Chromium, which `make browser` installs.
+list(REMOVE_ITEM found browser)
+tl_e2e(COST 60 LABELS long browser TESTS browser)
 # These use such tools where they are installed.
 list(REMOVE_ITEM found webhooks metrics)
 tl_e2e(COST 30 LABELS tools TESTS webhooks metrics)
