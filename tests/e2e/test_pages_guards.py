@@ -21,7 +21,7 @@ STAFF = "clerk collector compliance manager admin"
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail)", "admin"),
-    (r"/settings|/approvals|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
+    (r"/settings|/setup|/approvals|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|.*/(credit|reversal)$", "clerk manager admin"),
     (r"/sending/resume|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|hold|complaint|report|note|document)$", STAFF),
@@ -41,9 +41,9 @@ def place(ledger):
     for agency, number in placed:
         wait_until(lambda a=agency, n=number: ledger.run(a, "vault", "get", n, "--purpose", "test", code=None).returncode == 0,
                    60, "the consumer's data")
-    ledger.enter("agency-a", "case", "note", NUMBER, MARKUP + "Quux")
+    ledger.enter("agency-a", "note", NUMBER, MARKUP + "Quux")
     ledger.enter("agency-b", "pay", "RIVAL-1", "77.77", "--ref", "RIVAL")
-    ledger.enter("agency-b", "case", "note", "RIVAL-1", "quillfeather")
+    ledger.enter("agency-b", "note", "RIVAL-1", "quillfeather")
     ledger.level("agency-b", "creditor")
     ledger.morning(ledger.today)
     return {row["number"]: row["case"] for row in ledger.ask("creditor", "query")}
