@@ -2,7 +2,9 @@
 import csv
 import datetime
 import io
+import pathlib
 import random
+import re
 import shutil
 
 from creditor import Creditor
@@ -12,6 +14,7 @@ from member import Member, free_port, wait_for
 PLACES = ("Harbor", "Meadow", "Quarry", "Summit", "Valley", "Canal")
 TRADES = ("Freight", "Nursery", "Plumbing", "Signs")
 OLD = "OLD-"
+POLICY = pathlib.Path(__file__).resolve().parents[3] / "docs/examples/policies/us-commercial.yaml"
 
 
 def old_debts(day: datetime.date) -> str:
@@ -66,10 +69,19 @@ class Agency(Member):
             self.tally("pay", call["number"], decimal(cents), "--ref", f"check-{self.rng.randrange(1000, 9999)}")
 
 
+def publish_policy(creditor: Creditor) -> None:
+    """For a member alone, `tally init` left the agencies out of it."""
+    text = re.sub(r"(?m)^version: (\d+)", lambda found: f"version: {int(found[1]) + 1}", POLICY.read_text(encoding="utf-8"))
+    path = creditor.dir / "policies" / POLICY.name
+    path.write_text(text, encoding="utf-8")
+    creditor.tally("policy", "publish", str(path))
+
+
 def add_agencies(creditor: Creditor) -> list[Agency]:
     agencies = [Agency(creditor, "agency-a", "North Recovery", 0.2), Agency(creditor, "agency-b", "River Collections", 0.45)]
     for place, agency in enumerate(agencies):
         agency.join(agencies[:place])
+    publish_policy(creditor)
     path = creditor.home / "old-invoices.csv"
     path.write_text(old_debts(creditor.now.date()), encoding="utf-8")
     creditor.tally("reconcile", str(path), "--source", "old", "--yes")

@@ -110,6 +110,7 @@ def show_end(post: Post, debts: list[Debt], build: pathlib.Path) -> None:
 
 def serve(creditor: Creditor, agency: Agency) -> None:
     """From here on the demo's clock runs as any clock does."""
+    os.utime(creditor.dir / "backup-made", (creditor.now.timestamp(),) * 2)  # files get the machine's time
     creditor.start("routine", "", "cli/tally", "run")
     print("\n== The staff's pages\n")
     say(f"The demo keeps running, on {creditor.now:%A, %B} {creditor.now.day}. Open a sign-in link and choose a password.")
@@ -131,6 +132,8 @@ def play(creditor: Creditor, town: Town, weeks: int, with_pages: bool) -> None:
     show_end(post, debts, creditor.build)
     if with_pages:
         run_day(creditor, town, post, START + 7 * weeks * DAY)
+        for agency in agencies:
+            agency.work(START + 7 * weeks * DAY)
         serve(creditor, agencies[0])
 
 
@@ -145,7 +148,8 @@ def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int, with_p
         "days pass only for the demo's own processes.")
     if with_pages:
         say("Two agencies share the ledger. They get 24 old debts as these reach 60 days past due.")
-    town = Town(make_customers(count, START, 7 * weeks), mailbox.Maildir(home / "maildir/replies"))
+    days = 7 * weeks + (18 if with_pages else 0)  # so that reminders are still going out
+    town = Town(make_customers(count, START, days), mailbox.Maildir(home / "maildir/replies"))
     try:
         play(Creditor(build, home), town, weeks, with_pages)
     except BaseException:
