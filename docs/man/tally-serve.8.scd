@@ -2,7 +2,7 @@ tally-serve(8)
 
 # NAME
 
-tally-serve - serve a Tallystick member's HTTP API
+tally-serve - serve a Tallystick member's HTTP API and the staff's pages
 
 # SYNOPSIS
 
