@@ -161,6 +161,7 @@ struct tl_json *tl_visit_layout(struct tl_page *page, const char *title)
 {
     struct tl_visit *visit = page->visit;
     struct tl_json *layout = tl_json_object();
+    const struct tl_json *first_try = tl_json_at(tl_json_get(visit->form, "once"), 0);
     uint8_t once[ONCE_BYTES];
 
     tl_random(once, sizeof once);
@@ -169,9 +170,8 @@ struct tl_json *tl_visit_layout(struct tl_page *page, const char *title)
     tl_json_set_str(layout, "style", tl_page_style(visit->web->templates)->link);
     /* After an outage the form must repeat its first try, which may still become final. */
     tl_json_set(layout, "once",
-                visit->code == 503 && tl_json_get(visit->form, "once") != NULL
-                    ? tl_json_str(tl_page_exact(page, "once"))
-                    : tl_json_hex(tl_bytes(once, sizeof once)));
+                visit->code == 503 && first_try != NULL ? tl_json_keep(first_try)
+                                                        : tl_json_hex(tl_bytes(once, sizeof once)));
     tl_json_set(layout, "typed", typed_of(visit));
     tl_json_set(layout, "can", abilities_of(page->can));
     if (visit->signed_in)
