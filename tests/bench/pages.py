@@ -86,7 +86,7 @@ class Ledger(Creditor):
 
 def pages_of(admin):
     """The first visits wait for the reporting database, the search index and the kept figures."""
-    wait_until(lambda: admin.get("/node", None).status == 200, 3600, "the server")
+    wait_until(lambda: admin.get("/cases", None).status == 200, 3600, "the server")
     wait_until(lambda: "incomplete" not in admin.get("/search?q=zzzz").text, 3600, "the search index")
     case = admin.get("/search?q=INV-301").path
     found = {"a case": case, "a customer": case.replace("/cases/", "/customers/")}

@@ -15,7 +15,7 @@ from browsing import NARROW, WIDE, Chromium
 from consortium import COMMAND_SECONDS, expect, wait_until
 from test_demo_loop import SCRIPT
 
-TODAY = datetime.date(2026, 3, 23)  # after three weeks of the demo
+TODAY = datetime.date(2026, 4, 6)  # after five weeks of the demo
 
 
 @contextlib.contextmanager
@@ -24,7 +24,7 @@ def demo(build):
     with tempfile.TemporaryDirectory(prefix="tally-") as home:
         command = [sys.executable, "-B", SCRIPT, "--build", build, "--dir", home]
         try:
-            done = subprocess.run([*command, "--serve", "--customers", "9", "--weeks", "3"], stdin=subprocess.DEVNULL,
+            done = subprocess.run([*command, "--serve", "--customers", "9", "--weeks", "5"], stdin=subprocess.DEVNULL,
                                   capture_output=True, text=True, timeout=3 * COMMAND_SECONDS, check=False)
             expect(done.returncode == 0, f"the demo failed: {done.stderr}")
             yield re.findall(r"http://\S+/welcome/\w+", done.stdout)
@@ -135,6 +135,8 @@ def clerk(person, n):
     person.type("Invoice or customer 1", number).press("Post the receipt").search(number).sees(customer, f"$1,0{49 - n}.93")
     person.open("Record a payment").type("Amount", "lots").press("Save payment").sees("lots")
     person.type("Amount", f"{49 - n}.93").press("Save payment").sees("The payment is recorded", "$1,000.00", f"By Clerk {n}")
+    statement = person.tab.request.get(person.tab.get_by_role("link", name="Statement").get_attribute("href")).text()
+    expect("Acme Supply" in statement and "1,000.00" in statement, f"the statement: {statement[-1500:]}")
 
 
 def collector(person, n):

@@ -18,7 +18,7 @@ POLICY = pathlib.Path(__file__).resolve().parents[3] / "docs/examples/policies/u
 
 
 def old_debts(day: datetime.date) -> str:
-    """They reach 60 days past due, one after the other, in the first five weeks."""
+    """The policy places each after its demand and a call have led nowhere, from the fifth week on."""
     rng = random.Random(3)
     rows = []
     for n, name in enumerate(f"{place} {trade}" for trade in TRADES for place in PLACES):
@@ -54,8 +54,12 @@ class Agency(Member):
         self.tally("submit", "PLACEMENT_STANDING", "--date", str(self.creditor.now.date()), "--set", "accepts=true")
 
     def work(self, day: datetime.date) -> None:
-        """Makes the calls on its list."""
+        """Mails the letters on its list, and makes the calls."""
         self.catch_up(self.creditor)
+        letters = self.dir / "letters.csv"
+        letters.write_text(self.tally("work", "--for", "letters", "--csv"), encoding="utf-8")
+        if len(letters.read_text(encoding="utf-8").splitlines()) > 1:
+            self.tally("work", "done", str(letters))
         calls = list(csv.DictReader(io.StringIO(self.tally("work", "--for", "calls", "--csv"))))
         owed = {case["number"]: case["owed_minor"] for case in self.ask("query")} if calls else {}
         paying = [call for call in calls if call["number"].startswith(OLD) and self.rng.random() < self.reach]

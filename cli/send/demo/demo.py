@@ -147,7 +147,7 @@ def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int, with_p
         "invoices every Monday. 'tally run' does the rest, and no person helps. Email goes to a local mailbox, and the "
         "days pass only for the demo's own processes.")
     if with_pages:
-        say("Two agencies share the ledger. They get 24 old debts as these reach 60 days past due.")
+        say("Two agencies share the ledger. The policy places 24 old debts with them.")
     days = 7 * weeks + (18 if with_pages else 0)  # so that reminders are still going out
     town = Town(make_customers(count, START, days), mailbox.Maildir(home / "maildir/replies"))
     try:

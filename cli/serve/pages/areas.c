@@ -1,8 +1,6 @@
 /* Lists the areas and the chores. */
 #include "areas.h"
 
-#include "workspace/inside.h"
-
 #include "tl/portfolio.h"
 
 /* clang-format off: one a line, so that a new one is one line. */
@@ -29,15 +27,6 @@ static const struct tl_page_route *const areas[] = {
     NULL};
 /* clang-format on */
 
-/* After a large import, no page should have to catch up.  A page reports a failure. */
-static bool follow_ledger(struct tl_workspace *ws)
-{
-    struct tl_casebook *book;
-
-    (void)!tl_workspace_book(ws, &book, &(struct tl_why){0});
-    return false;
-}
-
 static bool note_signers(struct tl_workspace *ws)
 {
     bool more;
@@ -45,7 +34,6 @@ static bool note_signers(struct tl_workspace *ws)
     return tl_portfolio_keep_up(ws, &more, &(struct tl_why){0}) == TL_OK && more;
 }
 
-static const struct tl_chore chores[] = {
-    {follow_ledger}, {note_signers}, {tl_index_people}, {NULL}};
+static const struct tl_chore chores[] = {{note_signers}, {tl_index_people}, {NULL}};
 
 const struct tl_web_pages tl_staff_pages = {areas, chores};

@@ -3,10 +3,12 @@
 
 #include "base/mem.h"
 #include "threads/monitor.h"
+#include "workspace/inside.h"
 
 #include "tl/clock.h"
 
 #define PAUSE_MS 5000u
+#define FIRST_MS 45000u /* longer than a node that is down takes to fail */
 #define AWAKE_MS (UINT64_C(4) * 24u * 60u * 60u * 1000u) /* over a long weekend */
 
 struct tl_chores {
@@ -15,13 +17,28 @@ struct tl_chores {
     pthread_t thread;
     struct tl_monitor monitor; /* guards what follows */
     uint64_t awake_until_ms;
+    uint64_t woken_ms; /* for the first time */
+    bool followed;     /* the reporting database has been brought up to date once */
     bool stopped;
 };
 
-static bool run_all(const struct tl_chores *chores)
+/* After a large import, no page should have to catch up.  A page reports a failure. */
+static void follow_ledger(struct tl_chores *chores)
+{
+    struct tl_casebook *book;
+
+    (void)!tl_workspace_book(chores->ws, &book, &(struct tl_why){0});
+    tl_monitor_enter(&chores->monitor);
+    chores->followed = true;
+    tl_monitor_wake(&chores->monitor);
+    tl_monitor_leave(&chores->monitor);
+}
+
+static bool run_all(struct tl_chores *chores)
 {
     bool more = false;
 
+    follow_ledger(chores);
     for (const struct tl_chore *chore = chores->list; chore->run != NULL; chore++)
         more = chore->run(chores->ws) || more;
     return more;
@@ -78,6 +95,20 @@ void tl_chores_wake(struct tl_chores *chores)
 {
     tl_monitor_enter(&chores->monitor);
     chores->awake_until_ms = tl_clock_mono_ms() + AWAKE_MS;
+    if (chores->woken_ms == 0)
+        chores->woken_ms = tl_clock_mono_ms();
     tl_monitor_wake(&chores->monitor);
     tl_monitor_leave(&chores->monitor);
+}
+
+bool tl_chores_await_book(struct tl_chores *chores)
+{
+    bool followed;
+
+    tl_monitor_enter(&chores->monitor);
+    while (!chores->followed && tl_monitor_wait(&chores->monitor, chores->woken_ms + FIRST_MS))
+        continue;
+    followed = chores->followed;
+    tl_monitor_leave(&chores->monitor);
+    return followed;
 }

@@ -17,8 +17,9 @@
 struct tl_page;
 struct tl_uploads;
 enum {
-    TL_PAGE_OPEN = 1,  /* it needs no session, and has no menu */
-    TL_PAGE_UPLOAD = 2 /* its form can have files, up to 64 MiB in all */
+    TL_PAGE_OPEN = 1,   /* it needs no session, and has no menu */
+    TL_PAGE_UPLOAD = 2, /* its form can have files, up to 64 MiB in all */
+    TL_PAGE_NO_BOOK = 4 /* it works while the reporting database is being built */
 };
 struct tl_page_route {
     const char *method; /* GET or POST; NULL ends a list */

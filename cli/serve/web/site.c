@@ -188,6 +188,17 @@ static bool may_come_in(struct tl_page *page)
                           tl_staff_role_words.at[page->me.role]);
 }
 
+static bool has_book(struct tl_page *page)
+{
+    struct tl_chores *chores = page->visit->web->chores;
+
+    tl_chores_wake(chores);
+    return (page->visit->route->flags & TL_PAGE_NO_BOOK) != 0 || tl_chores_await_book(chores) ||
+           tl_page_refuse(page, 503,
+                          "the server is reading the ledger, which takes a few minutes if it is "
+                          "large.  Reload this page then");
+}
+
 /* ---- a request ---- */
 
 static void handle(struct tl_page *page)
@@ -253,8 +264,8 @@ static void answer_request(struct tl_page *page)
     find_route(page);
     if (!may_come_in(page) || (is_post(page) && !tl_visit_read_form(page)))
         return;
-    if (page->visit->signed_in)
-        tl_chores_wake(page->visit->web->chores);
+    if (page->visit->signed_in && !has_book(page))
+        return;
     if (page->visit->signed_in && is_post(page))
         handle_once(page);
     else

@@ -7,14 +7,33 @@
 #include "tl/customers.h"
 #include "tl/proofs.h"
 #include "tl/search.h"
+#include "tl/settings.h"
 
 #include <inttypes.h>
 
 #define INDEX_STEP 1024u
 
+/* NULL: the member has not said who it is. */
+static struct tl_json *sender_of(struct tl_page *page)
+{
+    struct tl_json *settings = NULL;
+    struct tl_json *sender = NULL;
+
+    if (tl_settings_show(page->ws, &settings, &(struct tl_why){0}) == TL_OK) {
+        const char *name = tl_json_chars(tl_json_get(settings, "name"));
+        const char *address = tl_json_chars(tl_json_get(settings, "address"));
+
+        if (name != NULL && name[0] != '\0')
+            sender = tl_say("%s\n%s", name, address != NULL ? address : "");
+    }
+    tl_json_free(settings);
+    return sender;
+}
+
 static void give_statement(struct tl_page *page)
 {
     struct tl_customer_statement_request request = {.reader.purpose = "statement"};
+    struct tl_json *sender;
     struct tl_sink *sink;
     struct tl_open_case c;
     struct tl_why why = {0};
@@ -22,10 +41,13 @@ static void give_statement(struct tl_page *page)
 
     if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
         return;
+    sender = sender_of(page);
     request.customer.text = c.id;
+    request.sender = tl_json_chars(sender);
     sink = tl_sink_statement_page(tl_page_document(page));
     status = tl_customer_statement(page->ws, &request, sink, &why);
     tl_sink_free(sink);
+    tl_json_free(sender);
     if (status == TL_OK)
         tl_page_saw(page, c.id);
     else

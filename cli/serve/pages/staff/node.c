@@ -142,5 +142,5 @@ static void show_node(struct tl_page *page)
     tl_sink_free(sink);
 }
 
-const struct tl_page_route tl_node_routes[] = {{"GET", "/node", show_node, TL_CAN_VIEW, 0},
-                                               {.method = NULL}};
+const struct tl_page_route tl_node_routes[] = {
+    {"GET", "/node", show_node, TL_CAN_VIEW, TL_PAGE_NO_BOOK}, {.method = NULL}};
