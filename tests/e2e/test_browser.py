@@ -50,10 +50,10 @@ class Person:
 
     def looked(self):
         self.tab.wait_for_load_state()
-        kind = (self.width, paging.kind_of(self.tab.url), self.tab.title())
+        kind = (self.width, paging.kind_of(self.tab.url.split("/", 3)[3]), self.tab.title())
         if kind not in self.seen:
             self.seen.add(kind)
-            self.chromium.check(self.tab, f"{len(self.seen):03}" + re.sub(r"\W+", "-", urllib.parse.urlsplit(kind[1]).path).rstrip("-"))
+            self.chromium.check(self.tab, re.sub(r"\W+", "-", f"{len(self.seen):03} {kind[1]}").rstrip("-"))
         return self
 
     def go(self, path):
@@ -123,7 +123,7 @@ def invite(owner, role, name):
 
 
 def clerk(person, n):
-    """Loads a list and a bank file, places a stray receipt, and records a check."""
+    """Loads a list and a bank file, places a stray receipt, records a check, and deals with a reply."""
     number, customer = f"70{n}1", f"Zinnia Works {'AB'[n]}"
     person.menu("Money").attach("List of open invoices", quickbooks.open_invoices(TODAY, {customer: [(number, 8, 125000)]}))
     person.tab.get_by_text("I have several accounting systems").click()
@@ -137,15 +137,15 @@ def clerk(person, n):
     person.type("Amount", f"{49 - n}.93").press("Save payment").sees("The payment is recorded", "$1,000.00", f"By Clerk {n}")
     statement = person.tab.request.get(person.tab.get_by_role("link", name="Statement").get_attribute("href")).text()
     expect("Acme Supply" in statement and "1,000.00" in statement, f"the statement: {statement[-1500:]}")
+    person.menu("Today").open("Replies").open(("We dispute this invoice", "send us your W-9")[n]).press("Mark as done")
 
 
 def collector(person, n):
-    """Takes the next account, gets a promise, and deals with a reply."""
+    """At an agency: takes the next account, and gets a promise."""
     person.menu("Today").press("Next account").sees("May I contact them now?")
     person.type("Add a note", "Ask for the owner after noon.").press("Save note").sees("Ask for the owner after noon.")
     person.open("Record a call").choose("Spoke: promised to pay").type("Amount promised", "100")
     person.type("Promised by", str(TODAY + datetime.timedelta(7))).press("Save call").sees("The call is recorded", "$100.00", f"By Collector {n}")
-    person.menu("Today").open("Replies").open(("We dispute this invoice", "send us your W-9")[n]).press("Mark as done")
     expect("Money" not in person.tab.locator("nav[aria-label=Main]").inner_text(), "a collector's menu has Money")
 
 
@@ -167,7 +167,7 @@ def compliance(person, n):
     person.press("Release hold")
     expect(b"<html" in person.download("Dossier"), "the dossier")
     person.menu("Compliance").sees("INV-1001").press("Mark as answered")
-    person.menu("Compliance").open("Who read whose data").sees(f"Clerk {n}", f"Collector {n}").menu("Node").sees("3 of 3")
+    person.menu("Compliance").open("Who read whose data").sees(f"Clerk {n}", f"Manager {n}").menu("Node").sees("3 of 3")
     person.use("button", "Sign out", within="header").sees("Sign in")
     person.type("Email or login", f"compliance.{n}").type("Password", "wrong").press("Sign in")
     person.type("Password", paging.PASSWORD).press("Sign in").sees("Today")
@@ -178,7 +178,7 @@ def other_pages(person):
     address = urllib.parse.urlsplit(person.tab.url)
     visitor = paging.Visitor(types.SimpleNamespace(port=address.port))
     visitor.cookie = "; ".join(f"{cookie['name']}={cookie['value']}" for cookie in person.tab.context.cookies())
-    shown = {urllib.parse.urlsplit(url).path for width, url, _ in person.seen if width == person.width}
+    shown = {"/" + kind.split("?")[0] for width, kind, _ in person.seen if width == person.width}
     for page in paging.crawl(visitor, each=1):
         kind = paging.kind_of(page.path).split("?")[0]
         expect(page.status < 500, f"{page.path} gets {page.status}: {page.text}")
@@ -191,12 +191,13 @@ def browser(build, _):
     with Chromium() as chromium, demo(build) as (first_link, agency_link):
         seen = set()
         owner = Person(chromium, seen, first_link, WIDE, "Dana Owner")
+        agent = Person(chromium, seen, agency_link, WIDE, "Ash Agent")
         wait_until(lambda: "incomplete" not in owner.search("bakery").text, COMMAND_SECONDS, "the search index")
         for n, width in enumerate((WIDE, NARROW)):
             for day in (clerk, collector, manager, compliance):
                 role = day.__name__.title()
-                day(Person(chromium, seen, invite(owner, role, f"{role} {n}"), width, None), n)
+                day(Person(chromium, seen, invite(agent if day is collector else owner, role, f"{role} {n}"), width, None), n)
         other_pages(owner)
         other_pages(Person(chromium, seen, invite(owner, "Admin", "Second Admin"), NARROW, None))
-        Person(chromium, set(), agency_link, WIDE, "Ash Agent").menu("Cases").sees("OLD-").menu("Portfolio").sees("By creditor")
+        agent.menu("Cases").sees("OLD-").menu("Portfolio").sees("By creditor")
         print(f"axe checked {chromium.checked} pages")

@@ -132,8 +132,7 @@ def play(creditor: Creditor, town: Town, weeks: int, with_pages: bool) -> None:
     show_end(post, debts, creditor.build)
     if with_pages:
         run_day(creditor, town, post, START + 7 * weeks * DAY)
-        for agency in agencies:
-            agency.work(START + 7 * weeks * DAY)
+        agencies[1].work(START + 7 * weeks * DAY)  # the other's calls are left for the visitor
         serve(creditor, agencies[0])
 
 
