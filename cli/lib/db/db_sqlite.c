@@ -300,4 +300,6 @@ void tl_db_open_sqlite(struct tl_db **out, const char *path)
     /* A power cut may take the last transactions, whole: who wrote them has lost his place in the
      * same ones, so nobody waits for the disk. */
     tl_db_script(&lite->db, "PRAGMA synchronous = NORMAL");
+    /* A server never closes the database, so the log would stay as large as it ever was. */
+    tl_db_script(&lite->db, "PRAGMA journal_size_limit = 134217728");
 }
