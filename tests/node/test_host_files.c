@@ -260,7 +260,7 @@ static void a_member_directory_is_made_once(void **state)
 {
     const char *dir = scratch_path(state, "m");
     const struct tl_memberdir_plan plan = {
-        dir, "creditor", "127.0.0.1:7001", TL_ROLE_CREDITOR, "alice", TL_RIGHT_ALL, 0};
+        dir, "creditor", "127.0.0.1:7001", TL_ROLE_CREDITOR, "alice", TL_RIGHT_ALL, 0, 0};
     static uint8_t memory[1 << 16];
     struct tl_tls_identity identity;
     struct tl_member_key key;
@@ -304,7 +304,7 @@ static void new_keys_lie_beside_those_in_use(void **state)
 {
     const char *dir = scratch_path(state, "m");
     const struct tl_memberdir_plan plan = {
-        dir, "creditor", "127.0.0.1:7001", TL_ROLE_CREDITOR, "alice", TL_RIGHT_ALL, 0};
+        dir, "creditor", "127.0.0.1:7001", TL_ROLE_CREDITOR, "alice", TL_RIGHT_ALL, 0, 0};
     struct tl_tls_identity identity;
     char path[TL_PATH_MAX];
 
@@ -331,7 +331,7 @@ static void a_damaged_member_file_is_refused_or_read(void **state)
 {
     const char *dir = scratch_path(state, "m");
     const struct tl_memberdir_plan plan = {
-        dir, "bureau", "127.0.0.1:7002", TL_ROLE_BUREAU, "alice", TL_RIGHT_READ, 0};
+        dir, "bureau", "127.0.0.1:7002", TL_ROLE_BUREAU, "alice", TL_RIGHT_READ, 0, 0};
     static uint8_t memory[1 << 16];
     const char *hurt = scratch_path(state, "hurt");
     struct tl_file_bytes file;
