@@ -240,6 +240,9 @@ static void a_table_is_read_with_its_titles_oldest_first(void **state)
     refused(with(sample_table, "03/13/2026", "soon"),
             "line 8: the row has an amount, but \"soon\" is not a date");
     refused("Invoice,Date,Due Date,Amount\n7,2026-03-02,2026-04-02,5.00\n", "list of invoices");
+    refused("Acme,,,,\n,Date,Num,Due Date,Open Balance\nOak,,,,\n,2026-03-02,7,2026-04-02,5.00\n",
+            "list of invoices");
+    refused("Num,Customer,Due Date,Balance\n7,Oak,2026-04-02,5.00\n", "list of invoices");
     refused("Dear customer,\nwe have moved.\n", "not a bank's file");
     taken("Date,Description,Amount\n", 0);
     taken("\"03/02/2026\",\"5.00\",\"*\",\"\",\"ALDER\"\n\"03/03/"

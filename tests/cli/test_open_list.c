@@ -348,6 +348,34 @@ static void addresses_come_from_their_own_file(void **state)
     tl_open_list_free(&list);
 }
 
+static void a_phone_loses_its_label_and_is_never_a_fax(void **state)
+{
+    static const char *const headings[] = {"Phone Numbers", "Phone", "Main Phone"};
+    static const char *const cells[][2] = {
+        {"Phone: (518) 555-0107", "(518) 555-0107"},
+        {"Phone:518-555-0107 ext. 4 Mobile: 518-555-0108 Fax: 518-555-0109", "518-555-0107 ext. 4"},
+        {"Fax: (518) 555-0109\nMobile: +1 518 555 0108", "+1 518 555 0108"},
+        {"Phone: Work Fax: 518-555-0109", ""},
+        {"518-555-0109 (fax), 518-555-0107", "518-555-0107"},
+        {"518-555-0107 Fax 518-555-0109", "518-555-0107"},
+        {"518-555-0107 x12", "518-555-0107 x12"}};
+    char path[32];
+    char customers[32];
+    char text[200];
+
+    (void)state;
+    (void)saved(path, "Invoice,Customer,Due Date,Balance\n1,Oak,2026-03-04,5.00\n");
+    for (size_t i = 0; i < 3u * (sizeof cells / sizeof cells[0]); i++) {
+        (void)snprintf(text, sizeof text, "Customer,%s,Email\nOak,\"%s\",ap@oak.example\n",
+                       headings[i % 3u], cells[i / 3u][0]);
+        assert_int_equal(read_file(path, NULL, saved(customers, text)), TL_OK);
+        assert_string_equal(list.customers[0].phone, cells[i / 3u][1]);
+        (void)unlink(customers);
+    }
+    (void)unlink(path);
+    tl_open_list_free(&list);
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
@@ -360,6 +388,7 @@ int main(void)
         cmocka_unit_test(currencies_are_the_files_own),
         cmocka_unit_test(keys_hold_from_week_to_week),
         cmocka_unit_test(addresses_come_from_their_own_file),
+        cmocka_unit_test(a_phone_loses_its_label_and_is_never_a_fax),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

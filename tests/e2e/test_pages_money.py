@@ -84,6 +84,9 @@ def questions(server, clerk):
     clerk.get("/money").submit("Check the list", 422).has("No file was chosen")
     clerk.get("/money").submit("Check the list", 422, list=("none.csv", b"")).has("is empty")
     upload(clerk, ("notes.txt", b"Dear Pat,\nthanks.\n")).has("notes.txt", "Nothing was recorded").lacks("/dev/").submit("Cancel")
+    upload(clerk, quickbooks.contact_list({"Elm Yard": "ap@example.com"})).has("like a list of customers").submit("Cancel")
+    page = ended(clerk.get("/money").submit("Check the bank file", statement=quickbooks.open_invoices(DAY, BOOKS)))
+    page.has("is a list of invoices").lacks("Money in").submit("Cancel")
     east = b"Invoice;Customer;Due Date;Balance\r\nE-1;Elm Yard;03/04/2020;100.00\r\nE-2;Elm Yard;05/06/2020;7.50\r\n"
     page = upload(clerk, ("C:\\Exports\\east.csv", east), source="east").has("Is the month or the day first")
     page.submit("Continue", 422).has("Answer the question first")
@@ -180,6 +183,34 @@ def bank_questions(server, clerk):
     ended(page.submit("The entries are right")).has("Record this file")
 
 
+def credit_rows(server, clerk):
+    node = server.node
+
+    def record(day, rows):
+        text = f"As of {serving.today(day)}\nType,Num,Customer,Due Date,Open Balance\n" + "".join(
+            f"{'Invoice' if amount > 0 else 'Credit Memo'},{number},{name},2020-01-15,{amount:.2f}\n" for number, name, amount in rows)
+        page = upload(clerk, ("west.csv", text.encode()), source="west")
+        ended(page.submit("Record this list")).has("Your list is recorded")
+        return page
+
+    def figures():
+        weeks = [row for row in node.ask("report", "portfolio", by="week") if row.get("total")]
+        return weeks[0]["resolved"], sum(row["unexplained_decrease_minor"] for row in node.ask("report", "collected"))
+
+    rest = [(f"W{n}", "Yew", 900) for n in range(10, 30)]
+    record(-2, [*rest, ("W1", "Fir", 500), ("CM-7", "Fir", -150), ("W2", "Gum", 100), ("W3", "Ivy", 40), ("W4", "Ivy", 70)])
+    clerk.get("/search?q=cm-7").has("Fir")
+    clerk.get("/search?q=CM").lacks("Fir")
+    resolved, unexplained = figures()
+    node.run("pay", "W2", "128.20", "--date", serving.today(-1))
+    node.run("pay", "W3", "40", "--date", serving.today(-1))
+    record(-1, [*rest, ("W1", "Fir", 340), ("W2", "Gum", -28.2)]).has("Already recorded")
+    expect(figures() == (resolved + 2, unexplained + 1000 + 7000), f"{figures()} after {resolved}, {unexplained}")
+    run = max(row["run"] for row in node.ask("import", "list"))
+    page = ended(clerk.get("/money/loads").submit(f"Preview undo of load {run}"))
+    page.has("W3 Ivy Leaves the balance as it is", "W4 Ivy Reopens")
+
+
 def pages_money(build, _):
     with serving.Creditor(build, "--policy", "us-commercial", "--sender", "Acme Supply") as acme, serving.Server(acme.node) as server:
         acme.node.run("day", "close", "--catch-up")
@@ -189,3 +220,4 @@ def pages_money(build, _):
         checks_and_changes(server, clerk)
         bank(server, clerk)
         bank_questions(server, clerk)
+        credit_rows(server, clerk)

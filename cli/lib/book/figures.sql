@@ -38,7 +38,8 @@ SELECT substr(p.paid_on, 1, 7) AS month,
  ORDER BY month, collected_by, currency;
 
 -- The same money by who received it.  Refunds and what the owner's lists left unexplained stand
--- beside it.  Credit memos are no decrease, nor is the list that brought an invoice.
+-- beside it.  Credit memos are no decrease, nor is the list that brought an invoice.  Credit that
+-- leaves a list was applied, as far as that customer's invoices fall on the same list.
 CREATE VIEW collected AS
 SELECT substr(m.date, 1, 7) AS month,
        coalesce(m.member, '(before you)') AS received_by,
@@ -64,17 +65,25 @@ SELECT substr(m.date, 1, 7) AS month,
           FROM posting r JOIN leaf l ON l.leaf = r.leaf
          WHERE r.kind = 'refund' AND r.amount_minor <> 0
         UNION ALL
-        SELECT case_id, date, owner, 0, 0, 0, 0, CASE WHEN net > 0 THEN net ELSE net - brought END
-          FROM (SELECT r.case_id, r.date, o.owner, sum(r.amount_minor) AS net,
+        SELECT min(u.case_id), u.date, u.owner, 0, 0, 0, 0,
+               sum(CASE WHEN net > 0 THEN net ELSE net - brought END)
+          FROM (SELECT r.case_id, r.date, o.owner, o.currency, sum(r.amount_minor) AS net,
+                       max(CASE WHEN o.charged_minor <> 0 THEN 1 ELSE 0 END) AS debt,
                        sum(CASE WHEN r.amount_minor < 0 AND EXISTS (
                                      SELECT 1 FROM leaf g JOIN leaf l ON l.height = g.height
                                       WHERE g.case_id = r.case_id AND g.type = 'AGREEMENT'
                                         AND g.void = 0 AND l.leaf = r.leaf)
                                 THEN r.amount_minor ELSE 0 END) AS brought
                   FROM posting r JOIN case_now o ON o.case_id = r.case_id
-                 WHERE r.kind = 'unexplained' AND o.party <> 0 AND o.charged_minor <> 0
-                 GROUP BY r.case_id, r.date, o.owner) u
-         WHERE net > 0 OR net < brought) m
+                 WHERE r.kind = 'unexplained' AND o.party <> 0
+                 GROUP BY r.case_id, r.date, o.owner, o.currency) u
+          LEFT JOIN name n ON n.case_id = u.case_id
+         WHERE (debt = 1 AND (net > 0 OR net < brought))
+            OR (debt = 0 AND net > 0 AND substr(n.number, 1, 8) <> 'payment-')
+         GROUP BY u.date, u.owner, u.currency, coalesce(nullif(n.customer, ''), u.case_id),
+                  CASE WHEN net > 0 THEN debt ELSE 0 END
+        HAVING max(CASE WHEN net > 0 THEN debt ELSE 0 END) = 1
+            OR sum(CASE WHEN net > 0 THEN net ELSE net - brought END) < 0) m
   JOIN case_now c ON c.case_id = m.case_id
  CROSS JOIN asked a
  WHERE m.date BETWEEN a.since AND a.until

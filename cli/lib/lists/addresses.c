@@ -34,6 +34,13 @@ static const char *language_of(const struct tl_cells *cells, size_t row)
     return "";
 }
 
+static const char *phone_of(const struct tl_cells *cells, size_t row)
+{
+    const struct tl_bytes phone = tl_phone_in(cell(cells, row, TL_LIST_PHONE));
+
+    return phone.len > 0 ? tl_texts_copy(cells->texts, (const char *)phone.ptr, phone.len) : "";
+}
+
 void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer)
 {
     const char *street = cell(cells, row, TL_LIST_STREET);
@@ -41,7 +48,8 @@ void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_
 
     fill(&customer->name, cell(cells, row, TL_LIST_CUSTOMER_NAME));
     fill(&customer->email, cell(cells, row, TL_LIST_EMAIL));
-    fill(&customer->phone, cell(cells, row, TL_LIST_PHONE));
+    if (customer->phone[0] == '\0')
+        customer->phone = phone_of(cells, row);
     if (customer->language[0] == '\0')
         customer->language = language_of(cells, row);
     if (customer->street[0] != '\0' || (street[0] == '\0' && more[0] == '\0' &&

@@ -39,7 +39,7 @@ static const struct {
     [TL_LIST_CREDIT] = {SCORE_FULL, NULL, NULL, NULL},
     [TL_LIST_CURRENCY] = {SCORE_FAIR, "amount|rate|balance|id|total", NULL, NULL},
     [TL_LIST_EMAIL] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
-    [TL_LIST_PHONE] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
+    [TL_LIST_PHONE] = {SCORE_FAIR, ELSEWHERE, "fax", NULL},
     [TL_LIST_STREET] = {SCORE_FAIR, ELSEWHERE "|city|state|zip|postal|country|email|mail|2|3|4",
                         NULL, NULL},
     [TL_LIST_STREET_2] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
@@ -127,7 +127,9 @@ static bool fits_other(const struct tl_cells *cells, enum tl_list_role role, siz
     if (role == TL_LIST_KIND || role == TL_LIST_STATUS)
         return (outright && role == TL_LIST_STATUS) || has_known_word(cells, role, c);
     return (outright && (role == TL_LIST_EMAIL || role == TL_LIST_PHONE)) ||
-           tl_values_fit(v, role, cells->sampled);
+           tl_values_fit(v, role, cells->sampled) ||
+           (role == TL_LIST_PHONE && !holds_days(&cells->column[c]) &&
+            !says(cells->column[c].name, "fax") && tl_phones_fill(cells, c));
 }
 
 /* A column that its heading names outright keeps its role when it is empty this week, or when some
@@ -225,8 +227,26 @@ enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum tl_list_role 
 
 /* ---- what a list must have ---- */
 
+static bool has_balances(const struct tl_open_reader *r)
+{
+    for (size_t c = 0; c < r->cells.columns; c++)
+        if (r->cells.column[c].band || holds_money(&r->cells.column[c]))
+            return true;
+    return tl_open_has(r, TL_LIST_AMOUNT) || tl_open_has(r, TL_LIST_OPEN_AMOUNT) ||
+           tl_open_has(r, TL_LIST_BALANCE);
+}
+
 static enum tl_status refuse_summary(struct tl_open_reader *r)
 {
+    if (!has_balances(r) && (tl_open_has(r, TL_LIST_STREET) || tl_open_has(r, TL_LIST_EMAIL) ||
+                             tl_open_has(r, TL_LIST_PHONE)))
+        return tl_why_set(r->why, TL_ERR_ENCODING,
+                          "it has contact details but no invoices, like a list of customers; give "
+                          "it as the file of customers, together with a list of open invoices");
+    if (!has_balances(r))
+        return tl_why_set(r->why, TL_ERR_ENCODING,
+                          "it has no columns of dates and amounts; export a report that lists "
+                          "each invoice, such as \"Open Invoices\"");
     return tl_why_set(r->why, TL_ERR_ENCODING,
                       "it has balances but no invoices with their dates, like an aging summary; "
                       "export the report that lists each invoice, such as \"A/R Aging Detail\", "

@@ -67,8 +67,8 @@ static void check_age(struct tl_pass *p, enum tl_source source)
     /* A download names no period, so today's file of a quiet account looks like an old one. */
     if (source == TL_SOURCE_BANK)
         hold(p,
-             "the bank files end on %s, more than %u days ago, so payments may be missing; if the"
-             " account is only quiet, raise 'bank' under 'max_age'",
+             "the bank files end on %s, more than %u days ago, so payments may be missing; upload"
+             " a newer bank file, or have the operator raise the limit for a quiet account",
              text, (unsigned)max->days);
     hold(p, "the last %s is from %s, more than %u days ago, so payments may be missing",
          names[source], text, (unsigned)max->days);

@@ -375,7 +375,9 @@ static void set_effect(struct tl_json *row, const struct tl_undo_step *step)
 
     if (step->has_amount)
         (void)tl_money_text(money, step->amount_minor, step->currency, TL_MONEY_FULL);
-    if (step->type == TL_ENTRY_LISTED && step->amount_minor == 0)
+    if (step->idle)
+        (void)snprintf(text, sizeof text, "leaves the balance as it is");
+    else if (step->type == TL_ENTRY_LISTED && step->amount_minor == 0)
         (void)snprintf(text, sizeof text, "reopens what the list closed");
     else if (step->type == TL_ENTRY_LISTED)
         (void)snprintf(text, sizeof text, "drops the list's balance of %s", money);

@@ -20,6 +20,7 @@ struct tl_undo_step {
     size_t entry_len;
     char *reason; /* why it stays, or NULL */
     bool waits;   /* for allow_later */
+    bool idle;    /* a list's row without which the balance is the same */
 };
 
 struct tl_undo {

@@ -39,6 +39,7 @@ struct history {
     size_t findings;
     size_t finding_cap;
     struct tl_case c; /* borrows from the client; only its numbers are read */
+    struct tl_listing listing;
 };
 
 struct tl_undo_step *tl_undo_step_add(struct tl_undo *undo, const struct tl_id *id, uint16_t type,
@@ -403,6 +404,23 @@ static const char *obstacle_of(const struct history *h)
     return h->undo->request.allow_later ? NULL : obstacle;
 }
 
+/* A payment or a later list may have closed the invoice as well. */
+static bool is_idle_row(const struct history *h, int32_t on, int64_t open_minor)
+{
+    struct tl_listing without = h->listing;
+    int64_t unexplained[TL_LIST_ROWS_MAX + 1u];
+
+    for (uint32_t i = h->listing.rows; i-- > 0;) {
+        const struct tl_list_row *row = &h->listing.row[i];
+
+        if (row->on != on || row->open_minor != open_minor)
+            continue;
+        tl_listing_remove_row(&without, i);
+        return tl_listing_solve(&without, unexplained) == row->unexplained_minor;
+    }
+    return false;
+}
+
 static void steps_add(const struct history *h)
 {
     const char *obstacle = obstacle_of(h);
@@ -423,6 +441,7 @@ static void steps_add(const struct history *h)
         step->on = past->entry.value_date;
         step->currency = h->c.currency;
         step->has_amount = amount_of(past, &was, &step->amount_minor);
+        step->idle = step->type == TL_ENTRY_LISTED && is_idle_row(h, step->on, step->amount_minor);
         step->waits = reason == NULL && obstacle == later_entries;
         if (step->reason == NULL)
             step_encode(step, past, &reversal);
@@ -440,6 +459,7 @@ static enum tl_status case_read(struct history *h, struct tl_why *why)
         return status != TL_OK ? status : TL_ERR_NOT_FOUND;
     if (tl_case_decode(&h->c, reply.value) != TL_OK)
         return tl_undecodable("CASE", why);
+    tl_listing_read(&h->listing, &h->c);
     return h->c.undone ? TL_ERR_NOT_FOUND : history_read(h, why);
 }
 

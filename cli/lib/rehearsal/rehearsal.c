@@ -32,6 +32,7 @@ static void times_set(struct tl_json *steps, const struct tl_send_rules *rules)
     tl_json_set_int(steps, "from_min", rules->from_min);
     tl_json_set_int(steps, "to_min", rules->to_min);
     tl_json_set_int(steps, "list_days", rules->max_age[TL_SOURCE_LIST].days);
+    tl_json_set_int(steps, "bank_days", rules->max_age[TL_SOURCE_BANK].days);
 }
 
 enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)

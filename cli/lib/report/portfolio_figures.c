@@ -46,10 +46,12 @@ static const char ours[] =
     " AND t.placed_day <= p.paid_day))" \
     " OR EXISTS (SELECT 1 FROM day t WHERE t.case_id = p.case_id AND t.day <= p.paid_day AND" \
     " t.stage = 'legal')"
-/* The last payment that went to the debt: an overpayment after it resolves nothing. */
+/* The last payment that went to the debt.  An overpayment after it resolves nothing, and credit
+ * that is used later is no payment. */
 #define RESOLVES \
     "p.amount_minor > 0 AND p.stage IN ('paid', 'settled') AND p.leaf = (SELECT max(q.leaf) FROM" \
-    " payment q WHERE q.case_id = p.case_id AND q.principal_minor + q.interest_minor +" \
+    " payment q WHERE q.case_id = p.case_id AND q.amount_minor + q.earlier_minor <> 0" \
+    " AND q.principal_minor + q.interest_minor +" \
     " q.fee_minor + q.cost_minor + q.tax_minor <> 0)"
 
 static const char paid[] =

@@ -107,6 +107,42 @@ static bool take_case(void *host, const struct tl_db_row *row)
     return true;
 }
 
+#define KEY_DIGEST 8u
+
+struct filed {
+    struct search *s;
+    char from[TL_SEARCH_TEXT_MAX + 16u];
+};
+
+static bool take_filed(void *host, const struct tl_db_row *row)
+{
+    const struct filed *f = host;
+    const struct tl_bytes key = row->cell[1].bytes;
+    const size_t len = strlen(f->from);
+
+    if (key.len < len + KEY_DIGEST || memcmp(key.ptr, f->from, len) != 0 ||
+        (key.len > len + KEY_DIGEST && key.ptr[len + KEY_DIGEST] != '-'))
+        return true;
+    return take_case(f->s, row);
+}
+
+/* A list's credit memo CM-7 is filed as "credit-CM-7-9f3c01ab" (lists/open_list.h). */
+static void find_filed(struct search *s, const char *number)
+{
+    static const char *const kinds[] = {"credit", "payment", "invoice"};
+
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        struct filed f = {.s = s};
+        char to[sizeof f.from + 1u];
+
+        (void)snprintf(f.from, sizeof f.from, "%s-%s-", kinds[i], number);
+        (void)snprintf(to, sizeof to, "%sg", f.from);
+        tl_db_few(s->book, BY_LABEL "n.number > ? AND n.number < ? LIMIT " CANDIDATES,
+                  (const struct tl_cell[]){tl_cell_text(f.from), tl_cell_text(to)}, 2,
+                  &(struct tl_db_visitor){take_filed, &f});
+    }
+}
+
 static void find_numbers(struct search *s, const char *text)
 {
     char form[2][TL_SEARCH_TEXT_MAX + 1u] = {"", ""};
@@ -123,6 +159,10 @@ static void find_numbers(struct search *s, const char *text)
     s->matched = "account";
     tl_db_few(s->book, BY_ID "c.case_id = ?", cells, 1, &visitor);
     tl_db_few(s->book, BY_LABEL "n.number IN (?, ?, ?) LIMIT " CANDIDATES, cells, 3, &visitor);
+    find_filed(s, text);
+    for (size_t i = 0; i < 2; i++)
+        if (strcmp(form[i], text) != 0)
+            find_filed(s, form[i]);
     s->matched = "customer";
     tl_db_few(s->book, BY_LABEL "n.customer IN (?, ?, ?) ORDER BY c.ended LIMIT " CANDIDATES, cells,
               3, &visitor);

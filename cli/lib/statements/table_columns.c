@@ -101,6 +101,7 @@ static const char *const names[TL_BANK_ROLES] = {
         "bankname auftragskonto|tag|tags|labels|note|notes|notiz|time|code|id|no|nr|row|line",
     [TL_BANK_OF_INVOICES] =
         "due date|invoice date|open balance|open amount|amount due|balance due|days past due|"
+        "days overdue|amount outstanding|outstanding amount|offener betrag|"
         "falligkeit|fallig am|rechnungsdatum|date d echeance|echeance|vencimiento|fecha de "
         "vencimiento|vervaldatum"};
 
@@ -222,6 +223,7 @@ size_t tl_bank_columns_named(struct tl_bank_buffer *scratch, const struct tl_csv
     size_t days = 0;
     size_t amounts = 0;
     size_t named = 0;
+    size_t known = 0;
 
     for (size_t i = 0; i < row->count; i++) {
         const struct tl_bytes cell = tl_bank_trim(row->field[i]);
@@ -234,11 +236,16 @@ size_t tl_bank_columns_named(struct tl_bank_buffer *scratch, const struct tl_csv
         const enum tl_bank_role role = meaning_of(scratch, row->field[i]).role;
 
         named += role != TL_BANK_UNKNOWN && !has[role];
+        known += role != TL_BANK_UNKNOWN;
         has[role] = true;
     }
     if ((has[TL_BANK_BOOKED_ON] || has[TL_BANK_VALUE_ON]) &&
         (has[TL_BANK_AMOUNT] || has[TL_BANK_CREDIT] || has[TL_BANK_DEBIT]))
         return named;
+    /* The header of a list of invoices must be found, or its rows would be read by their values.
+     * It ranks lowest, because a card statement may have a due date above its own header. */
+    if (has[TL_BANK_OF_INVOICES] && amounts == 0 && known > 1 && row->count > 2)
+        return 2;
     return days > 0 && amounts > 0;
 }
 

@@ -16,7 +16,8 @@
  * and, once the routine has read the settings:
  *   weekdays      bits, from Monday, of the days on which messages go; sends_today, a flag
  *   from_min, to_min   of those days
- *   list_days     after which a list is too old to send on; 0: never */
+ *   list_days     after which a list is too old to send on; 0: never
+ *   bank_days     the same for bank files, once one is loaded */
 TL_MUST_USE enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out,
                                           struct tl_why *why);
 

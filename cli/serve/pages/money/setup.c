@@ -64,8 +64,9 @@ static void times_set(struct tl_json *data, const struct tl_json *steps)
 
 static void steps_set(struct tl_json *data, const struct tl_json *steps)
 {
-    static const char *const copied[] = {"paused", "has_sender", "has_debts", "has_channel", "runs",
-                                         "name",   "from",       "letters",   "list_days"};
+    static const char *const copied[] = {"paused",    "has_sender", "has_debts", "has_channel",
+                                         "runs",      "name",       "from",      "letters",
+                                         "list_days", "bank_days"};
     const bool sender = tl_money_flag(steps, "has_sender") && tl_money_flag(steps, "has_channel");
     const bool debts = tl_money_flag(steps, "has_debts");
     const bool live = tl_money_is(steps, "mode", "live");

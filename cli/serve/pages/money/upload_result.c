@@ -9,7 +9,7 @@ static const char *const words[] = {
     /* of a list */
     "new", "New", "gone", "No longer open", "marked paid", "Marked paid", "void", "Void",
     "written off", "Written off", "lower", "Lower", "higher", "Higher", "due date", "New due date",
-    "caught up", "Now on the list too", "not recorded", "Cannot be recorded", "blocked", "Blocked",
+    "caught up", "Already recorded", "not recorded", "Cannot be recorded", "blocked", "Blocked",
     "newer than the list", "Newer than the list", "not on the list yet", "Not on the list yet",
     "only on the ledger", "Your own fees and interest", "ledger", "Open before", "list",
     "Total of the list",

@@ -26,6 +26,8 @@ bool tl_desk_add_sender(struct tl_page *page)
     tl_desk_date(sender, state, "paused_at");
     if (tl_json_get(state, "paused_at") == NULL && strcmp(mode, "list") != 0)
         tl_json_set(sender, "held", tl_desk_cause(tl_desk_text(state, "held")));
+    if (strstr(tl_desk_text(state, "held"), "payments may be missing") != NULL)
+        tl_json_set(sender, "needs_file", tl_json_bool(true));
     tl_json_set(sender, "unclear",
                 tl_desk_count(tl_desk_number(state, "unclear"), "message", "messages"));
     for (size_t i = 0; i < tl_json_count(tl_json_get(state, "batches")); i++) {
