@@ -166,7 +166,7 @@ def compliance(person, n):
     person.tab.locator("main input[type=radio]").first.check()
     person.press("Release hold")
     expect(b"<html" in person.download("Dossier"), "the dossier")
-    person.menu("Compliance").sees("INV-1001").press("Mark as answered")
+    person.menu("Compliance").sees("INV-1001").open("All open complaints").press("Mark as answered")
     person.menu("Compliance").open("Who read whose data").sees(f"Clerk {n}", f"Manager {n}").menu("Node").sees("3 of 3")
     person.use("button", "Sign out", within="header").sees("Sign in")
     person.type("Email or login", f"compliance.{n}").type("Password", "wrong").press("Sign in")
