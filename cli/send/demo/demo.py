@@ -116,7 +116,7 @@ def serve(creditor: Creditor, agency: Agency) -> None:
     say(f"The demo keeps running, on {creditor.now:%A, %B} {creditor.now.day}. Open a sign-in link and choose a password.")
     for member, port, title, link in ((creditor, 7480, NAME, ("link", "staff-1")),
                                       (agency, 7481, agency.title, ("add", "owner", "--role", "admin"))):
-        print(f"\n  {title}, {'the creditor' if member is creditor else 'one of its agencies'}: {member.serve(port)}")
+        print(f"\n  {title} ({member.name}), {'the creditor' if member is creditor else 'an agency'}: {member.serve(port)}")
         print(f"  {member.ask('staff', *link)['link']}")
     print("\nTo stop it: make demo-stop")
 
