@@ -19,11 +19,11 @@ def all_the_users(path, after):
 
 
 def cut_off(consortium, *words):
-    """The command is killed when a file grows past 2,000 bytes."""
+    """The command is killed when a file grows past 4,000 bytes."""
 
     def limit():
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-        resource.setrlimit(resource.RLIMIT_FSIZE, (2000, 2000))
+        resource.setrlimit(resource.RLIMIT_FSIZE, (4000, 4000))
 
     faults = os.path.join(consortium.build, "tests", "e2e", "libtally_faults.so")
     done = subprocess.run([consortium.tally_path, *words], preexec_fn=limit, capture_output=True, check=False,
