@@ -12,5 +12,10 @@
     "(" case_id " IN (SELECT case_id FROM money_waits) OR coalesce(" customer                      \
     ", '') IN (SELECT mn.customer FROM money_waits mw CROSS JOIN name mn WHERE mn.case_id = "      \
     "mw.case_id AND mn.customer IS NOT NULL))"
+/* The same in a query about one case.  It reads the customer's cases, and not all that wait. */
+#define TL_BOOK_MONEY_WAITS_FOR_ONE(case_id, customer)                                             \
+    "(EXISTS (SELECT 1 FROM money_waits mw WHERE mw.case_id = " case_id                            \
+    ") OR EXISTS (SELECT 1 FROM name mn CROSS JOIN money_waits mw WHERE mn.customer = "            \
+    "coalesce(" customer ", '') AND mw.case_id = mn.case_id))"
 
 #endif

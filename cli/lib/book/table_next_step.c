@@ -167,8 +167,7 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
     " FROM next_step x WHERE x.says_paid_until IS NOT NULL AND coalesce(x.waits_for, '') NOT IN"   \
     " ('dispute', 'hold', 'promise', 'plan', 'settlement')" NOT_TRIED_TODAY("'call'")
 
-#define MONEY_WAITS TL_BOOK_MONEY_WAITS("w.case_id", "n.customer")
-#define NOT_PAUSED                                                                                 \
+#define NOT_PAUSED(MONEY_WAITS)                                                                    \
     "((s.says_paid_until IS NULL OR s.says_paid_until <= p.closed_on) AND "                        \
     "NOT " MONEY_WAITS ")"
 
@@ -180,7 +179,7 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
     " LEFT JOIN name n ON n.case_id = d.case_id WHERE c.party <> 0 AND d.member = p.member"        \
     " AND d.listed <> 0 AND (d.kind <> 'bureau_update' OR d.due_on <= p.closed_on)"
 
-#define WORK(OF_ACTION, OF_STEP, OF_DEADLINE)                                                      \
+#define WORK(OF_ACTION, OF_STEP, OF_DEADLINE, MONEY_WAITS)                                         \
     "SELECT w.kind, w.due_on, w.case_id, n.number, n.customer,"                                    \
     " c.holder, c.stage, c.currency, c.owed_minor, c.days_past_due, w.rule, w.leaf,"               \
     " (SELECT min(d.deadline_on) FROM deadline d WHERE w.kind = 'notice' AND d.case_id ="          \
@@ -190,14 +189,17 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
     " LEFT JOIN name n ON n.case_id = w.case_id"                                                   \
     " LEFT JOIN next_step s ON s.case_id = w.case_id"                                              \
     " WHERE c.party <> 0 AND c.ended = 0 AND c.holder = p.member"                                  \
-    " AND (" NOT_PAUSED " OR w.kind NOT IN"                                                        \
-    " ('reminder', 'predue_reminder', 'call', 'demand', 'campaign', 'settlement_offer'))"          \
-    " AND (coalesce(w.rule, '') <> 'engine.correction' OR NOT " MONEY_WAITS ")"                    \
-    " UNION ALL " DEADLINES OF_DEADLINE
+    " AND (" NOT_PAUSED(                                                                           \
+        MONEY_WAITS) " OR w.kind NOT IN"                                                           \
+                     " ('reminder', 'predue_reminder', 'call', 'demand', 'campaign', "             \
+                     "'settlement_offer'))"                                                        \
+                     " AND (coalesce(w.rule, '') <> 'engine.correction' OR NOT " MONEY_WAITS ")"   \
+                     " UNION ALL " DEADLINES OF_DEADLINE
 
 /* SQLite would make the whole view to find one case in it. */
 const char tl_book_work_of_case[] =
-    WORK(" AND a.case_id = ?", " AND x.case_id = ?", " AND d.case_id = ?");
+    WORK(" AND a.case_id = ?", " AND x.case_id = ?", " AND d.case_id = ?",
+         TL_BOOK_MONEY_WAITS_FOR_ONE("w.case_id", "n.customer"));
 
 const struct tl_table tl_table_next_step = {
     /* ready_leaf: the task is on today's list, under this record.  says_paid_until: the last day of
@@ -211,5 +213,6 @@ const struct tl_table tl_table_next_step = {
               "CREATE INDEX next_step_says_paid ON next_step (case_id) WHERE says_paid_until IS NOT"
               " NULL;",
     /* The member's own work: an agency that has the case has it on its own list. */
-    .views = "CREATE VIEW work_today AS " WORK("", "", "") " ORDER BY 1, 2, 9 DESC;",
+    .views = "CREATE VIEW work_today AS " WORK(
+        "", "", "", TL_BOOK_MONEY_WAITS("w.case_id", "n.customer")) " ORDER BY 1, 2, 9 DESC;",
     .stand = stand};

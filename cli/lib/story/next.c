@@ -62,7 +62,7 @@ static const char *const waits[][2] = {
 static const char next_sql[] =
     "SELECT x.step, x.due_on, x.owner, x.member, x.detail AS hold, x.detail AS why, CASE "
     "WHEN " PAUSED " THEN 'says_paid' WHEN coalesce(x.waits_for, 'task') = 'task' "
-    "AND " TL_BOOK_MONEY_WAITS(
+    "AND " TL_BOOK_MONEY_WAITS_FOR_ONE(
         "x.case_id",
         "n.customer") " THEN 'bank_inbox' ELSE x.waits_for END AS waits_for, CASE WHEN " PAUSED
                       " THEN x.says_paid_until ELSE x.until_on END AS until_on FROM next_step x"

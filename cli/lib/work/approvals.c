@@ -263,7 +263,7 @@ enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
     const enum tl_status status = tl_client_place(w.client, &w.place, why);
-    char sql[6144];
+    char sql[8192];
 
     if (status != TL_OK)
         return status;

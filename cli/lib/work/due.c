@@ -352,7 +352,7 @@ void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum t
 {
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
-    char sql[6144];
+    char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS "(%s)" AS_WORK, tl_book_work_of_case) <
              (int)sizeof sql);

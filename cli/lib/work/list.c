@@ -343,7 +343,7 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
     struct finding f = {.book = book, .outlook = outlook};
-    char sql[6144];
+    char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, ITEMS("(%s)") " WHERE w.kind = ? AND w.leaf = ?",
                       tl_book_work_of_case) < (int)sizeof sql);
