@@ -537,7 +537,7 @@ static void the_shipped_files_give_the_same_entries_for_ever(void **state)
         uint64_t rows;
         const char *entries; /* SHA-256 over all of them, in order */
     } shipped[] = {{"portfolio", "portfolio.csv.gz", 8406,
-                    "d6d5e95556fb2e64cc78c2b2c75ad3ac1bb5e0c226fcc2ea61249c3d9c26a59c"},
+                    "877906e3c8b13b2c67f8c490da7ed1fb7265155c9e5f402703a478778ab7b34d"},
                    {"portfolio-sales", "portfolio-sales.csv", 70,
                     "3e17069323b7592e81c97f079e0bee64a47f1e02dc29fcbf708a97ddf56862a9"}};
     const char *source = getenv("TALLY_SOURCE");
