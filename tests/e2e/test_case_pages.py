@@ -72,7 +72,10 @@ def listing(ledger, clerk, viewer):
         same(numbers, [row["number"] for row in wanted], f"the cases by {order}")
     rows = csv.DictReader(io.StringIO(clerk.get("/cases?past_due_min=70&past_due_max=90").follow("CSV").raw.decode("utf-8-sig")))
     same(sorted(row["number"] for row in rows), ["E1", "M1", "M2", "S1"], "the cases from 70 to 90 days")
-    clerk.get("/cases").has(f"{SCRIPT} Example", "$700.00")
+    for least, most, count in ((87, 87, 4), (88, 150, 0), (58, 86, 17), (1, 55, 0), (0, 1, 0)):
+        rows = csv.DictReader(io.StringIO(clerk.get(f"/cases.csv?past_due_min={least}&past_due_max={most}").raw.decode("utf-8-sig")))
+        same([row["days_past_due"] for row in rows], [str(least)] * count, f"the cases from {least} to {most} days")
+    clerk.get("/cases").lacks("Not due yet").has(f"{SCRIPT} Example", "$700.00")
     clerk.get("/cases?stage=paid").has("No case matches")
     for query in ("stage=x", "placed_month=2026-13", "past_due_min=x", "after=1", "sort=x", "currency=x"):
         clerk.get(f"/cases?{query}", 422)
@@ -105,6 +108,18 @@ def money(ledger, clerk, paths):
     clerk.get(paths["F51"] + "/settlement").submit("Save settlement", amount_minor="34", pay_by=today(9)).has("Settlement agreed: $34.00")
 
 
+def slips(ledger, clerk, paths):
+    """The form asks once about a payment that looks like a slip."""
+    form = clerk.get(paths["F40"] + "/payment")
+    form.submit("Save payment", 422, amount_minor="3000").has("$3,000.00 is more than the $30.00 that is owed")
+    form.submit("Save payment", 422, amount_minor="1", date=today(-900)).has("is before the invoice date")
+    form.submit("Save payment", amount_minor="1", date=today(-20)).lacks("Restatement", "naware")
+    asked = form.submit("Save payment", 422, amount_minor="10", date=today(-20)).has("A payment of $1.00", "is already recorded")
+    form.submit("Save payment", 422, amount_minor="1", date=today(-21)).has("is already recorded")
+    same(owed(ledger, "F40"), 2900, "the balance while the form asks")
+    asked.submit("Save payment", sure="true").has("The balance is now $19.00")
+
+
 def calls_due(ledger):
     return {row["number"] for row in ledger.ask("creditor", "work", "--kind", "call")}
 
@@ -112,6 +127,10 @@ def calls_due(ledger):
 def calling(ledger, collector, paths):
     expect({"M1", "M2", "S1"} <= calls_due(ledger), f"calls are due for {calls_due(ledger)}")
     form = collector.get(paths["M2"]).has("Next: call the customer").follow("Record the call")
+    page = collector.get(paths["M2"]).has("Collection policy: ", "Steps can come later").lacks("Policy of the consortium")
+    same(page.figure("Past due"), "87 days", "the days up to today")
+    collector.get(paths["F41"] + "/report").submit("Save", fact="stop-calling")
+    collector.get(paths["F41"] + "/call").has("You may not call").submit("Save call", result="talked").has("It was not allowed")
     when = {"date": ledger.today, "time": "14:30"}
     form.submit("Save call", 422, result="promise", **when).has("A promise needs an amount")
     form.submit("Save call", result="talked", **when).has("The call is recorded", "Called and spoke with the customer", "2:30 pm")
@@ -225,6 +244,7 @@ def case_pages(build, _):
             listing(ledger, clerk, viewer)
             calling(ledger, collector, paths)
             money(ledger, clerk, paths)
+            slips(ledger, clerk, paths)
             protecting(collector, manager, paths)
             papers(ledger, clerk, viewer, paths)
             placing(ledger, manager, paths)

@@ -87,7 +87,7 @@ def table_of(page):
 
 def overview(m, clerk, viewer):
     today = clerk.get("/")
-    sent = [row for row in m.ask("send", "log") if row["state"] not in ("unsent", "unclear")]
+    sent = [row for row in m.ask("send", "log") if row["state"] not in ("unsent", "unclear", "printed")]
     same([today.figure(label) for label in ("Collected today", "Plans started", "Messages sent", "Violations this month")],
          ["$1,040.25", "1", str(len(sent)), "0"], "the day's figures")
     today.has("2 payments", "1 message may or may not have left", "2 letters to print and mail", "Messages about 1 debt are planned")
@@ -184,7 +184,7 @@ def messages(m, clerk):
     m.tally("pay", f"INV-{OUTDATED}", "100.00")
     batch = batch.submit("Mark as mailed", 422).has("outdated").submit("Check for outdated")
     same([row[0] for row in batch.rows("Take these out")], [f"Zebulon Works {OUTDATED} INV-{OUTDATED}"], "letters to take out")
-    batch.submit("Mark as mailed").has("1 letter is marked as mailed")
+    batch.submit("Mark as mailed").has("1 letter is marked as mailed, not counting what you took out")
     clerk.get("/").has("No mailing address on file", "Messages about 1 debt are planned")
     clerk.get(batch.path + "/pdf", 404)
     clerk.get("/work").lacks(f"INV-{LETTER} ")

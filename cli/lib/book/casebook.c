@@ -6,6 +6,7 @@
 #include "schema.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 
 #include <string.h>
 
@@ -125,6 +126,13 @@ enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
 enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why)
 {
     return tl_why_wrap(why, tl_db_status(book->db, why), "cannot read the reporting database");
+}
+
+int64_t tl_casebook_lag(const struct tl_casebook *book)
+{
+    const int32_t today = tl_today();
+
+    return book->closed_on != TL_DATE_NONE && book->closed_on < today ? today - book->closed_on : 0;
 }
 
 void tl_casebook_close(struct tl_casebook *book)

@@ -63,6 +63,9 @@ void tl_casebook_close(struct tl_casebook *book);
  * not complete.  TL_ERR_FORK: programs write the book from nodes with different histories. */
 TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why);
 
+/* The days from the last closed day, to which the book counts, to today; at least 0. */
+int64_t tl_casebook_lag(const struct tl_casebook *book);
+
 /* tl_casebook_status says how the reads of this operation went. */
 TL_MUST_USE enum tl_status tl_casebook_status(const struct tl_casebook *book, struct tl_why *why);
 

@@ -3,6 +3,7 @@
 
 #include "base/currency.h"
 #include "base/date_read.h"
+#include "base/today.h"
 #include "db/db_json.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -36,8 +37,11 @@ const struct tl_shape tl_case_list_shape = {
 struct listing {
     const struct tl_case_list_request *request;
     bool by_days;
-    char sql[1200];
-    struct tl_cell cell[16];
+    int32_t today;
+    int64_t lag; /* from the last closed day, to which the database counts, to today */
+    char due_on[2][TL_DATE_TEXT];
+    char sql[1400];
+    struct tl_cell cell[18];
     size_t cells;
     size_t rows;
     char last[TL_CASE_LIST_CURSOR];
@@ -126,6 +130,29 @@ static void filter_after(struct listing *l, const char *after)
     filter(l, " ?)", tl_cell_text(end + 1));
 }
 
+/* The stored count is 0 for a case that fell late after the last closed day: its date decides. */
+static void filter_days(struct listing *l, const struct tl_query_range *days)
+{
+    if (days->has_min && days->min > l->lag) {
+        filter(l, l->by_days ? " AND c.days_past_due >= ?" : " AND c.days_past_due + 0 >= ?",
+               tl_cell_int(days->min - l->lag));
+    } else if (days->has_min && days->min > 0) {
+        tl_date_text(l->due_on[0], l->today - (int32_t)days->min);
+        filter(l, " AND (c.days_past_due > 0 OR (c.owed_minor > 0 AND c.due_on <= ?))",
+               tl_cell_text(l->due_on[0]));
+    }
+    if (days->has_max)
+        filter(l, l->by_days ? " AND c.days_past_due <= ?" : " AND c.days_past_due + 0 <= ?",
+               tl_cell_int(days->max >= l->lag ? days->max - l->lag
+                           : days->max < 0     ? -1
+                                               : 0));
+    if (days->has_max && days->max >= 0 && days->max < l->lag) {
+        tl_date_text(l->due_on[1], l->today - (int32_t)days->max);
+        filter(l, " AND (c.owed_minor <= 0 OR c.due_on IS NULL OR c.due_on >= ?)",
+               tl_cell_text(l->due_on[1]));
+    }
+}
+
 /* `party = 1` chooses the indexes that are made for this list.  A filter on an expression makes
  * the database walk the order's index, instead of sorting all that passes the filter. */
 static void plan(struct listing *l, const struct tl_case_list_request *r)
@@ -148,18 +175,27 @@ static void plan(struct listing *l, const struct tl_case_list_request *r)
     filter(l, " AND c.strategy = ?", tl_cell_text(r->strategy));
     if (currency != NULL)
         filter(l, " AND c.currency = ?", tl_cell_int(currency->number));
-    if (r->past_due.has_min)
-        filter(l, l->by_days ? " AND c.days_past_due >= ?" : " AND c.days_past_due + 0 >= ?",
-               tl_cell_int(r->past_due.min));
-    if (r->past_due.has_max)
-        filter(l, l->by_days ? " AND c.days_past_due <= ?" : " AND c.days_past_due + 0 <= ?",
-               tl_cell_int(r->past_due.max));
+    filter_days(l, &r->past_due);
     filter_placed(l, r->placed_month, r->agency);
     filter_after(l, r->after);
     say(l, l->by_days ? " ORDER BY c.days_past_due DESC, c.case_id DESC"
                       : " ORDER BY c.owed_minor DESC, c.case_id DESC");
     if (r->limit != 0)
         filter(l, " LIMIT ?", tl_cell_int((int64_t)r->limit + 1));
+}
+
+static struct tl_json *row_of_today(const struct listing *l, const struct tl_db_row *row)
+{
+    enum { OWED = 1, DAYS = 2, DUE = 6 };
+    struct tl_json *json = tl_db_json(row);
+    int32_t due_on;
+
+    if (row->cell[DAYS].number > 0)
+        tl_json_set_int(json, "days_past_due", row->cell[DAYS].number + l->lag);
+    else if (row->cell[OWED].number > 0 && tl_date_parse(row->cell[DUE].bytes, &due_on) &&
+             due_on < l->today)
+        tl_json_set_int(json, "days_past_due", l->today - due_on);
+    return json;
 }
 
 static bool emit_row(void *host, const struct tl_db_row *row)
@@ -172,7 +208,7 @@ static bool emit_row(void *host, const struct tl_db_row *row)
     (void)snprintf(l->last, sizeof l->last, "%" PRId64 ".%.*s",
                    row->cell[l->by_days ? 2 : 1].number, (int)row->cell[0].bytes.len,
                    (const char *)row->cell[0].bytes.ptr);
-    l->status = tl_emit_row(l->sink, 0, tl_db_json(row), l->why);
+    l->status = tl_emit_row(l->sink, 0, row_of_today(l, row), l->why);
     return l->status == TL_OK;
 }
 
@@ -182,9 +218,12 @@ enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_r
     struct listing l = {.request = request, .sink = sink, .why = why};
     struct tl_casebook *book = NULL;
 
+    l.status = tl_workspace_book(ws, &book, why);
+    if (l.status != TL_OK)
+        return l.status;
+    l.today = tl_today();
+    l.lag = tl_casebook_lag(book);
     plan(&l, request);
-    if (l.status == TL_OK)
-        l.status = tl_workspace_book(ws, &book, why);
     if (l.status == TL_OK)
         l.status = tl_emit_begin(sink, &tl_case_list_shape, why);
     if (l.status != TL_OK)

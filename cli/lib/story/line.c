@@ -19,10 +19,11 @@ static const char *look_up(const char *const table[][2], const char *word)
     return word;
 }
 
+/* A title says nothing of the due date: a new or held case can be late in any stage. */
 const char *tl_stage_title(const char *stage)
 {
-    static const char *const titles[][2] = {{"current", "Not due yet"},
-                                            {"predue", "Due soon"},
+    static const char *const titles[][2] = {{"current", "Not in collection yet"},
+                                            {"predue", "Early reminder"},
                                             {"overdue", "Past due"},
                                             {"reminding", "Reminders"},
                                             {"contact", "Calls"},

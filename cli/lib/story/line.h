@@ -27,6 +27,8 @@ void tl_line_set(struct tl_line *line, struct tl_json *row, const char *key);
 
 /* rule.c: tl_line_rule says when a policy's rule acts. */
 void tl_line_rule(struct tl_line *line, const struct tl_rule *rule);
+/* tl_line_waiting says what holds up the steps of a policy, if anything does.  Accepts NULL. */
+void tl_line_waiting(struct tl_line *line, const struct tl_policy *policy);
 
 /* sentences.c */
 enum tl_topic {

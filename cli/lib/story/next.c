@@ -103,6 +103,25 @@ static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl
         tl_line_fill(line, "[ This step falls due on {due_on}.]", next);
 }
 
+/* A returned payment extends the rest after a demand, but not the deadline that the letter named.
+ */
+static void say_wait(const struct tl_telling *t, struct tl_line *line, const struct tl_json *next)
+{
+    const char *wait = tl_text_of(next, "waits_for");
+
+    if (strcmp(wait, "deadline") != 0 || t->c.demand_until_on == TL_DATE_NONE ||
+        t->c.demand_until_on >= t->c.rest_until_on) {
+        tl_line_fill(line, pattern_of(waits, wait, NULL), next);
+        return;
+    }
+    tl_line_add(line, "The demand asked for payment by ");
+    tl_line_day(line, t->c.demand_until_on);
+    tl_line_fill(line,
+                 ". Steps wait longer[, through {until_on}], because the days on which the debt "
+                 "counted as paid are added.",
+                 next);
+}
+
 void tl_standing_next(struct tl_telling *t, struct tl_json *row)
 {
     struct tl_json *rows =
@@ -122,11 +141,14 @@ void tl_standing_next(struct tl_telling *t, struct tl_json *row)
         tl_line_add(&line, tl_case_ended(&t->c) ? "This case is closed" : "Nothing to do for now");
     }
     tl_line_set(&line, row, "next_title");
-    tl_line_fill(&line, pattern_of(waits, tl_text_of(next, "waits_for"), NULL), next);
+    say_wait(t, &line, next);
     if (now != NULL)
         tl_line_fill(&line, "[ Due since {due_on}.][ The deadline is {deadline_on}.]", now);
     else if (step[0] != '\0')
         say_step(t, &line, next);
+    if (step[0] != '\0' && t->c.placement == TL_PLACEMENT_NONE &&
+        t->c.stage >= TL_STAGE_REMINDING && t->c.stage <= TL_STAGE_INTERNAL)
+        tl_line_waiting(&line, tl_outlook_of(t->outlook, &t->c).policy);
     tl_line_set(&line, row, "next_detail");
     tl_json_free(due);
     tl_json_free(rows);

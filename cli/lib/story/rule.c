@@ -32,6 +32,7 @@ static const struct {
                {"is_furnished", "it is not reported yet"},
                {"is_sued", "no suit is filed"},
                {"is_released", "no suit is approved"},
+               {"is_reached", "nobody was reached yet"},
                {"payments", "nothing was paid"}};
 
 static const char *phrase_of(uint8_t feature)
@@ -81,6 +82,21 @@ static bool says_none(const struct tl_clause *clause)
            clause->right_count == 0 && clause->constant == 0;
 }
 
+/* "is_placed = 1" becomes "it is placed". */
+static bool add_flag(struct tl_line *line, const struct tl_clause *clause)
+{
+    const char *name =
+        clause->left_count == 1 ? tl_name_of(&tl_feature_names, clause->left[0]) : "";
+
+    if (strncmp(name, "is_", 3) != 0 || strcmp(tl_name_of(&tl_op_names, clause->op), "=") != 0 ||
+        clause->right_count != 0 || (clause->constant != 0 && clause->constant != 1))
+        return false;
+    tl_line_add(line, strcmp(name, "is_reached") == 0 ? "the customer was " : "it is ");
+    tl_line_add(line, clause->constant == 0 ? "not " : "");
+    tl_line_word(line, name + 3);
+    return true;
+}
+
 static void add_constant(struct tl_line *line, const struct tl_clause *clause)
 {
     const enum tl_feature_kind kind = tl_feature_kind(
@@ -112,6 +128,8 @@ static void add_clause(struct tl_line *line, const struct tl_clause *clause)
         }
         return;
     }
+    if (add_flag(line, clause))
+        return;
     add_side(line, clause->left, clause->share_bp[0], clause->left_count);
     tl_line_add(line, clause->left_count == 0 ? "0" : "");
     tl_line_add(line, ops[clause->op]);
@@ -138,4 +156,19 @@ void tl_line_rule(struct tl_line *line, const struct tl_rule *rule)
         add_clause(line, &rule->guard[i]);
     }
     tl_line_add(line, ".");
+}
+
+void tl_line_waiting(struct tl_line *line, const struct tl_policy *policy)
+{
+    if (policy == NULL || !policy->waiting)
+        return;
+    tl_line_add(line, " Steps can come later than the schedule says: each waits for the message "
+                      "before it, for a demand's deadline, and ");
+    if (policy->call_days != 0) {
+        tl_line_add(line, "up to ");
+        tl_line_number(line, policy->call_days);
+        tl_line_add(line, policy->call_days == 1 ? " day " : " days ");
+    }
+    tl_line_add(line,
+                policy->call_days != 0 ? "for a call, which may then be dropped." : "for a call.");
 }

@@ -1,6 +1,7 @@
 /* How one case stands: its figures, its person, and why it is with an agency. */
 #include "telling.h"
 
+#include "base/today.h"
 #include "customer/columns.h"
 #include "db/db_json.h"
 #include "records/labels.h"
@@ -133,7 +134,7 @@ static void set_money(const struct tl_telling *t, struct tl_json *row)
     tl_report_set_date(row, "closed_on", t->book->closed_on);
     tl_report_set_date(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&
-        tl_case_feature(&t->c, TL_FEATURE_DAYS_PAST_DUE, t->book->closed_on, &days))
+        tl_case_feature(&t->c, TL_FEATURE_DAYS_PAST_DUE, tl_today(), &days))
         tl_json_set_int(row, "days_past_due", days);
     tl_json_set(row, "last_paid_minor",
                 tl_json_keep(tl_json_get(tl_json_at(payments, 0), "amount_minor")));

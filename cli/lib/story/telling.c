@@ -146,6 +146,16 @@ struct explaining {
     struct tl_json *event;
 };
 
+static bool came_late(const struct tl_json *event, const struct tl_rule *rule,
+                      const struct tl_case *c)
+{
+    int32_t day;
+
+    return rule->anchor == TL_FEATURE_DUE_ON && rule->days > 1 && c->due_on != TL_DATE_NONE &&
+           tl_date_parse(tl_bytes_str(tl_text_of(event, "date")), &day) &&
+           day > c->due_on + rule->days;
+}
+
 /* The query leaves out a case that has moved to another policy since: its rule of that name is not
  * the one that decided. */
 static bool take_conditions(void *host, const struct tl_db_row *row)
@@ -163,6 +173,8 @@ static bool take_conditions(void *host, const struct tl_db_row *row)
         if (strcmp(policy->rule[i].id, tl_text_of(e->event, "rule")) != 0)
             continue;
         tl_line_rule(&line, &policy->rule[i]);
+        if (came_late(e->event, &policy->rule[i], &c))
+            tl_line_waiting(&line, policy);
         tl_line_set(&line, e->event, "reason");
     }
     return false;
@@ -172,6 +184,7 @@ static bool take_conditions(void *host, const struct tl_db_row *row)
 static void set_citation(struct tl_json *event, const char *citation)
 {
     static const char caveat[] = "by rows nobody reviewed: ";
+    static const char own[] = "Policy of the consortium, ";
     const char *source = strstr(citation, "; ");
     struct tl_line line = {.currency = 0};
 
@@ -180,6 +193,9 @@ static void set_citation(struct tl_json *event, const char *citation)
                        "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
                        (int)(source - citation - (ptrdiff_t)strlen(caveat)),
                        citation + strlen(caveat));
+    else if (strncmp(citation, own, strlen(own)) == 0)
+        (void)snprintf(line.text, sizeof line.text, "Collection policy: %s",
+                       citation + strlen(own));
     else
         tl_line_add(&line, citation);
     tl_line_set(&line, event, "citation");

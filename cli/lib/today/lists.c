@@ -24,6 +24,8 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
         if (row == NULL)
             continue;
         tl_json_set_str(row, "kind", word);
+        if (tl_survey_number(row, "days_past_due") > 0)
+            tl_survey_add(row, "days_past_due", tl_casebook_lag(reading->book));
         tl_json_add(reading->rows, row);
     }
     return gone;

@@ -134,13 +134,16 @@ static const char *const urgent[] = {"dispute_answer",  "bureau_dispute",   "not
 struct kind {
     char word[32];
     char oldest[TL_DATE_TEXT];
-    int64_t near; /* deadlines */
+    int64_t near;      /* deadlines */
+    int64_t unwritten; /* items whose debt is in no letter that waits to be mailed */
+    char oldest_unwritten[TL_DATE_TEXT];
     struct tl_items items;
 };
 
 struct sorting {
     struct kind kind[KINDS_MAX];
     struct tl_due_list calls; /* by leaf */
+    struct tl_json *written;  /* the debts in letters that wait to be mailed */
     int32_t near_on;
 };
 
@@ -152,6 +155,15 @@ static int by_leaf(const void *a, const void *b)
     return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
 }
 
+static bool take_written(void *host, const struct tl_db_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    tl_json_set(host, hex, tl_json_bool(true));
+    return true;
+}
+
 /* kind, due_on, case_id, leaf, deadline_on */
 static bool take_work(void *host, const struct tl_db_row *row)
 {
@@ -160,6 +172,7 @@ static bool take_work(void *host, const struct tl_db_row *row)
     const struct tl_due *call = NULL;
     struct kind *kind = s->kind;
     char day[TL_DATE_TEXT];
+    char hex[2u * TL_ID_BYTES + 1u];
     int32_t deadline;
 
     if (!tl_cell_to_case(&item.case_id, &row->cell[2]))
@@ -171,6 +184,10 @@ static bool take_work(void *host, const struct tl_db_row *row)
     tl_cell_copy(day, sizeof day, &row->cell[1]);
     if (kind->items.count == 0 || strcmp(day, kind->oldest) < 0)
         (void)memcpy(kind->oldest, day, sizeof day);
+    tl_cell_copy(hex, sizeof hex, &row->cell[2]);
+    if (tl_json_get(s->written, hex) == NULL &&
+        (kind->unwritten++ == 0 || strcmp(day, kind->oldest_unwritten) < 0))
+        (void)memcpy(kind->oldest_unwritten, day, sizeof day);
     kind->near += tl_date_parse(row->cell[4].bytes, &deadline) && deadline <= s->near_on;
     if (s->calls.count > 0)
         call = bsearch(&(struct tl_due){.leaf = item.leaf}, s->calls.item, s->calls.count,
@@ -190,23 +207,25 @@ static struct tl_json *due_by(const struct sorting *s, enum tl_way way)
     const char *oldest = NULL;
 
     for (const struct kind *kind = s->kind; kind < s->kind + KINDS_MAX; kind++) {
+        const int64_t count = way == TL_WAY_LETTERS ? kind->unwritten : (int64_t)kind->items.count;
+        const char *first = way == TL_WAY_LETTERS ? kind->oldest_unwritten : kind->oldest;
         uint8_t number = TL_DUE_CALL;
 
-        if (kind->items.count == 0 ||
+        if (count == 0 ||
             (strcmp(kind->word, TL_BROKEN_PROMISE) != 0 &&
              !tl_work_kind_find(tl_bytes_str(kind->word), &number)) ||
             (tl_ways[way].kinds & TL_WORK_KIND(number)) == 0)
             continue;
-        tl_survey_add(due, "count", (int64_t)kind->items.count);
-        if (kind->oldest[0] != '\0' && (oldest == NULL || strcmp(kind->oldest, oldest) < 0))
-            oldest = kind->oldest;
+        tl_survey_add(due, "count", count);
+        if (first[0] != '\0' && (oldest == NULL || strcmp(first, oldest) < 0))
+            oldest = first;
     }
     if (oldest != NULL)
         tl_json_set_str(due, "oldest_on", oldest);
     return due;
 }
 
-static void add_work(struct tl_json *survey, struct tl_casebook *book)
+static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl_records *records)
 {
     struct sorting *s = tl_mem_new(1, sizeof *s);
     struct tl_json *kinds = tl_json_array();
@@ -214,6 +233,11 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book)
     for (size_t i = 0; i < URGENT; i++)
         (void)snprintf(s->kind[i].word, sizeof s->kind[i].word, "%s", urgent[i]);
     s->near_on = tl_today() + TL_DEADLINE_NEAR_DAYS;
+    s->written = tl_json_object();
+    tl_db_each(records->db,
+               "SELECT c.case_id FROM message m JOIN message_case c ON c.message = m.id WHERE"
+               " m.state <> m.recorded AND m.state IN ('" TL_BATCHED "', '" TL_PRINTED "')",
+               NULL, 0, &(struct tl_db_visitor){take_written, s->written});
     tl_due_load(&s->calls, book, TL_WAY_CALLS, UINT32_MAX);
     if (s->calls.count > 0)
         qsort(s->calls.item, s->calls.count, sizeof *s->calls.item, by_leaf);
@@ -242,6 +266,7 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book)
     }
     tl_json_set(survey, "kinds", kinds);
     tl_due_free(&s->calls);
+    tl_json_free(s->written);
     tl_mem_free(s);
 }
 
@@ -299,7 +324,7 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
     tl_date_text(day, book->closed_on);
     if (book->closed_on != TL_DATE_NONE)
         tl_json_set_str(survey, "closed_on", day);
-    add_work(survey, book);
+    add_work(survey, book, records);
     tl_survey_sending(survey, book, records);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)

@@ -14,7 +14,7 @@ struct tl_case_list_request {
     const char *stage;
     const char *holder;             /* a member's id */
     const char *currency;           /* its code */
-    struct tl_query_range past_due; /* days */
+    struct tl_query_range past_due; /* days, which count to today here and in the rows */
     const char *placed_month;       /* 2026-03: it was placed then, with `agency` if that is set */
     const char *agency;             /* it is or was placed with this member */
     const char *strategy;           /* a policy and its version, as reports name them */

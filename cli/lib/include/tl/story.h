@@ -18,7 +18,7 @@ struct tl_standing_request {
 };
 /* The case with its next step, and why it is with an agency; the person; "flags", which are holds,
  * disputes and arrangements; "sums", which add up to "net_minor"; and "channels", which say whether
- * the member may contact the first debtor at this minute. */
+ * the member may contact the first debtor at this minute.  Days past due count to today. */
 extern const struct tl_shape tl_standing_shape;
 TL_MUST_USE enum tl_status tl_case_standing(struct tl_workspace *ws,
                                             const struct tl_standing_request *request,
@@ -48,6 +48,20 @@ extern const struct tl_shape tl_story_shape;
 TL_MUST_USE enum tl_status tl_case_story(struct tl_workspace *ws,
                                          const struct tl_story_request *request,
                                          struct tl_sink *sink, struct tl_why *why);
+
+struct tl_doubts_request {
+    struct tl_case_name name;
+    bool customer; /* the payment is for all the cases of that case's customer */
+    int64_t amount_minor;
+    int32_t paid_on;
+    const char *ref; /* a payment with this reference is the same one, and raises no doubt */
+};
+/* Call it before a typed payment is recorded.  TL_ERR_USAGE with the field "sure" names what looks
+ * like a slip: the payment is more than is owed, is older than the debt, or follows another that
+ * has the same date or was recorded today. */
+TL_MUST_USE enum tl_status tl_payment_doubts(struct tl_workspace *ws,
+                                             const struct tl_doubts_request *request,
+                                             struct tl_why *why);
 
 /* What people call a stage or a hold, from its name.  An unknown name comes back as it is. */
 const char *tl_stage_title(const char *stage);

@@ -22,7 +22,8 @@
  *   violations, contacts   the member's own, this month
  *   kinds              work by kind, most urgent first: kind, count, oldest_on, near (deadlines).
  *                      A call after a broken promise or plan has the kind broken_promise
- *   letters, calls     the work that an export can take: count, oldest_on
+ *   letters, calls     the work that an export can take: count, oldest_on.  Letters that wait to
+ *                      be mailed count neither here nor as sent
  *   approvals          count: debts that wait for an answer
  *   sent               today's messages: count, and email, text, voice and letter
  *   hours              by the member's clock: hour, the same four, and planned
@@ -45,7 +46,7 @@ struct tl_today_part {
 };
 /* Each gives {total, rows}.  `total` is the survey's, less the rows that were found to be done. */
 
-/* Rows of tl_work_shape, without complaints and replies. */
+/* Rows of tl_work_shape, without complaints and replies.  Days past due count to today. */
 TL_MUST_USE enum tl_status tl_today_work(struct tl_workspace *ws, const struct tl_today_part *part,
                                          struct tl_json **out, struct tl_why *why);
 /* Rows of tl_approvals_shape.  Proposals come first, on the first page.  A row about a debt also

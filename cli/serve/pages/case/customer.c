@@ -3,6 +3,7 @@
 
 #include "tl/customers.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static struct tl_json *money_of(const struct tl_json *row, const char *key)
@@ -10,8 +11,10 @@ static struct tl_json *money_of(const struct tl_json *row, const char *key)
     return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
 }
 
-static struct tl_json *balances_of(const struct tl_json *rows)
+static struct tl_json *balances_of(const struct tl_json *customer)
 {
+    const struct tl_json *rows = tl_json_get(customer, "balances");
+    struct tl_json *closed_on = tl_say_date(tl_json_get(customer, "closed_on"));
     struct tl_json *items = tl_json_array();
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
@@ -23,11 +26,15 @@ static struct tl_json *balances_of(const struct tl_json *rows)
         tl_json_set(item, "open",
                     tl_say_count(tl_row_number(row, "open"), "open case", "open cases"));
         tl_json_set(item, "past_due", money_of(row, "past_due_minor"));
-        tl_json_set(item, "oldest", days > 0 ? tl_say_count(days, "day", "days") : NULL);
+        if (days > 0 && closed_on != NULL)
+            tl_json_set(item, "oldest",
+                        tl_say("%" PRId64 " day%s, as of %s", days, days == 1 ? "" : "s",
+                               tl_json_chars(closed_on)));
         tl_json_set(item, "disputed", money_of(row, "disputed_minor"));
         tl_json_set(item, "credit", money_of(row, "credit_minor"));
         tl_json_add(items, item);
     }
+    tl_json_free(closed_on);
     return items;
 }
 
@@ -104,8 +111,7 @@ void tl_customer_page(struct tl_page *page)
         &why);
     (void)snprintf(path, sizeof path, "/customers/%s", c.id);
     if (status == TL_OK) {
-        tl_json_set(page->data, "balances",
-                    balances_of(tl_json_get(tl_sink_tree_value(sink), "balances")));
+        tl_json_set(page->data, "balances", balances_of(tl_sink_tree_value(sink)));
         add_invoices(page, path, tl_sink_tree_value(sink));
         tl_row_copy(page->data, c.standing, "person");
         tl_row_copy(page->data, c.standing, "customer");

@@ -85,6 +85,7 @@ static const struct tl_form_field payment_fields[] = {
      .note = "Optional. Other members can see it, so enter no name or bank account number."},
     {"not_personal", "This reference holds no personal data", .look = TL_INPUT_TICK,
      .asked_by = " not_personal "},
+    {"sure", "I have checked it: record this payment", .look = TL_INPUT_TICK, .asked_by = " sure "},
     IN_LIST,
     SCOPE,
     END};

@@ -1,6 +1,9 @@
 /* Shows and saves any form of a case. */
 #include "case.h"
 
+#include "base/date_read.h"
+#include "base/today.h"
+
 #include "tl/permit.h"
 
 #include <inttypes.h>
@@ -278,10 +281,25 @@ static const struct tl_json *entry_that_is(const struct tl_json *result, const c
     return NULL;
 }
 
+/* What forbids a call to the first debtor now, or NULL.  Some rules deny
+ * permission, but make no violation of a call that has happened. */
+static const char *bar_to_call(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    const struct tl_json *call = tl_json_at(tl_json_get(c->standing, "channels"), 0);
+    const char *debtor = tl_page_value(c->page, "debtor");
+
+    if (form->operation != &tl_op_call || !tl_row_is(call, "forbidden") ||
+        tl_page_value(c->page, "inbound") != NULL || (debtor != NULL && strcmp(debtor, "0") != 0))
+        return NULL;
+    return tl_row_text(tl_json_at(tl_json_get(call, "reasons"), 0), "text");
+}
+
 /* The library has warned of each entry that was refused or flagged. */
-static void tell(struct tl_page *page, const struct tl_case_form *form,
+static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
                  const struct tl_json *result, bool whole)
 {
+    struct tl_page *page = c->page;
+    const char *bar = bar_to_call(c, form);
     const struct tl_json *row = tl_json_at(tl_json_get(result, whole ? "customer" : "entries"), 0);
     struct tl_json *balance =
         form->group == TL_FORMS_MONEY &&
@@ -296,6 +314,14 @@ static void tell(struct tl_page *page, const struct tl_case_form *form,
     else if (entry_that_is(result, "unchanged") != NULL &&
              entry_that_is(result, "recorded") == NULL)
         tl_page_notice(page, "this was already recorded, so nothing changed");
+    else if (bar != NULL)
+        tl_page_warn(page,
+                     "%s  %s: %s  The ledger does not count this call as a violation, so tell "
+                     "whoever handles compliance%s",
+                     form->done,
+                     tl_page_value(page, "time") == NULL ? "It was not allowed"
+                                                         : "No call is allowed now",
+                     bar, tl_page_value(page, "time") == NULL ? "" : " if that was so then");
     else if (balance != NULL)
         tl_page_notice(page, "%s  The %sbalance is now %s", form->done, whole ? "customer's " : "",
                        tl_json_chars(balance));
@@ -323,6 +349,20 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
     return args;
 }
 
+static enum tl_status ask_of_payment(const struct tl_open_case *c, const struct tl_json *args,
+                                     bool whole, struct tl_why *why)
+{
+    const char *ref = tl_json_chars(tl_json_get(args, "ref"));
+    struct tl_doubts_request request = {.name.name = c->id,
+                                        .customer = whole,
+                                        .amount_minor = tl_row_number(args, "amount_minor"),
+                                        .ref = ref != NULL ? ref : tl_page_ref(c->page)};
+
+    if (!tl_date_parse(tl_bytes_str(tl_row_text(args, "date")), &request.paid_on))
+        request.paid_on = tl_today();
+    return tl_payment_doubts(c->page->ws, &request, why);
+}
+
 static enum tl_status operate(const struct tl_open_case *c, const struct tl_case_form *form,
                               struct tl_why *why)
 {
@@ -334,6 +374,8 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
         tl_form_read(c->page, form->fields, form->operation,
                      (uint16_t)tl_row_number(c->standing, "currency"), args, why);
 
+    if (status == TL_OK && form->operation == &tl_op_pay && tl_page_value(c->page, "sure") == NULL)
+        status = ask_of_payment(c, args, whole, why);
     if (status == TL_OK)
         status = tl_operation_run(c->page->ws,
                                   &(struct tl_arguments){.operation = form->operation,
@@ -346,7 +388,7 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
         (void)tl_why_set(why, status, "this had no effect: %s",
                          tl_row_text(entry_that_is(tl_sink_tree_value(sink), "denied"), "reason"));
     if (status == TL_OK)
-        tell(c->page, form, tl_sink_tree_value(sink), whole);
+        tell(c, form, tl_sink_tree_value(sink), whole);
     tl_sink_free(sink);
     tl_json_free(args);
     return status;

@@ -5,6 +5,7 @@
 
 #include "tl/case_names.h"
 #include "tl/staff.h"
+#include "tl/story.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -129,11 +130,12 @@ static struct tl_json *cells_of(const struct list *l, const struct tl_json *row,
         tl_json_add(cells,
                     tl_portfolio_cell("Name", false, tl_json_keep(tl_json_get(row, "name")), NULL));
     tl_json_add(cells, tl_portfolio_cell("Stage", false,
-                                         ours || row == NULL ? tl_say_label(text_in(row, "stage"))
-                                                             : tl_say("No longer with you"),
+                                         ours || row == NULL
+                                             ? tl_say_label(tl_stage_title(text_in(row, "stage")))
+                                             : tl_say("No longer with you"),
                                          NULL));
     tl_json_add(cells,
-                tl_portfolio_cell("Days past due", true,
+                tl_portfolio_cell("Days past due at last close", true,
                                   late ? tl_say_number(tl_shown_value(row, "days_past_due")) : NULL,
                                   NULL));
     if (l->own_column)

@@ -98,6 +98,18 @@ static enum tl_status end_batch(struct tl_page *page, bool mailed, uint64_t *cou
     return status;
 }
 
+static bool has_pulled(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why ignored = {0};
+    const bool any =
+        tl_letters_pulled(page->ws, tl_page_exact(page, "batch"), sink, &ignored) == TL_OK &&
+        tl_json_count(tl_sink_tree_value(sink)) > 0;
+
+    tl_sink_free(sink);
+    return any;
+}
+
 void tl_desk_batch_end(struct tl_page *page)
 {
     const bool mailed = strcmp(tl_page_exact(page, "end"), "mailed") == 0;
@@ -114,8 +126,9 @@ void tl_desk_batch_end(struct tl_page *page)
     if (mailed && tl_messages_record(page->ws, &why) != TL_OK)
         tl_page_warn(page, "the cases will show them after the sender's next round");
     letters = tl_say_count((int64_t)count, "letter is", "letters are");
-    tl_page_notice(page, "%s %s", tl_json_chars(letters),
-                   mailed ? "marked as mailed" : "canceled, and due again");
+    tl_page_notice(page, "%s %s%s", tl_json_chars(letters),
+                   mailed ? "marked as mailed" : "canceled, and due again",
+                   has_pulled(page) ? ", not counting what you took out" : "");
     tl_json_free(letters);
     tl_page_go(page, "/sending");
 }
