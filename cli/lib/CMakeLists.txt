@@ -14,9 +14,10 @@ add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
     DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/book/figures.sql ${CMAKE_SOURCE_DIR}/.cmake/tl_text.cmake VERBATIM)
 file(GLOB tables CONFIGURE_DEPENDS intents/tables/*.txt)
 add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c
-    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/intents/tables
-            -DOUT=${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c -P ${CMAKE_SOURCE_DIR}/.cmake/tl_tables.cmake
-    DEPENDS ${tables} ${CMAKE_SOURCE_DIR}/.cmake/tl_tables.cmake VERBATIM)
+    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/intents/tables -DHEADER=intents/grammar.h
+            -DTYPE=tl_grammar_table -DNAME=tl_grammar_tables
+            -DOUT=${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c -P ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake
+    DEPENDS ${tables} ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake VERBATIM)
 list(APPEND sources ${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c)
 
 # The private headers, for the library itself, the commands and tests.

@@ -181,7 +181,7 @@ def other_pages(person):
     visitor.cookie = "; ".join(f"{cookie['name']}={cookie['value']}" for cookie in person.tab.context.cookies())
     shown = {"/" + kind.split("?")[0] for width, kind, _ in person.seen if width == person.width}
     for page in paging.crawl(visitor, each=1):
-        kind = paging.kind_of(page.path).split("?")[0]
+        kind = re.sub(r"(/templates)/.*", r"\1", paging.kind_of(page.path).split("?")[0])
         expect(page.status < 500, f"{page.path} gets {page.status}: {page.text}")
         if page.main.tag == "main" and kind not in shown:
             shown.add(kind)
