@@ -54,8 +54,8 @@ static const char *const steps[] = {
     "NULL,"
     " owed_minor INTEGER NOT NULL, paid_minor INTEGER NOT NULL, marks INTEGER NOT NULL,"
     " PRIMARY KEY (message, case_id));",
-    "CREATE INDEX message_newest ON message (day, time_s, id); DROP INDEX message_day;"
-    "CREATE TABLE letter_file (batch TEXT PRIMARY KEY, sealed BLOB NOT NULL);"};
+    ("CREATE INDEX message_newest ON message (day, time_s, id); DROP INDEX message_day;"
+     "CREATE TABLE letter_file (batch TEXT PRIMARY KEY, sealed BLOB NOT NULL);")};
 static const struct tl_records_part part = {"messages", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why)
