@@ -1,5 +1,5 @@
-/* reply_intents.h -- the intents of stored replies.  They are found again each time, so they need no
- * erasing, and better tables also reach the replies that wait.  One thread for each reader. */
+/* reply_intents.h -- the intents of stored replies.  They are found again each time, so they need
+ * no erasing, and better tables also reach the replies that wait.  One thread for each reader. */
 #ifndef TL_MESSAGES_REPLY_INTENTS_H
 #define TL_MESSAGES_REPLY_INTENTS_H
 
