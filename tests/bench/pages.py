@@ -29,7 +29,7 @@ from serving import Creditor, Server, today
 SMALL = 2000
 ROUNDS = 9
 RATIO_MAX = 3
-SYLLABLES = ("ba", "ker", "lin", "mor", "ta", "vel", "son", "ri", "dun", "ash", "po", "wick", "el", "fen", "gar", "hu")
+SYLLABLES = ("ba", "ker", "lin", "nov", "ta", "vel", "son", "ri", "dun", "ash", "po", "wick", "el", "fen", "gar", "hu")
 TRADES = ("Bakery", "Dental", "Freight", "Garage", "Hardware", "Print", "Roofing", "Supply")
 
 
