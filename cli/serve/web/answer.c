@@ -108,7 +108,7 @@ static const char *outage_words(const struct tl_page *page)
     return strcmp(page->ask->method, "POST") == 0
                ? "the ledger does not answer, so this may not be recorded yet.  Wait a moment and "
                  "reload this page; that never records it twice"
-               : "the ledger does not answer now.  The page Node shows why";
+               : "the ledger does not answer now.  Open Node in the menu to see why";
 }
 
 void tl_page_error_of(struct tl_page *page, enum tl_status status, const struct tl_why *why)
@@ -174,13 +174,16 @@ void tl_page_show(struct tl_page *page, const char *name, const char *title)
 
 static const char *title_of(unsigned code)
 {
-    return code == 401   ? "Signed out"
-           : code == 403 ? "Not allowed"
-           : code == 404 ? "Not found"
-           : code == 413 ? "Too large"
-           : code == 503 ? "Not available now"
-           : code >= 500 ? "Something went wrong"
-                         : "That did not work";
+    static const struct {
+        unsigned code;
+        const char *title;
+    } titles[] = {{401, "Signed out"}, {403, "Not allowed"},          {404, "Not found"},
+                  {413, "Too large"},  {500, "Something went wrong"}, {503, "Not available now"}};
+
+    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
+        if (titles[i].code == code)
+            return titles[i].title;
+    return "That did not work";
 }
 
 bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...)

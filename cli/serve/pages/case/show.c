@@ -119,9 +119,9 @@ static void add_documents(const struct tl_open_case *c)
     struct tl_sink *sink = tl_sink_tree();
     struct tl_json *items = tl_json_array();
     struct tl_why why = {0};
-    const bool read =
-        tl_attachments(c->page->ws, &(struct tl_attachment_request){.case_name.name = c->id}, sink,
-                       &why) == TL_OK;
+    const enum tl_status status = tl_attachments(
+        c->page->ws, &(struct tl_attachment_request){.case_name.name = c->id}, sink, &why);
+    const bool read = status == TL_OK;
     const struct tl_json *rows = read ? tl_sink_tree_value(sink) : NULL;
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
@@ -141,7 +141,10 @@ static void add_documents(const struct tl_open_case *c)
         tl_json_add(items, item);
     }
     if (!read)
-        tl_json_set(c->page->data, "no_documents", tl_say_sentence(why.text));
+        tl_json_set(c->page->data, "no_documents",
+                    tl_say_sentence(status == TL_ERR_DENIED
+                                        ? "you see its documents only while you have the case"
+                                        : why.text));
     tl_json_set(c->page->data, "has_documents", tl_json_bool(tl_json_count(items) > 0));
     tl_json_set(c->page->data, "documents", items);
     tl_sink_free(sink);

@@ -15,7 +15,7 @@
 
 static struct tl_json *say_age(int64_t seconds)
 {
-    return seconds < 120                  ? tl_say_count(seconds, "second", "seconds")
+    return seconds < 60                   ? tl_say_count(seconds, "second", "seconds")
            : seconds < 7200               ? tl_say_count(seconds / 60, "minute", "minutes")
            : seconds < (int64_t)2 * DAY_S ? tl_say_count(seconds / 3600, "hour", "hours")
                                           : tl_say_count(seconds / DAY_S, "day", "days");
