@@ -90,6 +90,9 @@ def pages_of(admin):
     wait_until(lambda: "incomplete" not in admin.get("/search?q=zzzz").text, 3600, "the search index")
     case = admin.get("/search?q=INV-301").path
     found = {"a case": case, "a customer": case.replace("/cases/", "/customers/")}
+    found["a receipt"] = next(link for link in admin.get("/money/inbox").links if link.startswith("/money/entries/"))
+    found["the cases of a figure"] = wait_until(
+        lambda: [link for link in admin.get("/portfolio").links if link.startswith("/portfolio/cases")], 3600, "the portfolio")[0]
     found |= {f"form: {form}": f"{case}/{form}" for form in ("call", "payment", "plan")}
     found |= {f"search: {what}": "/search?q=" + text for what, text in (
         ("number", "INV-301"), ("name", name_of(100).split()[0]), ("common word", "bakery"), ("phone", "200-555-0100"),
@@ -98,7 +101,9 @@ def pages_of(admin):
 
 
 PATHS = ("/", "/work", "/replies", "/approvals", "/sending", "/setup", "/cases", "/money", "/portfolio", "/compliance",
-         "/settings", "/settings/sending", "/settings/schedule", "/settings/templates", "/settings/staff", "/settings/tokens", "/node")
+         "/settings", "/settings/sending", "/settings/schedule", "/settings/templates", "/settings/staff", "/settings/tokens", "/node",
+         "/next", "/lists", "/money/inbox", "/money/entries", "/money/loads", "/compliance/violations", "/compliance/deadlines",
+         "/compliance/complaints", "/compliance/reads", "/account")
 
 
 def milliseconds(admin, path):
