@@ -149,7 +149,7 @@ enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink);
 
 /* ---- notes.c ---- */
 
-/* tl_notes_field gives the caller the notes in a person's field, from 1; NULL: there is no such
+/* tl_notes_field gives the caller the notes in a person's field, from 1; NULL if it lacks that
  * field.  A note is an array: date, text, and perhaps the version of the data that added it. */
 struct tl_json *tl_notes_field(struct tl_list fields, unsigned number);
 

@@ -145,7 +145,7 @@ enum tl_status tl_book_signers_step(struct tl_casebook *book, bool *more, struct
     return tl_why_wrap(why, status, "cannot find out who recorded the calls");
 }
 
-/* From the start, because another program may have made the database anew. */
+/* From the start, because another program may have rebuilt the database. */
 enum tl_status tl_book_signers(struct tl_casebook *book, struct tl_why *why)
 {
     enum tl_status status = TL_OK;

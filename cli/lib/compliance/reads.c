@@ -121,7 +121,7 @@ static enum tl_status read_request(struct query *q, struct tl_workspace *ws, str
     if (request->before != NULL) {
         q->before_ms = strtoll(request->before, &end, 10);
         if (*end != '.' || !tl_unhex(q->before_id, ID_BYTES, end + 1))
-            return tl_why_field(why, TL_ERR_USAGE, "before", "that is no place in the log");
+            return tl_why_field(why, TL_ERR_USAGE, "before", "the log does not have that position");
     }
     if (request->case_name == NULL)
         return TL_OK;

@@ -17,7 +17,7 @@ struct tl_fields_edit {
 
 /* tl_fields_edit replaces *text (tl_mem_free), whose lines end with \n.  A new key takes the place
  * of a comment like "#  key: example".  It reads the result back, and changes nothing unless only
- * that value differs.  TL_ERR_ENCODING: the text is no YAML, or has a form that it cannot keep. */
+ * that value differs.  TL_ERR_ENCODING: the text is not YAML, or its form cannot be kept. */
 TL_MUST_USE enum tl_status tl_fields_edit(char **text, const struct tl_fields_edit *edit,
                                           struct tl_why *why);
 /* In double quotes, with every character escaped that YAML would fold or refuse. */

@@ -211,7 +211,7 @@ const char *tl_rows_total_label(const struct tl_cells_row *row, struct tl_bytes 
 /* Fills the fields of the customer that are empty from the row; the address only as a whole. */
 void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer);
 TL_MUST_USE enum tl_status tl_addresses_read(struct tl_open_reader *r);
-/* The first number that is no fax, without its label; a cell without labels comes back whole. */
+/* The first number that is not a fax, without its label.  A cell without labels stays whole. */
 struct tl_bytes tl_phone_in(const char *cell);
 /* Whether most cells of the column have a phone number. */
 bool tl_phones_fill(const struct tl_cells *cells, size_t column);

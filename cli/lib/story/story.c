@@ -87,7 +87,7 @@ static const char *message_of(const struct story *s, const struct tl_json *event
     return tl_json_chars(tl_json_get(s->by_ref, start));
 }
 
-/* A message about several debts is on the ledger for each, and is told once.  All records are
+/* A message about several debts is on the ledger for each, and appears once.  All records are
  * read, because the journal's own event stands only for a message that has none. */
 static bool take_record(void *host, const struct tl_db_row *row)
 {

@@ -1,6 +1,6 @@
 /* changes.h -- carries out the changes of settings that staff asked for (tl/settings.h).
  *
- * Whoever can write to the member's records can ask, so nothing is taken on trust.  One thread. */
+ * Anyone who can write to the records can ask, so nothing is taken on trust.  One thread. */
 #ifndef TL_RUN_CHANGES_H
 #define TL_RUN_CHANGES_H
 

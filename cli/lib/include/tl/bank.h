@@ -57,7 +57,7 @@ struct tl_bank_page_request {
 /* tl_bank_page gives the caller {entries, more, waiting, oldest_waiting}, in a time that does not
  * grow with the debts.  An entry is a row of tl_bank_inbox_shape with its whole `id`.  A share also
  * has the customer's `name`, and a candidate has a `stamp` and an `effect`: post, known (the ledger
- * has that payment), reverse, or none.  TL_ERR_NOT_FOUND: there is no such entry. */
+ * has that payment), reverse, or none.  TL_ERR_NOT_FOUND: the entry does not exist. */
 TL_MUST_USE enum tl_status tl_bank_page(struct tl_workspace *ws,
                                         const struct tl_bank_page_request *request,
                                         struct tl_json **out, struct tl_why *why);

@@ -317,7 +317,7 @@ static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
     else if (bar != NULL)
         tl_page_warn(page,
                      "%s  %s: %s  The ledger does not count this call as a violation, so tell "
-                     "whoever handles compliance%s",
+                     "the person who handles compliance%s",
                      form->done,
                      tl_page_value(page, "time") == NULL ? "It was not allowed"
                                                          : "No call is allowed now",
