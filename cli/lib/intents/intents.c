@@ -302,6 +302,7 @@ static struct tl_intents read_own(const struct tl_recognizer *recognizer, const 
     read_lexemes(&r, &lexemes);
     out.language = language_of(&lexemes);
     out.found = with_hints(&r);
+    out.guessed = out.found & ~r.found;
     out.understood = !r.unclear && is_legible(&lexemes) &&
                      (r.found != 0 || (r.polite && !r.more)) && is_routine(r.found);
     out.amount_cents = r.slots.amounts == 1 ? r.slots.amount_cents : 0;
@@ -334,6 +335,7 @@ struct tl_intents tl_intents_read(const struct tl_recognizer *recognizer, const 
     struct tl_bytes unmarked;
     struct tl_intents out;
     uint32_t elsewhere;
+    uint32_t sure;
 
     if (!echo && title.len > 0) {
         tl_buf_put(&buf, title.ptr, title.len);
@@ -346,8 +348,12 @@ struct tl_intents tl_intents_read(const struct tl_recognizer *recognizer, const 
     elsewhere = (search(recognizer, unmarked) & BIT(SELF_HARM)) |
                 (echo ? search(recognizer, title) & TL_INTENTS_PROTECTED : 0);
     if (cut || buf.full || unmarked.len > 0 || elsewhere != 0 || !out.understood)
-        out = (struct tl_intents){.found = out.found | elsewhere, .language = out.language};
-    out.found = consistent(out.found);
+        out = (struct tl_intents){.found = out.found | elsewhere,
+                                  .guessed = out.guessed & ~elsewhere,
+                                  .language = out.language};
+    sure = consistent(out.found & ~out.guessed);
+    out.found = consistent(out.found) | (sure & BIT(STOP));
+    out.guessed = out.found & ~sure & ~BIT(OTHER);
     while ((out.found & TL_INTENT_BIT(out.first)) == 0)
         out.first++;
     out.is_protected = (out.found & TL_INTENTS_PROTECTED) != 0;

@@ -1,9 +1,9 @@
 /* tl/intents.h -- what a debtor's message asks for, and whether a person must read it.
  *
- * The recognizer reads English and Spanish by tables that are built into the program
- * (docs/ASSISTANT.md).  It is safe by what it accepts: `understood` is true only if the tables know
- * every clause as routine, or the message is a bare request to stop.  The intents of any other
- * message are a best guess.  They order a queue, and are never a reason to write an entry.
+ * The recognizer reads English and Spanish by tables and weights that are built into the program
+ * (docs/ASSISTANT.md).  `understood` is true only if a phrase of the tables gives a routine intent
+ * and nothing raises a doubt, or the message is a bare request to stop.  The intents of any other
+ * message can be wrong, above all the `guessed` ones.  Take no step on them that cannot be undone.
  *
  * A recognizer does not change after it is made, so threads can share one.  Reading does no I/O,
  * cannot fail, and takes time in proportion to the text.  Texts are borrowed for the call. */
@@ -75,6 +75,8 @@ struct tl_named_day {
 
 struct tl_intents {
     uint32_t found; /* TL_INTENT_BIT of each; never 0 */
+    /* Those of `found` that no phrase gave, only the weight of the words.  0 if `understood`. */
+    uint32_t guessed;
     enum tl_intent first;
     bool is_protected;
     bool understood; /* false: hand it over to a person */
