@@ -27,7 +27,8 @@ static const struct tl_hint commands[] = {
     {"flagged", "tally report violations"}, {"outdated", "tally send pull"},
     {"letters", "tally send mailed"},       {"skipped", "tally send waiting"},
     {"not_live", "tally send --dry-run"},   {"safety", "tally send replies"},
-    {"protected", "tally send replies"},    {NULL, NULL}};
+    {"protected", "tally send replies"},    {"overdue", "tally send replies"},
+    {"due_today", "tally send replies"},    {NULL, NULL}};
 
 static struct tl_json *with_command(const struct tl_json *found)
 {

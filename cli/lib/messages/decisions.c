@@ -1,6 +1,6 @@
 /* What staff and the sender decide about messages: unclear ones, replies, addresses, and the
  * switch. */
-#include "journal.h"
+#include "asks.h"
 
 #include "records/loading.h"
 #include "work/restores.h"
@@ -45,7 +45,6 @@ enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id, struct tl_
     struct tl_given given;
     char full[33];
     bool reply = false;
-    struct tl_cell cells[2];
     enum tl_status status = tl_messages_open(ws, &given, &records, why);
 
     if (status == TL_OK)
@@ -54,15 +53,14 @@ enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id, struct tl_
         return status;
     if (!reply)
         return tl_why_field(why, TL_ERR_USAGE, "id", "'%s' is a message, and not a reply", id);
-    cells[0] = tl_cell_int(tl_now_s());
-    cells[1] = tl_cell_text(full);
     tl_given_begin(&given);
-    tl_db_put(records->db, "UPDATE inbound SET handled_s = ? WHERE id = ? AND handled_s IS NULL",
-              cells, 2);
+    tl_reply_close(records, full);
     /* No erasure would find the words of a reply that belongs to no case. */
-    tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id = ? AND message = ''",
-              &cells[1], 1);
-    tl_journal_wake(records, false);
+    if (tl_db_run(records->db,
+                  "UPDATE inbound SET sealed = NULL WHERE id = ? AND message = '' AND way <> ?",
+                  (const struct tl_cell[]){tl_cell_text(full), tl_cell_int(TL_WAY_PORTAL)}, 2) == 1)
+        tl_db_put(records->db, "DELETE FROM ask WHERE id = ?",
+                  (const struct tl_cell[]){tl_cell_text(full)}, 1);
     return tl_given_end(&given, why);
 }
 

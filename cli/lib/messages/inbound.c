@@ -1,6 +1,7 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
 #include "journal.h"
 
+#include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
@@ -97,22 +98,35 @@ static void settle_kind(struct receiving *r)
         r->kind = r->message.id[0] != '\0' ? TL_INBOUND_REPLY : TL_INBOUND_AUTOMATIC;
 }
 
+static char *masked_copy(const char *text, size_t most)
+{
+    size_t len = text != NULL ? strlen(text) : 0;
+    char *copy = tl_mem_new(len + sizeof CUT_NOTE, 1);
+
+    (void)snprintf(copy, len + 1u, "%s", len > 0 ? text : "");
+    tl_card_numbers_mask(copy);
+    if (len <= most)
+        return copy;
+    for (len = most; ((uint8_t)copy[len] & 0xc0u) == 0x80u && len > 0;)
+        len--;
+    (void)memcpy(copy + len, CUT_NOTE, sizeof CUT_NOTE);
+    return copy;
+}
+
+struct tl_json *tl_words_received(const char *address, const char *subject, const char *text)
+{
+    char *kept[] = {masked_copy(subject, TL_INBOUND_TEXT_MAX),
+                    masked_copy(text, TL_INBOUND_TEXT_MAX)};
+    struct tl_json *words = tl_words_new("From", address, kept[0], kept[1]);
+
+    tl_mem_free(kept[0]);
+    tl_mem_free(kept[1]);
+    return words;
+}
+
 static struct tl_json *words_of(const struct tl_inbound *in)
 {
-    const char *text = in->text != NULL ? in->text : in->detail;
-    size_t len = text != NULL ? strlen(text) : 0;
-    struct tl_json *words;
-    char *cut;
-
-    if (len <= TL_INBOUND_TEXT_MAX)
-        return tl_words_new("From", in->address, in->subject, text);
-    for (len = TL_INBOUND_TEXT_MAX; ((uint8_t)text[len] & 0xc0u) == 0x80u && len > 0;)
-        len--;
-    cut = tl_mem_new(len + sizeof CUT_NOTE, 1);
-    (void)snprintf(cut, len + sizeof CUT_NOTE, "%.*s" CUT_NOTE, (int)len, text);
-    words = tl_words_new("From", in->address, in->subject, cut);
-    tl_mem_free(cut);
-    return words;
+    return tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
 }
 
 /* Only the recipient's own words count as the debtor's contact.  False: the event is known. */

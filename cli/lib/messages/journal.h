@@ -94,6 +94,8 @@ TL_MUST_USE enum tl_status tl_journal_name(struct tl_records *records, const cha
  * "From".  tl_words_document gives the caller the bytes that the ledger commits to. */
 struct tl_json *tl_words_new(const char *party, const char *address, const char *subject,
                              const char *text);
+/* The same of what a person wrote, without card numbers, and cut to TL_INBOUND_TEXT_MAX. */
+struct tl_json *tl_words_received(const char *address, const char *subject, const char *text);
 char *tl_words_document(const struct tl_json *words, struct tl_hash *commitment);
 
 /* The calls below go between tl_given_begin and tl_given_end. */

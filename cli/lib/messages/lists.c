@@ -40,7 +40,7 @@ const struct tl_shape tl_message_log_shape = {
 
 static const struct tl_column reply_columns[] = {
     ID_COLUMNS,
-    TL_COLUMN("day", "day", DATE, .rank = 4),
+    TL_COLUMN("day", "day", DATE, .rank = 6),
     TL_COLUMN("at", "time", TIME, .in = TL_IN_DATA),
     TL_COLUMN("channel", "by", WORD),
     CASE_COLUMNS,
@@ -49,6 +49,8 @@ static const struct tl_column reply_columns[] = {
     TL_COLUMN("intents", "about", TEXT, .in = TL_IN_DATA, .personal = true),
     TL_COLUMN("about", "about", TEXT, .in = TL_IN_TABLE, .rank = 2, .personal = true),
     TL_COLUMN("urgency", "urgency", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("due_on", "answer by", DATE, .rank = 4),
+    TL_COLUMN("overdue", "overdue", FLAG, .in = TL_IN_DATA),
     TL_COLUMN_END};
 const struct tl_shape tl_replies_shape = {
     "send.replies",
@@ -249,41 +251,27 @@ struct ranking {
     struct tl_json *rows[TL_URGENCY_COUNT];
 };
 
-static void rank_reply(struct ranking *r, struct tl_json *row, const struct tl_json *words,
-                       const struct tl_cell answered[2])
-{
-    const struct tl_intents intents = tl_reply_intents(&r->reader, words, answered);
-    char text[TL_INTENTS_WORDS];
-
-    tl_json_set_str(row, "intents", tl_intents_words(text, intents.found));
-    tl_json_set_str(row, "about", tl_intent_names[intents.first].title);
-    tl_json_set_str(row, "urgency", tl_urgency_words[intents.urgency]);
-    if (r->rows[intents.urgency] == NULL)
-        r->rows[intents.urgency] = tl_json_array();
-    tl_json_add(r->rows[intents.urgency], row);
-}
-
-/* id, way, time_s, sealed; and case_id, id and sealed of our message */
 static bool take_reply(void *host, const struct tl_db_row *found)
 {
-    struct listing *l = ((struct ranking *)host)->listing;
-    const int64_t time_s = found->cell[2].number;
-    struct tl_json *words;
+    struct ranking *r = host;
+    struct tl_stored_reply reply;
     struct tl_json *row;
-    struct tl_id case_id;
-    char id[33];
+    const char *from;
 
-    tl_cell_copy(id, sizeof id, &found->cell[0]);
-    words = tl_sealed_open(l->records, id, &found->cell[3]);
-    row = row_of(id, (enum tl_way)((uint64_t)found->cell[1].number % TL_ALL_WAYS),
-                 tl_moment_of(time_s, tl_local_offset_min(time_s)));
-    if (tl_cell_to_case(&case_id, &found->cell[4]))
-        set_case(l, row, &case_id);
-    if (words != NULL)
-        tl_json_set(row, "from", tl_json_keep(tl_json_get(words, "address")));
-    tl_json_set(row, "begins", excerpt_of(words));
-    rank_reply(host, row, words, &found->cell[5]);
-    tl_json_free(words);
+    tl_stored_reply_read(&reply, &r->reader, found);
+    row = row_of(reply.id, TL_WAY_EMAIL,
+                 tl_moment_of(reply.time_s, tl_local_offset_min(reply.time_s)));
+    if (reply.ask.has_case)
+        set_case(r->listing, row, &reply.ask.case_id);
+    from = tl_json_chars(tl_json_get(reply.words, "address"));
+    if (from != NULL && reply.way != TL_WAY_PORTAL)
+        tl_json_set_str(row, "from", from);
+    tl_json_set(row, "begins", excerpt_of(reply.words));
+    tl_stored_reply_describe(&reply, row);
+    if (r->rows[reply.intents.urgency] == NULL)
+        r->rows[reply.intents.urgency] = tl_json_array();
+    tl_json_add(r->rows[reply.intents.urgency], row);
+    tl_stored_reply_fini(&reply);
     return true;
 }
 
@@ -295,12 +283,8 @@ enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink, struct 
     if (begin(&l, &tl_replies_shape) != TL_OK)
         return l.status;
     r.reader.records = l.records;
-    tl_db_each(
-        l.records->db,
-        "SELECT i.id, i.way, i.time_s, i.sealed, m.case_id, m.id AS ours, m.sealed AS our_words"
-        " FROM inbound i LEFT JOIN message m ON m.id = i.message WHERE i.handled_s IS NULL ORDER "
-        "BY i.time_s, i.id",
-        NULL, 0, &(struct tl_db_visitor){take_reply, &r});
+    tl_db_each(l.records->db, TL_REPLY_SELECT "i.handled_s IS NULL ORDER BY i.time_s, i.id", NULL,
+               0, &(struct tl_db_visitor){take_reply, &r});
     for (size_t urgency = 0; urgency < TL_URGENCY_COUNT; urgency++) {
         for (size_t i = 0; i < tl_json_count(r.rows[urgency]) && l.status == TL_OK; i++)
             (void)emit(&l, tl_json_keep(tl_json_at(r.rows[urgency], i)));

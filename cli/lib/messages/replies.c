@@ -18,74 +18,36 @@ static void set_time(struct tl_json *row, const char *key, int64_t time_s)
 struct reading {
     struct tl_records *records;
     struct tl_json *row;
-    char message[TL_MESSAGE_ID_TEXT];
-    struct tl_alias address;
-    enum tl_way way;
 };
 
-/* id and sealed of the reply, then of our message */
-static bool take_intents(void *host, const struct tl_db_row *found)
-{
-    struct reading *r = host;
-    struct tl_reply_reader reader = {.records = r->records};
-    char text[TL_INTENTS_WORDS];
-    struct tl_intents intents;
-    struct tl_json *words;
-    char id[33];
-
-    tl_cell_copy(id, sizeof id, &found->cell[0]);
-    words = tl_sealed_open(r->records, id, &found->cell[1]);
-    intents = tl_reply_intents(&reader, words, &found->cell[2]);
-    tl_json_set_str(r->row, "intents", tl_intents_words(text, intents.found));
-    tl_json_set_str(r->row, "urgency", tl_urgency_words[intents.urgency]);
-    tl_recognizer_free(reader.recognizer);
-    tl_json_free(words);
-    return false;
-}
-
-/* id, way, time_s, sealed */
-static struct tl_json *words_row(struct reading *r, const struct tl_cell *cell)
+static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl_json *words)
 {
     static const char *const keys[] = {"address", "subject", "text"};
     struct tl_json *row = tl_json_object();
-    struct tl_json *words;
-    char id[33];
 
-    tl_cell_copy(id, sizeof id, &cell[0]);
-    words = tl_sealed_open(r->records, id, &cell[3]);
-    r->way = (enum tl_way)((uint64_t)cell[1].number % TL_ALL_WAYS);
     tl_json_set_str(row, "id", id);
-    tl_json_set_str(row, "channel", tl_ways[r->way].word);
-    set_time(row, "at", cell[2].number);
+    set_time(row, "at", time_s);
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const char *text = tl_json_chars(tl_json_get(words, keys[i]));
 
         if (text != NULL && text[0] != '\0')
             tl_json_set_str(row, keys[i], text);
     }
-    tl_json_free(words);
     return row;
 }
 
-/* The same, then message, address, handled_s */
-static bool take_reply(void *host, const struct tl_db_row *found)
-{
-    struct reading *r = host;
-
-    r->row = words_row(r, found->cell);
-    tl_cell_copy(r->message, sizeof r->message, &found->cell[4]);
-    tl_cell_copy(r->address.text, sizeof r->address.text, &found->cell[5]);
-    if (found->cell[6].kind == TL_CELL_INT)
-        set_time(r->row, "done_at", found->cell[6].number);
-    return false;
-}
-
-/* The same, then case_id, step, state, detail */
+/* id, way, time_s, sealed, case_id, step, state, detail */
 static bool take_message(void *host, const struct tl_db_row *found)
 {
     struct reading *r = host;
+    struct tl_json *words;
+    char id[33];
 
-    r->row = words_row(r, found->cell);
+    tl_cell_copy(id, sizeof id, &found->cell[0]);
+    words = tl_sealed_open(r->records, id, &found->cell[3]);
+    r->row = words_row(id, found->cell[2].number, words);
+    tl_json_free(words);
+    tl_json_set_str(r->row, "channel", tl_ways[(uint64_t)found->cell[1].number % TL_ALL_WAYS].word);
     tl_json_set(r->row, "case", tl_json_text(found->cell[4].bytes));
     tl_json_set(r->row, "step", tl_json_text(found->cell[5].bytes));
     tl_json_set(r->row, "state", tl_json_text(found->cell[6].bytes));
@@ -106,29 +68,45 @@ static struct tl_json *message_of(struct tl_records *records, const char *id)
     return r.row;
 }
 
+static struct tl_json *answers_of(struct tl_records *records, const char *id)
+{
+    struct tl_json *answers = tl_answer_rows(records, id);
+
+    for (size_t i = 0; i < tl_json_count(answers); i++) {
+        struct tl_json *answer = tl_json_keep(tl_json_at(answers, i));
+        int64_t time_s = 0;
+
+        (void)tl_json_number(tl_json_get(answer, "time_s"), &time_s);
+        set_time(answer, "at", time_s);
+        tl_json_free(answer);
+    }
+    return answers;
+}
+
 static struct tl_json *reply_of(struct tl_records *records, const char *id)
 {
-    struct reading r = {.records = records};
-    struct tl_json *message;
+    struct tl_reply_reader reader = {.records = records};
+    struct tl_stored_reply reply;
+    const bool found = tl_stored_reply_find(&reply, &reader, id);
+    struct tl_json *row;
 
-    tl_db_few(records->db,
-              "SELECT id, way, time_s, sealed, message, address, handled_s FROM inbound"
-              " WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(id)}, 1,
-              &(struct tl_db_visitor){take_reply, &r});
-    if (r.row == NULL)
+    tl_recognizer_free(reader.recognizer);
+    if (!found)
         return NULL;
-    tl_db_few(records->db,
-              "SELECT i.id, i.sealed, m.id AS ours, m.sealed AS our_words FROM inbound i LEFT JOIN"
-              " message m ON m.id = i.message WHERE i.id = ?",
-              (const struct tl_cell[]){tl_cell_text(id)}, 1,
-              &(struct tl_db_visitor){take_intents, &r});
-    message = message_of(records, r.message);
-    tl_json_set(r.row, "case", tl_json_keep(tl_json_get(message, "case")));
-    tl_json_set(r.row, "answers", message);
-    tl_json_set(r.row, "stopped",
-                tl_json_bool(tl_address_stopped(records, &r.address, r.way) == TL_STOP_OPTED_OUT));
-    return r.row;
+    row = words_row(reply.id, reply.time_s, reply.words);
+    tl_stored_reply_describe(&reply, row);
+    if (reply.done_s != 0)
+        set_time(row, "done_at", reply.done_s);
+    if (reply.ask.has_case)
+        tl_json_set(row, "case", tl_json_hex(tl_bytes(reply.ask.case_id.b, TL_ID_BYTES)));
+    tl_json_set(row, "answers", message_of(records, reply.message));
+    tl_json_set(row, "note", tl_json_keep(tl_json_get(reply.ask.notes, "note")));
+    tl_json_set(row, "answered", answers_of(records, id));
+    tl_json_set(row, "stopped",
+                tl_json_bool(tl_address_stopped(records, &reply.address, (uint32_t)reply.way) ==
+                             TL_STOP_OPTED_OUT));
+    tl_stored_reply_fini(&reply);
+    return row;
 }
 
 static enum tl_status read_one(struct tl_workspace *ws, const char *id, bool reply,

@@ -1,72 +1,152 @@
-/* Gives stored replies to the recognizer. */
+/* Reads stored replies, and gives them to the recognizer. */
 #include "reply_intents.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 
 #include <string.h>
 
-struct counting {
-    struct tl_reply_reader reader;
-    int64_t *count;
-};
+static const char *text_in(const struct tl_json *object, const char *key)
+{
+    return tl_json_chars(tl_json_get(object, key));
+}
 
 /* Our own subject may name a law firm or a hospital, which says nothing about the debtor. */
-static void blank_our_subject(char *subject, struct tl_records *records,
-                              const struct tl_cell answered[2])
+static void blank_our_subject(char *subject, struct tl_records *records, const char *id,
+                              const struct tl_cell *sealed)
 {
-    char id[TL_MESSAGE_ID_TEXT];
-    struct tl_json *words;
-    const char *ours;
-    char *at;
+    struct tl_json *words = tl_sealed_open(records, id, sealed);
+    const char *ours = text_in(words, "subject");
+    char *at = ours != NULL ? strstr(subject, ours) : NULL;
 
-    tl_cell_copy(id, sizeof id, &answered[0]);
-    words = tl_sealed_open(records, id, &answered[1]);
-    ours = tl_json_chars(tl_json_get(words, "subject"));
-    at = ours != NULL ? strstr(subject, ours) : NULL;
     if (at != NULL)
         (void)memset(at, ' ', strlen(ours));
     tl_json_free(words);
 }
 
-struct tl_intents tl_reply_intents(struct tl_reply_reader *reader, const struct tl_json *words,
-                                   const struct tl_cell answered[2])
+static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *reader,
+                      const struct tl_cell *our_words)
 {
-    const char *given = tl_json_chars(tl_json_get(words, "subject"));
+    const char *given = text_in(reply->words, "subject");
     char *subject = given != NULL && given[0] != '\0' ? tl_mem_copy(given, strlen(given)) : NULL;
-    struct tl_intents intents;
 
     if (reader->recognizer == NULL)
         reader->recognizer = tl_recognizer_new();
     if (subject != NULL)
-        blank_our_subject(subject, reader->records, answered);
-    intents =
-        tl_intents_read(reader->recognizer, subject, tl_json_chars(tl_json_get(words, "text")));
+        blank_our_subject(subject, reader->records, reply->message, our_words);
+    reply->intents = tl_intents_read(reader->recognizer, subject, text_in(reply->words, "text"));
+    reply->about = tl_intent_names[reply->intents.first].title;
     tl_mem_free(subject);
-    return intents;
 }
 
-/* id and sealed of the reply, and then of our message */
+/* A form knows what it is about.  Protected words in it can only make it more urgent. */
+static void heed_notes(struct tl_stored_reply *reply)
+{
+    const char *topic = text_in(reply->ask.notes, "topic");
+    const char *urgency = text_in(reply->ask.notes, "urgency");
+    struct tl_intents *intents = &reply->intents;
+
+    for (unsigned i = 0; urgency != NULL && i < TL_URGENCY_COUNT; i++)
+        if (strcmp(urgency, tl_urgency_words[i]) == 0 &&
+            (i < (unsigned)intents->urgency || (topic != NULL && !intents->is_protected)))
+            intents->urgency = (enum tl_urgency)i;
+    if (topic != NULL && intents->first != TL_INTENT_SELF_HARM)
+        reply->about = topic;
+}
+
+void tl_stored_reply_read(struct tl_stored_reply *out, struct tl_reply_reader *reader,
+                          const struct tl_db_row *row)
+{
+    const struct tl_cell *cell = row->cell;
+
+    *out = (struct tl_stored_reply){.way = cell[1].number,
+                                    .time_s = cell[2].number,
+                                    .done_s = cell[3].kind == TL_CELL_INT ? cell[3].number : 0};
+    tl_cell_copy(out->id, sizeof out->id, &cell[0]);
+    tl_cell_copy(out->message, sizeof out->message, &cell[4]);
+    tl_cell_copy(out->address.text, sizeof out->address.text, &cell[5]);
+    tl_cell_copy(out->customer.text, sizeof out->customer.text, &cell[6]);
+    out->words = tl_sealed_open(reader->records, out->id, &cell[7]);
+    recognize(out, reader, &cell[10]);
+    if (tl_ask_row_read(reader->records, out->id, &out->ask)) {
+        heed_notes(out);
+        return;
+    }
+    out->ask.has_case = tl_cell_to_case(&out->ask.case_id, &cell[8]);
+    out->ask.debtor = (uint8_t)cell[9].number;
+    out->ask.due_on = tl_answer_deadline(out->time_s, out->intents.urgency);
+}
+
+struct finding {
+    struct tl_stored_reply *reply;
+    struct tl_reply_reader *reader;
+};
+
+static bool take_one(void *host, const struct tl_db_row *row)
+{
+    const struct finding *f = host;
+
+    tl_stored_reply_read(f->reply, f->reader, row);
+    return false;
+}
+
+bool tl_stored_reply_find(struct tl_stored_reply *out, struct tl_reply_reader *reader,
+                          const char *id)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+
+    *out = (struct tl_stored_reply){.id = ""};
+    tl_db_each(reader->records->db, TL_REPLY_SELECT "i.id = ?", &cell, 1,
+               &(struct tl_db_visitor){take_one, &(struct finding){out, reader}});
+    return out->id[0] != '\0';
+}
+
+void tl_stored_reply_fini(struct tl_stored_reply *reply)
+{
+    tl_json_free(reply->words);
+    tl_json_free(reply->ask.notes);
+    *reply = (struct tl_stored_reply){.id = ""};
+}
+
+void tl_stored_reply_describe(const struct tl_stored_reply *reply, struct tl_json *row)
+{
+    char text[TL_INTENTS_WORDS];
+
+    tl_json_set_str(row, "channel",
+                    reply->way == TL_WAY_PORTAL ? "portal"
+                                                : tl_ways[(uint64_t)reply->way % TL_ALL_WAYS].word);
+    tl_json_set_str(row, "intents", tl_intents_words(text, reply->intents.found));
+    tl_json_set_str(row, "about", reply->about);
+    tl_json_set_str(row, "urgency", tl_urgency_words[reply->intents.urgency]);
+    tl_date_text(text, reply->ask.due_on);
+    tl_json_set_str(row, "due_on", text);
+    tl_json_set(row, "overdue", tl_json_bool(reply->done_s == 0 && reply->ask.due_on < tl_today()));
+}
+
+struct counting {
+    struct tl_reply_reader reader;
+    struct tl_reply_counts counts;
+};
+
 static bool count_reply(void *host, const struct tl_db_row *row)
 {
     struct counting *c = host;
-    struct tl_json *words;
-    char id[33];
+    struct tl_stored_reply reply;
 
-    tl_cell_copy(id, sizeof id, &row->cell[0]);
-    words = tl_sealed_open(c->reader.records, id, &row->cell[1]);
-    c->count[tl_reply_intents(&c->reader, words, &row->cell[2]).first]++;
-    tl_json_free(words);
+    tl_stored_reply_read(&reply, &c->reader, row);
+    c->counts.by_intent[reply.intents.first]++;
+    c->counts.overdue += reply.ask.due_on < tl_today();
+    c->counts.due_today += reply.ask.due_on == tl_today();
+    tl_stored_reply_fini(&reply);
     return true;
 }
 
-void tl_replies_count(struct tl_records *records, int64_t count[TL_INTENT_COUNT])
+struct tl_reply_counts tl_replies_count(struct tl_records *records)
 {
     struct counting c = {.reader = {.records = records}};
 
-    c.count = count;
-    tl_db_each(records->db,
-               "SELECT i.id, i.sealed, m.id AS ours, m.sealed AS our_words FROM inbound i LEFT JOIN"
-               " message m ON m.id = i.message WHERE i.handled_s IS NULL",
-               NULL, 0, &(struct tl_db_visitor){count_reply, &c});
+    tl_db_each(records->db, TL_REPLY_SELECT "i.handled_s IS NULL", NULL, 0,
+               &(struct tl_db_visitor){count_reply, &c});
     tl_recognizer_free(c.reader.recognizer);
+    return c.counts;
 }

@@ -138,11 +138,11 @@ static void add_waits(struct telling *t)
 /* Only counts, because the daily summary goes out by email. */
 static void add_urgent(struct telling *t)
 {
-    int64_t count[TL_INTENT_COUNT] = {0};
+    const struct tl_reply_counts counts = tl_replies_count(t->records);
+    const int64_t *count = counts.by_intent;
     int64_t urgent = 0;
     char kinds[500] = "";
 
-    tl_replies_count(t->records, count);
     if (count[TL_INTENT_SELF_HARM] > 0)
         add(t, "safety", count[TL_INTENT_SELF_HARM],
             "Safety concern: %" PRId64 " %s of self-harm. Read %s now.", count[TL_INTENT_SELF_HARM],
@@ -158,6 +158,12 @@ static void add_urgent(struct telling *t)
     }
     if (urgent > 0)
         add(t, "protected", urgent, "Replies to read first: %s.", kinds);
+    if (counts.overdue > 0)
+        add(t, "overdue", counts.overdue, "%" PRId64 " %s past the deadline for an answer.",
+            counts.overdue, counts.overdue == 1 ? "reply is" : "replies are");
+    if (counts.due_today > 0)
+        add(t, "due_today", counts.due_today, "%" PRId64 " %s an answer today.", counts.due_today,
+            counts.due_today == 1 ? "reply needs" : "replies need");
 }
 
 static void add_needs(struct telling *t)

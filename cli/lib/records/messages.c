@@ -1,6 +1,7 @@
 /* Makes the tables of automatic messages, and the aliases and ciphertexts in them. */
 #include "messages.h"
 
+#include "asks.h"
 #include "labels.h"
 
 #include "base/mem.h"
@@ -60,7 +61,9 @@ static const struct tl_records_part part = {"messages", steps, sizeof steps / si
 
 enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why)
 {
-    return tl_records_need(records, &part, why);
+    const enum tl_status status = tl_records_need(records, &part, why);
+
+    return status == TL_OK ? tl_ask_tables_need(records, why) : status;
 }
 
 bool tl_message_tables_exist(struct tl_records *records)
@@ -80,6 +83,7 @@ void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id)
     tl_db_put(records->db, "UPDATE message SET sealed = NULL, person = '' WHERE id" OF_CASE, &cell,
               1);
     tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE message" OF_CASE, &cell, 1);
+    tl_ask_tables_erase(records, id);
     if (tl_db_has(records->db, "letter_file"))
         tl_db_put(
             records->db,
@@ -240,10 +244,11 @@ struct tl_open_replies tl_open_replies(struct tl_records *records)
 {
     struct tl_open_replies all = {NULL, 0, 0};
 
-    if (tl_message_tables_exist(records))
+    if (tl_message_tables_exist(records) && tl_ask_tables_need(records, NULL) == TL_OK)
         tl_db_each(records->db,
-                   "SELECT i.id, i.time_s, m.case_id FROM inbound i LEFT JOIN message m ON m.id ="
-                   " i.message WHERE i.handled_s IS NULL ORDER BY i.time_s, i.id",
+                   "SELECT i.id, i.time_s, coalesce(m.case_id, a.case_id) AS debt FROM inbound i"
+                   " LEFT JOIN message m ON m.id = i.message LEFT JOIN ask a ON a.id = i.id"
+                   " WHERE i.handled_s IS NULL ORDER BY i.time_s, i.id",
                    NULL, 0, &(struct tl_db_visitor){take_reply, &all});
     return all;
 }

@@ -116,6 +116,7 @@ void tl_outgoing_free(struct tl_outgoing *o);
 bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step);
 /* False: the step is not skipped for returned mail. */
 bool tl_outgoing_heeds_returns(struct tl_outgoing *o, const struct tl_due *due);
+struct tl_alias tl_customer_alias(const struct tl_records *records, const struct tl_due *due);
 struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct tl_due *due);
 
 /* skipped.c.  tl_outgoing_take skips a step that another export has, and returns false then. */

@@ -3,7 +3,7 @@
 
 #define REST_DAYS 7
 
-struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct tl_due *due)
+struct tl_alias tl_customer_alias(const struct tl_records *records, const struct tl_due *due)
 {
     char key[TL_VAULT_VALUE_MAX + 16u];
     char id[2u * TL_ID_BYTES + 1u];
@@ -11,7 +11,12 @@ struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct t
     tl_hex(id, tl_bytes(due->case_id.b, TL_ID_BYTES));
     (void)snprintf(key, sizeof key, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
                    due->customer != NULL ? due->customer : id);
-    return tl_alias_of(o->records, "customer", key);
+    return tl_alias_of(records, "customer", key);
+}
+
+struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct tl_due *due)
+{
+    return tl_customer_alias(o->records, due);
 }
 
 bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)

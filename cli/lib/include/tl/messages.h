@@ -299,16 +299,17 @@ extern const struct tl_shape tl_send_waiting_shape;
 TL_MUST_USE enum tl_status tl_send_waiting(struct tl_workspace *ws, struct tl_sink *sink,
                                            struct tl_why *why);
 
-/* A row for each reply that nobody has dealt with, with its intents and urgency (tl/intents.h).
- * The most urgent come first, and among those the oldest. */
+/* A row for each reply that nobody has dealt with, with its intents and urgency (tl/intents.h)
+ * and its deadline (tl/asks.h).  The most urgent come first, and among those the oldest. */
 extern const struct tl_shape tl_replies_shape;
 TL_MUST_USE enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *sink,
                                       struct tl_why *why);
 /* The same rows, as the caller's array. */
 TL_MUST_USE enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_json **out,
                                              struct tl_why *why);
-/* As tl_message_read.  Instead of step, state and detail it has intents and urgency, `done_at`,
- * `stopped` (its address has opted out) and `answers`, which is our message. */
+/* As tl_message_read.  Instead of step, state and detail it has intents, about, urgency, due_on,
+ * overdue, `done_at`, `stopped` (its address has opted out), `answers`, which is our message, a
+ * form's `note`, and `answered`: our answers, each with by (staff or assistant), at and text. */
 TL_MUST_USE enum tl_status tl_reply_read(struct tl_workspace *ws, const char *id,
                                          struct tl_json **out, struct tl_why *why);
 /* A person has dealt with it, so reminders go on. */

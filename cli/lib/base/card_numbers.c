@@ -1,0 +1,77 @@
+/* Finds card numbers in a text, and masks them. */
+#include "card_numbers.h"
+
+#include <stdbool.h>
+#include <string.h>
+#include <strings.h>
+
+#define DIGITS       "0123456789"
+#define DIGITS_LEAST 13u
+#define DIGITS_MOST  19u
+#define SHOWN        4u
+#define GROUP_LEAST  3u /* shorter groups are dates and amounts */
+
+static bool is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static bool passes_luhn(char *const *digit, size_t count)
+{
+    unsigned sum = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        const unsigned value = (unsigned)(*digit[count - 1u - i] - '0') << (i % 2u);
+
+        sum += value > 9u ? value - 9u : value;
+    }
+    return sum % 10u == 0;
+}
+
+/* The number may end with any group, because an expiry date or a code often follows it. */
+static void mask_from(char *at)
+{
+    char *digit[DIGITS_MOST];
+    size_t count = 0;
+    size_t found = 0;
+
+    for (size_t len = strspn(at, DIGITS); len >= GROUP_LEAST && count + len <= DIGITS_MOST;
+         len = strspn(at, DIGITS)) {
+        for (size_t i = 0; i < len; i++)
+            digit[count++] = at++;
+        if (count >= DIGITS_LEAST && passes_luhn(digit, count))
+            found = count;
+        for (int gap = 0; gap < 3 && *at != '\0' && strchr(" -.", *at) != NULL; gap++)
+            at++;
+    }
+    for (size_t i = 0; i + SHOWN < found; i++)
+        *digit[i] = '*';
+}
+
+static void mask_code(char *at)
+{
+    static const char *const names[] = {"cvv2", "cvv", "cvc", "security code", "de seguridad"};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        char *code = at;
+        size_t len;
+
+        if (strncasecmp(at, names[i], strlen(names[i])) != 0)
+            continue;
+        code += strlen(names[i]);
+        code += strspn(code, " :#=-eis"); /* "is", "es" */
+        len = strspn(code, DIGITS);
+        if (len == 3 || len == 4)
+            (void)memset(code, '*', len);
+        return;
+    }
+}
+
+void tl_card_numbers_mask(char *text)
+{
+    for (char *at = text; *at != '\0'; at++)
+        if (*at >= '2' && *at <= '6' && (at == text || !is_digit(at[-1])))
+            mask_from(at);
+        else
+            mask_code(at);
+}

@@ -1,0 +1,10 @@
+/* card_numbers.h -- keeps card numbers that people type out of our records.  Any thread. */
+#ifndef TL_CARD_NUMBERS_H
+#define TL_CARD_NUMBERS_H
+
+/* Writes '*' over all but the last four digits of each card number: 13 to 19 digits that pass the
+ * Luhn check (ISO/IEC 7812), also in groups.  It does so for a security code that is named as one.
+ */
+void tl_card_numbers_mask(char *text);
+
+#endif

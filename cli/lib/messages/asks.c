@@ -1,0 +1,201 @@
+/* Puts a debtor's request from the portal into the queue of replies, and stores staff's answer. */
+#include "asks.h"
+
+#include "base/mem.h"
+#include "work/outgoing.h"
+#include "workspace/inside.h"
+
+#include "tl/clock.h"
+
+#include <string.h>
+
+struct asker {
+    uint8_t debtor;
+    struct tl_alias customer;
+    struct tl_alias address; /* that we last wrote to: other creditors' debts there pause too */
+};
+
+static enum tl_status find_asker(struct tl_workspace *ws, struct tl_records *records,
+                                 const struct tl_ask *ask, struct asker *out, struct tl_why *why)
+{
+    struct tl_due_list list = {.outlook = NULL};
+    struct tl_journal_row message;
+    struct tl_casebook *book;
+    struct tl_due *due;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status != TL_OK)
+        return status;
+    (void)tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", ask->message, &message);
+    due = tl_due_add_case(&list, book, &ask->case_id);
+    status = tl_db_status(book->db, why);
+    if (status == TL_OK && due == NULL)
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "case", "your member has no such case");
+    if (status == TL_OK && due != NULL) {
+        due->debtor = message.debtor;
+        *out = (struct asker){message.debtor, tl_customer_alias(records, due), message.address};
+        if (out->address.text[0] == '\0' &&
+            tl_journal_find(records,
+                            TL_JOURNAL_SELECT "customer = ? AND address <> '' AND" TL_COUNTS
+                                              " ORDER BY time_s DESC LIMIT 1",
+                            out->customer.text, &message))
+            out->address = message.address;
+    }
+    tl_due_free(&list);
+    return status;
+}
+
+static enum tl_urgency urgency_of(const struct tl_ask *ask)
+{
+    struct tl_recognizer *recognizer;
+    struct tl_intents intents;
+
+    if (ask->text == NULL || ask->text[0] == '\0' || ask->topic == NULL)
+        return ask->urgency;
+    recognizer = tl_recognizer_new();
+    intents = tl_intents_read(recognizer, NULL, ask->text);
+    tl_recognizer_free(recognizer);
+    return intents.is_protected && intents.urgency < ask->urgency ? intents.urgency : ask->urgency;
+}
+
+static void add_request(struct tl_records *records, const struct tl_ask *ask,
+                        const struct asker *asker, struct tl_ask_row *row)
+{
+    const int64_t now_s = tl_now_s();
+    struct tl_json *words = tl_words_received(NULL, NULL, ask->text);
+    const struct tl_bytes sealed = tl_sealed_new(records, row->id, words);
+    const struct tl_cell cells[] = {tl_cell_text(row->id),
+                                    tl_cell_int(TL_INBOUND_REPLY),
+                                    tl_cell_int(TL_WAY_PORTAL),
+                                    tl_cell_text(asker->address.text),
+                                    tl_cell_text(asker->customer.text),
+                                    tl_cell_int(now_s),
+                                    tl_cell_blob(sealed)};
+
+    tl_db_put(records->db, "INSERT INTO inbound VALUES (?, ?, ?, '', ?, ?, ?, NULL, 1, ?)", cells,
+              sizeof cells / sizeof cells[0]);
+    row->due_on = tl_answer_deadline(now_s, ask->urgency);
+    row->notes = tl_json_object();
+    tl_json_set_int(row->notes, "time_ms", (int64_t)tl_clock_wall_ms());
+    if (ask->topic != NULL) {
+        tl_json_set_str(row->notes, "topic", ask->topic);
+        tl_json_set_str(row->notes, "urgency", tl_urgency_words[ask->urgency]);
+    }
+    if (ask->note != NULL && ask->note[0] != '\0')
+        tl_json_set_str(row->notes, "note", ask->note);
+    tl_ask_row_keep(records, row);
+    tl_mem_free((void *)sealed.ptr);
+    tl_json_free(words);
+}
+
+enum tl_status tl_ask_store(struct tl_workspace *ws, const struct tl_ask *ask, bool unread,
+                            struct tl_ask_row *out, struct tl_why *why)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct asker asker = {.debtor = 0};
+    struct tl_ask raised = *ask;
+    struct tl_records *records;
+    struct tl_given given;
+    struct tl_alias id;
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+
+    *out = (struct tl_ask_row){.id = ""};
+    if (status == TL_OK)
+        status = find_asker(ws, records, ask, &asker, why);
+    if (status != TL_OK)
+        return status;
+    raised.urgency = urgency_of(ask);
+    /* One debtor's key must not find another's request. */
+    tl_hex(hex, tl_bytes(ask->case_id.b, TL_ID_BYTES));
+    id = tl_alias_of(records, hex, ask->key);
+    tl_given_begin(&given);
+    if (!tl_ask_row_read(records, id.text, out)) {
+        *out = (struct tl_ask_row){
+            .has_case = true, .case_id = ask->case_id, .debtor = asker.debtor, .unread = unread};
+        (void)memcpy(out->id, id.text, sizeof out->id);
+        add_request(records, &raised, &asker, out);
+    }
+    return tl_given_end(&given, why);
+}
+
+enum tl_status tl_debtor_asks(struct tl_workspace *ws, const struct tl_ask *ask, int32_t *answer_by,
+                              struct tl_why *why)
+{
+    struct tl_ask_row row;
+    enum tl_status status;
+
+    if (ask->key == NULL || ask->key[0] == '\0')
+        return tl_why_field(why, TL_ERR_USAGE, "key", "a request needs a key");
+    if (ask->topic == NULL || ask->topic[0] == '\0' || strlen(ask->topic) > TL_ASK_TOPIC_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "topic", "a request needs a topic of 1 to %u bytes",
+                            TL_ASK_TOPIC_MAX);
+    if (ask->urgency == TL_URGENCY_NOW || (unsigned)ask->urgency >= TL_URGENCY_COUNT)
+        return tl_why_field(why, TL_ERR_USAGE, "urgency",
+                            "the urgency must be today, next_day or routine");
+    status = tl_ask_store(ws, ask, false, &row, why);
+    if (status == TL_OK && answer_by != NULL)
+        *answer_by = row.due_on;
+    tl_json_free(row.notes);
+    return status;
+}
+
+/* ---- answers ---- */
+
+void tl_reply_close(struct tl_records *records, const char *id)
+{
+    tl_db_put(records->db, "UPDATE inbound SET handled_s = ? WHERE id = ? AND handled_s IS NULL",
+              (const struct tl_cell[]){tl_cell_int(tl_now_s()), tl_cell_text(id)}, 2);
+    tl_journal_wake(records, false);
+}
+
+static enum tl_status check_answer(struct tl_records *records, const char *id, const char *text,
+                                   struct tl_why *why)
+{
+    const struct tl_cell cells[] = {tl_cell_text(id), tl_cell_int(TL_WAY_PORTAL)};
+    const int64_t has_words = tl_db_number(
+        records->db, "SELECT count(sealed) FROM inbound WHERE id = ? AND way = ? GROUP BY id",
+        cells, 2, -1);
+
+    if (tl_db_status(records->db, NULL) != TL_OK)
+        return tl_db_status(records->db, why);
+    if (has_words < 0)
+        return tl_why_field(why, TL_ERR_REFUSED, "id",
+                            "it did not come from the portal, so answer it from your own mail "
+                            "program or by phone");
+    if (has_words == 0)
+        return tl_why_field(why, TL_ERR_REFUSED, "id", "the debtor's data was erased");
+    if (text == NULL || text[strspn(text, " \t\r\n")] == '\0')
+        return tl_why_field(why, TL_ERR_USAGE, "text", "write the answer");
+    if (strlen(text) > TL_ANSWER_TEXT_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "text", "an answer can have %u bytes",
+                            TL_ANSWER_TEXT_MAX);
+    return TL_OK;
+}
+
+enum tl_status tl_ask_answer(struct tl_workspace *ws, const char *id, const char *text,
+                             struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *words;
+    struct tl_given given;
+    struct tl_alias answer;
+    bool reply = false;
+    char full[33];
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+
+    if (status == TL_OK)
+        status = tl_journal_name(records, id, full, &reply, why);
+    if (status == TL_OK)
+        status = check_answer(records, full, text, why);
+    if (status != TL_OK)
+        return status;
+    answer = tl_alias_of(records, full, text);
+    words = tl_json_object();
+    tl_json_set_str(words, "by", "staff");
+    tl_json_set_str(words, "text", text);
+    tl_given_begin(&given);
+    (void)tl_answer_row_add(records, &answer, full, words, true);
+    tl_reply_close(records, full);
+    tl_json_free(words);
+    return tl_given_end(&given, why);
+}

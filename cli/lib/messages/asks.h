@@ -1,0 +1,18 @@
+/* asks.h -- stores what a debtor writes on the portal (tl/asks.h). */
+#ifndef TL_MESSAGES_ASKS_H
+#define TL_MESSAGES_ASKS_H
+
+#include "journal.h"
+
+#include "records/asks.h"
+
+#include "tl/asks.h"
+
+/* tl_ask_store is tl_debtor_asks without its checks, so `topic` may be NULL.  With `unread`, the
+ * request is the assistant's to read.  The caller frees out->notes, also after a failure. */
+TL_MUST_USE enum tl_status tl_ask_store(struct tl_workspace *ws, const struct tl_ask *ask,
+                                        bool unread, struct tl_ask_row *out, struct tl_why *why);
+/* In a transaction: nobody need read the reply any more, and reminders go on. */
+void tl_reply_close(struct tl_records *records, const char *id);
+
+#endif

@@ -1,0 +1,149 @@
+/* Makes, reads and writes the tables of requests and answers. */
+#include "asks.h"
+
+#include "labels.h"
+
+#include "base/mem.h"
+
+#include "tl/clock.h"
+
+/* ask: `id` is that of the table inbound; `case_id` is '' if the writer is not known.
+ * ask_answer: `to_send` is 1 until the sender has dealt with it; `message` is then the journal's
+ * id, or '' if nothing went out. */
+static const char *const steps[] = {
+    "CREATE TABLE ask (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
+    " due_on INTEGER NOT NULL, unread INTEGER NOT NULL, sealed BLOB);"
+    "CREATE INDEX ask_case ON ask (case_id);"
+    "CREATE TABLE ask_answer (id TEXT PRIMARY KEY, ask TEXT NOT NULL, time_ms INTEGER NOT NULL,"
+    " to_send INTEGER NOT NULL, message TEXT NOT NULL, sealed BLOB);"
+    "CREATE INDEX ask_answer_of ON ask_answer (ask, time_ms);"
+    "CREATE INDEX ask_answer_to_send ON ask_answer (time_ms) WHERE to_send <> 0;"};
+static const struct tl_records_part part = {"asks", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_ask_tables_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+/* A reply to a message goes with any debt that the message named. */
+#define OF_CASE                                                                                    \
+    " IN (SELECT id FROM ask WHERE case_id = ? UNION SELECT id FROM inbound WHERE message IN"      \
+    " (SELECT message FROM message_case WHERE case_id = ?))"
+
+void tl_ask_tables_erase(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cells[] = {cell, cell};
+
+    if (!tl_db_has(records->db, "ask_answer"))
+        return;
+    tl_db_put(records->db, "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" OF_CASE,
+              cells, 2);
+    tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id" OF_CASE, cells, 2);
+    tl_db_put(records->db, "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" OF_CASE, cells, 2);
+}
+
+/* The reply's own words are sealed under its id, so these take another. */
+#define NOTES_ID 40u
+static const char *notes_id(char out[NOTES_ID], const char *id)
+{
+    (void)snprintf(out, NOTES_ID, "ask %.32s", id);
+    return out;
+}
+
+struct reading {
+    struct tl_records *records;
+    struct tl_ask_row *row;
+    struct tl_json *list;
+};
+
+/* id, case_id, debtor, due_on, unread, sealed */
+static bool take_ask(void *host, const struct tl_db_row *found)
+{
+    const struct reading *r = host;
+    const struct tl_cell *cell = found->cell;
+    char id[NOTES_ID];
+
+    *r->row = (struct tl_ask_row){.debtor = (uint8_t)cell[2].number,
+                                  .due_on = (int32_t)cell[3].number,
+                                  .unread = cell[4].number != 0};
+    tl_cell_copy(r->row->id, sizeof r->row->id, &cell[0]);
+    r->row->has_case = tl_cell_to_case(&r->row->case_id, &cell[1]);
+    r->row->notes = tl_sealed_open(r->records, notes_id(id, r->row->id), &cell[5]);
+    return false;
+}
+
+bool tl_ask_row_read(struct tl_records *records, const char *id, struct tl_ask_row *out)
+{
+    *out = (struct tl_ask_row){.id = ""};
+    tl_db_few(records->db,
+              "SELECT id, case_id, debtor, due_on, unread, sealed FROM ask WHERE id = ?",
+              (const struct tl_cell[]){tl_cell_text(id)}, 1,
+              &(struct tl_db_visitor){take_ask, &(struct reading){.records = records, .row = out}});
+    return out->id[0] != '\0';
+}
+
+void tl_ask_row_keep(struct tl_records *records, const struct tl_ask_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char id[NOTES_ID];
+    const struct tl_bytes sealed = row->notes != NULL
+                                       ? tl_sealed_new(records, notes_id(id, row->id), row->notes)
+                                       : TL_BYTES_NONE;
+    const struct tl_cell cells[] = {
+        tl_cell_text(row->id),
+        row->has_case ? tl_cell_case(hex, &row->case_id) : tl_cell_text(""),
+        tl_cell_int(row->debtor),
+        tl_cell_int(row->due_on),
+        tl_cell_int(row->unread),
+        row->notes != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)};
+
+    tl_db_put(records->db,
+              "INSERT INTO ask VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET due_on ="
+              " excluded.due_on, unread = excluded.unread, sealed = excluded.sealed",
+              cells, sizeof cells / sizeof cells[0]);
+    tl_mem_free((void *)sealed.ptr);
+}
+
+bool tl_answer_row_add(struct tl_records *records, const struct tl_alias *id, const char *reply,
+                       const struct tl_json *words, bool to_send)
+{
+    const struct tl_bytes sealed = tl_sealed_new(records, id->text, words);
+    const struct tl_cell cells[] = {tl_cell_text(id->text), tl_cell_text(reply),
+                                    tl_cell_int((int64_t)tl_clock_wall_ms()), tl_cell_int(to_send),
+                                    tl_cell_blob(sealed)};
+    const int64_t added = tl_db_run(
+        records->db, "INSERT INTO ask_answer VALUES (?, ?, ?, ?, '', ?) ON CONFLICT DO NOTHING",
+        cells, sizeof cells / sizeof cells[0]);
+
+    tl_mem_free((void *)sealed.ptr);
+    return added == 1;
+}
+
+/* id, time_ms, sealed */
+static bool take_answer(void *host, const struct tl_db_row *found)
+{
+    const struct reading *r = host;
+    struct tl_json *words;
+    char id[33];
+
+    tl_cell_copy(id, sizeof id, &found->cell[0]);
+    words = tl_sealed_open(r->records, id, &found->cell[2]);
+    if (words != NULL) {
+        tl_json_set_int(words, "time_s", found->cell[1].number / 1000);
+        tl_json_add(r->list, words);
+    }
+    return true;
+}
+
+struct tl_json *tl_answer_rows(struct tl_records *records, const char *reply)
+{
+    struct reading r = {.records = records, .list = tl_json_array()};
+
+    tl_db_few(records->db,
+              "SELECT id, time_ms, sealed FROM ask_answer WHERE ask = ? ORDER BY time_ms, id",
+              (const struct tl_cell[]){tl_cell_text(reply)}, 1,
+              &(struct tl_db_visitor){take_answer, &r});
+    return r.list;
+}

@@ -1,0 +1,38 @@
+/* asks.h -- what is known of a reply beside its words, and the answers to it (ADR 71).
+ *
+ * A reply has such a row if it came from the portal, or the assistant has read it.  Failures stay
+ * in records->db, where no status is returned. */
+#ifndef TL_RECORDS_ASKS_H
+#define TL_RECORDS_ASKS_H
+
+#include "messages.h"
+
+/* In the column `way` of a reply, beside enum tl_way. */
+#define TL_WAY_PORTAL 9
+
+TL_MUST_USE enum tl_status tl_ask_tables_need(struct tl_records *records, struct tl_why *why);
+/* In a transaction, removes all words of a case's requests and answers. */
+void tl_ask_tables_erase(struct tl_records *records, const struct tl_id *id);
+
+struct tl_ask_row {
+    char id[33]; /* the reply's */
+    bool has_case;
+    struct tl_id case_id;
+    uint8_t debtor;
+    int32_t due_on;
+    bool unread;           /* the assistant has yet to finish with it */
+    struct tl_json *notes; /* the holder's to free; NULL if they were erased */
+};
+/* False: the reply has none, and *out is zero. */
+bool tl_ask_row_read(struct tl_records *records, const char *id, struct tl_ask_row *out);
+/* In a transaction, adds or replaces it. */
+void tl_ask_row_keep(struct tl_records *records, const struct tl_ask_row *row);
+
+/* In a transaction, adds an answer.  `to_send`: the sender has something to do for it.  False: the
+ * id is known. */
+bool tl_answer_row_add(struct tl_records *records, const struct tl_alias *id, const char *reply,
+                       const struct tl_json *words, bool to_send);
+/* The caller's array of the words of a reply's answers, oldest first, each with `time_s`. */
+struct tl_json *tl_answer_rows(struct tl_records *records, const char *reply);
+
+#endif
