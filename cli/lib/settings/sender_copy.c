@@ -16,5 +16,6 @@ struct tl_sender tl_sender_of_copy(const struct tl_json *copy)
                               .contact = tl_fact_text(own, "contact"),
                               .pay = tl_fact_text(own, "pay"),
                               .pay_url = tl_fact_text(own, "pay_url"),
+                              .portal = tl_fact_text(own, "portal"),
                               .language = language != NULL ? language : "en"};
 }

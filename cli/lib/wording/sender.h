@@ -13,6 +13,7 @@ struct tl_sender {
     const char *pay;      /* how to pay; may have several lines */
     const char *pay_url;  /* https://...; may contain {reference} */
     const char *language; /* en or es, for people whose language is not known */
+    const char *portal;   /* the debtors' pages: https://HOST, without a final slash */
 };
 
 #endif

@@ -46,6 +46,7 @@ static struct tl_json *sender_copy(const struct tl_round *round)
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         text_set(copy, texts[i][0], texts[i][1]);
     text_set(copy, "language", sender.language);
+    text_set(copy, "portal", sender.portal);
     tl_json_free(letterhead);
     return copy;
 }

@@ -3,6 +3,7 @@
 
 #include "rules.h"
 
+#include "base/ascii.h"
 #include "base/fnv.h"
 #include "workspace/inside.h"
 
@@ -12,6 +13,9 @@
 
 #define FILE_BYTES_MAX (1u << 20)
 #define ZONE_FOLDER    "/usr/share/zoneinfo"
+#define PORTAL_MAX     80u
+#define DIGITS         "0123456789"
+#define HOST_LETTERS   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
 enum tl_status tl_send_settings_path(char out[TL_PATH_MAX], const struct tl_call *call,
                                      struct tl_why *why)
@@ -77,6 +81,40 @@ static void read_sender(struct tl_sender *sender, struct tl_fields *fields)
                        "'pay_url' must begin with https:// and have no spaces");
 }
 
+/* The portal serves from the root of its host.  Plain HTTP is for trials on one machine. */
+static bool is_portal_url(const char *url)
+{
+    static const char *const starts[] = {"https://", "http://127.0.0.1:", "http://localhost:"};
+    static const char *const rests[] = {HOST_LETTERS DIGITS ".-:", DIGITS, DIGITS};
+
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
+        const size_t len = strlen(starts[i]);
+
+        if (strncmp(url, starts[i], len) == 0)
+            return url[len] != '\0' && url[len + strspn(url + len, rests[i])] == '\0';
+    }
+    return false;
+}
+
+static void read_portal(struct tl_send_settings *settings)
+{
+    struct tl_fields *fields = &settings->fields;
+    const char *url = NULL;
+    struct tl_json *kept;
+
+    tl_fields_text(fields, fields->doc.root, "portal", &url);
+    if (url == NULL)
+        return;
+    kept = tl_json_text(tl_trimmed(tl_bytes_str(url), "", "/"));
+    tl_json_add(fields->kept, kept);
+    settings->sender.portal = tl_json_chars(kept);
+    if (strlen(url) > PORTAL_MAX || !is_portal_url(settings->sender.portal))
+        tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "portal"),
+                       "'portal' must be an address such as https://pay.example.com, without a"
+                       " path and of at most %u characters",
+                       PORTAL_MAX);
+}
+
 static void read_test_address(struct tl_send_settings *settings)
 {
     struct tl_fields *fields = &settings->fields;
@@ -102,9 +140,9 @@ static uint32_t ways_of(const struct tl_send_settings *settings)
 enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct tl_why *why)
 {
     static const char *const keys[] = {
-        "live",      "time_zone", "test_address", "templates",  "invoices",  "sender",
-        "reminders", "hours",     "days",         "weekly_cap", "daily_cap", "surge",
-        "max_age",   "email",     "letters",      "provider",   "run",       NULL};
+        "live",    "time_zone", "test_address", "templates", "invoices", "sender",  "reminders",
+        "hours",   "days",      "weekly_cap",   "daily_cap", "surge",    "max_age", "email",
+        "letters", "provider",  "run",          "portal",    NULL};
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *root = fields->doc.root;
 
@@ -114,6 +152,7 @@ enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct t
     tl_fields_path(fields, root, "templates", &settings->templates);
     tl_fields_path(fields, root, "invoices", &settings->invoices);
     read_sender(&settings->sender, fields);
+    read_portal(settings);
     tl_email_settings_read(&settings->email, fields);
     tl_letter_settings_read(&settings->letters, fields);
     settings->provider = tl_provider_read(fields);
