@@ -3,7 +3,6 @@
 
 #include "autopay/originator.h"
 #include "base/mem.h"
-#include "base/words.h"
 #include "client/names.h"
 #include "debits/account.h"
 
@@ -56,26 +55,13 @@ void tl_message_sender(struct tl_outgoing *o, const char *name)
     set_text(o->wording, "name", name);
 }
 
-static const char *language_of(const char *text)
-{
-    static const char *const names[][2] = {{"es", "es"},      {"spa", "es"},     {"spanish", "es"},
-                                           {"español", "es"}, {"espanol", "es"}, {"inglés", "en"},
-                                           {"en", "en"},      {"eng", "en"},     {"english", "en"}};
-    const struct tl_bytes first = tl_bytes(text, strcspn(text, "-_("));
-
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (tl_word_same(first, tl_bytes_str(names[i][0])))
-            return names[i][1];
-    return NULL;
-}
-
 /* Any of the person's debts can state it. */
 static const char *language_in(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     const char *language = NULL;
 
     for (size_t i = 0; i < row->count && language == NULL; i++)
-        language = language_of(o->step[row->place[i].step].person.language);
+        language = tl_work_person_language(&o->step[row->place[i].step].person);
     return language;
 }
 

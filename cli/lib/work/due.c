@@ -242,6 +242,8 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
         take_consents(l, due, &c);
     }
     take_parties(l, due, &c, &row->cell[2]);
+    due->untold = due->collector && due->consumer &&
+                  (!l->facets->used || l->facets->f.validation_on == TL_DATE_NONE);
     take_law(l, due, &c, &row->cell[2]);
     take_cap(l, due, &c);
     return true;
@@ -276,13 +278,6 @@ static void add_due(struct tl_due_list *list, struct tl_due due, const struct tl
     list->item[list->count++] = due;
 }
 
-/* To name a debt is a first communication about it, which starts the term for its notice. */
-static bool is_untold(const struct loading *l, const struct tl_due *due)
-{
-    return due->collector && due->consumer &&
-           (!l->facets->used || l->facets->f.validation_on == TL_DATE_NONE);
-}
-
 /* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on,
  * balance_minor, demand_days */
 static bool take_due(void *host, const struct tl_db_row *row)
@@ -299,7 +294,7 @@ static bool take_due(void *host, const struct tl_db_row *row)
     }
     if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
-    if ((l->credits && due.credit_minor == 0) || (l->told && is_untold(l, &due)) ||
+    if ((l->credits && due.credit_minor == 0) || (l->told && due.untold) ||
         (l->capped && due.cap.contacts == 0))
         return true;
     due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;

@@ -75,12 +75,14 @@ struct tl_due {
     uint32_t places;
     int32_t quiet_from_min; /* of the day, when he is not to be called; none when both are equal */
     int32_t quiet_to_min;
-    uint8_t holder;   /* member index */
-    uint8_t debtor;   /* whom it is for; see docs/LETTERS.md for joint debtors */
-    bool consumer;    /* the debt's class */
-    bool collector;   /* the holder is an agency, a law firm or a debt buyer */
-    bool bought;      /* the owner is a debt buyer */
-    bool validation;  /* the notice is a validation notice */
+    uint8_t holder;  /* member index */
+    uint8_t debtor;  /* whom it is for; see docs/LETTERS.md for joint debtors */
+    bool consumer;   /* the debt's class */
+    bool collector;  /* the holder is an agency, a law firm or a debt buyer */
+    bool bought;     /* the owner is a debt buyer */
+    bool validation; /* the notice is a validation notice */
+    /* A collector has yet to send it, so naming the debt would start the term for doing so. */
+    bool untold;
     bool barred;      /* time-barred */
     bool obsolete;    /* and too old for a credit report */
     bool takes_texts; /* the debtor consented to them */

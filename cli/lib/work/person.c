@@ -281,3 +281,16 @@ enum tl_status tl_work_person_read(struct tl_work_person *out, struct tl_client 
         tl_work_person_take(out, &data);
     return status;
 }
+
+const char *tl_work_person_language(const struct tl_work_person *person)
+{
+    static const char *const names[][2] = {{"es", "es"},      {"spa", "es"},     {"spanish", "es"},
+                                           {"español", "es"}, {"espanol", "es"}, {"inglés", "en"},
+                                           {"en", "en"},      {"eng", "en"},     {"english", "en"}};
+    const struct tl_bytes first = tl_bytes(person->language, strcspn(person->language, "-_("));
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (tl_word_same(first, tl_bytes_str(names[i][0])))
+            return names[i][1];
+    return NULL;
+}

@@ -52,5 +52,7 @@ void tl_work_person_take(struct tl_work_person *person, const struct tl_personal
 bool tl_work_person_has(const char *field);
 /* tl_work_person_address hashes where a letter goes, however it is written, or else a mail. */
 void tl_work_person_address(struct tl_hash *out, const struct tl_work_person *person, bool mail);
+/* "en" or "es"; NULL: it is not known. */
+const char *tl_work_person_language(const struct tl_work_person *person);
 
 #endif

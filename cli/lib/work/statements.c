@@ -43,9 +43,9 @@ static void append(char **text, size_t *len, size_t *cap, struct tl_bytes more)
     (*text)[*len] = '\0';
 }
 
-static void set_filled(struct tl_json *row, const char *key, const char *form,
-                       const struct blanks *blanks)
+static struct tl_json *filled(const char *form, const struct blanks *blanks)
 {
+    struct tl_json *value;
     char *text = NULL;
     size_t len = 0;
     size_t cap = 0;
@@ -58,8 +58,21 @@ static void set_filled(struct tl_json *row, const char *key, const char *form,
         append(&text, &len, &cap, i < 3 ? tl_bytes_str(blanks->value[i]) : tl_bytes(form, 1));
         form += i < 3 ? strlen(blanks->name[i]) : 1u;
     }
-    tl_json_set_str(row, key, text != NULL ? text : "");
+    value = tl_json_str(text != NULL ? text : "");
     tl_mem_free(text);
+    return value;
+}
+
+static void set_filled(struct tl_json *row, const char *key, const char *form,
+                       const struct blanks *blanks)
+{
+    tl_json_set(row, key, filled(form, blanks));
+}
+
+struct tl_json *tl_disclosure_filled(const char *form, const char *collector, const char *creditor)
+{
+    return filled(
+        form, &(struct blanks){{"{collector}", "{creditor}", "{date}"}, {collector, creditor, ""}});
 }
 
 static void long_date(char out[32], int32_t day)

@@ -5,6 +5,7 @@
 #include "client/names.h"
 #include "client/vault_read.h"
 #include "records/books.h"
+#include "records/debtors.h"
 #include "records/exported.h"
 #include "records/labels.h"
 #include "records/messages.h"
@@ -118,6 +119,7 @@ static void erase(struct tl_labeling *labeling, const struct tl_id *id)
     tl_exported_erase(labeling->records, id);
     tl_register_erase(labeling->records, id);
     tl_message_tables_erase(labeling->records, id);
+    tl_debtor_tables_erase(labeling->records, id);
     tl_search_tables_erase(labeling->records, id);
     replies_erase(labeling->records->db);
 }

@@ -1,0 +1,264 @@
+/* Tells a debtor how each debt stands, and how its balance came about. */
+#include "links.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "client/names.h"
+#include "client/requests.h"
+#include "db/db_json.h"
+#include "records/labels.h"
+#include "records/wording.h"
+#include "report/report.h"
+#include "work/disclosures.h"
+#include "workspace/inside.h"
+
+#include "tl/case.h"
+
+#include <string.h>
+
+#define HOLD(NAME) (1u << TL_HOLD_##NAME)
+
+struct telling {
+    struct tl_workspace *ws;
+    struct tl_casebook *book;
+    struct tl_records *records;
+    struct tl_json *wording;
+    uint32_t self;
+    uint8_t debtor;
+    struct tl_due_list list; /* its last is the debt that is being told */
+    struct tl_json *rows;
+};
+
+static void set_flag(struct tl_json *row, const char *key, bool flag)
+{
+    if (flag)
+        tl_json_set(row, key, tl_json_bool(true));
+}
+
+static bool take_creditor(void *host, const struct tl_label *label)
+{
+    if (label->creditor.len > 0)
+        tl_json_set(host, "creditor", tl_json_text(label->creditor));
+    return false;
+}
+
+static void set_creditor(const struct telling *t, struct tl_json *row, const struct tl_case *c)
+{
+    struct tl_member owner;
+
+    if (tl_genesis_member(tl_names(t->ws->client), c->owner, &owner))
+        tl_json_set(row, "creditor", tl_json_text(owner.id));
+    if (c->owner == t->self)
+        tl_json_set(row, "creditor", tl_json_keep(tl_json_get(t->wording, "name")));
+    tl_label_of(t->records, &c->id, &(struct tl_label_visitor){take_creditor, row});
+}
+
+/* A debt that was paid at an agency goes back to its owner, and is still the agency's to show. */
+static const char *state_of(const struct telling *t, const struct tl_case *c)
+{
+    if (c->stage == TL_STAGE_PAID || c->stage == TL_STAGE_SETTLED)
+        return c->stage == TL_STAGE_PAID ? "paid" : "settled";
+    if (c->holder != t->self || c->stage == TL_STAGE_SOLD)
+        return "moved";
+    return tl_case_ended(c) ? "closed" : "open";
+}
+
+/* NULL: nothing forbids a prompt to pay. */
+static const char *quiet_of(const struct tl_due *due, uint32_t holds)
+{
+    static const struct {
+        uint32_t holds;
+        const char *word;
+    } causes[] = {{HOLD(BANKRUPTCY_STAY) | HOLD(DISCHARGED), "bankruptcy"},
+                  {HOLD(DECEASED), "death"},
+                  {HOLD(IDTHEFT_BLOCK) | HOLD(TRAFFICKING_BLOCK), "identity_theft"},
+                  {HOLD(ATTORNEY), "attorney"},
+                  {HOLD(CEASE), "cease"},
+                  {HOLD(DISPUTE_VALIDATION), "dispute"},
+                  {HOLD(TIMEBARRED), "time_barred"},
+                  {HOLD(FRAUD_INVESTIGATION) | HOLD(REGULATOR) | HOLD(MORATORIUM_UK), "hold"}};
+
+    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++)
+        if ((holds & causes[i].holds) != 0)
+            return causes[i].word;
+    return due->disputed ? "dispute" : due->barred ? "time_barred" : NULL;
+}
+
+static void set_sums(const struct telling *t, struct tl_json *row, const struct tl_case *c,
+                     const struct tl_due *due)
+{
+    const int32_t closed_on = t->book->closed_on;
+    const bool accrues = tl_case_owed(c, closed_on + 366) != due->sums.owed_minor;
+
+    tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
+    /* Interest is known only as far as the ledger's calendar has come. */
+    tl_report_set_date(row, "owed_on", accrues ? closed_on + 1 : tl_today());
+    tl_report_set_date(row, "due_on", c->due_on);
+    set_flag(row, "accrues", accrues);
+    if (due->credit_minor > 0)
+        tl_json_set_int(row, "credit_minor", due->credit_minor);
+    tl_report_set_date(row, "itemized_on", c->opened_on);
+    tl_json_set_int(row, "itemized_minor", due->sums.itemised_minor);
+    tl_json_set_int(row, "interest_minor", due->sums.interest_minor);
+    tl_json_set_int(row, "fees_minor", due->sums.fees_minor);
+    tl_json_set_int(row, "paid_minor", due->sums.paid_minor);
+    tl_json_set_int(row, "credits_minor", due->sums.credits_minor);
+}
+
+static void set_disclosure(const struct telling *t, struct tl_json *row, const struct tl_due *due)
+{
+    const char *form = tl_disclosure_of(t->wording, due);
+    const char *name = tl_json_chars(tl_json_get(t->wording, "name"));
+    const char *creditor = tl_json_chars(tl_json_get(row, "creditor"));
+
+    if (form != NULL && form[0] != '\0' && creditor != NULL)
+        tl_json_set(row, "disclosure",
+                    tl_disclosure_filled(form, name != NULL ? name : t->ws->key.member, creditor));
+}
+
+static void set_course(const struct telling *t, struct tl_json *row, const struct tl_case *c,
+                       const struct tl_due *due)
+{
+    const struct tl_facets *facets = tl_outlook_of(t->list.outlook, c).facets;
+    const uint32_t holds =
+        c->holds | (facets != NULL && facets->used ? facets->debtor[t->debtor].d.holds : 0u);
+    const char *quiet = quiet_of(due, holds);
+
+    set_flag(row, "may_prompt", quiet == NULL && due->sums.owed_minor > 0);
+    if (quiet != NULL)
+        tl_json_set_str(row, "quiet", quiet);
+    set_flag(row, "paused", (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
+    if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
+        tl_json_set_str(row, "deal", c->deal == TL_DEAL_PLAN ? "plan" : "settlement");
+    if (c->validation_until_on != TL_DATE_NONE && c->validation_until_on >= tl_today())
+        tl_report_set_date(row, "dispute_by", c->validation_until_on);
+    if (due->barred && due->consumer)
+        set_disclosure(t, row, due);
+}
+
+static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
+                              const struct tl_due *due)
+{
+    const char *state = state_of(t, c);
+    struct tl_json *row = tl_json_object();
+    struct tl_member self;
+
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
+    tl_json_set_str(row, "number", due->number);
+    set_creditor(t, row, c);
+    tl_json_set_int(row, "currency", c->currency);
+    set_flag(row, "consumer", due->consumer);
+    set_flag(row, "collector",
+             due->consumer && tl_genesis_member(t->book->names, t->self, &self) &&
+                 (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) != 0);
+    tl_json_set_str(row, "state", state);
+    if (strcmp(state, "moved") != 0)
+        set_sums(t, row, c, due);
+    if (strcmp(state, "open") == 0)
+        set_course(t, row, c, due);
+    return row;
+}
+
+static bool take_debt(void *host, const struct tl_db_row *row)
+{
+    struct telling *t = host;
+    const struct tl_due *due;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
+        tl_db_fail(t->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
+        return false;
+    }
+    due = tl_due_add_case(&t->list, t->book, &c.id);
+    if (due != NULL)
+        tl_json_add(t->rows, row_of(t, &c, due));
+    return false;
+}
+
+enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
+                               struct tl_json **out, struct tl_why *why)
+{
+    struct telling t = {.ws = ws, .debtor = who->debtor, .rows = tl_json_array()};
+    char hex[2u * TL_ID_BYTES + 1u];
+    enum tl_status status = tl_workspace_book(ws, &t.book, why);
+
+    *out = t.rows;
+    if (status == TL_OK)
+        status = tl_client_place(ws->client, &t.self, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &t.records, why);
+    if (status != TL_OK)
+        return status;
+    t.wording = tl_wording_read(t.records);
+    t.list.outlook = tl_outlook_new(ws->client);
+    for (uint32_t i = 0; i < who->debts; i++)
+        tl_db_few(t.book->db,
+                  "SELECT record FROM case_now WHERE case_id = ? AND party <> 0 AND record IS NOT"
+                  " NULL",
+                  (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i])}, 1,
+                  &(struct tl_db_visitor){take_debt, &t});
+    status = tl_casebook_status(t.book, why);
+    if (status == TL_OK)
+        status = tl_db_status(t.records->db, why);
+    if (status == TL_OK)
+        status = tl_outlook_status(t.list.outlook, why);
+    tl_outlook_free(t.list.outlook);
+    tl_due_free(&t.list);
+    tl_json_free(t.wording);
+    return status;
+}
+
+/* ---- postings ---- */
+
+struct statement {
+    struct tl_json *lines;
+    int64_t balance;
+};
+
+static struct tl_json *add_line(struct statement *s, const char *kind, int64_t amount)
+{
+    struct tl_json *line = tl_json_object();
+
+    s->balance += amount;
+    tl_json_set_str(line, "kind", kind);
+    tl_json_set_int(line, "amount_minor", amount);
+    tl_json_set_int(line, "balance_minor", s->balance);
+    tl_json_add(s->lines, line);
+    return line;
+}
+
+static bool take_posting(void *host, const struct tl_db_row *row)
+{
+    char kind[32];
+
+    tl_cell_copy(kind, sizeof kind, &row->cell[0]);
+    tl_report_set_date(add_line(host, kind, row->cell[2].number), "date",
+                       (int32_t)row->cell[1].number);
+    return true;
+}
+
+enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json *debt,
+                                  struct tl_json **out, struct tl_why *why)
+{
+    struct statement s = {.lines = tl_json_array()};
+    struct tl_casebook *book;
+    int64_t owed;
+    int64_t credit = 0;
+    const enum tl_status status = tl_workspace_book_as_is(ws, &book, why);
+
+    *out = s.lines;
+    if (status != TL_OK || !tl_json_number(tl_json_get(debt, "owed_minor"), &owed))
+        return status;
+    (void)tl_json_number(tl_json_get(debt, "credit_minor"), &credit);
+    /* What cancels out within a day was a mistake. */
+    tl_db_each(book->db,
+               "SELECT kind, day, CAST(sum(amount_minor) AS BIGINT) FROM posting WHERE case_id = ?"
+               " GROUP BY day, kind, ref HAVING sum(amount_minor) <> 0 ORDER BY day, min(leaf)",
+               (const struct tl_cell[]){tl_cell_text(tl_json_chars(tl_json_get(debt, "case")))}, 1,
+               &(struct tl_db_visitor){take_posting, &s});
+    if (s.balance != owed - credit)
+        tl_json_set(add_line(&s, tl_json_get(debt, "accrues") != NULL ? "accrual" : "other",
+                             owed - credit - s.balance),
+                    "date", tl_json_keep(tl_json_get(debt, "owed_on")));
+    return tl_casebook_status(book, why);
+}

@@ -1,0 +1,202 @@
+/* Notes what debtors did, and finds the entries that prove it. */
+#include "deeds.h"
+#include "links.h"
+
+#include "base/mem.h"
+#include "db/db_json.h"
+#include "records/labels.h"
+#include "workspace/inside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- noting ---- */
+
+static void add_reference(struct tl_json *entries, const char *case_id, const char *ref)
+{
+    struct tl_json *entry = tl_json_object();
+
+    tl_json_set_str(entry, "case", case_id);
+    tl_json_set_str(entry, "ref", ref);
+    tl_json_add(entries, entry);
+}
+
+/* It does not go into an entry's own result, because the decisions there have numbers too.
+ * NOLINTNEXTLINE(misc-no-recursion): as deep as a result */
+static void gather(void *entries, const char *key, const struct tl_json *value)
+{
+    const char *case_id = tl_json_chars(tl_json_get(value, "case"));
+    const char *ref = tl_json_chars(tl_json_get(value, "ref"));
+    int64_t leaf;
+
+    (void)key;
+    if (tl_json_number(tl_json_get(value, "original"), &leaf) ||
+        tl_json_number(tl_json_get(value, "leaf"), &leaf)) {
+        tl_json_add(entries, tl_json_int(leaf));
+    } else if (case_id != NULL && ref != NULL) {
+        add_reference(entries, case_id, ref);
+    } else {
+        tl_json_each(value, gather, entries);
+        for (size_t i = 0; i < tl_json_count(value); i++)
+            gather(entries, NULL, tl_json_at(value, i));
+    }
+}
+
+void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id[TL_DEED_ID_TEXT])
+{
+    const struct tl_alias kind = tl_alias_of(records, "kind of deed", deed->kind);
+    const struct tl_alias alias = tl_alias_of(records, kind.text, deed->ref);
+    const struct tl_bytes sealed =
+        deed->facts != NULL ? tl_sealed_new(records, alias.text, deed->facts) : TL_BYTES_NONE;
+    struct tl_json *entries = tl_json_array();
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell of_case = tl_cell_case(hex, &deed->case_id);
+    char *listed;
+
+    add_reference(entries, hex, deed->ref);
+    gather(entries, NULL, deed->result);
+    listed = tl_json_dump(entries);
+    tl_db_put(
+        records->db,
+        "INSERT INTO debtor_deed VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+        (const struct tl_cell[]){tl_cell_text(alias.text), tl_cell_text(deed->kind), of_case,
+                                 tl_cell_int(deed->debtor),
+                                 tl_cell_text(deed->message != NULL ? deed->message : ""),
+                                 tl_cell_int(tl_debtor_now_s()), tl_cell_int(deed->amount_minor),
+                                 tl_cell_int(deed->currency), tl_cell_text(listed),
+                                 deed->facts != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)},
+        10);
+    (void)memcpy(id, alias.text, TL_DEED_ID_TEXT);
+    tl_mem_free(listed);
+    tl_json_free(entries);
+    tl_mem_free((void *)(uintptr_t)sealed.ptr);
+}
+
+enum tl_status tl_debtor_did(struct tl_workspace *ws, const struct tl_deed *deed,
+                             char id[TL_DEED_ID_TEXT], struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_debtor_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(records->db);
+    tl_deed_put(records, deed, id);
+    return tl_records_commit(records->db, why);
+}
+
+/* ---- listing ---- */
+
+struct found {
+    struct tl_json *deed;
+    int64_t time_s;
+};
+
+struct listing {
+    struct tl_records *records;
+    struct found *at;
+    size_t count;
+    size_t cap;
+    struct tl_json *entries; /* of the last */
+};
+
+enum { ID, KIND, CASE, TIME, AMOUNT, CURRENCY, ENTRIES, SEALED };
+
+static bool take_deed(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+    struct tl_json *deed = tl_db_json(&(struct tl_db_row){ENTRIES, row->name, row->cell});
+    char id[TL_DEED_ID_TEXT];
+    char cause[80];
+
+    tl_cell_copy(id, sizeof id, &row->cell[ID]);
+    tl_json_set(deed, "facts", tl_sealed_open(l->records, id, &row->cell[SEALED]));
+    tl_json_free(l->entries);
+    l->entries = tl_json_parse(row->cell[ENTRIES].bytes, cause, sizeof cause);
+    l->at = tl_mem_grow(l->at, &l->cap, l->count + 1u, sizeof *l->at);
+    l->at[l->count++] = (struct found){deed, row->cell[TIME].number};
+    return true;
+}
+
+static int newest_first(const void *a, const void *b)
+{
+    const struct found *x = a;
+    const struct found *y = b;
+
+    return x->time_s != y->time_s ? (x->time_s < y->time_s ? 1 : -1)
+                                  : strcmp(tl_json_chars(tl_json_get(x->deed, "id")),
+                                           tl_json_chars(tl_json_get(y->deed, "id")));
+}
+
+static void add_once(struct tl_json *numbers, int64_t number)
+{
+    int64_t earlier;
+
+    for (size_t i = 0; i < tl_json_count(numbers); i++)
+        if (tl_json_number(tl_json_at(numbers, i), &earlier) && earlier == number)
+            return;
+    tl_json_add(numbers, tl_json_int(number));
+}
+
+static bool take_number(void *numbers, const struct tl_db_row *row)
+{
+    add_once(numbers, row->cell[0].number);
+    return true;
+}
+
+static enum tl_status add_records(struct tl_workspace *ws, const struct tl_json *entries,
+                                  struct tl_json *deed, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    struct tl_json *numbers;
+    const enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status != TL_OK)
+        return status;
+    numbers = tl_json_array();
+    for (size_t i = 0; i < tl_json_count(entries); i++) {
+        const struct tl_json *entry = tl_json_at(entries, i);
+        const struct tl_cell cells[] = {tl_cell_text(tl_json_chars(tl_json_get(entry, "case"))),
+                                        tl_cell_text(tl_json_chars(tl_json_get(entry, "ref")))};
+        int64_t leaf;
+
+        if (tl_json_number(entry, &leaf))
+            add_once(numbers, leaf);
+        else /* a repeat has the same reference */
+            tl_db_few(book->db,
+                      "SELECT min(leaf) FROM leaf WHERE case_id = ? AND ref = ? AND kind = 'entry'"
+                      " GROUP BY type ORDER BY 1",
+                      cells, 2, &(struct tl_db_visitor){take_number, numbers});
+    }
+    tl_json_set(deed, "records", numbers);
+    return tl_casebook_status(book, why);
+}
+
+enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
+                               const char *id, struct tl_json **out, struct tl_why *why)
+{
+    struct listing l = {.at = NULL};
+    char hex[2u * TL_ID_BYTES + 1u];
+    enum tl_status status = tl_debtor_records(ws, &l.records, why);
+
+    *out = tl_json_array();
+    for (uint32_t i = 0; i < who->debts && status == TL_OK; i++)
+        tl_db_few(l.records->db,
+                  "SELECT id, kind, case_id AS \"case\", time_s, amount_minor, currency, entries,"
+                  " sealed FROM debtor_deed WHERE case_id = ? AND debtor = ? AND kind <>"
+                  " '" TL_DEED_SIGN_IN "' AND id = coalesce(CAST(? AS TEXT), id)",
+                  (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i]),
+                                           tl_cell_int(who->debtor), tl_cell_text(id)},
+                  3, &(struct tl_db_visitor){take_deed, &l});
+    if (status == TL_OK)
+        status = tl_db_status(l.records->db, why);
+    if (status == TL_OK && id != NULL && l.count > 0)
+        status = add_records(ws, l.entries, l.at[0].deed, why);
+    if (l.count > 1)
+        qsort(l.at, l.count, sizeof *l.at, newest_first);
+    for (size_t i = 0; i < l.count; i++)
+        tl_json_add(*out, l.at[i].deed);
+    tl_json_free(l.entries);
+    tl_mem_free(l.at);
+    return status;
+}

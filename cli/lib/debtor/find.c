@@ -1,0 +1,138 @@
+/* Finds the debts that one debtor may see together, by the rules that messages follow. */
+#include "links.h"
+
+#include "base/mem.h"
+#include "records/labels.h"
+#include "work/due.h"
+#include "work/same_person.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+struct finding {
+    struct tl_workspace *ws;
+    struct tl_casebook *book;
+    struct tl_debtor_visitor *who;
+    struct tl_due_list list; /* the first debt, and then those that may be the same person's */
+    struct tl_identity identity[TL_DEBTOR_DEBTS_MAX];
+    struct tl_mark_of marks[TL_DEBTOR_DEBTS_MAX * TL_PERSON_MARKS];
+    size_t mark_count;
+    size_t first[TL_DEBTOR_DEBTS_MAX];
+};
+
+static bool is_listed(const struct finding *f, const struct tl_id *id)
+{
+    for (size_t i = 0; i < f->list.count; i++)
+        if (memcmp(f->list.item[i].case_id.b, id->b, TL_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
+/* Its cells are the case, and whether it is open. */
+static bool take_candidate(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_id id;
+
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    if (!tl_unhex(id.b, TL_ID_BYTES, hex) || is_listed(f, &id))
+        return true;
+    if (f->list.count == TL_DEBTOR_DEBTS_MAX) {
+        f->who->has_more = f->who->has_more || row->cell[1].number != 0;
+        return false;
+    }
+    (void)tl_due_add_case(&f->list, f->book, &id);
+    return true;
+}
+
+/* Open debts come first.  Closed ones follow, the latest first, because they have receipts. */
+static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
+{
+    const struct tl_db_visitor visitor = {take_candidate, f};
+    char *customer = f->list.item[0].customer;
+    struct tl_records *records;
+    enum tl_status status = tl_debtor_records(f->ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (tl_message_tables_exist(records))
+        tl_db_each(records->db,
+                   "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
+                   (const struct tl_cell[]){tl_cell_text(f->who->message)}, 1, &visitor);
+    tl_db_each(f->book->db,
+               "SELECT c.case_id, 1 - c.ended AS is_open FROM name n JOIN case_now c ON c.case_id ="
+               " n.case_id CROSS JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.undone"
+               " = 0 AND c.holder = p.member ORDER BY c.ended, CASE WHEN c.ended = 0 THEN c.due_on"
+               " END, c.due_on DESC, c.case_id",
+               (const struct tl_cell[]){tl_cell_text(customer)}, 1, &visitor);
+    status = tl_db_status(records->db, why);
+    return status == TL_OK ? tl_casebook_status(f->book, why) : status;
+}
+
+static void take_person(struct finding *f, size_t place, const struct tl_work_person *person)
+{
+    const struct tl_due *due = &f->list.item[place];
+    const struct tl_debt_of debt = {place, due->customer, due->owner, !due->business};
+    const char *language = tl_work_person_language(person);
+
+    f->identity[place] = person->identity;
+    f->mark_count += tl_person_marks(f->marks + f->mark_count, person, &debt);
+    if (place > 0)
+        return;
+    (void)snprintf(f->who->name, sizeof f->who->name, "%s", person->name);
+    (void)snprintf(f->who->language, sizeof f->who->language, "%s",
+                   language != NULL ? language : "");
+}
+
+static enum tl_status read_people(struct finding *f, struct tl_why *why)
+{
+    struct tl_work_person person;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < f->list.count && status == TL_OK; i++) {
+        const struct tl_due *due = &f->list.item[i];
+
+        f->identity[i].born_on = TL_DATE_NONE;
+        if (i > 0 && due->untold)
+            continue;
+        status = tl_debtor_person(f->ws, &due->case_id, f->who->debtor, &person, why);
+        if (status == TL_OK)
+            take_person(f, i, &person);
+        else if (status == TL_ERR_NOT_FOUND && i > 0)
+            status = TL_OK;
+    }
+    tl_wipe(&person, sizeof person);
+    return status;
+}
+
+enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor *who,
+                              struct tl_why *why)
+{
+    struct finding *f = tl_mem_new(1, sizeof *f);
+    enum tl_status status = tl_workspace_book(ws, &f->book, why);
+
+    f->ws = ws;
+    f->who = who;
+    who->debts = 0;
+    who->has_more = false;
+    if (status == TL_OK && tl_due_add_case(&f->list, f->book, &who->case_id) == NULL) {
+        status = tl_casebook_status(f->book, why);
+        if (status == TL_OK)
+            status = tl_why_set(why, TL_ERR_NOT_FOUND, "your member does not have that case");
+    }
+    /* The customer number is the first debtor's. */
+    if (status == TL_OK && who->debtor == 0)
+        status = add_candidates(f, why);
+    if (status == TL_OK)
+        status = read_people(f, why);
+    if (status == TL_OK)
+        tl_same_person(f->first, f->identity, f->list.count, f->marks, f->mark_count);
+    for (size_t i = 0; i < f->list.count && status == TL_OK; i++)
+        if (f->first[i] == 0)
+            who->debt[who->debts++] = f->list.item[i].case_id;
+    tl_due_free(&f->list);
+    tl_wipe(f, sizeof *f);
+    tl_mem_free(f);
+    return status;
+}

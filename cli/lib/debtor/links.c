@@ -1,0 +1,265 @@
+/* Makes, stores and finds the secrets that lead to the portal. */
+#include "links.h"
+
+#include "base/ascii.h"
+#include "base/today.h"
+#include "records/debtors.h"
+#include "records/labels.h"
+#include "report/report.h"
+#include "result/emit.h"
+#include "work/joint.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/check.h"
+#include "tl/clock.h"
+
+#include <string.h>
+
+#define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
+#define DAY_S      86400
+
+/* Without vowels it spells no word, and no two characters look alike.  16 of them are 76 bits. */
+static const char alphabet[] = "23456789BCDFGHJKMNPQRSTVWXZ";
+#define LETTERS (sizeof alphabet - 1u)
+
+enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **records,
+                                 struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_records(ws, records, why);
+
+    return status == TL_OK ? tl_debtor_tables_need(*records, why) : status;
+}
+
+int64_t tl_debtor_now_s(void)
+{
+    return (int64_t)(tl_clock_wall_ms() / 1000u);
+}
+
+/* ---- secrets ---- */
+
+void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT])
+{
+    uint32_t random[SECRET_LEN];
+
+    tl_random(random, sizeof random);
+    for (size_t i = 0; i < SECRET_LEN; i++)
+        secret[i] = alphabet[random[i] % LETTERS];
+    secret[SECRET_LEN] = '\0';
+    tl_wipe(random, sizeof random);
+}
+
+bool tl_debtor_secret(char out[TL_DEBTOR_SECRET_TEXT], const char *typed)
+{
+    size_t len = 0;
+
+    for (const uint8_t *at = (const uint8_t *)typed; *at != '\0'; at++) {
+        const int letter = *at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at;
+
+        /* Phones and word processors turn hyphens and blanks into other characters. */
+        if (*at >= 0x80 || tl_is_one_of(*at, " \t-."))
+            continue;
+        if (len == SECRET_LEN || strchr(alphabet, letter) == NULL)
+            return false;
+        out[len++] = (char)letter;
+    }
+    out[len] = '\0';
+    return len == SECRET_LEN;
+}
+
+void tl_debtor_code(char out[TL_DEBTOR_CODE_TEXT], const char *secret)
+{
+    TL_CHECK(strlen(secret) == SECRET_LEN);
+    (void)snprintf(out, TL_DEBTOR_CODE_TEXT, "%.4s-%.4s-%.4s-%.4s", secret, secret + 4, secret + 8,
+                   secret + 12);
+}
+
+/* ---- the person ---- */
+
+enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *person)
+{
+    return person->identity.born_on != TL_DATE_NONE ? TL_QUESTION_BIRTH_DATE
+           : strlen(person->postcode) >= 4u         ? TL_QUESTION_POSTCODE
+                                                    : TL_QUESTION_NUMBER;
+}
+
+enum tl_status tl_debtor_person(struct tl_workspace *ws, const struct tl_id *id, uint8_t debtor,
+                                struct tl_work_person *out, struct tl_why *why)
+{
+    const struct tl_vault_query query = {*id, tl_bytes_str("portal")};
+    struct tl_client *client;
+    enum tl_status status = tl_workspace_client(ws, &client, why);
+
+    if (status != TL_OK)
+        return status;
+    status = tl_work_debtor_read(out, client, &query, debtor, why);
+    if (status == TL_OK && debtor != 0 && out->name[0] == '\0')
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "the vault names no such joint debtor");
+    return status == TL_ERR_DENIED ? TL_ERR_NOT_FOUND : status;
+}
+
+/* ---- links ---- */
+
+void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link *link,
+                        const char *secret)
+{
+    const struct tl_alias id = tl_alias_of(records, "debtor link", secret);
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    TL_CHECK(link->question != TL_QUESTION_UNKNOWN);
+    tl_db_put(records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?)",
+              (const struct tl_cell[]){
+                  tl_cell_text(id.text), tl_cell_case(hex, &link->case_id),
+                  tl_cell_int(link->debtor), tl_cell_text(link->message), tl_cell_int(link->way),
+                  tl_cell_int(link->question),
+                  tl_cell_int(tl_debtor_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S)},
+              7);
+}
+
+static bool take_link(void *host, const struct tl_db_row *row)
+{
+    struct tl_debtor_link *link = host;
+    const int64_t now_s = tl_debtor_now_s();
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    tl_cell_copy(link->message, sizeof link->message, &row->cell[2]);
+    link->debtor = (uint8_t)(row->cell[1].number % TL_DEBTORS_MAX);
+    link->way = (enum tl_way)row->cell[3].number;
+    link->expired = row->cell[5].number <= now_s;
+    link->paused_until_s = row->cell[6].number > now_s ? row->cell[6].number : 0;
+    if (tl_unhex(link->case_id.b, TL_ID_BYTES, hex))
+        link->question = (enum tl_debtor_question)row->cell[4].number;
+    return false;
+}
+
+bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct tl_debtor_link *out)
+{
+    char plain[TL_DEBTOR_SECRET_TEXT];
+    struct tl_alias id;
+
+    *out = (struct tl_debtor_link){.question = TL_QUESTION_UNKNOWN};
+    if (secret == NULL || !tl_debtor_secret(plain, secret))
+        return false;
+    id = tl_alias_of(records, "debtor link", plain);
+    tl_db_few(records->db,
+              "SELECT l.case_id, l.debtor, l.message, l.way, l.question, l.ends_s,"
+              " coalesce(t.paused_until_s, 0) FROM debtor_link l LEFT JOIN debtor_try t ON"
+              " t.case_id = l.case_id AND t.debtor = l.debtor AND t.way = l.way WHERE l.id = ?",
+              (const struct tl_cell[]){tl_cell_text(id.text)}, 1,
+              &(struct tl_db_visitor){take_link, out});
+    return out->question != TL_QUESTION_UNKNOWN;
+}
+
+enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,
+                                   struct tl_debtor_link *out, struct tl_why *why)
+{
+    struct tl_records *records;
+    enum tl_status status = tl_debtor_records(ws, &records, why);
+    const bool found = status == TL_OK && tl_debtor_link_get(records, secret, out);
+
+    if (status == TL_OK)
+        status = tl_db_status(records->db, why);
+    return status != TL_OK || found ? status
+                                    : tl_why_set(why, TL_ERR_NOT_FOUND, "the link is not known");
+}
+
+static enum tl_status choose_question(struct tl_workspace *ws, struct tl_debtor_link *link,
+                                      struct tl_why *why)
+{
+    struct tl_work_person person;
+    const enum tl_status status = tl_debtor_person(ws, &link->case_id, link->debtor, &person, why);
+
+    if (status == TL_OK)
+        link->question = tl_debtor_question_of(&person);
+    tl_wipe(&person, sizeof person);
+    return status;
+}
+
+enum tl_status tl_debtor_link_new(struct tl_workspace *ws, const struct tl_debtor_link *link,
+                                  char secret[TL_DEBTOR_SECRET_TEXT], struct tl_why *why)
+{
+    struct tl_debtor_link whole = *link;
+    struct tl_records *records;
+    enum tl_status status =
+        link->question == TL_QUESTION_UNKNOWN ? choose_question(ws, &whole, why) : TL_OK;
+
+    if (status == TL_OK)
+        status = tl_debtor_records(ws, &records, why);
+    if (status != TL_OK)
+        return status;
+    tl_debtor_secret_new(secret);
+    tl_db_begin(records->db);
+    tl_debtor_link_put(records, &whole, secret);
+    return tl_records_commit(records->db, why);
+}
+
+/* ---- a link from staff ---- */
+
+static const struct tl_column invite_columns[] = {
+    TL_COLUMN("link", "link", TEXT, .personal = true),
+    TL_COLUMN("code", "code", TEXT, .personal = true), TL_COLUMN("question", "asks for", WORD),
+    TL_COLUMN("until_on", "works until", DATE), TL_COLUMN_END};
+const struct tl_shape tl_debtor_invite_shape = {
+    "portal.link", "A debtor's link", {{.columns = invite_columns}}};
+
+static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id, bool revoke,
+                                 struct tl_why *why)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    struct tl_records *records;
+    const enum tl_status status = tl_debtor_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_workspace_warn_apart(ws, "the portal will not know this link");
+    tl_db_begin(records->db);
+    tl_db_put(records->db, "DELETE FROM debtor_try WHERE case_id = ?", &cell, 1);
+    if (revoke) {
+        tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
+        tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ?", &cell, 1);
+    }
+    return tl_records_commit(records->db, why);
+}
+
+static struct tl_json *invitation(const char *url, const struct tl_debtor_link *link,
+                                  const char *secret)
+{
+    static const char *const questions[] = {"", "birth_date", "postal_code", "account_number"};
+    struct tl_json *row = tl_json_object();
+    char code[TL_DEBTOR_CODE_TEXT];
+    char text[TL_PATH_MAX];
+
+    tl_debtor_code(code, secret);
+    (void)snprintf(text, sizeof text, "%s/l/%s", url != NULL ? url : "", secret);
+    tl_json_set_str(row, "link", text);
+    tl_json_set_str(row, "code", code);
+    tl_json_set_str(row, "question", questions[link->question]);
+    tl_report_set_date(row, "until_on", tl_today() + TL_DEBTOR_LINK_DAYS - 1);
+    return row;
+}
+
+enum tl_status tl_debtor_invite(struct tl_workspace *ws,
+                                const struct tl_debtor_invite_request *request,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_debtor_link link = {.debtor = (uint8_t)request->debtor, .way = TL_WAY_CALLS};
+    char secret[TL_DEBTOR_SECRET_TEXT];
+    enum tl_status status =
+        request->debtor < TL_DEBTORS_MAX
+            ? tl_workspace_case(ws, &request->case_name, &link.case_id, why)
+            : tl_why_field(why, TL_ERR_USAGE, "debtor", "a debt has at most %u joint debtors",
+                           TL_DEBTORS_MAX - 1u);
+
+    if (status == TL_OK)
+        status = choose_question(ws, &link, why);
+    if (status == TL_OK)
+        status = start_anew(ws, &link.case_id, request->revoke, why);
+    if (status == TL_OK)
+        status = tl_debtor_link_new(ws, &link, secret, why);
+    if (status != TL_OK)
+        return status;
+    return tl_emit(sink, &tl_debtor_invite_shape,
+                   (struct tl_json *[]){invitation(request->url, &link, secret)}, why);
+}

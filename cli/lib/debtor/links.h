@@ -1,0 +1,32 @@
+/* links.h -- the links of tl/debtor.h, for a caller that has the records open.
+ *
+ * Failures stay in records->db, where no status is returned. */
+#ifndef TL_DEBTOR_LINKS_H
+#define TL_DEBTOR_LINKS_H
+
+#include "records/messages.h"
+#include "work/person.h"
+
+#include "tl/debtor.h"
+
+/* Starts an operation on the member's records, with the portal's tables. */
+TL_MUST_USE enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **records,
+                                             struct tl_why *why);
+int64_t tl_debtor_now_s(void);
+
+/* The best question that the person's data can answer. */
+enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *person);
+/* A secret opens nothing until tl_debtor_link_put has stored it, in the caller's transaction. */
+void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT]);
+void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link *link,
+                        const char *secret);
+/* False: no message had that secret, which may be as it was typed. */
+bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct tl_debtor_link *out);
+
+/* Reads the vault.  TL_ERR_NOT_FOUND: the member does not have that person's data now.  Wipe *out.
+ */
+TL_MUST_USE enum tl_status tl_debtor_person(struct tl_workspace *ws, const struct tl_id *id,
+                                            uint8_t debtor, struct tl_work_person *out,
+                                            struct tl_why *why);
+
+#endif

@@ -1,0 +1,320 @@
+/* Checks the second fact, slows guessing, and keeps debtors' sessions. */
+#include "deeds.h"
+#include "links.h"
+
+#include "base/ascii.h"
+#include "base/mem.h"
+#include "records/labels.h"
+
+#include <string.h>
+
+#define SEEN_EVERY_S  60 /* noting every request would cost each page a write */
+#define DOUBLINGS_MAX 12
+#define FACT_TEXT     128u
+
+/* ---- the second fact ---- */
+
+/* Only letters and digits count, in any case. */
+static const char *bare(char out[FACT_TEXT], struct tl_bytes text)
+{
+    size_t len = 0;
+
+    for (size_t i = 0; i < text.len && len + 1u < FACT_TEXT; i++) {
+        const uint8_t lower = text.ptr[i] | 0x20u;
+
+        if (tl_is_digit(text.ptr[i]) || (lower >= 'a' && lower <= 'z'))
+            out[len++] = (char)lower;
+    }
+    out[len] = '\0';
+    return out;
+}
+
+/* ZIP+4 counts as its first five digits, and a spreadsheet may have dropped a leading zero. */
+static const char *bare_postcode(char out[FACT_TEXT], const char *text)
+{
+    const size_t len = strlen(bare(out, tl_bytes_str(text)));
+
+    if (strspn(out, "0123456789") != len)
+        return out;
+    if (len == 8 || len == 9)
+        out[len - 4u] = '\0';
+    return out + strspn(out, "0");
+}
+
+static bool take_number(void *host, const struct tl_label *label)
+{
+    (void)bare(host, label->number);
+    return false;
+}
+
+static bool is_the_fact(struct tl_records *records, const struct tl_debtor_link *link,
+                        const struct tl_work_person *person, const char *fact)
+{
+    char ours[FACT_TEXT] = "";
+    char theirs[FACT_TEXT];
+    int32_t born_on;
+
+    if (link->question == TL_QUESTION_BIRTH_DATE)
+        return tl_date_parse(tl_bytes_str(fact), &born_on) && born_on == person->identity.born_on;
+    if (link->question == TL_QUESTION_POSTCODE) {
+        const char *postcode = bare_postcode(ours, person->postcode);
+
+        return postcode[0] != '\0' && strcmp(postcode, bare_postcode(theirs, fact)) == 0;
+    }
+    tl_label_of(records, &link->case_id, &(struct tl_label_visitor){take_number, ours});
+    return ours[0] != '\0' && strcmp(ours, bare(theirs, tl_bytes_str(fact))) == 0;
+}
+
+/* It came by another way than the link, so it is a second fact. */
+static bool is_a_letters_code(struct tl_records *records, const struct tl_debtor_link *link,
+                              const char *code)
+{
+    struct tl_debtor_link letter;
+
+    return link->way != TL_WAY_LETTERS && tl_debtor_link_get(records, code, &letter) &&
+           letter.way == TL_WAY_LETTERS && !letter.expired && letter.debtor == link->debtor &&
+           memcmp(letter.case_id.b, link->case_id.b, TL_ID_BYTES) == 0;
+}
+
+/* ---- tries ---- */
+
+#define OF_LINK " WHERE case_id = ? AND debtor = ? AND way = ?"
+
+struct trying {
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cell[5];
+};
+
+static void name_link(struct trying *t, const struct tl_debtor_link *link)
+{
+    t->cell[0] = tl_cell_case(t->hex, &link->case_id);
+    t->cell[1] = tl_cell_int(link->debtor);
+    t->cell[2] = tl_cell_int(link->way);
+}
+
+/* Tries are counted for all links that went one way, so another message gives no more of them, and
+ * a stranger who got the emails cannot pause the code of a letter. */
+static bool count_wrong_answer(struct tl_records *records, const struct tl_debtor_link *link)
+{
+    struct trying t;
+    int64_t tries;
+    int64_t doublings;
+
+    name_link(&t, link);
+    tries = tl_db_number(records->db, "SELECT tries FROM debtor_try" OF_LINK, t.cell, 3, 0) + 1;
+    doublings = tries / TL_DEBTOR_TRIES - 1;
+    t.cell[3] = tl_cell_int(tries);
+    t.cell[4] = tl_cell_int(tries % TL_DEBTOR_TRIES != 0
+                                ? 0
+                                : tl_debtor_now_s() +
+                                      ((int64_t)TL_DEBTOR_PAUSE_S
+                                       << (doublings < DOUBLINGS_MAX ? doublings : DOUBLINGS_MAX)));
+    tl_db_put(records->db,
+              "INSERT INTO debtor_try VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id, debtor, way) DO"
+              " UPDATE SET tries = excluded.tries, paused_until_s = excluded.paused_until_s",
+              t.cell, 5);
+    return t.cell[4].number != 0;
+}
+
+static enum tl_status usable(const struct tl_debtor_link *link, struct tl_why *why)
+{
+    if (link->expired)
+        return tl_why_set(why, TL_ERR_EXPIRED, "the link has expired");
+    return link->paused_until_s == 0 ? TL_OK : tl_why_set(why, TL_ERR_LIMIT, "the link is paused");
+}
+
+/* One transaction judges and counts, so guesses in parallel gain nothing. */
+static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
+                            const struct tl_work_person *person, struct tl_why *why)
+{
+    struct tl_debtor_link link;
+    struct tl_records *records;
+    struct trying t;
+    enum tl_status verdict = tl_debtor_records(ws, &records, why);
+    enum tl_status status;
+
+    if (verdict != TL_OK)
+        return verdict;
+    tl_db_begin(records->db);
+    verdict =
+        tl_debtor_link_get(records, answer->secret, &link) ? usable(&link, why) : TL_ERR_NOT_FOUND;
+    name_link(&t, &link);
+    if (verdict == TL_OK &&
+        ((answer->fact != NULL && is_the_fact(records, &link, person, answer->fact)) ||
+         is_a_letters_code(records, &link, answer->code)))
+        tl_db_put(records->db, "DELETE FROM debtor_try" OF_LINK, t.cell, 3);
+    else if (verdict == TL_OK)
+        verdict = tl_why_set(why, count_wrong_answer(records, &link) ? TL_ERR_LIMIT : TL_ERR_DENIED,
+                             "the answer is wrong");
+    status = tl_records_commit(records->db, why);
+    return status != TL_OK ? status : verdict;
+}
+
+/* ---- sessions ---- */
+
+static struct tl_json *tree_of(const struct tl_debtor_visitor *who)
+{
+    struct tl_json *tree = tl_json_object();
+
+    tl_json_set_int(tree, "debtor", who->debtor);
+    tl_json_set_str(tree, "message", who->message);
+    tl_json_set_str(tree, "name", who->name);
+    tl_json_set_str(tree, "language", who->language);
+    tl_json_set(tree, "debts", tl_json_hex(tl_bytes(who->debt, who->debts * sizeof *who->debt)));
+    tl_json_set(tree, "more", tl_json_bool(who->has_more));
+    return tree;
+}
+
+static const char *text_in(const struct tl_json *tree, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(tree, key));
+
+    return text != NULL ? text : "";
+}
+
+static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
+{
+    const size_t debts = strlen(text_in(tree, "debts")) / (2u * sizeof *who->debt);
+    int64_t debtor;
+
+    if (debts == 0 || debts > TL_DEBTOR_DEBTS_MAX ||
+        !tl_unhex((uint8_t *)who->debt, debts * sizeof *who->debt, text_in(tree, "debts")) ||
+        !tl_json_number(tl_json_get(tree, "debtor"), &debtor))
+        return false;
+    who->debts = (uint32_t)debts;
+    who->case_id = who->debt[0];
+    who->debtor = (uint8_t)debtor;
+    (void)snprintf(who->message, sizeof who->message, "%s", text_in(tree, "message"));
+    (void)snprintf(who->name, sizeof who->name, "%s", text_in(tree, "name"));
+    (void)snprintf(who->language, sizeof who->language, "%s", text_in(tree, "language"));
+    return tl_json_truth(tl_json_get(tree, "more"), &who->has_more);
+}
+
+static struct tl_alias id_of(const struct tl_records *records, const char *session)
+{
+    return tl_alias_of(records, "debtor session", session);
+}
+
+static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
+                                    char session[TL_DEBTOR_SESSION], struct tl_why *why)
+{
+    const int64_t now_s = tl_debtor_now_s();
+    uint8_t random[(TL_DEBTOR_SESSION - 1u) / 2u];
+    char hex[2u * TL_ID_BYTES + 1u];
+    char deed[TL_DEED_ID_TEXT];
+    struct tl_records *records;
+    struct tl_json *tree;
+    struct tl_bytes sealed;
+    struct tl_alias id;
+    const enum tl_status status = tl_debtor_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_random(random, sizeof random);
+    tl_hex(session, tl_bytes(random, sizeof random));
+    id = id_of(records, session);
+    tree = tree_of(who);
+    sealed = tl_sealed_new(records, id.text, tree);
+    tl_db_begin(records->db);
+    tl_db_put(records->db, "DELETE FROM debtor_session WHERE made_s < ?",
+              (const struct tl_cell[]){tl_cell_int(now_s - TL_DEBTOR_SESSION_S)}, 1);
+    tl_db_put(records->db, "INSERT INTO debtor_session VALUES (?, ?, ?, ?, ?)",
+              (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_case(hex, &who->case_id),
+                                       tl_cell_int(now_s), tl_cell_int(now_s),
+                                       tl_cell_blob(sealed)},
+              5);
+    tl_deed_put(records,
+                &(struct tl_deed){.kind = TL_DEED_SIGN_IN,
+                                  .ref = id.text,
+                                  .case_id = who->case_id,
+                                  .debtor = who->debtor,
+                                  .message = who->message},
+                deed);
+    tl_mem_free((void *)(uintptr_t)sealed.ptr);
+    tl_json_free(tree);
+    return tl_records_commit(records->db, why);
+}
+
+enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
+                                 char session[TL_DEBTOR_SESSION], struct tl_why *why)
+{
+    struct tl_debtor_visitor who;
+    struct tl_work_person person;
+    struct tl_debtor_link link;
+    enum tl_status status = tl_debtor_link_find(ws, answer->secret, &link, why);
+
+    if (status == TL_OK)
+        status = usable(&link, why);
+    if (status != TL_OK)
+        return status;
+    who = (struct tl_debtor_visitor){.case_id = link.case_id, .debtor = link.debtor};
+    (void)memcpy(who.message, link.message, sizeof who.message);
+    status = tl_debtor_person(ws, &link.case_id, link.debtor, &person, why);
+    if (status == TL_OK)
+        status = judge(ws, answer, &person, why);
+    if (status == TL_OK)
+        status = tl_debtor_find(ws, &who, why);
+    if (status == TL_OK)
+        status = begin_session(ws, &who, session, why);
+    tl_wipe(&person, sizeof person);
+    tl_wipe(&who, sizeof who);
+    return status == TL_ERR_NOT_FOUND ? TL_ERR_EXPIRED : status;
+}
+
+struct finding {
+    struct tl_records *records;
+    struct tl_alias id;
+    struct tl_debtor_visitor *who;
+    int64_t seen_s;
+    bool found;
+};
+
+static bool take_session(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    struct tl_json *tree = tl_sealed_open(f->records, f->id.text, &row->cell[1]);
+
+    f->seen_s = row->cell[0].number;
+    f->found = read_tree(f->who, tree);
+    tl_json_free(tree);
+    return false;
+}
+
+enum tl_status tl_debtor_session(struct tl_workspace *ws, const char *session,
+                                 struct tl_debtor_visitor *out, struct tl_why *why)
+{
+    const int64_t now_s = tl_debtor_now_s();
+    struct finding f = {.who = out};
+    enum tl_status status = tl_debtor_records(ws, &f.records, why);
+
+    if (status != TL_OK)
+        return status;
+    f.id = id_of(f.records, session);
+    tl_db_few(
+        f.records->db,
+        "SELECT seen_s, sealed FROM debtor_session WHERE id = ? AND made_s > ? AND seen_s > ?",
+        (const struct tl_cell[]){tl_cell_text(f.id.text), tl_cell_int(now_s - TL_DEBTOR_SESSION_S),
+                                 tl_cell_int(now_s - TL_DEBTOR_IDLE_S)},
+        3, &(struct tl_db_visitor){take_session, &f});
+    if (f.found && f.seen_s <= now_s - SEEN_EVERY_S)
+        tl_db_put(f.records->db, "UPDATE debtor_session SET seen_s = ? WHERE id = ?",
+                  (const struct tl_cell[]){tl_cell_int(now_s), tl_cell_text(f.id.text)}, 2);
+    status = tl_db_status(f.records->db, why);
+    return status != TL_OK || f.found ? status
+                                      : tl_why_set(why, TL_ERR_NOT_FOUND, "the session has ended");
+}
+
+enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_alias id;
+    const enum tl_status status = tl_debtor_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    id = id_of(records, session);
+    tl_db_begin(records->db);
+    tl_db_put(records->db, "DELETE FROM debtor_session WHERE id = ?",
+              (const struct tl_cell[]){tl_cell_text(id.text)}, 1);
+    return tl_records_commit(records->db, why);
+}

@@ -1,0 +1,163 @@
+/* tl/debtor.h -- a debtor on the portal: how they get in, what they may see, and what they did.
+ *
+ * ADR 66 has the reasons.  Links, sessions and deeds are in the member's records.  Secrets are
+ * stored only as keyed hashes.  tl/workspace.h has the rules for errors, ownership and threads. */
+#ifndef TL_DEBTOR_H
+#define TL_DEBTOR_H
+
+#include "tl/json.h"
+#include "tl/messages.h"
+
+/* ---- who ---- */
+
+#define TL_DEBTOR_DEBTS_MAX 200u
+
+/* It has a name, so wipe it. */
+struct tl_debtor_visitor {
+    struct tl_id case_id;             /* the debt that the message was about */
+    uint8_t debtor;                   /* of that debt; joint debtors count from 1 */
+    char message[TL_MESSAGE_ID_TEXT]; /* that led here; empty: none */
+    char name[200];
+    char language[3]; /* en, es, or empty */
+    /* The debts that may be shown together, beginning with `case_id`. */
+    struct tl_id debt[TL_DEBTOR_DEBTS_MAX];
+    uint32_t debts;
+    bool has_more; /* the customer has open debts beyond the limit */
+};
+
+/* tl_debtor_find fills in the rest from `case_id`, `debtor` and `message`.  A debt is listed only
+ * if a message could name it beside the first.  The vault logs a read of each with the purpose
+ * "portal".  TL_ERR_NOT_FOUND: the member does not have that person's data now. */
+TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor *who,
+                                          struct tl_why *why);
+
+/* ---- what they see ---- */
+
+/* tl_debtor_debts gives the caller an array with an object for each debt.  It does not read the
+ * vault.  A key without a value is absent; amounts are minor units, and dates YYYY-MM-DD.
+ *
+ *   case, number, creditor, currency (its ISO 4217 number), consumer
+ *   collector      Regulation F applies
+ *   state          open, paid, settled, closed, or moved: another member collects it, and the
+ *                  object has nothing below this line
+ *   owed_minor, owed_on, due_on, accrues (interest is being added)
+ *   credit_minor   what the member owes the debtor on it
+ *   itemized_on, itemized_minor + interest_minor + fees_minor - paid_minor - credits_minor = owed
+ *   may_prompt     it is open, and payments and offers may be suggested
+ *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
+ *                  attorney, cease, dispute, time_barred or hold
+ *   paused         for hardship, or by staff
+ *   deal           plan or settlement, while one runs
+ *   dispute_by     the last day of the validation period, until it is over
+ *   disclosure     what the state requires to be said of a time-barred debt */
+TL_MUST_USE enum tl_status tl_debtor_debts(struct tl_workspace *ws,
+                                           const struct tl_debtor_visitor *who,
+                                           struct tl_json **out, struct tl_why *why);
+/* tl_debtor_postings gives the caller an array of {date, kind, amount_minor, balance_minor}, oldest
+ * first, for one of those debts.  The last balance is owed_minor less credit_minor. */
+TL_MUST_USE enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json *debt,
+                                              struct tl_json **out, struct tl_why *why);
+
+/* ---- getting in ----
+ *
+ * A message has one secret.  It ends the links /l/SECRET and /stop/SECRET, and is the code that a
+ * letter prints.  It can be typed in any letter case, with or without hyphens and blanks. */
+
+#define TL_DEBTOR_SECRET_TEXT 17u
+#define TL_DEBTOR_CODE_TEXT   20u
+#define TL_DEBTOR_LINK_DAYS   60
+#define TL_DEBTOR_TRIES       5
+#define TL_DEBTOR_PAUSE_S     3600 /* after that many wrong answers; it doubles each time */
+#define TL_DEBTOR_IDLE_S      1800
+#define TL_DEBTOR_SESSION_S   (12 * 3600)
+#define TL_DEBTOR_SESSION     65u
+
+/* The second fact.  The code of a letter to the same debtor also serves for an email or text.  The
+ * numbers are stored. */
+enum tl_debtor_question {
+    TL_QUESTION_UNKNOWN,
+    TL_QUESTION_BIRTH_DATE,
+    TL_QUESTION_POSTCODE,
+    TL_QUESTION_NUMBER /* the account number */
+};
+
+struct tl_debtor_link {
+    struct tl_id case_id;
+    uint8_t debtor;
+    char message[TL_MESSAGE_ID_TEXT]; /* empty: staff made it */
+    enum tl_way way;
+    enum tl_debtor_question question;
+    /* Set by tl_debtor_link_find. */
+    bool expired;           /* it can still opt out */
+    int64_t paused_until_s; /* 0: it takes answers */
+};
+/* tl_debtor_link_new stores a link.  For TL_QUESTION_UNKNOWN it reads the vault. */
+TL_MUST_USE enum tl_status tl_debtor_link_new(struct tl_workspace *ws,
+                                              const struct tl_debtor_link *link,
+                                              char secret[TL_DEBTOR_SECRET_TEXT],
+                                              struct tl_why *why);
+/* It changes nothing, and needs no node.  TL_ERR_NOT_FOUND: no message had that secret. */
+TL_MUST_USE enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,
+                                               struct tl_debtor_link *out, struct tl_why *why);
+/* tl_debtor_code writes a secret as people read it: 7K2M-9X4Q-BCDF-GHJK. */
+void tl_debtor_code(char out[TL_DEBTOR_CODE_TEXT], const char *secret);
+/* tl_debtor_secret reads a typed one.  False: it has the wrong length or characters. */
+TL_MUST_USE bool tl_debtor_secret(char out[TL_DEBTOR_SECRET_TEXT], const char *typed);
+
+struct tl_debtor_answer {
+    const char *secret;
+    const char *fact; /* a birth date is YYYY-MM-DD; or NULL */
+    const char *code; /* of a letter; or NULL */
+};
+/* TL_ERR_DENIED: the answer is wrong.  TL_ERR_LIMIT: the link is paused.  TL_ERR_EXPIRED: it is too
+ * old, or the member no longer has the person's data.  An outage costs no try. */
+TL_MUST_USE enum tl_status tl_debtor_sign_in(struct tl_workspace *ws,
+                                             const struct tl_debtor_answer *answer,
+                                             char session[TL_DEBTOR_SESSION], struct tl_why *why);
+/* It needs no node.  TL_ERR_NOT_FOUND: the session has ended. */
+TL_MUST_USE enum tl_status tl_debtor_session(struct tl_workspace *ws, const char *session,
+                                             struct tl_debtor_visitor *out, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session,
+                                              struct tl_why *why);
+
+/* For staff: ends the debt's pauses, and makes a link.  With `revoke`, its sessions end, and
+ * earlier links can then only opt out.  One record, with the code, its question and its last day.
+ */
+struct tl_debtor_invite_request {
+    struct tl_case_name case_name;
+    uint32_t debtor;
+    const char *url; /* of the portal; optional */
+    bool revoke;
+};
+extern const struct tl_shape tl_debtor_invite_shape;
+TL_MUST_USE enum tl_status tl_debtor_invite(struct tl_workspace *ws,
+                                            const struct tl_debtor_invite_request *request,
+                                            struct tl_sink *sink, struct tl_why *why);
+
+/* ---- what they did ---- */
+
+#define TL_DEED_ID_TEXT 33u
+struct tl_deed {
+    const char *kind; /* a word, such as payment or dispute; sign_in is taken */
+    const char *ref;  /* a repeat of kind and reference has no effect, and gets the same id */
+    struct tl_id case_id;
+    uint8_t debtor;
+    const char *message;  /* that led to it; optional */
+    int64_t amount_minor; /* optional */
+    uint16_t currency;
+    /* Entries with `ref` on that case get a receipt.  So does each object in this tree, such as an
+     * operation's result, that has `original`, `leaf`, or `case` and `ref`.  Optional. */
+    const struct tl_json *result;
+    const struct tl_json *facts; /* for the confirmation; encrypted until erasure.  Optional */
+};
+TL_MUST_USE enum tl_status tl_debtor_did(struct tl_workspace *ws, const struct tl_deed *deed,
+                                         char id[TL_DEED_ID_TEXT], struct tl_why *why);
+/* tl_debtor_deeds gives the caller an array, newest first, of {id, kind, case, time_s,
+ * amount_minor, currency, facts} on the visitor's debts.  With `id`, it is empty or has only that
+ * one, with `records`, the numbers of its entries.  Sign-ins and a joint debtor's deeds are left
+ * out. */
+TL_MUST_USE enum tl_status tl_debtor_deeds(struct tl_workspace *ws,
+                                           const struct tl_debtor_visitor *who, const char *id,
+                                           struct tl_json **out, struct tl_why *why);
+
+#endif

@@ -1,0 +1,44 @@
+/* Creates the portal's tables, and erases from them. */
+#include "debtors.h"
+
+#include "labels.h"
+
+static const char *const steps[] = {
+    /* `id` is the alias of a secret. */
+    "CREATE TABLE debtor_link (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
+    " message TEXT NOT NULL, way INTEGER NOT NULL, question INTEGER NOT NULL,"
+    " ends_s INTEGER NOT NULL);"
+    "CREATE INDEX debtor_link_case ON debtor_link (case_id);"
+    "CREATE TABLE debtor_try (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, way INTEGER NOT NULL,"
+    " tries INTEGER NOT NULL, paused_until_s INTEGER NOT NULL, PRIMARY KEY (case_id, debtor, way));"
+    "CREATE TABLE debtor_session (id TEXT PRIMARY KEY, case_id TEXT NOT NULL,"
+    " made_s INTEGER NOT NULL, seen_s INTEGER NOT NULL, sealed BLOB NOT NULL);"
+    "CREATE INDEX debtor_session_made ON debtor_session (made_s);"
+    "CREATE TABLE debtor_deed (id TEXT PRIMARY KEY, kind TEXT NOT NULL, case_id TEXT NOT NULL,"
+    " debtor INTEGER NOT NULL, message TEXT NOT NULL, time_s INTEGER NOT NULL,"
+    " amount_minor INTEGER NOT NULL, currency INTEGER NOT NULL, entries TEXT NOT NULL,"
+    " sealed BLOB);"
+    "CREATE INDEX debtor_deed_case ON debtor_deed (case_id, time_s);"
+    "CREATE INDEX debtor_deed_message ON debtor_deed (message);"};
+static const struct tl_records_part part = {"debtors", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_debtor_tables_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+bool tl_debtor_tables_exist(struct tl_records *records)
+{
+    return tl_db_has(records->db, "debtor_deed");
+}
+
+void tl_debtor_tables_erase(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+
+    if (!tl_debtor_tables_exist(records))
+        return;
+    tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
+    tl_db_put(records->db, "UPDATE debtor_deed SET sealed = NULL WHERE case_id = ?", &cell, 1);
+}
