@@ -27,6 +27,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_members,
          &tl_cmd_members_propose,
          &tl_cmd_members_approve,
+         &tl_cmd_members_name,
          &tl_cmd_members_changes,
          &tl_cmd_members_history,
          &tl_cmd_members_verify,

@@ -195,6 +195,7 @@ extern const struct tl_cmd tl_cmd_status;
 extern const struct tl_cmd tl_cmd_members;
 extern const struct tl_cmd tl_cmd_members_propose;
 extern const struct tl_cmd tl_cmd_members_approve;
+extern const struct tl_cmd tl_cmd_members_name;
 extern const struct tl_cmd tl_cmd_members_changes;
 extern const struct tl_cmd tl_cmd_members_history;
 extern const struct tl_cmd tl_cmd_members_verify;

@@ -118,6 +118,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally members approve* PLAN
 	Approve a proposed change.
 
+*tally members name* [--member MEMBER --name NAME]
+	Set the name that your pages show for a member.
+
+	Names are kept in your own records, and no other member sees them. Without options, the command lists them.
+
 *tally members changes*
 	List the proposed changes.
 

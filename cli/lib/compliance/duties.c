@@ -134,10 +134,16 @@ static struct tl_cell date_cell(char room[TL_DATE_TEXT], int32_t day)
     return tl_cell_text(room);
 }
 
+/* What an agency did is for it and for the case's owner, not for the next agency. */
+#define NO_RIVALS                                                                                  \
+    " NOT EXISTS (SELECT 1 FROM placement p JOIN case_now o ON o.case_id = p.case_id JOIN "        \
+    "placement m ON m.case_id = p.case_id JOIN progress g ON g.member = m.agency"                  \
+    " WHERE p.case_id = v.case_id AND p.agency = v.party AND g.member NOT IN (p.agency, o.owner))"
 #define VIOLATIONS(RULE)                                                                           \
     "SELECT v.date, v.case_id AS \"case\", n.number, v.party AS member, lower(v.about) AS about,"  \
     " v.rule, v.why, v.leaf FROM violation v LEFT JOIN name n ON n.case_id = v.case_id"            \
-    " WHERE v.rule " RULE " ? AND v.date BETWEEN ? AND ? AND v.leaf < ? ORDER BY v.leaf DESC"      \
+    " WHERE" NO_RIVALS " AND v.rule " RULE                                                         \
+    " ? AND v.date BETWEEN ? AND ? AND v.leaf < ? ORDER BY v.leaf DESC"                            \
     " LIMIT ?"
 
 enum tl_status tl_violations(struct tl_workspace *ws, const struct tl_violations_request *request,
@@ -242,7 +248,8 @@ static int64_t count_by(struct tl_db *db, const char *sql, int32_t day)
 }
 
 #define COUNT_VIOLATIONS(RULE)                                                                     \
-    "SELECT count(*) FROM violation WHERE date >= ? AND rule " RULE " '" TL_RULE_OF_MISFITS "'"
+    "SELECT count(*) FROM violation v WHERE" NO_RIVALS " AND date >= ? AND rule " RULE             \
+    " '" TL_RULE_OF_MISFITS "'"
 
 static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json *rules)
 {
@@ -266,8 +273,9 @@ static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json 
     tl_json_set_int(totals, "deadlines",
                     count_by(db, "SELECT count(*)" DEADLINES, today + TL_DEADLINE_DAYS) - passed);
     tl_db_each(db,
-               "SELECT rule, min(why) AS why, count(*) AS violations FROM violation WHERE date >= ?"
-               " AND rule <> '" TL_RULE_OF_MISFITS "' GROUP BY rule ORDER BY 3 DESC, 1",
+               "SELECT rule, min(why) AS why, count(*) AS violations FROM violation v WHERE date "
+               ">= ? AND" NO_RIVALS " AND rule <> '" TL_RULE_OF_MISFITS
+               "' GROUP BY rule ORDER BY 3 DESC, 1",
                &cell, 1, &(struct tl_db_visitor){add_row, rules});
 }
 

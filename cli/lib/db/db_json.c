@@ -47,6 +47,10 @@ static bool send_row(void *host, const struct tl_db_row *row)
     const struct tl_db_emit *emit = sending->emit;
     struct tl_json *object = tl_db_json(row);
 
+    if (emit->admits != NULL && !emit->admits(emit->rule, object)) {
+        tl_json_free(object);
+        return true;
+    }
     if (emit->amend != NULL)
         emit->amend(emit->host, object);
     sending->status = tl_emit_row(emit->sink, emit->section, object, sending->why);

@@ -24,6 +24,9 @@ struct tl_db_emit {
     /* Optional: changes each row before it is sent, and may run other statements. */
     void (*amend)(void *host, struct tl_json *row);
     void *host;
+    /* Optional: a row is sent only if this is true of it. */
+    bool (*admits)(const void *rule, const struct tl_json *row);
+    const void *rule;
 };
 /* tl_db_emit returns the sink's failure, or else the database's. */
 TL_MUST_USE enum tl_status tl_db_emit(struct tl_db *db, const struct tl_db_emit *emit,

@@ -75,13 +75,33 @@ static void amend(void *host, struct tl_json *row)
     tl_casebook_own(host, row, false);
 }
 
+static bool names_no_rival(const void *rule, const struct tl_json *row)
+{
+    const struct tl_report_job *job = rule;
+
+    for (const struct tl_column *c = job->question->shape->section[0].columns; c->key != NULL;
+         c++) {
+        const char *id = tl_json_chars(tl_json_get(row, c->key));
+
+        for (size_t i = 0;
+             c->kind == TL_COLUMN_MEMBER && id != NULL && i < tl_json_count(job->rivals); i++)
+            if (strcmp(id, tl_json_chars(tl_json_get(tl_json_at(job->rivals, i), "agency"))) == 0)
+                return false;
+    }
+    return true;
+}
+
 enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book)
 {
     const struct tl_report_request *request = job->request;
     int32_t since = request->has_since ? request->since : TL_DATE_MIN;
     int32_t until = last_day(request, book->closed_on);
-    struct tl_db_emit emit = {
-        .sql = job->question->sql, .sink = job->sink, .amend = amend, .host = book};
+    struct tl_db_emit emit = {.sql = job->question->sql,
+                              .sink = job->sink,
+                              .amend = amend,
+                              .host = book,
+                              .admits = names_no_rival,
+                              .rule = job};
     char day[2][11];
     struct tl_cell cells[2];
     char *ranged = NULL;

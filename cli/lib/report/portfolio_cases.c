@@ -123,8 +123,8 @@ enum tl_status tl_portfolio_cases(struct tl_workspace *ws,
                                   struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_figure *figure = tl_figure_by(request->report.by);
-    const struct tl_report_job job = {ws, &request->report,
-                                      figure != NULL ? &figure->question : NULL, sink, why};
+    const struct tl_report_job job = {
+        ws, &request->report, figure != NULL ? &figure->question : NULL, sink, why, NULL};
     const struct tl_figure_facts *facts =
         figure != NULL ? facts_with(figure, request->column) : NULL;
     struct listing l = {.request = request, .job = &job};

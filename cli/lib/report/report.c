@@ -177,8 +177,8 @@ enum tl_status tl_report_check(const struct tl_report_job *job)
 enum tl_status tl_report(struct tl_workspace *ws, const struct tl_report_request *request,
                          struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_report_job job = {ws, request, question_of(request->report, request->by), sink,
-                                      why};
+    const struct tl_report_job job = {ws,   request, question_of(request->report, request->by),
+                                      sink, why,     NULL};
     const enum tl_status status = tl_report_check(&job);
 
     return status == TL_OK ? reports[request->report]->run(&job) : status;

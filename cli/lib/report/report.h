@@ -22,6 +22,7 @@ struct tl_report_job {
     const struct tl_question *question;
     struct tl_sink *sink;
     struct tl_why *why;
+    const struct tl_json *rivals; /* rows with "agency": their figures are left out; or NULL */
 };
 
 struct tl_report {

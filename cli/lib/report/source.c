@@ -4,6 +4,7 @@
 
 #include "base/tell.h"
 #include "book/made.h"
+#include "db/db_json.h"
 #include "workspace/inside.h"
 
 #include <inttypes.h>
@@ -107,6 +108,36 @@ static enum tl_status from_past(const struct tl_report_job *job)
     return status;
 }
 
+/* An agency gets the whole past of a case, which has the work of the agencies before it.  It is not
+ * shown their figures, unless they have worked for it or its key may read the whole ledger. */
+static enum tl_status answer_own(const struct tl_report_job *job, struct tl_casebook *book)
+{
+    struct tl_json *rivals =
+        tl_db_json_rows(book->db,
+                        "SELECT p.agency FROM placement p JOIN case_now c ON c.case_id = p.case_id "
+                        "CROSS JOIN progress g"
+                        " WHERE p.agency <> g.member GROUP BY p.agency"
+                        " HAVING count(CASE WHEN c.owner = g.member THEN 1 END) = 0",
+                        NULL, 0);
+    struct tl_report_job own = *job;
+    struct tl_member member;
+    uint32_t self;
+    bool all = true;
+    enum tl_status status = tl_casebook_status(book, job->why);
+
+    if (status == TL_OK && tl_json_count(rivals) > 0) {
+        status = tl_client_place(book->client, &self, job->why);
+        if (status == TL_OK && tl_genesis_member(book->names, self, &member) &&
+            (member.roles & TL_ROLE_AGENCY) != 0)
+            status = tl_report_may_read_all(job, &all);
+    }
+    own.rivals = all ? NULL : rivals;
+    if (status == TL_OK)
+        status = answer(&own, book);
+    tl_json_free(rivals);
+    return status;
+}
+
 enum tl_status tl_report_from_book(const struct tl_report_job *job)
 {
     struct tl_casebook *book = NULL;
@@ -117,7 +148,7 @@ enum tl_status tl_report_from_book(const struct tl_report_job *job)
     if (book == NULL)
         return from_past(job);
     status = tl_report_no_memory(job);
-    return status == TL_OK ? answer(job, book) : status;
+    return status == TL_OK ? answer_own(job, book) : status;
 }
 
 enum tl_status tl_report_instead(const struct tl_report_job *job, enum tl_status status,

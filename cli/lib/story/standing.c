@@ -142,25 +142,31 @@ static void set_money(const struct tl_telling *t, struct tl_json *row)
     tl_json_set(row, "payments", payments);
 }
 
+struct found {
+    const struct tl_telling *t;
+    struct tl_json *event;
+};
+
 static bool take_event(void *host, const struct tl_db_row *row)
 {
+    struct found *found = host;
     enum tl_topic topic;
 
-    *(struct tl_json **)host = tl_event_of(row, &topic);
+    found->event = tl_event_of(found->t, row, &topic);
     return false;
 }
 
 static struct tl_json *last_event(struct tl_telling *t, const char *type)
 {
-    struct tl_json *event = NULL;
+    struct found found = {.t = t};
 
     tl_db_few(t->book->db,
               TL_EVENT_SELECT
               "case_now c CROSS JOIN leaf l WHERE c.case_id = ? AND l.case_id ="
               " c.case_id AND l.type = ? AND l.void = 0 ORDER BY l.leaf DESC LIMIT 1",
               (const struct tl_cell[]){tl_cell_text(t->hex), tl_cell_text(type)}, 2,
-              &(struct tl_db_visitor){take_event, (void *)&event});
-    return event;
+              &(struct tl_db_visitor){take_event, &found});
+    return found.event;
 }
 
 /* The offer has the reason: a rule of the policy, or the entry of a person right before it. */

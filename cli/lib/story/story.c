@@ -92,14 +92,14 @@ static const char *message_of(const struct story *s, const struct tl_json *event
 static bool take_record(void *host, const struct tl_db_row *row)
 {
     struct story *s = host;
-    enum tl_topic topic;
-    struct tl_json *event = tl_event_of(row, &topic);
+    enum tl_topic topic = TL_TOPIC_OTHER;
+    struct tl_json *event = tl_event_of(&s->t, row, &topic);
     const char *message = message_of(s, event);
     const bool again = message != NULL && tl_json_get(s->told, message) != NULL;
     const bool repeats = again && (topic == TL_TOPIC_MESSAGE || topic == TL_TOPIC_CALL) &&
                          s->request->part != TL_STORY_EVERYTHING;
 
-    if (repeats ||
+    if (event == NULL || repeats ||
         !is_wanted(s->request->part, topic, strcmp(tl_text_of(event, "kind"), "decision") == 0)) {
         tl_json_free(event);
         return true;

@@ -9,6 +9,7 @@
 #include "workspace/find_case.h"
 
 #include "tl/law.h"
+#include "tl/member_names.h"
 #include "tl/receipt.h"
 #include "tl/staff.h"
 
@@ -65,6 +66,7 @@ enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
         status = tl_client_place(ws->client, &t->self, why);
     if (status != TL_OK)
         return status;
+    t->members = tl_member_names(ws);
     t->outlook = tl_outlook_new(ws->client);
     tl_hex(t->hex, tl_bytes(id.b, TL_ID_BYTES));
     cell = tl_cell_text(t->hex);
@@ -87,10 +89,50 @@ enum tl_status tl_telling_close(struct tl_telling *t, enum tl_status status, str
     if (status == TL_OK)
         status = tl_outlook_status(t->outlook, why);
     tl_outlook_free(t->outlook);
+    tl_json_free(t->members);
     tl_mem_free(t->record);
     tl_mem_free(t->number);
     tl_mem_free(t->customer);
     return status;
+}
+
+/* ---- members ---- */
+
+#define RIVAL "another agency"
+
+bool tl_telling_rival(const struct tl_telling *t, const char *id)
+{
+    struct tl_member member;
+
+    if (t->c.owner == t->self || !tl_genesis_member(t->book->names, t->self, &member) ||
+        (member.roles & TL_ROLE_AGENCY) == 0)
+        return false;
+    for (uint32_t i = 0; i < TL_MEMBERS_MAX && tl_genesis_member(t->book->names, i, &member); i++)
+        if (tl_bytes_eq(member.id, tl_bytes_str(id)))
+            return i != t->self && i != t->c.owner && (member.roles & TL_ROLE_AGENCY) != 0;
+    return false;
+}
+
+const char *tl_telling_member(const struct tl_telling *t, const char *id)
+{
+    return tl_telling_rival(t, id) ? RIVAL : tl_member_called(t->members, id);
+}
+
+static void name_members(const struct tl_telling *t, struct tl_json *body)
+{
+    static const char *const keys[] = {"agency", "buyer", "member"};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (tl_text_of(body, keys[i])[0] != '\0')
+            tl_json_set_str(body, keys[i], tl_telling_member(t, tl_text_of(body, keys[i])));
+}
+
+static void hide_author(const struct tl_telling *t, struct tl_json *event)
+{
+    if (!tl_telling_rival(t, tl_text_of(event, "member")))
+        return;
+    tl_json_set_str(event, "person", RIVAL);
+    tl_json_set(event, "member", tl_json_null());
 }
 
 /* ---- one record ---- */
@@ -113,7 +155,8 @@ static void say_unknown(struct tl_line *line, struct tl_json *event, struct tl_j
     tl_json_free(shown);
 }
 
-struct tl_json *tl_event_of(const struct tl_db_row *row, enum tl_topic *topic)
+struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *row,
+                            enum tl_topic *topic)
 {
     static const char *const topics[] = {"message",  "call",   "money",      "deal",
                                          "step",     "agency", "protection", "problem",
@@ -124,6 +167,14 @@ struct tl_json *tl_event_of(const struct tl_db_row *row, enum tl_topic *topic)
     struct tl_json *body = tl_json_parse(row->cell[BODY].bytes, fault, sizeof fault);
     const struct tl_sentence *sentence = tl_sentence_of(tl_text_of(event, "type"), body);
 
+    if (strcmp(tl_text_of(event, "type"), "COMMISSION_DUE") == 0 &&
+        tl_telling_rival(t, tl_text_of(body, "agency"))) {
+        tl_json_free(body);
+        tl_json_free(event);
+        return NULL;
+    }
+    name_members(t, body);
+    hide_author(t, event);
     *topic = sentence != NULL ? sentence->topic : TL_TOPIC_OTHER;
     tl_json_set_str(event, "topic", topics[*topic]);
     tl_json_set(event, "void", tl_json_bool(row->cell[VOID].number != 0));
@@ -236,6 +287,7 @@ static void name_key(struct tl_telling *t, struct tl_json *event, const struct t
     if (tl_genesis_author(t->book->names, key, &author) &&
         tl_genesis_member(t->book->names, author.member, &member))
         tl_json_set(event, "member", tl_json_text(member.id));
+    hide_author(t, event);
 }
 
 /* The reporting database lacks the citation, the time and the key.  A node that has pruned the

@@ -22,6 +22,7 @@ struct tl_telling {
     char *record;
     char *number; /* NULL: none */
     char *customer;
+    struct tl_json *members; /* their names (tl/member_names.h) */
 };
 
 /* ---- telling.c ---- */
@@ -39,8 +40,14 @@ int64_t tl_number_of(const struct tl_json *row, const char *key);   /* 0: none *
 #define TL_EVENT_SELECT                                                                            \
     "SELECT l.leaf, l.case_id AS \"case\", l.date, l.type, l.kind, l.rule, l.void, l.author AS"    \
     " member, l.recorded, l.ref, l.body, c.currency FROM "
-/* tl_event_of gives the caller a row of tl_story_shape without its reason and author. */
-struct tl_json *tl_event_of(const struct tl_db_row *row, enum tl_topic *topic);
+/* tl_telling_rival: the id is another agency's, and our member does not own the case. */
+bool tl_telling_rival(const struct tl_telling *t, const char *id);
+/* tl_telling_member lends the words for a member; they do not name a rival. */
+const char *tl_telling_member(const struct tl_telling *t, const char *id);
+/* tl_event_of gives the caller a row of tl_story_shape without its reason and author.
+ * NULL: it is a rival's commission. */
+struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *row,
+                            enum tl_topic *topic);
 /* tl_event_explain adds the rule behind a decision, or who wrote an entry and when. */
 void tl_event_explain(struct tl_telling *t, struct tl_json *event);
 

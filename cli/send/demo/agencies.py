@@ -7,7 +7,7 @@ import random
 import re
 import shutil
 
-from creditor import Creditor
+from creditor import NAME, Creditor
 from customers import DAY, HEADING, TERMS, decimal, table
 from member import Member, free_port, wait_for
 
@@ -51,6 +51,8 @@ class Agency(Member):
         self.tally("context", "add", self.name, "--dir", str(self.dir))
         self.catch_up(self.creditor)
         self.tally("letterhead", "--name", self.title, "--address", "PO Box 12, Albany, NY 12201")
+        self.tally("members", "name", "--member", self.creditor.name, "--name", NAME)
+        self.creditor.tally("members", "name", "--member", self.name, "--name", self.title)
         self.tally("submit", "PLACEMENT_STANDING", "--date", str(self.creditor.now.date()), "--set", "accepts=true")
 
     def work(self, day: datetime.date) -> None:

@@ -25,5 +25,8 @@ extern const struct tl_page_route tl_money_routes[];
 extern const struct tl_page_route tl_portfolio_routes[];
 
 extern const struct tl_page_route tl_settings_routes[];
+/* These lend all names of members (tl/member_names.h), and what staff call the one with that id. */
+const struct tl_json *tl_page_members(struct tl_page *page);
+const char *tl_page_member(struct tl_page *page, const char *id);
 
 #endif

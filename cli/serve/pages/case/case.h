@@ -2,6 +2,7 @@
 #ifndef TL_SERVE_CASE_H
 #define TL_SERVE_CASE_H
 
+#include "pages/areas.h"
 #include "web/fields.h"
 #include "web/words.h"
 
@@ -37,7 +38,7 @@ struct tl_json *tl_stage_tag(const char *stage);
 
 /* Gives the template "history".  False: it has answered. */
 bool tl_case_history(const struct tl_open_case *c, const char *path, bool customer);
-struct tl_json *tl_case_event(const struct tl_json *event);
+struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event);
 
 /* ---- forms.c, form_list.c ---- */
 

@@ -135,7 +135,7 @@ static void offer_dated(struct tl_json *offered, const char *field, const struct
     tl_json_free(what);
 }
 
-static void offer_rows(struct tl_json *offered, const struct tl_json *s)
+static void offer_rows(struct tl_page *page, struct tl_json *offered, const struct tl_json *s)
 {
     const struct tl_json *payments = tl_json_get(s, "payments");
     const struct tl_json *disputes = tl_json_get(s, "disputes");
@@ -152,7 +152,7 @@ static void offer_rows(struct tl_json *offered, const struct tl_json *s)
                     tl_say("Dispute %zu, opened", i + 1u), "opened_on");
     for (size_t i = 0; i < tl_json_count(agencies); i++)
         offer(offered, "agency", tl_json_chars(tl_json_at(agencies, i)),
-              tl_json_keep(tl_json_at(agencies, i)));
+              tl_json_str(tl_page_member(page, tl_json_chars(tl_json_at(agencies, i)))));
     for (size_t i = 0; i < tl_json_count(flags); i++) {
         const struct tl_json *flag = tl_json_at(flags, i);
 
@@ -162,13 +162,13 @@ static void offer_rows(struct tl_json *offered, const struct tl_json *s)
     }
 }
 
-static struct tl_json *offered_for(const struct tl_json *s)
+static struct tl_json *offered_for(struct tl_page *page, const struct tl_json *s)
 {
     const int64_t cases = tl_row_number(s, "cases");
     struct tl_json *offered = tl_json_object();
     struct tl_json *number = tl_case_number(s);
 
-    offer_rows(offered, s);
+    offer_rows(page, offered, s);
     if (cases > 1) {
         offer(offered, "scope", "case", tl_say("Only %s", tl_json_chars(number)));
         offer(offered, "scope", "customer", tl_json_str("All of this customer's open cases"));
@@ -224,7 +224,7 @@ static void warn_of_call(const struct tl_open_case *c)
         tl_page_warn(c->page,
                      "%s has this case, so do not call.  A call that has happened can "
                      "still be recorded",
-                     tl_row_text(c->standing, "holder"));
+                     tl_page_member(c->page, tl_row_text(c->standing, "holder")));
     tl_row_copy(c->page->data, tl_json_get(c->standing, "person"), "phone");
 }
 
@@ -238,7 +238,7 @@ static struct tl_json *way_back(const struct tl_open_case *c)
 static void show(const struct tl_open_case *c, const struct tl_case_form *form, const char *invalid)
 {
     struct tl_json *data = c->page->data;
-    struct tl_json *offered = offered_for(c->standing);
+    struct tl_json *offered = offered_for(c->page, c->standing);
     struct tl_json *presets = tl_json_object();
     char path[96];
 

@@ -50,11 +50,13 @@ static struct tl_json *when_of(const struct tl_json *event)
     return both;
 }
 
-struct tl_json *tl_case_event(const struct tl_json *event)
+struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event)
 {
     static const char *const plain[] = {"title", "detail",  "reason", "date",
                                         "void",  "subject", "words",  "ours"};
-    const char *by = tl_row_text(event, tl_json_get(event, "person") != NULL ? "person" : "member");
+    const char *by = tl_json_get(event, "person") != NULL
+                         ? tl_row_text(event, "person")
+                         : tl_page_member(page, tl_row_text(event, "member"));
     struct tl_json *item = tl_json_object();
 
     for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
@@ -114,7 +116,7 @@ static struct tl_json *items_of(const struct tl_open_case *c, const struct tl_js
 
     for (size_t i = 0; i < tl_json_count(events); i++) {
         const struct tl_json *event = tl_json_at(events, i);
-        struct tl_json *item = tl_case_event(event);
+        struct tl_json *item = tl_case_event(c->page, event);
 
         if (customer && tl_row_number(c->standing, "cases") > 1) {
             tl_json_set(item, "of_case", tl_case_number(event));

@@ -13,7 +13,8 @@ static const char *const filters[][2] = {
     {"holder", "Held by"},    {"agency", "Placed with"}, {"placed_month", "Placed in"},
     {"strategy", "Strategy"}, {"currency", "Currency"},  {"stage", NULL},
     {"past_due_min", NULL},   {"past_due_max", NULL},    {"sort", NULL}};
-#define FILTERS (sizeof filters / sizeof filters[0])
+#define MEMBER_FILTERS 2u /* the first */
+#define FILTERS        (sizeof filters / sizeof filters[0])
 
 /* A link to the cases behind a figure about placements or strategies means closed ones too. */
 static const char *stage_of(struct tl_page *page)
@@ -109,6 +110,7 @@ static void add_controls(struct tl_page *page)
         tl_json_set_str(chip, "name", filters[i][0]);
         tl_json_set_str(chip, "label", filters[i][1]);
         tl_json_set_str(chip, "value", value);
+        tl_json_set_str(chip, "text", i < MEMBER_FILTERS ? tl_page_member(page, value) : value);
         tl_json_set(chip, "without", link_to(page, "/cases", filters[i][0], NULL));
         tl_json_add(chips, chip);
     }
@@ -139,7 +141,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     tl_json_set(item, "days", days > 0 ? tl_say_count(days, "day", "days") : NULL);
     tl_json_set(item, "owed",
                 tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
-    tl_row_copy(item, row, "holder");
+    tl_json_set_str(item, "holder", tl_page_member(page, tl_row_text(row, "holder")));
     tl_row_copy(item, row, "city");
     return item;
 }

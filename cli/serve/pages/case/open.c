@@ -93,7 +93,9 @@ static struct tl_json *head_of(const struct tl_open_case *c)
                 tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency")));
     if (!tl_row_is(s, "owned"))
         tl_json_set_str(head, "creditor",
-                        tl_row_text(s, tl_json_get(s, "creditor") != NULL ? "creditor" : "owner"));
+                        tl_json_get(s, "creditor") != NULL
+                            ? tl_row_text(s, "creditor")
+                            : tl_page_member(c->page, tl_row_text(s, "owner")));
     (void)snprintf(customer, sizeof customer, "/customers/%s", c->id);
     tl_json_set_str(head, "customer_link", customer);
     if (tl_row_number(s, "cases") > 1)

@@ -47,7 +47,7 @@ static struct tl_json *figures_of(const struct tl_json *s)
     return figures;
 }
 
-static struct tl_json *channels_of(const struct tl_json *s)
+static struct tl_json *channels_of(struct tl_page *page, const struct tl_json *s)
 {
     const struct tl_json *channels = tl_json_get(s, "channels");
     struct tl_json *card = tl_json_object();
@@ -71,9 +71,9 @@ static struct tl_json *channels_of(const struct tl_json *s)
         tl_json_set(card, "there", tl_say_minute(tl_moment_minute(&now)));
     if (tl_json_count(channels) == 0)
         tl_json_set(card, "nobody",
-                    tl_row_is(s, "ended")
-                        ? tl_json_str("No. This case is closed.")
-                        : tl_say("Leave that to %s, who has the case.", tl_row_text(s, "holder")));
+                    tl_row_is(s, "ended") ? tl_json_str("No. This case is closed.")
+                                          : tl_say("Leave that to %s, which has the case.",
+                                                   tl_page_member(page, tl_row_text(s, "holder"))));
     return card;
 }
 
@@ -101,15 +101,15 @@ static struct tl_json *sums_of(const struct tl_json *s)
     return items;
 }
 
-static struct tl_json *placed_of(const struct tl_json *s)
+static struct tl_json *placed_of(struct tl_page *page, const struct tl_json *s)
 {
-    struct tl_json *placed = tl_case_event(tl_json_get(s, "placed"));
+    struct tl_json *placed = tl_case_event(page, tl_json_get(s, "placed"));
 
     tl_json_set(placed, "question",
                 tl_say(strcmp(tl_row_text(s, "placement"), "placed") == 0
                            ? "Why is this case with %s?"
                            : "Why was this case offered to %s?",
-                       tl_row_text(s, "agency")));
+                       tl_page_member(page, tl_row_text(s, "agency"))));
     return placed;
 }
 
@@ -168,9 +168,9 @@ void tl_case_page(struct tl_page *page)
         tl_json_bool(tl_row_is(c.standing, "next_is_due") &&
                      strstr("call campaign", tl_row_text(c.standing, "next_step")) != NULL));
     if (tl_json_get(c.standing, "placed") != NULL)
-        tl_json_set(data, "placed", placed_of(c.standing));
+        tl_json_set(data, "placed", placed_of(page, c.standing));
     if ((page->can & TL_CAN_PERSONAL) != 0) {
-        tl_json_set(data, "contact", channels_of(c.standing));
+        tl_json_set(data, "contact", channels_of(page, c.standing));
         add_documents(&c);
     }
     tl_case_offer_forms(&c, NULL);

@@ -2,6 +2,7 @@
 #ifndef TL_PAGES_PORTFOLIO_H
 #define TL_PAGES_PORTFOLIO_H
 
+#include "pages/areas.h"
 #include "web/page.h"
 
 #include "tl/entry.h"
@@ -27,14 +28,16 @@ const struct tl_view *tl_view_by(enum tl_report_by by);
 const struct tl_view *tl_view_named(const char *name);
 const struct tl_view_column *tl_view_column(const struct tl_view *view, const char *key);
 /* The words for the value in a row's first column; the caller's. */
-struct tl_json *tl_view_row_name(const struct tl_view *view, const char *value);
+struct tl_json *tl_view_row_name(const struct tl_view *view, const struct tl_json *members,
+                                 const char *value);
 
 /* One figure in one currency. */
 struct tl_shown {
     const struct tl_view *view;
     const char *period;
     int64_t currency;
-    const struct tl_json *all; /* the report's rows */
+    const struct tl_json *members; /* their names */
+    const struct tl_json *all;     /* the report's rows */
     size_t first;
     size_t count;                /* without the total */
     const struct tl_json *total; /* NULL: it has no rows */
@@ -65,6 +68,7 @@ extern const struct tl_period tl_periods[TL_PERIODS];
 struct tl_counts {
     const struct tl_period *period;
     int64_t currency;
+    const struct tl_json *members; /* their names */
     /* Objects with an array of rows for each report. */
     const struct tl_json *now;
     const struct tl_json *then; /* of the period; it also has "since" and "until" */

@@ -3,6 +3,8 @@
 
 #include "web/words.h"
 
+#include "tl/member_names.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -86,7 +88,8 @@ static struct tl_json *band_name(const char *band)
     return tl_say_label(strcmp(band, "current") == 0 ? "not yet due" : band);
 }
 
-struct tl_json *tl_view_row_name(const struct tl_view *view, const char *value)
+struct tl_json *tl_view_row_name(const struct tl_view *view, const struct tl_json *members,
+                                 const char *value)
 {
     const char *version = strrchr(value, '@');
     struct tl_json *text;
@@ -100,7 +103,9 @@ struct tl_json *tl_view_row_name(const struct tl_view *view, const char *value)
     if (view->by == TL_REPORT_BY_STRATEGY && version != NULL)
         return tl_say("%.*s, version %s", (int)(version - value), value, version + 1);
     if (view->by == TL_REPORT_BY_COLLECTOR && strncmp(value, "(key ", 5) == 0)
-        return tl_say("Imports and programs (%.4s)", value + 5);
+        return tl_say("Not a staff account (key %.4s)", value + 5);
+    if (view->by == TL_REPORT_BY_AGENCY || view->by == TL_REPORT_BY_CREDITOR)
+        return tl_json_str(tl_member_called(members, value));
     text = tl_json_str(value);
     if (view->by != TL_REPORT_BY_WEEK && view->by != TL_REPORT_BY_MONTH &&
         view->by != TL_REPORT_BY_PLACEMENT)
@@ -127,7 +132,8 @@ struct tl_json *tl_shown_name(const struct tl_shown *shown, const struct tl_json
 
     if (row == shown->total)
         return tl_say("All");
-    return tl_view_row_name(shown->view, person != NULL ? person : first_value(shown, row));
+    return tl_view_row_name(shown->view, shown->members,
+                            person != NULL ? person : first_value(shown, row));
 }
 
 /* ---- cells ---- */

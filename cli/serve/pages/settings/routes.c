@@ -42,4 +42,6 @@ const struct tl_page_route tl_settings_routes[] = {
     {"GET", "/settings/templates", tl_templates_page, TL_CAN_MANAGE, 0},
     {"GET", TEMPLATE, tl_template_page, TL_CAN_MANAGE, 0},
     {"POST", TEMPLATE, tl_template_post, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/members", tl_members_page, TL_CAN_MANAGE, 0},
+    {"POST", "/settings/members", tl_members_post, TL_CAN_MANAGE, 0},
     {.method = NULL}};

@@ -35,11 +35,12 @@ static struct tl_json *say_roles(const char *words)
     return tl_say_label(text);
 }
 
-static struct tl_json *member_of(const struct tl_json *row, const char *own)
+static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row, const char *own)
 {
     struct tl_json *member = tl_staff_row_copy(row);
 
     tl_json_set(member, "roles", say_roles(tl_staff_row_text(row, "roles")));
+    tl_json_set_str(member, "name", tl_page_member(page, tl_staff_row_text(row, "member")));
     tl_json_set(member, "is_ours", tl_json_bool(tl_staff_row_is(row, "member", own)));
     if (tl_json_get(row, "state") == NULL)
         return member;
@@ -92,14 +93,16 @@ static struct tl_json *tolerance_of(const struct tl_json *node)
     return out;
 }
 
-static void fill(struct tl_json *data, const struct tl_json *node)
+static void fill(struct tl_page *page, const struct tl_json *node)
 {
+    struct tl_json *data = page->data;
     const struct tl_json *rows = tl_json_get(node, "members");
     struct tl_json *members = tl_json_array();
     struct tl_json *is = tl_json_object();
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(members, member_of(tl_json_at(rows, i), tl_staff_row_text(node, "member")));
+        tl_json_add(members,
+                    member_of(page, tl_json_at(rows, i), tl_staff_row_text(node, "member")));
     tl_json_set(is, tl_staff_row_text(node, "state"), tl_json_bool(true));
     tl_json_set(data, "is", is);
     tl_json_set(data, "members", members);
@@ -134,7 +137,7 @@ static void show_node(struct tl_page *page)
     const enum tl_status status = look(page, sink, &why);
 
     if (status == TL_OK) {
-        fill(page->data, tl_sink_tree_value(sink));
+        fill(page, tl_sink_tree_value(sink));
         tl_page_show(page, "staff/node", "Node");
     } else {
         (void)tl_page_fail(page, status, &why);

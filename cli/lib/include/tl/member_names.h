@@ -1,0 +1,31 @@
+/* tl/member_names.h -- what a member calls the members of its ledger.
+ *
+ * The ledger knows a member only by its id, such as agency-a.  The names are in the member's
+ * records, for all its users, and no other member sees them.  A member's own name is that of its
+ * letterhead, unless it sets another.  Threads and errors are those of tl/workspace.h. */
+#ifndef TL_MEMBER_NAMES_H
+#define TL_MEMBER_NAMES_H
+
+#include "tl/result.h"
+#include "tl/workspace.h"
+
+#define TL_MEMBER_NAME_BYTES_MAX 100u
+
+/* tl_member_names gives the caller an object with the name of each id that has one.  It is empty
+ * if the records are out of reach. */
+struct tl_json *tl_member_names(struct tl_workspace *ws);
+/* tl_member_called lends the name in such an object, or else the id.  NULL gives NULL. */
+const char *tl_member_called(const struct tl_json *names, const char *id);
+
+struct tl_member_name_request {
+    const char *member; /* NULL: change nothing */
+    const char *name;   /* "" removes it */
+};
+extern const struct tl_shape tl_member_names_shape;
+/* tl_member_name sets one name, and gives a row for each member.  TL_ERR_USAGE: the id is not a
+ * member's, or the name is too long, is not one line of text, or stands for another member. */
+TL_MUST_USE enum tl_status tl_member_name(struct tl_workspace *ws,
+                                          const struct tl_member_name_request *request,
+                                          struct tl_sink *sink, struct tl_why *why);
+
+#endif

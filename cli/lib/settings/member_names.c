@@ -1,0 +1,161 @@
+/* Keeps the names that people read in place of members' ids. */
+#include "tl/member_names.h"
+
+#include "base/tell.h"
+#include "records/wording.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+#include <strings.h>
+
+static const char *const steps[] = {
+    "CREATE TABLE member_name (member TEXT PRIMARY KEY, name TEXT NOT NULL);"};
+static const struct tl_records_part part = {"member_name", steps, sizeof steps / sizeof steps[0]};
+
+static const struct tl_column columns[] = {TL_COLUMN("member", "member", MEMBER, .rank = 1),
+                                           TL_COLUMN("name", "name", TEXT, .rank = 1),
+                                           TL_COLUMN_END};
+const struct tl_shape tl_member_names_shape = {
+    "members.name", "Names of members", {{.list = true, .columns = columns}}};
+
+static void set_by_id(struct tl_json *object, struct tl_bytes id, struct tl_json *take)
+{
+    char key[TL_MEMBER_ID_MAX + 1u];
+
+    (void)snprintf(key, sizeof key, "%.*s", (int)id.len, (const char *)id.ptr);
+    tl_json_set(object, key, take);
+}
+
+static bool take_name(void *names, const struct tl_db_row *row)
+{
+    set_by_id(names, row->cell[0].bytes, tl_json_text(row->cell[1].bytes));
+    return true;
+}
+
+struct tl_json *tl_member_names(struct tl_workspace *ws)
+{
+    struct tl_json *names = tl_json_object();
+    struct tl_records *records;
+    struct tl_json *letterhead;
+
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) != TL_OK)
+        return names;
+    letterhead = tl_wording_read(records);
+    tl_json_set(names, ws->key.member, tl_json_keep(tl_json_get(letterhead, "name")));
+    tl_json_free(letterhead);
+    if (tl_db_has(records->db, "member_name"))
+        tl_db_each(records->db, "SELECT member, name FROM member_name", NULL, 0,
+                   &(struct tl_db_visitor){take_name, names});
+    return names;
+}
+
+const char *tl_member_called(const struct tl_json *names, const char *id)
+{
+    const char *name = id != NULL ? tl_json_chars(tl_json_get(names, id)) : NULL;
+
+    return name != NULL ? name : id;
+}
+
+static struct tl_json *rows_of(struct tl_workspace *ws, const struct tl_genesis *genesis)
+{
+    struct tl_json *names = tl_member_names(ws);
+    struct tl_json *rows = tl_json_array();
+    struct tl_member member;
+
+    for (uint32_t i = 0; i < TL_MEMBERS_MAX && tl_genesis_member(genesis, i, &member); i++) {
+        struct tl_json *row = tl_json_object();
+        struct tl_json *id = tl_json_text(member.id);
+
+        tl_json_set(row, "member", id);
+        tl_json_set(row, "name", tl_json_keep(tl_json_get(names, tl_json_chars(id))));
+        tl_json_add(rows, row);
+    }
+    tl_json_free(names);
+    return rows;
+}
+
+static bool is_one_line(const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++)
+        if ((unsigned char)*at < ' ' || *at == 0x7f)
+            return false;
+    return tl_utf8_ok(tl_bytes_str(text));
+}
+
+static bool reads_as(const struct tl_json *row, const char *key, const char *name)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL && strcasecmp(text, name) == 0;
+}
+
+/* With two members of one name, staff could place a debt with the wrong one. */
+static enum tl_status check(const struct tl_json *rows, const struct tl_member_name_request *r,
+                            struct tl_why *why)
+{
+    bool known = false;
+
+    if (strlen(r->name) > TL_MEMBER_NAME_BYTES_MAX || !is_one_line(r->name))
+        return tl_why_field(why, TL_ERR_USAGE, "name",
+                            "a name must be one line of text, of at most %u bytes",
+                            TL_MEMBER_NAME_BYTES_MAX);
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        const char *id = tl_json_chars(tl_json_get(row, "member"));
+
+        if (strcmp(id, r->member) == 0)
+            known = true;
+        else if (reads_as(row, "member", r->name) || reads_as(row, "name", r->name))
+            return tl_why_field(why, TL_ERR_USAGE, "name",
+                                "that name already stands for the member '%s'; choose another", id);
+    }
+    return known ? TL_OK
+                 : tl_why_field(why, TL_ERR_USAGE, "member", "'%.64s' is not a member's id",
+                                r->member);
+}
+
+static enum tl_status keep(struct tl_workspace *ws, const struct tl_member_name_request *r,
+                           struct tl_why *why)
+{
+    const struct tl_cell cells[] = {tl_cell_text(r->member), tl_cell_text(r->name)};
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status == TL_OK)
+        status = tl_records_need(records, &part, why);
+    if (status != TL_OK)
+        return status;
+    tl_workspace_warn_apart(ws, "your colleagues will not see this name");
+    tl_db_begin(records->db);
+    tl_db_put(records->db, "DELETE FROM member_name WHERE member = ?", cells, 1);
+    if (r->name[strspn(r->name, " ")] != '\0')
+        tl_db_put(records->db, "INSERT INTO member_name VALUES (?, ?)", cells, 2);
+    return tl_records_commit(records->db, why);
+}
+
+enum tl_status tl_member_name(struct tl_workspace *ws, const struct tl_member_name_request *request,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    struct tl_records *records;
+    struct tl_json *rows;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK && (request->member == NULL) != (request->name == NULL))
+        return tl_why_field(why, TL_ERR_USAGE, "member",
+                            "a member and its name must be given together");
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &records, why);
+    if (status == TL_OK && request->member != NULL) {
+        rows = rows_of(ws, book->names);
+        status = check(rows, request, why);
+        tl_json_free(rows);
+        if (status == TL_OK)
+            status = keep(ws, request, why);
+    }
+    if (status != TL_OK)
+        return status;
+    rows = rows_of(ws, book->names);
+    return tl_emit(sink, &tl_member_names_shape, &rows, why);
+}

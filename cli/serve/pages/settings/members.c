@@ -1,0 +1,73 @@
+/* The names of members: the page that sets them, and their use on other pages. */
+#include "shared.h"
+
+#include "pages/areas.h"
+
+#include "tl/member_names.h"
+
+#include <string.h>
+
+/* The page's data keeps them, so that a page reads them once. */
+const struct tl_json *tl_page_members(struct tl_page *page)
+{
+    if (tl_json_get(page->data, "member_names") == NULL)
+        tl_json_set(page->data, "member_names", tl_member_names(page->ws));
+    return tl_json_get(page->data, "member_names");
+}
+
+const char *tl_page_member(struct tl_page *page, const char *id)
+{
+    return tl_member_called(tl_page_members(page), id);
+}
+
+static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
+{
+    const char *id = tl_json_chars(tl_json_get(row, "member"));
+    const char *refused = tl_page_value(page, "member");
+    const bool invalid = refused != NULL && strcmp(refused, id) == 0;
+    const char *name =
+        invalid ? tl_page_value(page, "name") : tl_json_chars(tl_json_get(row, "name"));
+    struct tl_json *item = tl_json_object();
+
+    tl_json_set_str(item, "member", id);
+    tl_json_set_str(item, "name", name != NULL ? name : "");
+    tl_json_set(item, "invalid", tl_json_bool(invalid));
+    return item;
+}
+
+void tl_members_page(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_json *items = tl_json_array();
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_member_name(page->ws, &(struct tl_member_name_request){.member = NULL}, sink, &why);
+
+    for (size_t i = 0; status == TL_OK && i < tl_json_count(tl_sink_tree_value(sink)); i++)
+        tl_json_add(items, item_of(page, tl_json_at(tl_sink_tree_value(sink), i)));
+    tl_json_set(page->data, "members", items);
+    if (status == TL_OK)
+        tl_page_show(page, "settings/members", "Names of members");
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_sink_free(sink);
+}
+
+void tl_members_post(struct tl_page *page)
+{
+    const char *name = tl_page_value(page, "name");
+    const struct tl_member_name_request request = {.member = tl_page_exact(page, "member"),
+                                                   .name = name != NULL ? name : ""};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_member_name(page->ws, &request, sink, &why);
+
+    tl_sink_free(sink);
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_members_page(page);
+        return;
+    }
+    tl_page_notice(page, name != NULL ? "The name is saved." : "The name is removed.");
+    tl_page_go(page, "/settings/members");
+}
