@@ -54,6 +54,8 @@ struct tl_acting {
     int64_t time_s; /* of the entries; 0: not known */
     int32_t offset_min;
     char ref[TL_ACT_REF];
+    bool has_doc_hash; /* of the entries */
+    struct tl_hash doc_hash;
     struct tl_act_debt *debt; /* oldest first */
     size_t debts;
     size_t debt_cap;
@@ -146,6 +148,13 @@ void tl_act_send(struct tl_acting *a);
 /* tl_act_report sends the rows; tl_act_end is tl_act_send, that, and tl_act_free. */
 void tl_act_report(struct tl_acting *a, struct tl_sink *sink);
 enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink);
+
+/* ---- stops.c ---- */
+
+/* The regime of a dispute that reaches the member about this debt. */
+uint8_t tl_act_regime(const struct tl_acting *a, const struct tl_case *c);
+/* Such a dispute is open already. */
+bool tl_act_is_disputed_so(const struct tl_case *c, const struct tl_body_dispute *body);
 
 /* ---- notes.c ---- */
 

@@ -88,12 +88,15 @@ static void encode(struct tl_acting *a, struct tl_act_step *step, const void *bo
 {
     const uint32_t rules = tl_names(a->ws->client)->rules;
     const uint16_t type = step->type;
+    const struct tl_bytes document =
+        a->has_doc_hash ? tl_bytes(a->doc_hash.b, TL_HASH_BYTES) : TL_BYTES_NONE;
     const struct tl_typed_entry typed = {.entry = {.type = type,
                                                    .case_id = a->debt[step->debt].c.id,
                                                    .value_date = a->on,
                                                    .event_time_s = a->time_s,
                                                    .tz_offset_min = a->offset_min,
-                                                   .ext_ref = tl_bytes_str(step->ref)},
+                                                   .ext_ref = tl_bytes_str(step->ref),
+                                                   .doc_hash = document},
                                          .body = body,
                                          .not_personal =
                                              a->target->not_personal || a->target->ref == NULL};

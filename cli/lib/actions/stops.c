@@ -6,7 +6,7 @@
 
 /* ---- disputes ---- */
 
-static uint8_t regime_of(const struct tl_acting *a, const struct tl_case *c)
+uint8_t tl_act_regime(const struct tl_acting *a, const struct tl_case *c)
 {
     if (c->debt_class == TL_DEBT_COMMERCIAL)
         return TL_REGIME_COMMERCIAL;
@@ -15,7 +15,7 @@ static uint8_t regime_of(const struct tl_acting *a, const struct tl_case *c)
 }
 
 /* A written dispute may stop more than the oral one before it. */
-static bool is_disputed_so(const struct tl_case *c, const struct tl_body_dispute *body)
+bool tl_act_is_disputed_so(const struct tl_case *c, const struct tl_body_dispute *body)
 {
     struct tl_list open = c->disputes;
     struct tl_open_dispute one;
@@ -56,12 +56,14 @@ enum tl_status tl_dispute(struct tl_workspace *ws, const struct tl_dispute_reque
     for (; step.debt < a.debts; step.debt++) {
         const struct tl_case *c = &a.debt[step.debt].c;
         const struct tl_body_dispute body = {
-            tl_bytes_str(a.ref), request->has_regime ? (uint8_t)request->regime : regime_of(&a, c),
+            tl_bytes_str(a.ref),
+            request->has_regime ? (uint8_t)request->regime : tl_act_regime(&a, c),
             (uint8_t)request->reason, step.amount_minor, request->written};
 
         if (!a.whole || tl_act_owes(&a.debt[step.debt]))
             tl_act_add(&a, step,
-                       request->target.ref == NULL && is_disputed_so(c, &body) ? NULL : &body);
+                       request->target.ref == NULL && tl_act_is_disputed_so(c, &body) ? NULL
+                                                                                      : &body);
     }
     if (a.steps == 0)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the customer has no open invoice");

@@ -8,6 +8,7 @@
 #define DIGITS       "0123456789"
 #define DIGITS_LEAST 13u
 #define DIGITS_MOST  19u
+#define NAME_REACH   40 /* bytes between "SSN" and its number */
 #define SHOWN        4u
 #define GROUP_LEAST  3u /* shorter groups are dates and amounts */
 
@@ -67,8 +68,36 @@ static void mask_code(char *at)
     }
 }
 
+static bool is_named_ssn(const char *text, const char *at)
+{
+    static const char *const names[] = {"ssn", "ss#", "social", "itin"};
+
+    for (const char *from = at - text > NAME_REACH ? at - NAME_REACH : text; from < at; from++)
+        for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+            if (strncasecmp(from, names[i], strlen(names[i])) == 0)
+                return true;
+    return false;
+}
+
+/* Nine digits alone are more often an account number, or a ZIP code with its extension. */
+static void mask_ssn(const char *text, char *at)
+{
+    const size_t len = strspn(at, DIGITS);
+
+    if (len == 9 && is_named_ssn(text, at))
+        (void)memset(at, '*', 5);
+    if (len == 3 && at[3] != '\0' && strchr(" -.", at[3]) != NULL && strspn(at + 4, DIGITS) == 2 &&
+        at[6] == at[3] && strspn(at + 7, DIGITS) == 4) {
+        (void)memset(at, '*', 3);
+        (void)memset(at + 4, '*', 2);
+    }
+}
+
 void tl_card_numbers_mask(char *text)
 {
+    for (char *at = text; *at != '\0'; at++)
+        if (is_digit(*at) && (at == text || !is_digit(at[-1])))
+            mask_ssn(text, at);
     for (char *at = text; *at != '\0'; at++)
         if (*at >= '2' && *at <= '6' && (at == text || !is_digit(at[-1])))
             mask_from(at);

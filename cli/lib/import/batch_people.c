@@ -12,6 +12,7 @@
 #include "client/requests.h"
 #include "client/vault_send.h"
 #include "holders.h"
+#include "own_data.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -89,6 +90,7 @@ struct person {
     struct tl_list fields;
     struct tl_buf buf;
     bool changed;
+    bool overruled;   /* the file differs from what the debtor gave */
     uint32_t missing; /* the data is not here: the members entitled to it; else 0 */
 };
 
@@ -107,6 +109,7 @@ static size_t gather(const struct tl_people *people, size_t from, struct person 
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
     person->changed = true;
+    person->overruled = false;
     person->missing = 0;
     while (to < people->count &&
            memcmp(people->item[to].case_id.b, people->item[from].case_id.b, TL_ID_BYTES) == 0) {
@@ -145,13 +148,31 @@ static enum tl_status find_vault(struct tl_client *client, const struct tl_id *i
                : TL_ERR_NOT_FOUND;
 }
 
+static void drop_debtors_own(struct person *person, struct tl_list kept)
+{
+    const size_t len = person->buf.len;
+    char *copy = tl_mem_copy((const char *)person->buf.ptr, len);
+    struct tl_list fields = {tl_bytes(copy, len), person->fields.count};
+    struct tl_vault_text text;
+
+    person->fields = (struct tl_list){TL_BYTES_NONE, 0};
+    person->buf.len = 0;
+    while (tl_list_next(&fields, &tl_vault_text_record, &text))
+        if (!tl_own_data_has(kept, text.name))
+            add_field(person, text.name, text.value);
+        else if (!same_value(kept, &text))
+            person->overruled = true;
+    tl_wipe(copy, len);
+    tl_mem_free(copy);
+}
+
 /* Adds what is kept and not named now; nothing changed: nothing is put. */
 static enum tl_status compare(struct person *person, struct tl_client *client,
                               const struct tl_id *id, struct tl_why *why)
 {
     struct tl_vault_query query = {*id, tl_bytes_str("import")};
     struct tl_personal now;
-    struct tl_list fields = person->fields;
+    struct tl_list fields;
     struct tl_personal_field field;
     struct tl_vault_text text;
     struct tl_vault vault;
@@ -173,6 +194,9 @@ static enum tl_status compare(struct person *person, struct tl_client *client,
     }
     if (status != TL_OK)
         return status;
+    if (tl_own_data_any(now.fields))
+        drop_debtors_own(person, now.fields);
+    fields = person->fields;
     while (tl_list_next(&fields, &tl_vault_text_record, &text))
         person->changed = person->changed || !same_value(now.fields, &text);
     while (tl_list_next(&now.fields, &tl_personal_field_record, &field))
@@ -195,6 +219,7 @@ struct sending {
     const struct tl_people *people;
     struct person person;
     uint64_t put;
+    size_t overruled;
     bool overtaken; /* another writer stored a version between our look and our entry */
     struct tl_holders holders;
     size_t *waiting; /* cases that another member may deliver, by their first item */
@@ -232,6 +257,7 @@ static enum tl_status send_case(struct sending *s, size_t *at, uint32_t awaited,
 
     *at = gather(s->people, from, &s->person);
     status = compare(&s->person, s->client, id, why);
+    s->overruled += s->person.overruled;
     if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
         status = tl_holders_look(&s->holders, s->client, why);
     if (status != TL_OK || !s->person.changed)
@@ -369,6 +395,11 @@ enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client
         enum tl_status status = attempt(&s, why);
 
         *put += s.put;
+        if (s.overruled > 0 && tried == 1)
+            tl_warn(tl_client_listener(client), NULL,
+                    "cases that keep the address, email, phone or language that the debtor gave on "
+                    "the portal, instead of the file's: %zu",
+                    s.overruled);
         if (!s.overtaken || tried == ATTEMPTS)
             return status;
         if (tried == 1)

@@ -10,6 +10,11 @@
 
 static const char *const prefixes[TL_DEBTORS_MAX] = {"", "joint_", "joint2_", "joint3_"};
 
+const char *tl_work_debtor_prefix(uint8_t debtor)
+{
+    return prefixes[debtor];
+}
+
 /* The fields with the debtor's prefix are read as if they had none. */
 static void take_debtor(struct tl_work_person *out, const struct tl_personal *data, uint8_t debtor)
 {

@@ -7,6 +7,8 @@
 
 #include "person.h"
 
+/* "", "joint_", and so on, for debtor 0 to 3. */
+const char *tl_work_debtor_prefix(uint8_t debtor);
 /* As tl_work_person_read, for debtor 0 to 3.  It also sets `joint`. */
 TL_MUST_USE enum tl_status tl_work_debtor_read(struct tl_work_person *out, struct tl_client *client,
                                                const struct tl_vault_query *query, uint8_t debtor,

@@ -4,6 +4,8 @@
 #include "records/messages.h"
 #include "workspace/inside.h"
 
+#include "tl/requests.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -75,7 +77,8 @@ static enum tl_status send_all(struct tl_office *office, struct tl_send_request 
     return ended;
 }
 
-/* An unread mailbox may hold an opt-out or a dispute, so nothing goes out past it. */
+/* An unread mailbox, or a request that waits for the ledger, may hold an opt-out or a dispute.  So
+ * nothing goes out past it. */
 static enum tl_status pass(struct tl_office *office, struct tl_send_request *request,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -99,6 +102,8 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
         status = take_letters_turn(settings, turn, &letters_turn, why);
     if (status == TL_OK && !request->dry_run) {
         if (tl_office_collect(office, &unread) != TL_OK && request->hold == NULL)
+            request->hold = unread.text;
+        if (request->hold == NULL && tl_requests_catch_up(office->ws, &unread) != TL_OK)
             request->hold = unread.text;
         status = tl_office_batches_recover(office, why);
     }

@@ -1,0 +1,303 @@
+/* Takes a request through its steps: the records, the ledger, and the queue. */
+#include "request.h"
+
+#include "base/card_numbers.h"
+#include "base/mem.h"
+#include "base/tell.h"
+#include "messages/journal.h"
+
+#include "tl/agency.h"
+#include "tl/asks.h"
+#include "tl/file.h"
+
+#include <string.h>
+
+#define NAME_LETTERS 13u
+
+/* What a person has to do, by kind.  A kind without a task needs nobody, as long as all goes well.
+ */
+static const struct {
+    const char *topic;
+    enum tl_urgency urgency;
+    const char *task;
+} duties[TL_REQUEST_KINDS] = {
+    [TL_REQUEST_DISPUTE] = {"dispute", TL_URGENCY_NEXT_DAY, "Look into the dispute and answer it."},
+    [TL_REQUEST_EVIDENCE] = {"more evidence", TL_URGENCY_NEXT_DAY,
+                             "Read it with the documents of the case."},
+    [TL_REQUEST_CREDITOR] = {"original creditor", TL_URGENCY_NEXT_DAY,
+                             "Send the original creditor's name and address in writing."},
+    [TL_REQUEST_PAUSE] = {"hardship", TL_URGENCY_NEXT_DAY, NULL},
+    [TL_REQUEST_HOLD] = {"hold for review", TL_URGENCY_TODAY,
+                         "Record what the debtor reported, then release the hold."},
+    [TL_REQUEST_LAWYER] = {"lawyer", TL_URGENCY_TODAY, "From now on, write to the lawyer."},
+    [TL_REQUEST_BANKRUPTCY] = {"bankruptcy", TL_URGENCY_TODAY,
+                               "Check the filing and record it, then release the hold."},
+    [TL_REQUEST_DEATH] = {"death", TL_URGENCY_TODAY,
+                          "Check the report and record the death, then release the hold."},
+    [TL_REQUEST_IDENTITY_THEFT] = {"identity theft", TL_URGENCY_TODAY,
+                                   "Look into the report, and answer the dispute."},
+    [TL_REQUEST_MILITARY] = {"military service", TL_URGENCY_TODAY,
+                             "Check the service and record it, then release the hold."},
+    [TL_REQUEST_CEASE] = {"stop all contact", TL_URGENCY_TODAY, NULL},
+    [TL_REQUEST_HOURS] = {"hours for contact", TL_URGENCY_TODAY, NULL},
+    [TL_REQUEST_CHANNELS] = {"channels for contact", TL_URGENCY_TODAY, NULL},
+    [TL_REQUEST_LANGUAGE] = {"language", TL_URGENCY_NEXT_DAY, NULL},
+    [TL_REQUEST_ADDRESS] = {"new address", TL_URGENCY_NEXT_DAY, NULL},
+    [TL_REQUEST_EMAIL] = {"new email address", TL_URGENCY_NEXT_DAY, NULL},
+    [TL_REQUEST_PHONE] = {"new phone number", TL_URGENCY_NEXT_DAY, NULL},
+    [TL_REQUEST_TEXTS] = {"consent to texts", TL_URGENCY_TODAY, NULL},
+    [TL_REQUEST_ESIGN] = {"consent to electronic notices", TL_URGENCY_NEXT_DAY, NULL},
+    [TL_REQUEST_COMPLAINT] = {"complaint", TL_URGENCY_NEXT_DAY,
+                              "Answer the complaint, and record the answer."},
+    [TL_REQUEST_PERSON] = {"wants a person", TL_URGENCY_NEXT_DAY, "Get in touch with the debtor."}};
+
+/* Consonants spell no word and no number, so the ledger learns nothing from the reference. */
+static void set_name(struct tl_request_run *r, const struct tl_records *records)
+{
+    static const char letters[] = "bcdfghjkmnpqrstvwxz";
+    char code[NAME_LETTERS + 1u] = "";
+    struct tl_hash hash;
+
+    tl_hex(r->hex, tl_bytes(r->request->case_id.b, TL_ID_BYTES));
+    tl_records_derive(&hash, tl_bytes(records->key.b, sizeof records->key.b), r->hex,
+                      tl_bytes_str(r->request->ref));
+    for (size_t i = 0; i < NAME_LETTERS; i++)
+        code[i] = letters[hash.b[i] % (sizeof letters - 1u)];
+    (void)snprintf(r->name, sizeof r->name, "asked-%s", code);
+}
+
+/* ---- the ledger ---- */
+
+static void complain(struct tl_request_run *r)
+{
+    struct tl_sink *unseen = tl_sink_tree();
+    struct tl_acting *a = &r->a;
+
+    a->status =
+        tl_complaint(a->ws, &(struct tl_complaint_request){.target = r->target}, unseen, a->why);
+    tl_sink_free(unseen);
+    if (a->status == TL_OK)
+        a->status = tl_workspace_book(a->ws, &a->book, a->why);
+}
+
+static bool take_leaf(void *host, const struct tl_db_row *row)
+{
+    tl_request_add_leaf(host, (uint64_t)row->cell[0].number);
+    return true;
+}
+
+static void add_leaves(struct tl_request_run *r, size_t debt)
+{
+    char hex[TL_ACT_HEX];
+    char like[TL_REQUEST_NAME + 1u];
+
+    (void)snprintf(like, sizeof like, "%s%%", r->name);
+    tl_db_few(r->a.book->db,
+              "SELECT leaf FROM leaf WHERE case_id = ? AND ref LIKE ? AND kind = 'entry' AND"
+              " void = 0 ORDER BY leaf",
+              (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &r->a.debt[debt])),
+                                       tl_cell_text(like)},
+              2, &(struct tl_db_visitor){take_leaf, r->out});
+}
+
+static void take_results(struct tl_request_run *r)
+{
+    const struct tl_request_outcome documents = *r->out;
+
+    for (size_t i = 0; i < r->a.steps; i++) {
+        if (r->a.step[i].outcome != TL_STEP_DENIED)
+            continue;
+        r->referred = true;
+        r->note = "The contract denied an entry for this request. See the case, and record it.";
+    }
+    r->out->leaves = 0;
+    add_leaves(r, r->own);
+    for (size_t i = 0; i < documents.leaves; i++)
+        tl_request_add_leaf(r->out, documents.leaf[i]);
+    for (size_t i = 0; i < r->a.debts; i++)
+        add_leaves(r, i);
+    r->a.status = tl_casebook_status(r->a.book, r->a.why);
+}
+
+/* Without personal data, nothing shows that another debt is the same person's. */
+static enum tl_status begin(struct tl_request_run *r, struct tl_workspace *ws, struct tl_why *why)
+{
+    const struct tl_debtor_request *q = r->request;
+    struct tl_debtor_visitor who = {.case_id = q->case_id, .debtor = q->debtor};
+    enum tl_status status;
+
+    (void)snprintf(who.message, sizeof who.message, "%s", q->message != NULL ? q->message : "");
+    status = tl_debtor_find(ws, &who, why);
+    if (status == TL_ERR_NOT_FOUND) {
+        *why = (struct tl_why){0};
+        status = TL_OK;
+    }
+    if (status == TL_OK)
+        tl_request_begin(r, ws, &who, why);
+    tl_wipe(&who, sizeof who);
+    return status;
+}
+
+static enum tl_status record(struct tl_request_run *r, struct tl_workspace *ws, struct tl_why *why)
+{
+    const enum tl_status status = begin(r, ws, why);
+
+    if (status != TL_OK)
+        return status;
+    if (r->a.status == TL_OK) {
+        r->a.currency = r->a.debt[r->own].c.currency;
+        tl_request_attach(r);
+        tl_request_plan(r);
+        tl_act_send(&r->a);
+    }
+    if (r->a.status == TL_OK && r->request->kind == TL_REQUEST_COMPLAINT)
+        complain(r);
+    tl_request_lift_stops(r);
+    if (r->a.status == TL_OK)
+        take_results(r);
+    return tl_request_end(r);
+}
+
+/* ---- the queue ---- */
+
+static enum tl_status ask(struct tl_request_run *r, struct tl_workspace *ws, struct tl_why *why)
+{
+    const struct tl_debtor_request *q = r->request;
+    const char *task = r->referred ? NULL : duties[q->kind].task;
+    const bool has_words = q->words != NULL && q->words[0] != '\0';
+    char *note;
+    enum tl_status status;
+
+    r->out->answer_by = TL_DATE_NONE;
+    if (!r->referred && (q->queued || (task == NULL && !r->for_person && !has_words)))
+        return TL_OK;
+    note = tl_request_staff_note(r, task);
+    status = tl_debtor_asks(ws,
+                            &(struct tl_ask){.case_id = q->case_id,
+                                             .message = q->message,
+                                             .key = r->name,
+                                             .topic = duties[q->kind].topic,
+                                             .text = q->words,
+                                             .note = note,
+                                             .urgency = duties[q->kind].urgency},
+                            &r->out->answer_by, why);
+    tl_wipe(note, strlen(note));
+    tl_mem_free(note);
+    return status;
+}
+
+/* ---- all steps ---- */
+
+static bool passes(enum tl_status status)
+{
+    return tl_status_fault(status) != TL_FAULT_CALLER;
+}
+
+/* A failure that will pass leaves the request waiting.  Any other one is a person's to mend. */
+static enum tl_status carry_out(struct tl_request_run *r, struct tl_workspace *ws,
+                                struct tl_why *why)
+{
+    struct tl_records *records;
+    char cause[sizeof why->text + 64u];
+    enum tl_status status = tl_workspace_reach(ws, why);
+
+    if (status != TL_OK)
+        return status;
+    status = record(r, ws, why);
+    if (status != TL_OK && passes(status))
+        return status;
+    if (status != TL_OK) {
+        (void)snprintf(cause, sizeof cause, "It is not recorded, so do that yourself: %s.",
+                       why->text);
+        *why = (struct tl_why){0};
+        r->referred = true;
+        r->note = cause;
+    }
+    status = ask(r, ws, why);
+    r->note = NULL;
+    /* The debt has left the member, whose queue therefore has no place for it. */
+    if (status != TL_OK && status != TL_ERR_NOT_FOUND)
+        return status;
+    r->out->result = r->referred ? TL_REQUEST_REFERRED : TL_REQUEST_RECORDED;
+    if (r->referred) {
+        r->out->must_stop = false;
+        r->out->until_on = TL_DATE_NONE;
+    }
+    *why = (struct tl_why){0};
+    status = tl_request_tables(ws, &records, why);
+    return status == TL_OK ? tl_request_store_outcome(records, r, why) : status;
+}
+
+/* *stored: the records have it, whatever the status. */
+static enum tl_status run(struct tl_workspace *ws, const struct tl_debtor_request *request,
+                          struct tl_request_outcome *out, bool *stored, struct tl_why *why)
+{
+    struct tl_request_run r = {.request = request, .out = out};
+    const int64_t now_s = tl_now_s();
+    int64_t time_s = request->time_s > 0 && request->time_s < now_s ? request->time_s : now_s;
+    struct tl_request_outcome waiting;
+    struct tl_records *records;
+    enum tl_status status = tl_request_tables(ws, &records, why);
+
+    if (status == TL_OK) {
+        set_name(&r, records);
+        status = tl_request_store(records, &r, &time_s, why);
+    }
+    *stored = status == TL_OK;
+    if (status != TL_OK || out->result != TL_REQUEST_WAITS)
+        return status;
+    waiting = *out;
+    status = carry_out(&r, ws, why);
+    if (status != TL_OK)
+        *out = waiting;
+    return status;
+}
+
+enum tl_status tl_request_make(struct tl_workspace *ws, const struct tl_debtor_request *request,
+                               struct tl_request_outcome *out, struct tl_why *why)
+{
+    struct tl_debtor_request masked = *request;
+    char *words = NULL;
+    bool stored = false;
+    enum tl_status status = tl_request_check(request, why);
+
+    if (status != TL_OK)
+        return status;
+    if (request->words != NULL) {
+        masked.words = words = tl_mem_copy(request->words, strlen(request->words));
+        tl_card_numbers_mask(words);
+    }
+    status = run(ws, &masked, out, &stored, why);
+    if (words != NULL)
+        tl_wipe(words, strlen(words));
+    tl_mem_free(words);
+    if (status == TL_OK || !stored)
+        return status;
+    tl_warn(tl_workspace_listener(ws), NULL, "a debtor's request waits for the ledger: %s",
+            tl_status_text(status));
+    *why = (struct tl_why){0};
+    return TL_OK;
+}
+
+enum tl_status tl_requests_catch_up(struct tl_workspace *ws, struct tl_why *why)
+{
+    for (;;) {
+        struct tl_request_outcome outcome;
+        struct tl_debtor_request request;
+        struct tl_records *records;
+        struct tl_json *tree = NULL;
+        bool stored;
+        enum tl_status status = tl_workspace_records(ws, &records, why);
+
+        if (status != TL_OK)
+            return status;
+        if (tl_db_has(records->db, "request"))
+            tree = tl_request_waiting(records, &request);
+        if (tree == NULL)
+            return tl_db_status(records->db, why);
+        status = run(ws, &request, &outcome, &stored, why);
+        tl_json_free(tree);
+        if (status != TL_OK)
+            return tl_why_wrap(why, status, "cannot record a debtor's request");
+    }
+}

@@ -1,0 +1,288 @@
+/* Keeps requests in the member's records: their content until the ledger has it, and the outcome.
+ */
+#include "request.h"
+
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/today.h"
+#include "records/labels.h"
+#include "records/messages.h"
+
+#include "tl/file.h"
+
+#include <stddef.h>
+#include <string.h>
+
+/* `content` is a keyed hash; `result` is an enum tl_request_result; `leaves` has 8 bytes for each.
+ */
+static const char *const steps[] = {
+    "CREATE TABLE request (name TEXT PRIMARY KEY, case_id TEXT NOT NULL, kind INTEGER NOT NULL,"
+    " time_s INTEGER NOT NULL, content TEXT NOT NULL, sealed BLOB, result INTEGER NOT NULL,"
+    " answer_by INTEGER NOT NULL, until_on INTEGER NOT NULL, must_stop INTEGER NOT NULL,"
+    " files INTEGER NOT NULL, documents INTEGER NOT NULL, leaves BLOB);"
+    "CREATE INDEX request_case ON request (case_id, time_s);"
+    "CREATE INDEX request_waiting ON request (time_s) WHERE result = 0;"};
+static const struct tl_records_part part = {"requests", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_request_tables(struct tl_workspace *ws, struct tl_records **records,
+                                 struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_records(ws, records, why);
+
+    return status == TL_OK ? tl_records_need(*records, &part, why) : status;
+}
+
+/* ---- a request as a tree ---- */
+
+#define TEXT(field)                                                                                \
+    {                                                                                              \
+#field, offsetof(struct tl_debtor_request, field)                                          \
+    }
+static const struct {
+    const char *key;
+    size_t at;
+} texts[] = {TEXT(ref),      TEXT(message),  TEXT(words),   TEXT(wording),
+             TEXT(language), TEXT(street),   TEXT(street2), TEXT(city),
+             TEXT(state),    TEXT(postcode), TEXT(email),   TEXT(phone)};
+
+static struct tl_json *tree_of(const struct tl_debtor_request *q)
+{
+    struct tl_json *tree = tl_json_object();
+
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const char *text;
+
+        (void)memcpy(&text, (const char *)q + texts[i].at, sizeof text);
+        if (text != NULL)
+            tl_json_set_str(tree, texts[i].key, text);
+    }
+    tl_json_set(tree, "case", tl_json_hex(tl_bytes(q->case_id.b, TL_ID_BYTES)));
+    tl_json_set_int(tree, "kind", q->kind);
+    tl_json_set_int(tree, "debtor", q->debtor);
+    tl_json_set_int(tree, "queued", q->queued);
+    tl_json_set_int(tree, "reason", q->reason);
+    tl_json_set_int(tree, "amount_minor", q->amount_minor);
+    tl_json_set_int(tree, "hold", q->has_hold ? (int64_t)q->hold : -1);
+    tl_json_set_int(tree, "quiet_days", q->quiet_days);
+    tl_json_set_int(tree, "days", q->days);
+    tl_json_set_int(tree, "chapter", q->chapter);
+    tl_json_set_int(tree, "since", q->since.given ? q->since.days : TL_DATE_NONE);
+    tl_json_set_int(tree, "until", q->until.given ? q->until.days : TL_DATE_NONE);
+    tl_json_set_int(tree, "from_min", q->from_min);
+    tl_json_set_int(tree, "to_min", q->to_min);
+    tl_json_set_int(tree, "stop", q->stop);
+    tl_json_set_int(tree, "allow", q->allow);
+    tl_json_set_int(tree, "not_at_work", q->not_at_work);
+    tl_json_set_int(tree, "withdraw", q->withdraw);
+    return tree;
+}
+
+static int64_t number(const struct tl_json *tree, const char *key)
+{
+    int64_t value = 0;
+
+    (void)tl_json_number(tl_json_get(tree, key), &value);
+    return value;
+}
+
+static struct tl_day day_in(const struct tl_json *tree, const char *key)
+{
+    const int32_t days = (int32_t)number(tree, key);
+
+    return (struct tl_day){.given = days != TL_DATE_NONE, .days = days};
+}
+
+static struct tl_debtor_request request_in(const struct tl_json *tree)
+{
+    const int64_t hold = number(tree, "hold");
+    struct tl_debtor_request q = {.kind = (enum tl_request_kind)number(tree, "kind"),
+                                  .debtor = (uint8_t)number(tree, "debtor"),
+                                  .queued = number(tree, "queued") != 0,
+                                  .reason = (enum tl_dispute_reason)number(tree, "reason"),
+                                  .amount_minor = number(tree, "amount_minor"),
+                                  .has_hold = hold >= 0,
+                                  .hold = (enum tl_hold)(hold >= 0 ? hold : 0),
+                                  .quiet_days = (uint32_t)number(tree, "quiet_days"),
+                                  .days = (uint32_t)number(tree, "days"),
+                                  .chapter = (uint32_t)number(tree, "chapter"),
+                                  .since = day_in(tree, "since"),
+                                  .until = day_in(tree, "until"),
+                                  .from_min = (uint32_t)number(tree, "from_min"),
+                                  .to_min = (uint32_t)number(tree, "to_min"),
+                                  .stop = (uint32_t)number(tree, "stop"),
+                                  .allow = (uint32_t)number(tree, "allow"),
+                                  .not_at_work = number(tree, "not_at_work") != 0,
+                                  .withdraw = number(tree, "withdraw") != 0};
+    const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(tree, "case")));
+
+    if (!tl_cell_to_case(&q.case_id, &id))
+        q.case_id = (struct tl_id){{0}};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const char *text = tl_json_chars(tl_json_get(tree, texts[i].key));
+
+        (void)memcpy((char *)&q + texts[i].at, &text, sizeof text);
+    }
+    return q;
+}
+
+/* ---- rows ---- */
+
+struct finding {
+    struct tl_request_outcome *out;
+    struct tl_alias content;
+    int64_t time_s;
+};
+
+static bool take_known(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    const struct tl_bytes leaves = row->cell[7].bytes;
+
+    f->time_s = row->cell[0].number;
+    tl_cell_copy(f->content.text, sizeof f->content.text, &row->cell[1]);
+    *f->out = (struct tl_request_outcome){
+        .result = (enum tl_request_result)row->cell[2].number,
+        .received_on = tl_moment_of(f->time_s, tl_local_offset_min(f->time_s)).date,
+        .answer_by = (int32_t)row->cell[3].number,
+        .until_on = (int32_t)row->cell[4].number,
+        .must_stop = row->cell[5].number != 0,
+        .files = (uint32_t)row->cell[6].number};
+    for (size_t at = 0; at + 8u <= leaves.len; at += 8u)
+        tl_request_add_leaf(f->out, tl_get_u64be(leaves.ptr + at));
+    return false;
+}
+
+static bool find(struct tl_records *records, const char *name, struct finding *f)
+{
+    tl_db_few(records->db,
+              "SELECT time_s, content, result, answer_by, until_on, must_stop, files, leaves FROM"
+              " request WHERE name = ?",
+              (const struct tl_cell[]){tl_cell_text(name)}, 1,
+              &(struct tl_db_visitor){take_known, f});
+    return f->content.text[0] != '\0';
+}
+
+/* False: the debt has had too many. */
+static bool insert(struct tl_records *records, const struct tl_request_run *r,
+                   const struct tl_json *tree, const struct tl_alias *content, int64_t time_s)
+{
+    const struct tl_bytes sealed = tl_sealed_new(records, r->name, tree);
+    const struct tl_cell cells[] = {tl_cell_text(r->name),         tl_cell_text(r->hex),
+                                    tl_cell_int(r->request->kind), tl_cell_int(time_s),
+                                    tl_cell_text(content->text),   tl_cell_blob(sealed),
+                                    tl_cell_int(TL_DATE_NONE),     tl_cell_int(TL_DATE_NONE)};
+    const bool room =
+        tl_db_number(records->db, "SELECT count(*) FROM request WHERE case_id = ? AND time_s > ?",
+                     (const struct tl_cell[]){cells[1], tl_cell_int(time_s - 86400)}, 2,
+                     0) < TL_REQUESTS_A_DAY;
+
+    if (room)
+        tl_db_put(records->db,
+                  "INSERT INTO request VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?, 0, 0, 0, NULL)", cells,
+                  sizeof cells / sizeof cells[0]);
+    tl_mem_free((void *)sealed.ptr);
+    return room;
+}
+
+enum tl_status tl_request_store(struct tl_records *records, const struct tl_request_run *r,
+                                int64_t *time_s, struct tl_why *why)
+{
+    struct tl_json *tree = tree_of(r->request);
+    char *text = tl_json_dump_sorted(tree);
+    const struct tl_alias content = tl_alias_of(records, "request", text);
+    struct finding f = {.out = r->out};
+    bool stored;
+    enum tl_status status;
+
+    tl_wipe(text, strlen(text));
+    tl_mem_free(text);
+    tl_db_begin(records->db);
+    stored = find(records, r->name, &f) ||
+             (insert(records, r, tree, &content, *time_s) && find(records, r->name, &f));
+    tl_json_free(tree);
+    status = tl_records_commit(records->db, why);
+    if (status != TL_OK)
+        return status;
+    if (!stored)
+        return tl_why_set(why, TL_ERR_FULL, "a debt takes at most %u requests in 24 hours",
+                          TL_REQUESTS_A_DAY);
+    if (strcmp(content.text, f.content.text) != 0)
+        return tl_why_field(why, TL_ERR_CONFLICT, "ref", "another request has this reference");
+    *time_s = f.time_s;
+    return TL_OK;
+}
+
+enum tl_status tl_request_store_outcome(struct tl_records *records, const struct tl_request_run *r,
+                                        struct tl_why *why)
+{
+    const struct tl_request_outcome *out = r->out;
+    uint8_t leaves[8u * TL_REQUEST_LEAVES];
+    const struct tl_cell cells[] = {tl_cell_int(out->result),
+                                    tl_cell_int(out->answer_by),
+                                    tl_cell_int(out->until_on),
+                                    tl_cell_int(out->must_stop),
+                                    tl_cell_int(out->files),
+                                    tl_cell_int(r->documents),
+                                    tl_cell_blob(tl_bytes(leaves, 8u * out->leaves)),
+                                    tl_cell_text(r->name)};
+
+    for (size_t i = 0; i < out->leaves; i++)
+        tl_put_u64be(leaves + 8u * i, out->leaf[i]);
+    tl_db_begin(records->db);
+    tl_db_put(
+        records->db,
+        "UPDATE request SET result = ?, answer_by = ?, until_on = ?, must_stop = ?, files = ?,"
+        " documents = ?, leaves = ? WHERE name = ? AND result = 0",
+        cells, sizeof cells / sizeof cells[0]);
+    tl_db_put(records->db, "UPDATE request SET sealed = NULL WHERE name = ? AND result <> 0",
+              &cells[7], 1);
+    return tl_records_commit(records->db, why);
+}
+
+struct waiting {
+    struct tl_records *records;
+    struct tl_json *tree;
+};
+
+static bool take_waiting(void *host, const struct tl_db_row *row)
+{
+    struct waiting *w = host;
+    char name[TL_REQUEST_NAME];
+
+    tl_cell_copy(name, sizeof name, &row->cell[0]);
+    w->tree = tl_sealed_open(w->records, name, &row->cell[1]);
+    return false;
+}
+
+struct tl_json *tl_request_waiting(struct tl_records *records, struct tl_debtor_request *request)
+{
+    struct waiting w = {.records = records};
+
+    tl_db_few(records->db,
+              "SELECT name, sealed FROM request WHERE result = 0 ORDER BY time_s LIMIT 1", NULL, 0,
+              &(struct tl_db_visitor){take_waiting, &w});
+    if (w.tree != NULL)
+        *request = request_in(w.tree);
+    return w.tree;
+}
+
+static uint32_t sum_of(struct tl_records *records, const char *sql, const char *case_hex)
+{
+    return (uint32_t)tl_db_number(records->db, sql,
+                                  (const struct tl_cell[]){tl_cell_text(case_hex)}, 1, 0);
+}
+
+uint32_t tl_request_files(struct tl_records *records, const char *case_hex)
+{
+    return sum_of(records,
+                  "SELECT CAST(coalesce(sum(files), 0) AS INTEGER) FROM request WHERE case_id = ?",
+                  case_hex);
+}
+
+uint32_t tl_request_documents(struct tl_records *records, const char *case_hex)
+{
+    return sum_of(
+        records,
+        "SELECT CAST(coalesce(sum(documents), 0) AS INTEGER) FROM request WHERE case_id = ?",
+        case_hex);
+}
