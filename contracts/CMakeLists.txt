@@ -7,14 +7,14 @@ tl_room(tl_contracts PURE
             # a case as it is recorded
             case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/person_state.c
             case/product.c case/tradeline.c case/vault_state.c case/words.c
-            case/documents_state.c case/statement_line.c
+            case/documents_state.c case/plan_parts.c case/statement_line.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
             policy/next_step.c policy/scorecard.c policy/steps.c policy/waiting.c
             # may this be done, and what is due
             law/case_rules.c law/contact_rules.c law/notice_rules.c law/delinquency.c law/furnish.c law/hours.c law/judge.c
             law/persons.c law/phone.c law/terms.c law/workdays.c law/figures.c law/return_codes.c law/zones.c
-            law/outlook.c
+            law/menu.c law/outlook.c
             law/contact_caps.c law/house_rules.c law/procedure.c
             # one block at work: leaves, postings, the case at hand
             run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/run.c run/versions.c run/work.c
@@ -27,7 +27,7 @@ tl_room(tl_contracts PURE
             lifecycle/acts.c lifecycle/deals.c lifecycle/endings.c lifecycle/holds.c lifecycle/letters.c
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
-            lifecycle/offers.c
+            lifecycle/choices.c lifecycle/offers.c
             lifecycle/documents.c
             # what each kind of entry does
             entries/agreement.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
@@ -51,7 +51,7 @@ tl_room(tl_contracts PURE
             include/tl/listing.h include/tl/timeline.h include/tl/interest.h include/tl/allocation.h include/tl/arrangement.h
             include/tl/commission.h include/tl/reg_f.h include/tl/return_codes.h include/tl/fcra.h
             include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
-            include/tl/case_features.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
+            include/tl/case_features.h include/tl/menu.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
             include/tl/documents.h include/tl/statement_line.h

@@ -189,7 +189,6 @@ bool tl_paid_forget(struct run *r, struct work *w, const struct tl_hash *name,
 /* A part is due of what the debtor lets be debited: the debit is too. */
 void tl_debit_due(struct run *r, struct work *w, int64_t amount, const struct why *why);
 struct part tl_part_at(struct run *r, const struct work *w, uint32_t index);
-uint32_t tl_step_periods(enum tl_step step); /* a year */
 /* The last day on which part `index` is paid in time. */
 int32_t tl_part_until(struct run *r, const struct work *w, uint32_t index);
 /* tl_parts_list draws up equal parts of `total`, one due on each day. */

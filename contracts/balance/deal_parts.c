@@ -8,6 +8,7 @@
 #include "tl/arrangement.h"
 #include "tl/check.h"
 #include "tl/law.h"
+#include "tl/menu.h"
 #include "tl/reg_f.h"
 
 /* ---- parts that are listed --------------------------------------------- */
@@ -78,6 +79,7 @@ static struct part listed_at(struct run *r, const struct work *w, uint32_t index
         part = (struct part){row.due_on, row.amount_minor, part.sum_minor + row.amount_minor,
                              i < listed.billed ? 0 : row.interest_minor};
     }
+    part.due_on = tl_plan_moved_on(&w->c, index, part.due_on);
     return part;
 }
 
@@ -94,15 +96,6 @@ static int32_t period_due_on(int32_t first_on, uint32_t periods, uint32_t index)
     return due_on;
 }
 
-uint32_t tl_step_periods(enum tl_step step)
-{
-    static const uint32_t periods[] = {
-        [TL_STEP_WEEK] = 52, [TL_STEP_FORTNIGHT] = 26, [TL_STEP_MONTH] = 12};
-
-    TL_CHECK(step <= TL_STEP_MONTH);
-    return periods[step];
-}
-
 static bool in_one(const struct tl_case *c)
 {
     return c->deal == TL_DEAL_SETTLEMENT && c->deal_step != TL_STEP_LISTED;
@@ -110,13 +103,14 @@ static bool in_one(const struct tl_case *c)
 
 struct part tl_part_at(struct run *r, const struct work *w, uint32_t index)
 {
+    struct tl_plan_part part;
+
     if (w->c.deal_step == TL_STEP_LISTED)
         return listed_at(r, w, index);
     if (in_one(&w->c))
         return (struct part){w->c.deal_due_on, w->c.deal_minor, w->c.deal_minor, 0};
-    return (struct part){
-        period_due_on(w->c.deal_due_on, tl_step_periods((enum tl_step)w->c.deal_step), index),
-        w->c.deal_minor, w->c.deal_minor * ((int64_t)index + 1), 0};
+    part = tl_plan_part_at(&w->c, index);
+    return (struct part){part.due_on, part.amount_minor, part.sum_minor, 0};
 }
 
 /* What is to be paid on a Saturday, Sunday or holiday may be paid on the next business

@@ -5,6 +5,9 @@
 #include "timeline.h"
 
 #include "tl/check.h"
+#include "tl/menu.h"
+
+#include <string.h>
 
 int64_t tl_forgiven_sum(const struct tl_case *c)
 {
@@ -84,6 +87,9 @@ static void deal_take(struct tl_case *c, const struct tl_case *to)
     c->deal_next_on = to->deal_next_on;
     c->deal_debit_on = to->deal_debit_on;
     c->deal_base_minor = to->deal_base_minor;
+    c->deal_total_minor = to->deal_total_minor;
+    c->deal_spare = to->deal_spare;
+    c->deal_moves = to->deal_moves;
     c->deals_broken = to->deals_broken;
     c->broken_deal = to->broken_deal;
     c->broken_deal_on = to->broken_deal_on;
@@ -93,6 +99,15 @@ static void deal_take(struct tl_case *c, const struct tl_case *to)
     c->fee_forgiven_minor = to->fee_forgiven_minor;
     c->cost_forgiven_minor = to->cost_forgiven_minor;
     c->tax_forgiven_minor = to->tax_forgiven_minor;
+}
+
+static struct tl_list shifts_copy(uint8_t to[TL_DEAL_SHIFTS_MAX * 8u], struct tl_list shifts)
+{
+    TL_CHECK(shifts.raw.len <= (size_t)TL_DEAL_SHIFTS_MAX * 8u);
+    if (shifts.count == 0)
+        return (struct tl_list){TL_BYTES_NONE, 0};
+    memcpy(to, shifts.raw.ptr, shifts.raw.len);
+    return (struct tl_list){tl_bytes(to, shifts.raw.len), shifts.count};
 }
 
 /* They say which installments have been billed. */
@@ -132,6 +147,17 @@ static bool broke_anew(const struct tl_case *c, const struct tl_case *was)
            (was->broken_deal == TL_DEAL_NONE || was->broken_deal_on != c->broken_deal_on);
 }
 
+static void part_record(struct run *r, struct work *w, uint32_t index, bool kept,
+                        const struct why *why)
+{
+    const struct part part = tl_part_at(r, w, index);
+    /* Of the money that came in all, at most what was due counts for an installment. */
+    const struct tl_body_instalment body = {(uint16_t)(index + 1u), part.due_on, part.amount_minor,
+                                            lesser(tl_deal_paid(&w->c), part.sum_minor)};
+
+    tl_decide(r, w, kept ? TL_DECISION_INSTALMENT_KEPT : TL_DECISION_INSTALMENT_MISSED, why, &body);
+}
+
 /* The installments that the rerun judged and the case had not, or judged otherwise. */
 static void parts_record(struct run *r, struct work *w, const struct tl_case *was,
                          const struct why *why)
@@ -143,15 +169,13 @@ static void parts_record(struct run *r, struct work *w, const struct tl_case *wa
 
     if (c->deal_done == 0 || c->deal_leaf != was->deal_leaf || (missed && !broke_anew(c, was)))
         return;
-    for (uint32_t i = missed ? lesser_u32(from, c->deal_done - 1u) : from; i < c->deal_done; i++) {
-        struct part part = tl_part_at(r, w, i);
-        bool kept = !missed || i + 1u < c->deal_done;
-        /* Of the money that came in all, at most what was due counts for an installment. */
-        const struct tl_body_instalment body = {(uint16_t)(i + 1u), part.due_on, part.amount_minor,
-                                                lesser(tl_deal_paid(c), part.sum_minor)};
+    if (missed)
+        from = lesser_u32(from, c->deal_done - 1u);
+    for (uint32_t i = 0; i < c->deal_done; i++) {
+        const bool deferred = tl_plan_deferred(c, i);
 
-        tl_decide(r, w, kept ? TL_DECISION_INSTALMENT_KEPT : TL_DECISION_INSTALMENT_MISSED, why,
-                  &body);
+        if (i >= from || deferred != tl_plan_deferred(was, i))
+            part_record(r, w, i, !deferred && (!missed || i + 1u < c->deal_done), why);
     }
 }
 
@@ -211,12 +235,15 @@ void tl_correct_deals(struct run *r, struct work *w, const struct timeline *t, s
                       const struct why *why)
 {
     const struct tl_case *c = &to->w->c;
-    const struct tl_case was = w->c;
+    struct tl_case was = w->c;
+    uint8_t shifts[sizeof w->shifts];
 
+    was.deal_shifts = shifts_copy(shifts, was.deal_shifts);
     if (tl_case_ended(&w->c) && !tl_case_ended(c))
         tl_case_reopen(r, w, why);
     promise_take(&w->c, c);
     deal_take(&w->c, c);
+    w->c.deal_shifts = shifts_copy(w->shifts, c->deal_shifts);
     w->c.promise_leaf = real_leaf(t, to, c->promise_leaf);
     w->c.deal_leaf = real_leaf(t, to, c->deal_leaf);
     parts_take(r, w, to);

@@ -74,7 +74,9 @@ static void day_reach(struct run *side, struct work *w, int32_t today)
 static bool is_offer(uint16_t type)
 {
     return type == TL_ENTRY_SETTLEMENT_OFFER || type == TL_ENTRY_SETTLEMENT_OFFER_PARTS ||
-           type == TL_ENTRY_PLAN_OFFER || type == TL_ENTRY_PLAN_OFFER_INTEREST;
+           type == TL_ENTRY_PLAN_OFFER || type == TL_ENTRY_PLAN_OFFER_INTEREST ||
+           type == TL_ENTRY_SETTLEMENT_CHOSEN || type == TL_ENTRY_PLAN_CHOSEN ||
+           type == TL_ENTRY_PLAN_CHANGE;
 }
 
 static bool is_agreed(uint16_t type)

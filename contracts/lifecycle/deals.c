@@ -3,7 +3,7 @@
  *   NONE --offer--> OFFERED --accept--> SETTLEMENT --paid in time--> (case SETTLED)
  *                                            \--a day passed--> NONE, void
  *                              PLAN --each part kept--> NONE, completed
- *                                 \--a part missed--> NONE, broken
+ *                                 \--a part missed--> NONE, broken; a chosen plan may go on
  *
  * While a deal runs a late case rests in RESOLUTION.  A part counts as kept when
  * all that was paid since acceptance covers the parts due so far: whoever pays
@@ -14,13 +14,15 @@
 #include "tl/arrangement.h"
 #include "tl/check.h"
 #include "tl/law.h"
+#include "tl/menu.h"
 
 bool tl_deal_entry(uint16_t type)
 {
     return type == TL_ENTRY_SETTLEMENT_OFFER || type == TL_ENTRY_SETTLEMENT_ACCEPT ||
            type == TL_ENTRY_PLAN_OFFER || type == TL_ENTRY_PLAN_ACCEPT ||
            type == TL_ENTRY_PROMISE_TO_PAY || type == TL_ENTRY_SETTLEMENT_WITHDRAW ||
-           type == TL_ENTRY_SETTLEMENT_OFFER_PARTS || type == TL_ENTRY_PLAN_OFFER_INTEREST;
+           type == TL_ENTRY_SETTLEMENT_OFFER_PARTS || type == TL_ENTRY_PLAN_OFFER_INTEREST ||
+           tl_choice_entry(type);
 }
 
 int32_t tl_deals_due(const struct tl_case *c)
@@ -98,7 +100,7 @@ static const char *offer_fault(const struct run *r, const struct work *w, int64_
     return NULL;
 }
 
-static void offer_keep(struct run *r, struct work *w, enum tl_deal deal, int64_t amount)
+void tl_offer_keep(struct run *r, struct work *w, enum tl_deal deal, int64_t amount)
 {
     TL_CHECK(amount > 0 && !tl_deal_runs(&w->c) && deal < TL_DEAL_SETTLEMENT);
     w->c.deal = (uint8_t)deal;
@@ -106,6 +108,9 @@ static void offer_keep(struct run *r, struct work *w, enum tl_deal deal, int64_t
     w->c.broken_deal = TL_DEAL_NONE;
     w->c.deal_minor = amount;
     w->c.deal_done = 0;
+    w->c.deal_total_minor = 0;
+    w->c.deal_spare = w->c.deal_moves = 0;
+    w->c.deal_shifts = (struct tl_list){TL_BYTES_NONE, 0};
     if (w->c.deal_step == TL_STEP_LISTED)
         w->c.deal_step = TL_STEP_WEEK; /* the deal before had its days listed */
     w->c.deal_leaf = r->entry_leaf;
@@ -130,7 +135,7 @@ static void settlement_offer(struct run *r, struct work *w, const struct tl_entr
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;
     }
-    offer_keep(r, w, TL_DEAL_SETTLEMENT_OFFERED, b->amount_minor);
+    tl_offer_keep(r, w, TL_DEAL_SETTLEMENT_OFFERED, b->amount_minor);
     w->c.deal_due_on = b->pay_by_on;
     w->c.deal_expires_on = b->expires_on;
     w->c.deal_parts = 1;
@@ -178,7 +183,7 @@ static void settlement_offer_parts(struct run *r, struct work *w, const struct t
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;
     }
-    offer_keep(r, w, TL_DEAL_SETTLEMENT_OFFERED, terms.amount_minor);
+    tl_offer_keep(r, w, TL_DEAL_SETTLEMENT_OFFERED, terms.amount_minor);
     w->c.deal_due_on = last_of(b->days);
     w->c.deal_expires_on = b->expires_on;
     w->c.deal_parts = (uint16_t)b->days.count;
@@ -205,7 +210,7 @@ static void plan_offer(struct run *r, struct work *w, const struct tl_entry *e,
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;
     }
-    offer_keep(r, w, TL_DEAL_PLAN_OFFERED, b->amount_minor);
+    tl_offer_keep(r, w, TL_DEAL_PLAN_OFFERED, b->amount_minor);
     w->c.deal_due_on = b->first_on;
     w->c.deal_expires_on = b->expires_on;
     w->c.deal_parts = b->parts;
@@ -243,7 +248,7 @@ static void plan_offer_interest(struct run *r, struct work *w, const struct tl_e
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;
     }
-    offer_keep(r, w, TL_DEAL_PLAN_OFFERED, plan.level_minor);
+    tl_offer_keep(r, w, TL_DEAL_PLAN_OFFERED, plan.level_minor);
     w->c.deal_due_on = b->first_on;
     w->c.deal_expires_on = b->expires_on;
     w->c.deal_parts = b->parts;
@@ -277,19 +282,15 @@ void tl_collection_rests(struct run *r, struct work *w, const struct why *why)
     tl_stage_set(r, w, TL_STAGE_RESOLUTION, why);
 }
 
-static void accept(struct run *r, struct work *w, const struct tl_entry *e, enum tl_deal offered)
+void tl_deal_begin(struct run *r, struct work *w)
 {
     struct why why =
         tl_why_entry(r, w->c.floor_on, "engine.deal", "collection rests while a deal runs");
-    const char *fault = accept_fault(r, w, e, offered);
 
-    if (fault != NULL) {
-        tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
-        return;
-    }
     TL_CHECK(w->c.deal_minor > 0 && w->c.deal_parts > 0);
-    tl_why_add(&why, w->c.deal_leaf);
-    w->c.deal = offered == TL_DEAL_PLAN_OFFERED ? TL_DEAL_PLAN : TL_DEAL_SETTLEMENT;
+    if (w->c.deal_leaf != r->entry_leaf)
+        tl_why_add(&why, w->c.deal_leaf);
+    w->c.deal = w->c.deal == TL_DEAL_PLAN_OFFERED ? TL_DEAL_PLAN : TL_DEAL_SETTLEMENT;
     w->c.deal_leaf = r->entry_leaf;
     w->c.deal_base_minor = w->c.paid_minor;
     w->c.deal_next_on = tl_part_until(r, w, 0);
@@ -297,6 +298,16 @@ static void accept(struct run *r, struct work *w, const struct tl_entry *e, enum
     TL_INVARIANT(tl_deal_runs(&w->c) && w->c.deal_next_on != TL_DATE_NONE);
     if (tl_deal_in_parts(&w->c))
         debit_at(r, w, 0);
+}
+
+static void accept(struct run *r, struct work *w, const struct tl_entry *e, enum tl_deal offered)
+{
+    const char *fault = accept_fault(r, w, e, offered);
+
+    if (fault != NULL)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
+    else
+        tl_deal_begin(r, w);
 }
 
 /* A waiting policy's offers go out by mail, and most consumers answer by paying.  One who pays
@@ -337,9 +348,26 @@ static void withdraw(struct run *r, struct work *w, const struct tl_entry *e)
         w->c.deal = TL_DEAL_NONE;
 }
 
+static int32_t expiry_of(uint16_t type, const union tl_body *b)
+{
+    if (type == TL_ENTRY_SETTLEMENT_OFFER)
+        return b->settlement.expires_on;
+    if (type == TL_ENTRY_SETTLEMENT_OFFER_PARTS)
+        return b->settlement_parts.expires_on;
+    if (type == TL_ENTRY_PLAN_OFFER)
+        return b->plan.expires_on;
+    return type == TL_ENTRY_PLAN_OFFER_INTEREST ? b->plan_interest.expires_on : TL_DATE_NONE;
+}
+
 void tl_apply_deal(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b)
 {
-    if (e->type == TL_ENTRY_SETTLEMENT_OFFER)
+    const char *fault = tl_offer_too_short(r, w, expiry_of(e->type, b));
+
+    if (fault != NULL)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
+    else if (tl_choice_entry(e->type))
+        tl_apply_choice(r, w, e, b);
+    else if (e->type == TL_ENTRY_SETTLEMENT_OFFER)
         settlement_offer(r, w, e, &b->settlement);
     else if (e->type == TL_ENTRY_SETTLEMENT_OFFER_PARTS)
         settlement_offer_parts(r, w, e, &b->settlement_parts);
@@ -373,9 +401,9 @@ static void part_judge(struct run *r, struct work *w, const struct why *why)
     TL_CHECK(tl_deal_runs(&w->c) && w->c.deal_done < w->c.deal_parts);
     tl_decide(r, w, kept ? TL_DECISION_INSTALMENT_KEPT : TL_DECISION_INSTALMENT_MISSED, why, &body);
     w->c.deal_done++;
-    if (!kept)
+    if (!kept && !tl_plan_defer(r, w, why))
         tl_deal_end(r, w, plan ? TL_DECISION_PLAN_BROKEN : TL_DECISION_SETTLEMENT_VOID, why);
-    else if (last)
+    else if (kept && last)
         tl_deal_end(r, w, TL_DECISION_PLAN_COMPLETED, why);
     if (!tl_deal_runs(&w->c))
         return;

@@ -35,6 +35,9 @@ void tl_schedule_due(struct run *r, struct work *w, const struct why *why);
 void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e, int64_t amount);
 void tl_apply_deal(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b);
 bool tl_deal_entry(uint16_t type);
+/* An offer takes the place of the deal before it; tl_deal_begin makes it an agreement. */
+void tl_offer_keep(struct run *r, struct work *w, enum tl_deal deal, int64_t amount);
+void tl_deal_begin(struct run *r, struct work *w);
 /* The day the next promise or part of a deal is judged; TL_DATE_NONE: none. */
 int32_t tl_deals_due(const struct tl_case *c);
 /* A late case goes to RESOLUTION while a deal runs. */
@@ -91,9 +94,17 @@ void tl_collector_leaves(const struct run *r, struct work *w);
 /* The author, a collector, communicated on that day; its first time starts the validation term. */
 void tl_collector_begins(const struct run *r, struct work *w, int32_t on);
 
+/* choices.c */
+bool tl_choice_entry(uint16_t type);
+void tl_apply_choice(struct run *r, struct work *w, const struct tl_entry *e,
+                     const union tl_body *b);
+/* The installment that was just judged and missed moves to the end; false: the plan is broken. */
+bool tl_plan_defer(struct run *r, struct work *w, const struct why *why);
+
 /* offers.c: why nobody may offer or accept such an arrangement, as static text; NULL: one may. */
 const char *tl_offer_held(const struct run *r, const struct work *w);
 const char *tl_offer_too_low(const struct run *r, const struct work *w, int64_t amount_minor);
+const char *tl_offer_too_short(const struct run *r, const struct work *w, int32_t expires_on);
 const char *tl_offer_too_high(struct run *r, const struct work *w, const struct tl_body_plan *b);
 
 /* tradelines.c */

@@ -32,6 +32,15 @@ const char *tl_offer_too_low(const struct run *r, const struct work *w, int64_t 
     return "the offer is below the policy's floor for settlements (PM-05)";
 }
 
+/* A deadline must not overshadow the right to dispute, 12 CFR 1006.38(b). */
+const char *tl_offer_too_short(const struct run *r, const struct work *w, int32_t expires_on)
+{
+    if (!tl_run_has(r, FIX_VERDICT) || r->rerun || expires_on == TL_DATE_NONE ||
+        expires_on >= w->c.validation_until_on)
+        return NULL;
+    return "an offer must not expire within the validation period";
+}
+
 /* Interest and fees that the agreement's schedule has yet to charge. */
 static int64_t scheduled(struct run *r, const struct work *w)
 {

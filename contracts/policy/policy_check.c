@@ -4,6 +4,7 @@
 
 #include "tl/codec.h"
 #include "tl/law.h"
+#include "tl/menu.h"
 
 #include <string.h>
 
@@ -395,6 +396,22 @@ static bool waiting_ok(const struct tl_policy *policy)
     return policy->demand_days >= 1 && policy->demand_days <= 365 && policy->call_days <= 365;
 }
 
+static bool menu_ok(const struct tl_menu *menu)
+{
+    if (menu->installment_count > TL_MENU_PLANS_MAX)
+        return false;
+    for (uint32_t i = 0; i < menu->installment_count; i++)
+        if (menu->installments[i] <= (i > 0 ? menu->installments[i - 1] : 1) ||
+            menu->installments[i] > TL_MENU_PARTS_MAX)
+            return false;
+    return menu->steps != 0 && menu->steps < 2u << TL_STEP_MONTH && menu->smallest_minor > 0 &&
+           menu->smallest_minor <= TL_AMOUNT_MAX && menu->misses >= 1 &&
+           menu->misses <= TL_MENU_TIMES_MAX && menu->moves <= TL_MENU_TIMES_MAX &&
+           menu->tries >= 1 && menu->settle_percent < 100 && menu->pause_days >= 1 &&
+           (menu->installment_count != 0 || menu->settle_percent == 0) &&
+           (menu->settle_percent != 0 || menu->settle_after_days == 0);
+}
+
 static bool head_ok(const struct tl_policy *policy, struct tl_policy_fault *fault)
 {
     if (!text_ok(policy->name, sizeof policy->name))
@@ -405,6 +422,10 @@ static bool head_ok(const struct tl_policy *policy, struct tl_policy_fault *faul
         return wrong(fault, "version", "the version must be 1 or higher");
     if (!waiting_ok(policy))
         return wrong(fault, "waiting", "demand_days must be 1 to 365, call_days 0 to 365");
+    if (policy->has_menu && !menu_ok(&policy->menu))
+        return wrong(fault, "menu",
+                     "installments must rise, \"every\" needs a period, settle_after_days needs "
+                     "settle_percent, and that needs installments");
     if (!allocation_ok(policy))
         return wrong(fault, "allocation", "every bucket must be listed exactly once");
     if (!holds_ok(policy))

@@ -80,12 +80,25 @@
     FIELD(T, U8, clause, TL_CLAUSES_MAX - 1u, NULL)                                                \
     FIELD(T, U8, term, 2u * TL_TERMS_MAX - 1u, NULL)                                               \
     FIELD(T, U16, share_bp, TL_SHARE_BP_MAX, NULL)
+#define MENU_FIELDS(FIELD, T)                                                                      \
+    FIELD(T, BIN, installments, TL_MENU_PLANS_MAX, NULL) /* one number a byte */                   \
+    FIELD(T, U8, steps, UINT8_MAX, NULL)                                                           \
+    FIELD(T, I64, smallest_minor, 0, NULL)                                                         \
+    FIELD(T, U8, first_within_days, UINT8_MAX, NULL)                                               \
+    FIELD(T, U8, grace_days, UINT8_MAX, NULL)                                                      \
+    FIELD(T, U8, misses, UINT8_MAX, NULL)                                                          \
+    FIELD(T, U8, moves, UINT8_MAX, NULL)                                                           \
+    FIELD(T, U8, move_days, UINT8_MAX, NULL)                                                       \
+    FIELD(T, U8, tries, UINT8_MAX, NULL)                                                           \
+    FIELD(T, U8, settle_percent, UINT8_MAX, NULL)                                                  \
+    FIELD(T, U16, settle_after_days, UINT16_MAX, NULL)                                             \
+    FIELD(T, U16, pause_days, UINT16_MAX, NULL)
 #define CLAUSE_TERMS (2u * TL_TERMS_MAX)
 #define RULE_TERMS   (TL_CLAUSES_MAX * CLAUSE_TERMS)
 /* The fields of rules 15 are written if and only if the policy uses one, so each policy has one
  * encoding, and older policies keep their bytes.  `waiting` tells a reader that they are absent. */
 #define NOT_EXTENDED     2
-#define EXTENSION_FIELDS 5u
+#define EXTENSION_FIELDS 6u
 #define POLICY_FIELDS(FIELD, T)                                                                    \
     FIELD(T, U16, format, 1, NULL)                                                                 \
     FIELD(T, STR, name, TL_POLICY_NAME_MAX, NULL)                                                  \
@@ -105,7 +118,8 @@
     FIELD(T, U16, demand_days, UINT16_MAX, NULL, 15, 0)                                            \
     FIELD(T, U16, call_days, UINT16_MAX, NULL, 15, 0)                                              \
     FIELD(T, U64, never_wait, UINT64_MAX, NULL, 15, 0) /* bit per rule */                          \
-    FIELD(T, LIST, shares, TL_RULES_MAX *RULE_TERMS, &tl_wire_share_record, 15)
+    FIELD(T, LIST, shares, TL_RULES_MAX *RULE_TERMS, &tl_wire_share_record, 15)                    \
+    FIELD(T, LIST, menu, 1, &tl_wire_menu_record, 15)
 
 TL_DECLARE_RECORD(tl_wire_clause, CLAUSE_FIELDS)
 TL_DECLARE_RECORD(tl_wire_rule, RULE_FIELDS)
@@ -119,6 +133,7 @@ TL_DECLARE_RECORD(tl_wire_number, NUMBER_FIELDS)
 TL_DECLARE_RECORD(tl_wire_law, LAW_FIELDS)
 TL_DECLARE_RECORD(tl_wire_holiday, HOLIDAY_FIELDS)
 TL_DECLARE_RECORD(tl_wire_share, SHARE_FIELDS)
+TL_DECLARE_RECORD(tl_wire_menu, MENU_FIELDS)
 TL_DECLARE_RECORD(tl_wire_policy, POLICY_FIELDS)
 TL_DEFINE_RECORD(tl_wire_clause, CLAUSE_FIELDS)
 TL_DEFINE_RECORD(tl_wire_rule, RULE_FIELDS)
@@ -132,6 +147,7 @@ TL_DEFINE_RECORD(tl_wire_number, NUMBER_FIELDS)
 TL_DEFINE_RECORD(tl_wire_law, LAW_FIELDS)
 TL_DEFINE_RECORD(tl_wire_holiday, HOLIDAY_FIELDS)
 TL_DEFINE_RECORD(tl_wire_share, SHARE_FIELDS)
+TL_DEFINE_RECORD(tl_wire_menu, MENU_FIELDS)
 TL_DEFINE_RECORD(tl_wire_policy, POLICY_FIELDS)
 
 /* ---- writing ----------------------------------------------------------- */
@@ -292,7 +308,26 @@ static uint32_t put_shares(const struct tl_policy *policy, struct tl_buf *out)
 
 bool tl_policy_is_extended(const struct tl_policy *policy)
 {
-    return policy->waiting || put_shares(policy, NULL) != 0;
+    return policy->waiting || policy->has_menu || put_shares(policy, NULL) != 0;
+}
+
+static void put_menu(const struct tl_menu *menu, struct tl_buf *out)
+{
+    const struct tl_wire_menu wire = {.installments =
+                                          tl_bytes(menu->installments, menu->installment_count),
+                                      .steps = menu->steps,
+                                      .smallest_minor = menu->smallest_minor,
+                                      .first_within_days = menu->first_within_days,
+                                      .grace_days = menu->grace_days,
+                                      .misses = menu->misses,
+                                      .moves = menu->moves,
+                                      .move_days = menu->move_days,
+                                      .tries = menu->tries,
+                                      .settle_percent = menu->settle_percent,
+                                      .settle_after_days = menu->settle_after_days,
+                                      .pause_days = menu->pause_days};
+
+    tl_record_write(&tl_wire_menu_record, &wire, out);
 }
 
 static void put_extension(const struct tl_policy *policy, struct tl_buf *out)
@@ -307,6 +342,9 @@ static void put_extension(const struct tl_policy *policy, struct tl_buf *out)
     tl_write_uint(out, never_wait);
     tl_write_array(out, put_shares(policy, NULL));
     (void)put_shares(policy, out);
+    tl_write_array(out, policy->has_menu ? 1u : 0u);
+    if (policy->has_menu)
+        put_menu(&policy->menu, out);
 }
 
 bool tl_policy_encode(const struct tl_policy *policy, struct tl_buf *out)
@@ -520,6 +558,29 @@ static bool take_shares(struct tl_policy *policy, struct tl_list list)
     return true;
 }
 
+static void take_menu(struct tl_policy *policy, struct tl_list list)
+{
+    struct tl_wire_menu wire;
+
+    policy->has_menu = tl_list_next(&list, &tl_wire_menu_record, &wire);
+    if (!policy->has_menu)
+        return;
+    policy->menu = (struct tl_menu){.installment_count = (uint8_t)wire.installments.len,
+                                    .steps = wire.steps,
+                                    .smallest_minor = wire.smallest_minor,
+                                    .first_within_days = wire.first_within_days,
+                                    .grace_days = wire.grace_days,
+                                    .misses = wire.misses,
+                                    .moves = wire.moves,
+                                    .move_days = wire.move_days,
+                                    .tries = wire.tries,
+                                    .settle_percent = wire.settle_percent,
+                                    .settle_after_days = wire.settle_after_days,
+                                    .pause_days = wire.pause_days};
+    if (wire.installments.len != 0)
+        memcpy(policy->menu.installments, wire.installments.ptr, wire.installments.len);
+}
+
 static bool take_extension(struct tl_policy *policy, const struct tl_wire_policy *wire)
 {
     uint64_t never_wait = wire->never_wait;
@@ -529,6 +590,7 @@ static bool take_extension(struct tl_policy *policy, const struct tl_wire_policy
     policy->waiting = wire->waiting != 0;
     policy->demand_days = wire->demand_days;
     policy->call_days = wire->call_days;
+    take_menu(policy, wire->menu);
     for (uint32_t i = 0; i < policy->rule_count; i++, never_wait >>= 1)
         policy->rule[i].never_waits = (never_wait & 1u) != 0;
     return never_wait == 0 && take_shares(policy, wire->shares) && tl_policy_is_extended(policy);

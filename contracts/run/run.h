@@ -91,6 +91,7 @@ struct work {
     uint8_t listing[TL_MOVEMENTS_MAX * 16u + TL_LIST_ROWS_MAX * 48u];
     uint8_t place[8]; /* the jurisdiction, after a move */
     uint8_t voided[TL_BUCKETS * 16u];
+    uint8_t shifts[TL_DEAL_SHIFTS_MAX * 8u];
     /* what the entry at hand changed in the debt from the day of each list on */
     struct tl_movement relisted[TL_LIST_ROWS_MAX + 1u];
     uint32_t relisted_count;

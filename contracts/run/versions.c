@@ -118,6 +118,11 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_LOCATION_CALL:
     case TL_ENTRY_PERSON_MATCH:
     case TL_ENTRY_POLICY_MOVE:
+    case TL_ENTRY_SETTLEMENT_CHOSEN:
+    case TL_ENTRY_PLAN_CHOSEN:
+    case TL_ENTRY_PLAN_CHANGE:
+    case TL_ENTRY_PLAN_MOVE:
+    case TL_ENTRY_PLAN_END:
         return 15;
     }
     return TL_RULES_OLDEST;

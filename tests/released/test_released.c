@@ -300,6 +300,12 @@ static bool is_newer(uint16_t type)
                  {TL_ENTRY_PROTECTION_ENDED, 15},
                  {TL_ENTRY_UNDO, 15},
                  {TL_DECISION_BALANCE_ADJUSTED, 15},
+                 {TL_ENTRY_SETTLEMENT_CHOSEN, 15},
+                 {TL_ENTRY_PLAN_CHOSEN, 15},
+                 {TL_ENTRY_PLAN_CHANGE, 15},
+                 {TL_ENTRY_PLAN_MOVE, 15},
+                 {TL_ENTRY_PLAN_END, 15},
+                 {TL_DECISION_PLAN_EXTENDED, 15},
                  {TL_ENTRY_POLICY_MOVE, 15}};
 
     for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {

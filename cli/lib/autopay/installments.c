@@ -7,6 +7,7 @@
 
 #include "tl/allocation.h"
 #include "tl/arrangement.h"
+#include "tl/menu.h"
 
 static int64_t number_of(const struct tl_json *object, const char *key)
 {
@@ -66,17 +67,13 @@ static void add(struct tl_installments *list, int32_t due_on, int64_t amount, in
     list->item[list->count++] = (struct tl_installment){due_on, amount, before + amount, unbilled};
 }
 
-static uint32_t periods_of(uint8_t step)
-{
-    return step == TL_STEP_WEEK ? 52 : step == TL_STEP_FORTNIGHT ? 26 : 12;
-}
-
 static int32_t nth_day(const struct tl_case *c, uint8_t step, uint32_t index)
 {
     int32_t day;
 
-    return tl_plan_due_on(&day, c->deal_due_on, periods_of(step), index) == TL_OK ? day
-                                                                                  : TL_DATE_MAX;
+    return tl_plan_due_on(&day, c->deal_due_on, tl_step_periods((enum tl_step)step), index) == TL_OK
+               ? day
+               : TL_DATE_MAX;
 }
 
 /* The contract bills a part's interest on the day before it is due, and on no more than is left. */
@@ -91,12 +88,13 @@ static void level_plan(struct tl_installments *list, struct tl_casebook *book,
     const bool known =
         tl_name_find(&tl_step_names, text_of(offer, "step"), &step) &&
         tl_plan_init(&plan, number_of(offer, "principal_minor"),
-                     (uint32_t)number_of(offer, "rate_bp"), periods_of(step),
+                     (uint32_t)number_of(offer, "rate_bp"), tl_step_periods((enum tl_step)step),
                      c->deal_parts) == TL_OK &&
         tl_plan_period(&most, tl_case_balance(c), plan.rate_bp, plan.periods) == TL_OK;
 
     while (known && tl_plan_next(&plan, &row)) {
-        const int32_t due_on = nth_day(c, step, row.number - 1u);
+        const int32_t due_on =
+            tl_plan_moved_on(c, row.number - 1u, nth_day(c, step, row.number - 1u));
         const bool billed = c->deal_debit_on == TL_DATE_NONE || due_on <= c->deal_debit_on;
 
         if (row.interest_minor > most)
@@ -117,15 +115,26 @@ static void listed_settlement(struct tl_installments *list, struct tl_casebook *
     tl_json_free(offer);
 }
 
+/* A missed installment that moved to the end asks for nothing on its own day. */
+static void periodic_plan(struct tl_installments *list, const struct tl_case *c)
+{
+    for (uint32_t i = 0; i < c->deal_parts; i++) {
+        const struct tl_plan_part part = tl_plan_part_at(c, i);
+
+        add(list, part.due_on, part.deferred ? 0 : part.amount_minor, 0);
+    }
+}
+
 /* Returns what was paid of the installments. */
 static int64_t of_deal(struct tl_installments *list, struct tl_casebook *book,
                        const struct tl_case *c)
 {
     if (c->deal_step == TL_STEP_LISTED)
         (c->deal == TL_DEAL_PLAN ? level_plan : listed_settlement)(list, book, c);
+    else if (c->deal == TL_DEAL_PLAN)
+        periodic_plan(list, c);
     else
-        for (uint32_t i = 0; i < c->deal_parts; i++)
-            add(list, nth_day(c, c->deal_step, i), c->deal_minor, 0);
+        add(list, c->deal_due_on, c->deal_minor, 0);
     return c->paid_minor - c->deal_base_minor;
 }
 

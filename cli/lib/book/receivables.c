@@ -14,7 +14,8 @@ enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE
 #define MOVER                                                                                      \
     "(SELECT min(l.leaf) FROM leaf l WHERE l.case_id = c.case_id AND l.date > a.date AND l.void =" \
     " 0 AND l.type IN ('DUE_DATE', 'LISTED', 'REAGE', 'CHARGE', 'SCHEDULE', 'INSTALMENT_DUE',"     \
-    " 'PAYMENT', 'PAYMENT_SHARE', 'PAYMENT_REVERSAL', 'PLAN_ACCEPT', 'JUDGMENT'))"
+    " 'PAYMENT', 'PAYMENT_SHARE', 'PAYMENT_REVERSAL', 'PLAN_ACCEPT', 'PLAN_CHOSEN',"               \
+    " 'JUDGMENT'))"
 #define FIRST_DUE "(SELECT min(h.due_day) FROM charge h WHERE h.case_id = c.case_id)"
 #define ON_A_DAY                                                                                   \
     "(SELECT CAST(sum(p.amount_minor) AS BIGINT) FROM posting p WHERE p.case_id = c.case_id AND"   \

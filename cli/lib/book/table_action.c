@@ -58,6 +58,8 @@ static const struct {
     {"SETTLEMENT_WITHDRAW", NULL, {{"review"}}},
     {"PLAN_OFFER", NULL, {{"review"}}},
     {"PLAN_OFFER_INTEREST", NULL, {{"review"}}},
+    {"SETTLEMENT_CHOSEN", NULL, {{"review", "settlement_offer"}}},
+    {"PLAN_CHOSEN", NULL, {{"review"}}},
     {"HARDSHIP", NULL, {{"review"}}},
 };
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum what { MADE, ACCEPTED, KEPT, BROKEN };
+enum what { MADE, ACCEPTED, KEPT, BROKEN, ENDED };
 
 static const struct event {
     const char *type;
@@ -27,6 +27,15 @@ static const struct event {
     {"PLAN_ACCEPT", "plan", ACCEPTED, NULL, NULL},
     {"PLAN_COMPLETED", "plan", KEPT, NULL, NULL},
     {"PLAN_BROKEN", "plan", BROKEN, NULL, NULL},
+    {"PLAN_END", "plan", ENDED, NULL, NULL},
+    /* A choice from the menu is several events, in this order. */
+    {"SETTLEMENT_CHOSEN", "settlement", MADE, "amount_minor", NULL},
+    {"SETTLEMENT_CHOSEN", "settlement", ACCEPTED, NULL, NULL},
+    {"PLAN_CHOSEN", "plan", MADE, "total_minor", NULL},
+    {"PLAN_CHOSEN", "plan", ACCEPTED, NULL, NULL},
+    {"PLAN_CHANGE", "plan", ENDED, NULL, NULL},
+    {"PLAN_CHANGE", "plan", MADE, "total_minor", NULL},
+    {"PLAN_CHANGE", "plan", ACCEPTED, NULL, NULL},
 };
 
 static void make(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -57,7 +66,9 @@ static void end(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                 const struct event *event)
 {
     const struct tl_cell cells[] = {leaf->date,
-                                    tl_cell_text(event->what == KEPT ? "kept" : "broken"),
+                                    event->what == ENDED
+                                        ? (struct tl_cell){.kind = TL_CELL_NONE}
+                                        : tl_cell_text(event->what == KEPT ? "kept" : "broken"),
                                     leaf->case_id, tl_cell_text(event->kind)};
 
     TL_BOOK_RUN(book,

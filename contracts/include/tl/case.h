@@ -120,6 +120,13 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, I64, unexplained_minor, 0, NULL) /* as it is posted */                                \
     FIELD(T, I32, due_before_on, 0, NULL)     /* the due date it replaced; or none */
 
+/* An installment of the plan, counted from 1, was moved to that day; without a day it was missed,
+ * and moved to the end. */
+#define TL_DEAL_SHIFTS_MAX 32u
+#define TL_DEAL_SHIFT_FIELDS(FIELD, T)                                                             \
+    FIELD(T, U16, number, TL_DEAL_PARTS_MAX, NULL)                                                 \
+    FIELD(T, I32, due_on, 0, NULL)
+
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
     FIELD(T, ID, debt_id, 0, NULL)                                                                 \
@@ -365,7 +372,12 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, I32, joined_on, 0, NULL, 15, TL_DATE_NONE)                                            \
     FIELD(T, BOOL, no_calls, 0, NULL, 15) /* all who owe it have refused calls */                  \
     /* charged besides the installments, and not covered by money beyond them */                   \
-    FIELD(T, I64, unscheduled_minor, 0, NULL, 15, 0)
+    FIELD(T, I64, unscheduled_minor, 0, NULL, 15, 0)                                               \
+    /* Read a plan with tl/menu.h.  Of a chosen one: its sum, and the misses that it survives. */  \
+    FIELD(T, I64, deal_total_minor, 0, NULL, 15, 0)                                                \
+    FIELD(T, U8, deal_spare, UINT8_MAX, NULL, 15, 0)                                               \
+    FIELD(T, U8, deal_moves, UINT8_MAX, NULL, 15, 0) /* moves and changes so far */                \
+    FIELD(T, LIST, deal_shifts, TL_DEAL_SHIFTS_MAX, &tl_deal_shift_record, 15)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -385,6 +397,7 @@ TL_DECLARE_RECORD(tl_segment, TL_SEGMENT_FIELDS)
 TL_DECLARE_RECORD(tl_credit, TL_CREDIT_FIELDS)
 TL_DECLARE_RECORD(tl_movement, TL_MOVEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_list_row, TL_LIST_ROW_FIELDS)
+TL_DECLARE_RECORD(tl_deal_shift, TL_DEAL_SHIFT_FIELDS)
 TL_DECLARE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DECLARE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
 TL_DECLARE_RECORD(tl_case, TL_CASE_FIELDS)

@@ -196,6 +196,25 @@ struct tl_commission_terms {
     uint32_t rate_bp[TL_COMMISSION_STEPS_MAX];
 };
 
+/* What a debtor may choose without a person's consent (tl/menu.h, docs/POLICY.md). */
+#define TL_MENU_PLANS_MAX 6u
+#define TL_MENU_TIMES_MAX 12u
+struct tl_menu {
+    uint8_t installments[TL_MENU_PLANS_MAX]; /* of the plans that it lists, ascending */
+    uint8_t installment_count;               /* 0: there is nothing to choose */
+    uint8_t steps;                           /* bits by tl_step */
+    int64_t smallest_minor;                  /* installment, but for the last */
+    uint8_t first_within_days;
+    uint8_t grace_days;
+    uint8_t misses; /* so many end a plan; those before move to its end */
+    uint8_t moves;  /* of an installment, and changes of the plan, together */
+    uint8_t move_days;
+    uint8_t tries;          /* so many broken arrangements close the menu */
+    uint8_t settle_percent; /* 0: no settlement */
+    uint16_t settle_after_days;
+    uint16_t pause_days;
+};
+
 struct tl_law_here;
 struct tl_policy {
     char name[TL_POLICY_NAME_MAX + 1];
@@ -221,6 +240,8 @@ struct tl_policy {
     bool waiting;         /* steps wait for letters and calls; without it the next two are 0 */
     uint16_t demand_days; /* from a demand letter to its deadline, 1..365 */
     uint16_t call_days;   /* how long steps wait for a call; 0: until it is made */
+    bool has_menu;        /* without it `menu` is all zero */
+    struct tl_menu menu;
     /* Not of the policy: what members adopted for the place of the case at hand
      * (law_table.h).  Set by a run of rules 14 or later; NULL: rows are read as before. */
     const struct tl_law_here *here;

@@ -12,6 +12,20 @@ title: US commercial debts
 # leaves 14 days to pay, from the day it is sent.
 waiting: {demand_days: 14, call_days: 14}
 
+# What a customer may choose without a person's consent.  The figures are the consortium's choice.
+menu:
+  installments: [2, 3, 6]
+  every: [week, fortnight, month]
+  smallest: 25_000
+  first_within_days: 14
+  grace_days: 5
+  misses: 2
+  moves: 1
+  move_days: 7
+  tries: 1
+  settle_percent: 90
+  settle_after_days: 180
+
 allocation: [cost, fee, tax, interest, principal]
 
 # What a dispute under each regime sets.

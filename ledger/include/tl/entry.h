@@ -291,6 +291,17 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, I32, first_on, 0, NULL)                                                               \
     FIELD(T, I32, expires_on, 0, NULL)                                                             \
     FIELD(T, STR, clause, 64, NULL)
+/* A plan from the policy's menu (tl/menu.h): total_minor in installments of part_minor, of which
+ * the last is what is left. */
+#define TL_BODY_PLAN_CHOICE_FIELDS(FIELD, T)                                                       \
+    FIELD(T, I64, total_minor, 0, NULL)                                                            \
+    FIELD(T, I64, part_minor, 0, NULL)                                                             \
+    FIELD(T, ENUM, step, TL_STEP_MONTH, &tl_step_names)                                            \
+    FIELD(T, I32, first_on, 0, NULL)
+/* An installment of the running plan, counted from 1, is due on a later day. */
+#define TL_BODY_PLAN_MOVE_FIELDS(FIELD, T)                                                         \
+    FIELD(T, U16, number, TL_DEAL_PARTS_MAX, NULL)                                                 \
+    FIELD(T, I32, due_on, 0, NULL)
 #define TL_BODY_PROMISE_FIELDS(FIELD, T)                                                           \
     FIELD(T, I64, amount_minor, 0, NULL)                                                           \
     FIELD(T, I32, pay_by_on, 0, NULL)
@@ -429,6 +440,8 @@ TL_DECLARE_RECORD(tl_deal_day, TL_DEAL_DAY_FIELDS)
 TL_DECLARE_RECORD(tl_body_settlement_parts, TL_BODY_SETTLEMENT_PARTS_FIELDS)
 TL_DECLARE_RECORD(tl_body_plan, TL_BODY_PLAN_FIELDS)
 TL_DECLARE_RECORD(tl_body_plan_interest, TL_BODY_PLAN_INTEREST_FIELDS)
+TL_DECLARE_RECORD(tl_body_plan_choice, TL_BODY_PLAN_CHOICE_FIELDS)
+TL_DECLARE_RECORD(tl_body_plan_move, TL_BODY_PLAN_MOVE_FIELDS)
 TL_DECLARE_RECORD(tl_body_promise, TL_BODY_PROMISE_FIELDS)
 TL_DECLARE_RECORD(tl_body_contact, TL_BODY_CONTACT_FIELDS)
 TL_DECLARE_RECORD(tl_body_sale, TL_BODY_SALE_FIELDS)
@@ -696,9 +709,14 @@ enum tl_type {
     TL_ENTRY_SETTLEMENT_WITHDRAW = 7012,
     TL_ENTRY_SETTLEMENT_OFFER_PARTS = 7013,
     TL_ENTRY_SETTLEMENT_ACCEPT = 7020,
+    TL_ENTRY_SETTLEMENT_CHOSEN = 7021,
     TL_ENTRY_PLAN_OFFER = 7040,
     TL_ENTRY_PLAN_ACCEPT = 7041,
     TL_ENTRY_PLAN_OFFER_INTEREST = 7042,
+    TL_ENTRY_PLAN_CHOSEN = 7044,
+    TL_ENTRY_PLAN_CHANGE = 7045,
+    TL_ENTRY_PLAN_MOVE = 7046,
+    TL_ENTRY_PLAN_END = 7047,
     TL_ENTRY_PROMISE_TO_PAY = 7060,
     TL_ENTRY_HARDSHIP = 7070,
     TL_ENTRY_FORBEARANCE_ENDED = 7071,
@@ -792,6 +810,7 @@ enum tl_type {
     TL_DECISION_PLAN_BROKEN = 7052,
     TL_DECISION_PLAN_COMPLETED = 7053,
     TL_DECISION_INSTALMENT_DUE = 7054,
+    TL_DECISION_PLAN_EXTENDED = 7055, /* by a missed installment; the body is the new last one */
     TL_DECISION_PROMISE_KEPT = 7061,
     TL_DECISION_PROMISE_BROKEN = 7062,
     TL_DECISION_PLACEMENT_OFFERED = 8014,
@@ -892,6 +911,8 @@ union tl_body {
     struct tl_body_settlement_parts settlement_parts;
     struct tl_body_plan plan;
     struct tl_body_plan_interest plan_interest;
+    struct tl_body_plan_choice plan_choice;
+    struct tl_body_plan_move plan_move;
     struct tl_body_promise promise;
     struct tl_body_contact contact;
     struct tl_body_sale sale;

@@ -1,7 +1,7 @@
 # Policies as people write them: YAML in, the contract's plain value out.
 tl_room(tl_policy_yaml
     SOURCES law_yaml.c policy_yaml.c read_clause.c read_commission.c read_law.c read_rule.c read_words.c
-            read_schedule.c schedule_rules.c
+            read_menu.c read_schedule.c schedule_rules.c
     HEADERS include/tl/law_yaml.h include/tl/policy_yaml.h
     LINK tl_contracts tl_host)
 # A schedule is a shipped policy with other days and amounts, so the reader carries both.

@@ -47,6 +47,9 @@ TL_MUST_USE enum tl_status tl_compile_agency(const struct compile *c,
                                              struct tl_policy_agency *agency);
 TL_MUST_USE enum tl_status tl_compile_rule(const struct compile *c, const struct tl_yaml_node *node,
                                            struct tl_rule *rule);
+/* menu: {installments: [...], ...}.  NULL: none. */
+TL_MUST_USE enum tl_status tl_compile_menu(const struct compile *c,
+                                           const struct tl_yaml_node *node);
 /* A map's date; without the key *out stays as it is. */
 TL_MUST_USE enum tl_status tl_compile_date(const struct compile *c, const struct tl_yaml_node *map,
                                            const char *key, int32_t *out);

@@ -298,10 +298,10 @@ static enum tl_status check_whole(const struct compile *c)
 
 static enum tl_status compile(const struct compile *c)
 {
-    static const char *const keys[] = {"policy",        "title",    "version",     "allocation",
-                                       "allocation_by", "holds",    "disputes",    "agencies",
-                                       "tariffs",       "rules",    "commissions", "scra_cap_bp",
-                                       "law",           "holidays", "waiting",     NULL};
+    static const char *const keys[] = {
+        "policy",   "title",   "version", "allocation",  "allocation_by", "holds", "disputes",
+        "agencies", "tariffs", "rules",   "commissions", "scra_cap_bp",   "law",   "holidays",
+        "waiting",  "menu",    NULL};
     const struct tl_yaml_node *root = c->doc->root;
     enum tl_status status = tl_yaml_only(c->doc, root, keys, c->why);
 
@@ -309,6 +309,8 @@ static enum tl_status compile(const struct compile *c)
         status = read_head(c, root);
     if (status == TL_OK)
         status = read_waiting(c, tl_yaml_get(root, "waiting"));
+    if (status == TL_OK)
+        status = tl_compile_menu(c, tl_yaml_get(root, "menu"));
     if (status == TL_OK)
         status = read_allocation(c, tl_yaml_get(root, "allocation"));
     if (status == TL_OK)

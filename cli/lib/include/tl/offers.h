@@ -1,0 +1,101 @@
+/* tl/offers.h -- the plans and the settlement that a debt's policy lets the debtor choose, the
+ * running arrangement, and what is due next.
+ *
+ * Offers are drawn up by the contract's own functions (tl/menu.h), so the ledger accepts each one
+ * on that day, as long as the debt does not change.  Reading changes nothing.  Amounts are minor
+ * units of `currency`, dates are days since 1970-01-01.  The structs hold no pointers.
+ *
+ * tl/workspace.h has the rules for errors, ownership and threads. */
+#ifndef TL_OFFERS_H
+#define TL_OFFERS_H
+
+#include "tl/actions.h"
+#include "tl/menu.h"
+
+/* ---- the menu ---- */
+
+struct tl_offer {
+    bool settles;       /* one payment of total_minor by first_on; the rest is forgiven */
+    enum tl_step step;  /* of a plan */
+    uint32_t parts;     /* 1 for a settlement */
+    int64_t part_minor; /* each installment but the last */
+    int64_t last_minor;
+    int64_t total_minor;
+    int64_t forgiven_minor;
+    int32_t first_on; /* in a menu, the latest day for it */
+};
+
+struct tl_offers {
+    enum tl_menu_closed closed; /* unless it is TL_MENU_OPEN, there are no offers */
+    bool change;                /* a plan runs, and these would replace it */
+    uint16_t currency;
+    int32_t today; /* the earliest first payment */
+    int32_t first_until_on;
+    int64_t owed_minor;
+    /* The smallest installment of a debtor's own plan, by enum tl_step; 0: there is none. */
+    int64_t least_minor[TL_STEP_MONTH + 1];
+    struct tl_menu terms; /* grace days, and the misses and moves that a new plan has */
+    uint32_t count;       /* may be 0 in an open menu */
+    struct tl_offer offer[TL_MENU_PLANS_MAX + 1u]; /* smallest installment first, settlement last */
+};
+
+/* tl_offers_of gives a debt's menu today.  TL_ERR_NOT_FOUND: the member does not own or hold it. */
+TL_MUST_USE enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id,
+                                        struct tl_offers *offers, struct tl_why *why);
+/* tl_offers_own is the allowed plan that is closest to paying `wish_minor` each period.  It differs
+ * by a few minor units where the last installment would be too small to pay by card.  False: the
+ * menu has no plan with that period. */
+TL_MUST_USE bool tl_offers_own(const struct tl_offers *offers, int64_t wish_minor,
+                               enum tl_step step, struct tl_offer *offer);
+/* tl_offers_closest is the listed plan that costs nearest to that in a year; NULL: none is listed.
+ * It points into `offers`. */
+const struct tl_offer *tl_offers_closest(const struct tl_offers *offers, int64_t wish_minor,
+                                         enum tl_step step);
+/* The date and amount of one of an offer's payments, counted from 0. */
+struct tl_plan_part tl_offer_part(const struct tl_offer *offer, uint32_t index);
+
+/* ---- the running arrangement, and what is due next ---- */
+
+enum tl_payment_state {
+    TL_PAYMENT_PAID,
+    TL_PAYMENT_COMING,
+    TL_PAYMENT_LATE,    /* its day is over */
+    TL_PAYMENT_DEFERRED /* it was missed, and moved to the end */
+};
+struct tl_arranged_payment {
+    int32_t due_on;
+    int64_t amount_minor;
+    int64_t open_minor; /* what is still to pay of it */
+    enum tl_payment_state state;
+};
+
+struct tl_arranged {
+    enum { TL_ARRANGED_NONE, TL_ARRANGED_PLAN, TL_ARRANGED_SETTLEMENT } kind;
+    enum tl_menu_closed barrier; /* not TL_MENU_OPEN: nobody may ask for a payment */
+    uint16_t currency;
+    int32_t today;
+    int64_t owed_minor;
+    /* The first payment that is not made in full, from 0; `count` if there is none. */
+    uint32_t next;
+    int32_t next_on;    /* TL_DATE_NONE without one */
+    int64_t next_minor; /* what is open of it and of all others due by today; never above owed */
+    int64_t paid_minor; /* since the agreement */
+    uint32_t grace_days;
+    uint32_t spare_misses; /* that the plan would survive */
+    uint32_t moves_left;   /* moves and changes together */
+    int32_t move_from_on;  /* where the next payment may move; both TL_DATE_NONE: nowhere */
+    int32_t move_until_on;
+    int64_t autopay_minor; /* the most that a bank debit may take; 0: none; INT64_MAX: any */
+    int32_t promise_on;    /* an open promise to pay, or TL_DATE_NONE */
+    int64_t promise_minor;
+    int32_t promise_until_on; /* the latest day that a debtor may promise; TL_DATE_NONE: none */
+    uint32_t count;
+    struct tl_arranged_payment payment[TL_DEAL_PARTS_MAX];
+};
+
+/* tl_arranged_of gives a debt's plan or settlement with every date and amount; without one `count`
+ * is 0.  TL_ERR_NOT_FOUND as above. */
+TL_MUST_USE enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,
+                                          struct tl_arranged *arranged, struct tl_why *why);
+
+#endif

@@ -1,0 +1,127 @@
+/* The running plan or settlement with every date and amount, and what is due next. */
+#include "offers.h"
+
+#include "autopay/installments.h"
+#include "base/mem.h"
+
+#define PROMISE_DAYS 30 /* where the policy has no menu */
+
+static int64_t within(int64_t amount, int64_t most)
+{
+    return amount < 0 ? 0 : amount < most ? amount : most;
+}
+
+/* A credit may have left less owed than the installments come to. */
+static void take_payments(struct tl_arranged *out, const struct tl_installments *list,
+                          const struct tl_case *c)
+{
+    int64_t left = out->owed_minor;
+
+    for (; out->count < list->count && out->count < TL_DEAL_PARTS_MAX; out->count++) {
+        const struct tl_installment *part = &list->item[out->count];
+        struct tl_arranged_payment *payment = &out->payment[out->count];
+
+        left += part->unbilled_minor;
+        *payment = (struct tl_arranged_payment){
+            .due_on = part->due_on,
+            .amount_minor = part->amount_minor,
+            .open_minor = within(within(part->missing_minor, part->amount_minor), left)};
+        left -= payment->open_minor;
+        if (tl_plan_deferred(c, out->count)) {
+            payment->amount_minor = tl_plan_part_at(c, out->count).amount_minor;
+            payment->state = TL_PAYMENT_DEFERRED;
+        } else if (payment->open_minor > 0) {
+            payment->state = part->due_on < out->today ? TL_PAYMENT_LATE : TL_PAYMENT_COMING;
+        }
+    }
+}
+
+static void find_next(struct tl_arranged *out)
+{
+    while (out->next < out->count && out->payment[out->next].open_minor == 0)
+        out->next++;
+    if (out->next == out->count)
+        return;
+    out->next_on = out->payment[out->next].due_on;
+    for (uint32_t i = out->next;
+         i < out->count && (i == out->next || out->payment[i].due_on <= out->today); i++)
+        out->next_minor += out->payment[i].open_minor;
+    out->next_minor = within(out->next_minor, out->owed_minor);
+}
+
+static void find_move(struct tl_arranged *out, const struct tl_menu *menu, const struct tl_case *c)
+{
+    const int32_t from_on = (out->next_on > out->today ? out->next_on : out->today) + 1;
+    int32_t after_on = TL_DATE_MAX;
+    int32_t until_on;
+
+    if (c->deal != TL_DEAL_PLAN || out->next == out->count || out->next < c->deal_done)
+        return;
+    if (c->deal_step != TL_STEP_LISTED)
+        after_on = tl_plan_part_at(c, out->next + 1u).due_on;
+    else if (out->next + 1u < out->count)
+        after_on = out->payment[out->next + 1u].due_on;
+    until_on = tl_menu_move_until(menu, c, out->next, out->next_on, after_on);
+    if (until_on >= from_on) {
+        out->move_from_on = from_on;
+        out->move_until_on = until_on;
+    }
+}
+
+static void take_deal(struct tl_offering *o, struct tl_arranged *out)
+{
+    const struct tl_menu *menu = &o->law.policy->menu;
+    const struct tl_case *c = o->c;
+    const struct tl_installments list = tl_installments_of(o->a.book, c);
+    const bool plan = c->deal == TL_DEAL_PLAN;
+
+    out->kind = plan ? TL_ARRANGED_PLAN : TL_ARRANGED_SETTLEMENT;
+    out->paid_minor = c->paid_minor - c->deal_base_minor;
+    out->grace_days = plan || c->deal_step == TL_STEP_LISTED ? c->deal_grace_days : 0;
+    out->spare_misses = c->deal_spare;
+    out->moves_left =
+        plan && menu->moves > c->deal_moves ? (uint32_t)(menu->moves - c->deal_moves) : 0u;
+    take_payments(out, &list, c);
+    tl_mem_free(list.item);
+    find_next(out);
+    find_move(out, menu, c);
+    o->a.status = tl_casebook_status(o->a.book, o->a.why);
+}
+
+void tl_arranged_read(struct tl_offering *o, struct tl_arranged *arranged)
+{
+    const struct tl_policy *policy = o->law.policy;
+    const struct tl_facet *f = &o->law.facets->f;
+    const struct tl_case *c = o->c;
+
+    *arranged = (struct tl_arranged){
+        .barrier = tl_menu_barrier(policy, c, o->law.facets, o->today),
+        .currency = c->currency,
+        .today = o->today,
+        .owed_minor = tl_case_balance(c) + tl_case_pending(c, o->today),
+        .next_on = TL_DATE_NONE,
+        .move_from_on = TL_DATE_NONE,
+        .move_until_on = TL_DATE_NONE,
+        .promise_on = c->promise_on,
+        .promise_minor = c->promise_on != TL_DATE_NONE ? c->promise_minor : 0,
+        .promise_until_on =
+            o->today + (policy->has_menu ? policy->menu.first_within_days : PROMISE_DAYS)};
+    /* An open promise holds back a waiting policy's steps, so promises must not go on forever. */
+    if (c->promise_on != TL_DATE_NONE ||
+        c->promises_broken >= (policy->has_menu ? policy->menu.tries : 2u))
+        arranged->promise_until_on = TL_DATE_NONE;
+    if (f->autopay)
+        arranged->autopay_minor = f->autopay_varies ? INT64_MAX : f->autopay_minor;
+    if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
+        take_deal(o, arranged);
+}
+
+enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,
+                              struct tl_arranged *arranged, struct tl_why *why)
+{
+    struct tl_offering o;
+
+    if (tl_offering_by_id(&o, ws, case_id, why))
+        tl_arranged_read(&o, arranged);
+    return tl_offering_free(&o);
+}

@@ -1,0 +1,40 @@
+/* offers.h -- what the parts of tl/offers.h share. */
+#ifndef TL_OFFERS_INSIDE_H
+#define TL_OFFERS_INSIDE_H
+
+#include "actions/act.h"
+#include "show/outlook.h"
+
+#include "tl/offers.h"
+
+/* ---- draw.c: no I/O ---- */
+
+void tl_offers_draw(struct tl_offers *offers, const struct tl_outlook_case *law,
+                    const struct tl_case *c, int32_t today);
+/* tl_offer_entry gives the type and the body of the entry that takes an offer. */
+uint16_t tl_offer_entry(const struct tl_offer *offer, bool change, union tl_body *body);
+
+/* ---- debt.c ---- */
+
+/* One debt with its policy.  Failures stay in a.status, as in actions/act.h. */
+struct tl_offering {
+    struct tl_acting a;
+    struct tl_outlook *outlook;
+    struct tl_outlook_case law;
+    const struct tl_case *c;
+    int32_t today; /* as the contract will count it */
+    struct tl_target target;
+    char hex[TL_ACT_HEX];
+};
+/* False: it failed.  tl_offering_free is due either way, and returns the status. */
+bool tl_offering_begin(struct tl_offering *o, struct tl_workspace *ws,
+                       const struct tl_target *target, struct tl_why *why);
+bool tl_offering_by_id(struct tl_offering *o, struct tl_workspace *ws, const struct tl_id *case_id,
+                       struct tl_why *why);
+enum tl_status tl_offering_free(struct tl_offering *o);
+
+/* ---- arranged.c ---- */
+
+void tl_arranged_read(struct tl_offering *o, struct tl_arranged *arranged);
+
+#endif

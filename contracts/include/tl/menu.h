@@ -1,0 +1,91 @@
+/* tl/menu.h -- the plans and the settlement that a debtor may choose without a person's consent.
+ *
+ * The contract judges a choice with these functions, and clients draw up offers with them.  So an
+ * offer that was drawn up from a case is accepted for that case on that day.
+ *
+ * Give each function a policy whose `here` has the tables of the case's place.  Amounts are minor
+ * units.  Pure: any thread, nothing is allocated or kept. */
+#ifndef TL_MENU_H
+#define TL_MENU_H
+
+#include "tl/policy.h"
+
+#define TL_MENU_PAUSE_DAYS 30u /* where the policy does not say */
+/* Of a chosen plan; the rest of TL_DEAL_PARTS_MAX is room for missed installments. */
+#define TL_MENU_PARTS_MAX 108u
+
+/* Why there is nothing to choose. */
+enum tl_menu_closed {
+    TL_MENU_OPEN,
+    TL_MENU_NOTHING_OWED,
+    TL_MENU_HELD, /* bankruptcy, death, identity theft, an attorney, a cease, a regulator */
+    TL_MENU_DISPUTED,
+    TL_MENU_BARRED, /* or it may be: a payment could restart the time to sue */
+    TL_MENU_LEGAL,
+    TL_MENU_RUNNING,
+    TL_MENU_NO_PLAN, /* to change */
+    TL_MENU_ABSENT,
+    TL_MENU_SCHEDULE,
+    TL_MENU_BROKEN,
+    TL_MENU_NO_MOVES
+};
+extern const struct tl_names tl_menu_closed_names;
+/* The cause as a sentence for staff; static. */
+const char *tl_menu_closed_text(enum tl_menu_closed closed);
+
+/* What the menu leaves open for one case on one day. */
+struct tl_menu_limits {
+    const struct tl_menu *menu; /* the policy's */
+    enum tl_menu_closed closed; /* unless it is open, only `on` and `owed_minor` are set */
+    int32_t on;
+    int64_t owed_minor;
+    int32_t first_until_on; /* the latest first payment; always after the validation period */
+    bool plans;             /* false: interest runs, so fixed installments would not add up */
+    int64_t settle_minor;   /* 0: no settlement.  An open offer counts if it is no worse */
+    int32_t settle_until_on;
+};
+/* `change`: for a plan in place of the running one. */
+struct tl_menu_limits tl_menu_limits_of(const struct tl_policy *policy, const struct tl_case *c,
+                                        const struct tl_facets *facets, int32_t on, bool change);
+/* tl_menu_barrier is the part of that which the debtor's rights demand, whatever the policy. */
+enum tl_menu_closed tl_menu_barrier(const struct tl_policy *policy, const struct tl_case *c,
+                                    const struct tl_facets *facets, int32_t on);
+
+/* tl_menu_step is the period of the plans that the menu lists: the longest that it allows. */
+enum tl_step tl_menu_step(const struct tl_menu *menu);
+/* tl_menu_least is the smallest installment at that period; 0: there is no such plan. */
+int64_t tl_menu_least(const struct tl_menu_limits *limits, enum tl_step step);
+/* Why a choice is outside the menu, as static text; NULL: it is inside. */
+const char *tl_menu_plan_fault(const struct tl_menu_limits *limits,
+                               const struct tl_body_plan_choice *plan);
+const char *tl_menu_settlement_fault(const struct tl_menu_limits *limits,
+                                     const struct tl_body_promise *settlement);
+
+/* tl_menu_move_until is the last day to which an installment of the running plan may move;
+ * TL_DATE_NONE: it may not.  `index` counts from 0.  `next_on`: when the one after it is due, or
+ * would be; TL_DATE_MAX for the last of a plan that lists its installments. */
+int32_t tl_menu_move_until(const struct tl_menu *menu, const struct tl_case *c, uint32_t index,
+                           int32_t due_on, int32_t next_on);
+/* The longest pause that a debtor in hardship may take without proof. */
+uint32_t tl_menu_pause_days(const struct tl_policy *policy);
+
+/* ---- the installments of a plan ---- */
+
+struct tl_plan_part {
+    int32_t due_on;
+    int64_t amount_minor;
+    int64_t sum_minor; /* to be paid by then, since the agreement */
+    bool deferred;     /* it was missed and moved to the end, so the sum leaves it out */
+};
+/* tl_plan_part_at is for a plan with a period, not TL_STEP_LISTED.  `index` counts from 0, and is
+ * at most deal_parts. */
+struct tl_plan_part tl_plan_part_at(const struct tl_case *c, uint32_t index);
+/* For any plan: the day to which an installment was moved, or else `due_on`. */
+int32_t tl_plan_moved_on(const struct tl_case *c, uint32_t index, int32_t due_on);
+bool tl_plan_deferred(const struct tl_case *c, uint32_t index);
+/* How many periods a year has. */
+uint32_t tl_step_periods(enum tl_step step);
+/* How many installments make up the total; both are above zero. */
+int64_t tl_plan_choice_parts(const struct tl_body_plan_choice *plan);
+
+#endif

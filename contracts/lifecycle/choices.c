@@ -1,0 +1,185 @@
+/* What a debtor chooses from the policy's menu, and changes to a running plan (ADR 68).
+ *
+ * A choice is offer and acceptance in one entry, so it can never accept another offer. */
+#include "balance/balance.h"
+#include "lifecycle.h"
+
+#include "tl/check.h"
+#include "tl/menu.h"
+
+bool tl_choice_entry(uint16_t type)
+{
+    return type == TL_ENTRY_SETTLEMENT_CHOSEN ||
+           (type >= TL_ENTRY_PLAN_CHOSEN && type <= TL_ENTRY_PLAN_END);
+}
+
+static int32_t day_of(const struct run *r, const struct tl_entry *e)
+{
+    return later(e->value_date, r->clock.closed_on + 1);
+}
+
+static bool denied(struct run *r, struct work *w, const struct tl_entry *e, const char *fault)
+{
+    if (fault != NULL)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
+    return fault != NULL;
+}
+
+/* ---- choosing ---- */
+
+static const char *choice_fault(const struct run *r, const struct work *w, const struct tl_entry *e,
+                                const union tl_body *b)
+{
+    struct tl_menu_limits limits;
+
+    /* What was agreed stands, whatever the balance turns out to have been. */
+    if (r->rerun)
+        return tl_case_ended(&w->c) ? "the debt has ended" : NULL;
+    if (e->value_date > tl_day_before(r->block->time_ms) + 2)
+        return "that day has not come yet";
+    limits = tl_menu_limits_of(w->policy, &w->c, &w->facets, day_of(r, e),
+                               e->type == TL_ENTRY_PLAN_CHANGE);
+    return e->type == TL_ENTRY_SETTLEMENT_CHOSEN ? tl_menu_settlement_fault(&limits, &b->promise)
+                                                 : tl_menu_plan_fault(&limits, &b->plan_choice);
+}
+
+static void settlement_choose(struct run *r, struct work *w, const struct tl_body_promise *b)
+{
+    tl_offer_keep(r, w, TL_DEAL_SETTLEMENT_OFFERED, b->amount_minor);
+    w->c.deal_due_on = b->pay_by_on;
+    w->c.deal_expires_on = TL_DATE_NONE;
+    w->c.deal_parts = 1;
+    tl_deal_begin(r, w);
+}
+
+/* A change keeps the counts of the plan before, or changing would never end. */
+static void plan_choose(struct run *r, struct work *w, const struct tl_body_plan_choice *b,
+                        bool change)
+{
+    const uint8_t moves = change ? (uint8_t)(w->c.deal_moves + 1u) : 0;
+    const uint8_t spare = change && w->c.deal_total_minor != 0
+                              ? w->c.deal_spare
+                              : (uint8_t)(w->policy->menu.misses - 1u);
+
+    w->c.deal = TL_DEAL_NONE;
+    tl_offer_keep(r, w, TL_DEAL_PLAN_OFFERED, b->part_minor);
+    w->c.deal_due_on = b->first_on;
+    w->c.deal_expires_on = TL_DATE_NONE;
+    w->c.deal_parts = (uint16_t)tl_plan_choice_parts(b);
+    w->c.deal_step = b->step;
+    w->c.deal_grace_days = w->policy->menu.grace_days;
+    w->c.deal_total_minor = b->total_minor;
+    w->c.deal_moves = moves;
+    w->c.deal_spare = spare;
+    tl_deal_begin(r, w);
+}
+
+/* ---- moving ---- */
+
+static void shift_add(struct run *r, struct work *w, uint32_t index, int32_t due_on)
+{
+    struct tl_deal_shift all[TL_DEAL_SHIFTS_MAX];
+    struct tl_buf room = tl_buf_by(r->rules, w->shifts, sizeof w->shifts);
+    uint32_t count = 0;
+
+    TL_CHECK(w->c.deal_shifts.count < TL_DEAL_SHIFTS_MAX);
+    while (tl_list_next(&w->c.deal_shifts, &tl_deal_shift_record, &all[count]))
+        count++;
+    all[count++] = (struct tl_deal_shift){(uint16_t)(index + 1u), due_on};
+    w->c.deal_shifts = (struct tl_list){TL_BYTES_NONE, 0};
+    for (uint32_t i = 0; i < count; i++)
+        tl_list_add(&w->c.deal_shifts, &room, &tl_deal_shift_record, &all[i]);
+    TL_CHECK(!room.full);
+}
+
+static int32_t next_due_on(struct run *r, const struct work *w, uint32_t index)
+{
+    if (w->c.deal_step == TL_STEP_LISTED && index + 1u == w->c.deal_parts)
+        return TL_DATE_MAX;
+    return tl_part_at(r, w, index + 1u).due_on;
+}
+
+static const char *move_fault(struct run *r, const struct work *w, const struct tl_entry *e,
+                              const struct tl_body_plan_move *b)
+{
+    const uint32_t index = b->number - 1u;
+    int32_t until_on;
+    int32_t due_on;
+
+    if (w->c.deal != TL_DEAL_PLAN)
+        return tl_menu_closed_text(TL_MENU_NO_PLAN);
+    if (b->number <= w->c.deal_done || b->number > w->c.deal_parts)
+        return "the plan has no such installment to come";
+    due_on = tl_part_at(r, w, index).due_on;
+    until_on = tl_menu_move_until(&w->policy->menu, &w->c, index, due_on, next_due_on(r, w, index));
+    if (until_on == TL_DATE_NONE)
+        return "the policy allows no further move of this installment";
+    if (b->due_on <= later(due_on, day_of(r, e)) || b->due_on > until_on)
+        return "an installment moves to a later day within the policy's limit, before the next one";
+    return NULL;
+}
+
+static void plan_move(struct run *r, struct work *w, const struct tl_entry *e,
+                      const struct tl_body_plan_move *b)
+{
+    const char *fault = move_fault(r, w, e, b);
+
+    /* A late fact may show that the plan was over by then. */
+    if ((r->rerun && fault != NULL) || denied(r, w, e, fault))
+        return;
+    shift_add(r, w, b->number - 1u, b->due_on);
+    w->c.deal_moves++;
+    w->c.deal_next_on = tl_part_until(r, w, w->c.deal_done);
+    tl_deals_debit(r, w);
+}
+
+/* Nobody asks for the money during a pause or a dispute, so a miss then does not count. */
+bool tl_plan_defer(struct run *r, struct work *w, const struct why *why)
+{
+    const bool excused = (w->c.holds & BIT(HARDSHIP)) != 0 || w->c.disputes.count != 0;
+    struct tl_body_instalment body;
+    struct tl_plan_part last;
+
+    if (w->c.deal != TL_DEAL_PLAN || w->c.deal_total_minor == 0 ||
+        (w->c.deal_spare == 0 && !excused) || w->c.deal_parts == TL_DEAL_PARTS_MAX ||
+        w->c.deal_shifts.count == TL_DEAL_SHIFTS_MAX)
+        return false;
+    shift_add(r, w, w->c.deal_done - 1u, TL_DATE_NONE);
+    if (!excused)
+        w->c.deal_spare--;
+    last = tl_plan_part_at(&w->c, w->c.deal_parts++);
+    body = (struct tl_body_instalment){w->c.deal_parts, last.due_on, last.amount_minor,
+                                       tl_deal_paid(&w->c)};
+    tl_decide(r, w, TL_DECISION_PLAN_EXTENDED, why, &body);
+    return true;
+}
+
+/* ---- ending ---- */
+
+static void plan_end(struct run *r, struct work *w, const struct tl_entry *e)
+{
+    const struct why why = tl_why_entry(r, w->c.floor_on, "engine.plan", "the plan was ended");
+
+    if (w->c.deal != TL_DEAL_PLAN) {
+        (void)denied(r, w, e, r->rerun ? NULL : tl_menu_closed_text(TL_MENU_NO_PLAN));
+        return;
+    }
+    w->c.deal = TL_DEAL_NONE;
+    w->c.deal_next_on = w->c.deal_debit_on = TL_DATE_NONE;
+    tl_stage_resume(r, w, &why);
+}
+
+void tl_apply_choice(struct run *r, struct work *w, const struct tl_entry *e,
+                     const union tl_body *b)
+{
+    if (e->type == TL_ENTRY_PLAN_MOVE)
+        plan_move(r, w, e, &b->plan_move);
+    else if (e->type == TL_ENTRY_PLAN_END)
+        plan_end(r, w, e);
+    else if (denied(r, w, e, choice_fault(r, w, e, b)))
+        return;
+    else if (e->type == TL_ENTRY_SETTLEMENT_CHOSEN)
+        settlement_choose(r, w, &b->promise);
+    else
+        plan_choose(r, w, &b->plan_choice, e->type == TL_ENTRY_PLAN_CHANGE);
+}
