@@ -35,7 +35,7 @@ tl_room(tl_contracts PURE
             entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             entries/person_effects.c entries/person_ties.c
             # epochs, keys, adopted policies, remittances
-            members/authors.c members/daily.c members/governance.c members/guilt.c members/inventory.c
+            members/authors.c members/portal_key.c members/daily.c members/governance.c members/guilt.c members/inventory.c
             members/law_tables.c members/motions.c members/policies.c members/remittances.c
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c

@@ -5,6 +5,7 @@
 
 #include "tl/check.h"
 #include "tl/hash.h"
+#include "tl/portal_key.h"
 #include "tl/vault.h"
 
 #include <string.h>
@@ -12,9 +13,14 @@
 /* ---- admission --------------------------------------------------------- */
 
 static enum tl_status entry_admit(const struct tl_contract *k, uint32_t version,
-                                  const struct tl_author *author, const struct tl_type_info *info)
+                                  const struct tl_author *author, const struct tl_entry *entry,
+                                  const union tl_body *body)
 {
-    if ((info->roles & author->roles) == 0 || (info->right & author->rights) == 0)
+    const struct tl_type_info *info = tl_type_find(entry->type);
+    const bool may = (author->rights & TL_RIGHT_PORTAL) != 0 ? tl_portal_may_write(entry, body)
+                                                             : (info->right & author->rights) != 0;
+
+    if ((info->roles & author->roles) == 0 || !may)
         return TL_ERR_DENIED;
     if (info->code == TL_ENTRY_DAY_CLOSE && k->genesis->time_source == TL_TIME_BLOCK)
         return TL_ERR_REFUSED;
@@ -25,8 +31,8 @@ enum tl_status tl_contract_admit(const struct tl_contract *contract,
                                  const struct tl_envelope *envelope, uint32_t *position)
 {
     struct tl_list entries = envelope->entries;
-    const struct tl_type_info *info;
     struct tl_entry_bytes one;
+    union tl_body body;
     struct tl_author author;
     struct tl_entry entry;
     enum tl_status status = TL_OK;
@@ -35,9 +41,9 @@ enum tl_status tl_contract_admit(const struct tl_contract *contract,
     if (!tl_author_find(contract->admitted, &envelope->author, &author))
         return TL_ERR_DENIED;
     while (tl_list_next(&entries, &tl_entry_bytes_record, &one)) {
-        status = tl_entry_decode(&entry, NULL, &info, one.bytes);
+        status = tl_entry_decode(&entry, &body, NULL, one.bytes);
         if (status == TL_OK)
-            status = entry_admit(contract, contract->admitted_rules, &author, info);
+            status = entry_admit(contract, contract->admitted_rules, &author, &entry, &body);
         if (status != TL_OK)
             return status;
         ++*position;
@@ -168,7 +174,7 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     enum tl_status status = tl_entry_decode(&entry, &body, &info, bytes);
 
     if (status == TL_OK && r->author_fault == NULL)
-        status = entry_admit(r->k, r->rules, &r->author, info);
+        status = entry_admit(r->k, r->rules, &r->author, &entry, &body);
     TL_INVARIANT(tl_run_ok(r));
     r->decisions = 0; /* what time does now is counted by itself */
     if (r->author_fault != NULL)

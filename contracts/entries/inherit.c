@@ -36,6 +36,7 @@ static void debtor_inherit(const struct run *r, struct tl_debtor_facts *to,
     d->found = from->d.found;
     d->quiet_from_min = from->d.quiet_from_min;
     d->quiet_to_min = from->d.quiet_to_min;
+    d->quiet_days = from->d.quiet_days;
     d->no_work = from->d.no_work;
     d->residence = from->d.residence;
     d->closed = from->d.closed;

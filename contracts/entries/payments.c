@@ -191,7 +191,8 @@ static void pay(struct run *r, struct work *w, const struct tl_entry *e,
                             .leaf = r->entry_leaf,
                             .paid_on = w->on,
                             .dated_on = e->value_date,
-                            .not_debit = b->method != TL_PAY_DIRECT_DEBIT};
+                            .not_debit = b->method != TL_PAY_DIRECT_DEBIT,
+                            .by_portal = tl_run_by_portal(r)};
     due = tl_schedule_reached(r, w);
     w->c.payments++;
     w->c.receivers |= 1u << r->author.member;
@@ -405,6 +406,11 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
                                  : "the payment is another member's to take back");
         return;
     }
+    if (tl_run_by_portal(r) && !paid.by_portal) {
+        tl_finding(r, w, TL_DECISION_DENIED, e->type,
+                   "the portal takes back only payments that it recorded");
+        return;
+    }
     tl_why_add(&why, paid.leaf);
     was = tl_standing(w, &paid);
     unwind(r, w, &paid, back, &unapplied);
@@ -461,6 +467,10 @@ void tl_apply_refund(struct run *r, struct work *w, const struct tl_entry *e,
         (r->author.roles & TL_ROLE_PROCESSOR) == 0) {
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type,
                    "this member never had the debtor's money");
+        return;
+    }
+    if (tl_run_by_portal(r) && b->amount_minor > w->c.unapplied_minor) {
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, "the portal refunds only money that is over");
         return;
     }
     tl_listed_move(r, w, e->value_date,

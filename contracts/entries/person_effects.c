@@ -1,4 +1,4 @@
-/* What PROTECTION_ENDED, HOURS_CONSENT, WRONG_NUMBER and MOVED do to a case. */
+/* What PROTECTION_ENDED, HOURS_CONSENT, QUIET_DAYS, WRONG_NUMBER and MOVED do to a case. */
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
 #include "person/person.h"
@@ -163,6 +163,17 @@ static void hours_consent(struct run *r, struct work *w, const struct tl_entry *
     dealing->hours_until_on = b->until_on;
 }
 
+static void quiet_days(struct work *w, const struct tl_body_quiet_days *b)
+{
+    const bool quiet[] = {b->monday, b->tuesday,  b->wednesday, b->thursday,
+                          b->friday, b->saturday, b->sunday};
+    uint32_t days = 0;
+
+    for (uint32_t i = 0; i < sizeof quiet / sizeof quiet[0]; i++)
+        days |= quiet[i] ? 1u << i : 0u;
+    tl_work_debtor(w, b->debtor)->d.quiet_days = (uint8_t)days;
+}
+
 /* ---- a move --------------------------------------------------------------- */
 
 static size_t country_len(struct tl_bytes place)
@@ -250,7 +261,7 @@ bool tl_about_person(uint16_t type)
 {
     return type == TL_ENTRY_PERSON_MATCH || type == TL_ENTRY_PROTECTION_ENDED ||
            type == TL_ENTRY_HOURS_CONSENT || type == TL_ENTRY_WRONG_NUMBER ||
-           type == TL_ENTRY_MOVED;
+           type == TL_ENTRY_MOVED || type == TL_ENTRY_QUIET_DAYS;
 }
 
 void tl_apply_about_person(struct run *r, struct work *w, const struct tl_entry *e,
@@ -262,6 +273,8 @@ void tl_apply_about_person(struct run *r, struct work *w, const struct tl_entry 
         protection_end(r, w, e, &b->protection_end);
     else if (e->type == TL_ENTRY_HOURS_CONSENT)
         hours_consent(r, w, e, &b->hours_consent);
+    else if (e->type == TL_ENTRY_QUIET_DAYS)
+        quiet_days(w, &b->quiet_days);
     else if (e->type == TL_ENTRY_WRONG_NUMBER)
         tl_apply_address(
             r, w, e,

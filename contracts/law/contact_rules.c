@@ -239,14 +239,39 @@ static bool answers_in_time(const struct law_view *v)
     return law_marked(v, TL_MARK_REPLY) && v->d->reply_channel == v->act->plan.channel;
 }
 
+static bool is_quiet_day(const struct law_view *v, int16_t offset_min)
+{
+    const int64_t week_min = 7 * 1440;
+    const int64_t minute = ((v->act->time_s / 60 + offset_min) % week_min + week_min) % week_min;
+
+    return (v->d->quiet_days >> tl_weekday((int32_t)(minute / 1440)) & 1u) != 0;
+}
+
+/* On any of the consumer's clocks; where none is known, on the author's.  A consent to other hours
+ * says nothing of days. */
+static bool on_quiet_day(const struct law_view *v)
+{
+    struct tl_clocks clocks;
+    bool quiet = false;
+
+    if (v->d->quiet_days == 0 || v->act->time_s == 0)
+        return (v->d->quiet_days >> tl_weekday(v->act->on) & 1u) != 0;
+    tl_law_clocks(&clocks, v);
+    for (uint32_t i = 0; i < clocks.count; i++)
+        quiet = quiet || is_quiet_day(v, clocks.offset_min[i]);
+    return clocks.count == 0 ? is_quiet_day(v, v->act->offset_min) : quiet;
+}
+
 bool tl_breaks_inconvenient_time(const struct law_view *v)
 {
     struct tl_clocks clocks;
     bool quiet = false;
 
-    if (!has_an_hour(v) || v->act->time_s == 0 || v->d->quiet_from_min == v->d->quiet_to_min)
+    if (!has_an_hour(v) || about_another(v) || answers_in_time(v))
         return false;
-    if (about_another(v) || answers_in_time(v))
+    if (on_quiet_day(v))
+        return true;
+    if (v->act->time_s == 0 || v->d->quiet_from_min == v->d->quiet_to_min)
         return false;
     tl_law_clocks(&clocks, v);
     (void)drop_consented(&clocks, v);

@@ -17,10 +17,12 @@ bool tl_breaks_creditor_hours(const struct law_view *v)
     struct tl_clocks clocks;
     bool ok = false;
 
-    if (is_collector(v) || v->act->time_s == 0)
+    if (is_collector(v))
         return false;
-    if (!tl_breaks_outside_hours(v))
-        return tl_breaks_inconvenient_time(v);
+    if (tl_breaks_inconvenient_time(v))
+        return true;
+    if (v->act->time_s == 0 || !tl_breaks_outside_hours(v))
+        return false;
     tl_law_clocks(&clocks, v);
     return clocks.count != 0 ||
            tl_hours_ok(&ok, &hours, v->act->time_s, &v->act->offset_min, 1) != TL_OK || !ok;

@@ -129,6 +129,22 @@ static int judge_one(struct law_view *v)
     return judge_by_rows(v);
 }
 
+/* What a consumer reported does not keep a member from saying that it was heard.  A court's stay,
+ * a recorded death, a cease and an attorney have rules of their own. */
+static uint32_t holds_acknowledged(const struct law_view *v)
+{
+    const uint32_t reported = (1u << TL_HOLD_CEASE | 1u << TL_HOLD_BANKRUPTCY_STAY |
+                               1u << TL_HOLD_DECEASED | 1u << TL_HOLD_ATTORNEY) &
+                              ~(v->c->fact_holds | v->d->holds);
+
+    if (!law_fixed(v, TL_LAW_FIX_VERDICT) || v->act->kind != TL_ACT_CONTACT ||
+        v->act->plan.person == TL_PERSON_THIRD_PARTY || !law_marked(v, TL_MARK_CONFIRMS) ||
+        (!law_replies(v) && !tl_law_confirms(v)))
+        return 0;
+    return reported | 1u << TL_HOLD_FRAUD_INVESTIGATION | 1u << TL_HOLD_DISPUTE_VALIDATION |
+           1u << TL_HOLD_DISPUTE_FCBA;
+}
+
 void tl_law_judge(struct tl_judgment *out, const struct tl_policy *policy, const struct tl_case *c,
                   const struct tl_facets *facets, const struct tl_act *act)
 {
@@ -147,6 +163,7 @@ void tl_law_judge(struct tl_judgment *out, const struct tl_policy *policy, const
     TL_CHECK(act->kind < TL_ACTS);
     *out = (struct tl_judgment){.allowed = true};
     v.unreviewed = out->unreviewed;
+    v.holds &= ~holds_acknowledged(&v);
     for (uint32_t i = 0; i < TL_LAW_COUNT; i++) {
         int why;
 

@@ -130,11 +130,12 @@ void tl_hold_end(struct work *w, enum tl_hold hold)
 static bool may_shorten(const struct run *r, const struct work *w, enum tl_hold hold,
                         int32_t until_on)
 {
+    const bool relieves = r->author.member == w->c.owner ||
+                          (r->author.roles & (TL_ROLE_ADMIN | TL_ROLE_GATEWAY)) != 0;
     int32_t stands_until = TL_DATE_MAX;
 
     if ((w->c.fact_holds >> hold & 1u) == 0 || until_on == TL_DATE_NONE ||
-        r->author.member == w->c.owner ||
-        (r->author.roles & (TL_ROLE_ADMIN | TL_ROLE_GATEWAY)) != 0)
+        (relieves && !tl_run_by_portal(r)))
         return true;
     for (uint32_t i = 0; i < w->facets.f.timed.count; i++) {
         if (w->facets.timed[i].hold == (uint8_t)hold)
@@ -150,7 +151,9 @@ void tl_hold_until(struct run *r, struct work *w, const struct tl_entry *e, enum
     struct tl_facets *facets = tl_work_facets(w);
 
     if (!may_shorten(r, w, hold, until_on)) {
-        tl_finding(r, w, TL_DECISION_ALERT, e->type, "what stands lasts longer, and goes on");
+        /* A rerun knows no keys, so it must not repeat this entry of the portal's. */
+        tl_finding(r, w, tl_run_by_portal(r) ? TL_DECISION_DENIED : TL_DECISION_ALERT, e->type,
+                   "what stands lasts longer, and goes on");
         return;
     }
     tl_hold_end(w, hold);

@@ -352,6 +352,12 @@ static inline void tl_run_rests_on(struct run *r, const struct tl_judgment *judg
     r->unreviewed[1] |= judgment->unreviewed[1];
 }
 
+/* The entry at hand is by the key of the debtor's page.  A rerun repeats entries of other keys. */
+static inline bool tl_run_by_portal(const struct run *r)
+{
+    return (r->author.rights & TL_RIGHT_PORTAL) != 0 && !r->rerun;
+}
+
 /* law_here.c */
 /* The tables of law in force: k->book, read once in a run; NULL: the store failed. */
 struct law_book *tl_law_book_of(struct run *r);

@@ -115,6 +115,7 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_HOURS_CONSENT:
     case TL_ENTRY_WRONG_NUMBER:
     case TL_ENTRY_MOVED:
+    case TL_ENTRY_QUIET_DAYS:
     case TL_ENTRY_LOCATION_CALL:
     case TL_ENTRY_PERSON_MATCH:
     case TL_ENTRY_POLICY_MOVE:

@@ -891,8 +891,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Count the free seats, or add more.
 
 	Each account takes a seat: a signing key that nobody has had. --add writes the keys to DIR/keys/seats, adds
-	author-serve.key if it is missing, and proposes the change. It also takes the seats of removed accounts off
-	the ledger. A single member can use the new seats at once; otherwise the other members approve the plan.
+	author-serve.key and author-portal.key if they are missing, and proposes the change. It also takes the seats
+	of removed accounts off the ledger. A single member can use the new seats at once; otherwise the other members
+	approve the plan.
 
 *tally staff log* [--case CASE] [--since DATE] [--until DATE]
 	List who saw personal data on the pages or the API.

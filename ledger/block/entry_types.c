@@ -196,6 +196,7 @@ static const struct tl_type_info types[] = {
     FACT(TL_ENTRY_PREFERENCES_END, "PREFERENCES_END", tl_body_preferences_end, DEALERS, TL_OF_ANY),
     FACT(TL_ENTRY_ZONES_FOUND, "ZONES_FOUND", tl_body_zones_found, DEALERS, TL_OF_ANY),
     FACT(TL_ENTRY_MOVED, "MOVED", tl_body_moved, OWNERS | AGENTS, TL_OF_OWNER_OR_HOLDER),
+    FACT(TL_ENTRY_QUIET_DAYS, "QUIET_DAYS", tl_body_quiet_days, DEALERS, TL_OF_ANY),
     FACT(TL_ENTRY_CONSENT, "CONSENT", tl_body_consent, DEALERS, TL_OF_ANY),
     FACT(TL_ENTRY_CONSENT_REVOKE, "CONSENT_REVOKE", tl_body_consent, DEALERS, TL_OF_ANY),
     FACT(TL_ENTRY_HOURS_CONSENT, "HOURS_CONSENT", tl_body_hours_consent, OWNERS | AGENTS,

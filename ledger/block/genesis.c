@@ -179,6 +179,8 @@ static const char *key_names_fault(struct tl_list keys)
             return "key name must be lower-case letters, digits and inner '-'";
         if (key.rights == 0)
             return "key must have a right";
+        if ((key.rights & TL_RIGHT_PORTAL) != 0 && (key.rights & ~TL_RIGHTS_PORTAL) != 0)
+            return "key with the right portal may have no other right but read and vault";
         while (tl_list_next(&rest, &tl_member_key_record, &other)) {
             if (tl_bytes_eq(key.name, other.name))
                 return "key names of one member must differ";
@@ -268,9 +270,27 @@ static uint32_t fields_of(struct tl_bytes bytes)
     return tl_read_array(&r, (uint32_t)tl_genesis_record.count);
 }
 
+static uint16_t rights_given(struct tl_list members)
+{
+    struct tl_member member;
+    struct tl_member_key key;
+    uint16_t rights = 0;
+
+    while (tl_list_next(&members, &tl_member_record, &member)) {
+        while (tl_list_next(&member.keys, &tl_member_key_record, &key))
+            rights |= key.rights;
+    }
+    return rights;
+}
+
 bool tl_genesis_known_by(struct tl_bytes bytes, uint32_t rules)
 {
-    return fields_of(bytes) <= tl_record_count(&tl_genesis_record, rules);
+    struct tl_genesis genesis;
+
+    if (fields_of(bytes) > tl_record_count(&tl_genesis_record, rules))
+        return false;
+    return tl_record_decode(&tl_genesis_record, &genesis, bytes) != TL_OK ||
+           (rights_given(genesis.members) & ~tl_rights_known_by(rules)) == 0;
 }
 
 enum tl_status tl_genesis_decode_with(struct tl_genesis *genesis, struct tl_bytes bytes,

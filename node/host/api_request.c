@@ -66,7 +66,7 @@ uint16_t tl_method_rights(enum tl_method method)
         return TL_RIGHT_READ | TL_RIGHT_AUDIT | TL_RIGHT_OPERATE | TL_RIGHT_HEALTH;
     case TL_METHOD_SUBMIT:
         return TL_RIGHT_SUBMIT | TL_RIGHT_CALENDAR | TL_RIGHT_POLICY | TL_RIGHT_GOVERN |
-               TL_RIGHT_KEYS;
+               TL_RIGHT_KEYS | TL_RIGHT_PORTAL;
     case TL_METHOD_STOP:
     case TL_METHOD_BACKUP:
         return TL_RIGHT_OPERATE;
@@ -86,13 +86,13 @@ uint16_t tl_method_rights(enum tl_method method)
     case TL_METHOD_MEMBERS:
     case TL_METHOD_PROGRAMS:
     case TL_METHOD_EPOCHS:
-        return TL_RIGHT_ALL | TL_RIGHTS_WATCHING;
+        return TL_RIGHTS_SIGNED | TL_RIGHTS_WATCHING;
     /* Whoever writes must be able to number what it writes. */
     case TL_METHOD_SEQUENCE:
     case TL_METHOD_HEADER: /* proof that a promise was broken needs one */
     case TL_METHOD_MOTIONS:
     case TL_METHOD_RECORDS:
-        return TL_RIGHT_ALL;
+        return TL_RIGHTS_SIGNED;
     case TL_METHOD_CASE:
     case TL_METHOD_HISTORY:
     case TL_METHOD_FEED:

@@ -73,7 +73,7 @@ struct tl_authors *tl_authors_new(const struct tl_epoch *epoch)
     for (uint32_t i = 0; tl_list_next(&members, &tl_member_record, &member); i++) {
         if ((epoch->removed >> i & 1u) == 0)
             add_member(authors, &member, i,
-                       (epoch->suspended >> i & 1u) != 0 ? TL_RIGHT_READ : TL_RIGHT_ALL);
+                       (epoch->suspended >> i & 1u) != 0 ? TL_RIGHT_READ : TL_RIGHTS_SIGNED);
     }
     return authors;
 }

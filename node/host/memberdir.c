@@ -407,8 +407,11 @@ enum tl_status tl_memberdir_add_seats(const char *dir, const struct tl_seat_plan
         status = tl_memberdir_make_seats(&here, &member, &room, why);
     if (status == TL_OK)
         status = tl_memberfile_write(&member, path, why);
-    if (status != TL_OK || has_key_named(&member, TL_MEMBERDIR_API_KEY))
-        return status;
-    return tl_memberdir_add_author(dir, TL_MEMBERDIR_API_KEY, TL_MEMBERDIR_API_RIGHTS,
-                                   plan->expires_ms, why);
+    if (status == TL_OK && !has_key_named(&member, TL_MEMBERDIR_API_KEY))
+        status = tl_memberdir_add_author(dir, TL_MEMBERDIR_API_KEY, TL_MEMBERDIR_API_RIGHTS,
+                                         plan->expires_ms, why);
+    if (status == TL_OK && !has_key_named(&member, TL_MEMBERDIR_PORTAL_KEY))
+        status = tl_memberdir_add_author(dir, TL_MEMBERDIR_PORTAL_KEY, TL_RIGHTS_PORTAL,
+                                         plan->expires_ms, why);
+    return status;
 }

@@ -17,15 +17,27 @@
 static const char *const role_words[] = {"creditor",   "servicer", "agency",    "law_firm",
                                          "debt_buyer", "bureau",   "processor", "gateway",
                                          "auditor",    "admin"};
-static const char *const right_words[] = {"read",   "submit", "calendar", "policy", "operate",
-                                          "govern", "vault",  "audit",    "keys",   "evidence"};
+static const char *const right_words[] = {"read",    "submit",   "calendar", "policy",
+                                          "operate", "govern",   "vault",    "audit",
+                                          "keys",    "evidence", "portal"};
 const struct tl_names tl_role_words = {role_words, sizeof role_words / sizeof role_words[0]};
 const struct tl_names tl_right_words = {right_words, sizeof right_words / sizeof right_words[0]};
 
 _Static_assert((1u << sizeof role_words / sizeof role_words[0]) - 1u == TL_ROLE_ALL,
                "every role has a word");
-_Static_assert((1u << sizeof right_words / sizeof right_words[0]) - 1u == TL_RIGHT_ALL,
+_Static_assert((1u << sizeof right_words / sizeof right_words[0]) - 1u == TL_RIGHTS_SIGNED,
                "every right has a word");
+
+/* The right `portal` restricts a key, so it is given only by name. */
+static uint16_t all_of(const struct tl_names *names)
+{
+    uint32_t all = (1u << names->count) - 1u;
+    uint8_t index;
+
+    if (tl_name_find(names, tl_bytes_str("portal"), &index))
+        all &= ~(1u << index);
+    return (uint16_t)all;
+}
 
 bool tl_words_parse(const struct tl_names *names, const char *text, uint16_t *bits)
 {
@@ -34,7 +46,7 @@ bool tl_words_parse(const struct tl_names *names, const char *text, uint16_t *bi
         const struct tl_bytes word = tl_bytes(text, strcspn(text, SEPARATORS));
         uint8_t index;
         if (tl_bytes_eq(word, tl_bytes_str("all")))
-            *bits = (uint16_t)((1u << names->count) - 1u);
+            *bits = (uint16_t)(*bits | all_of(names));
         else if (tl_name_find(names, word, &index))
             *bits = (uint16_t)(*bits | 1u << index);
         else

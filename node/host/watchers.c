@@ -16,11 +16,12 @@
 #define MS_PER_DAY UINT64_C(86400000)
 #define LINE_MAX_  256u
 
-static const char *const words[] = {"read",    "submit",   "calendar", "policy",
-                                    "operate", "govern",   "vault",    "audit",
-                                    "keys",    "evidence", "health",   "readers"};
+static const char *const words[] = {"read",   "submit", "calendar", "policy", "operate",
+                                    "govern", "vault",  "audit",    "keys",   "evidence",
+                                    "portal", "health", "readers"};
 const struct tl_names tl_grant_words = {words, sizeof words / sizeof words[0]};
-_Static_assert((1u << sizeof words / sizeof words[0]) - 1u == (TL_RIGHT_ALL | TL_RIGHTS_WATCHING),
+_Static_assert((1u << sizeof words / sizeof words[0]) - 1u ==
+                   (TL_RIGHTS_SIGNED | TL_RIGHTS_WATCHING),
                "every right has a word");
 
 const struct tl_watcher *tl_watchers_find(const struct tl_watchers *watchers,

@@ -15,6 +15,7 @@ tl_test(test_list_order SOURCES test_list_order.c LINK tl_test_script LABELS con
 tl_test(test_bounds SOURCES test_bounds.c LINK tl_test_rig LABELS contracts)
 tl_test(test_person SOURCES test_person.c LINK tl_test_rig LABELS contracts)
 tl_test(test_one_person SOURCES test_one_person.c LINK tl_test_shipped LABELS contracts)
+tl_test(test_portal_key SOURCES test_portal_key.c LINK tl_test_shipped LABELS contracts)
 tl_test(test_protected SOURCES test_protected.c LINK tl_test_shipped LABELS contracts)
 add_test(NAME protected_large COMMAND test_protected 100000)
 set_tests_properties(protected_large PROPERTIES TIMEOUT 1800 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})

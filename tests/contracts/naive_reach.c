@@ -242,6 +242,15 @@ static bool by_law(const struct ask *a, enum tl_hold hold)
 
 bool ask_held(const struct ask *a, enum tl_hold hold)
 {
+    const bool bare = ask_is(a, TL_ACT_CONTACT) && a->act->person != TL_PERSON_THIRD_PARTY &&
+                      ask_marked(a, TL_MARK_CONFIRMS) && (ask_replies(a) || ask_confirms(a));
+
+    if (bare && (hold == TL_HOLD_FRAUD_INVESTIGATION || hold == TL_HOLD_DISPUTE_VALIDATION ||
+                 hold == TL_HOLD_DISPUTE_FCBA))
+        return false;
+    if (bare && (hold == TL_HOLD_CEASE || hold == TL_HOLD_BANKRUPTCY_STAY ||
+                 hold == TL_HOLD_DECEASED || hold == TL_HOLD_ATTORNEY))
+        return by_law(a, hold);
     return ask_by_word(a, hold) || by_law(a, hold) || disputed(a, hold);
 }
 

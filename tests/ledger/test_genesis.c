@@ -1,5 +1,6 @@
 /* Every rule of a genesis file, broken once; the sentence must name it. */
 #include "tl/entry.h"
+#include "tl/epoch.h"
 #include "tl/genesis.h"
 
 #include "consortium.h"
@@ -210,6 +211,36 @@ static void test_who_is_who(void **state)
     free(c);
 }
 
+/* Older programs cannot read the right, so older rules must refuse it in their words. */
+static void test_portal_right(void **state)
+{
+    static uint8_t memory[8192];
+    static struct consortium c;
+    struct tl_genesis genesis;
+    struct tl_epoch epoch;
+    struct tl_epoch_plan plan = {.number = 1};
+    struct tl_buf out = tl_buf(memory + 4096, 4096);
+    const char *why;
+
+    (void)state;
+    consortium_draft(&draft, &c, 1);
+    draft.genesis.rules = 15;
+    draft.key[0].rights = TL_RIGHTS_PORTAL;
+    plan.config = consortium_write(&draft, memory, 4096);
+    tl_record_write(&tl_epoch_plan_record, &plan, &out);
+    assert_int_equal(tl_genesis_decode(&genesis, plan.config, &why), TL_OK);
+    assert_int_equal(tl_epoch_decode_by(&epoch, tl_buf_bytes(&out), 15, &why), TL_OK);
+    assert_int_equal(tl_epoch_decode_by(&epoch, tl_buf_bytes(&out), 14, &why), TL_ERR_ENCODING);
+    assert_string_equal(why, "file is not one canonical genesis record");
+    draft.key[0].rights |= TL_RIGHT_SUBMIT;
+    assert_int_equal(tl_genesis_decode(&genesis, consortium_write(&draft, memory, 4096), &why),
+                     TL_ERR_RANGE);
+    draft.genesis.rules = 14;
+    assert_int_equal(tl_genesis_decode(&genesis, consortium_write(&draft, memory, 4096), &why),
+                     TL_ERR_ENCODING);
+    assert_string_equal(why, "file is not one canonical genesis record");
+}
+
 /* Any other member, key or quorum gives another members hash. */
 static void test_members_hash(void **state)
 {
@@ -241,6 +272,7 @@ int main(void)
         cmocka_unit_test(test_other_bytes_are_no_genesis),
         cmocka_unit_test(test_all_quorums),
         cmocka_unit_test(test_who_is_who),
+        cmocka_unit_test(test_portal_right),
         cmocka_unit_test(test_members_hash),
     };
 

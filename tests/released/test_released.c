@@ -295,6 +295,7 @@ static bool is_newer(uint16_t type)
                  {TL_ENTRY_PERSON_MATCH, 15},
                  {TL_ENTRY_LOCATION_CALL, 15},
                  {TL_ENTRY_MOVED, 15},
+                 {TL_ENTRY_QUIET_DAYS, 15},
                  {TL_ENTRY_HOURS_CONSENT, 15},
                  {TL_ENTRY_WRONG_NUMBER, 15},
                  {TL_ENTRY_PROTECTION_ENDED, 15},

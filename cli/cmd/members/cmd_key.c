@@ -71,6 +71,9 @@ static enum tl_status read_grant(const struct tl_call *call, struct tl_body_key_
     status = TL_ERR_USAGE;
     if (!tl_words_parse(&tl_grant_words, rights != NULL ? rights : "read", &body->rights))
         (void)tl_fail(status, "see: tally key grant --help", "cannot read --rights '%s'", rights);
+    else if ((body->rights & TL_RIGHT_PORTAL) != 0)
+        (void)tl_fail(status, "see: tally keygen --help",
+                      "a granted key cannot write, so it cannot have the right portal");
     else if (expires != NULL && !tl_key_expiry_parse(expires, &body->expires_ms))
         (void)tl_fail(status, "write the date as YYYY-MM-DD, such as 2027-12-31",
                       "cannot read --expires '%s'", expires);

@@ -14,7 +14,7 @@ static const struct tl_opt options[] = {
     {"author", "NAME", "name of the signing key for entries (default: main)"},
     {"rights", "LIST",
      "any of read, submit, calendar, policy, operate, govern, vault, audit, keys, evidence; or "
-     "all"},
+     "all; or read,vault,portal for the debtor's page"},
     {"expires", "DATE", "the first day on which the signing key is refused (default: never)"},
     {"seats", "N", "signing keys for people who use the pages (default: 12)"},
     {"add-author", NULL, "add another signing key to an existing directory"},
@@ -55,7 +55,7 @@ static enum tl_status seats_read(struct tl_memberdir_plan *plan, const struct tl
     const bool wide = (plan->rights & TL_MEMBERDIR_API_RIGHTS) == TL_MEMBERDIR_API_RIGHTS;
     int64_t seats = 0;
     const enum tl_status status =
-        tl_opt_between(args, "seats", (struct tl_bounds){0, TL_MEMBER_KEYS_MAX - 3u},
+        tl_opt_between(args, "seats", (struct tl_bounds){0, TL_MEMBER_KEYS_MAX - 4u},
                        wide ? TL_MEMBERDIR_SEAT_STOCK : 0, &seats);
 
     plan->seats = (uint32_t)seats;
@@ -82,6 +82,11 @@ static enum tl_status plan_read(struct tl_memberdir_plan *plan, const struct tl_
     status = words_of(&tl_right_words, "rights", rights != NULL ? rights : "all", &plan->rights);
     if (status != TL_OK)
         return status;
+    if ((plan->rights & TL_RIGHT_PORTAL) != 0 && (plan->rights & ~TL_RIGHTS_PORTAL) != 0) {
+        (void)tl_fail(TL_ERR_USAGE, "give --rights read,vault,portal",
+                      "a key with the right portal can have no other right but read and vault");
+        return TL_ERR_USAGE;
+    }
     if (tl_opt_given(args, "add-author")) {
         audit_limit(plan, rights);
         return TL_OK;

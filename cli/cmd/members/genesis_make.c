@@ -2,6 +2,7 @@
 #include "genesis_make.h"
 
 #include "tl/address.h"
+#include "tl/check.h"
 #include "tl/contract.h"
 #include "tl/memberdir.h"
 #include "tl/yaml.h"
@@ -119,7 +120,26 @@ bool tl_member_file(char *path, size_t cap, const char *given)
     return true;
 }
 
-static enum tl_status members_gather(struct tl_list *list, struct tl_buf *buf,
+void tl_member_keys_for(struct tl_member *member, uint32_t rules, struct tl_arena *arena)
+{
+    const size_t cap = member->keys.raw.len;
+    struct tl_buf room = tl_buf(tl_arena_take(arena, cap), cap);
+    struct tl_list all = member->keys;
+    struct tl_member_key key;
+
+    TL_CHECK(cap == 0 || room.ptr != NULL);
+    member->keys = (struct tl_list){0};
+    while (tl_list_next(&all, &tl_member_key_record, &key)) {
+        if ((key.rights & ~tl_rights_known_by(rules)) == 0)
+            tl_list_add(&member->keys, &room, &tl_member_key_record, &key);
+        else
+            tl_note("the key '%.*s' of %.*s is left out: the debtor's page needs rules 15",
+                    (int)key.name.len, (const char *)key.name.ptr, (int)member->id.len,
+                    (const char *)member->id.ptr);
+    }
+}
+
+static enum tl_status members_gather(struct tl_genesis *genesis, struct tl_buf *buf,
                                      const char *const *members, size_t count, struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(65536, 1);
@@ -137,8 +157,10 @@ static enum tl_status members_gather(struct tl_list *list, struct tl_buf *buf,
             status = tl_member_text(&member, path, &arena, why);
         if (status == TL_OK)
             status = tl_address_check(member.address, why);
-        if (status == TL_OK)
-            tl_list_add(list, buf, &tl_member_record, &member);
+        if (status != TL_OK)
+            break;
+        tl_member_keys_for(&member, genesis->rules, &arena);
+        tl_list_add(&genesis->members, buf, &tl_member_record, &member);
     }
     tl_mem_free(memory);
     return status;
@@ -190,7 +212,7 @@ enum tl_status tl_genesis_make(const struct tl_genesis_plan *plan, const char *c
     genesis.quorum = (uint8_t)(plan->quorum != 0 ? plan->quorum : 2u * count / 3u + 1u);
     memory = tl_mem_new(TL_GENESIS_BYTES_MAX, 1);
     buf = tl_buf(memory, TL_GENESIS_BYTES_MAX);
-    status = members_gather(&genesis.members, &buf, members, count, why);
+    status = members_gather(&genesis, &buf, members, count, why);
     if (status == TL_OK)
         status = genesis_write(&genesis, path, why);
     tl_mem_free(memory);

@@ -54,4 +54,8 @@ void tl_genesis_failures(uint32_t n, uint32_t q, char *out, size_t cap);
 /* tl_member_file writes the path of member.txt: given itself or its directory. */
 TL_MUST_USE bool tl_member_file(char *path, size_t cap, const char *given);
 
+/* tl_member_keys_for leaves out the keys whose rights those rules do not know, and says so.
+ * `arena` is the one that the member's file was read into. */
+void tl_member_keys_for(struct tl_member *member, uint32_t rules, struct tl_arena *arena);
+
 #endif

@@ -40,7 +40,10 @@ static enum tl_status read_member(struct making *m, const char *given, struct tl
     tl_arena_init(&arena, m->memory + m->used, MEMBER_FILE_BYTES);
     m->used += MEMBER_FILE_BYTES;
     status = tl_member_text(member, path, &arena, m->why);
-    return status == TL_OK ? tl_address_check(member->address, m->why) : status;
+    if (status != TL_OK)
+        return status;
+    tl_member_keys_for(member, m->rules, &arena);
+    return tl_address_check(member->address, m->why);
 }
 
 static bool find(const struct making *m, struct tl_bytes id, uint32_t *place)

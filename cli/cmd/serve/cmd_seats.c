@@ -55,7 +55,8 @@ static bool is_for_pages(const struct tl_member_key *key)
     char name[TL_MEMBER_ID_MAX + 1];
 
     (void)snprintf(name, sizeof name, "%.*s", (int)key->name.len, (const char *)key->name.ptr);
-    return tl_memberdir_seat_number(name) != 0 || strcmp(name, TL_MEMBERDIR_API_KEY) == 0;
+    return tl_memberdir_seat_number(name) != 0 || strcmp(name, TL_MEMBERDIR_API_KEY) == 0 ||
+           (key->rights & TL_RIGHT_PORTAL) != 0;
 }
 
 /* The plan takes all of member.txt, and must not carry another change along. */
@@ -205,7 +206,8 @@ const struct tl_cmd tl_cmd_staff_seats = {
     .usage = "[--add N]",
     .summary = "count the free seats, or add more",
     .more = "Each account takes a seat: a signing key that nobody has had. --add writes the keys "
-            "to DIR/keys/seats, adds author-serve.key if it is missing, and proposes the change. "
+            "to DIR/keys/seats, adds author-serve.key and author-portal.key if they are missing, "
+            "and proposes the change. "
             "It also takes the seats of removed accounts off the ledger. A single member can use "
             "the new seats at once; otherwise the other members approve the plan.",
     .example = "tally staff seats --add 10",

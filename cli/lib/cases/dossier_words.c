@@ -52,6 +52,7 @@ static const struct {
     {"LOCATION_CALL", "A third party is asked where the debtor is"},
     {"WRONG_NUMBER", "The number on file is not the debtor's"},
     {"MOVED", "The debtor has moved"},
+    {"QUIET_DAYS", "The debtor names days without contact"},
     {"HOURS_CONSENT", "The debtor consents to other hours"},
     {"PROTECTION_ENDED", "A protection of the debtor ends"},
     {"CONSENT", "The debtor consents"},

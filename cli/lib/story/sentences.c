@@ -162,6 +162,7 @@ static const struct tl_sentence sentences[] = {
     {"CONSENT", NULL, TL_TOPIC_PROTECTION, "The customer gave consent: {scope}", NULL},
     {"CONSENT_REVOKE", NULL, TL_TOPIC_PROTECTION, "The customer withdrew consent: {scope}", NULL},
     {"PREFERENCES", NULL, TL_TOPIC_OTHER, "Contact preferences recorded", NULL},
+    {"QUIET_DAYS", NULL, TL_TOPIC_OTHER, "Days without contact recorded", NULL},
     {"MOVED", NULL, TL_TOPIC_OTHER, "The customer moved to {jurisdiction}", NULL},
     {"LEGAL_RELEASE", NULL, TL_TOPIC_STEP, "A suit was approved", NULL},
     {"SUIT_FILED", NULL, TL_TOPIC_STEP, "Suit filed for {amount_minor}", NULL},

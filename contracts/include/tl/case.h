@@ -597,7 +597,8 @@ TL_DECLARE_RECORD(tl_clock, TL_CLOCK_FIELDS)
     FIELD(T, HASH, before_name, 0, NULL)                                                           \
     /* by its entry: the ledger's day may lag */                                                   \
     FIELD(T, I32, dated_on, 0, NULL, 15, TL_DATE_NONE)                                             \
-    FIELD(T, BOOL, not_debit, 0, NULL, 15, 0) /* older rules did not note the method */
+    FIELD(T, BOOL, not_debit, 0, NULL, 15, 0) /* older rules did not note the method */            \
+    FIELD(T, BOOL, by_portal, 0, NULL, 15, 0)
 TL_DECLARE_RECORD(tl_paid, TL_PAID_FIELDS)
 
 /* What was owed when a rule charged, escalated, offered or wrote off, or when only money kept it

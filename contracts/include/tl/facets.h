@@ -134,7 +134,8 @@
     FIELD(T, U8, told, UINT8_MAX, NULL, 15, UINT8_MAX) /* the holder whose reports it has */       \
     FIELD(T, BOOL, wrong_number, 0, NULL, 15)                                                      \
     FIELD(T, I32, moved_on, 0, NULL, 15, TL_DATE_NONE)                                             \
-    FIELD(T, I32, bankruptcy_over_on, 0, NULL, 15, TL_DATE_NONE) /* for this debt */
+    FIELD(T, I32, bankruptcy_over_on, 0, NULL, 15, TL_DATE_NONE) /* for this debt */               \
+    FIELD(T, U8, quiet_days, 127, NULL, 15, 0)                   /* bit 0: Monday */
 
 /* A letter or electronic message about the debt, of the present collector. */
 #define TL_LETTER_FIELDS(FIELD, T)                                                                 \

@@ -41,9 +41,18 @@ enum tl_right {
     TL_RIGHT_KEYS = 1u << 8,     /* grant and revoke keys of its own member */
     TL_RIGHT_EVIDENCE = 1u << 9, /* EVIDENCE and nothing else: a node's own key */
     TL_RIGHT_ALL = (1u << 10) - 1u,
+    /* Since rules 15: write what a debtor can (tl/portal_key.h).  It is no part of "all". */
+    TL_RIGHT_PORTAL = 1u << 10,
+    /* The most that a key with that right may have. */
+    TL_RIGHTS_PORTAL = TL_RIGHT_READ | TL_RIGHT_VAULT | TL_RIGHT_PORTAL,
+    /* What a genesis file or a plan can give. */
+    TL_RIGHTS_SIGNED = TL_RIGHT_ALL | TL_RIGHT_PORTAL,
     /* Of keys that write nothing: what KEY_GRANT may give. */
     TL_RIGHTS_ASKING = TL_RIGHT_READ | TL_RIGHT_OPERATE | TL_RIGHT_VAULT | TL_RIGHT_AUDIT
 };
+
+/* The rights that keys can have under those rules; 0: under any. */
+uint16_t tl_rights_known_by(uint32_t rules);
 
 /* Half a million entries of 300 bytes are 160 MiB: no import meets this. */
 #define TL_MEMBER_DAY_MIB 4096
@@ -55,7 +64,7 @@ extern const struct tl_names tl_time_source_names;
 #define TL_MEMBER_KEY_FIELDS(FIELD, T)                                                             \
     FIELD(T, STR, name, TL_MEMBER_ID_MAX, NULL)                                                    \
     FIELD(T, KEY, key, 0, NULL)                                                                    \
-    FIELD(T, U16, rights, TL_RIGHT_ALL, NULL)                                                      \
+    FIELD(T, U16, rights, TL_RIGHTS_SIGNED, NULL)                                                  \
     FIELD(T, U64, expires_ms, UINT64_MAX, NULL) /* Unix time from which it is none; 0: never */
 
 #define TL_MEMBER_FIELDS(FIELD, T)                                                                 \

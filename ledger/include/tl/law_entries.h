@@ -63,6 +63,8 @@ enum tl_mark {
     TL_MARK_INSTRUMENT = 1u << 17   /* the postdated one is deposited, no account is debited */
 };
 #define TL_MARKS_ALL 0x3ffffu
+/* A reply that asks for nothing, and only says what was recorded and who will answer. */
+#define TL_MARKS_ACKNOWLEDGES (TL_MARK_REPLY | TL_MARK_CONFIRMS)
 
 enum tl_consent_scope {
     TL_CONSENT_AUTODIAL = 0, /* 47 USC 227(b) */
@@ -362,6 +364,7 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     X(hours_consent, TL_BODY_HOURS_CONSENT_FIELDS)                                                 \
     X(location_call, TL_BODY_LOCATION_CALL_FIELDS)                                                 \
     X(moved, TL_BODY_MOVED_FIELDS)                                                                 \
+    X(quiet_days, TL_BODY_QUIET_DAYS_FIELDS)                                                       \
     X(opt_out, TL_BODY_OPT_OUT_FIELDS)                                                             \
     X(address, TL_BODY_ADDRESS_FIELDS)                                                             \
     X(demand, TL_BODY_DEMAND_FIELDS)                                                               \

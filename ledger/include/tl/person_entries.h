@@ -54,5 +54,16 @@ extern const struct tl_names tl_end_ground_names;
     FIELD(T, U8, debtor, TL_DEBTORS_MAX - 1u, NULL)                                                \
     FIELD(T, STR, jurisdiction, 8, NULL)                                                           \
     FIELD(T, BIN, zones, TL_BODY_ZONES_MAX * 2u, NULL)
+/* The weekdays on which the consumer wants no call, text or email, 12 CFR 1006.6(b)(1).  It takes
+ * the place of the last such entry. */
+#define TL_BODY_QUIET_DAYS_FIELDS(FIELD, T)                                                        \
+    FIELD(T, U8, debtor, TL_DEBTORS_MAX - 1u, NULL)                                                \
+    FIELD(T, BOOL, monday, 0, NULL)                                                                \
+    FIELD(T, BOOL, tuesday, 0, NULL)                                                               \
+    FIELD(T, BOOL, wednesday, 0, NULL)                                                             \
+    FIELD(T, BOOL, thursday, 0, NULL)                                                              \
+    FIELD(T, BOOL, friday, 0, NULL)                                                                \
+    FIELD(T, BOOL, saturday, 0, NULL)                                                              \
+    FIELD(T, BOOL, sunday, 0, NULL)
 
 #endif

@@ -99,6 +99,8 @@ TL_MUST_USE enum tl_status tl_memberdir_link_socket(const char *dir, const char 
 /* The key for the HTTP API, which is also the pages'.  It cannot govern or grant keys. */
 #define TL_MEMBERDIR_API_KEY    "serve"
 #define TL_MEMBERDIR_API_RIGHTS (TL_RIGHT_READ | TL_RIGHT_SUBMIT | TL_RIGHT_VAULT)
+/* The key of the debtor's page, with TL_RIGHTS_PORTAL. */
+#define TL_MEMBERDIR_PORTAL_KEY "portal"
 
 /* Seats have the API key's rights.  Their folder lies in that of the keys, so that a sandbox can
  * mount it alone.  A plan must hold the keys of TL_MEMBERS_MAX members, which bounds the stock. */
@@ -119,7 +121,8 @@ struct tl_seat_plan {
 TL_MUST_USE enum tl_status tl_memberdir_make_seats(const struct tl_seat_plan *plan,
                                                    struct tl_member *member, struct tl_buf *room,
                                                    struct tl_why *why);
-/* tl_memberdir_add_seats does that for member.txt, and also makes the API key if it is missing. */
+/* tl_memberdir_add_seats does that for member.txt, and also makes the API key and the
+ * portal's key if they are missing. */
 TL_MUST_USE enum tl_status tl_memberdir_add_seats(const char *dir, const struct tl_seat_plan *plan,
                                                   struct tl_why *why);
 
