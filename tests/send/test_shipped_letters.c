@@ -35,16 +35,15 @@ static void check_page(struct tl_layout layouts[2], const struct tl_sample *samp
     }
 }
 
-static void every_sample_prints(void **state)
+static void print_samples(const struct tl_sender *sender, bool only_letters)
 {
-    const struct tl_opt_out_ways ways = {"stop@example.com", NULL};
+    const struct tl_opt_out_ways ways = {.address = "stop@example.com"};
     struct tl_layout layouts[2];
     struct tl_wording *wording;
     struct tl_sample sample;
     size_t notices = 0;
 
-    (void)state;
-    assert_int_equal(tl_wording_open(&wording, NULL, &tl_sample_sender, NULL), TL_OK);
+    assert_int_equal(tl_wording_open(&wording, NULL, sender, NULL), TL_OK);
     tl_layout_init(&layouts[0], &(struct tl_pdf_style){TL_PAPER_LETTER, false});
     tl_layout_init(&layouts[1], &(struct tl_pdf_style){TL_PAPER_A4, false});
     for (size_t at = 0; tl_sample_at(&at, &sample);) {
@@ -52,7 +51,7 @@ static void every_sample_prints(void **state)
         struct tl_composed composed;
 
         assert_int_equal(tl_compose(wording, facts, &ways, &composed, NULL), TL_OK);
-        if (composed.page != NULL)
+        if (composed.page != NULL && (sample.medium == TL_BY_LETTER || !only_letters))
             check_page(layouts, &sample, facts, composed.page);
         notices += composed.page != NULL && sample.form == TL_FORM_VALIDATION ? 1 : 0;
         tl_composed_free(&composed);
@@ -64,9 +63,25 @@ static void every_sample_prints(void **state)
     tl_wording_close(wording);
 }
 
+static void every_sample_prints(void **state)
+{
+    (void)state;
+    print_samples(&tl_sample_sender, false);
+}
+
+static void every_letter_prints_with_its_qr_code(void **state)
+{
+    struct tl_sender sender = tl_sample_sender;
+
+    (void)state;
+    sender.portal = "https://account.northfield-services.example.com";
+    print_samples(&sender, true);
+}
+
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(every_sample_prints)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(every_sample_prints),
+                                       cmocka_unit_test(every_letter_prints_with_its_qr_code)};
 
     dump = argc > 1 ? fopen(argv[1], "w") : NULL;
     return cmocka_run_group_tests(tests, NULL, NULL);

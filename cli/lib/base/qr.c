@@ -8,38 +8,47 @@
 
 #define QUIET_MODULES 4
 
-static void draw_row(FILE *to, const unsigned char *row, int width, int y)
+int tl_qr_runs(const char *text, void (*see)(void *host, const struct tl_qr_run *run), void *host)
 {
-    for (int x = 0; x < width;) {
-        int run = 0;
+    QRcode *code = QRcode_encodeString8bit(text, 0, QR_ECLEVEL_M);
+    struct tl_qr_run run = {.size = code != NULL ? code->width : 0};
 
-        while (x + run < width && (row[x + run] & 1u) != 0)
-            run++;
-        if (run > 0)
-            (void)fprintf(to, "M%d %dh%dv1h-%dz", x + QUIET_MODULES, y + QUIET_MODULES, run, run);
-        x += run + 1;
+    for (; run.y < run.size; run.y++) {
+        const unsigned char *row = code->data + (size_t)run.y * (size_t)run.size;
+
+        for (run.x = 0; run.x < run.size; run.x += run.length + 1) {
+            run.length = 0;
+            while (run.x + run.length < run.size && (row[run.x + run.length] & 1u) != 0)
+                run.length++;
+            if (run.length > 0)
+                see(host, &run);
+        }
     }
+    QRcode_free(code);
+    return run.size;
+}
+
+static void outline(void *host, const struct tl_qr_run *run)
+{
+    (void)fprintf(host, "M%d %dh%dv1h-%dz", run->x + QUIET_MODULES, run->y + QUIET_MODULES,
+                  run->length, run->length);
 }
 
 struct tl_json *tl_qr_of(const char *text)
 {
-    QRcode *code = QRcode_encodeString8bit(text, 0, QR_ECLEVEL_M);
-    struct tl_json *out;
+    struct tl_json *out = NULL;
     char *path = NULL;
     size_t len = 0;
-    FILE *to;
+    FILE *to = open_memstream(&path, &len);
+    const int size = to != NULL ? tl_qr_runs(text, outline, to) : 0;
 
-    if (code == NULL)
-        return NULL;
-    to = open_memstream(&path, &len);
-    for (int y = 0; to != NULL && y < code->width; y++)
-        draw_row(to, code->data + (size_t)y * (size_t)code->width, code->width, y);
     if (to == NULL || fclose(to) != 0)
         tl_mem_out();
-    out = tl_json_object();
-    tl_json_set_int(out, "size", code->width + 2 * QUIET_MODULES);
-    tl_json_set_str(out, "path", path);
+    if (size > 0) {
+        out = tl_json_object();
+        tl_json_set_int(out, "size", size + 2 * QUIET_MODULES);
+        tl_json_set_str(out, "path", path);
+    }
     free(path);
-    QRcode_free(code);
     return out;
 }

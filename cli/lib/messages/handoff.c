@@ -2,6 +2,7 @@
 #include "pass.h"
 
 #include "base/mem.h"
+#include "debtor/links.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -31,6 +32,7 @@ struct handing {
     const struct tl_work_person *person;
     struct tl_journal_row message;
     char to[TL_ADDRESS_TEXT];
+    char secret[TL_DEBTOR_SECRET_TEXT];
     struct tl_outbound outbound;
     struct tl_written written;
     struct put_off put_off;
@@ -170,8 +172,16 @@ static void write_words(struct handing *h, const struct tl_json *facts)
     (void)snprintf(h->message.step, sizeof h->message.step, "%s",
                    tl_json_chars(tl_json_get(facts, "step")));
     (void)tl_json_number(tl_json_get(facts, "level"), &h->message.level);
-    h->outbound = (struct tl_outbound){h->message.id, h->message.way,
-                                       h->to[0] != '\0' ? h->to : NULL, h->due->case_id, facts};
+    h->outbound = (struct tl_outbound){.id = h->message.id,
+                                       .way = h->message.way,
+                                       .to = h->to[0] != '\0' ? h->to : NULL,
+                                       .case_id = h->due->case_id,
+                                       .facts = facts};
+    if (h->p->rules->links && h->p->request->mode == TL_SEND_LIVE &&
+        h->message.way != TL_WAY_VOICE) {
+        tl_debtor_secret_new(h->secret);
+        h->outbound.secret = h->secret;
+    }
     status = carrier->write(carrier->host, &h->outbound, &h->written, &cause);
     if (status == TL_ERR_IO) {
         close_channel(h, cause.text);
@@ -239,8 +249,8 @@ static enum tl_status check_again(struct handing *h, struct tl_why *why)
 static void keep_message(struct handing *h, const char *state)
 {
     struct tl_journal_row *m = &h->message;
-    struct tl_json *words = tl_words_new("To", h->to[0] != '\0' ? h->to : h->person->name,
-                                         h->written.subject, h->written.text);
+    struct tl_json *words =
+        tl_words_sent(h->to[0] != '\0' ? h->to : h->person->name, &h->written, h->outbound.secret);
     char hex[2u * TL_ID_BYTES + 1u];
 
     (void)snprintf(m->state, sizeof m->state, "%s", state);
@@ -257,6 +267,17 @@ static void keep_message(struct handing *h, const char *state)
                   2);
 }
 
+static void keep_link(const struct handing *h)
+{
+    struct tl_debtor_link link = {.case_id = h->message.case_id,
+                                  .debtor = h->message.debtor,
+                                  .way = h->message.way,
+                                  .question = tl_debtor_question_of(h->person)};
+
+    (void)memcpy(link.message, h->message.id, sizeof link.message);
+    tl_debtor_link_put(h->p->records, &link, h->secret);
+}
+
 static void claim(struct handing *h)
 {
     tl_outgoing_claim_row(h->o, h->row);
@@ -266,6 +287,8 @@ static void claim(struct handing *h)
     (void)snprintf(h->message.reference, sizeof h->message.reference, "%s",
                    tl_json_chars(tl_json_get(h->row->json, "reference")));
     keep_message(h, h->message.way == TL_WAY_LETTERS ? TL_BATCHED : TL_SENDING);
+    if (h->outbound.secret != NULL)
+        keep_link(h);
     if (h->message.way == TL_WAY_LETTERS)
         tl_letter_note(h->o, h->row, h->message.id, h->written.place);
 }
@@ -431,5 +454,6 @@ enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o, struct t
         status = count_sent(&h, why);
     tl_json_free(facts);
     tl_wipe(h.to, sizeof h.to);
+    tl_wipe(h.secret, sizeof h.secret);
     return status;
 }

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
+#include "debtor/secrets.h"
 
 #include <string.h>
 
@@ -93,6 +94,11 @@ static void settle_kind(struct receiving *r)
 
     if (r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] == '\0' && r->address.text[0] == '\0')
         r->kind = TL_INBOUND_REPLY;
+    /* A letter that nobody has marked as mailed cannot come back. */
+    if (r->kind == TL_INBOUND_WRONG_PERSON &&
+        (!r->named || (r->message.way == TL_WAY_LETTERS && !tl_journal_is(&r->message, TL_SENT) &&
+                       !tl_journal_is(&r->message, TL_BOUNCED))))
+        r->kind = TL_INBOUND_REPLY;
     /* Staff share the mailbox, and their own mail bounces too. */
     if (failure && !r->named)
         r->kind = r->message.id[0] != '\0' ? TL_INBOUND_REPLY : TL_INBOUND_AUTOMATIC;
@@ -105,6 +111,7 @@ static char *masked_copy(const char *text, size_t most)
 
     (void)snprintf(copy, len + 1u, "%s", len > 0 ? text : "");
     tl_card_numbers_mask(copy);
+    tl_links_mask(copy);
     if (len <= most)
         return copy;
     for (len = most; ((uint8_t)copy[len] & 0xc0u) == 0x80u && len > 0;)
@@ -129,6 +136,22 @@ static struct tl_json *words_of(const struct tl_inbound *in)
     return tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
 }
 
+/* The ledger knows channels and no addresses, and must not take the debtor's new one for wrong. */
+static bool is_superseded(const struct receiving *r)
+{
+    const struct tl_journal_row *m = &r->message;
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &m->case_id), tl_cell_int(m->debtor),
+                                    tl_cell_int(m->way), tl_cell_int(m->time_s),
+                                    tl_cell_text(m->person.text)};
+
+    return tl_db_number(r->records->db,
+                        "SELECT 1 FROM message WHERE id IN (SELECT message FROM message_case WHERE"
+                        " case_id = ?) AND debtor = ? AND way = ? AND time_s > ? AND person <> ?"
+                        " AND" TL_COUNTS " LIMIT 1",
+                        cells, 5, 0) != 0;
+}
+
 /* Only the recipient's own words count as the debtor's contact.  False: the event is known. */
 static bool keep(struct receiving *r)
 {
@@ -136,6 +159,7 @@ static bool keep(struct receiving *r)
     const bool for_ledger =
         r->message.id[0] != '\0' &&
         (r->kind == TL_INBOUND_OPT_OUT ||
+         (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r)) ||
          (r->in->kind == TL_INBOUND_REPLY && reply && r->in->way != TL_WAY_VOICE &&
           r->address.text[0] != '\0' && is_from_recipient(r)));
     struct tl_json *words = reply || for_ledger ? words_of(r->in) : NULL;
@@ -172,7 +196,7 @@ static void stop(struct receiving *r, const struct tl_alias *address)
     }
     tl_journal_stop(r->records, address, TL_WAY_TEXTS, TL_STOP_OPTED_OUT);
     tl_journal_stop(r->records, address, TL_WAY_VOICE, TL_STOP_OPTED_OUT);
-    if (way == TL_WAY_VOICE)
+    if (way == TL_WAY_VOICE || r->kind == TL_INBOUND_WRONG_PERSON)
         tl_journal_stop(r->records, address, TL_WAY_CALLS, TL_STOP_OPTED_OUT);
 }
 
@@ -192,6 +216,18 @@ static void come_back(struct receiving *r)
                                                                          : TL_UNDELIVERED);
 }
 
+static void disown(struct receiving *r)
+{
+    struct tl_journal_row *m = &r->message;
+
+    stop(r, &m->address);
+    if (m->way != TL_WAY_LETTERS || !tl_journal_is(m, TL_SENT))
+        return;
+    m->ended_on = tl_moment_of(r->time_s, m->offset_min).date;
+    (void)snprintf(m->detail, sizeof m->detail, "it reached the wrong person");
+    tl_journal_move(&r->given, m, TL_BOUNCED);
+}
+
 static void apply(struct receiving *r)
 {
     struct tl_journal_row *m = &r->message;
@@ -206,6 +242,8 @@ static void apply(struct receiving *r)
         /* With a detail, it is the provider's reason for not delivering this text. */
         if (r->named && m->way == TL_WAY_TEXTS && r->in->detail != NULL)
             come_back(r);
+    } else if (r->kind == TL_INBOUND_WRONG_PERSON) {
+        disown(r);
     } else if (r->kind == TL_INBOUND_BOUNCE || r->kind == TL_INBOUND_FAILED) {
         come_back(r);
     } else if (r->kind == TL_INBOUND_DELIVERED && r->named && tl_journal_is(m, TL_SENT)) {
@@ -224,11 +262,14 @@ enum tl_status tl_message_receive(struct tl_workspace *ws, const struct tl_inbou
                                   struct tl_why *why)
 {
     struct receiving r = {.in = inbound, .kind = inbound->kind, .time_s = tl_now_s()};
+    const bool misdirected_letter =
+        inbound->kind == TL_INBOUND_WRONG_PERSON && inbound->way == TL_WAY_LETTERS;
     enum tl_status status;
 
     if (inbound->key == NULL || inbound->key[0] == '\0' ||
-        (unsigned)inbound->kind > TL_INBOUND_CALL_ENDED || inbound->way < TL_WAY_EMAIL ||
-        inbound->way > TL_WAY_VOICE || (unsigned)inbound->outcome > TL_CONTACT_CONVERSATION)
+        (unsigned)inbound->kind > TL_INBOUND_WRONG_PERSON ||
+        (inbound->way < TL_WAY_EMAIL && !misdirected_letter) || inbound->way > TL_WAY_VOICE ||
+        (unsigned)inbound->outcome > TL_CONTACT_CONVERSATION)
         return tl_why_set(why, TL_ERR_USAGE, "an event needs a key, a kind and a channel");
     status = tl_messages_open(ws, &r.given, &r.records, why);
     if (status != TL_OK)

@@ -2,6 +2,7 @@
 #include "journal.h"
 
 #include "base/mem.h"
+#include "debtor/secrets.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"
@@ -157,6 +158,26 @@ struct tl_json *tl_words_new(const char *party, const char *address, const char 
     tl_json_set_str(words, "address", address != NULL ? address : "");
     tl_json_set_str(words, "subject", subject != NULL ? subject : "");
     tl_json_set_str(words, "text", text != NULL ? text : "");
+    return words;
+}
+
+static char *masked(const char *text, const char *secret)
+{
+    char *copy = text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
+
+    if (copy != NULL && secret != NULL)
+        tl_secret_mask(copy, secret);
+    return copy;
+}
+
+struct tl_json *tl_words_sent(const char *address, const struct tl_written *written,
+                              const char *secret)
+{
+    char *kept[] = {masked(written->subject, secret), masked(written->text, secret)};
+    struct tl_json *words = tl_words_new("To", address, kept[0], kept[1]);
+
+    tl_mem_free(kept[0]);
+    tl_mem_free(kept[1]);
     return words;
 }
 

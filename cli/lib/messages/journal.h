@@ -96,6 +96,10 @@ struct tl_json *tl_words_new(const char *party, const char *address, const char 
                              const char *text);
 /* The same of what a person wrote, without card numbers, and cut to TL_INBOUND_TEXT_MAX. */
 struct tl_json *tl_words_received(const char *address, const char *subject, const char *text);
+/* The words of our message, without the secret of its links, which may be NULL.  So staff and
+ * courts can read and check them, and cannot sign in with them. */
+struct tl_json *tl_words_sent(const char *address, const struct tl_written *written,
+                              const char *secret);
 char *tl_words_document(const struct tl_json *words, struct tl_hash *commitment);
 
 /* The calls below go between tl_given_begin and tl_given_end. */

@@ -151,6 +151,21 @@ static void add_opt_outs(struct answering *a, struct tl_entry entry, uint8_t deb
         add_entry(a, entry, &body, "-calls");
 }
 
+static void add_wrong_address(struct answering *a, struct tl_entry entry, uint8_t debtor,
+                              int64_t way)
+{
+    const uint8_t channel = way == TL_WAY_EMAIL   ? TL_CHANNEL_EMAIL
+                            : way == TL_WAY_TEXTS ? TL_CHANNEL_SMS
+                                                  : TL_CHANNEL_LETTER;
+
+    entry.type = TL_ENTRY_ADDRESS;
+    add_entry(a, entry, &(union tl_body){.address = {debtor, channel, TL_ADDRESS_WRONG}}, "");
+    /* Calls to that number reach the same stranger. */
+    entry.type = TL_ENTRY_WRONG_NUMBER;
+    if (way == TL_WAY_TEXTS)
+        add_entry(a, entry, &(union tl_body){.person = {.debtor = debtor}}, "-calls");
+}
+
 /* id, kind, way, time_s, sealed; the message's case_id, debtor, offset_min, day */
 static bool take_inbound(void *host, const struct tl_db_row *row)
 {
@@ -180,6 +195,8 @@ static bool take_inbound(void *host, const struct tl_db_row *row)
     entry.type = TL_ENTRY_CONTACT_INBOUND;
     if (cell[1].number == TL_INBOUND_OPT_OUT)
         add_opt_outs(a, entry, reply.contact.debtor, cell[2].number);
+    else if (cell[1].number == TL_INBOUND_WRONG_PERSON)
+        add_wrong_address(a, entry, reply.contact.debtor, cell[2].number);
     else
         add_entry(a, entry, &reply, "");
     tl_json_free(words);
@@ -189,7 +206,8 @@ static bool take_inbound(void *host, const struct tl_db_row *row)
 /* The ledger judges a contact by what it knows when it gets the result.  So an opt-out waits while
  * a message to its address has none, as during a call; the stop list works meanwhile. */
 #define OPT_OUT_WAITS                                                                              \
-    "(i.kind = ? AND i.time_s > ? AND EXISTS (SELECT 1 FROM message o WHERE o.address = i.address" \
+    "(i.kind IN (?, ?) AND i.time_s > ? AND EXISTS (SELECT 1 FROM message o WHERE o.address = "    \
+    "i.address"                                                                                    \
     " AND o.address <> '' AND o.state IN ('" TL_SENDING "', '" TL_CALLING "', '" TL_UNCLEAR "')))"
 #define OPT_OUT_WAIT_S (3 * 86400)
 
@@ -199,6 +217,7 @@ static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records 
                                      bool *more, struct tl_why *why)
 {
     const struct tl_cell cells[] = {tl_cell_int(TL_INBOUND_OPT_OUT),
+                                    tl_cell_int(TL_INBOUND_WRONG_PERSON),
                                     tl_cell_int(tl_now_s() - OPT_OUT_WAIT_S)};
     struct answering a = {.records = records, .ids = tl_json_array()};
     struct tl_import_result done = {0};
@@ -209,7 +228,7 @@ static enum tl_status record_inbound(struct tl_workspace *ws, struct tl_records 
                "SELECT i.id, i.kind, i.way, i.time_s, i.sealed, m.case_id, m.debtor, m.offset_min"
                " FROM inbound i LEFT JOIN message m ON m.id = i.message WHERE i.recorded = 0"
                " AND NOT " OPT_OUT_WAITS " ORDER BY i.time_s LIMIT 1000",
-               cells, 2, &(struct tl_db_visitor){take_inbound, &a});
+               cells, 3, &(struct tl_db_visitor){take_inbound, &a});
     status = tl_db_status(records->db, why);
     *more = tl_json_count(a.ids) > 0;
     tl_batch_order(&a.batch);

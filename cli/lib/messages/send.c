@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/debtors.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -78,6 +79,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
 {
     enum tl_status status = tl_messages_open(p->ws, &p->given, &p->records, why);
 
+    if (status == TL_OK && p->rules->links && p->request->mode == TL_SEND_LIVE)
+        status = tl_debtor_tables_need(p->records, why);
     if (status == TL_OK && !p->request->dry_run)
         status = recover(p, why);
     if (status == TL_OK && !p->request->dry_run)

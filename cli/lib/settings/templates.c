@@ -36,6 +36,7 @@ static const struct listed {
     {"opening", "Greeting", PARTS, TL_FORM_REMINDER_1, ANY},
     {"debts", "List of debts", PARTS, TL_FORM_REMINDER_1, ANY},
     {"how_to_pay", "How to pay", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"online", "Link to the portal", PARTS, TL_FORM_REMINDER_1, ANY},
     {"contact", "How to reach you", PARTS, TL_FORM_REMINDER_1, ANY},
     {"closing", "Closing and opt-out", PARTS, TL_FORM_REMINDER_1, ANY},
     {"itemization", "Itemized amount", PARTS, TL_FORM_NOTICE, ANY},

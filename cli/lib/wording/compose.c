@@ -13,6 +13,8 @@
 
 #include "base/mem.h"
 
+#include <string.h>
+
 /* One template, filled in. */
 struct part {
     struct tl_occasion o;
@@ -79,22 +81,58 @@ static enum tl_status check_part(const struct part *p, struct tl_why *why)
                                            : tl_required_words(&p->finished, p->text, why);
 }
 
+static enum tl_status render(struct tl_markup *out, const struct part *p,
+                             const struct tl_loaded *loaded, struct tl_why *why)
+{
+    const bool qr = p->o.medium == TL_BY_LETTER && tl_occasion_has_link(&p->o);
+    struct tl_json *form = p->o.form == TL_FORM_VALIDATION ? response_form(p) : NULL;
+    const enum tl_status status =
+        tl_markup_render(out,
+                         &(struct tl_markup_request){.template = loaded->template,
+                                                     .file = loaded->file,
+                                                     .view = p->view,
+                                                     .form = form,
+                                                     .buttons = p->o.medium == TL_BY_EMAIL,
+                                                     .qr = qr ? p->o.portal.link : NULL},
+                         why);
+
+    tl_json_free(form);
+    return status;
+}
+
+/* A member's templates may be older than its portal. */
+static enum tl_status add_online(struct part *p, const struct tl_wording *w, struct tl_why *why)
+{
+    const struct tl_loaded *loaded = &w->online[p->o.language];
+    const bool letter = p->o.medium == TL_BY_LETTER;
+    struct tl_markup online;
+    enum tl_status status;
+
+    if (!tl_occasion_has_link(&p->o) || tl_online_is_in(p->markup.blocks, &p->o.portal, letter))
+        return TL_OK;
+    status = render(&online, p, loaded, why);
+    if (status == TL_OK && !tl_online_is_in(online.blocks, &p->o.portal, letter))
+        status = tl_why_set(why, TL_ERR_ENCODING,
+                            "\"%s\" leaves out the way to the portal; it must have %s",
+                            loaded->file, letter ? "@qr, {{portal}} and {{code}}" : "{{link}}");
+    if (status == TL_OK)
+        tl_online_insert(&p->markup, online.blocks);
+    tl_markup_free(&online);
+    return status;
+}
+
 /* Fills a part that has its occasion.  Free it also after a failure. */
 static enum tl_status write_part(struct part *p, const struct tl_wording *w, struct tl_why *why)
 {
     const struct tl_loaded *loaded = &w->form[p->o.language][p->o.form];
     enum tl_status status = tl_view_make(&p->view, &p->o, why);
-    struct tl_json *form;
 
     if (status != TL_OK)
         return status;
     p->finished = (struct tl_finished){&p->o, p->view, loaded->file};
-    form = p->o.form == TL_FORM_VALIDATION ? response_form(p) : NULL;
-    status = tl_markup_render(&p->markup,
-                              &(struct tl_markup_request){loaded->template, loaded->file, p->view,
-                                                          form, p->o.medium == TL_BY_EMAIL},
-                              why);
-    tl_json_free(form);
+    status = render(&p->markup, p, loaded, why);
+    if (status == TL_OK)
+        status = add_online(p, w, why);
     if (status != TL_OK)
         return status;
     p->text = tl_blocks_plain(p->markup.blocks);
@@ -130,6 +168,10 @@ static struct tl_json *page_of(const struct part *p)
     /* No list of words can tell whether a name suggests collection: 12 CFR 1006.22(f)(2). */
     tl_json_set(page, "sender", tl_postal_sender(p->o.sender, !(window && p->o.collector)));
     tl_json_set(page, "recipient", tl_postal_recipient(p->o.facts));
+    if (tl_occasion_has_link(&p->o)) {
+        tl_json_set_str(page, "link", p->o.portal.link);
+        tl_json_set_str(page, "code", p->o.portal.code);
+    }
     tl_json_set(page, "blocks", tl_json_keep(p->markup.blocks));
     return page;
 }
@@ -194,8 +236,9 @@ static enum tl_status set_subject(struct tl_composed *out, struct part *p,
 static enum tl_status set_html(struct tl_composed *out, const struct part *p,
                                const struct tl_wording *w, struct tl_why *why)
 {
-    struct tl_json *view = tl_html_view(&(struct tl_html_email){
-        out->language, out->subject, sender_name(p), p->o.ways.url, p->markup.blocks});
+    struct tl_json *view =
+        tl_html_view(&(struct tl_html_email){out->language, out->subject, sender_name(p),
+                                             tl_occasion_stop_url(&p->o), p->markup.blocks});
     enum tl_status status = tl_template_render(w->html.template, view, &out->html, why);
     char *words;
 
@@ -205,17 +248,25 @@ static enum tl_status set_html(struct tl_composed *out, const struct part *p,
     words = tl_html_words(out->html);
     status = tl_required_words(&(struct tl_finished){&p->o, p->view, w->html.file}, words, why);
     tl_mem_free(words);
+    if (status == TL_OK && tl_occasion_has_link(&p->o) &&
+        strstr(out->html, p->o.portal.link) == NULL)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "\"%s\" leaves out the link to the portal; a button must print {{url}}",
+                          w->html.file);
     return status;
 }
 
 static enum tl_status finish_email(struct tl_composed *out, struct part *p,
                                    const struct tl_wording *w, struct tl_why *why)
 {
+    const char *stop_url = tl_occasion_stop_url(&p->o);
     struct part statement = {.o = p->o};
     enum tl_status status = set_subject(out, p, w, why);
 
     statement.o.form = TL_FORM_STATEMENT;
     statement.o.medium = TL_BY_ATTACHMENT;
+    if (stop_url != NULL)
+        out->stop_url = tl_mem_copy(stop_url, strlen(stop_url));
     if (status == TL_OK)
         status = set_html(out, p, w, why);
     if (status == TL_OK)
@@ -236,6 +287,7 @@ enum tl_status tl_compose(const struct tl_wording *wording, const struct tl_json
     *out = (struct tl_composed){.language = tl_language_codes[p.o.language]};
     if (ways != NULL)
         p.o.ways = *ways;
+    tl_portal_ways_make(&p.o.portal, wording->sender->portal, p.o.ways.secret);
     if (status == TL_OK)
         status = tl_occasion_check_sender(&p.o, why);
     if (status == TL_OK)
@@ -258,6 +310,7 @@ void tl_composed_free(struct tl_composed *composed)
     tl_mem_free(composed->subject);
     tl_mem_free(composed->text);
     tl_mem_free(composed->html);
+    tl_mem_free(composed->stop_url);
     tl_json_free(composed->page);
     *composed = (struct tl_composed){0};
 }

@@ -30,10 +30,11 @@ void tl_wording_close(struct tl_wording *wording);
 TL_MUST_USE enum tl_status tl_wording_export(const char *folder, size_t *written, size_t *kept,
                                              struct tl_why *why);
 
-/* How the recipient of an email opts out, besides replying STOP. */
+/* How the recipient reaches the portal, and opts out of email besides replying STOP. */
 struct tl_opt_out_ways {
     const char *address; /* a reply address; optional */
-    const char *url;     /* optional */
+    const char *url;     /* default: the portal's page for it */
+    const char *secret;  /* of the message (tl/debtor.h); default: one that opens nothing */
 };
 
 struct tl_composed {
@@ -41,7 +42,8 @@ struct tl_composed {
     char *subject;        /* of an email; one line */
     /* An email's plain text, a text message, what a call says, or a letter's body for previews. */
     char *text;
-    char *html; /* of an email */
+    char *html;     /* of an email */
+    char *stop_url; /* of an email; optional */
     /* Of a letter, and of the statement that is attached to an email: see cli/send/paper/page.h.
      * An email lists at most 20 debts, and refers to the statement for the rest. */
     struct tl_json *page;

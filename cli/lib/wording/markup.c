@@ -206,6 +206,24 @@ static void add_button(struct reading *r, struct tl_bytes words)
     tl_json_add(text, url);
 }
 
+/* The lines below it continue its words. */
+static void add_qr(struct reading *r, struct tl_bytes words)
+{
+    struct tl_draft joined = {0};
+    struct tl_json *block = add_block(r, r->request->qr != NULL ? "qr" : "paragraph");
+
+    tl_draft_put(&joined, words.ptr, words.len);
+    while (next_sign(r) == ' ') {
+        words = take_until(&r->rest, '\n');
+        tl_draft_add(&joined, " ");
+        tl_draft_put(&joined, words.ptr, words.len);
+    }
+    tl_json_set(block, "text", spans(r, tl_bytes(joined.text, joined.len)));
+    if (r->request->qr != NULL)
+        tl_json_set_str(block, "url", r->request->qr);
+    tl_mem_free(joined.text);
+}
+
 static void begin_left(struct reading *r, struct tl_bytes words)
 {
     if (r->columns != NULL || words.len > 0 || r->request->buttons) {
@@ -248,10 +266,10 @@ static void obey(struct reading *r)
     static const struct {
         const char *name;
         void (*obey)(struct reading *r, struct tl_bytes words);
-    } directives[] = {{"@subject", set_subject},     {"@contact", add_contact},
-                      {"@reference", add_reference}, {"@button", add_button},
-                      {"@left", begin_left},         {"@right", begin_right},
-                      {"@end", end_columns},         {"@form", add_form}};
+    } directives[] = {
+        {"@subject", set_subject}, {"@contact", add_contact}, {"@reference", add_reference},
+        {"@button", add_button},   {"@left", begin_left},     {"@right", begin_right},
+        {"@end", end_columns},     {"@form", add_form},       {"@qr", add_qr}};
     struct tl_bytes words = take_until(&r->rest, '\n');
     const struct tl_bytes name = take_until(&words, ' ');
 
@@ -261,7 +279,7 @@ static void obey(struct reading *r)
             return;
         }
     r->fault = "a line begins with @, but not with @subject, @contact, @reference, @button, @left,"
-               " @right, @end or @form";
+               " @right, @end, @form or @qr";
 }
 
 static void read_block(struct reading *r)

@@ -23,6 +23,7 @@ struct tl_markup_request {
     const struct tl_json *view;
     const struct tl_json *form; /* the tear_off block that @form stands for; optional */
     bool buttons;               /* keep blocks {"type": "button", "text": TEXT, "url": string} */
+    const char *qr;             /* what @qr encodes; NULL: it begins a plain paragraph */
 };
 
 /* TL_ERR_ENCODING: the template has an error.  Free *out also then. */

@@ -107,6 +107,17 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
     return TL_OK;
 }
 
+bool tl_occasion_has_link(const struct tl_occasion *o)
+{
+    return o->portal.link[0] != '\0' && o->medium != TL_BY_VOICE && o->medium != TL_BY_ATTACHMENT &&
+           !tl_forms[o->form].discreet;
+}
+
+const char *tl_occasion_stop_url(const struct tl_occasion *o)
+{
+    return o->ways.url != NULL || o->portal.stop[0] == '\0' ? o->ways.url : o->portal.stop;
+}
+
 static bool lacks(const char *text)
 {
     return text == NULL || text[strspn(text, " \t\r\n")] == '\0';

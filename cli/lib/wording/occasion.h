@@ -3,6 +3,7 @@
 #define TL_WORDING_OCCASION_H
 
 #include "compose.h"
+#include "online.h"
 
 enum tl_language { TL_ENGLISH, TL_SPANISH, TL_LANGUAGES };
 enum tl_medium { TL_BY_LETTER, TL_BY_EMAIL, TL_BY_TEXT, TL_BY_VOICE, TL_BY_ATTACHMENT };
@@ -46,6 +47,7 @@ struct tl_occasion {
     const struct tl_json *facts;
     const struct tl_sender *sender;
     struct tl_opt_out_ways ways;
+    struct tl_portal_ways portal;
     enum tl_form form;
     enum tl_medium medium;
     enum tl_language language;
@@ -60,6 +62,11 @@ TL_MUST_USE enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why
 /* TL_ERR_USAGE: the sender lacks what this message must state. */
 TL_MUST_USE enum tl_status tl_occasion_check_sender(const struct tl_occasion *o,
                                                     struct tl_why *why);
+
+/* A call cannot have the link, and an email's attachment does without it. */
+bool tl_occasion_has_link(const struct tl_occasion *o);
+/* Where the recipient of an email opts out, or NULL. */
+const char *tl_occasion_stop_url(const struct tl_occasion *o);
 
 /* A text that is there and not empty, or NULL. */
 const char *tl_fact_text(const struct tl_json *object, const char *key);

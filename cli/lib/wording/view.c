@@ -50,7 +50,7 @@ struct tl_json *tl_view_shape(bool discreet)
         return shape;
     set_each(shape,
              DEBT_NAMES
-             " name customer joint_debtors reference pay_url count more_debts"
+             " name customer joint_debtors reference pay_url link portal code count more_debts"
              " more_coming credit total total_lines pay_by offer itemized_on itemized"
              " interest fees paid credits dispute_by original_creditor creditor_id mandate"
              " collector_statement time_barred_disclosure time_barred_numbers",
@@ -162,8 +162,8 @@ static struct tl_json *opt_out(const struct tl_occasion *o)
         return tl_json_str(o->medium == TL_BY_TEXT ? p->stop_text : p->stop_call);
     if (o->medium != TL_BY_EMAIL)
         return NULL;
-    if (o->ways.url != NULL)
-        return tl_phrase(p->stop_email_url, o->ways.url, "");
+    if (tl_occasion_stop_url(o) != NULL)
+        return tl_phrase(p->stop_email_url, tl_occasion_stop_url(o), "");
     if (o->ways.address != NULL)
         return tl_phrase(p->stop_email_address, o->ways.address, "");
     return tl_json_str(p->stop_email);
@@ -215,6 +215,11 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
     if (o->sender->pay_url != NULL)
         tl_json_set(view, "pay_url", pay_url(o->sender->pay_url, tl_json_chars(reference)));
     tl_json_set(view, "reference", reference);
+    if (!tl_occasion_has_link(o))
+        return;
+    tl_json_set_str(view, "link", o->portal.link);
+    tl_json_set_str(view, "portal", o->portal.address);
+    tl_json_set_str(view, "code", o->portal.code);
 }
 
 static enum tl_status set_dates(struct tl_json *view, const struct tl_occasion *o,

@@ -57,6 +57,9 @@ static enum tl_status load_all(struct tl_wording *w, struct tl_wording_files *fi
             status =
                 load(&w->form[language][form], &(struct shelf){files, tl_language_codes[language]},
                      tl_forms[form].file, tl_view_shape(tl_forms[form].discreet), why);
+    for (size_t language = 0; language < TL_LANGUAGES && status == TL_OK; language++)
+        status = load(&w->online[language], &(struct shelf){files, tl_language_codes[language]},
+                      "online", tl_view_shape(false), why);
     return status == TL_OK ? tl_wording_files_all_used(files, why) : status;
 }
 
@@ -65,12 +68,14 @@ static enum tl_status try_sample(const struct tl_wording *w, const struct tl_sam
 {
     struct tl_json *facts = tl_sample_facts(sample);
     struct tl_wording stand_in = *w;
+    struct tl_sender sender = tl_sample_sender;
     struct tl_composed composed;
     enum tl_status status = tl_compose(w, facts, NULL, &composed, why);
 
     /* This sender cannot send such a message yet, but its template must be right all the same. */
     if (status == TL_ERR_USAGE) {
-        stand_in.sender = &tl_sample_sender;
+        sender.portal = w->sender->portal;
+        stand_in.sender = &sender;
         if (why != NULL)
             *why = (struct tl_why){0};
         status = tl_compose(&stand_in, facts, NULL, &composed, why);
@@ -163,6 +168,8 @@ void tl_wording_close(struct tl_wording *wording)
     for (size_t language = 0; language < TL_LANGUAGES; language++)
         for (size_t form = 0; form < TL_FORMS; form++)
             unload(&wording->form[language][form]);
+    for (size_t language = 0; language < TL_LANGUAGES; language++)
+        unload(&wording->online[language]);
     unload(&wording->html);
     tl_mem_free(wording);
 }

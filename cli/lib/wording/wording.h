@@ -14,6 +14,7 @@ struct tl_loaded {
 struct tl_wording {
     const struct tl_sender *sender;
     struct tl_loaded form[TL_LANGUAGES][TL_FORMS];
+    struct tl_loaded online[TL_LANGUAGES];
     struct tl_loaded html;
 };
 

@@ -18,7 +18,9 @@ enum tl_status tl_office_compose(struct tl_office *office, const struct tl_outbo
     const struct tl_email_settings *email = &office->settings.email;
     const char *blank =
         email->unsubscribe_url != NULL ? strstr(email->unsubscribe_url, "{id}") : NULL;
-    struct tl_opt_out_ways ways = {email->reply_to != NULL ? email->reply_to : email->from, NULL};
+    struct tl_opt_out_ways ways = {.address =
+                                       email->reply_to != NULL ? email->reply_to : email->from,
+                                   .secret = message->secret};
     char url[3u * LINE_TEXT];
 
     if (blank != NULL) {
@@ -111,6 +113,7 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
                              .text = words->text,
                              .html = words->html,
                              .language = words->language,
+                             .stop_url = words->stop_url,
                              .to_staff = redirected,
                              .files = a.file};
     enum tl_status status = message->way == TL_WAY_TEXTS || message->way == TL_WAY_VOICE

@@ -50,6 +50,7 @@ struct tl_email {
     const char *text;
     const char *html;     /* optional */
     const char *language; /* optional */
+    const char *stop_url; /* for one click (RFC 8058); default: from the settings */
     bool to_staff;        /* no unsubscribe headers */
     const struct tl_email_file *files;
     size_t file_count;

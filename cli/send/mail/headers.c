@@ -166,8 +166,9 @@ static void put_mailbox(struct tl_mail_text *out, const char *header, const char
 }
 
 static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_settings *settings,
-                            const char *id)
+                            const struct tl_email *email)
 {
+    const char *id = email->id;
     const char *address = settings->reply_to != NULL ? settings->reply_to : settings->from;
     const char *url = settings->unsubscribe_url;
     const char *mark = url != NULL ? strstr(url, "{id}") : NULL;
@@ -178,6 +179,9 @@ static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_sett
         tl_mail_add(out, id);
         tl_mail_add(out, mark + 4);
         tl_mail_add(out, ">,\r\n <");
+    } else if (email->stop_url != NULL) {
+        tl_mail_add(out, email->stop_url);
+        tl_mail_add(out, ">,\r\n <");
     }
     tl_mail_add(out, "mailto:");
     for (; *address != '\0'; address++)
@@ -185,7 +189,7 @@ static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_sett
     tl_mail_add(out, "?subject=unsubscribe%20");
     tl_mail_add(out, id);
     tl_mail_add(out, ">\r\n");
-    if (mark != NULL)
+    if (mark != NULL || email->stop_url != NULL)
         tl_mail_add(out, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
 }
 
@@ -231,6 +235,6 @@ enum tl_status tl_email_headers(struct tl_mail_text *out, const struct tl_email_
         tl_mail_add(out, "\r\n");
     }
     if (!email->to_staff)
-        put_unsubscribe(out, settings, email->id);
+        put_unsubscribe(out, settings, email);
     return TL_OK;
 }

@@ -110,7 +110,7 @@ static enum tl_status start(struct tl_letter_batch *batch,
     if (settings->format == TL_LETTERS_PDF)
         return tl_pdf_begin(&batch->pdf, batch->file, &settings->style, why);
     batch->csv = tl_sink_csv(batch->file, false);
-    batch->csv->shape = tl_vendor_shape();
+    batch->csv->shape = tl_vendor_shape(settings->links);
     return batch->csv->begin(batch->csv, why);
 }
 

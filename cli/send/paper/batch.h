@@ -17,6 +17,7 @@ struct tl_letter_settings {
     enum tl_letter_format format;
     struct tl_pdf_style style;
     bool confirm; /* a letter counts as mailed only when a person says so */
+    bool links;   /* letters lead to the portal */
 };
 /* Reads the section `letters`.  A failure stays in `fields`, which also lends the folder. */
 void tl_letter_settings_read(struct tl_letter_settings *out, struct tl_fields *fields);

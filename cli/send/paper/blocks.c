@@ -6,6 +6,8 @@
 
 #define SMALL_SIZE 8.0
 #define GUTTER     18.0
+#define QR_SIDE    58.0 /* 2 cm, so that a module of the usual code is over half a millimeter */
+#define QR_QUIET   8.0  /* four modules: ISO/IEC 18004 */
 #define LEFT_SHARE 0.44 /* of two columns: Model Form B-1 has figures left and more words right */
 
 static double block_gap(const struct tl_flow *flow)
@@ -59,6 +61,28 @@ static void put_note(struct tl_flow *flow, const struct tl_json *text)
     tl_flow_put(flow, &lines, flow->x + 1.3 * pad);
     flow->y = box.y + box.height;
     flow->gap = block_gap(flow) * 1.25;
+}
+
+static void put_qr(struct tl_flow *flow, const struct tl_json *block)
+{
+    const double pad = flow->size;
+    struct tl_lines lines = tl_flow_set(flow, tl_json_get(block, "text"), flow->size, false,
+                                        flow->width - QR_SIDE - pad);
+    const double height = fmax(QR_SIDE, lines.height);
+    double top;
+
+    flow->gap = fmax(flow->gap, QR_QUIET);
+    tl_flow_need(flow, height);
+    top = flow->y;
+    tl_flow_mark(flow, (struct tl_mark){.kind = TL_MARK_QR,
+                                        .x = flow->x,
+                                        .y = top,
+                                        .width = QR_SIDE,
+                                        .url = tl_json_chars(tl_json_get(block, "url"))});
+    flow->y += (height - lines.height) / 2;
+    tl_flow_put(flow, &lines, flow->x + QR_SIDE + pad);
+    flow->y = top + height;
+    flow->gap = fmax(block_gap(flow), QR_QUIET);
 }
 
 static void put_list(struct tl_flow *flow, const struct tl_json *items)
@@ -138,6 +162,9 @@ void tl_flow_block(struct tl_flow *flow, const struct tl_json *block)
         break;
     case TL_BLOCK_LIST:
         put_list(flow, tl_json_get(block, "items"));
+        break;
+    case TL_BLOCK_QR:
+        put_qr(flow, block);
         break;
     case TL_BLOCK_TABLE:
         tl_flow_table(flow, block);

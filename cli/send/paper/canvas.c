@@ -5,6 +5,7 @@
 #include "page.h"
 
 #include "base/mem.h"
+#include "base/qr.h"
 
 #include <cairo-ft.h>
 #include <cairo-pdf.h>
@@ -441,6 +442,24 @@ static void draw_line(struct tl_canvas *canvas, const struct tl_glyphs *glyphs, 
     }
 }
 
+static void add_modules(void *host, const struct tl_qr_run *run)
+{
+    const double module = 1.0 / run->size;
+
+    cairo_rectangle(host, run->x * module, run->y * module, run->length * module, module);
+}
+
+/* One path: a viewer draws hairlines between rectangles that are filled apart. */
+static void draw_qr(cairo_t *cairo, const struct tl_mark *mark)
+{
+    cairo_save(cairo);
+    cairo_translate(cairo, mark->x, mark->y);
+    cairo_scale(cairo, mark->width, mark->width);
+    (void)tl_qr_runs(mark->url, add_modules, cairo);
+    cairo_fill(cairo);
+    cairo_restore(cairo);
+}
+
 void tl_canvas_draw(struct tl_canvas *canvas, const struct tl_mark *mark)
 {
     static const double dashes[] = {4, 3};
@@ -466,6 +485,9 @@ void tl_canvas_draw(struct tl_canvas *canvas, const struct tl_mark *mark)
         cairo_rel_line_to(cairo, mark->width, 0);
         cairo_stroke(cairo);
         cairo_set_dash(cairo, NULL, 0, 0);
+        break;
+    case TL_MARK_QR:
+        draw_qr(cairo, mark);
         break;
     case TL_MARK_DOT:
         cairo_arc(cairo, mark->x, mark->y, mark->width / 2, 0, 2 * G_PI);

@@ -39,7 +39,8 @@ enum tl_mark_kind {
     TL_MARK_FILL, /* a rectangle; a thin one is a rule */
     TL_MARK_FRAME,
     TL_MARK_DASHES,
-    TL_MARK_DOT
+    TL_MARK_DOT,
+    TL_MARK_QR /* a square of that width, without its quiet zone */
 };
 struct tl_mark {
     enum tl_mark_kind kind;
@@ -47,6 +48,7 @@ struct tl_mark {
     double x, y, width, height;
     double gray; /* 0 is black */
     const struct tl_glyphs *glyphs;
+    const char *url; /* of a QR code; the page lends it */
 };
 
 /* One PDF file.  `write` returns false when it cannot take the bytes. */

@@ -27,7 +27,7 @@ struct key {
 static const struct key *const page_keys =
     KEYS(MAY("language", STRING), MAY("title", STRING), MAY("window", FLAG), MAY("sender", LINES),
          MAY("recipient", LINES), MAY("contact", LINES), MAY("references", REFERENCES),
-         MUST("blocks", BLOCKS));
+         MAY("link", STRING), MAY("code", STRING), MUST("blocks", BLOCKS));
 static const struct key *const span_keys = KEYS(MUST("bold", STRING));
 static const struct key *const reference_keys = KEYS(MAY("label", STRING), MAY("value", STRING));
 static const struct key *const choice_keys =
@@ -41,6 +41,7 @@ static const struct {
     [TL_BLOCK_SMALL] = {"small", KEYS(TYPE, MAY("text", TEXT))},
     [TL_BLOCK_NOTE] = {"note", KEYS(TYPE, MAY("text", TEXT))},
     [TL_BLOCK_LIST] = {"list", KEYS(TYPE, MAY("items", TEXTS))},
+    [TL_BLOCK_QR] = {"qr", KEYS(TYPE, MAY("text", TEXT), MUST("url", STRING))},
     [TL_BLOCK_TABLE] = {"table", KEYS(TYPE, MAY("header", TEXTS), MUST("rows", ROWS),
                                       MAY("total", TEXTS), MAY("align", ALIGNS))},
     [TL_BLOCK_COLUMNS] = {"columns", KEYS(TYPE, MAY("left", INNER), MAY("right", INNER))},

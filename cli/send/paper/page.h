@@ -21,6 +21,7 @@
  *   contact     LINES at the top right, outside the windows: phone, hours, website
  *   references  an array of {"label": string, "value": string} under `contact`: the date, the
  *               account number.  The renderer adds no colon
+ *   link, code  strings that lead to the portal, for a print vendor.  The renderer prints neither
  *   blocks      required: an array of blocks, from top to bottom
  *
  * A block is an object with "type" and the keys of that type:
@@ -30,6 +31,8 @@
  *   small      text: TEXT                 small print
  *   note       text: TEXT                 in a box
  *   list       items: array of TEXT       with bullets
+ *   qr         text: TEXT                 beside the QR code of
+ *              url: string; required
  *   table      header: array of TEXT      repeated on each page that the table continues on
  *              rows: array of arrays of TEXT; required
  *              total: array of TEXT       a last row, bold and under a rule
@@ -75,6 +78,7 @@ enum tl_block_type {
     TL_BLOCK_SMALL,
     TL_BLOCK_NOTE,
     TL_BLOCK_LIST,
+    TL_BLOCK_QR,
     TL_BLOCK_TABLE,
     TL_BLOCK_COLUMNS,
     TL_BLOCK_BREAK,

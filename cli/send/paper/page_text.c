@@ -124,6 +124,7 @@ static void put_blocks(struct out *out, const struct tl_json *page, const struct
         case TL_BLOCK_PARAGRAPH:
         case TL_BLOCK_SMALL:
         case TL_BLOCK_NOTE:
+        case TL_BLOCK_QR:
         case TL_BLOCK_UNKNOWN:
             put_line(out, "", tl_json_get(block, "text"), "");
             break;

@@ -9,48 +9,26 @@
 #define WORDS(KEY)  TL_COLUMN(KEY, KEY, TEXT)
 #define FIGURE(KEY) TL_COLUMN(KEY, KEY, NUMBER)
 
-static const struct tl_column columns[] = {WORDS("id"),
-                                           WORDS("step"),
-                                           FIGURE("level"),
-                                           WORDS("language"),
-                                           WORDS("date"),
-                                           WORDS("name"),
-                                           WORDS("street"),
-                                           WORDS("street2"),
-                                           WORDS("city"),
-                                           WORDS("state"),
-                                           WORDS("postcode"),
-                                           WORDS("country"),
-                                           WORDS("customer"),
-                                           WORDS("creditor"),
-                                           WORDS("original_creditor"),
-                                           WORDS("payment_reference"),
-                                           FIGURE("debts"),
-                                           WORDS("number"),
-                                           WORDS("due_on"),
-                                           WORDS("currency"),
-                                           FIGURE("owed"),
-                                           FIGURE("credit"),
-                                           FIGURE("total"),
-                                           FIGURE("offer"),
-                                           WORDS("pay_by"),
-                                           WORDS("itemized_on"),
-                                           FIGURE("itemized"),
-                                           FIGURE("interest"),
-                                           FIGURE("fees"),
-                                           FIGURE("paid"),
-                                           FIGURE("credits"),
-                                           WORDS("dispute_by"),
-                                           WORDS("time_barred_disclosure"),
-                                           WORDS("text"),
-                                           TL_COLUMN_END};
+#define COLUMNS                                                                                    \
+    WORDS("id"), WORDS("step"), FIGURE("level"), WORDS("language"), WORDS("date"), WORDS("name"),  \
+        WORDS("street"), WORDS("street2"), WORDS("city"), WORDS("state"), WORDS("postcode"),       \
+        WORDS("country"), WORDS("customer"), WORDS("creditor"), WORDS("original_creditor"),        \
+        WORDS("payment_reference"), FIGURE("debts"), WORDS("number"), WORDS("due_on"),             \
+        WORDS("currency"), FIGURE("owed"), FIGURE("credit"), FIGURE("total"), FIGURE("offer"),     \
+        WORDS("pay_by"), WORDS("itemized_on"), FIGURE("itemized"), FIGURE("interest"),             \
+        FIGURE("fees"), FIGURE("paid"), FIGURE("credits"), WORDS("dispute_by"),                    \
+        WORDS("time_barred_disclosure"), WORDS("text")
 
-const struct tl_shape *tl_vendor_shape(void)
+static const struct tl_column columns[] = {COLUMNS, TL_COLUMN_END};
+static const struct tl_column linked[] = {COLUMNS, WORDS("link"), WORDS("code"), TL_COLUMN_END};
+
+const struct tl_shape *tl_vendor_shape(bool links)
 {
-    static const struct tl_shape shape = {
-        .name = "letters", .title = "Letters", .section = {{.list = true, .columns = columns}}};
+    static const struct tl_shape shapes[] = {
+        {.name = "letters", .title = "Letters", .section = {{.list = true, .columns = columns}}},
+        {.name = "letters", .title = "Letters", .section = {{.list = true, .columns = linked}}}};
 
-    return &shape;
+    return &shapes[links];
 }
 
 /* A column takes the fact of its name, or the fact NAME_minor as a decimal. */
@@ -84,6 +62,8 @@ struct tl_json *tl_vendor_row(const char *id, const struct tl_json *facts,
     take(row, "owed", tl_json_at(debts, 0), currency);
     /* The language that it is written in, which need not be the person's. */
     take(row, "language", page, currency);
+    take(row, "link", page, currency);
+    take(row, "code", page, currency);
     if (tl_currency_numbered(currency) != NULL)
         tl_json_set_str(row, "currency", tl_currency_numbered(currency)->code);
     tl_json_set_int(row, "debts", (int64_t)tl_json_count(debts));

@@ -47,6 +47,7 @@ struct tl_outbound {
     const char *to; /* an email address, or a phone number as +15551234567; NULL for a letter */
     struct tl_id case_id;
     const struct tl_json *facts;
+    const char *secret; /* of its links to the portal (tl/debtor.h); NULL: they open nothing */
 };
 
 /* What became of the attempt to hand a message over. */
@@ -107,6 +108,7 @@ struct tl_send_rules {
     uint32_t reminder_count;
     bool letters;      /* demands, offers and notices go out */
     bool voice;        /* calls are made by recording */
+    bool links;        /* emails, texts and letters lead to the portal */
     uint32_t from_min; /* of the person's day */
     uint32_t to_min;
     uint8_t weekdays;    /* bit 0 is Monday */
@@ -203,12 +205,15 @@ enum tl_inbound_kind {
     TL_INBOUND_BOUNCE,    /* the address does not exist */
     TL_INBOUND_FAILED,    /* not delivered for another cause: a full mailbox, a filter */
     TL_INBOUND_DELIVERED,
-    TL_INBOUND_CALL_ENDED /* with `outcome` */
+    TL_INBOUND_CALL_ENDED, /* with `outcome` */
+    /* The recipient of message `id` is not the debtor.  It stops the address as an opt-out does; a
+     * letter counts as returned. */
+    TL_INBOUND_WRONG_PERSON
 };
 #define TL_INBOUND_TEXT_MAX 16384u
 struct tl_inbound {
     enum tl_inbound_kind kind;
-    enum tl_way way;      /* EMAIL, TEXTS or VOICE */
+    enum tl_way way;      /* EMAIL, TEXTS or VOICE; for a wrong person also LETTERS */
     const char *key;      /* the same whenever this event is read again; required */
     const char *id;       /* of our message that it answers; optional */
     const char *tracking; /* likewise, by the provider's id; optional */

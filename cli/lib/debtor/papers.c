@@ -1,0 +1,200 @@
+/* Chooses the messages and documents that are meant for a debtor. */
+#include "tl/papers.h"
+
+#include "base/mem.h"
+#include "messages/journal.h"
+#include "report/report.h"
+#include "work/ways.h"
+
+#include "tl/attachments.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+/* ---- messages ---- */
+
+struct choosing {
+    struct tl_records *records;
+    const struct tl_debtor_visitor *who;
+    bool foreign; /* the message names a debt that the visitor may not see */
+    const char *id;
+    struct tl_json *words;
+};
+
+static const char *text_of(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct choosing *c = host;
+    struct tl_id id;
+    bool seen = false;
+
+    for (uint32_t i = 0; i < c->who->debts && !seen && tl_cell_to_case(&id, &row->cell[0]); i++)
+        seen = memcmp(c->who->debt[i].b, id.b, TL_ID_BYTES) == 0;
+    c->foreign = !seen;
+    return seen;
+}
+
+static bool take_words(void *host, const struct tl_db_row *row)
+{
+    struct choosing *c = host;
+
+    c->words = tl_sealed_open(c->records, c->id, &row->cell[0]);
+    return false;
+}
+
+/* Staff may have replaced a person who was entered by mistake, and the earlier messages are that
+ * person's. */
+static bool is_addressed_to(const struct tl_json *words, const char *name)
+{
+    const size_t len = strlen(name);
+
+    for (const char *at = text_of(words, "text"); *at != '\0'; at++)
+        if (strncasecmp(at, name, len) == 0)
+            return true;
+    return strcasecmp(text_of(words, "address"), name) == 0;
+}
+
+/* NULL: it is not for this visitor. */
+static struct tl_json *message_of(struct choosing *c, const struct tl_journal_row *m)
+{
+    const struct tl_cell id = tl_cell_text(m->id);
+    struct tl_json *row = NULL;
+
+    *c = (struct choosing){.records = c->records, .who = c->who, .foreign = true, .id = m->id};
+    if (m->debtor != c->who->debtor || (m->way != TL_WAY_LETTERS && m->way != TL_WAY_EMAIL))
+        return NULL;
+    tl_db_each(c->records->db, "SELECT case_id FROM message_case WHERE message = ?", &id, 1,
+               &(struct tl_db_visitor){take_case, c});
+    if (!c->foreign)
+        tl_db_few(c->records->db, "SELECT sealed FROM message WHERE id = ?", &id, 1,
+                  &(struct tl_db_visitor){take_words, c});
+    if (c->words != NULL && is_addressed_to(c->words, c->who->name)) {
+        row = tl_json_object();
+        tl_json_set_str(row, "id", m->id);
+        tl_json_set_str(row, "channel", tl_ways[m->way].word);
+        tl_json_set_str(row, "step", m->step);
+        tl_report_set_date(row, "date", m->day);
+        tl_json_set_str(row, "subject", text_of(c->words, "subject"));
+        tl_json_set_str(row, "text", text_of(c->words, "text"));
+    }
+    tl_json_free(c->words);
+    return row;
+}
+
+static int newest_first(const void *left, const void *right)
+{
+    const struct tl_journal_row *a = left;
+    const struct tl_journal_row *b = right;
+
+    return a->time_s != b->time_s ? (a->time_s < b->time_s ? 1 : -1) : strcmp(a->id, b->id);
+}
+
+#define SENT " AND state = '" TL_SENT "'"
+
+/* Each message once: under the debt that it is about. */
+static struct tl_journal_rows sent_to(struct tl_records *records,
+                                      const struct tl_debtor_visitor *who)
+{
+    struct tl_journal_rows all = {NULL, 0, 0};
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    for (uint32_t i = 0; i < who->debts; i++) {
+        struct tl_journal_rows some;
+
+        tl_hex(hex, tl_bytes(who->debt[i].b, TL_ID_BYTES));
+        some = tl_journal_rows(records,
+                               TL_JOURNAL_SELECT
+                               "id IN (SELECT message FROM message_case WHERE case_id = ?)" SENT,
+                               hex);
+        all.item = tl_mem_grow(all.item, &all.cap, all.count + some.count + 1u, sizeof *all.item);
+        for (size_t k = 0; k < some.count; k++)
+            if (memcmp(some.item[k].case_id.b, who->debt[i].b, TL_ID_BYTES) == 0)
+                all.item[all.count++] = some.item[k];
+        tl_mem_free(some.item);
+    }
+    if (all.count > 1)
+        qsort(all.item, all.count, sizeof *all.item, newest_first);
+    return all;
+}
+
+enum tl_status tl_papers_messages(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
+                                  const char *id, struct tl_json **out, struct tl_why *why)
+{
+    struct choosing c = {.who = who};
+    struct tl_journal_rows rows;
+    struct tl_json *list;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &c.records, why);
+
+    if (status != TL_OK)
+        return status;
+    rows = id != NULL ? tl_journal_rows(c.records, TL_JOURNAL_SELECT "id = ?" SENT, id)
+                      : sent_to(c.records, who);
+    list = tl_json_array();
+    for (size_t i = 0; i < rows.count && tl_json_count(list) < TL_PAPERS_MESSAGES_MAX; i++) {
+        struct tl_json *row = message_of(&c, &rows.item[i]);
+
+        if (row != NULL)
+            tl_json_add(list, row);
+    }
+    tl_mem_free(rows.item);
+    status = tl_db_status(c.records->db, why);
+    if (status == TL_OK)
+        *out = list;
+    else
+        tl_json_free(list);
+    return status;
+}
+
+/* ---- documents ---- */
+
+static bool is_for_debtor(const struct tl_json *row)
+{
+    const char *kind = text_of(row, "kind");
+
+    return strcmp(text_of(row, "state"), "here") == 0 &&
+           (strcmp(kind, "contract") == 0 || strcmp(kind, "statement") == 0 ||
+            strcmp(kind, "judgment") == 0);
+}
+
+enum tl_status tl_papers_documents(struct tl_workspace *ws, const char *case_id,
+                                   struct tl_json **out, struct tl_why *why)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    const enum tl_status status =
+        tl_attachments(ws, &(struct tl_attachment_request){.case_name.name = case_id}, sink, why);
+
+    if (status == TL_OK)
+        *out = tl_json_array();
+    for (size_t i = 0; status == TL_OK && i < tl_json_count(tl_sink_tree_value(sink)); i++)
+        if (is_for_debtor(tl_json_at(tl_sink_tree_value(sink), i)))
+            tl_json_add(*out, tl_json_keep(tl_json_at(tl_sink_tree_value(sink), i)));
+    tl_sink_free(sink);
+    return status;
+}
+
+enum tl_status tl_papers_document(struct tl_workspace *ws, const char *case_id,
+                                  const struct tl_json *row, FILE *to, struct tl_why *why)
+{
+    struct tl_sink *sink;
+    int64_t number = 0;
+    enum tl_status status;
+
+    if (!is_for_debtor(row) || !tl_json_number(tl_json_get(row, "document"), &number))
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "the debtor has no such document");
+    sink = tl_sink_tree();
+    status = tl_attachment_get(
+        ws,
+        &(struct tl_attachment_request){
+            .case_name.name = case_id, .number = (uint32_t)number, .purpose = "portal", .to = to},
+        sink, why);
+    tl_sink_free(sink);
+    return status;
+}

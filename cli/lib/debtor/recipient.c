@@ -1,0 +1,128 @@
+/* Takes opt-outs and reports of a wrong person from the holder of a link. */
+#include "tl/recipient.h"
+
+#include "links.h"
+
+#include "messages/journal.h"
+
+#include <inttypes.h>
+
+struct holder {
+    struct tl_records *records;
+    struct tl_journal_row message;
+    struct tl_recipient is;
+    int64_t events; /* that came back about the message so far */
+};
+
+/* The name of the first report, which is there also if it had to go to a person. */
+static void wrong_key(char out[64], const char *message)
+{
+    (void)snprintf(out, 64, "wrong person %s", message);
+}
+
+static enum tl_status find(struct tl_workspace *ws, const char *id, struct holder *h,
+                           struct tl_why *why)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+    struct tl_given given;
+    struct tl_alias report;
+    char key[64];
+    enum tl_status status = tl_messages_open(ws, &given, &h->records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (!tl_journal_find(h->records, TL_JOURNAL_SELECT "id = ?", id, &h->message)) {
+        status = tl_db_status(h->records->db, why);
+        return status != TL_OK ? status
+                               : tl_why_set(why, TL_ERR_NOT_FOUND, "no message has that id");
+    }
+    /* Counted first: of two requests at once, each has the same count or sees the other's stop. */
+    h->events =
+        tl_db_number(h->records->db, "SELECT count(*) FROM inbound WHERE message = ?", &cell, 1, 0);
+    wrong_key(key, h->message.id);
+    report = tl_alias_of(h->records, "event", key);
+    h->is.way = h->message.way;
+    h->is.stopped =
+        tl_address_stopped(h->records, &h->message.address, h->message.way) == TL_STOP_OPTED_OUT;
+    h->is.wrong_person =
+        (h->is.stopped || h->is.way == TL_WAY_LETTERS) &&
+        tl_db_number(h->records->db, "SELECT 1 FROM inbound WHERE id = ?",
+                     (const struct tl_cell[]){tl_cell_text(report.text)}, 1, 0) != 0;
+    return tl_db_status(h->records->db, why);
+}
+
+enum tl_status tl_recipient_find(struct tl_workspace *ws, const char *message,
+                                 struct tl_recipient *out, struct tl_why *why)
+{
+    struct holder h;
+    const enum tl_status status = find(ws, message, &h, why);
+
+    if (status == TL_OK)
+        *out = h.is;
+    return status;
+}
+
+enum tl_status tl_recipient_stop(struct tl_workspace *ws, const char *message, struct tl_why *why)
+{
+    struct holder h;
+    char key[64];
+    const enum tl_status status = find(ws, message, &h, why);
+
+    if (status != TL_OK || h.is.stopped)
+        return status;
+    if (h.is.way == TL_WAY_LETTERS)
+        return tl_why_set(why, TL_ERR_REFUSED, "a letter's link cannot stop letters");
+    /* With the count, the link works again after staff have lifted a stop. */
+    (void)snprintf(key, sizeof key, "stop link %s %" PRId64, h.message.id, h.events);
+    return tl_message_receive(
+        ws,
+        &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
+                             .way = h.is.way,
+                             .key = key,
+                             .id = h.message.id,
+                             .text = "An opt-out by the link in the message."},
+        why);
+}
+
+/* A stranger must not go on guessing the second fact. */
+static enum tl_status end_links(struct tl_workspace *ws, const struct tl_journal_row *m,
+                                struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_debtor_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(records->db);
+    tl_db_put(
+        records->db,
+        "UPDATE debtor_link SET ends_s = 0 WHERE case_id IN (SELECT case_id FROM message WHERE"
+        " person = ? AND person <> '') AND message IN (SELECT id FROM message WHERE person = ?)",
+        (const struct tl_cell[]){tl_cell_text(m->person.text), tl_cell_text(m->person.text)}, 2);
+    return tl_records_commit(records->db, why);
+}
+
+enum tl_status tl_recipient_is_wrong(struct tl_workspace *ws, const char *message,
+                                     struct tl_why *why)
+{
+    struct holder h;
+    char key[64];
+    enum tl_status status = find(ws, message, &h, why);
+
+    if (status != TL_OK || h.is.wrong_person)
+        return status;
+    wrong_key(key, h.message.id);
+    status = end_links(ws, &h.message, why);
+    if (status == TL_OK)
+        status = tl_message_receive(
+            ws,
+            &(struct tl_inbound){.kind = TL_INBOUND_WRONG_PERSON,
+                                 .way = h.is.way,
+                                 .key = key,
+                                 .id = h.message.id,
+                                 .text = "The recipient says that this went to the wrong person."},
+            why);
+    /* The report is known if staff have lifted its stop since. */
+    return status == TL_OK && h.is.way != TL_WAY_LETTERS ? tl_recipient_stop(ws, message, why)
+                                                         : status;
+}

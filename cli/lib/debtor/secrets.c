@@ -1,0 +1,39 @@
+#include "secrets.h"
+
+#include <string.h>
+
+#define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
+_Static_assert(sizeof TL_SECRET_NONE == TL_DEBTOR_SECRET_TEXT, "it takes a secret's place");
+
+static void overwrite(char *text, const char *found, const char *with)
+{
+    const size_t len = strlen(found);
+
+    for (char *at = strstr(text, found); at != NULL; at = strstr(at + len, found))
+        (void)memcpy(at, with, len);
+}
+
+void tl_secret_mask(char *text, const char *secret)
+{
+    char code[2][TL_DEBTOR_CODE_TEXT];
+
+    tl_debtor_code(code[0], secret);
+    tl_debtor_code(code[1], TL_SECRET_NONE);
+    overwrite(text, secret, TL_SECRET_NONE);
+    overwrite(text, code[0], code[1]);
+}
+
+static void mask_after(char *text, const char *path)
+{
+    for (char *at = strstr(text, path); at != NULL; at = strstr(at, path)) {
+        at += strlen(path);
+        if (strspn(at, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") == SECRET_LEN)
+            (void)memset(at, 'X', SECRET_LEN);
+    }
+}
+
+void tl_links_mask(char *text)
+{
+    mask_after(text, "/l/");
+    mask_after(text, "/stop/");
+}

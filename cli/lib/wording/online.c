@@ -1,0 +1,83 @@
+/* Makes a message's links, and finds them a place. */
+#include "online.h"
+
+#include "plain.h"
+
+#include "base/mem.h"
+#include "debtor/secrets.h"
+
+#include <string.h>
+
+void tl_portal_ways_make(struct tl_portal_ways *out, const char *portal, const char *secret)
+{
+    static const char scheme[] = "https://";
+
+    *out = (struct tl_portal_ways){.link = ""};
+    if (portal == NULL)
+        return;
+    secret = secret != NULL ? secret : TL_SECRET_NONE;
+    (void)snprintf(out->link, sizeof out->link, "%s/l/%s", portal, secret);
+    (void)snprintf(out->stop, sizeof out->stop, "%s/stop/%s", portal, secret);
+    (void)snprintf(out->address, sizeof out->address, "%s",
+                   portal + (strncmp(portal, scheme, strlen(scheme)) == 0 ? strlen(scheme) : 0));
+    tl_debtor_code(out->code, secret);
+}
+
+static bool has_block(const struct tl_json *blocks, const char *type)
+{
+    for (size_t i = 0; i < tl_json_count(blocks); i++)
+        if (tl_block_is(tl_json_at(blocks, i), type))
+            return true;
+    return false;
+}
+
+static bool has_qr(const struct tl_json *blocks)
+{
+    bool found = has_block(blocks, "qr");
+
+    for (size_t i = 0; i < tl_json_count(blocks) && !found; i++)
+        found = has_block(tl_json_get(tl_json_at(blocks, i), "left"), "qr") ||
+                has_block(tl_json_get(tl_json_at(blocks, i), "right"), "qr");
+    return found;
+}
+
+bool tl_online_is_in(const struct tl_json *blocks, const struct tl_portal_ways *ways, bool letter)
+{
+    char *words = tl_blocks_plain(blocks);
+    const bool found = letter ? has_qr(blocks) && strstr(words, ways->code) != NULL &&
+                                    strstr(words, ways->address) != NULL
+                              : strstr(words, ways->link) != NULL;
+
+    tl_mem_free(words);
+    return found;
+}
+
+static size_t place_in(const struct tl_json *blocks)
+{
+    size_t at = tl_json_count(blocks);
+
+    for (size_t i = 0; i < at; i++)
+        if (tl_block_is(tl_json_at(blocks, i), "tear_off"))
+            return i;
+    while (at > 0 && tl_block_is(tl_json_at(blocks, at - 1u), "small"))
+        at--;
+    return at;
+}
+
+static void add_range(struct tl_json *to, const struct tl_json *from, size_t first, size_t end)
+{
+    for (size_t i = first; i < end; i++)
+        tl_json_add(to, tl_json_keep(tl_json_at(from, i)));
+}
+
+void tl_online_insert(struct tl_markup *markup, const struct tl_json *more)
+{
+    const size_t at = place_in(markup->blocks);
+    struct tl_json *all = tl_json_array();
+
+    add_range(all, markup->blocks, 0, at);
+    add_range(all, more, 0, tl_json_count(more));
+    add_range(all, markup->blocks, at, tl_json_count(markup->blocks));
+    tl_json_free(markup->blocks);
+    markup->blocks = all;
+}
