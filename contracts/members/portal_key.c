@@ -127,7 +127,12 @@ static const struct {
     /* It makes no offer: a debtor answers one, or chooses from the policy's menu. */
     {TL_ENTRY_SETTLEMENT_COUNTER, any},
     {TL_ENTRY_SETTLEMENT_ACCEPT, any},
+    {TL_ENTRY_SETTLEMENT_CHOSEN, any},
     {TL_ENTRY_PLAN_ACCEPT, any},
+    {TL_ENTRY_PLAN_CHOSEN, any},
+    {TL_ENTRY_PLAN_CHANGE, any},
+    {TL_ENTRY_PLAN_MOVE, any},
+    {TL_ENTRY_PLAN_END, any},
     {TL_ENTRY_PROMISE_TO_PAY, any},
     {TL_ENTRY_HARDSHIP, short_pause}, /* it never shortens one: holds.c */
     {TL_ENTRY_IDTHEFT_REPORT, any},
