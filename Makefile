@@ -18,7 +18,7 @@ RELEASES = 7a17442 bba9788
 TIDY_PASSED = aa1a5234
 
 # What people use, without the tests.
-PROGRAMS = tally tally-send tally-serve tallyd tally-verify tally-verify-tiles
+PROGRAMS = tally tally-send tally-serve tally-portal tallyd tally-verify tally-verify-tiles
 
 .DEFAULT_GOAL := help
 .PHONY: help build check more long test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api browser demo demo-stop deb clean

@@ -2,6 +2,7 @@ add_subdirectory(lib)
 add_subdirectory(cmd)
 add_subdirectory(send)
 add_subdirectory(serve)
+add_subdirectory(portal)
 
 # Independent verifiers: each is one file that shares nothing with the rest but libsodium.
 add_executable(tally-verify verify/tally-verify.c)

@@ -188,6 +188,11 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_send_resolve,
          &tl_cmd_assistant_try,
      }},
+    {"the debtor's page",
+     {
+         &tl_cmd_portal,
+         &tl_cmd_portal_link,
+     }},
     {"the HTTP API",
      {
          &tl_cmd_serve,

@@ -1,5 +1,6 @@
 /* Starts the server's parts, waits for a signal, and stops them. */
 #include "serve.h"
+#include "process.h"
 
 #include "api/listings.h"
 #include "api/openapi.h"
@@ -11,12 +12,8 @@
 #include "web/site.h"
 #include "workspace/inside.h"
 
-#include <malloc.h>
-#include <pthread.h>
-#include <signal.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/resource.h>
 
 #define SETTINGS_FILE "serve.yaml"
 
@@ -60,41 +57,15 @@ static bool admits_upload(void *host, const struct tl_http_ask *ask)
 static enum tl_status read_settings(struct tl_serve_settings *settings, const struct tl_call *call,
                                     struct tl_why *why)
 {
-    const char *named = tl_opt_value(&call->args, "config");
     const char *listen = tl_opt_value(&call->args, "listen");
-    const char *genesis = call->ws->config.genesis;
-    const char *slash = strrchr(genesis, '/');
-    char beside[TL_PATH_MAX];
-    enum tl_status status = TL_OK;
+    enum tl_status status = tl_serve_settings_open(settings, tl_opt_value(&call->args, "config"),
+                                                   call->ws->config.genesis, SETTINGS_FILE, why);
 
-    (void)snprintf(beside, sizeof beside, "%.*s" SETTINGS_FILE,
-                   slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis);
-    if (named != NULL || tl_file_exists(beside))
-        status = tl_fields_open(&settings->fields, named != NULL ? named : beside, why);
     if (status == TL_OK)
         status = tl_serve_settings_read(settings, why);
     if (listen != NULL)
         settings->http.listen = listen;
     return tl_why_wrap(why, status, "cannot use the settings");
-}
-
-/* Each connection, listing and workspace takes descriptors. */
-static void allow_many_files(void)
-{
-    struct rlimit limit;
-
-    if (getrlimit(RLIMIT_NOFILE, &limit) == 0) {
-        limit.rlim_cur = limit.rlim_max;
-        (void)setrlimit(RLIMIT_NOFILE, &limit);
-    }
-}
-
-/* Every connection's thread runs large operations.  By default each of up to eight heaps for a
- * processor would grow to the largest of them, and stay so. */
-static void bound_heaps(void)
-{
-    (void)mallopt(M_ARENA_MAX, 4);
-    (void)mallopt(M_MMAP_THRESHOLD, 256 << 10);
 }
 
 static enum tl_status start(struct server *s, struct tl_call *call, struct tl_why *why)
@@ -110,7 +81,6 @@ static enum tl_status start(struct server *s, struct tl_call *call, struct tl_wh
         status = read_settings(&api->settings, call, why);
     if (status != TL_OK)
         return status;
-    allow_many_files();
     s->config = call->ws->config;
     s->config.listener = (struct tl_listener){.message = NULL};
     if (strstr(s->key, s->config.key) == NULL) /* a reporting database belongs to one key */
@@ -124,20 +94,15 @@ static enum tl_status start(struct server *s, struct tl_call *call, struct tl_wh
     if (status == TL_OK)
         status = tl_web_open(
             &s->web,
-            &(struct tl_web_config){&s->config, &api->settings, api->keys, &tl_staff_pages}, why);
+            &(struct tl_web_config){&s->config, &api->settings, api->keys, &tl_staff_pages, NULL},
+            why);
     if (status == TL_OK)
         status = tl_httpd_start(&s->http, &api->settings.http,
                                 (struct tl_http_site){serve, admits_upload, s}, &bound, why);
     if (status != TL_OK)
         return status;
     tl_followers_send(api->followers, &s->config, &api->settings.webhooks);
-    if (!bound.loopback)
-        tl_warning("%s has no TLS: tokens and personal data cross the network in the clear",
-                   bound.address);
-    (void)printf(call->out.format == TL_OUT_JSON ? "{\"url\": \"http://%s\"}\n"
-                                                 : "listening on http://%s\n",
-                 bound.address);
-    (void)fflush(stdout);
+    tl_process_announce(call, &bound);
     return TL_OK;
 }
 
@@ -167,23 +132,15 @@ static enum tl_status print_document(void)
 enum tl_status tl_serve_act(struct tl_call *call, struct tl_why *why)
 {
     struct server s = {.http = NULL};
-    sigset_t signals;
-    int caught;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK && tl_opt_given(&call->args, "openapi"))
         return tl_opt_all_read(&call->args) == TL_OK ? print_document() : TL_ERR_USAGE;
-    /* Before any thread starts, so that only this one gets them. */
-    (void)sigemptyset(&signals);
-    (void)sigaddset(&signals, SIGINT);
-    (void)sigaddset(&signals, SIGTERM);
-    (void)pthread_sigmask(SIG_BLOCK, &signals, NULL);
-    (void)signal(SIGPIPE, SIG_IGN);
-    bound_heaps();
+    tl_process_prepare();
     if (status == TL_OK)
         status = start(&s, call, why);
     if (status == TL_OK)
-        (void)sigwait(&signals, &caught);
+        tl_process_await_signal();
     stop(&s);
     return status;
 }

@@ -10,7 +10,7 @@ from consortium import Failure, Skip, expect
 TOOLS = pathlib.Path(os.environ.get("TALLY_BROWSER_TOOLS") or pathlib.Path(__file__).parents[2] / "build/browser-venv")
 FLAGS = ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
          "--disable-sync"]
-WIDE, NARROW = 1280, 360
+WIDE, NARROW, SMALLEST = 1280, 360, 320
 AXE = """async () => (await axe.run(document, {iframes: false, resultTypes: ['violations']})).violations.map(
     found => `${found.id}: ${found.help}: ${found.nodes.slice(0, 3).map(node => node.html.slice(0, 200)).join(' | ')}`)"""
 
@@ -39,8 +39,8 @@ class Chromium:
                                            color_scheme="dark" if dark else "light")
         context.set_default_timeout(60_000)
         if visitor is not None and visitor.cookie:
-            name, value = visitor.cookie.split("=", 1)
-            context.add_cookies([{"name": name, "value": value, "url": url}])
+            pairs = [cookie.split("=", 1) for cookie in visitor.cookie.split("; ")]
+            context.add_cookies([{"name": name, "value": value, "url": url} for name, value in pairs])
         tab = context.new_page()
         tab.dark = dark
         return tab

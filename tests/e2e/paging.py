@@ -175,7 +175,7 @@ class Page:
 
 
 class Visitor:
-    """One person's cookies.  It follows redirects; `status` is that of the last page, or None for any."""
+    """One person's cookies.  It follows redirects within the site; `status` is that of the last page, or None for any."""
 
     def __init__(self, server):
         self.server, self.cookie = server, ""
@@ -184,9 +184,10 @@ class Visitor:
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.port, timeout=COMMAND_SECONDS)) as line:
             line.request(method, path, body, ({"Cookie": self.cookie} if self.cookie else {}) | (headers or {}))
             page = Page(self, path, line.getresponse())
-        if "Set-Cookie" in page.headers:
-            self.cookie = page.headers["Set-Cookie"].split(";")[0]
-        if page.status == 303:
+        for line in page.headers.get_all("Set-Cookie", ()):
+            name = line.split("=")[0] + "="
+            self.cookie = "; ".join([one for one in self.cookie.split("; ") if one and not one.startswith(name)] + [line.split(";")[0]])
+        if page.status == 303 and page.headers["Location"].startswith("/"):
             return self.get(page.headers["Location"].split("#")[0], status)
         expect(status in (None, page.status), f"{method} {path} gets {page.status}, not {status}: {page.text[:1500] or page.raw[:1500]}")
         return page

@@ -81,9 +81,11 @@ class Client:
 
 
 class Server:
+    command = "serve"
+
     def __init__(self, node, settings=None):
         self.node, self.process, self.port = node, None, 0
-        self.settings, self.log = pathlib.Path(node.dir, "serve.yaml"), pathlib.Path(node.dir, "serve.log")
+        self.settings, self.log = pathlib.Path(node.dir, f"{self.command}.yaml"), pathlib.Path(node.dir, f"{self.command}.log")
         self.environment = node.consortium.environment
         if settings is not None:
             self.settings.write_text(settings)
@@ -101,11 +103,11 @@ class Server:
     def url(self):
         return f"http://127.0.0.1:{self.port}"
 
-    def start(self):
-        """Each start takes a new port."""
+    def start(self, port=0):
+        """By default each start takes a new port."""
         config = ("--config", str(self.settings)) if self.settings.exists() else ()
         with self.log.open("ab") as log:
-            self.process = subprocess.Popen(self.node.command("serve", "--listen", "127.0.0.1:0", "--json", *config),
+            self.process = subprocess.Popen(self.node.command(self.command, "--listen", f"127.0.0.1:{port}", "--json", *config),
                                             env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=log)
         with self.process.stdout as out:
             line = out.readline()

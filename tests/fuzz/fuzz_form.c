@@ -74,12 +74,14 @@ static void try_form(struct tl_web *web, const struct tl_http_ask *ask)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static struct tl_web web = {.cookie = "tally"};
+    static const struct tl_web_pages pages = {.gate = &tl_staff_gate};
+    static struct tl_web web = {.config.pages = &pages, .cookie = "tally"};
     const uint8_t *end = size > 0 ? memchr(data, '\n', size) : NULL;
     struct tl_http_ask ask = {.method = "POST", .target = "/", .header = header, .pieces = pieces};
 
     if (web.templates == NULL) {
-        TL_CHECK(tl_page_templates_open(&web.templates, &(struct tl_why){0}) == TL_OK);
+        TL_CHECK(tl_page_templates_open(&web.templates, tl_staff_gate.looks, &(struct tl_why){0}) ==
+                 TL_OK);
         web.outcomes = tl_outcomes_new();
     }
     if (end == NULL)

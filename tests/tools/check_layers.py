@@ -17,7 +17,7 @@ import subprocess
 import sys
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-ROOMS = ("ledger", "contracts", "node", "cli/lib", "cli/cmd", "cli/send", "cli/serve")
+ROOMS = ("ledger", "contracts", "node", "cli/lib", "cli/cmd", "cli/send", "cli/serve", "cli/portal")
 
 # Each room's folders, low to high; what stands together in one row are subjects side by side.  "" is the room itself.
 LAYERS = {
@@ -33,6 +33,7 @@ LAYERS = {
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
     "cli/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),
     "cli/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
+    "cli/portal": ("settings", "site", "pages", ""),
 }
 
 # Circles that stay: the files, and why.

@@ -46,11 +46,14 @@ static void set_creditor(const struct telling *t, struct tl_json *row, const str
 {
     struct tl_member owner;
 
+    tl_label_of(t->records, &c->id, &(struct tl_label_visitor){take_creditor, row});
+    if (tl_json_get(row, "creditor") != NULL)
+        return;
     if (tl_genesis_member(tl_names(t->ws->client), c->owner, &owner))
         tl_json_set(row, "creditor", tl_json_text(owner.id));
+    set_flag(row, "own", c->owner == t->self);
     if (c->owner == t->self)
         tl_json_set(row, "creditor", tl_json_keep(tl_json_get(t->wording, "name")));
-    tl_label_of(t->records, &c->id, &(struct tl_label_visitor){take_creditor, row});
 }
 
 /* A debt that was paid at an agency goes back to its owner, and is still the agency's to show. */

@@ -69,7 +69,7 @@ void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id
     (void)memcpy(id, alias.text, TL_DEED_ID_TEXT);
     tl_mem_free(listed);
     tl_json_free(entries);
-    tl_mem_free((void *)(uintptr_t)sealed.ptr);
+    tl_mem_free((void *)sealed.ptr);
 }
 
 enum tl_status tl_debtor_did(struct tl_workspace *ws, const struct tl_deed *deed,

@@ -230,7 +230,7 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_deb
                                   .debtor = who->debtor,
                                   .message = who->message},
                 deed);
-    tl_mem_free((void *)(uintptr_t)sealed.ptr);
+    tl_mem_free((void *)sealed.ptr);
     tl_json_free(tree);
     return tl_records_commit(records->db, why);
 }

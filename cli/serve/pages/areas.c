@@ -36,4 +36,4 @@ static bool note_signers(struct tl_workspace *ws)
 
 static const struct tl_chore chores[] = {{note_signers}, {tl_index_people}, {NULL}};
 
-const struct tl_web_pages tl_staff_pages = {areas, chores};
+const struct tl_web_pages tl_staff_pages = {&tl_staff_gate, areas, chores};

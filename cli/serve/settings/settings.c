@@ -84,14 +84,35 @@ static void read_limits(struct tl_serve_settings *settings)
     http->idle_ms = idle_s * 1000u;
 }
 
+enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const char *named,
+                                      const char *genesis, const char *usual, struct tl_why *why)
+{
+    const char *slash = strrchr(genesis, '/');
+    char beside[TL_PATH_MAX];
+
+    (void)snprintf(beside, sizeof beside, "%.*s%s", slash != NULL ? (int)(slash - genesis) + 1 : 0,
+                   genesis, usual);
+    return named != NULL || tl_file_exists(beside)
+               ? tl_fields_open(&settings->fields, named != NULL ? named : beside, why)
+               : TL_OK;
+}
+
 enum tl_status tl_serve_settings_read(struct tl_serve_settings *settings, struct tl_why *why)
 {
     static const char *const keys[] = {"listen", "hosts", "limits", "webhooks", NULL};
+
+    return tl_serve_settings_read_as(settings, keys, TL_STAFF_LISTEN, why);
+}
+
+enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings,
+                                         const char *const keys[], const char *listen,
+                                         struct tl_why *why)
+{
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *root = fields->doc.root;
 
     settings->http = (struct tl_http_options){
-        .listen = TL_STAFF_LISTEN, .connections = 256, .request_ms = 30000, .idle_ms = 75000};
+        .listen = listen, .connections = 256, .request_ms = 30000, .idle_ms = 75000};
     settings->requests_per_second = 2000;
     settings->workers = 8;
     if (root == NULL)

@@ -14,8 +14,8 @@
 
 #define HTML "text/html; charset=utf-8"
 #define PAGE_POLICY                                                                                \
-    "default-src 'none'; style-src 'self'; img-src data:; frame-src 'self'; form-action 'self'; "  \
-    "base-uri 'none'; frame-ancestors 'none'"
+    "default-src 'none'; style-src 'self'; img-src data:; frame-src 'self'; base-uri 'none'; "     \
+    "frame-ancestors 'none'; form-action 'self'"
 #define DOCUMENT_POLICY                                                                            \
     "sandbox allow-modals; default-src 'none'; style-src 'unsafe-inline'; img-src data:; "         \
     "form-action 'none'; frame-ancestors 'self'"
@@ -62,8 +62,9 @@ void tl_visit_finish(struct tl_page *page)
     close_stream(visit);
     visit->answer->known = visit->signed_in;
     add_header(visit->answer, "Referrer-Policy", "same-origin");
-    if (visit->set_cookie[0] != '\0')
-        add_header(visit->answer, "Set-Cookie", visit->set_cookie);
+    for (size_t i = 0; i < sizeof visit->set_cookie / sizeof visit->set_cookie[0]; i++)
+        if (visit->set_cookie[i][0] != '\0')
+            add_header(visit->answer, "Set-Cookie", visit->set_cookie[i]);
 }
 
 /* ---- sentences ---- */
@@ -102,6 +103,15 @@ static bool is_outage(enum tl_status status)
     return status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_NO_QUORUM;
 }
 
+static unsigned code_of(enum tl_status status)
+{
+    if (status == TL_ERR_NOT_FOUND)
+        return 404;
+    if (status == TL_ERR_DENIED || status == TL_ERR_REVOKED || status == TL_ERR_EXPIRED)
+        return 403;
+    return is_outage(status) || tl_status_fault(status) == TL_FAULT_ENV ? 503 : 422;
+}
+
 /* An entry that timed out can still become final. */
 static const char *outage_words(const struct tl_page *page)
 {
@@ -113,8 +123,13 @@ static const char *outage_words(const struct tl_page *page)
 
 void tl_page_error_of(struct tl_page *page, enum tl_status status, const struct tl_why *why)
 {
-    tl_page_error(page, why->field, "%s",
-                  is_outage(status) ? outage_words(page) : cause_of(status, why));
+    const struct tl_web_gate *gate = page->visit->web->config.pages->gate;
+
+    if (gate->excuse != NULL)
+        tl_page_error(page, why->field, "%s", gate->excuse(page, code_of(status)).cause);
+    else
+        tl_page_error(page, why->field, "%s",
+                      is_outage(status) ? outage_words(page) : cause_of(status, why));
     if (is_outage(status))
         page->visit->code = 503;
 }
@@ -148,15 +163,17 @@ static enum tl_status render(struct tl_page *page, const char *name, const char 
                              struct tl_why *why)
 {
     struct tl_visit *visit = page->visit;
+    char policy[sizeof PAGE_POLICY + sizeof visit->form_origin];
     char *html = NULL;
     enum tl_status status;
 
     tl_json_set(page->data, "page", tl_visit_layout(page, title));
-    status =
-        tl_template_render(tl_page_template(visit->web->templates, name), page->data, &html, why);
+    status = tl_template_render(tl_page_template(visit->web->templates, name, visit->language),
+                                page->data, &html, why);
     if (status != TL_OK)
         return status;
-    begin_answer(visit, visit->code != 0 ? visit->code : 200, HTML, PAGE_POLICY);
+    (void)snprintf(policy, sizeof policy, PAGE_POLICY "%s", visit->form_origin);
+    begin_answer(visit, visit->code != 0 ? visit->code : 200, HTML, policy);
     visit->answer->body = html;
     visit->answer->len = strlen(html);
     return TL_OK;
@@ -169,7 +186,8 @@ void tl_page_show(struct tl_page *page, const char *name, const char *title)
     if (render(page, name, title, &why) == TL_OK)
         return;
     tl_warning("cannot show a page: %s", why.text);
-    (void)tl_page_refuse(page, 500, "this page cannot be shown: %s", why.text);
+    (void)tl_why_wrap(&why, TL_ERR_USAGE, "this page cannot be shown");
+    (void)tl_visit_refuse(page, 500, why.text);
 }
 
 static const char *title_of(unsigned code)
@@ -188,6 +206,7 @@ static const char *title_of(unsigned code)
 
 bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...)
 {
+    const struct tl_web_gate *gate = page->visit->web->config.pages->gate;
     struct tl_why why = {0};
     va_list values;
 
@@ -199,20 +218,27 @@ bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...
     tl_json_free(page->visit->says);
     page->visit->says = tl_json_object();
     page->visit->code = code;
-    TL_CHECK(render(page, "refusal", title_of(code), &why) == TL_OK);
+    TL_CHECK(render(page, "refusal",
+                    gate->excuse != NULL ? gate->excuse(page, code).title : title_of(code),
+                    &why) == TL_OK);
     return false;
+}
+
+bool tl_visit_refuse(struct tl_page *page, unsigned code, const char *cause)
+{
+    const struct tl_web_gate *gate = page->visit->web->config.pages->gate;
+
+    return tl_page_refuse(page, code, "%s",
+                          gate->excuse != NULL ? gate->excuse(page, code).cause : cause);
 }
 
 bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_why *why)
 {
-    if (status == TL_ERR_NOT_FOUND)
-        return tl_page_refuse(page, 404, "this page does not exist, or is not yours to see");
-    if (is_outage(status))
-        return tl_page_refuse(page, 503, "%s", outage_words(page));
-    if (status == TL_ERR_DENIED || status == TL_ERR_REVOKED || status == TL_ERR_EXPIRED)
-        return tl_page_refuse(page, 403, "%s", cause_of(status, why));
-    return tl_page_refuse(page, tl_status_fault(status) == TL_FAULT_ENV ? 503 : 422, "%s",
-                          cause_of(status, why));
+    return tl_visit_refuse(page, code_of(status),
+                           status == TL_ERR_NOT_FOUND
+                               ? "this page does not exist, or is not yours to see"
+                           : is_outage(status) ? outage_words(page)
+                                               : cause_of(status, why));
 }
 
 /* ---- redirects ---- */
@@ -228,10 +254,46 @@ void tl_page_tell_later(struct tl_page *page)
         tl_outcomes_leave(visit->web->outcomes, visit->session, visit->says);
 }
 
-void tl_page_go(struct tl_page *page, const char *format, ...)
+void tl_visit_redirect(struct tl_page *page, const char *location)
 {
     struct tl_visit *visit = page->visit;
-    char path[sizeof visit->answer->header[0].value];
+
+    begin_answer(visit, 303, NULL, PAGE_POLICY);
+    add_header(visit->answer, "Location", location);
+    visit->location = tl_mem_copy(location, strlen(location));
+    tl_page_tell_later(page);
+}
+
+/* It fits a header, and has none of the characters in `not_these`. */
+static bool is_url(const char *text, size_t cap, const char *not_these)
+{
+    bool sound = (strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0) &&
+                 strlen(text) < cap;
+
+    for (const char *at = text; sound && *at != '\0'; at++)
+        sound = *at > ' ' && *at < 0x7f && strchr(not_these, *at) == NULL;
+    return sound;
+}
+
+void tl_page_leave(struct tl_page *page, const char *url)
+{
+    if (is_url(url, sizeof page->visit->answer->header[0].value, "\\"))
+        tl_visit_redirect(page, url);
+    else
+        (void)tl_visit_refuse(page, 500, "the other site's address is not valid");
+}
+
+void tl_page_allow_form(struct tl_page *page, const char *origin)
+{
+    struct tl_visit *visit = page->visit;
+
+    if (is_url(origin, sizeof visit->form_origin - 1u, ";,'"))
+        (void)snprintf(visit->form_origin, sizeof visit->form_origin, " %s", origin);
+}
+
+void tl_page_go(struct tl_page *page, const char *format, ...)
+{
+    char path[sizeof page->visit->answer->header[0].value];
     va_list values;
 
     va_start(values, format);
@@ -242,10 +304,7 @@ void tl_page_go(struct tl_page *page, const char *format, ...)
         if (*at <= ' ' || *at >= 0x7f || *at == '\\' || (at == path + 1 && *at == '/'))
             *at = '_';
     TL_CHECK(path[0] == '/');
-    begin_answer(visit, 303, NULL, PAGE_POLICY);
-    add_header(visit->answer, "Location", path);
-    visit->location = tl_mem_copy(path, strlen(path));
-    tl_page_tell_later(page);
+    tl_visit_redirect(page, path);
 }
 
 static bool is_unreserved(uint8_t c)

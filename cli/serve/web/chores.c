@@ -91,14 +91,25 @@ void tl_chores_free(struct tl_chores *chores)
     tl_mem_free(chores);
 }
 
-void tl_chores_wake(struct tl_chores *chores)
+static void wake_until(struct tl_chores *chores, uint64_t until_ms)
 {
     tl_monitor_enter(&chores->monitor);
-    chores->awake_until_ms = tl_clock_mono_ms() + AWAKE_MS;
+    if (until_ms > chores->awake_until_ms)
+        chores->awake_until_ms = until_ms;
     if (chores->woken_ms == 0)
         chores->woken_ms = tl_clock_mono_ms();
     tl_monitor_wake(&chores->monitor);
     tl_monitor_leave(&chores->monitor);
+}
+
+void tl_chores_wake(struct tl_chores *chores)
+{
+    wake_until(chores, tl_clock_mono_ms() + AWAKE_MS);
+}
+
+void tl_chores_keep_awake(struct tl_chores *chores)
+{
+    wake_until(chores, UINT64_MAX);
 }
 
 bool tl_chores_await_book(struct tl_chores *chores)

@@ -12,6 +12,8 @@ struct tl_chores *tl_chores_new(const struct tl_workspace_config *config,
 void tl_chores_free(struct tl_chores *chores);
 /* Somebody uses the pages. */
 void tl_chores_wake(struct tl_chores *chores);
+/* For chores that must run although nobody comes. */
+void tl_chores_keep_awake(struct tl_chores *chores);
 /* After tl_chores_wake.  False: the reporting database is still being built, which takes minutes
  * for a large ledger. */
 bool tl_chores_await_book(struct tl_chores *chores);

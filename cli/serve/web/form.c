@@ -163,11 +163,11 @@ bool tl_visit_read_form(struct tl_page *page)
 
     if (in_parts ? (page->visit->route->flags & TL_PAGE_UPLOAD) == 0 || !read_parts(page)
                  : !read_pairs(page))
-        return tl_page_refuse(page, 400, "the server cannot read this form, so nothing was saved");
+        return tl_visit_refuse(page, 400, "the server cannot read this form, so nothing was saved");
     /* Without it, a second payment of the same amount would pass for a repeat of the first. */
     if (page->visit->signed_in && tl_page_value(page, "once") == NULL)
-        return tl_page_refuse(page, 400,
-                              "this form is incomplete, so nothing was saved.  Load it again");
+        return tl_visit_refuse(page, 400,
+                               "this form is incomplete, so nothing was saved.  Load it again");
     make_ref(page);
     return true;
 }

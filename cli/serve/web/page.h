@@ -17,9 +17,12 @@
 struct tl_page;
 struct tl_uploads;
 enum {
-    TL_PAGE_OPEN = 1,   /* it needs no session, and has no menu */
-    TL_PAGE_UPLOAD = 2, /* its form can have files, up to 64 MiB in all */
-    TL_PAGE_NO_BOOK = 4 /* it works while the reporting database is being built */
+    TL_PAGE_OPEN = 1,    /* it needs no session, and has no menu */
+    TL_PAGE_UPLOAD = 2,  /* its form can have files, up to 64 MiB in all */
+    TL_PAGE_NO_BOOK = 4, /* it works while the reporting database is being built */
+    /* For an open page that another server posts to, and whose path or body has its own proof. */
+    TL_PAGE_ANY_ORIGIN = 8,
+    TL_PAGE_RAW = 16 /* the body is not a form: read page->ask->body */
 };
 struct tl_page_route {
     const char *method; /* GET or POST; NULL ends a list */
@@ -88,6 +91,10 @@ void tl_page_secret(struct tl_page *page, const char *text);
 /* tl_page_go redirects to a path of this server, and takes the notice and warnings along.  Put
  * users' text into it only through tl_page_link. */
 void tl_page_go(struct tl_page *page, const char *format, ...) TL_PRINTF(2, 3);
+/* tl_page_leave redirects to an http or https address of another site.  Browsers follow it only if
+ * the page with the form called tl_page_allow_form with that site's origin before it was shown. */
+void tl_page_leave(struct tl_page *page, const char *url);
+void tl_page_allow_form(struct tl_page *page, const char *origin);
 /* tl_page_link gives the caller a path with a query.  `pairs` has names and values in turn, and
  * ends with a NULL name; a pair with a NULL value is left out. */
 struct tl_json *tl_page_link(const char *path, const char *const *pairs);

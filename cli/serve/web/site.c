@@ -4,7 +4,6 @@
 #include "base/mem.h"
 
 #include "tl/check.h"
-#include "tl/uploads.h"
 
 #include <string.h>
 
@@ -24,7 +23,7 @@ static enum tl_status name_cookie(struct tl_web *web, struct tl_why *why)
     if (status != TL_OK)
         return status;
     tl_hex(mark, tl_bytes(key.pub.b, 4));
-    (void)snprintf(web->cookie, sizeof web->cookie, "tally_%s", mark);
+    (void)snprintf(web->cookie, sizeof web->cookie, "%s_%s", web->config.pages->gate->cookie, mark);
     (void)snprintf(web->member, sizeof web->member, "%s", key.member);
     tl_keyfile_wipe(&key);
     return TL_OK;
@@ -38,11 +37,10 @@ enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *conf
 
     web->config = *config;
     web->outcomes = tl_outcomes_new();
-    web->figures = tl_figures_new(config->server);
     web->chores = tl_chores_new(config->server, config->pages->chores);
-    web->uploads = tl_uploads_new(0);
-    web->health = tl_probe_new(config->server, tl_web_look_at_health);
-    status = tl_page_templates_open(&web->templates, why);
+    status = config->pages->gate->open(web, why);
+    if (status == TL_OK)
+        status = tl_page_templates_open(&web->templates, config->pages->gate->looks, why);
     if (status == TL_OK)
         status = name_cookie(web, why);
     if (status == TL_OK)
@@ -56,10 +54,9 @@ void tl_web_close(struct tl_web *web)
 {
     if (web == NULL)
         return;
-    tl_uploads_free(web->uploads);
-    tl_probe_free(web->health);
+    if (web->config.pages->gate->close != NULL)
+        web->config.pages->gate->close(web);
     tl_chores_free(web->chores);
-    tl_figures_free(web->figures);
     tl_outcomes_free(web->outcomes);
     tl_keys_close(web->sessions);
     tl_keys_close(web->lobby);
@@ -69,7 +66,7 @@ void tl_web_close(struct tl_web *web)
 
 /* ---- routes ---- */
 
-static bool is_post(const struct tl_page *page)
+bool tl_visit_is_post(const struct tl_page *page)
 {
     return strcmp(page->ask->method, "POST") == 0;
 }
@@ -103,7 +100,7 @@ static bool fits(const char *pattern, const struct tl_json *path, struct tl_json
     return *pattern == '\0' && i == tl_json_count(path);
 }
 
-static const struct tl_page_route *route_for(const struct tl_visit *visit, const char *method)
+const struct tl_page_route *tl_visit_route(const struct tl_visit *visit, const char *method)
 {
     for (const struct tl_page_route *const *area = visit->web->config.pages->areas; *area != NULL;
          area++)
@@ -118,7 +115,7 @@ static void find_route(struct tl_page *page)
     struct tl_visit *visit = page->visit;
 
     visit->route =
-        route_for(visit, strcmp(page->ask->method, "HEAD") == 0 ? "GET" : page->ask->method);
+        tl_visit_route(visit, strcmp(page->ask->method, "HEAD") == 0 ? "GET" : page->ask->method);
     if (visit->route != NULL)
         (void)fits(visit->route->path, visit->target.path, visit->path);
 }
@@ -131,100 +128,34 @@ static bool is_sound(struct tl_page *page)
     struct tl_why why = {0};
 
     if (host == NULL || !tl_serve_host_is_known(page->visit->web->config.settings, host))
-        return tl_page_refuse(page, 421,
-                              "this server does not have that name.  Its operator can add the "
-                              "name under \"hosts\" in serve.yaml");
+        return tl_visit_refuse(page, 421,
+                               "this server does not have that name.  Its operator can add the "
+                               "name under \"hosts\" in serve.yaml");
     if (page->ask->flaw == TL_HTTP_BODY_TOO_LARGE)
-        return tl_page_refuse(page, 413,
-                              "nothing was saved.  A form can have 64 MiB of files, or 1 MiB of "
-                              "text.  If yours is smaller, sign in again");
+        return tl_visit_refuse(page, 413,
+                               "nothing was saved.  A form can have 64 MiB of files, or 1 MiB of "
+                               "text.  If yours is smaller, sign in again");
     if (page->ask->flaw == TL_HTTP_CROWDED)
-        return tl_page_refuse(page, 503, "the server is busy or is stopping.  Try again");
+        return tl_visit_refuse(page, 503, "the server is busy or is stopping.  Try again");
     if (page->ask->flaw != TL_HTTP_SOUND ||
         tl_http_target_read(&page->visit->target, page->ask->target, &why) != TL_OK)
-        return tl_page_refuse(page, 400, "the server cannot read this request");
-    return !is_post(page) || tl_visit_is_same_origin(page->ask) ||
-           tl_page_refuse(page, 403, "this form came from another site, so nothing was changed");
+        return tl_visit_refuse(page, 400, "the server cannot read this request");
+    return true;
 }
 
-static bool ask_to_sign_in(struct tl_page *page)
+static bool has_flag(const struct tl_visit *visit, unsigned flag)
 {
-    const bool returns =
-        !is_post(page) && strcmp(page->ask->target, "/") != 0 && strlen(page->ask->target) < 300u;
-    struct tl_json *link = TL_LINK("/sign-in", "next", returns ? page->ask->target : NULL);
-
-    if (is_post(page))
-        (void)tl_page_refuse(page, 401,
-                             "you were signed out, so nothing was saved.  Sign in, and enter it "
-                             "again");
-    else
-        tl_page_go(page, "%s", tl_json_chars(link));
-    tl_json_free(link);
-    return false;
+    return visit->route != NULL && (visit->route->flags & flag) != 0;
 }
 
-static bool is_open(const struct tl_page_route *route)
+static bool has_our_origin(struct tl_page *page)
 {
-    return route != NULL && (route->flags & TL_PAGE_OPEN) != 0;
-}
-
-static bool may_come_in(struct tl_page *page)
-{
-    const struct tl_page_route *route = page->visit->route;
-    struct tl_why why = {0};
-    enum tl_status status;
-
-    if (is_open(route))
-        return true;
-    status = tl_visit_find_person(page, &why);
-    if (status == TL_ERR_NOT_FOUND)
-        return ask_to_sign_in(page);
-    if (status != TL_OK) /* the cause names files, and this client has not shown who it is */
-        return tl_page_refuse(page, 503, "the server cannot read its records now");
-    if (route == NULL)
-        return tl_page_fail(page, TL_ERR_NOT_FOUND, &why);
-    return (route->needs & ~page->can) == 0 ||
-           tl_page_refuse(page, 403, "your role, %s, does not allow this.  An admin can change it",
-                          tl_staff_role_words.at[page->me.role]);
-}
-
-static bool has_book(struct tl_page *page)
-{
-    struct tl_chores *chores = page->visit->web->chores;
-
-    tl_chores_wake(chores);
-    return (page->visit->route->flags & TL_PAGE_NO_BOOK) != 0 || tl_chores_await_book(chores) ||
-           tl_page_refuse(page, 503,
-                          "the server is reading the ledger, which takes a few minutes if it is "
-                          "large.  Reload this page then");
+    return !tl_visit_is_post(page) || has_flag(page->visit, TL_PAGE_ANY_ORIGIN) ||
+           tl_visit_is_same_origin(page->ask) ||
+           tl_visit_refuse(page, 403, "this form came from another site, so nothing was changed");
 }
 
 /* ---- a request ---- */
-
-static void handle(struct tl_page *page)
-{
-    struct tl_visit *visit = page->visit;
-    struct tl_pool *pool = tl_keys_own(visit->web->lobby);
-    struct tl_lease *lease = NULL;
-    struct tl_why why = {0};
-    enum tl_status status =
-        visit->signed_in ? tl_keys_seat(visit->web->config.keys, &page->me, &pool, &why) : TL_OK;
-
-    if (status == TL_OK)
-        status = tl_pool_take(pool, visit->warnings, &lease, &why);
-    if (status != TL_OK) {
-        (void)tl_page_fail(page, status, &why);
-        return;
-    }
-    page->ws = lease->ws;
-    page->uploads = visit->web->uploads;
-    page->seat = tl_pool_config(pool);
-    visit->route->handle(page);
-    TL_CHECK(visit->answer->code != 0);
-    tl_visit_log_reads(page);
-    page->ws = NULL;
-    tl_pool_give_back(lease);
-}
 
 /* The second click of a double click waits for the first, and gets its redirect. */
 static void handle_once(struct tl_page *page)
@@ -234,10 +165,10 @@ static void handle_once(struct tl_page *page)
     char *location = NULL;
 
     if (tl_outcomes_begin(outcomes, &visit->form_hash, &location)) {
-        handle(page);
+        visit->web->config.pages->gate->run(page);
         tl_outcomes_end(outcomes, &visit->form_hash, visit->location);
     } else {
-        tl_page_go(page, "%s", location);
+        tl_visit_redirect(page, location);
     }
     tl_mem_free(location);
 }
@@ -259,17 +190,21 @@ static bool give_style(struct tl_page *page)
 
 static void answer_request(struct tl_page *page)
 {
+    const struct tl_web_gate *gate = page->visit->web->config.pages->gate;
+    const bool is_form = tl_visit_is_post(page);
+
     if (!is_sound(page) || give_style(page))
         return;
     find_route(page);
-    if (!may_come_in(page) || (is_post(page) && !tl_visit_read_form(page)))
+    if (!has_our_origin(page) || !gate->admit(page))
         return;
-    if (page->visit->signed_in && !has_book(page))
+    if (is_form && !has_flag(page->visit, TL_PAGE_RAW) && !tl_visit_read_form(page))
         return;
-    if (page->visit->signed_in && is_post(page))
+    if (is_form && page->visit->signed_in)
         handle_once(page);
     else
-        handle(page);
+        gate->run(page);
+    TL_CHECK(page->visit->answer->code != 0);
 }
 
 void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
@@ -283,13 +218,15 @@ void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web 
                                .warnings = tl_json_array()};
     *page = (struct tl_page){
         .ask = ask, .server = web->config.server, .data = tl_json_object(), .visit = visit};
-    tl_visit_read_cookie(page);
+    tl_visit_cookie(page, web->cookie, visit->session, sizeof visit->session);
 }
 
 void tl_visit_end(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
 
+    if (visit->guest != NULL)
+        visit->web->config.pages->gate->forget(visit);
     tl_visit_free_form(visit);
     tl_http_target_free(&visit->target);
     tl_json_free(visit->says);
@@ -322,9 +259,8 @@ bool tl_web_admits_upload(struct tl_web *web, const struct tl_http_ask *ask)
     tl_visit_begin(&page, &visit, web, ask);
     if (tl_http_target_read(&visit.target, ask->target, &why) == TL_OK)
         find_route(&page);
-    admitted = visit.route != NULL && (visit.route->flags & TL_PAGE_UPLOAD) != 0 &&
-               tl_visit_is_same_origin(ask) && tl_visit_find_person(&page, &why) == TL_OK &&
-               (visit.route->needs & ~page.can) == 0;
+    admitted = has_flag(&visit, TL_PAGE_UPLOAD) && tl_visit_is_same_origin(ask) &&
+               web->config.pages->gate->admits_upload(&page);
     tl_visit_end(&page);
     return admitted;
 }

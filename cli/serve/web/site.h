@@ -1,4 +1,4 @@
-/* site.h -- serves the staff's pages (ADR 58).  Thread safe. */
+/* site.h -- serves a site of pages: the staff's (ADR 58) or the debtor's.  Thread safe. */
 #ifndef TL_SERVE_WEB_SITE_H
 #define TL_SERVE_WEB_SITE_H
 
@@ -7,13 +7,17 @@
 #include "keys/keys.h"
 #include "settings/settings.h"
 
-/* Runs every few seconds while staff use the pages, with the server's key, and should do a bounded
+/* Runs every few seconds while the chores are awake, with the server's key, and should do a bounded
  * piece of work.  True: more is left, so it runs again at once. */
 struct tl_chore {
     bool (*run)(struct tl_workspace *ws); /* NULL ends a list */
 };
 
+struct tl_web_gate;
+extern const struct tl_web_gate tl_staff_gate;
+
 struct tl_web_pages {
+    const struct tl_web_gate *gate;
     const struct tl_page_route *const *areas; /* ends with NULL */
     const struct tl_chore *chores;
 };
@@ -24,6 +28,7 @@ struct tl_web_config {
     const struct tl_serve_settings *settings;
     struct tl_keys *keys;
     const struct tl_web_pages *pages;
+    const void *host; /* for the gate */
 };
 
 struct tl_web;

@@ -12,7 +12,7 @@
 
 struct page_template {
     char name[NAME_TEXT];
-    struct tl_template *template;
+    struct tl_template *template[TL_PAGE_LANGUAGES_MAX];
 };
 
 struct tl_page_templates {
@@ -22,14 +22,23 @@ struct tl_page_templates {
     struct tl_page_style style;
 };
 
-static const struct tl_page_file *file_named(const char *name, const char *ending)
+static const struct tl_page_file *file_among(const struct tl_page_file *files, const char *name,
+                                             const char *ending)
 {
     const size_t len = strlen(name);
 
-    for (const struct tl_page_file *file = tl_page_files; file->name != NULL; file++)
+    for (const struct tl_page_file *file = files; file != NULL && file->name != NULL; file++)
         if (strncmp(file->name, name, len) == 0 && strcmp(file->name + len, ending) == 0)
             return file;
     return NULL;
+}
+
+static const struct tl_page_file *file_named(const struct tl_page_looks *looks, const char *name,
+                                             const char *ending)
+{
+    const struct tl_page_file *file = file_among(looks->files, name, ending);
+
+    return file != NULL ? file : file_among(looks->spare, name, ending);
 }
 
 static bool ends_with(const char *name, const char *ending)
@@ -41,6 +50,9 @@ static bool ends_with(const char *name, const char *ending)
 /* ---- examples ---- */
 
 struct reading {
+    const struct tl_page_looks *looks;
+    unsigned language;
+    struct tl_json *texts; /* an array of the sources in that language */
     struct tl_why *why;
     enum tl_status status;
     struct tl_json *to;
@@ -51,7 +63,7 @@ static struct tl_json *expanded(struct reading *r, const struct tl_json *value);
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as our own examples */
 static struct tl_json *example_named(struct reading *r, const char *name)
 {
-    const struct tl_page_file *file = file_named(name, ".json");
+    const struct tl_page_file *file = file_named(r->looks, name, ".json");
     char cause[200] = "the file is missing";
     struct tl_json *plain =
         file != NULL ? tl_json_parse(tl_bytes_str(file->text), cause, sizeof cause) : NULL;
@@ -108,31 +120,74 @@ static void add_layout(struct reading *r, struct tl_json *example)
 
 /* ---- templates ---- */
 
-static bool find_partial(void *host, const char *name, struct tl_template_source *out)
+/* The line ends of the other language stay, so that errors name the right line. */
+static char *in_language(struct reading *r, const struct tl_page_file *file)
 {
-    const struct tl_page_file *file = file_named(name, ".html");
+    char *text = tl_mem_copy(file->text, strlen(file->text));
+    size_t len = 0;
+    int part = -1; /* of a pair; -1: outside */
 
-    (void)host;
-    if (file != NULL)
-        *out = (struct tl_template_source){file->name, tl_bytes_str(file->text)};
-    return file != NULL;
+    for (const char *at = file->text; *at != '\0'; at++) {
+        if (strncmp(at, "[[", 2) == 0 || strncmp(at, "]]", 2) == 0) {
+            if (part != (*at == '[' ? -1 : 1))
+                break;
+            part = *at++ == '[' ? 0 : -1;
+        } else if (*at == '|' && part >= 0) {
+            part++;
+        } else if (part < 0 || part == (int)r->language || *at == '\n') {
+            text[len++] = *at;
+        }
+        if (at[1] == '\0' && part < 0) {
+            text[len] = '\0';
+            return text;
+        }
+    }
+    text[len] = '\0';
+    r->status = tl_why_set(r->why, TL_ERR_ENCODING, "%s: write [[English|Spanish]] after \"%s\"",
+                           file->name, text + (len > 40u ? len - 40u : 0));
+    return text;
 }
 
-static enum tl_status open_page(struct page_template *page, struct tl_why *why)
+static bool find_partial(void *host, const char *name, struct tl_template_source *out)
 {
-    struct reading r = {.why = why};
+    struct reading *r = host;
+    const struct tl_page_file *file = file_named(r->looks, name, ".html");
+    char *text;
+
+    if (file == NULL)
+        return false;
+    *out = (struct tl_template_source){file->name, tl_bytes_str(file->text)};
+    if (r->looks->languages == 1 || strstr(file->text, "[[") == NULL)
+        return true;
+    text = in_language(r, file);
+    tl_json_add(r->texts, tl_json_str(text));
+    out->text = tl_bytes_str(tl_json_chars(tl_json_at(r->texts, tl_json_count(r->texts) - 1u)));
+    tl_mem_free(text);
+    return true;
+}
+
+static enum tl_status open_page(struct page_template *page, const struct tl_page_looks *looks,
+                                struct tl_why *why)
+{
+    struct reading r = {.looks = looks, .texts = tl_json_array(), .why = why};
     struct tl_json *example = example_named(&r, page->name);
     const struct tl_template_config config = {
-        .kind = TL_TEMPLATE_HTML, .shape = example, .partial = find_partial};
+        .kind = TL_TEMPLATE_HTML, .shape = example, .partial = find_partial, .host = &r};
     char text[NAME_TEXT + 64u];
 
     add_layout(&r, example);
     (void)snprintf(text, sizeof text, "{{> layout/top}}\n{{> %s}}\n{{> layout/bottom}}\n",
                    page->name);
-    if (r.status == TL_OK)
-        r.status = tl_template_open(&page->template,
-                                    &(struct tl_template_source){page->name, tl_bytes_str(text)},
-                                    &config, why);
+    for (; r.status == TL_OK && r.language < looks->languages; r.language++) {
+        struct tl_why cause = {0};
+        const enum tl_status status = tl_template_open(
+            &page->template [r.language],
+            &(struct tl_template_source) { page->name, tl_bytes_str(text) }, &config, &cause);
+
+        if (r.status == TL_OK && status != TL_OK)
+            r.status = tl_why_set(why, status, "%s", cause.text);
+    }
+    tl_json_free(r.texts);
     tl_json_free(example);
     return r.status;
 }
@@ -154,16 +209,16 @@ static void add_style(struct tl_page_style *style, size_t *cap, const char *text
 }
 
 /* The base comes first, so that the others can amend it. */
-static void join_styles(struct tl_page_style *style)
+static void join_styles(struct tl_page_style *style, const struct tl_page_looks *looks)
 {
-    const struct tl_page_file *base = file_named("style/base", ".css");
+    const struct tl_page_file *base = file_named(looks, "style/base", ".css");
     struct tl_hash hash;
     char mark[17];
     size_t cap = 0;
 
     TL_CHECK(base != NULL);
     add_style(style, &cap, base->text);
-    for (const struct tl_page_file *file = tl_page_files; file->name != NULL; file++)
+    for (const struct tl_page_file *file = looks->files; file->name != NULL; file++)
         if (file != base && ends_with(file->name, ".css"))
             add_style(style, &cap, file->text);
     tl_hash_plain(&hash, tl_bytes_str(style->text));
@@ -171,13 +226,14 @@ static void join_styles(struct tl_page_style *style)
     (void)snprintf(style->link, sizeof style->link, "/style.css?%s", mark);
 }
 
-enum tl_status tl_page_templates_open(struct tl_page_templates **out, struct tl_why *why)
+enum tl_status tl_page_templates_open(struct tl_page_templates **out,
+                                      const struct tl_page_looks *looks, struct tl_why *why)
 {
     struct tl_page_templates *all = *out = tl_mem_new(1, sizeof *all);
     enum tl_status status = TL_OK;
 
-    join_styles(&all->style);
-    for (const struct tl_page_file *file = tl_page_files; file->name != NULL && status == TL_OK;
+    join_styles(&all->style, looks);
+    for (const struct tl_page_file *file = looks->files; file->name != NULL && status == TL_OK;
          file++) {
         struct page_template *page;
 
@@ -185,10 +241,10 @@ enum tl_status tl_page_templates_open(struct tl_page_templates **out, struct tl_
             continue;
         all->page = tl_mem_grow(all->page, &all->cap, all->count + 1u, sizeof *page);
         page = &all->page[all->count++];
-        page->template = NULL;
+        *page = (struct page_template){.name = ""};
         (void)snprintf(page->name, sizeof page->name, "%.*s",
                        (int)(strlen(file->name) - strlen(".json")), file->name);
-        status = open_page(page, why);
+        status = open_page(page, looks, why);
     }
     return tl_why_wrap(why, status, "cannot load the pages");
 }
@@ -198,20 +254,22 @@ void tl_page_templates_close(struct tl_page_templates *all)
     if (all == NULL)
         return;
     for (size_t i = 0; i < all->count; i++)
-        tl_template_close(all->page[i].template);
+        for (unsigned language = 0; language < TL_PAGE_LANGUAGES_MAX; language++)
+            tl_template_close(all->page[i].template[language]);
     tl_mem_free(all->page);
     tl_mem_free(all->style.text);
     tl_mem_free(all);
 }
 
-const struct tl_template *tl_page_template(const struct tl_page_templates *all, const char *name)
+const struct tl_template *tl_page_template(const struct tl_page_templates *all, const char *name,
+                                           unsigned language)
 {
     size_t at = 0;
 
     while (at < all->count && strcmp(all->page[at].name, name) != 0)
         at++;
     TL_CHECK(at < all->count);
-    return all->page[at].template;
+    return all->page[at].template[language];
 }
 
 const struct tl_page_style *tl_page_style(const struct tl_page_templates *all)

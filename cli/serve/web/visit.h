@@ -13,6 +13,32 @@
 
 #define TL_PAGE_FILES_MAX 4u
 
+/* A refusal in the site's own words. */
+struct tl_excuse {
+    const char *title;
+    const char *cause;
+};
+
+/* What differs between sites: who may come in, and what surrounds a page. */
+struct tl_web_gate {
+    const char *cookie; /* the start of its name */
+    const char *same_site;
+    const struct tl_page_looks *looks;
+    /* `close` is optional, and is called also after `open` has failed. */
+    enum tl_status (*open)(struct tl_web *web, struct tl_why *why);
+    void (*close)(struct tl_web *web);
+    /* Finds who asks, before the form is read.  The route may be NULL.  False: it has answered. */
+    bool (*admit)(struct tl_page *page);
+    bool (*admits_upload)(struct tl_page *page);
+    /* Lends the page a workspace, and calls the route's handler, or refuses. */
+    void (*run)(struct tl_page *page);
+    void (*layout)(struct tl_page *page, struct tl_json *layout);
+    /* For people who must not see our own causes.  Optional. */
+    struct tl_excuse (*excuse)(struct tl_page *page, unsigned code);
+    /* Frees visit->guest.  Optional. */
+    void (*forget)(struct tl_visit *visit);
+};
+
 struct tl_web {
     struct tl_web_config config;
     char member[TL_MEMBER_ID_MAX + 1];
@@ -22,8 +48,9 @@ struct tl_web {
     struct tl_keys *lobby;
     struct tl_keys *sessions;
     struct tl_outcomes *outcomes;
-    struct tl_figures *figures;
     struct tl_chores *chores;
+    /* Only of the staff's site. */
+    struct tl_figures *figures;
     struct tl_uploads *uploads;
     struct tl_probe *health;
 };
@@ -43,6 +70,8 @@ struct tl_visit {
     const struct tl_page_route *route;
     char session[TL_SESSION_TEXT];
     bool signed_in;
+    unsigned language; /* of the templates, from 0 */
+    void *guest;       /* the gate's */
 
     /* For each name, an array of its texts. */
     struct tl_json *path;
@@ -59,7 +88,8 @@ struct tl_visit {
     int64_t as_of_s; /* of the oldest kept figures on the page */
     unsigned code;   /* of the page that is shown; 0: 200 */
     char *location;
-    char set_cookie[200];
+    char set_cookie[2][200]; /* the session's, and one of the gate */
+    char form_origin[200];
 
     FILE *stream; /* of a download */
     char *stream_bytes;
@@ -76,6 +106,9 @@ struct tl_visit {
 void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
                     const struct tl_http_ask *ask);
 void tl_visit_end(struct tl_page *page);
+/* The route that this path has for a method, or NULL. */
+const struct tl_page_route *tl_visit_route(const struct tl_visit *visit, const char *method);
+bool tl_visit_is_post(const struct tl_page *page);
 
 /* form.c.  False: it has answered. */
 bool tl_visit_read_form(struct tl_page *page);
@@ -84,18 +117,21 @@ void tl_visit_free_form(struct tl_visit *visit);
 const struct tl_json *tl_visit_lend(struct tl_visit *visit, struct tl_json *take);
 
 /* session.c */
-void tl_visit_read_cookie(struct tl_page *page);
-/* TL_ERR_NOT_FOUND: nobody is signed in. */
-TL_MUST_USE enum tl_status tl_visit_find_person(struct tl_page *page, struct tl_why *why);
+/* Copies the value of the cookie with that name, or leaves `out` as it is. */
+void tl_visit_cookie(const struct tl_page *page, const char *name, char *out, size_t cap);
 bool tl_visit_is_same_origin(const struct tl_http_ask *ask);
-/* Logs what tl_page_saw noted, or replaces the answer with a refusal. */
-void tl_visit_log_reads(struct tl_page *page);
 
 /* layout.c: gives the caller the value "page" of every template. */
 struct tl_json *tl_visit_layout(struct tl_page *page, const char *title);
+
+/* staff_layout.c */
+void tl_staff_layout(struct tl_page *page, struct tl_json *layout);
 void tl_web_look_at_health(struct tl_workspace *ws, FILE *to);
 
-/* answer.c: adds what every answer has. */
+/* answer.c.  tl_visit_refuse is tl_page_refuse for a cause that the gate may put in other words.
+ * tl_visit_finish adds what every answer has. */
+bool tl_visit_refuse(struct tl_page *page, unsigned code, const char *cause);
+void tl_visit_redirect(struct tl_page *page, const char *location);
 void tl_visit_finish(struct tl_page *page);
 
 #endif

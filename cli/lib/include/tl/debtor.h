@@ -37,11 +37,10 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  * vault.  A key without a value is absent; amounts are minor units, and dates YYYY-MM-DD.
  *
  *   case, number, creditor, currency (its ISO 4217 number), consumer
- *   collector      Regulation F applies
- *   state          open, paid, settled, closed, or moved: another member collects it, and the
- *                  object has nothing below this line
- *   owed_minor, owed_on, due_on, accrues (interest is being added)
- *   credit_minor   what the member owes the debtor on it
+ *   own            the member is the creditor, and `creditor` is only its letterhead's name or its
+ * id collector      Regulation F applies state          open, paid, settled, closed, or moved:
+ * another member collects it, and the object has nothing below this line owed_minor, owed_on,
+ * due_on, accrues (interest is being added) credit_minor   what the member owes the debtor on it
  *   itemized_on, itemized_minor + interest_minor + fees_minor - paid_minor - credits_minor = owed
  *   may_prompt     it is open, and payments and offers may be suggested
  *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
@@ -70,7 +69,7 @@ TL_MUST_USE enum tl_status tl_debtor_postings(struct tl_workspace *ws, const str
 #define TL_DEBTOR_PAUSE_S     3600 /* after that many wrong answers; it doubles each time */
 #define TL_DEBTOR_IDLE_S      1800
 #define TL_DEBTOR_SESSION_S   (12 * 3600)
-#define TL_DEBTOR_SESSION     65u
+#define TL_DEBTOR_SESSION     49u
 
 /* The second fact.  The code of a letter to the same debtor also serves for an email or text.  The
  * numbers are stored. */

@@ -1,0 +1,142 @@
+/* Shows the debts, and how each balance adds up. */
+#include "pages/portal_areas.h"
+
+#include "web/words.h"
+
+#include <string.h>
+
+static bool is_open(const struct tl_json *debt)
+{
+    return strcmp(tl_json_chars(tl_json_get(debt, "state")), "open") == 0;
+}
+
+/* NULL: the open debts are in several currencies, or there are none. */
+static struct tl_json *total_of(const struct tl_json *debts)
+{
+    int64_t total = 0;
+    int64_t currency = 0;
+
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        const struct tl_json *debt = tl_json_at(debts, i);
+        int64_t owed;
+        int64_t its;
+
+        if (!is_open(debt) || !tl_json_number(tl_json_get(debt, "owed_minor"), &owed) ||
+            !tl_json_number(tl_json_get(debt, "currency"), &its))
+            continue;
+        if ((currency != 0 && its != currency) || __builtin_add_overflow(total, owed, &total))
+            return NULL;
+        currency = its;
+    }
+    return currency != 0 ? tl_say_money(total, currency) : NULL;
+}
+
+static void add_several(struct tl_page *page, const struct tl_json *debts)
+{
+    struct tl_json *open = tl_json_array();
+    struct tl_json *closed = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        const struct tl_json *debt = tl_json_at(debts, i);
+
+        tl_json_add(is_open(debt) ? open : closed, tl_portal_debt_words(page, debt));
+        tl_json_set(page->data, "may_pay", tl_json_keep(tl_json_get(debt, "may_prompt")));
+    }
+    tl_json_set(page->data, "total", total_of(debts));
+    tl_json_set(page->data, "has_open", tl_json_bool(tl_json_count(open) > 0));
+    tl_json_set(page->data, "has_closed", tl_json_bool(tl_json_count(closed) > 0));
+    tl_json_set(page->data, "open", open);
+    tl_json_set(page->data, "closed", closed);
+    tl_json_set(page->data, "has_more", tl_json_bool(tl_portal_visitor(page)->has_more));
+}
+
+static void show_account(struct tl_page *page)
+{
+    const struct tl_json *debts = tl_portal_debts(page);
+
+    tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
+    if (tl_json_count(debts) == 1)
+        tl_json_set(page->data, "debt", tl_portal_debt_words(page, tl_json_at(debts, 0)));
+    else
+        add_several(page, debts);
+    tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
+}
+
+static const char *posting_words(struct tl_page *page, const char *kind, bool lowers)
+{
+    /* In each language: what raises the balance, and what lowers it. */
+    static const char *const words[][5] = {
+        {"invoice", "Original amount", "Credit", "Monto original", "Crédito"},
+        {"payment", "Payment taken back", "Payment", "Pago anulado", "Pago"},
+        {"returned_payment", "Returned payment", "Payment", "Pago devuelto", "Pago"},
+        {"credit_note", "Credit taken back", "Credit", "Crédito anulado", "Crédito"},
+        {"credit_applied", "Credit moved", "Credit applied", "Crédito trasladado",
+         "Crédito aplicado"},
+        {"unexplained", "Adjustment", "Payment or credit", "Ajuste", "Pago o crédito"},
+        {"refund", "Refund to you", "Refund taken back", "Reembolso a usted", "Reembolso anulado"},
+        {"fee", "Fee", "Fee removed", "Cargo", "Cargo anulado"},
+        {"interest", "Interest", "Interest removed", "Intereses", "Intereses anulados"},
+        {"accrual", "Interest", "Interest removed", "Intereses", "Intereses anulados"},
+        {"cost", "Costs", "Costs removed", "Costos", "Costos anulados"},
+        {"tax", "Tax", "Tax removed", "Impuesto", "Impuesto anulado"},
+        {"installment", "Interest and fees", "Adjustment", "Intereses y cargos", "Ajuste"},
+        {"void", "Adjustment", "Canceled", "Ajuste", "Anulado"},
+        {"cancellation", "Adjustment", "Canceled", "Ajuste", "Anulado"},
+        {"dispute", "Adjustment", "Credit after your dispute", "Ajuste", "Crédito por su disputa"},
+        {"settlement", "Settlement ended", "Forgiven in your settlement", "Acuerdo anulado",
+         "Perdonado en su acuerdo"},
+        {"discharge", "Adjustment", "Discharged", "Ajuste", "Descargado por bancarrota"},
+        {"judgment", "Judgment", "Judgment", "Sentencia", "Sentencia"}};
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(words[i][0], kind) == 0)
+            return words[i][TL_IN(page, 1, 3) + lowers];
+    return TL_IN(page, "Adjustment", "Ajuste");
+}
+
+static struct tl_json *line_words(struct tl_page *page, const struct tl_json *line,
+                                  const struct tl_json *currency)
+{
+    struct tl_json *words = tl_json_object();
+    int64_t amount = 0;
+
+    (void)tl_json_number(tl_json_get(line, "amount_minor"), &amount);
+    tl_json_set_str(words, "what",
+                    posting_words(page, tl_json_chars(tl_json_get(line, "kind")), amount < 0));
+    tl_json_set(words, "date", tl_portal_date(page, tl_json_get(line, "date")));
+    tl_json_set(words, "amount", tl_say_amount(tl_json_get(line, "amount_minor"), currency));
+    tl_json_set(words, "balance", tl_say_amount(tl_json_get(line, "balance_minor"), currency));
+    return words;
+}
+
+static void show_history(struct tl_page *page)
+{
+    const struct tl_json *debt = tl_portal_debt(page);
+    struct tl_json *lines = NULL;
+    struct tl_json *rows = tl_json_array();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_debtor_postings(page->ws, debt, &lines, &why);
+
+    for (size_t i = 0; i < tl_json_count(lines); i++)
+        tl_json_add(rows, line_words(page, tl_json_at(lines, i), tl_json_get(debt, "currency")));
+    tl_json_free(lines);
+    tl_json_set(page->data, "lines", rows);
+    if (status == TL_OK)
+        tl_page_show(page, "account/history",
+                     TL_IN(page, "Charges and payments", "Cargos y pagos"));
+    else
+        (void)tl_page_fail(page, status, &why);
+}
+
+static void show_debt(struct tl_page *page)
+{
+    tl_json_set(page->data, "several", tl_json_bool(tl_json_count(tl_portal_debts(page)) > 1));
+    tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
+    tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
+}
+
+const struct tl_page_route tl_balance_routes[] = {
+    {"GET", "/account", show_account, 0, 0},
+    {"GET", "/debts/{debt}", show_debt, 0, 0},
+    {"GET", "/debts/{debt}/history", show_history, 0, 0},
+    {.method = NULL}};

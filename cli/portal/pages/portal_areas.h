@@ -1,0 +1,26 @@
+/* portal_areas.h -- the routes and kinds of deeds of each area of the portal, and all together. */
+#ifndef TL_PORTAL_AREAS_H
+#define TL_PORTAL_AREAS_H
+
+#include "site/gate.h"
+
+extern const struct tl_web_pages tl_portal_pages;
+
+/* door, account and receipts */
+extern const struct tl_page_route tl_door_routes[];
+extern const struct tl_page_route tl_balance_routes[];
+void tl_show_receipts(struct tl_page *page, const struct tl_deed_kind *const *kinds);
+void tl_show_receipt(struct tl_page *page, const struct tl_deed_kind *const *kinds);
+extern const struct tl_page_route tl_receipt_file_routes[];
+
+/* plans */
+
+/* cards */
+
+/* rights */
+
+/* the assistant */
+
+/* opting out, and documents */
+
+#endif

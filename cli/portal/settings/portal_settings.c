@@ -1,0 +1,59 @@
+/* Reads portal.yaml. */
+#include "portal_settings.h"
+
+#include <string.h>
+
+#define LISTEN "127.0.0.1:7490"
+
+const char *const tl_portal_languages[TL_PORTAL_LANGUAGES + 1] = {"en", "es", NULL};
+
+/* Its host is one that the server answers to. */
+static void read_url(struct tl_portal_settings *settings)
+{
+    struct tl_serve_settings *server = &settings->server;
+    struct tl_fields *fields = &server->fields;
+    const char *url = NULL;
+    size_t scheme;
+    size_t len;
+
+    tl_fields_text(fields, fields->doc.root, "url", &url);
+    if (url == NULL)
+        return;
+    scheme = strncmp(url, "https://", 8) == 0 ? 8u : strncmp(url, "http://", 7) == 0 ? 7u : 0u;
+    len = scheme + strcspn(url + scheme, "/?#@ ");
+    if (scheme == 0 || len == scheme || len >= sizeof settings->url_text ||
+        url[len + (url[len] == '/')] != '\0' || server->hosts == TL_SERVE_HOSTS_MAX) {
+        tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "url"),
+                       "write 'url' without a path, like https://pay.example.com");
+        return;
+    }
+    (void)snprintf(settings->url_text, sizeof settings->url_text, "%.*s", (int)len, url);
+    settings->url = settings->url_text;
+    server->host[server->hosts++] = settings->url + scheme;
+}
+
+enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, struct tl_why *why)
+{
+    static const char *const keys[] = {"url",   "listen", "hosts",    "limits",   "name", "address",
+                                       "phone", "hours",  "hours_es", "language", NULL};
+    struct tl_fields *fields = &settings->server.fields;
+    const struct tl_yaml_node *root = fields->doc.root;
+    const enum tl_status status = tl_serve_settings_read_as(&settings->server, keys, LISTEN, why);
+
+    if (status != TL_OK || root == NULL)
+        return status;
+    read_url(settings);
+    tl_fields_text(fields, root, "name", &settings->name);
+    tl_fields_lines(fields, root, "address", &settings->address);
+    tl_fields_text(fields, root, "phone", &settings->phone);
+    tl_fields_text(fields, root, "hours", &settings->hours[TL_PORTAL_ENGLISH]);
+    settings->hours[TL_PORTAL_SPANISH] = settings->hours[TL_PORTAL_ENGLISH];
+    tl_fields_text(fields, root, "hours_es", &settings->hours[TL_PORTAL_SPANISH]);
+    tl_fields_word(fields, root, "language", tl_portal_languages, &settings->language);
+    return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);
+}
+
+void tl_portal_settings_close(struct tl_portal_settings *settings)
+{
+    tl_serve_settings_close(&settings->server);
+}

@@ -1,0 +1,29 @@
+/* portal_settings.h -- portal.yaml, which is optional (docs/portal/set-up.md).
+ *
+ * Texts are lent until tl_portal_settings_close.  After reading, any thread may use them. */
+#ifndef TL_PORTAL_SETTINGS_H
+#define TL_PORTAL_SETTINGS_H
+
+#include "settings/settings.h"
+
+enum { TL_PORTAL_ENGLISH, TL_PORTAL_SPANISH, TL_PORTAL_LANGUAGES };
+extern const char *const tl_portal_languages[TL_PORTAL_LANGUAGES + 1]; /* en, es, NULL */
+
+/* Each text may be NULL. */
+struct tl_portal_settings {
+    struct tl_serve_settings server; /* has the file, `listen`, `hosts` and `limits` */
+    const char *url;                 /* as debtors reach it, without a slash at its end */
+    const char *name;                /* default: the letterhead's */
+    const char *address;             /* likewise */
+    const char *phone;
+    const char *hours[TL_PORTAL_LANGUAGES]; /* when the phone is answered */
+    uint32_t language;                      /* for people whose language is not known */
+    char url_text[256];
+};
+
+/* Reads settings->server.fields, which is open, or zeroed for the defaults. */
+TL_MUST_USE enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings,
+                                                   struct tl_why *why);
+void tl_portal_settings_close(struct tl_portal_settings *settings);
+
+#endif

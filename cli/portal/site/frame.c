@@ -1,0 +1,158 @@
+/* Chooses the language, and gathers what surrounds each of the debtor's pages. */
+#include "guest.h"
+
+#include "records/messages.h"
+#include "web/words.h"
+#include "wording/draft.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+#include <strings.h>
+
+#define LANGUAGE_COOKIE "portal_language"
+
+/* ---- the language ---- */
+
+static bool language_named(const char *text, unsigned *out)
+{
+    for (unsigned i = 0; text != NULL && i < TL_PORTAL_LANGUAGES; i++) {
+        if (strncasecmp(text, tl_portal_languages[i], 2) == 0 && strchr("-,;", text[2]) != NULL) {
+            *out = i;
+            return true;
+        }
+    }
+    return false;
+}
+
+void tl_portal_choose_language(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+    const struct tl_debtor_visitor *who = tl_portal_visitor(page);
+    const char *asked = tl_json_chars(tl_json_at(tl_json_get(visit->target.query, "lang"), 0));
+    char cookie[3] = "";
+
+    tl_visit_cookie(page, LANGUAGE_COOKIE, cookie, sizeof cookie);
+    if (language_named(asked, &visit->language))
+        (void)snprintf(visit->set_cookie[1], sizeof visit->set_cookie[1],
+                       LANGUAGE_COOKIE "=%s; Path=/; HttpOnly; SameSite=Lax",
+                       tl_portal_languages[visit->language]);
+    else if (!language_named(cookie, &visit->language) &&
+             !language_named(who != NULL ? who->language : NULL, &visit->language) &&
+             !language_named(page->ask->header(page->ask, "Accept-Language"), &visit->language))
+        visit->language = tl_portal_settings(page)->language;
+}
+
+/* The same page, or else the first.  A review of a form has no address of its own. */
+static struct tl_json *link_to_other_language(struct tl_page *page)
+{
+    const char *other = TL_IN(page, "es", "en");
+    const char *target = page->ask->target;
+    const char *last = strstr(target, "lang=");
+    const int len =
+        (int)(last != NULL && last > target ? (size_t)(last - target) - 1u : strlen(target));
+
+    if (tl_visit_route(page->visit, "GET") == NULL || target[0] != '/' || target[1] == '/' ||
+        target[1] == '\\')
+        return tl_say("/%s?lang=%s", page->visit->signed_in ? "account" : "", other);
+    return tl_say("%.*s%clang=%s", len, target,
+                  memchr(target, '?', (size_t)len) != NULL ? '&' : '?', other);
+}
+
+/* ---- the layout ---- */
+
+static const char *setting_or(const char *setting, const struct tl_guest *guest, const char *key)
+{
+    return setting != NULL || guest == NULL ? setting
+                                            : tl_json_chars(tl_json_get(guest->letterhead, key));
+}
+
+static struct tl_json *on_one_line(const char *lines)
+{
+    struct tl_draft draft = {0};
+    struct tl_json *text;
+
+    for (const char *at = lines; *at != '\0'; at++)
+        tl_draft_put(&draft, *at == '\n' && at[1] != '\0' ? ", " : at,
+                     *at != '\n'     ? 1u
+                     : at[1] != '\0' ? 2u
+                                     : 0u);
+    text = tl_json_str(draft.text != NULL ? draft.text : "");
+    tl_mem_free(draft.text);
+    return text;
+}
+
+static struct tl_json *firm_of(struct tl_page *page)
+{
+    const struct tl_portal_settings *settings = tl_portal_settings(page);
+    const char *name = setting_or(settings->name, page->visit->guest, "name");
+    const char *address = setting_or(settings->address, page->visit->guest, "address");
+    struct tl_json *firm = tl_json_object();
+    char dialable[TL_PHONE_TEXT];
+
+    tl_json_set_str(firm, "name", name != NULL ? name : page->visit->web->member);
+    if (address != NULL)
+        tl_json_set(firm, "address", on_one_line(address));
+    if (settings->phone != NULL)
+        tl_json_set_str(firm, "phone", settings->phone);
+    if (settings->phone != NULL && tl_phone_dialable(dialable, settings->phone))
+        tl_json_set(firm, "dial", tl_say("tel:%s", dialable));
+    if (settings->hours[page->visit->language] != NULL)
+        tl_json_set_str(firm, "hours", settings->hours[page->visit->language]);
+    return firm;
+}
+
+void tl_portal_layout(struct tl_page *page, struct tl_json *layout)
+{
+    const struct tl_json *debts = tl_portal_debts(page);
+
+    tl_json_set(layout, "firm", firm_of(page));
+    tl_json_set(layout, "other_language", link_to_other_language(page));
+    tl_json_set(layout, "signed_in", tl_json_bool(page->visit->signed_in));
+    /* Before the second fact, the page must not tell a stranger that there is a debt. */
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        tl_json_set(layout, "collector",
+                    tl_json_keep(tl_json_get(tl_json_at(debts, i), "collector")));
+}
+
+/* ---- refusals ---- */
+
+struct tl_excuse tl_portal_excuse(struct tl_page *page, unsigned code)
+{
+    static const struct {
+        unsigned code;
+        struct tl_excuse in[TL_PORTAL_LANGUAGES];
+    } excuses[] = {
+        {401,
+         {{"You were signed out",
+           "Nothing was saved. Open the link in our message again, and then repeat this step."},
+          {"Su sesión terminó", "No se guardó nada. Abra de nuevo el enlace de nuestro mensaje y "
+                                "repita este paso."}}},
+        {404,
+         {{"Page not found", "This page does not exist. Check the address."},
+          {"Página no encontrada", "Esta página no existe. Revise la dirección."}}},
+        {413,
+         {{"Too large", "Nothing was saved. Your files can have 20 MB together. If they are "
+                        "smaller, sign in again."},
+          {"Demasiado grande", "No se guardó nada. Sus archivos pueden sumar 20 MB. Si son más "
+                               "pequeños, vuelva a entrar."}}},
+        {503,
+         {{"Please try again soon",
+           "We cannot reach our records right now, so we cannot confirm anything. Reload this page "
+           "in a few minutes. Nothing is recorded twice."},
+          {"Inténtelo de nuevo pronto",
+           "No podemos consultar nuestros registros ahora, así que no podemos confirmar nada. "
+           "Vuelva a cargar esta página en unos minutos. Nada se registra dos veces."}}},
+        {0,
+         {{"That did not work", "We could not do this here. Go back and try again, or contact us."},
+          {"No se pudo completar",
+           "No pudimos hacerlo aquí. Regrese e inténtelo de nuevo, o comuníquese con nosotros."}}}};
+    size_t at = 0;
+
+    /* The request may have failed before the gate saw it. */
+    if (page->visit->guest == NULL)
+        tl_portal_choose_language(page);
+    while (excuses[at].code != 0 && excuses[at].code != code)
+        at++;
+    return excuses[at].in[page->visit->language];
+}

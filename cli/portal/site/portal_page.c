@@ -1,0 +1,142 @@
+/* Gives handlers the debtor and the debts, in the debtor's words, and notes deeds. */
+#include "guest.h"
+
+#include "web/words.h"
+#include "wording/phrases.h"
+
+#include <string.h>
+
+#define NUMBER_END 4u
+
+const struct tl_portal_settings *tl_portal_settings(const struct tl_page *page)
+{
+    return page->visit->web->config.host;
+}
+
+const struct tl_debtor_visitor *tl_portal_visitor(const struct tl_page *page)
+{
+    return page->visit->signed_in ? &((struct tl_guest *)page->visit->guest)->who : NULL;
+}
+
+const struct tl_json *tl_portal_debts(const struct tl_page *page)
+{
+    return page->visit->signed_in ? ((struct tl_guest *)page->visit->guest)->debts : NULL;
+}
+
+const struct tl_json *tl_portal_debt(struct tl_page *page)
+{
+    const struct tl_json *debts = tl_portal_debts(page);
+    const char *named = tl_page_value(page, "debt");
+
+    for (size_t i = 0; named != NULL && i < tl_json_count(debts); i++)
+        if (strcmp(tl_json_chars(tl_json_get(tl_json_at(debts, i), "case")), named) == 0)
+            return tl_json_at(debts, i);
+    return NULL;
+}
+
+void tl_portal_slow(struct tl_page *page)
+{
+    ((struct tl_guest *)page->visit->guest)->slow = true;
+}
+
+/* ---- words ---- */
+
+bool tl_portal_is_spanish(const struct tl_page *page)
+{
+    return page->visit->language == TL_PORTAL_SPANISH;
+}
+
+static struct tl_json *date_words(const struct tl_page *page, const char *date)
+{
+    char words[TL_DATE_WORDS];
+
+    return date != NULL && tl_date_words(words, date, TL_IN(page, TL_ENGLISH, TL_SPANISH), false)
+               ? tl_json_str(words)
+               : NULL;
+}
+
+struct tl_json *tl_portal_date(const struct tl_page *page, const struct tl_json *date)
+{
+    return date_words(page, tl_json_chars(date));
+}
+
+struct tl_json *tl_portal_day(const struct tl_page *page, int32_t day)
+{
+    char date[11];
+
+    tl_date_text(date, day);
+    return date_words(page, date);
+}
+
+/* A consumer's account number can be that of a card. */
+static struct tl_json *number_words(const struct tl_page *page, const struct tl_json *debt)
+{
+    const char *number = tl_json_chars(tl_json_get(debt, "number"));
+    size_t at = strlen(number);
+
+    if (tl_json_get(debt, "consumer") == NULL)
+        return tl_say(TL_IN(page, "invoice %s", "factura %s"), number);
+    for (size_t kept = 0; at > 0 && kept < NUMBER_END;)
+        kept += ((unsigned char)number[--at] & 0xc0u) != 0x80u;
+    return tl_say(TL_IN(page, "account ending in %s", "cuenta terminada en %s"), number + at);
+}
+
+static void set_word_flag(struct tl_json *words, const char *key, const char *word)
+{
+    struct tl_json *flags = tl_json_object();
+
+    if (word != NULL)
+        tl_json_set(flags, word, tl_json_bool(true));
+    tl_json_set(words, key, flags);
+}
+
+struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt)
+{
+    static const char *const same[] = {"creditor", "consumer",   "collector", "accrues",
+                                       "paused",   "may_prompt", "disclosure"};
+    static const char *const amounts[][2] = {
+        {"owed", "owed_minor"},         {"credit", "credit_minor"}, {"itemized", "itemized_minor"},
+        {"interest", "interest_minor"}, {"fees", "fees_minor"},     {"paid", "paid_minor"},
+        {"credits", "credits_minor"}};
+    static const char *const dates[] = {"owed_on", "due_on", "itemized_on", "dispute_by"};
+    static const char *const flagged[] = {"state", "quiet", "deal"};
+    struct tl_json *words = tl_json_object();
+
+    tl_json_set(words, "id", tl_json_keep(tl_json_get(debt, "case")));
+    tl_json_set(words, "number", number_words(page, debt));
+    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++)
+        tl_json_set(words, same[i], tl_json_keep(tl_json_get(debt, same[i])));
+    if (tl_json_get(debt, "own") != NULL && tl_portal_settings(page)->name != NULL)
+        tl_json_set_str(words, "creditor", tl_portal_settings(page)->name);
+    for (size_t i = 0; i < sizeof amounts / sizeof amounts[0]; i++)
+        tl_json_set(words, amounts[i][0],
+                    tl_say_amount(tl_json_get(debt, amounts[i][1]), tl_json_get(debt, "currency")));
+    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+        tl_json_set(words, dates[i], tl_portal_date(page, tl_json_get(debt, dates[i])));
+    for (size_t i = 0; i < sizeof flagged / sizeof flagged[0]; i++)
+        set_word_flag(words, flagged[i], tl_json_chars(tl_json_get(debt, flagged[i])));
+    return words;
+}
+
+/* ---- deeds ---- */
+
+void tl_portal_done(struct tl_page *page, struct tl_deed deed)
+{
+    const struct tl_debtor_visitor *who = tl_portal_visitor(page);
+    const char *named = tl_json_chars(tl_json_get(tl_portal_debt(page), "case"));
+    char id[TL_DEED_ID_TEXT];
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (memcmp(deed.case_id.b, (const struct tl_id){{0}}.b, TL_ID_BYTES) == 0 &&
+        (named == NULL || !tl_unhex(deed.case_id.b, TL_ID_BYTES, named)))
+        deed.case_id = who->case_id;
+    deed.debtor = who->debtor;
+    deed.message = who->message;
+    deed.ref = deed.ref != NULL ? deed.ref : tl_page_ref(page);
+    status = tl_debtor_did(page->ws, &deed, id, &why);
+    if (status == TL_OK)
+        tl_page_go(page, "/receipts/%s", id);
+    else
+        (void)tl_page_fail(page, status, &why);
+}

@@ -1,0 +1,58 @@
+/* portal_page.h -- one request of a debtor, as its handler sees it (docs/HACKING-PORTAL.md).
+ *
+ * All of web/page.h applies, except roles, tl_page_saw and slow figures.  tl_page_fail and
+ * tl_page_error_of show a general sentence in the debtor's language, and never the cause.  A route
+ * without TL_PAGE_OPEN needs a session, and its {debt} must be one of that debtor's.  With
+ * TL_PAGE_NO_BOOK it works while the node is down, and the debts are not loaded. */
+#ifndef TL_PORTAL_PAGE_H
+#define TL_PORTAL_PAGE_H
+
+#include "settings/portal_settings.h"
+#include "web/page.h"
+
+#include "tl/debtor.h"
+#include "tl/entry.h"
+
+#define TL_PORTAL_UPLOAD_MAX (21u << 20) /* of a request's whole body */
+
+/* ---- who asks ---- */
+
+const struct tl_portal_settings *tl_portal_settings(const struct tl_page *page);
+/* NULL on an open page. */
+const struct tl_debtor_visitor *tl_portal_visitor(const struct tl_page *page);
+/* As tl_debtor_debts gave them before the handler ran. */
+const struct tl_json *tl_portal_debts(const struct tl_page *page);
+/* The one that the value "debt" of the path, form or query names; or NULL.  If there is one,
+ * page->data has it as "debt", in the words of templates/parts/debt.json. */
+const struct tl_json *tl_portal_debt(struct tl_page *page);
+/* The answer leaves only after a second, to slow guessing. */
+void tl_portal_slow(struct tl_page *page);
+
+/* ---- words, in the debtor's language.  Each gives the caller a value for a template ---- */
+
+bool tl_portal_is_spanish(const struct tl_page *page);
+#define TL_IN(PAGE, ENGLISH, SPANISH) (tl_portal_is_spanish(PAGE) ? (SPANISH) : (ENGLISH))
+
+/* March 9, 2027, of a row's 2027-03-09; NULL gives NULL. */
+struct tl_json *tl_portal_date(const struct tl_page *page, const struct tl_json *date);
+/* The same of a day from 1970-01-01. */
+struct tl_json *tl_portal_day(const struct tl_page *page, int32_t day);
+/* A debt of tl_debtor_debts as templates/parts/debt.json has it. */
+struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt);
+
+/* ---- deeds ---- */
+
+/* tl_portal_done notes the deed, and redirects to its confirmation.  It fills in the debtor and
+ * the message, and also the reference and the case if they are not set. */
+void tl_portal_done(struct tl_page *page, struct tl_deed deed);
+
+/* How /receipts lists and shows a kind of deed. */
+struct tl_deed_kind {
+    const char *kind; /* NULL ends a list */
+    const char *title[TL_PORTAL_LANGUAGES];
+    /* `deed` is of tl_debtor_deeds; its facts are missing after an erasure.  page->data has "debt"
+     * and "receipt", for {{> parts/receipt}}.  Optional: by default the page has only those. */
+    void (*show)(struct tl_page *page, const struct tl_json *deed);
+};
+
+#endif

@@ -1,0 +1,186 @@
+/* Lets staff in by their roles, gives them their seats, and logs whose data they saw. */
+#include "visit.h"
+
+#include "base/mem.h"
+#include "call/say.h"
+
+#include "tl/uploads.h"
+
+#include <string.h>
+
+/* ---- coming in ---- */
+
+/* TL_ERR_NOT_FOUND: nobody is signed in. */
+static enum tl_status find_person(struct tl_page *page, struct tl_why *why)
+{
+    struct tl_visit *visit = page->visit;
+    struct tl_lease *lease;
+    enum tl_status status =
+        visit->session[0] == '\0'
+            ? TL_ERR_NOT_FOUND
+            : tl_pool_take(tl_keys_own(visit->web->sessions), NULL, &lease, why);
+
+    if (status != TL_OK)
+        return status;
+    status = tl_session_find(lease->ws, visit->session, &page->me, why);
+    tl_pool_give_back(lease);
+    if (status != TL_OK && status != TL_ERR_NOT_FOUND)
+        tl_warning("cannot check a session: %s", why->text);
+    visit->signed_in = status == TL_OK;
+    page->can = visit->signed_in ? tl_staff_abilities(page->me.role) : 0;
+    return status;
+}
+
+static bool ask_to_sign_in(struct tl_page *page)
+{
+    const bool returns = !tl_visit_is_post(page) && strcmp(page->ask->target, "/") != 0 &&
+                         strlen(page->ask->target) < 300u;
+    struct tl_json *link = TL_LINK("/sign-in", "next", returns ? page->ask->target : NULL);
+
+    if (tl_visit_is_post(page))
+        (void)tl_page_refuse(page, 401,
+                             "you were signed out, so nothing was saved.  Sign in, and enter it "
+                             "again");
+    else
+        tl_page_go(page, "%s", tl_json_chars(link));
+    tl_json_free(link);
+    return false;
+}
+
+static bool is_open(const struct tl_page_route *route)
+{
+    return route != NULL && (route->flags & TL_PAGE_OPEN) != 0;
+}
+
+static bool may_come_in(struct tl_page *page)
+{
+    const struct tl_page_route *route = page->visit->route;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (is_open(route))
+        return true;
+    status = find_person(page, &why);
+    if (status == TL_ERR_NOT_FOUND)
+        return ask_to_sign_in(page);
+    if (status != TL_OK) /* the cause names files, and this client has not shown who it is */
+        return tl_page_refuse(page, 503, "the server cannot read its records now");
+    if (route == NULL)
+        return tl_page_fail(page, TL_ERR_NOT_FOUND, &why);
+    return (route->needs & ~page->can) == 0 ||
+           tl_page_refuse(page, 403, "your role, %s, does not allow this.  An admin can change it",
+                          tl_staff_role_words.at[page->me.role]);
+}
+
+static bool has_book(struct tl_page *page)
+{
+    struct tl_chores *chores = page->visit->web->chores;
+
+    tl_chores_wake(chores);
+    return (page->visit->route->flags & TL_PAGE_NO_BOOK) != 0 || tl_chores_await_book(chores) ||
+           tl_page_refuse(page, 503,
+                          "the server is reading the ledger, which takes a few minutes if it is "
+                          "large.  Reload this page then");
+}
+
+static bool admits_upload(struct tl_page *page)
+{
+    return find_person(page, &(struct tl_why){0}) == TL_OK &&
+           (page->visit->route->needs & ~page->can) == 0;
+}
+
+/* ---- reads of personal data ---- */
+
+void tl_page_saw(struct tl_page *page, const char *case_id)
+{
+    struct tl_visit *visit = page->visit;
+    struct tl_id id;
+
+    visit->personal = true;
+    if (case_id == NULL || !tl_unhex(id.b, TL_ID_BYTES, case_id))
+        return;
+    /* Rows of one case stand together, and a file can have very many. */
+    for (size_t back = 1; back <= visit->seen_count && back <= TL_PAGE_ROWS; back++)
+        if (memcmp(visit->seen[visit->seen_count - back].b, id.b, TL_ID_BYTES) == 0)
+            return;
+    visit->seen = tl_mem_grow(visit->seen, &visit->seen_cap, visit->seen_count + 1u, sizeof id);
+    visit->seen[visit->seen_count++] = id;
+}
+
+/* Logs what tl_page_saw noted, or replaces the answer with a refusal. */
+static void log_reads(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+    const struct tl_staff_read read = {.staff = page->me.id,
+                                       .page = visit->route->path,
+                                       .cases = visit->seen,
+                                       .case_count = visit->seen_count};
+    struct tl_why why = {0};
+
+    if (!visit->personal)
+        return;
+    if ((page->can & TL_CAN_PERSONAL) == 0)
+        (void)tl_page_refuse(page, 403, "your role does not allow you to see personal data");
+    else if (tl_staff_log_read(page->ws, &read, &why) != TL_OK)
+        (void)tl_page_refuse(page, 503, "cannot log this view of personal data: %s", why.text);
+}
+
+/* ---- the gate ---- */
+
+static void handle(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+    struct tl_pool *pool = tl_keys_own(visit->web->lobby);
+    struct tl_lease *lease = NULL;
+    struct tl_why why = {0};
+    enum tl_status status =
+        visit->signed_in ? tl_keys_seat(visit->web->config.keys, &page->me, &pool, &why) : TL_OK;
+
+    if (status == TL_OK)
+        status = tl_pool_take(pool, visit->warnings, &lease, &why);
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    page->ws = lease->ws;
+    page->uploads = visit->web->uploads;
+    page->seat = tl_pool_config(pool);
+    visit->route->handle(page);
+    log_reads(page);
+    page->ws = NULL;
+    tl_pool_give_back(lease);
+}
+
+static void run(struct tl_page *page)
+{
+    if (!page->visit->signed_in || has_book(page))
+        handle(page);
+}
+
+static enum tl_status open_site(struct tl_web *web, struct tl_why *why)
+{
+    (void)why;
+    web->figures = tl_figures_new(web->config.server);
+    web->uploads = tl_uploads_new(0);
+    web->health = tl_probe_new(web->config.server, tl_web_look_at_health);
+    return TL_OK;
+}
+
+static void close_site(struct tl_web *web)
+{
+    tl_uploads_free(web->uploads);
+    tl_probe_free(web->health);
+    tl_figures_free(web->figures);
+}
+
+static const struct tl_page_looks looks = {.files = tl_page_files, .languages = 1};
+
+const struct tl_web_gate tl_staff_gate = {.cookie = "tally",
+                                          .same_site = "Strict",
+                                          .looks = &looks,
+                                          .open = open_site,
+                                          .close = close_site,
+                                          .admit = may_come_in,
+                                          .admits_upload = admits_upload,
+                                          .run = run,
+                                          .layout = tl_staff_layout};
