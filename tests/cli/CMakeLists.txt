@@ -1,6 +1,7 @@
 # tests of cli
 tl_test(test_cli_values SOURCES test_values.c LINK tl_commands LABELS cli)
 tl_test(test_debit_scheme SOURCES test_debit_scheme.c LINK tl_commands LABELS cli)
+tl_test(test_offers SOURCES test_offers.c LINK tl_commands tl_test_shipped LABELS cli)
 tl_test(test_cli_csv SOURCES test_csv.c LINK tl_commands LABELS cli)
 tl_test(test_chart SOURCES test_chart.c LINK tl_serve m LABELS cli)
 tl_test(test_page_words SOURCES test_page_words.c LINK tl_serve LABELS cli)

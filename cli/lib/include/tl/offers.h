@@ -98,4 +98,43 @@ struct tl_arranged {
 TL_MUST_USE enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,
                                           struct tl_arranged *arranged, struct tl_why *why);
 
+/* ---- choosing and changing ----
+ *
+ * These work on one invoice, as the operations of tl/actions.h do, and give the same result.  What
+ * the contract would deny is not sent: that is TL_ERR_REFUSED with a sentence.  With a reference, a
+ * repeat has no effect and returns TL_OK. */
+
+/* A plan of `amount` each period, or the settlement, with its first payment on `first_on`. */
+struct tl_offer_request {
+    struct tl_target target;
+    bool settle;
+    bool change; /* in place of the running plan */
+    struct tl_amount amount;
+    enum tl_step step;
+    struct tl_day first_on;
+    /* The total that the debtor saw, so that a debt that changed since is refused.  Optional. */
+    int64_t total_minor;
+};
+TL_MUST_USE enum tl_status tl_offer_take(struct tl_workspace *ws,
+                                         const struct tl_offer_request *request,
+                                         struct tl_sink *sink, struct tl_why *why);
+
+/* Moves the next payment of the running plan to a later day. */
+struct tl_plan_move_request {
+    struct tl_target target;
+    struct tl_day due_on;
+};
+TL_MUST_USE enum tl_status tl_plan_move(struct tl_workspace *ws,
+                                        const struct tl_plan_move_request *request,
+                                        struct tl_sink *sink, struct tl_why *why);
+
+/* Ends the running plan; collection goes on.  It does not count as broken. */
+TL_MUST_USE enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *target,
+                                       struct tl_sink *sink, struct tl_why *why);
+
+/* The menu and the running arrangement as rows, for staff. */
+extern const struct tl_shape tl_plan_show_shape;
+TL_MUST_USE enum tl_status tl_plan_show(struct tl_workspace *ws, const struct tl_target *target,
+                                        struct tl_sink *sink, struct tl_why *why);
+
 #endif

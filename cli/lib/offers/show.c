@@ -1,0 +1,118 @@
+/* A debt's menu and its running arrangement, as rows. */
+#include "offers.h"
+
+#include "base/tell.h"
+#include "result/emit.h"
+
+#define CURRENCY_COLUMN TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA)
+
+static const struct tl_column payment_columns[] = {TL_COLUMN("installment", "installment", NUMBER),
+                                                   TL_COLUMN("due_on", "due", DATE),
+                                                   TL_COLUMN("amount_minor", "amount", MONEY),
+                                                   TL_COLUMN("open_minor", "open", MONEY),
+                                                   CURRENCY_COLUMN,
+                                                   TL_COLUMN("state", "state", WORD),
+                                                   TL_COLUMN_END};
+static const struct tl_column offer_columns[] = {
+    TL_COLUMN("offer", "offer", WORD, .rank = 1),
+    TL_COLUMN("installments", "payments", NUMBER, .rank = 1),
+    TL_COLUMN("every", "every", WORD, .rank = 1),
+    TL_COLUMN("amount_minor", "amount", MONEY, .rank = 1),
+    TL_COLUMN("last_minor", "last", MONEY, .rank = 3),
+    TL_COLUMN("total_minor", "total", MONEY, .rank = 2),
+    CURRENCY_COLUMN,
+    TL_COLUMN("first_by", "first by", DATE, .rank = 2),
+    TL_COLUMN_END};
+const struct tl_shape tl_plan_show_shape = {
+    "plan_show",
+    "A debt's running plan or settlement, and its menu",
+    {{.key = "offers", .list = true, .columns = offer_columns},
+     {.key = "payments", .list = true, .columns = payment_columns}}};
+
+static void set_day(struct tl_json *row, const char *key, int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    tl_json_set_str(row, key, text);
+}
+
+static struct tl_json *payment_rows(const struct tl_arranged *arranged)
+{
+    static const char *const states[] = {"paid", "coming", "late", "deferred"};
+    struct tl_json *rows = tl_json_array();
+
+    for (uint32_t i = 0; i < arranged->count; i++) {
+        const struct tl_arranged_payment *payment = &arranged->payment[i];
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_int(row, "installment", i + 1);
+        set_day(row, "due_on", payment->due_on);
+        tl_json_set_int(row, "amount_minor", payment->amount_minor);
+        tl_json_set_int(row, "open_minor", payment->open_minor);
+        tl_json_set_int(row, "currency", arranged->currency);
+        tl_json_set_str(row, "state", states[payment->state]);
+        tl_json_add(rows, row);
+    }
+    return rows;
+}
+
+static void add_offer(struct tl_json *rows, const char *kind, const struct tl_offer *offer,
+                      uint16_t currency)
+{
+    static const char *const periods[] = {"week", "two-weeks", "month"};
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set_str(row, "offer", offer->settles ? "settlement" : kind);
+    tl_json_set_int(row, "installments", offer->parts);
+    if (!offer->settles)
+        tl_json_set_str(row, "every", periods[offer->step]);
+    tl_json_set_int(row, "amount_minor", offer->part_minor);
+    tl_json_set_int(row, "last_minor", offer->last_minor);
+    tl_json_set_int(row, "total_minor", offer->total_minor);
+    tl_json_set_int(row, "currency", currency);
+    set_day(row, "first_by", offer->first_on);
+    tl_json_add(rows, row);
+}
+
+static struct tl_json *offer_rows(const struct tl_offers *offers)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_offer least;
+
+    for (uint32_t i = 0; i < offers->count; i++)
+        add_offer(rows, "plan", &offers->offer[i], offers->currency);
+    for (uint32_t step = 0; step <= TL_STEP_MONTH; step++)
+        if (tl_offers_own(offers, 0, (enum tl_step)step, &least))
+            add_offer(rows, "smallest", &least, offers->currency);
+    return rows;
+}
+
+static void emit(struct tl_offering *o, struct tl_sink *sink)
+{
+    const struct tl_listener *listener = tl_workspace_listener(o->a.ws);
+    struct tl_arranged arranged;
+    struct tl_offers offers;
+
+    tl_arranged_read(o, &arranged);
+    if (o->a.status != TL_OK)
+        return;
+    tl_offers_draw(&offers, &o->law, o->c, o->today);
+    if (offers.closed != TL_MENU_OPEN)
+        tl_inform(listener, NULL, "no offers: %s", tl_menu_closed_text(offers.closed));
+    else if (o->c->segments.count != 0 && offers.count <= 1)
+        tl_inform(listener, NULL, "the menu has no plans for a debt on which interest runs");
+    o->a.status =
+        tl_emit(sink, &tl_plan_show_shape,
+                (struct tl_json *[]){offer_rows(&offers), payment_rows(&arranged)}, o->a.why);
+}
+
+enum tl_status tl_plan_show(struct tl_workspace *ws, const struct tl_target *target,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_offering o;
+
+    if (tl_offering_begin(&o, ws, target, why))
+        emit(&o, sink);
+    return tl_offering_free(&o);
+}

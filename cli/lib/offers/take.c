@@ -1,0 +1,162 @@
+/* Records a choice from the menu, a move, and the end of a plan. */
+#include "offers.h"
+
+static enum tl_status finish(struct tl_offering *o, struct tl_sink *sink)
+{
+    tl_act_send(&o->a);
+    tl_act_report(&o->a, sink);
+    return tl_offering_free(o);
+}
+
+/* The first time changed the debt, so a repeat cannot be checked against the menu again. */
+static bool is_repeat(struct tl_offering *o, struct tl_act_step step)
+{
+    const char *ref = o->a.target->ref;
+
+    if (ref == NULL || !tl_act_has_ref(&o->a, 0, step.type, ref))
+        return false;
+    tl_act_add(&o->a, step, NULL);
+    return true;
+}
+
+/* ---- choosing ---- */
+
+static void list_installments(struct tl_acting *a, const struct tl_offer *offer)
+{
+    a->installments = tl_json_array();
+    for (uint32_t i = 0; i < offer->parts; i++) {
+        const struct tl_plan_part part = tl_offer_part(offer, i);
+        struct tl_json *row = tl_json_object();
+        char day[11];
+
+        tl_date_text(day, part.due_on);
+        tl_json_set_int(row, "installment", i + 1);
+        tl_json_set_str(row, "due_on", day);
+        tl_json_set_int(row, "amount_minor", part.amount_minor);
+        tl_json_set_int(row, "currency", a->currency);
+        tl_json_add(a->installments, row);
+    }
+}
+
+static void check_request(struct tl_acting *a, const struct tl_offer_request *request)
+{
+    if (!request->first_on.given)
+        tl_act_fail(a, TL_ERR_USAGE, "first_on", "the first payment needs a date");
+    if (request->step > TL_STEP_MONTH)
+        tl_act_fail(a, TL_ERR_USAGE, "step", "there is no such period");
+    if (request->settle &&
+        (request->change || request->amount.text != NULL || request->amount.minor != 0))
+        tl_act_fail(a, TL_ERR_USAGE, "settle",
+                    "the policy sets a settlement's amount, and it replaces no plan");
+}
+
+static struct tl_offer offer_of(const struct tl_menu_limits *limits,
+                                const struct tl_offer_request *request, int64_t part_minor)
+{
+    const int64_t now = request->settle ? limits->settle_minor : limits->owed_minor;
+
+    return (struct tl_offer){.settles = request->settle,
+                             .step = request->step,
+                             .part_minor = part_minor,
+                             .total_minor = request->total_minor != 0 ? request->total_minor : now,
+                             .first_on = request->first_on.days};
+}
+
+static void choose(struct tl_offering *o, const struct tl_offer_request *request,
+                   struct tl_act_step step, int64_t part_minor)
+{
+    const struct tl_menu_limits limits =
+        tl_menu_limits_of(o->law.policy, o->c, o->law.facets, o->today, request->change);
+    struct tl_offer offer = offer_of(&limits, request, part_minor);
+    union tl_body body;
+    const char *fault;
+
+    (void)tl_offer_entry(&offer, request->change, &body);
+    fault = offer.settles ? tl_menu_settlement_fault(&limits, &body.promise)
+                          : tl_menu_plan_fault(&limits, &body.plan_choice);
+    if (fault != NULL) {
+        tl_act_fail(&o->a, TL_ERR_REFUSED, "menu", "%s", fault);
+        return;
+    }
+    offer.parts = offer.settles ? 1u : (uint32_t)tl_plan_choice_parts(&body.plan_choice);
+    offer.last_minor = offer.total_minor - (offer.parts - 1) * offer.part_minor;
+    list_installments(&o->a, &offer);
+    step.amount_minor = offer.total_minor;
+    step.due = request->first_on;
+    tl_act_name(&o->a, offer.settles ? "settle" : "plan", part_minor + offer.first_on);
+    tl_act_add(&o->a, step, &body);
+}
+
+enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_request *request,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_act_step step = {.type = TL_ENTRY_PLAN_CHOSEN, .what = "plan"};
+    struct tl_offering o;
+    int64_t part_minor = 0;
+
+    if (request->settle)
+        step = (struct tl_act_step){.type = TL_ENTRY_SETTLEMENT_CHOSEN, .what = "settlement"};
+    else if (request->change)
+        step = (struct tl_act_step){.type = TL_ENTRY_PLAN_CHANGE, .what = "plan change"};
+    if (tl_offering_begin(&o, ws, &request->target, why))
+        check_request(&o.a, request);
+    if (!request->settle)
+        part_minor = tl_act_amount(&o.a, &request->amount, true);
+    if (o.a.status == TL_OK && !is_repeat(&o, step))
+        choose(&o, request, step, part_minor);
+    return finish(&o, sink);
+}
+
+/* ---- a running plan ---- */
+
+static void move(struct tl_offering *o, struct tl_act_step step)
+{
+    struct tl_arranged plan;
+    char from[11];
+    char until[11];
+
+    tl_arranged_read(o, &plan);
+    tl_date_text(from, plan.move_from_on);
+    tl_date_text(until, plan.move_until_on);
+    if (plan.kind != TL_ARRANGED_PLAN)
+        tl_act_fail(&o->a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(TL_MENU_NO_PLAN));
+    else if (plan.move_until_on == TL_DATE_NONE)
+        tl_act_fail(&o->a, TL_ERR_REFUSED, "menu", "the policy lets the next payment move no more");
+    else if (step.due.days < plan.move_from_on || step.due.days > plan.move_until_on)
+        tl_act_fail(&o->a, TL_ERR_REFUSED, "due_on",
+                    "the next payment can move to a day from %s to %s", from, until);
+    if (o->a.status != TL_OK)
+        return;
+    step.amount_minor = plan.payment[plan.next].open_minor;
+    tl_act_name(&o->a, "move", step.due.days);
+    tl_act_add(&o->a, step, &(struct tl_body_plan_move){(uint16_t)(plan.next + 1u), step.due.days});
+}
+
+enum tl_status tl_plan_move(struct tl_workspace *ws, const struct tl_plan_move_request *request,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_act_step step = {
+        .type = TL_ENTRY_PLAN_MOVE, .what = "move", .due = request->due_on};
+    struct tl_offering o;
+
+    if (tl_offering_begin(&o, ws, &request->target, why) && !request->due_on.given)
+        tl_act_fail(&o.a, TL_ERR_USAGE, "due_on", "the payment needs a new date");
+    if (o.a.status == TL_OK && !is_repeat(&o, step))
+        move(&o, step);
+    return finish(&o, sink);
+}
+
+enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *target,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_act_step step = {.type = TL_ENTRY_PLAN_END, .what = "plan end"};
+    struct tl_offering o;
+
+    if (tl_offering_begin(&o, ws, target, why) && !is_repeat(&o, step)) {
+        if (o.c->deal != TL_DEAL_PLAN)
+            tl_act_fail(&o.a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(TL_MENU_NO_PLAN));
+        tl_act_name(&o.a, "end", 0);
+        tl_act_add(&o.a, step, &(union tl_body){0});
+    }
+    return finish(&o, sink);
+}
