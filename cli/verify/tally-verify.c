@@ -1698,6 +1698,7 @@ static const struct type {
     X(DISPUTE_RESOLVED, 6030)                                                                      \
     X(ACDV_RESPONSE, 6041)                                                                         \
     X(SETTLEMENT_ACCEPT, 7020)                                                                     \
+    X(SETTLEMENT_CHOSEN, 7021)                                                                     \
     X(SETTLEMENT_COMPLETED, 7030)                                                                  \
     X(SETTLEMENT_VOID, 7031)                                                                       \
     X(INSTALMENT_DUE, 7054)                                                                        \
@@ -2218,7 +2219,7 @@ static void post_entry(const struct event *e)
     else if (type == TYPE_REFUND_PAID)
         account.over -= number_of(e, "amount_minor") < account.over ? number_of(e, "amount_minor")
                                                                     : account.over;
-    else if (type == TYPE_SETTLEMENT_ACCEPT)
+    else if (type == TYPE_SETTLEMENT_ACCEPT || type == TYPE_SETTLEMENT_CHOSEN)
         account.forgiven = 0;
 }
 

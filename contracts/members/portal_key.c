@@ -132,7 +132,6 @@ static const struct {
     {TL_ENTRY_PLAN_CHOSEN, any},
     {TL_ENTRY_PLAN_CHANGE, any},
     {TL_ENTRY_PLAN_MOVE, any},
-    {TL_ENTRY_PLAN_END, any},
     {TL_ENTRY_PROMISE_TO_PAY, any},
     {TL_ENTRY_HARDSHIP, short_pause}, /* it never shortens one: holds.c */
     {TL_ENTRY_IDTHEFT_REPORT, any},

@@ -350,25 +350,6 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	If the new date is not past, reminders start over from it. Fees that were charged stay.
 
-*tally promise* NUMBER AMOUNT DATE
-	Record a promise to pay an amount by a date.
-
-	A customer's promise is divided among the invoices as a payment would be. A later promise on an invoice
-	replaces the earlier one.
-	For a node's inclusion commitments, see \`tally promise verify\` and \`tally promise breach\`.
-
-*tally plan* NUMBER --installments N --first DATE [--every PERIOD]
-	Record an agreed payment plan.
-
-	The installments add up to the balance, without interest; the last one takes the rounding. A customer's plan
-	covers all undisputed open invoices. Collection rests while the plan is kept.
-
-*tally settle* NUMBER [AMOUNT DATE]
-	Record an agreement to settle a debt for less.
-
-	If AMOUNT is paid by DATE, the rest is forgiven. Without them, the consumer accepts the open offer. An agency
-	can settle only within the policy's limit.
-
 *tally hold* NUMBER [--kind HOLD]
 	Stop collection of an invoice or a customer.
 
@@ -389,6 +370,55 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Read the notes on an invoice or a customer.
 
 	The vault logs each read.
+
+## PROMISES, PLANS AND SETTLEMENTS
+
+*tally promise* NUMBER AMOUNT DATE
+	Record a promise to pay an amount by a date.
+
+	A customer's promise is divided among the invoices as a payment would be. A later promise on an invoice
+	replaces the earlier one.
+	For a node's inclusion commitments, see \`tally promise verify\` and \`tally promise breach\`.
+
+*tally plan* NUMBER --installments N --first DATE [--every PERIOD]
+	Record an agreed payment plan.
+
+	The installments add up to the balance, without interest; the last one takes the rounding. A customer's plan
+	covers all undisputed open invoices. Collection rests while the plan is kept.
+
+*tally plan show* INVOICE
+	Show a debt's running plan and the offers of its menu.
+
+	These are the offers that the debtor sees on the portal. The rows "smallest" give the lowest installment for
+	each period. While a plan runs, the offers are those that can replace it.
+
+*tally plan choose* INVOICE AMOUNT|--settle --first DATE [--every PERIOD]
+	Record a plan or settlement that the debtor chose from the menu.
+
+	AMOUNT is each installment; the last one is what is left. The plan has the policy's grace days, and a missed
+	installment moves to its end as often as the policy allows.
+
+*tally plan change* INVOICE AMOUNT --first DATE [--every PERIOD]
+	Replace the running plan with another from the menu.
+
+	The new plan covers what is still owed. For terms outside the menu, end the plan and record a new one with
+	\`tally plan\`.
+
+*tally plan move* INVOICE DATE
+	Move a plan's next payment to a later day.
+
+	The policy's menu says how often and how far. The other payments keep their days.
+
+*tally plan end* INVOICE
+	End a running plan.
+
+	Collection goes on where it rested. The plan does not count as broken.
+
+*tally settle* NUMBER [AMOUNT DATE]
+	Record an agreement to settle a debt for less.
+
+	If AMOUNT is paid by DATE, the rest is forgiven. Without them, the consumer accepts the open offer. An agency
+	can settle only within the policy's limit.
 
 ## THE CONSUMER
 
@@ -805,6 +835,21 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Reads the column 'text' of a CSV file or workbook, and prints CSV with 'text', 'intents' and 'handed\_over' for
 	each row. A message is handed over to a person unless all of it is routine, or it is a bare STOP. JSON adds
 	the language, amount and day. The command needs no node, and sends and records nothing.
+
+## THE DEBTOR'S PAGE
+
+*tally portal* [--listen IP:PORT]
+	Serve the page on which debtors help themselves.
+
+	Debtors see their balance, pay, choose a plan, dispute and stop messages there. It signs with the key
+	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put a proxy with TLS in
+	front of it. See docs/portal/README.md.
+
+*tally portal link* CASE [--revoke]
+	Make a link and a code for a debtor who asks for one.
+
+	Give it only to a person whom you have identified. It works for 60 days, and the portal still asks for a
+	second fact. It also ends a pause after wrong answers.
 
 ## THE HTTP API
 

@@ -45,7 +45,9 @@ class Bench:
         self.environment = {**consortium.environment, "TALLY_NODE": "ipc://" + node.socket, "TALLY_KEY": node.key,
                             "TALLY_GENESIS": consortium.genesis}
         self.values = {"examples": EXAMPLES, "port": free_ports(1)[0],
-                       "yesterday": datetime.date.today() - datetime.timedelta(days=1)}
+                       "yesterday": datetime.date.today() - datetime.timedelta(days=1),
+                       "soon": datetime.date.today() + datetime.timedelta(days=5),
+                       "later": datetime.date.today() + datetime.timedelta(days=9)}
         self.count = itertools.count(1)
 
     def step(self, words, folder):

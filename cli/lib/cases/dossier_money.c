@@ -250,7 +250,7 @@ static void post_entry(struct statement *s, const struct tl_json *row)
         post_service(s, row);
     else if (is(row, "REFUND_PAID"))
         post_refund(s, row);
-    else if (is(row, "SETTLEMENT_ACCEPT"))
+    else if (is(row, "SETTLEMENT_ACCEPT") || is(row, "SETTLEMENT_CHOSEN"))
         s->forgiven_minor = 0;
 }
 

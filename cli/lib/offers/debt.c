@@ -44,3 +44,12 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
         tl_offers_draw(offers, &o.law, o.c, o.today);
     return tl_offering_free(&o);
 }
+
+bool tl_offers_amount(const char *text, uint16_t currency, int64_t *minor)
+{
+    struct tl_why why = {0};
+    struct tl_acting a = {.target = &(struct tl_target){.name = NULL}, .why = &why};
+
+    *minor = tl_act_new_amount(&a, &(struct tl_amount){.text = text}, currency);
+    return a.status == TL_OK && a.currency == currency && *minor > 0;
+}

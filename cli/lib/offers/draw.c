@@ -8,17 +8,25 @@
 /* Card processors refuse smaller amounts. */
 #define LAST_LEAST_MINOR 100
 
-static struct tl_offer plan_of(const struct tl_offers *offers, int64_t part_minor,
-                               enum tl_step step)
+struct tl_offer tl_offer_plan(int64_t total_minor, int64_t part_minor, enum tl_step step)
 {
-    const int64_t parts = (offers->owed_minor - 1) / part_minor + 1;
+    const int64_t parts = (total_minor - 1) / part_minor + 1;
 
     return (struct tl_offer){.step = step,
                              .parts = (uint32_t)parts,
                              .part_minor = part_minor,
-                             .last_minor = offers->owed_minor - (parts - 1) * part_minor,
-                             .total_minor = offers->owed_minor,
-                             .first_on = offers->first_until_on};
+                             .last_minor = total_minor - (parts - 1) * part_minor,
+                             .total_minor = total_minor,
+                             .first_on = TL_DATE_NONE};
+}
+
+static struct tl_offer plan_of(const struct tl_offers *offers, int64_t part_minor,
+                               enum tl_step step)
+{
+    struct tl_offer offer = tl_offer_plan(offers->owed_minor, part_minor, step);
+
+    offer.first_on = offers->first_until_on;
+    return offer;
 }
 
 static void list_plans(struct tl_offers *offers)

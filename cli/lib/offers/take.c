@@ -1,4 +1,4 @@
-/* Records a choice from the menu, a move, and the end of a plan. */
+/* Records a choice from the menu, a move, the end of a plan, and a debtor's promise. */
 #include "offers.h"
 
 static enum tl_status finish(struct tl_offering *o, struct tl_sink *sink)
@@ -159,4 +159,26 @@ enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *targ
         tl_act_add(&o.a, step, &(union tl_body){0});
     }
     return finish(&o, sink);
+}
+
+/* ---- a promise ---- */
+
+enum tl_status tl_offer_promise(struct tl_workspace *ws,
+                                const struct tl_promise_to_pay_request *request,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_act_step step = {.type = TL_ENTRY_PROMISE_TO_PAY, .what = "promise"};
+    struct tl_arranged now;
+    struct tl_offering o;
+    enum tl_status status;
+
+    if (!tl_offering_begin(&o, ws, &request->target, why) || is_repeat(&o, step))
+        return finish(&o, sink);
+    tl_arranged_read(&o, &now);
+    if (now.barrier != TL_MENU_OPEN)
+        tl_act_fail(&o.a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(now.barrier));
+    if (now.kind != TL_ARRANGED_NONE || request->pay_by.days > now.promise_until_on)
+        tl_act_fail(&o.a, TL_ERR_REFUSED, "pay_by", "the debtor may not promise that day");
+    status = tl_offering_free(&o);
+    return status == TL_OK ? tl_promise_to_pay(ws, request, sink, why) : status;
 }

@@ -4,6 +4,7 @@
 /* clang-format off: one a line, so that a new one is one line. */
 static const struct tl_deed_kind *const kinds[] = {
     /* plans */
+    tl_plan_deeds,
 
     /* cards */
 
@@ -35,6 +36,7 @@ static const struct tl_page_route *const areas[] = {
     tl_door_routes, tl_balance_routes, receipt_routes, tl_receipt_file_routes,
 
     /* plans */
+    tl_plan_routes,
 
     /* cards */
 

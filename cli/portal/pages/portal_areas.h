@@ -14,6 +14,8 @@ void tl_show_receipt(struct tl_page *page, const struct tl_deed_kind *const *kin
 extern const struct tl_page_route tl_receipt_file_routes[];
 
 /* plans */
+extern const struct tl_page_route tl_plan_routes[];
+extern const struct tl_deed_kind tl_plan_deeds[];
 
 /* cards */
 

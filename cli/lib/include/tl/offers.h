@@ -51,6 +51,10 @@ TL_MUST_USE bool tl_offers_own(const struct tl_offers *offers, int64_t wish_mino
  * It points into `offers`. */
 const struct tl_offer *tl_offers_closest(const struct tl_offers *offers, int64_t wish_minor,
                                          enum tl_step step);
+/* tl_offers_amount reads an amount as a debtor types it.  False: it is NULL, or none above zero. */
+TL_MUST_USE bool tl_offers_amount(const char *text, uint16_t currency, int64_t *minor);
+/* The plan that pays a total in such installments, without its first day.  Both are above zero. */
+struct tl_offer tl_offer_plan(int64_t total_minor, int64_t part_minor, enum tl_step step);
 /* The date and amount of one of an offer's payments, counted from 0. */
 struct tl_plan_part tl_offer_part(const struct tl_offer *offer, uint32_t index);
 
@@ -131,6 +135,11 @@ TL_MUST_USE enum tl_status tl_plan_move(struct tl_workspace *ws,
 /* Ends the running plan; collection goes on.  It does not count as broken. */
 TL_MUST_USE enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *target,
                                        struct tl_sink *sink, struct tl_why *why);
+
+/* tl_promise_to_pay for a debtor's own promise, which must be within promise_until_on. */
+TL_MUST_USE enum tl_status tl_offer_promise(struct tl_workspace *ws,
+                                            const struct tl_promise_to_pay_request *request,
+                                            struct tl_sink *sink, struct tl_why *why);
 
 /* The menu and the running arrangement as rows, for staff. */
 extern const struct tl_shape tl_plan_show_shape;

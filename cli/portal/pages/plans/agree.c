@@ -1,0 +1,151 @@
+/* Words an offer, records the agreement, and confirms it. */
+#include "plan_pages.h"
+
+#include <string.h>
+
+static struct tl_json *payment_words(struct tl_page *page, const struct tl_offer *offer,
+                                     uint16_t currency)
+{
+    struct tl_json *rows = tl_json_array();
+
+    for (uint32_t i = 0; i < offer->parts; i++) {
+        const struct tl_plan_part part = tl_offer_part(offer, i);
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set(row, "date", tl_portal_day(page, part.due_on));
+        tl_json_set(row, "amount", tl_say_money(part.amount_minor, currency));
+        tl_json_add(rows, row);
+    }
+    return rows;
+}
+
+struct tl_json *tl_plan_page_offer(struct tl_page *page, const struct tl_offer *offer,
+                                   uint16_t currency, bool dates)
+{
+    const char *every = tl_name_of(&tl_step_names, offer->step);
+    struct tl_json *words = tl_json_object();
+
+    tl_json_set(words, offer->settles ? "settles" : every, tl_json_bool(true));
+    tl_json_set_str(words, "every", every);
+    tl_json_set_int(words, "count", offer->parts);
+    tl_json_set_int(words, "part_minor", offer->part_minor);
+    tl_json_set_int(words, "total_minor", offer->total_minor);
+    tl_json_set(words, "part", tl_say_money(offer->part_minor, currency));
+    if (offer->last_minor != offer->part_minor)
+        tl_json_set(words, "last", tl_say_money(offer->last_minor, currency));
+    tl_json_set(words, "total", tl_say_money(offer->total_minor, currency));
+    tl_json_set(words, "forgiven", tl_say_money(offer->forgiven_minor, currency));
+    tl_json_set(words, "first", tl_portal_day(page, offer->first_on));
+    tl_json_set(words, "first_iso", tl_plan_page_iso(offer->first_on));
+    if (dates)
+        tl_json_set(words, "payments", payment_words(page, offer, currency));
+    return words;
+}
+
+static void set_count(struct tl_json *words, const char *one, const char *many, uint32_t count)
+{
+    tl_json_set(words, one, tl_json_bool(count == 1));
+    tl_json_set_int(words, many, count > 1 ? count : 0);
+}
+
+struct tl_json *tl_plan_page_terms(uint32_t grace_days, uint32_t spare_misses, uint32_t moves)
+{
+    struct tl_json *words = tl_json_object();
+
+    set_count(words, "grace_day", "grace_days", grace_days);
+    set_count(words, "one_miss", "misses", spare_misses);
+    set_count(words, "one_move", "moves", moves);
+    return words;
+}
+
+/* ---- the agreement ---- */
+
+static struct tl_offer_request request_of(struct tl_page *page)
+{
+    const bool settle = tl_page_value(page, "settle") != NULL;
+    uint8_t step = TL_STEP_MONTH + 1;
+
+    if (!tl_name_find(&tl_step_names, tl_bytes_str(tl_page_exact(page, "every")), &step))
+        step = TL_STEP_MONTH + 1; /* the library refuses it */
+    return (struct tl_offer_request){
+        .target = tl_plan_page_target(page),
+        .settle = settle,
+        .change = tl_page_number(page, "turn", 0) > 0,
+        .amount = {.minor = settle ? 0 : tl_page_number(page, "part", 0)},
+        .step = (enum tl_step)step,
+        .first_on = tl_plan_page_date(page),
+        .total_minor = tl_page_number(page, "total", -1)};
+}
+
+static struct tl_json *facts_of(const struct tl_offer_request *request,
+                                const struct tl_offers *offers)
+{
+    struct tl_json *facts = tl_json_object();
+
+    tl_json_set_int(facts, "part_minor", request->amount.minor);
+    tl_json_set_int(facts, "total_minor", request->total_minor);
+    tl_json_set_int(facts, "forgiven_minor", offers->owed_minor - request->total_minor);
+    tl_json_set_int(facts, "step", request->step);
+    tl_json_set_int(facts, "first_on", request->first_on.days);
+    tl_json_set_int(facts, "grace_days", offers->terms.grace_days);
+    tl_json_set_int(facts, "spare_misses", offers->terms.misses - 1);
+    tl_json_set_int(facts, "moves", offers->terms.moves);
+    return facts;
+}
+
+void tl_plan_page_agree(struct tl_page *page)
+{
+    const struct tl_offer_request request = request_of(page);
+    struct tl_why why = {0};
+    struct tl_offers offers;
+    struct tl_json *facts;
+    struct tl_sink *sink;
+
+    if (!tl_plan_page_offers(page, &offers))
+        return;
+    sink = tl_sink_tree();
+    facts = facts_of(&request, &offers);
+    if (!tl_plan_page_failed(page, tl_offer_take(page->ws, &request, sink, &why), &why))
+        tl_portal_done(page, (struct tl_deed){.kind = request.settle   ? "settlement"
+                                                      : request.change ? "plan_change"
+                                                                       : "plan",
+                                              .amount_minor = request.total_minor,
+                                              .currency = offers.currency,
+                                              .facts = facts});
+    tl_json_free(facts);
+    tl_sink_free(sink);
+}
+
+static struct tl_offer offer_of(const struct tl_json *deed)
+{
+    const int64_t part = tl_plan_page_fact(deed, "part_minor");
+    const int64_t total = tl_plan_page_fact(deed, "total_minor");
+    struct tl_offer offer = tl_offer_plan(total, part != 0 ? part : total,
+                                          (enum tl_step)tl_plan_page_fact(deed, "step"));
+
+    offer.settles = part == 0;
+    offer.forgiven_minor = tl_plan_page_fact(deed, "forgiven_minor");
+    offer.first_on = (int32_t)tl_plan_page_fact(deed, "first_on");
+    return offer;
+}
+
+void tl_plan_page_agreed(struct tl_page *page, const struct tl_json *deed)
+{
+    int64_t currency = 0;
+
+    if (tl_plan_page_fact(deed, "total_minor") > 0 &&
+        tl_json_number(tl_json_get(deed, "currency"), &currency)) {
+        const struct tl_offer offer = offer_of(deed);
+
+        tl_json_set(page->data, "offer",
+                    tl_plan_page_offer(page, &offer, (uint16_t)currency, true));
+        tl_json_set(page->data, "terms",
+                    tl_plan_page_terms((uint32_t)tl_plan_page_fact(deed, "grace_days"),
+                                       (uint32_t)tl_plan_page_fact(deed, "spare_misses"),
+                                       (uint32_t)tl_plan_page_fact(deed, "moves")));
+    }
+    tl_page_show(page, "plans/agreed",
+                 strcmp(tl_json_chars(tl_json_get(deed, "kind")), "settlement") == 0
+                     ? TL_IN(page, "Your settlement is agreed", "Su acuerdo está aceptado")
+                     : TL_IN(page, "Your plan is set up", "Su plan está listo"));
+}

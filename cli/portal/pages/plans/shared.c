@@ -1,0 +1,131 @@
+/* Reads the debt and the fields that all pages about plans have. */
+#include "plan_pages.h"
+
+#include "tl/entry.h"
+
+static bool may_prompt(struct tl_page *page, struct tl_id *id)
+{
+    const char *named = tl_page_value(page, "debt");
+
+    if (tl_json_get(tl_portal_debt(page), "may_prompt") != NULL &&
+        tl_unhex(id->b, TL_ID_BYTES, named))
+        return true;
+    tl_page_go(page, "/debts/%s", named);
+    return false;
+}
+
+bool tl_plan_page_offers(struct tl_page *page, struct tl_offers *offers)
+{
+    struct tl_why why = {0};
+    enum tl_status status;
+    struct tl_id id;
+
+    if (!may_prompt(page, &id))
+        return false;
+    status = tl_offers_of(page->ws, &id, offers, &why);
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+bool tl_plan_page_arranged(struct tl_page *page, struct tl_arranged *arranged)
+{
+    struct tl_why why = {0};
+    enum tl_status status;
+    struct tl_id id;
+
+    if (!may_prompt(page, &id))
+        return false;
+    status = tl_arranged_of(page->ws, &id, arranged, &why);
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+void tl_plan_page_restart(struct tl_page *page)
+{
+    tl_page_go(page, "/debts/%s/plan", tl_page_value(page, "debt"));
+}
+
+struct tl_target tl_plan_page_target(struct tl_page *page)
+{
+    return (struct tl_target){
+        .name = tl_page_value(page, "debt"), .ref = tl_page_ref(page), .not_personal = true};
+}
+
+bool tl_plan_page_failed(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    if (status == TL_ERR_REFUSED || status == TL_ERR_USAGE) {
+        tl_page_warn(page, "%s",
+                     TL_IN(page,
+                           "Your account or the date has changed since that page, so we saved "
+                           "nothing. This is where things stand now.",
+                           "Su cuenta o la fecha cambió desde esa página, así que no guardamos "
+                           "nada. Esta es la situación actual."));
+        tl_plan_page_restart(page);
+    } else if (status != TL_OK) {
+        (void)tl_page_fail(page, status, why);
+    }
+    return status != TL_OK;
+}
+
+struct tl_json *tl_plan_page_iso(int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    return tl_json_str(text);
+}
+
+void tl_plan_page_days(struct tl_page *page, struct tl_days days)
+{
+    struct tl_json *words = tl_json_object();
+
+    tl_json_set(words, "min", tl_plan_page_iso(days.from_on));
+    tl_json_set(words, "max", tl_plan_page_iso(days.until_on));
+    tl_json_set(words, "from", tl_portal_day(page, days.from_on));
+    tl_json_set(words, "until", tl_portal_day(page, days.until_on));
+    tl_json_set(page->data, "days", words);
+}
+
+struct tl_day tl_plan_page_date(struct tl_page *page)
+{
+    const char *text = tl_page_value(page, "date");
+    struct tl_day day = {.given = false};
+
+    day.given = text != NULL && tl_date_parse(tl_bytes_str(text), &day.days);
+    return day;
+}
+
+bool tl_plan_page_date_in(struct tl_page *page, struct tl_days days, int32_t *day)
+{
+    const struct tl_day date = tl_plan_page_date(page);
+    struct tl_json *from;
+    struct tl_json *until;
+
+    *day = date.days;
+    if (date.given && date.days >= days.from_on && date.days <= days.until_on)
+        return true;
+    from = tl_portal_day(page, days.from_on);
+    until = tl_portal_day(page, days.until_on);
+    tl_page_error(
+        page, "date",
+        TL_IN(page, "Choose a date from %s to %s.", "Elija una fecha entre el %s y el %s."),
+        tl_json_chars(from), tl_json_chars(until));
+    tl_json_free(from);
+    tl_json_free(until);
+    return false;
+}
+
+bool tl_plan_page_amount(struct tl_page *page, uint16_t currency, int64_t *minor)
+{
+    if (tl_offers_amount(tl_page_value(page, "amount"), currency, minor))
+        return true;
+    tl_page_error(page, "amount", "%s",
+                  TL_IN(page, "Enter an amount like 50 or 52.50.",
+                        "Escriba un monto como 50 o 52.50, con punto para los centavos."));
+    return false;
+}
+
+int64_t tl_plan_page_fact(const struct tl_json *deed, const char *key)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(tl_json_get(deed, "facts"), key), &number) ? number : 0;
+}
