@@ -21,7 +21,7 @@ TIDY_PASSED = aa1a5234
 PROGRAMS = tally tally-send tally-serve tally-portal tallyd tally-verify tally-verify-tiles
 
 .DEFAULT_GOAL := help
-.PHONY: help build check more long test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api browser demo demo-stop deb clean
+.PHONY: help build check more long test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -144,6 +144,11 @@ postgres: ## the book in a real PostgreSQL server, which the test starts for its
 api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool
 	$(call built,dev,api,,$(PROGRAMS) tally_faults)
 	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^tools$$'
+
+stripe: ## our card requests against stripe-mock, which it installs with Go
+	$(call built,dev,,,stripe_requests)
+	test -x build/go/stripe-mock || GOBIN=$(CURDIR)/build/go go install github.com/stripe/stripe-mock@v0.203.0
+	PATH="$(CURDIR)/build/go:$$PATH" python3 tests/foreign/stripe_mock.py build/dev/tests/foreign/stripe_requests
 
 browser: ## four people's days on the pages, in Chromium with axe
 	$(call built,dev,browser,,$(PROGRAMS) tally_demo_clock)

@@ -134,6 +134,12 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_debit_list,
          &tl_cmd_debit_cancel,
      }},
+    {"card payments",
+     {
+         &tl_cmd_card_list,
+         &tl_cmd_card_refund,
+         &tl_cmd_card_close,
+     }},
     {"credit and links of customers",
      {
          &tl_cmd_customer_apply,

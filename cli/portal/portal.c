@@ -65,6 +65,8 @@ static enum tl_status start(struct portal *p, struct tl_call *call, struct tl_wh
     if (status == TL_OK)
         status = read_settings(&p->settings, call, why);
     if (status == TL_OK)
+        status = tl_portal_settings_cards(&p->settings, why);
+    if (status == TL_OK)
         status = find_key(p, call->ws, why);
     if (status != TL_OK)
         return status;

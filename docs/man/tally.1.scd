@@ -575,6 +575,25 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	This does not reach the bank. Use it for a file that you never sent, or for a debit that the bank has stopped.
 	It reverses what was posted, and the next file has those installments again.
 
+## CARD PAYMENTS
+
+*tally card list* [--since DATE] [--waiting]
+	List payments made on the portal, and tie them out.
+
+	The totals show where the processor's money is: refunded, charged back, waiting or on the ledger. The status
+	is 8 if the ledger differs from what the portal posted.
+
+*tally card refund* ID [AMOUNT]
+	Give a card payment's credit back to the card.
+
+	It refunds only what no debt took: credit, or money that waits. The default is all of that. The portal sends
+	the refund to the processor, and then records it.
+
+*tally card close* ID
+	Record that you have dealt with a card payment's note.
+
+	Money that waits is then never posted. First record it with tally pay, or pass it on to the debt's owner.
+
 ## CREDIT AND LINKS OF CUSTOMERS
 
 *tally customer apply* CUSTOMER [INVOICE...] [--amount AMOUNT]

@@ -41,7 +41,8 @@ MAY_INCLUDE = {
 DOORS = {
     "rocksdb/": {"node/host/store/store_rocksdb.c"},
     "sodium": {"ledger/bytes/sign.c", "node/host/vault_box.c", "node/host/backup/backup_box.c", "cli/verify/tally-verify.c",
-               "cli/verify/tally-verify-tiles.c", "cli/lib/events/signature.c", "cli/lib/staff/password.c"},
+               "cli/verify/tally-verify-tiles.c", "cli/lib/events/signature.c", "cli/lib/cards/stripe_events.c",
+               "cli/lib/staff/password.c"},
     "openssl/": {"ledger/bytes/hash.c", "node/host/tlscert.c", "cli/lib/staff/totp.c"},
     "msgpack": {"ledger/bytes/codec_write.c"},
     # Peers, API server, API client, and the TLS pin they share.

@@ -8,6 +8,7 @@
 #include "book/policies.h"
 #include "records/labels.h"
 
+#include "tl/cards.h"
 #include "tl/law.h"
 #include "tl/return_codes.h"
 
@@ -425,7 +426,8 @@ static bool take_authority(void *host, const struct tl_db_row *row)
     struct authorities *all = host;
     struct tl_authorization one = {.leaf = row->cell[1].number,
                                    .ours =
-                                       tl_bytes_eq(row->cell[3].bytes, tl_bytes_str(all->member))};
+                                       tl_bytes_eq(row->cell[3].bytes, tl_bytes_str(all->member)),
+                                   .by_card = row->cell[4].number != 0};
 
     if (!tl_cell_to_case(&one.case_id, &row->cell[0]) ||
         !tl_date_parse(row->cell[2].bytes, &one.on))
@@ -439,7 +441,9 @@ static bool take_authority(void *host, const struct tl_db_row *row)
 }
 
 #define AUTHORITIES(condition)                                                                     \
-    "SELECT l.case_id, l.leaf, l.date, l.author FROM case_now c JOIN leaf l ON l.case_id ="        \
+    "SELECT l.case_id, l.leaf, l.date, l.author, CASE WHEN l.ref LIKE '" TL_CARD_PREFIX            \
+    "%' THEN 1 ELSE 0 END"                                                                         \
+    " FROM case_now c JOIN leaf l ON l.case_id ="                                                  \
     " c.case_id WHERE l.type = 'AUTOPAY_AUTHORISE' AND l.void = 0 AND " condition                  \
     " ORDER BY l.case_id, l.leaf"
 
@@ -475,6 +479,8 @@ void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visito
                &(struct tl_db_visitor){take_authority, &all});
     for (size_t i = 0; i < all.count && tl_debiting_ok(d); i++) {
         f->authority = all.item[i];
+        if (f->authority.by_card)
+            continue;
         if (tl_debit_case_load(&f->debt, d, &f->authority.case_id))
             forecast_case(f);
         tl_debit_case_free(&f->debt);

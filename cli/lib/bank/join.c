@@ -7,6 +7,8 @@
 #include "base/tell.h"
 #include "records/labels.h"
 
+#include "tl/cards.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -225,6 +227,9 @@ static void add_foreign(struct joining *j, size_t from, size_t to)
     struct tl_item *item;
 
     if (paid->party == TL_NO_DEBT || (paid->reversed && !paid->returned))
+        return;
+    /* It reaches the bank only inside a payout, so a like credit is another payment. */
+    if (strncmp(paid->share.payment, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
         return;
     item = tl_item_add(&j->b->all);
     item->state = item->was = TL_ITEM_FOREIGN;

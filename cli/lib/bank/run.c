@@ -143,6 +143,7 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     status = tl_bank_run_own_debits(run, why);
     if (status != TL_OK)
         return status;
+    tl_bank_run_payouts(run);
     tl_items_match(&b->all);
     tl_banking_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);

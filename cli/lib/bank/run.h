@@ -16,6 +16,9 @@ struct tl_bank_run {
  * debits.  It runs in the register's transaction, before matching, and also in a dry run. */
 TL_MUST_USE enum tl_status tl_bank_run_own_debits(struct tl_bank_run *run, struct tl_why *why);
 
+/* payouts.c: the same for the payouts of a card processor.  Failures stay in the records. */
+void tl_bank_run_payouts(struct tl_bank_run *run);
+
 /* proof.c: adds up each currency's credits, and sends the result.  TL_ERR_CORRUPT: what the files
  * state is not what became of their entries. */
 TL_MUST_USE enum tl_status tl_bank_run_prove(const struct tl_bank_run *run, struct tl_why *why);

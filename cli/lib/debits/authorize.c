@@ -175,11 +175,12 @@ static bool holds_already(struct authorizing *z, const struct tl_case *c,
                           const struct tl_body_autopay *body)
 {
     const struct tl_facet f = facet_of(c);
+    const struct tl_authorization last = tl_authorization_of(&z->d, &c->id);
 
     return f.autopay && !f.debits_stopped && f.bounces <= 2 &&
            f.autopay_minor == body->amount_minor && f.autopay_varies == body->varies &&
            (!z->request->first_on.given || f.autopay_from_on == body->first_on) &&
-           tl_authorization_of(&z->d, &c->id).ours;
+           last.ours && !last.by_card;
 }
 
 static void warn_of_grace(const struct authorizing *z, const struct tl_act_debt *debt)

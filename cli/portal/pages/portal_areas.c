@@ -7,6 +7,7 @@ static const struct tl_deed_kind *const kinds[] = {
     tl_plan_deeds,
 
     /* cards */
+    tl_paying_kinds,
 
     /* rights */
 
@@ -39,6 +40,7 @@ static const struct tl_page_route *const areas[] = {
     tl_plan_routes,
 
     /* cards */
+    tl_pay_routes, tl_processor_routes, tl_autopay_routes,
 
     /* rights */
 
@@ -50,6 +52,7 @@ static const struct tl_page_route *const areas[] = {
 
 static const struct tl_chore chores[] = {
     /* cards */
+    {tl_paying_chore},
 
     /* rights */
 

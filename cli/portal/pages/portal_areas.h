@@ -18,6 +18,11 @@ extern const struct tl_page_route tl_plan_routes[];
 extern const struct tl_deed_kind tl_plan_deeds[];
 
 /* cards */
+extern const struct tl_page_route tl_pay_routes[];
+extern const struct tl_page_route tl_processor_routes[];
+extern const struct tl_page_route tl_autopay_routes[];
+extern const struct tl_deed_kind tl_paying_kinds[];
+bool tl_paying_chore(struct tl_workspace *ws);
 
 /* rights */
 

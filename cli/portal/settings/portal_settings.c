@@ -1,6 +1,8 @@
 /* Reads portal.yaml. */
 #include "portal_settings.h"
 
+#include "tl/cards.h"
+
 #include <string.h>
 
 #define LISTEN "127.0.0.1:7490"
@@ -34,8 +36,9 @@ static void read_url(struct tl_portal_settings *settings)
 
 enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = {"url",   "listen", "hosts",    "limits",   "name", "address",
-                                       "phone", "hours",  "hours_es", "language", NULL};
+    static const char *const keys[] = {"url",      "listen",   "hosts", "limits",
+                                       "name",     "address",  "phone", "hours",
+                                       "hours_es", "language", "cards", NULL};
     struct tl_fields *fields = &settings->server.fields;
     const struct tl_yaml_node *root = fields->doc.root;
     const enum tl_status status = tl_serve_settings_read_as(&settings->server, keys, LISTEN, why);
@@ -53,7 +56,18 @@ enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, stru
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);
 }
 
+enum tl_status tl_portal_settings_cards(struct tl_portal_settings *settings, struct tl_why *why)
+{
+    struct tl_fields *fields = &settings->server.fields;
+
+    settings->processor = tl_processor_read(fields, fields->doc.root);
+    return fields->status == TL_OK
+               ? TL_OK
+               : tl_why_set(why, TL_ERR_USAGE, "cannot use the settings: %s", fields->why.text);
+}
+
 void tl_portal_settings_close(struct tl_portal_settings *settings)
 {
+    tl_processor_free(settings->processor);
     tl_serve_settings_close(&settings->server);
 }

@@ -18,12 +18,16 @@ struct tl_portal_settings {
     const char *phone;
     const char *hours[TL_PORTAL_LANGUAGES]; /* when the phone is answered */
     uint32_t language;                      /* for people whose language is not known */
+    struct tl_processor *processor;         /* of cards (tl/cards.h); or NULL */
     char url_text[256];
 };
 
 /* Reads settings->server.fields, which is open, or zeroed for the defaults. */
 TL_MUST_USE enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings,
                                                    struct tl_why *why);
+/* Then the card processor, whose secrets only the running portal may be able to read. */
+TL_MUST_USE enum tl_status tl_portal_settings_cards(struct tl_portal_settings *settings,
+                                                    struct tl_why *why);
 void tl_portal_settings_close(struct tl_portal_settings *settings);
 
 #endif

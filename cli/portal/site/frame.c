@@ -82,15 +82,21 @@ static struct tl_json *on_one_line(const char *lines)
     return text;
 }
 
+const char *tl_portal_firm_name(const struct tl_page *page)
+{
+    const char *name = setting_or(tl_portal_settings(page)->name, page->visit->guest, "name");
+
+    return name != NULL ? name : page->visit->web->member;
+}
+
 static struct tl_json *firm_of(struct tl_page *page)
 {
     const struct tl_portal_settings *settings = tl_portal_settings(page);
-    const char *name = setting_or(settings->name, page->visit->guest, "name");
     const char *address = setting_or(settings->address, page->visit->guest, "address");
     struct tl_json *firm = tl_json_object();
     char dialable[TL_PHONE_TEXT];
 
-    tl_json_set_str(firm, "name", name != NULL ? name : page->visit->web->member);
+    tl_json_set_str(firm, "name", tl_portal_firm_name(page));
     if (address != NULL)
         tl_json_set(firm, "address", on_one_line(address));
     if (settings->phone != NULL)

@@ -18,6 +18,8 @@
 /* ---- who asks ---- */
 
 const struct tl_portal_settings *tl_portal_settings(const struct tl_page *page);
+/* The member's name, as the pages show it. */
+const char *tl_portal_firm_name(const struct tl_page *page);
 /* NULL on an open page. */
 const struct tl_debtor_visitor *tl_portal_visitor(const struct tl_page *page);
 /* As tl_debtor_debts gave them before the handler ran. */

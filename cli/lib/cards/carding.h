@@ -1,0 +1,126 @@
+/* carding.h -- one operation on card payments, and their rows in the member's records.
+ *
+ * The first failure stays in `status` or in the database's handle, and later calls do nothing. */
+#ifndef TL_CARDS_CARDING_H
+#define TL_CARDS_CARDING_H
+
+#include "course.h"
+
+#include "actions/act.h"
+
+#define TL_CARD_NOTE   320u
+#define TL_CARD_DEED   33u
+#define TL_CARD_PAGE_S 3600 /* how long a hosted page is open; the balance may change meanwhile */
+/* A processor remembers an idempotency key for a day.  After that, a repeat could pay twice. */
+#define TL_CARD_REPEAT_S (INT64_C(23) * 3600)
+
+struct tl_carding {
+    struct tl_workspace *ws;
+    const struct tl_processor *processor; /* or NULL */
+    struct tl_db *db;
+    struct tl_why *why;
+    enum tl_status status;
+    int64_t now_s;
+};
+
+/* The values of a statement, and their count. */
+#define TL_CELLS(...)                                                                              \
+    (const struct tl_cell[]){__VA_ARGS__},                                                         \
+        sizeof((const struct tl_cell[]){__VA_ARGS__}) / sizeof(struct tl_cell)
+
+struct tl_checkout {
+    char id[TL_CARD_ID];
+    char message[TL_CARD_ID];
+    uint8_t debtor;
+    bool automatic;
+    bool live;
+    int64_t made_s;
+    int64_t due;              /* counts what has been learned */
+    int64_t done;             /* and how much of that the ledger has */
+    char note[TL_CARD_NOTE];  /* for a person */
+    char alarm[TL_CARD_NOTE]; /* a part of the note that no fact gives */
+    char deed[TL_CARD_DEED];
+    struct tl_course course;
+};
+
+/* ---- store.c ---- */
+
+int64_t tl_card_now_s(void);
+void tl_carding_open(struct tl_carding *k, struct tl_workspace *ws,
+                     const struct tl_processor *processor, struct tl_why *why);
+bool tl_carding_ok(struct tl_carding *k);
+/* Returns the status. */
+enum tl_status tl_carding_end(struct tl_carding *k);
+void tl_carding_fail(struct tl_carding *k, enum tl_status status, const char *field,
+                     const char *text);
+void tl_carding_commit(struct tl_carding *k);
+/* One statement as a transaction.  Gives how many rows it changed. */
+int64_t tl_carding_write(struct tl_carding *k, const char *sql, const struct tl_cell *cells,
+                         size_t count);
+/* The first column of each row, as an array for the caller. */
+struct tl_json *tl_carding_texts(struct tl_carding *k, const char *sql, const struct tl_cell *cells,
+                                 size_t count);
+/* An id that follows from its parts and tells nothing of them. */
+void tl_carding_id(const struct tl_carding *k, char out[TL_CARD_ID], const char *key,
+                   struct tl_bytes more);
+/* The day of a Unix time on this machine, but not after today. */
+int32_t tl_card_day(int64_t time_s);
+
+/* In a transaction.  A checkout that is there stays as it is. */
+void tl_checkout_insert(struct tl_carding *k, const struct tl_checkout *checkout);
+/* With its shares, entries and what its facts add up to.  Free it with tl_checkout_free, also if it
+ * is not found. */
+bool tl_checkout_load(struct tl_carding *k, const char *id, struct tl_checkout *out);
+void tl_checkout_free(struct tl_checkout *checkout);
+/* In a transaction.  It marks what the fact is about as due. */
+void tl_fact_insert(struct tl_carding *k, const struct tl_card_fact *fact);
+/* Asks for a person, for a reason that no fact gives. */
+void tl_checkout_alarm(struct tl_carding *k, const char *id, const char *text);
+
+/* ---- ledger.c ---- */
+
+/* tl_card_debts_open begins to act on debts, also on those that have left the member. */
+void tl_card_debts_open(struct tl_carding *k, struct tl_acting *a);
+/* The debt's place in `a`, where it is loaded if need be; or SIZE_MAX.  Loading moves others. */
+size_t tl_card_debt(struct tl_acting *a, const struct tl_id *id);
+/* Frees `a`, and takes over its failure. */
+void tl_card_debts_close(struct tl_carding *k, struct tl_acting *a);
+/* What became of the member's entry with this reference; TL_OUTCOME_INTENDED if it is not there. */
+enum tl_course_outcome tl_card_entry_find(struct tl_acting *a, const struct tl_id *id,
+                                          uint16_t type, const char *ref, uint64_t *leaf);
+/* Sends one entry without a body or with it, unless it is there, and gives its outcome. */
+enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_step step,
+                                          const void *body, uint64_t *leaf);
+
+/* ---- settle.c ---- */
+
+/* The reference of an entry, which is also the name of a payment. */
+void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry);
+/* Fills in what the shares say of their debts. */
+void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout);
+/* What a person must know, or "". */
+void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout);
+/* Brings the ledger into line with the facts, unless another program is at it.  Only for the
+ * portal's key, which may reverse no payment that another key recorded. */
+void tl_checkout_settle(struct tl_carding *k, const char *id);
+
+/* ---- checkout.c ---- */
+
+int64_t tl_card_coming_of(struct tl_carding *k, const struct tl_id *case_id);
+/* Asks the processor for the hosted page, and checks its address. */
+void tl_card_page_ask(struct tl_carding *k, const struct tl_card_order *order,
+                      struct tl_card_page *page);
+
+/* ---- events.c ---- */
+
+void tl_cards_poll(struct tl_carding *k);
+
+/* ---- refund.c ---- */
+
+void tl_refund_send(struct tl_carding *k, const char *refund);
+
+/* ---- list.c ---- */
+
+void tl_checkout_show(struct tl_carding *k, const char *id, struct tl_sink *sink);
+
+#endif

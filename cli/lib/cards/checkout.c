@@ -1,0 +1,178 @@
+/* Opens the hosted page for a payment, and tells the debtor what became of it. */
+#include "mandate.h"
+
+#include "records/labels.h"
+
+#include <string.h>
+
+/* ---- opening ---- */
+
+static void check_share(struct tl_acting *a, struct tl_course *c, const struct tl_card_share *share)
+{
+    const size_t before = a->debts;
+    const size_t at = tl_card_debt(a, &share->case_id);
+    const struct tl_act_debt *debt = at != SIZE_MAX ? &a->debt[at] : NULL;
+
+    if (debt == NULL || a->debts == before || debt->former || debt->c.holder != a->self ||
+        !tl_act_owes(debt) || debt->c.disputes.count > 0) {
+        tl_act_fail(a, TL_ERR_REFUSED, "debt", "a debt cannot be paid here now");
+        return;
+    }
+    if (c->shares == 0)
+        c->currency = debt->c.currency;
+    if (debt->c.currency != c->currency || !tl_card_takes(c->currency))
+        tl_act_fail(a, TL_ERR_REFUSED, "debt", "a debt's currency cannot be paid by card");
+    if (share->amount_minor <= 0 ||
+        share->amount_minor > tl_case_owed(&debt->c, a->book->closed_on))
+        tl_act_fail(a, TL_ERR_REFUSED, "amount", "an amount is not between zero and the balance");
+    c->share[c->shares++] =
+        (struct tl_course_share){.case_id = share->case_id, .amount_minor = share->amount_minor};
+}
+
+static int64_t sum_of(const struct tl_course *c)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < c->shares; i++)
+        sum += c->share[i].amount_minor;
+    return sum;
+}
+
+static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
+                     const struct tl_card_shares *shares, const char *id)
+{
+    struct tl_checkout checkout = {.debtor = visit->debtor};
+    struct tl_acting a;
+
+    (void)memcpy(checkout.id, id, TL_CARD_ID);
+    (void)snprintf(checkout.message, sizeof checkout.message, "%s",
+                   visit->message != NULL ? visit->message : "");
+    tl_card_debts_open(k, &a);
+    for (size_t i = 0; i < shares->count && a.status == TL_OK; i++)
+        check_share(&a, &checkout.course, &shares->item[i]);
+    tl_card_debts_close(k, &a);
+    if (tl_carding_ok(k) && (sum_of(&checkout.course) < TL_CARD_LEAST_MINOR ||
+                             sum_of(&checkout.course) > TL_CARD_MOST_MINOR))
+        tl_carding_fail(k, TL_ERR_RANGE, "amount", "a card cannot pay that amount");
+    if (tl_carding_ok(k))
+        k->status = k->processor->kind->is_live(k->processor, &checkout.live, k->why);
+    if (k->status != TL_OK)
+        return;
+    tl_db_begin(k->db);
+    tl_checkout_insert(k, &checkout);
+    tl_carding_commit(k);
+}
+
+void tl_card_page_ask(struct tl_carding *k, const struct tl_card_order *order,
+                      struct tl_card_page *page)
+{
+    const size_t len = strlen(k->processor->pages);
+
+    if (!tl_carding_ok(k))
+        return;
+    k->status = k->processor->kind->page(k->processor, order, page->url, k->why);
+    if (k->status == TL_ERR_REFUSED) /* callers take that for a refusal of the debt */
+        k->status = TL_ERR_UNREACHABLE;
+    if (strncmp(page->url, k->processor->pages, len) != 0 || page->url[len] != '/')
+        tl_carding_fail(k, TL_ERR_ENCODING, NULL,
+                        "the card processor's page is not at the address of the setting page_url");
+}
+
+enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_processor *processor,
+                                const struct tl_card_visit *visit,
+                                const struct tl_card_shares *shares, struct tl_card_page *page,
+                                struct tl_why *why)
+{
+    struct tl_checkout checkout;
+    struct tl_carding k;
+
+    *page = (struct tl_card_page){.id = ""};
+    tl_carding_open(&k, ws, processor, why);
+    if (shares->count == 0 || shares->count > TL_CARD_DEBTS_MAX)
+        tl_carding_fail(&k, TL_ERR_RANGE, "debt", "a card payment is for 1 to 32 debts");
+    if (k.status != TL_OK)
+        return k.status;
+    tl_carding_id(&k, page->id, visit->key,
+                  tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
+    if (!tl_checkout_load(&k, page->id, &checkout)) {
+        keep_new(&k, visit, shares, page->id);
+        (void)tl_checkout_load(&k, page->id, &checkout);
+    }
+    /* For a repeat, the processor gives the page that it made before. */
+    if (checkout.course.state == TL_COURSE_OPEN && k.now_s < checkout.made_s + TL_CARD_PAGE_S)
+        tl_card_page_ask(&k,
+                         &(struct tl_card_order){.id = page->id,
+                                                 .amount_minor = sum_of(&checkout.course),
+                                                 .currency = checkout.course.currency,
+                                                 .until_s = checkout.made_s + TL_CARD_PAGE_S,
+                                                 .visit = visit},
+                         page);
+    tl_checkout_free(&checkout);
+    return tl_carding_end(&k);
+}
+
+/* ---- afterward ---- */
+
+static struct tl_json *outcome_of(const char *state, const struct tl_id *case_id, uint8_t debtor,
+                                  const char *deed)
+{
+    struct tl_json *out = tl_json_object();
+
+    tl_json_set_str(out, "state", state);
+    tl_json_set(out, "case", tl_json_hex(tl_bytes(case_id->b, TL_ID_BYTES)));
+    tl_json_set_int(out, "debtor", debtor);
+    if (deed[0] != '\0')
+        tl_json_set_str(out, "deed", deed);
+    return out;
+}
+
+enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct tl_json **out,
+                               struct tl_why *why)
+{
+    struct tl_checkout checkout;
+    const struct tl_course *c = &checkout.course;
+    struct tl_mandate m;
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    if (tl_checkout_load(&k, id, &checkout)) {
+        *out = outcome_of(tl_course_states[c->state], &c->share[0].case_id, checkout.debtor,
+                          checkout.deed);
+        tl_json_set_int(*out, "amount_minor", c->paid_minor > 0 ? c->paid_minor : sum_of(c));
+        tl_json_set_int(*out, "currency", c->currency);
+    } else if (tl_mandate_load(&k, id, &m)) {
+        *out = outcome_of(m.state == TL_MANDATE_ASKED    ? "open"
+                          : m.state == TL_MANDATE_ACTIVE ? "saved"
+                                                         : "stopped",
+                          &m.case_id, m.debtor, m.deed);
+    } else {
+        tl_carding_fail(&k, TL_ERR_NOT_FOUND, "id", "there is no such card payment");
+    }
+    tl_checkout_free(&checkout);
+    return k.status;
+}
+
+/* Facts that are not posted yet, bank payments that are pending, and charges without an answer. */
+int64_t tl_card_coming_of(struct tl_carding *k, const struct tl_id *case_id)
+{
+    char hex[TL_ACT_HEX];
+
+    if (!tl_carding_ok(k))
+        return 0;
+    return tl_db_number(
+        k->db,
+        "SELECT CAST(coalesce(sum(s.amount_minor), 0) AS INTEGER) FROM card_share s JOIN"
+        " card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND c.state IN (0, 1) AND"
+        " (c.due <> c.done OR c.state = 1 OR (c.automatic = 1 AND c.made_s > ?))",
+        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(k->now_s - TL_CARD_REPEAT_S)), 0);
+}
+
+enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_id, int64_t *minor,
+                              struct tl_why *why)
+{
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    *minor = tl_card_coming_of(&k, case_id);
+    return tl_carding_end(&k);
+}

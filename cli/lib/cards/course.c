@@ -1,0 +1,281 @@
+/* Derives a payment's entries from its facts. */
+#include "course.h"
+
+#include "base/mem.h"
+
+#include "tl/entry.h"
+
+#include <string.h>
+
+const char *const tl_course_states[] = {"open", "pending", "expired", "failed", "paid"};
+
+static int64_t lesser(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
+static int64_t greater(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* ---- facts ---- */
+
+struct facts {
+    const struct tl_card_fact *item;
+    size_t count;
+};
+
+/* The first fact of a kind about an object. */
+static const struct tl_card_fact *find(const struct facts *all, enum tl_fact_kind kind,
+                                       const char *object)
+{
+    for (size_t i = 0; i < all->count; i++)
+        if (all->item[i].kind == kind && strcmp(all->item[i].object, object) == 0)
+            return &all->item[i];
+    return NULL;
+}
+
+static int64_t asked(const struct tl_course *c)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < c->shares; i++)
+        sum += c->share[i].amount_minor;
+    return sum;
+}
+
+static void add_payment(struct tl_course *c, const struct tl_card_fact *fact)
+{
+    const int64_t first_s = c->at_s[TL_CAUSE_PAYMENT];
+
+    c->by_bank = c->by_bank || fact->kind == TL_FACT_PAID_BY_BANK;
+    c->paid_minor += fact->amount_minor;
+    c->unexpected = c->unexpected && fact->amount_minor != asked(c);
+    c->at_s[TL_CAUSE_PAYMENT] = first_s == 0 ? fact->at_s : lesser(first_s, fact->at_s);
+    if (strcmp(fact->payment, c->payment) > 0)
+        (void)memcpy(c->payment, fact->payment, sizeof c->payment);
+}
+
+static void add_back(struct tl_course *c, enum tl_course_cause cause,
+                     const struct tl_card_fact *fact, const struct tl_card_fact *undone)
+{
+    c->back_minor[cause] +=
+        greater(0, fact->amount_minor - (undone != NULL ? undone->amount_minor : 0));
+    c->at_s[cause] =
+        greater(c->at_s[cause], greater(fact->at_s, undone != NULL ? undone->at_s : 0));
+}
+
+static enum tl_course_state state_of(enum tl_fact_kind kind)
+{
+    if (kind == TL_FACT_PAID || kind == TL_FACT_PAID_BY_BANK)
+        return TL_COURSE_PAID;
+    if (kind == TL_FACT_FAILED)
+        return TL_COURSE_FAILED;
+    if (kind == TL_FACT_EXPIRED)
+        return TL_COURSE_EXPIRED;
+    return kind == TL_FACT_PENDING ? TL_COURSE_PENDING : TL_COURSE_OPEN;
+}
+
+static void add_fact(struct tl_course *c, const struct facts *all, const struct tl_card_fact *fact)
+{
+    if (state_of(fact->kind) > c->state)
+        c->state = state_of(fact->kind);
+    if (fact->amount_minor > 0 && fact->currency != c->currency)
+        c->foreign = true;
+    else if (fact->kind == TL_FACT_PAID_BY_BANK ||
+             (fact->kind == TL_FACT_PAID && find(all, TL_FACT_PAID_BY_BANK, fact->object) == NULL))
+        add_payment(c, fact);
+    else if (fact->kind == TL_FACT_REFUNDED)
+        add_back(c, TL_CAUSE_REFUND, fact, find(all, TL_FACT_REFUND_FAILED, fact->object));
+    else if (fact->kind == TL_FACT_CHARGED_BACK)
+        add_back(c, TL_CAUSE_CHARGEBACK, fact, find(all, TL_FACT_REINSTATED, fact->object));
+}
+
+void tl_course_add_up(struct tl_course *c, const struct tl_card_fact *facts, size_t count)
+{
+    const struct facts all = {facts, count};
+
+    c->state = TL_COURSE_OPEN;
+    c->by_bank = c->foreign = false;
+    c->unexpected = true;
+    c->paid_minor = 0;
+    c->payment[0] = '\0';
+    (void)memset(c->back_minor, 0, sizeof c->back_minor);
+    (void)memset(c->at_s, 0, sizeof c->at_s);
+    for (size_t i = 0; i < count; i++)
+        if (find(&all, facts[i].kind, facts[i].object) == &facts[i])
+            add_fact(c, &all, &facts[i]);
+    c->unexpected = c->unexpected && c->state == TL_COURSE_PAID;
+    /* A bank can charge back more than is left, but the debt does not grow by that. */
+    c->back_minor[TL_CAUSE_REFUND] = lesser(c->back_minor[TL_CAUSE_REFUND], c->paid_minor);
+    c->back_minor[TL_CAUSE_CHARGEBACK] =
+        lesser(c->back_minor[TL_CAUSE_CHARGEBACK], c->paid_minor - c->back_minor[TL_CAUSE_REFUND]);
+}
+
+int64_t tl_course_back(const struct tl_course *c)
+{
+    return c->back_minor[TL_CAUSE_REFUND] + c->back_minor[TL_CAUSE_CHARGEBACK];
+}
+
+int64_t tl_course_aside(const struct tl_course *c)
+{
+    return greater(0, c->aside_minor - greater(0, tl_course_back(c) - c->aside_after_minor));
+}
+
+int64_t tl_course_target(const struct tl_course *c)
+{
+    return c->paid_minor - tl_course_back(c) - tl_course_aside(c);
+}
+
+/* ---- entries ---- */
+
+static int64_t effect(const struct tl_course_entry *entry)
+{
+    if (entry->outcome == TL_OUTCOME_DENIED)
+        return 0;
+    return entry->type == TL_ENTRY_PAYMENT ? entry->amount_minor : -entry->amount_minor;
+}
+
+int64_t tl_course_posted(const struct tl_course *c, size_t share)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < c->entries; i++)
+        if (share == TL_COURSE_ALL || c->entry[i].share == share)
+            sum += effect(&c->entry[i]);
+    return sum;
+}
+
+/* What the entries have not yet taken back of the refunds; below zero after a refund failed. */
+static int64_t refunds_left(const struct tl_course *c)
+{
+    int64_t left = c->back_minor[TL_CAUSE_REFUND];
+
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].cause == TL_CAUSE_REFUND)
+            left += effect(&c->entry[i]);
+    return left;
+}
+
+/* The contract denied one of its entries, so a person must go on. */
+static bool is_stuck(const struct tl_course *c, size_t share)
+{
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].share == share && c->entry[i].outcome == TL_OUTCOME_DENIED)
+            return true;
+    return false;
+}
+
+static bool stands(const struct tl_course *c, size_t at)
+{
+    for (size_t i = at + 1u; i < c->entries; i++)
+        if (c->entry[i].type == TL_ENTRY_PAYMENT_REVERSAL && c->entry[i].undoes == at)
+            return false;
+    return c->entry[at].type == TL_ENTRY_PAYMENT;
+}
+
+void tl_course_append(struct tl_course *c, struct tl_course_entry entry)
+{
+    c->entry = tl_mem_grow(c->entry, &c->cap, c->entries + 1u, sizeof entry);
+    c->entry[c->entries++] = entry;
+}
+
+static void add(struct tl_course *c, struct tl_course_entry entry)
+{
+    entry.at_s = greater(entry.at_s, c->at_s[TL_CAUSE_PAYMENT]);
+    if (entry.amount_minor > 0)
+        tl_course_append(c, entry);
+}
+
+static bool has_entries(const struct tl_course *c, size_t share)
+{
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].share == share)
+            return true;
+    return false;
+}
+
+/* A share that was held counts from the day of the payment. */
+static void give(struct tl_course *c, int64_t amount, enum tl_course_cause cause)
+{
+    for (size_t i = 0; i < c->shares && amount > 0 && !c->unexpected; i++) {
+        const int64_t part = lesser(amount, c->share[i].amount_minor - tl_course_posted(c, i));
+        const enum tl_course_cause why = has_entries(c, i) ? cause : TL_CAUSE_PAYMENT;
+
+        if (c->share[i].held != NULL || is_stuck(c, i))
+            continue;
+        add(c, (struct tl_course_entry){.share = i,
+                                        .type = TL_ENTRY_PAYMENT,
+                                        .amount_minor = part,
+                                        .at_s = c->at_s[why],
+                                        .cause = why});
+        amount -= part;
+    }
+}
+
+/* A reversal has no amount, so it takes whole payments and the rest is paid again.  The rest keeps
+ * its day, so that it costs no interest; but a list would take that for a second payment. */
+static void reverse(struct tl_course *c, size_t share, int64_t amount, enum tl_course_cause cause)
+{
+    struct tl_course_entry entry = {.share = share, .cause = cause};
+    int64_t paid_s = 0;
+
+    for (size_t i = c->entries; i-- > 0 && amount > 0;) {
+        if (c->entry[i].share != share || !stands(c, i))
+            continue;
+        paid_s = c->entry[i].at_s;
+        entry.type = TL_ENTRY_PAYMENT_REVERSAL;
+        entry.undoes = i;
+        entry.amount_minor = c->entry[i].amount_minor;
+        entry.at_s = greater(c->at_s[cause], paid_s);
+        add(c, entry);
+        amount -= entry.amount_minor;
+    }
+    entry.type = TL_ENTRY_PAYMENT;
+    entry.amount_minor = -amount;
+    entry.at_s = c->share[share].listed ? entry.at_s : paid_s;
+    add(c, entry);
+}
+
+static void take(struct tl_course *c, int64_t amount, enum tl_course_cause cause)
+{
+    for (size_t i = c->shares; i-- > 0 && cause == TL_CAUSE_REFUND;) {
+        const int64_t room = lesser(c->share[i].credit_minor, tl_course_posted(c, i));
+        const int64_t part = is_stuck(c, i) ? 0 : greater(0, lesser(amount, room));
+
+        add(c, (struct tl_course_entry){.share = i,
+                                        .type = TL_ENTRY_REFUND_PAID,
+                                        .amount_minor = part,
+                                        .at_s = c->at_s[cause],
+                                        .cause = cause});
+        amount -= part;
+    }
+    for (size_t i = c->shares; i-- > 0;) {
+        const int64_t part = is_stuck(c, i) ? 0 : lesser(amount, tl_course_posted(c, i));
+
+        if (part > 0)
+            reverse(c, i, part, cause);
+        amount -= part;
+    }
+}
+
+bool tl_course_plan(struct tl_course *c)
+{
+    const size_t before = c->entries;
+    const int64_t lacks = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+    const int64_t refunds = refunds_left(c);
+
+    /* The payment is recorded even if it has been taken back by now. */
+    if (before == 0 && c->aside_minor == 0)
+        give(c, c->paid_minor, TL_CAUSE_PAYMENT);
+    else if (lacks > 0 && refunds < 0)
+        give(c, lesser(lacks, -refunds), TL_CAUSE_REFUND);
+    else if (lacks > 0)
+        give(c, lacks, TL_CAUSE_CHARGEBACK);
+    else if (lacks < 0 && refunds > 0)
+        take(c, lesser(-lacks, refunds), TL_CAUSE_REFUND);
+    else if (lacks < 0)
+        take(c, -lacks, TL_CAUSE_CHARGEBACK);
+    return c->entries > before;
+}

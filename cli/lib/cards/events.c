@@ -1,0 +1,157 @@
+/* Takes the processor's events, as they are sent to us and by asking for them. */
+#include "mandate.h"
+
+#include "base/moment.h"
+#include "base/tell.h"
+#include "fields/fields.h"
+#include "records/payouts.h"
+
+#define POLL_S    600
+#define OVERLAP_S 3600 /* for clocks that differ, and events that are listed late */
+#define KEPT_S    (INT64_C(30) * 86400) /* by the processor */
+
+static void keep(struct tl_carding *k, const struct tl_card_fact *fact)
+{
+    const struct tl_processor *p = k->processor;
+    bool live = false;
+
+    if (fact->kind == TL_FACT_NONE || !tl_carding_ok(k))
+        return;
+    k->status = p->kind->is_live(p, &live, k->why);
+    if (k->status != TL_OK)
+        return;
+    if (live != fact->live) {
+        tl_warn(tl_workspace_listener(k->ws), NULL,
+                "an event of the card processor's %s mode is ignored, because the key is not",
+                fact->live ? "live" : "test");
+    } else if (fact->kind == TL_FACT_PAYOUT) {
+        k->status =
+            tl_payout_keep(&k->ws->records,
+                           &(struct tl_payout){.id = fact->object,
+                                               .processor = p->kind->name,
+                                               .words = fact->words,
+                                               .amount_minor = fact->amount_minor,
+                                               .currency = fact->currency,
+                                               .arrives_on = tl_moment_of(fact->at_s, 0).date},
+                           k->why);
+    } else {
+        tl_db_begin(k->db);
+        tl_fact_insert(k, fact);
+        tl_carding_commit(k);
+    }
+}
+
+static void take_up(struct tl_carding *k, const char *id)
+{
+    tl_checkout_settle(k, id);
+    tl_mandate_activate(k, id);
+}
+
+/* ---- sent to us ---- */
+
+static enum tl_status check(const struct tl_processor *p, const char *signature,
+                            struct tl_bytes body, struct tl_why *why)
+{
+    const int64_t now_s = tl_card_now_s();
+
+    for (size_t i = 0; i < 2 && p->secret_file[i] != NULL && signature != NULL; i++) {
+        struct tl_file_bytes secret;
+        const enum tl_status status = tl_secret_read(p->secret_file[i], &secret, why);
+        bool is_signed;
+
+        if (status != TL_OK) /* not the sender's fault, so it is to try again */
+            return TL_ERR_IO;
+        is_signed = p->kind->is_signed(tl_bytes(secret.text, secret.len), signature, body, now_s);
+        tl_file_bytes_free(&secret);
+        if (is_signed)
+            return TL_OK;
+    }
+    return tl_why_set(why, TL_ERR_DENIED, "the event's signature is wrong or too old");
+}
+
+/* The event is safe by now, so a failure only means that tl_cards_follow will do this. */
+static void take_up_now(const struct tl_carding *stored, const struct tl_card_fact *fact)
+{
+    struct tl_why why = {0};
+    struct tl_carding k = *stored;
+    struct tl_json *ids;
+
+    k.why = &why;
+    ids = tl_carding_texts(
+        &k,
+        "SELECT id FROM card_checkout WHERE due <> done AND (id = ? OR id IN"
+        " (SELECT ours FROM card_fact WHERE payment = ? AND payment <> ''))"
+        " UNION SELECT id FROM card_mandate WHERE id = ?",
+        TL_CELLS(tl_cell_text(fact->ours), tl_cell_text(fact->payment), tl_cell_text(fact->ours)));
+    for (size_t i = 0; i < tl_json_count(ids); i++)
+        take_up(&k, tl_json_chars(tl_json_at(ids, i)));
+    tl_json_free(ids);
+    if (!tl_carding_ok(&k))
+        tl_warn(tl_workspace_listener(k.ws), NULL, "a card event is stored, but not posted yet: %s",
+                why.text);
+}
+
+enum tl_status tl_card_event(struct tl_workspace *ws, const struct tl_processor *processor,
+                             const char *signature, struct tl_bytes body, struct tl_why *why)
+{
+    const enum tl_status status = check(processor, signature, body, why);
+    struct tl_card_fact fact;
+    struct tl_json *event;
+    struct tl_carding k;
+    char fault[160];
+    bool read;
+
+    if (status != TL_OK)
+        return status;
+    event = tl_json_parse(body, fault, sizeof fault);
+    read = processor->kind->read(event, &fact);
+    tl_json_free(event);
+    if (!read)
+        return tl_why_set(why, TL_ERR_ENCODING, "the card processor's event cannot be read");
+    if (fact.kind == TL_FACT_NONE)
+        return TL_OK;
+    tl_carding_open(&k, ws, processor, why);
+    keep(&k, &fact);
+    if (tl_carding_ok(&k))
+        take_up_now(&k, &fact);
+    return k.status;
+}
+
+/* ---- asked for ---- */
+
+static enum tl_status take(void *host, const struct tl_card_fact *fact, struct tl_why *why)
+{
+    (void)why;
+    keep(host, fact);
+    return tl_carding_end(host);
+}
+
+void tl_cards_poll(struct tl_carding *k)
+{
+    const struct tl_cell name = tl_cell_text(k->processor->kind->name);
+    const int64_t first_s =
+        tl_db_number(k->db,
+                     "SELECT coalesce(min(made_s), 0) FROM (SELECT min(made_s) AS made_s FROM"
+                     " card_checkout UNION SELECT min(made_s) FROM card_mandate) AS first",
+                     NULL, 0, 0);
+    const int64_t last_s =
+        tl_db_number(k->db, "SELECT at_s FROM card_poll WHERE processor = ?", &name, 1, first_s);
+    enum tl_status status;
+
+    if (!tl_carding_ok(k) || last_s == 0 || (k->now_s >= last_s && k->now_s < last_s + POLL_S))
+        return;
+    if (k->now_s > last_s + KEPT_S)
+        tl_warn(tl_workspace_listener(k->ws), NULL,
+                "the card processor lists only 30 days of events; compare its earlier payments "
+                "with ours");
+    status =
+        k->processor->kind->poll(k->processor, (last_s < k->now_s ? last_s : k->now_s) - OVERLAP_S,
+                                 &(struct tl_fact_taker){take, k}, k->why);
+    if (status == TL_OK || status == TL_ERR_PARTIAL)
+        (void)tl_carding_write(k,
+                               "INSERT INTO card_poll VALUES (?, ?) ON CONFLICT (processor) DO"
+                               " UPDATE SET at_s = excluded.at_s",
+                               TL_CELLS(name, tl_cell_int(k->now_s)));
+    if (k->status == TL_OK)
+        k->status = status;
+}

@@ -1,0 +1,84 @@
+/* The chore that does what is due, whatever failed before. */
+#include "mandate.h"
+
+struct chore {
+    struct tl_carding k;
+    struct tl_why why;
+    enum tl_status first;
+    struct tl_why *first_why;
+};
+
+static void go_on(struct chore *c)
+{
+    if (!tl_carding_ok(&c->k) && c->first == TL_OK) {
+        c->first = c->k.status;
+        *c->first_why = c->why;
+    }
+    c->why = (struct tl_why){0};
+    c->k.status = TL_OK;
+    c->k.now_s = tl_card_now_s();
+    tl_db_reset(c->k.db);
+}
+
+/* `sql` takes the time.  An outage ends the step, so that it costs one timeout and not many. */
+static void each(struct chore *c, const char *sql,
+                 void (*act)(struct tl_carding *k, const char *id))
+{
+    struct tl_json *ids = tl_carding_texts(&c->k, sql, TL_CELLS(tl_cell_int(c->k.now_s)));
+    uint32_t outages = 0;
+
+    for (size_t i = 0; i < tl_json_count(ids) && outages < 3u; i++) {
+        act(&c->k, tl_json_chars(tl_json_at(ids, i)));
+        outages =
+            c->k.status == TL_ERR_UNREACHABLE || c->k.status == TL_ERR_TIMEOUT ? outages + 1u : 0;
+        go_on(c);
+    }
+    go_on(c);
+    tl_json_free(ids);
+}
+
+/* Its key has expired, so it cannot be sent again. */
+static void give_up(struct tl_carding *k, const char *id)
+{
+    tl_checkout_alarm(k, id, "the processor never said whether this automatic charge was made");
+    (void)tl_carding_write(k, "UPDATE card_checkout SET answered = 2 WHERE id = ?",
+                           TL_CELLS(tl_cell_text(id)));
+}
+
+enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processor *processor,
+                               struct tl_why *why)
+{
+    struct chore c = {.first_why = why};
+
+    tl_carding_open(&c.k, ws, processor, why);
+    if (c.k.status != TL_OK)
+        return c.k.status;
+    c.k.why = &c.why;
+    if (processor != NULL)
+        tl_cards_poll(&c.k);
+    go_on(&c);
+    each(&c, "SELECT id FROM card_stop WHERE done = 0 AND ? > 0 ORDER BY made_s", tl_stop_record);
+    each(&c,
+         "SELECT id FROM card_checkout WHERE automatic = 1 AND answered < 2 AND state = 0 AND due ="
+         " done AND made_s + 86400 < ?",
+         give_up);
+    each(&c,
+         "SELECT id FROM card_checkout WHERE (due <> done OR again_s > 0) AND (due <> done OR"
+         " again_s <= ?) ORDER BY made_s",
+         tl_checkout_settle);
+    each(&c,
+         "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state = 0 AND"
+         " ? > 0 ORDER BY m.made_s",
+         tl_mandate_activate);
+    if (processor == NULL)
+        return c.first;
+    each(&c, "SELECT id FROM card_refund WHERE done = 0 AND ? > 0 ORDER BY asked_s",
+         tl_refund_send);
+    each(&c, "SELECT id FROM card_mandate WHERE state = 1 AND again_s <= ? ORDER BY again_s",
+         tl_mandate_charge);
+    each(&c,
+         "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state = 2 AND"
+         " ? > 0",
+         tl_mandate_forget);
+    return c.first;
+}

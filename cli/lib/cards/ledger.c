@@ -1,0 +1,113 @@
+/* Reads the debts of a card payment, and what became of its entries. */
+#include "carding.h"
+
+#include "records/labels.h"
+
+#include <string.h>
+
+void tl_card_debts_open(struct tl_carding *k, struct tl_acting *a)
+{
+    static const struct tl_target target = {.name = ""};
+
+    *a = (struct tl_acting){.status = tl_carding_end(k)};
+    /* A node that is down must not make the processor or a debtor wait. */
+    if (a->status == TL_OK)
+        a->status = tl_workspace_reach(k->ws, k->why);
+    if (a->status == TL_OK)
+        tl_act_open(a, k->ws, &target, k->why);
+    a->former = true;
+}
+
+static size_t place_of(const struct tl_acting *a, const struct tl_id *id)
+{
+    for (size_t i = 0; i < a->debts; i++)
+        if (memcmp(a->debt[i].c.id.b, id->b, TL_ID_BYTES) == 0)
+            return i;
+    return SIZE_MAX;
+}
+
+size_t tl_card_debt(struct tl_acting *a, const struct tl_id *id)
+{
+    char hex[TL_ACT_HEX];
+
+    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
+    if (place_of(a, id) == SIZE_MAX)
+        tl_act_load(a, "c.case_id = ?", hex);
+    return a->status == TL_OK ? place_of(a, id) : SIZE_MAX;
+}
+
+void tl_card_debts_close(struct tl_carding *k, struct tl_acting *a)
+{
+    enum tl_status status = a->status;
+
+    if (status == TL_OK)
+        status = tl_casebook_status(a->book, k->why);
+    (void)tl_act_free(a);
+    if (k->status == TL_OK)
+        k->status = status;
+}
+
+static bool is(const struct tl_cell *cell, const char *word)
+{
+    return tl_bytes_eq(cell->bytes, tl_bytes_str(word));
+}
+
+/* An entry's decisions follow it at once. */
+static bool take_decision(void *host, const struct tl_db_row *row)
+{
+    enum tl_course_outcome *outcome = host;
+
+    if (!is(&row->cell[0], "decision"))
+        return false;
+    if (is(&row->cell[1], "VIOLATION"))
+        *outcome = TL_OUTCOME_FLAGGED;
+    if (is(&row->cell[1], "DENIED"))
+        *outcome = TL_OUTCOME_DENIED;
+    if (is(&row->cell[1], "DEFERRED")) /* the block was full: it is to be sent again */
+        *outcome = TL_OUTCOME_INTENDED;
+    return *outcome == TL_OUTCOME_RECORDED || *outcome == TL_OUTCOME_FLAGGED;
+}
+
+enum tl_course_outcome tl_card_entry_find(struct tl_acting *a, const struct tl_id *id,
+                                          uint16_t type, const char *ref, uint64_t *leaf)
+{
+    enum tl_course_outcome outcome = TL_OUTCOME_INTENDED;
+    char hex[TL_ACT_HEX];
+    int64_t at = 0;
+
+    while (a->status == TL_OK && outcome == TL_OUTCOME_INTENDED) {
+        at = tl_db_number(a->book->db,
+                          "SELECT leaf FROM leaf WHERE case_id = ? AND leaf > ? AND ref = ? AND"
+                          " type = ? AND author = ? ORDER BY leaf LIMIT 1",
+                          TL_CELLS(tl_cell_case(hex, id), tl_cell_int(at), tl_cell_text(ref),
+                                   tl_cell_text(tl_type_find(type)->name),
+                                   tl_cell_text(a->ws->key.member)),
+                          0);
+        if (at == 0)
+            break;
+        outcome = TL_OUTCOME_RECORDED;
+        tl_db_few(
+            a->book->db,
+            "SELECT kind, type FROM leaf WHERE case_id = ? AND leaf > ? ORDER BY leaf LIMIT 32",
+            TL_CELLS(tl_cell_case(hex, id), tl_cell_int(at)),
+            &(struct tl_db_visitor){take_decision, &outcome});
+    }
+    *leaf = (uint64_t)at;
+    return outcome;
+}
+
+enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_step step,
+                                          const void *body, uint64_t *leaf)
+{
+    const struct tl_id *id = &a->debt[step.debt].c.id;
+    enum tl_course_outcome outcome = tl_card_entry_find(a, id, step.type, step.ref, leaf);
+
+    if (outcome != TL_OUTCOME_INTENDED)
+        return outcome;
+    tl_act_add(a, step, body);
+    tl_act_send(a);
+    outcome = tl_card_entry_find(a, id, step.type, step.ref, leaf);
+    if (outcome == TL_OUTCOME_INTENDED)
+        tl_act_fail(a, TL_ERR_TIMEOUT, NULL, "the ledger does not show '%s' yet", step.ref);
+    return outcome;
+}

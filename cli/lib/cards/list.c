@@ -1,0 +1,300 @@
+/* Lists card payments for staff, and ties them out against the ledger. */
+#include "carding.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "base/today.h"
+#include "records/labels.h"
+#include "result/emit.h"
+
+#include <string.h>
+
+#define SINCE_DAYS 60
+#define DAY_S      86400
+
+static const struct tl_column payment_columns[] = {
+    TL_COLUMN("id", "id", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("shown", "id", TEXT, .in = TL_IN_TABLE, .rank = 1),
+    TL_COLUMN("date", "date", DATE, .rank = 3),
+    TL_COLUMN("case", "debt", CASE, .rank = 2),
+    TL_COLUMN("number", "number", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("debts", "debts", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("state", "state", WORD, .rank = 2),
+    TL_COLUMN("automatic", "automatic", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("amount_minor", "amount", MONEY, .rank = 1),
+    TL_COLUMN("refunded_minor", "refunded", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("charged_back_minor", "charged back", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("posted_minor", "posted", MONEY, .rank = 4),
+    TL_COLUMN("credit_minor", "credit", MONEY, .rank = 4, .sparse = true),
+    TL_COLUMN("refunding_minor", "refunding", MONEY, .rank = 3, .sparse = true),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("payment", "processor's id", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("note", "for a person", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+static const struct tl_column note_columns[] = {TL_COLUMN("shown", "id", TEXT, .rank = 1),
+                                                TL_COLUMN("note", "note", TEXT, .rank = 1),
+                                                TL_COLUMN_END};
+static const struct tl_column total_columns[] = {
+    TL_COLUMN("currency", "currency", CURRENCY, .rank = 1),
+    TL_COLUMN("paid_minor", "paid", MONEY, .rank = 1),
+    TL_COLUMN("refunded_minor", "refunded", MONEY, .rank = 2),
+    TL_COLUMN("charged_back_minor", "charged back", MONEY, .rank = 2),
+    TL_COLUMN("closed_minor", "closed", MONEY, .rank = 2, .sparse = true),
+    TL_COLUMN("waiting_minor", "waiting", MONEY, .rank = 2),
+    TL_COLUMN("ledger_minor", "on the ledger", MONEY, .rank = 1),
+    TL_COLUMN("difference_minor", "difference", MONEY, .rank = 1),
+    TL_COLUMN_END};
+
+const struct tl_shape tl_card_list_shape = {
+    .name = "card.list",
+    .title = "card payments",
+    .section = {
+        {.key = "payments", .empty = "no card payments", .list = true, .columns = payment_columns},
+        {.key = "notes",
+         .title = "For a person",
+         .list = true,
+         .in = TL_IN_TABLE,
+         .columns = note_columns},
+        {.key = "totals", .title = "All time", .list = true, .columns = total_columns}}};
+const struct tl_shape tl_card_shape = {
+    .name = "card.payment", .title = "a card payment", .section = {{.columns = payment_columns}}};
+
+/* ---- one payment ---- */
+
+static void set_unless_zero(struct tl_json *row, const char *key, int64_t minor)
+{
+    if (minor != 0)
+        tl_json_set_int(row, key, minor);
+}
+
+static void set_debts(struct tl_json *row, struct tl_acting *a, struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    int64_t asked = 0;
+    int64_t credit = 0;
+    size_t first;
+
+    tl_checkout_look(a, checkout);
+    first = tl_card_debt(a, &c->share[0].case_id);
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(c->share[0].case_id.b, TL_ID_BYTES)));
+    if (first != SIZE_MAX &&
+        strcmp(a->debt[first].number, tl_json_chars(tl_json_get(row, "case"))) != 0)
+        tl_json_set_str(row, "number", a->debt[first].number);
+    for (size_t i = 0; i < c->shares; i++) {
+        const int64_t posted = tl_course_posted(c, i);
+
+        asked += c->share[i].amount_minor;
+        credit += posted < c->share[i].credit_minor ? posted : c->share[i].credit_minor;
+    }
+    tl_json_set_int(row, "debts", (int64_t)c->shares);
+    tl_json_set_int(row, "amount_minor", c->paid_minor > 0 ? c->paid_minor : asked);
+    set_unless_zero(row, "credit_minor", credit);
+}
+
+static struct tl_json *row_of(struct tl_carding *k, const struct tl_acting *open, const char *id)
+{
+    struct tl_acting a = {
+        .ws = k->ws, .book = open->book, .why = k->why, .self = open->self, .former = true};
+    const struct tl_cell cell = tl_cell_text(id);
+    struct tl_json *row = tl_json_object();
+    struct tl_checkout checkout;
+    const struct tl_course *c = &checkout.course;
+    char day[11];
+
+    if (tl_checkout_load(k, id, &checkout)) {
+        tl_date_text(day, tl_card_day(c->paid_minor > 0 ? c->at_s[0] : checkout.made_s));
+        tl_json_set_str(row, "id", id);
+        tl_json_set(row, "shown", tl_json_text(tl_bytes(id, 8)));
+        tl_json_set_str(row, "date", day);
+        set_debts(row, &a, &checkout);
+        tl_json_set_str(row, "state", tl_course_states[c->state]);
+        tl_json_set(row, "automatic", tl_json_bool(checkout.automatic));
+        tl_json_set_int(row, "refunded_minor", c->back_minor[TL_CAUSE_REFUND]);
+        tl_json_set_int(row, "charged_back_minor", c->back_minor[TL_CAUSE_CHARGEBACK]);
+        tl_json_set_int(row, "posted_minor", tl_course_posted(c, TL_COURSE_ALL));
+        tl_json_set_int(row, "currency", c->currency);
+        tl_json_set(row, "payment", c->payment[0] != '\0' ? tl_json_str(c->payment) : NULL);
+        set_unless_zero(row, "refunding_minor",
+                        tl_db_number(k->db,
+                                     "SELECT amount_minor FROM card_refund WHERE checkout = ? AND"
+                                     " done = 0",
+                                     &cell, 1, 0));
+    }
+    if (checkout.due != checkout.done)
+        tl_json_set_str(row, "note", "its latest event is not on the ledger yet");
+    else if (tl_db_number(k->db,
+                          "SELECT count(*) FROM card_checkout WHERE id = ? AND note NOT IN ('',"
+                          " closed)",
+                          &cell, 1, 0) > 0)
+        tl_json_set_str(row, "note", checkout.note);
+    tl_checkout_free(&checkout);
+    tl_card_debts_close(k, &a);
+    return row;
+}
+
+void tl_checkout_show(struct tl_carding *k, const char *id, struct tl_sink *sink)
+{
+    struct tl_json *row = NULL;
+    struct tl_acting a;
+
+    tl_card_debts_open(k, &a);
+    if (a.status == TL_OK)
+        row = row_of(k, &a, id);
+    tl_card_debts_close(k, &a);
+    if (tl_carding_ok(k))
+        k->status = tl_emit(sink, &tl_card_shape, &row, k->why);
+    else
+        tl_json_free(row);
+}
+
+/* ---- the tie-out ---- */
+
+struct tying {
+    struct tl_acting *a;
+    struct tl_json *rows;
+    int64_t ledger[1000]; /* by currency */
+    bool differs;
+};
+
+/* A debt that has left the member no longer shows its balances, so its entries count as sent. */
+static bool take_entries(void *host, const struct tl_db_row *row)
+{
+    struct tying *t = host;
+    struct tl_db *book = t->a->book->db;
+    const bool readable =
+        tl_db_number(book, "SELECT party FROM case_now WHERE case_id = ?", row->cell, 1, 0) != 0;
+
+    t->ledger[row->cell[1].number % 1000] +=
+        readable
+            ? tl_db_number(book,
+                           "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM payment"
+                           " WHERE case_id = ? AND received_by = ? AND payment LIKE"
+                           " '" TL_CARD_PREFIX "%'",
+                           TL_CELLS(row->cell[0], tl_cell_text(t->a->ws->key.member)), 0)
+            : row->cell[2].number;
+    t->ledger[row->cell[1].number % 1000] -= row->cell[3].number; /* refunds of credit */
+    return true;
+}
+
+static bool take_total(void *host, const struct tl_db_row *row)
+{
+    static const char *const keys[] = {"currency", "paid_minor", "refunded_minor",
+                                       "charged_back_minor"};
+    struct tying *t = host;
+    struct tl_json *total = tl_json_object();
+    const int64_t posted = row->cell[5].number;
+    const int64_t ledger = t->ledger[row->cell[0].number % 1000];
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        tl_json_set_int(total, keys[i], row->cell[i].number);
+    set_unless_zero(total, "closed_minor", row->cell[4].number);
+    tl_json_set_int(total, "waiting_minor",
+                    row->cell[1].number - row->cell[2].number - row->cell[3].number -
+                        row->cell[4].number - posted);
+    tl_json_set_int(total, "ledger_minor", ledger);
+    tl_json_set_int(total, "difference_minor", ledger - posted);
+    t->differs = t->differs || ledger != posted;
+    tl_json_add(t->rows, total);
+    return true;
+}
+
+static void tie_out(struct tl_carding *k, struct tying *t)
+{
+    tl_db_each(k->db,
+               "SELECT s.case_id, c.currency, CAST(sum(CASE WHEN e.type = ? THEN e.amount_minor"
+               " WHEN e.type = ? THEN -e.amount_minor ELSE 0 END) AS INTEGER), CAST(sum(CASE WHEN"
+               " e.type = ? THEN e.amount_minor ELSE 0 END) AS INTEGER) FROM card_entry e JOIN"
+               " card_share s ON s.checkout = e.checkout AND s.place = e.place JOIN card_checkout c"
+               " ON c.id = e.checkout WHERE e.outcome IN (1, 2) GROUP BY s.case_id, c.currency",
+               TL_CELLS(tl_cell_int(TL_ENTRY_PAYMENT), tl_cell_int(TL_ENTRY_PAYMENT_REVERSAL),
+                        tl_cell_int(TL_ENTRY_REFUND_PAID)),
+               &(struct tl_db_visitor){take_entries, t});
+    tl_db_each(k->db,
+               "SELECT currency, CAST(sum(paid_minor) AS INTEGER), CAST(sum(refunded_minor) AS"
+               " INTEGER), CAST(sum(charged_back_minor) AS INTEGER), CAST(sum(closed_minor) AS"
+               " INTEGER), CAST(sum(posted_minor) AS INTEGER) FROM card_checkout WHERE paid_minor"
+               " > 0 GROUP BY currency ORDER BY currency",
+               NULL, 0, &(struct tl_db_visitor){take_total, t});
+}
+
+/* The records may have been restored from a backup that is older than the checkout. */
+static void warn_of_strays(struct tl_carding *k)
+{
+    struct tl_json *ids = tl_carding_texts(
+        k,
+        "SELECT payment FROM card_fact f WHERE kind IN (?, ?) AND NOT EXISTS (SELECT 1 FROM"
+        " card_checkout c WHERE c.id = f.ours) AND at_s > ? ORDER BY at_s",
+        TL_CELLS(tl_cell_int(TL_FACT_PAID), tl_cell_int(TL_FACT_PAID_BY_BANK),
+                 tl_cell_int(k->now_s - (int64_t)SINCE_DAYS * DAY_S)));
+
+    for (size_t i = 0; i < tl_json_count(ids); i++)
+        tl_warn(tl_workspace_listener(k->ws), NULL,
+                "the processor's payment %s has no checkout in the member's records; if it is a "
+                "debtor's and the ledger lacks it, record it by hand",
+                tl_json_chars(tl_json_at(ids, i)));
+    tl_json_free(ids);
+}
+
+/* ---- the list ---- */
+
+static void add_row(struct tl_json *take[2], struct tl_json *row)
+{
+    const struct tl_json *note = tl_json_get(row, "note");
+
+    if (note != NULL) {
+        struct tl_json *line = tl_json_object();
+
+        tl_json_set(line, "shown", tl_json_keep(tl_json_get(row, "shown")));
+        tl_json_set(line, "note", tl_json_keep(note));
+        tl_json_add(take[1], line);
+    }
+    tl_json_add(take[0], row);
+}
+
+/* Pages that nobody used are left out. */
+static struct tl_json *chosen(struct tl_carding *k, const struct tl_card_list_request *request)
+{
+    const int64_t since_on = request->since.given ? request->since.days : tl_today() - SINCE_DAYS;
+    const int64_t since_s = since_on * DAY_S - INT64_C(60) * tl_local_offset_min(since_on * DAY_S);
+
+    if (request->waiting && request->since.given)
+        tl_carding_fail(k, TL_ERR_USAGE, "since", "what waits is listed whatever its date");
+    return tl_carding_texts(
+        k,
+        "SELECT id FROM card_checkout WHERE due <> done OR note NOT IN ('',"
+        " closed) OR (? = 0 AND (made_s >= ? OR paid_s >= ?) AND (automatic = 1"
+        " OR state NOT IN (0, 2))) ORDER BY made_s, id",
+        TL_CELLS(tl_cell_int(request->waiting), tl_cell_int(since_s), tl_cell_int(since_s)));
+}
+
+enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_request *request,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *take[] = {tl_json_array(), tl_json_array(), tl_json_array()};
+    struct tl_acting a;
+    struct tying t = {.a = &a, .rows = take[2]};
+    struct tl_json *ids;
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    ids = chosen(&k, request);
+    warn_of_strays(&k);
+    tl_card_debts_open(&k, &a);
+    if (a.status == TL_OK)
+        tie_out(&k, &t);
+    for (size_t i = 0; i < tl_json_count(ids) && a.status == TL_OK && tl_carding_ok(&k); i++)
+        add_row(take, row_of(&k, &a, tl_json_chars(tl_json_at(ids, i))));
+    tl_card_debts_close(&k, &a);
+    tl_json_free(ids);
+    if (!tl_carding_ok(&k)) {
+        for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
+            tl_json_free(take[i]);
+        return k.status;
+    }
+    if (t.differs)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the ledger differs from what was posted; somebody may have reversed a card "
+                "payment by hand");
+    k.status = tl_emit(sink, &tl_card_list_shape, take, why);
+    return k.status == TL_OK && t.differs ? TL_ERR_PARTIAL : k.status;
+}

@@ -1,0 +1,301 @@
+/* Offers, stores and records the authorization of automatic payments by card. */
+#include "mandate.h"
+
+#include "autopay/store.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "records/labels.h"
+
+#include "tl/debtor.h"
+
+#include <string.h>
+
+/* ---- reading ---- */
+
+static bool take_mandate(void *host, const struct tl_db_row *row)
+{
+    struct tl_mandate *m = host;
+
+    if (!tl_cell_to_case(&m->case_id, &row->cell[1]))
+        return false;
+    tl_cell_copy(m->id, sizeof m->id, &row->cell[0]);
+    tl_cell_copy(m->message, sizeof m->message, &row->cell[2]);
+    m->debtor = (uint8_t)row->cell[3].number;
+    m->live = row->cell[4].number != 0;
+    m->most_minor = row->cell[5].number;
+    m->currency = (uint16_t)row->cell[6].number;
+    m->first_on = (int32_t)row->cell[7].number;
+    m->broken = (uint32_t)row->cell[8].number;
+    tl_cell_copy(m->words, sizeof m->words, &row->cell[9]);
+    m->made_s = row->cell[10].number;
+    m->state = (enum tl_mandate_state)row->cell[11].number;
+    tl_cell_copy(m->deed, sizeof m->deed, &row->cell[12]);
+    tl_cell_copy(m->customer, sizeof m->customer, &row->cell[13]);
+    tl_cell_copy(m->card, sizeof m->card, &row->cell[14]);
+    m->saved_s = row->cell[15].number;
+    return false;
+}
+
+bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *out)
+{
+    *out = (struct tl_mandate){.made_s = 0};
+    if (tl_carding_ok(k))
+        tl_db_few(k->db,
+                  "SELECT m.id, m.case_id, m.message, m.debtor, m.live, m.most_minor, m.currency,"
+                  " m.first_on, m.broken, m.words, m.made_s, m.state, m.deed, f.payment, f.object,"
+                  " coalesce(f.at_s, 0) FROM card_mandate m LEFT JOIN card_fact f ON f.ours = m.id"
+                  " AND f.kind = ? AND f.live = m.live WHERE m.id = ? ORDER BY f.object",
+                  TL_CELLS(tl_cell_int(TL_FACT_CARD_SAVED), tl_cell_text(id)),
+                  &(struct tl_db_visitor){take_mandate, out});
+    return tl_carding_ok(k) && out->id[0] != '\0';
+}
+
+static bool take_authority(void *host, const struct tl_db_row *row)
+{
+    struct tl_autopay_debt *debt = host;
+    char ref[TL_ACT_REF];
+
+    tl_cell_copy(ref, sizeof ref, &row->cell[0]);
+    if (strncmp(ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
+        (void)snprintf(debt->mandate, sizeof debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
+    return false;
+}
+
+static void read_debt(struct tl_acting *a, const struct tl_case *c, struct tl_autopay_debt *debt)
+{
+    struct tl_list facets = c->facets;
+    struct tl_facet facet;
+    char hex[TL_ACT_HEX];
+
+    debt->ours = c->holder == a->self;
+    debt->held = c->holds != 0 || c->disputes.count > 0;
+    debt->broken = c->deals_broken;
+    debt->authorized = tl_list_next(&facets, &tl_facet_record, &facet) && facet.autopay;
+    tl_db_few(a->book->db,
+              "SELECT ref FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_AUTHORISE' AND void = 0"
+              " ORDER BY leaf DESC LIMIT 1",
+              TL_CELLS(tl_cell_case(hex, &c->id)), &(struct tl_db_visitor){take_authority, debt});
+}
+
+struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct tl_id *case_id)
+{
+    struct tl_autopay_debt *debt = tl_mem_new(1, sizeof *debt);
+    struct tl_acting a;
+    size_t at;
+
+    tl_card_debts_open(k, &a);
+    at = tl_card_debt(&a, case_id);
+    if (at != SIZE_MAX && !a.debt[at].former)
+        read_debt(&a, &a.debt[at].c, debt);
+    tl_card_debts_close(k, &a);
+    if (debt->ours && tl_carding_ok(k))
+        k->status = tl_arranged_of(k->ws, case_id, &debt->plan, k->why);
+    debt->held = debt->held || (debt->ours && debt->plan.barrier != TL_MENU_OPEN);
+    return debt;
+}
+
+bool tl_autopay_debit_sent(struct tl_carding *k, const struct tl_id *case_id)
+{
+    char hex[TL_ACT_HEX];
+
+    return tl_carding_ok(k) && tl_debits_in_use(k->db) &&
+           tl_db_number(k->db,
+                        "SELECT count(*) FROM debit WHERE case_id = ? AND state = ? AND (settle_on"
+                        " >= ? OR synced <> version)",
+                        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(TL_DEBIT_SENT),
+                                 tl_cell_int(tl_today())),
+                        0) > 0;
+}
+
+/* ---- offering ---- */
+
+static void read_plan(struct tl_autopay *out, const struct tl_arranged *plan)
+{
+    out->currency = plan->currency;
+    for (uint32_t i = plan->count; i-- > 0;) {
+        const struct tl_arranged_payment *part = &plan->payment[i];
+
+        if (part->state != TL_PAYMENT_COMING || part->open_minor <= 0)
+            continue;
+        out->next_on = part->due_on;
+        out->next_minor = part->open_minor;
+        if (part->amount_minor > out->most_minor)
+            out->most_minor = part->amount_minor;
+    }
+}
+
+/* Gives the debt's broken plans. */
+static uint32_t show(struct tl_carding *k, const struct tl_autopay_request *request, bool anew,
+                     struct tl_autopay *out)
+{
+    struct tl_autopay_debt *debt = tl_autopay_debt_new(k, &request->case_id);
+    const uint32_t broken = debt->broken;
+    struct tl_mandate m;
+
+    *out = (struct tl_autopay){.state = TL_AUTOPAY_OFF};
+    read_plan(out, &debt->plan);
+    out->possible = debt->ours && !debt->held && tl_card_takes(out->currency) &&
+                    out->most_minor >= TL_CARD_LEAST_MINOR && out->most_minor <= TL_CARD_MOST_MINOR;
+    if (out->possible)
+        tl_autopay_words(out, request);
+    if (debt->authorized && debt->mandate[0] == '\0')
+        out->state = TL_AUTOPAY_BY_BANK;
+    if (!anew && debt->authorized && tl_mandate_load(k, debt->mandate, &m) &&
+        m.state == TL_MANDATE_ACTIVE) {
+        out->state = TL_AUTOPAY_BY_CARD;
+        out->too_low = out->most_minor > m.most_minor;
+        out->most_minor = m.most_minor;
+        (void)memcpy(out->text, m.words, sizeof out->text);
+    }
+    tl_mem_free(debt);
+    return broken;
+}
+
+enum tl_status tl_autopay_show(struct tl_workspace *ws, const struct tl_autopay_request *request,
+                               struct tl_autopay *out, struct tl_why *why)
+{
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    (void)show(&k, request, request->anew, out);
+    return tl_carding_end(&k);
+}
+
+void tl_autopay_digest(char out[TL_CARD_ID], const char *text)
+{
+    struct tl_hash hash;
+
+    tl_hash_plain(&hash, tl_bytes_str(text));
+    tl_hex(out, tl_bytes(hash.b, (TL_CARD_ID - 1u) / 2u));
+}
+
+static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
+                     const struct tl_autopay_request *request, const char *id)
+{
+    struct tl_autopay terms;
+    const uint32_t broken = show(k, request, true, &terms);
+    char digest[TL_CARD_ID];
+    char hex[TL_ACT_HEX];
+    bool live = false;
+
+    tl_autopay_digest(digest, terms.text);
+    if (!terms.possible)
+        tl_carding_fail(k, TL_ERR_REFUSED, "debt", "the debt has no installments for a card");
+    if (request->agreed == NULL || strcmp(digest, request->agreed) != 0)
+        tl_carding_fail(k, TL_ERR_STALE, "agreed", "the terms have changed since they were shown");
+    if (tl_carding_ok(k))
+        k->status = k->processor->kind->is_live(k->processor, &live, k->why);
+    (void)tl_carding_write(
+        k,
+        "INSERT INTO card_mandate (id, case_id, message, debtor, live, most_minor, currency,"
+        " first_on, broken, words, made_s) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO"
+        " NOTHING",
+        TL_CELLS(tl_cell_text(id), tl_cell_case(hex, &request->case_id),
+                 tl_cell_text(visit->message != NULL ? visit->message : ""),
+                 tl_cell_int(visit->debtor), tl_cell_int(live), tl_cell_int(terms.most_minor),
+                 tl_cell_int(terms.currency), tl_cell_int(tl_today()), tl_cell_int(broken),
+                 tl_cell_text(terms.text), tl_cell_int(k->now_s)));
+}
+
+enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_processor *processor,
+                                const struct tl_card_visit *visit,
+                                const struct tl_autopay_request *request, struct tl_card_page *page,
+                                struct tl_why *why)
+{
+    struct tl_mandate m;
+    struct tl_carding k;
+
+    *page = (struct tl_card_page){.id = ""};
+    tl_carding_open(&k, ws, processor, why);
+    if (k.status != TL_OK)
+        return k.status;
+    tl_carding_id(&k, page->id, visit->key, tl_bytes(request->case_id.b, TL_ID_BYTES));
+    if (!tl_mandate_load(&k, page->id, &m)) {
+        keep_new(&k, visit, request, page->id);
+        (void)tl_mandate_load(&k, page->id, &m);
+    }
+    if (m.state == TL_MANDATE_ASKED && m.card[0] == '\0' && k.now_s < m.made_s + TL_CARD_PAGE_S)
+        tl_card_page_ask(&k,
+                         &(struct tl_card_order){
+                             .id = page->id, .until_s = m.made_s + TL_CARD_PAGE_S, .visit = visit},
+                         page);
+    return tl_carding_end(&k);
+}
+
+/* ---- once the card is saved ---- */
+
+static void keep_deed(struct tl_carding *k, struct tl_mandate *m, uint64_t leaf)
+{
+    struct tl_json *result = tl_json_object();
+    struct tl_json *facts = tl_json_object();
+
+    tl_json_set_int(result, "leaf", (int64_t)leaf);
+    tl_json_set_str(facts, "authorization", m->words);
+    k->status =
+        tl_debtor_did(k->ws,
+                      &(struct tl_deed){.kind = "autopay",
+                                        .ref = m->id,
+                                        .case_id = m->case_id,
+                                        .debtor = m->debtor,
+                                        .message = m->message[0] != '\0' ? m->message : NULL,
+                                        .currency = m->currency,
+                                        .result = result,
+                                        .facts = facts},
+                      m->deed, k->why);
+    tl_json_free(result);
+    tl_json_free(facts);
+}
+
+static bool authorize(struct tl_carding *k, const struct tl_mandate *m, uint64_t *leaf)
+{
+    struct tl_act_step step = {.type = TL_ENTRY_AUTOPAY_AUTHORISE};
+    const struct tl_body_autopay body = {.amount_minor = m->most_minor, .first_on = m->first_on};
+    enum tl_course_outcome outcome = TL_OUTCOME_DENIED;
+    struct tl_acting a;
+
+    (void)snprintf(step.ref, sizeof step.ref, TL_CARD_PREFIX "%s", m->id);
+    tl_card_debts_open(k, &a);
+    step.debt = tl_card_debt(&a, &m->case_id);
+    a.on = tl_card_day(m->saved_s);
+    if (step.debt != SIZE_MAX && !a.debt[step.debt].former)
+        outcome = tl_card_entry_post(&a, step, &body, leaf);
+    tl_card_debts_close(k, &a);
+    return outcome != TL_OUTCOME_DENIED;
+}
+
+void tl_mandate_activate(struct tl_carding *k, const char *id)
+{
+    struct tl_mandate m;
+    char stop[TL_CARD_ID];
+    uint64_t leaf = 0;
+    bool stands;
+
+    if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ASKED || m.card[0] == '\0')
+        return;
+    stands = authorize(k, &m, &leaf);
+    if (stands && tl_carding_ok(k))
+        keep_deed(k, &m, leaf);
+    if (tl_carding_write(k,
+                         "UPDATE card_mandate SET state = ?, deed = ? WHERE id = ? AND state < 2",
+                         TL_CELLS(tl_cell_int(stands ? TL_MANDATE_ACTIVE : TL_MANDATE_STOPPED),
+                                  tl_cell_text(m.deed), tl_cell_text(id))) == 1 ||
+        !tl_carding_ok(k))
+        return;
+    /* The debtor stopped it meanwhile, and the revocation may have reached the ledger first. */
+    tl_carding_id(k, stop, "late", tl_bytes_str(id));
+    tl_stop_keep(k, &m.case_id, stop);
+}
+
+void tl_mandate_forget(struct tl_carding *k, const char *id)
+{
+    struct tl_mandate m;
+
+    if (!tl_mandate_load(k, id, &m))
+        return;
+    if (m.card[0] != '\0')
+        k->status = k->processor->kind->forget(k->processor, m.card, k->why);
+    if (k->status == TL_ERR_REFUSED) /* it is gone already */
+        k->status = TL_OK;
+    (void)tl_carding_write(k, "UPDATE card_mandate SET state = ? WHERE id = ?",
+                           TL_CELLS(tl_cell_int(TL_MANDATE_FORGOTTEN), tl_cell_text(id)));
+}

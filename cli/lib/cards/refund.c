@@ -1,0 +1,230 @@
+/* What a person decides: a refund to the card, or that nothing is left to do.
+ *
+ * Staff only note a refund.  The program that has the processor's key sends it. */
+#include "carding.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+
+#include <string.h>
+
+#define BEGIN_LEAST 6u
+
+static void find(struct tl_carding *k, const char *begin, char id[TL_CARD_ID])
+{
+    const char *typed = strncmp(begin, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0
+                            ? begin + strlen(TL_CARD_PREFIX)
+                            : begin;
+    const size_t len = strspn(typed, "0123456789abcdef");
+    char pattern[TL_CARD_ID + 1u];
+    struct tl_json *ids;
+
+    id[0] = '\0';
+    if (len < BEGIN_LEAST || len >= TL_CARD_ID || typed[len] != '\0') {
+        tl_carding_fail(k, TL_ERR_USAGE, "id", "a card payment's id has 6 to 20 hex digits");
+        return;
+    }
+    (void)snprintf(pattern, sizeof pattern, "%.20s%%", typed);
+    ids = tl_carding_texts(k, "SELECT id FROM card_checkout WHERE id LIKE ? LIMIT 2",
+                           TL_CELLS(tl_cell_text(pattern)));
+    if (tl_json_count(ids) == 1)
+        (void)snprintf(id, TL_CARD_ID, "%s", tl_json_chars(tl_json_at(ids, 0)));
+    else if (tl_json_count(ids) == 0)
+        tl_carding_fail(k, TL_ERR_NOT_FOUND, "id", "no card payment has that id");
+    else
+        tl_carding_fail(k, TL_ERR_USAGE, "id", "the ids of several card payments begin so");
+    tl_json_free(ids);
+}
+
+/* For a person, who must decide on the whole story. */
+static void load_quiet(struct tl_carding *k, const char *begin, struct tl_checkout *checkout)
+{
+    char id[TL_CARD_ID];
+
+    find(k, begin, id);
+    if (tl_checkout_load(k, id, checkout) && checkout->due != checkout->done)
+        tl_carding_fail(k, TL_ERR_CONFLICT, "portal", "its latest event is not on the ledger yet");
+}
+
+/* In a transaction. */
+static void check_no_refund(struct tl_carding *k, const char *id)
+{
+    if (tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ? AND done = 0",
+                     TL_CELLS(tl_cell_text(id)), 0) > 0)
+        tl_carding_fail(k, TL_ERR_REFUSED, "portal", "a refund of this payment is on its way");
+}
+
+/* What waits, and the credit that it left on its debts.  It reads `amount`, if there is one. */
+static int64_t refundable(struct tl_carding *k, struct tl_checkout *checkout,
+                          const struct tl_amount *amount, int64_t *minor)
+{
+    const struct tl_course *c = &checkout->course;
+    int64_t room = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+    struct tl_acting a;
+
+    tl_card_debts_open(k, &a);
+    tl_checkout_look(&a, checkout);
+    if (amount != NULL && (amount->text != NULL || amount->minor != 0) && a.status == TL_OK)
+        *minor = tl_act_new_amount(&a, amount, c->currency);
+    if (a.currency != 0 && a.currency != c->currency)
+        tl_act_fail(&a, TL_ERR_USAGE, "amount", "the payment was in another currency");
+    tl_card_debts_close(k, &a);
+    for (size_t i = 0; i < c->shares; i++) {
+        const int64_t posted = tl_course_posted(c, i);
+
+        room += posted < c->share[i].credit_minor ? posted : c->share[i].credit_minor;
+    }
+    return room > 0 ? room : 0;
+}
+
+static void keep_request(struct tl_carding *k, const char *id, int64_t minor)
+{
+    const struct tl_cell checkout = tl_cell_text(id);
+    char refund[TL_CARD_ID];
+    char key[32];
+
+    tl_db_begin(k->db);
+    check_no_refund(k, id);
+    (void)snprintf(key, sizeof key, "refund %d",
+                   (int)tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ?",
+                                     &checkout, 1, 0));
+    tl_carding_id(k, refund, key, tl_bytes_str(id));
+    tl_db_put(k->db, "INSERT INTO card_refund VALUES (?, ?, ?, ?, 0, 0)",
+              TL_CELLS(tl_cell_text(refund), checkout, tl_cell_int(minor), tl_cell_int(k->now_s)));
+    tl_carding_commit(k);
+}
+
+enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
+                              const struct tl_amount *amount, struct tl_sink *sink,
+                              struct tl_why *why)
+{
+    struct tl_checkout checkout;
+    char money[TL_MONEY_TEXT];
+    struct tl_carding k;
+    int64_t minor = 0;
+    int64_t room;
+
+    tl_carding_open(&k, ws, NULL, why);
+    load_quiet(&k, id, &checkout);
+    room = refundable(&k, &checkout, amount, &minor);
+    if (tl_carding_ok(&k) && (room == 0 || minor > room))
+        k.status = tl_why_field(
+            why, TL_ERR_REFUSED, "credit", "only %s of this payment is credit or waits",
+            tl_money_text(money, room, checkout.course.currency, TL_MONEY_FULL));
+    if (tl_carding_ok(&k))
+        keep_request(&k, checkout.id, minor != 0 ? minor : room);
+    tl_checkout_free(&checkout);
+    tl_checkout_show(&k, checkout.id, sink);
+    if (tl_carding_ok(&k))
+        tl_inform(tl_workspace_listener(ws), NULL, "the portal sends the refund when it next runs");
+    return k.status;
+}
+
+static void keep_closed(struct tl_carding *k, struct tl_checkout *checkout)
+{
+    struct tl_course *c = &checkout->course;
+    const int64_t waits = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+    char note[TL_CARD_NOTE];
+
+    c->aside_minor = tl_course_aside(c) + (waits > 0 ? waits : 0);
+    c->aside_after_minor = tl_course_back(c);
+    tl_checkout_note(note, checkout);
+    tl_db_begin(k->db);
+    check_no_refund(k, checkout->id);
+    if (tl_db_run(k->db,
+                  "UPDATE card_checkout SET aside_minor = ?, closed_minor = ?, aside_after_minor ="
+                  " ?, note = ?, closed = ?, again_s = 0 WHERE id = ? AND due = ? AND posted_minor"
+                  " = ? AND busy_s = 0",
+                  TL_CELLS(tl_cell_int(c->aside_minor), tl_cell_int(c->aside_minor),
+                           tl_cell_int(c->aside_after_minor), tl_cell_text(note),
+                           tl_cell_text(note), tl_cell_text(checkout->id),
+                           tl_cell_int(checkout->due),
+                           tl_cell_int(tl_course_posted(c, TL_COURSE_ALL)))) != 1)
+        tl_carding_fail(k, TL_ERR_CONFLICT, "portal", "the payment is being posted");
+    tl_carding_commit(k);
+}
+
+enum tl_status tl_card_close(struct tl_workspace *ws, const char *id, struct tl_sink *sink,
+                             struct tl_why *why)
+{
+    struct tl_checkout checkout;
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    load_quiet(&k, id, &checkout);
+    if (tl_carding_ok(&k))
+        keep_closed(&k, &checkout);
+    tl_checkout_show(&k, checkout.id, sink);
+    tl_checkout_free(&checkout);
+    return tl_carding_end(&k);
+}
+
+/* ---- sending ---- */
+
+struct request {
+    const char *id;
+    char checkout[TL_CARD_ID];
+    int64_t amount_minor;
+    int64_t tried_s;
+};
+
+static bool take_request(void *host, const struct tl_db_row *row)
+{
+    struct request *r = host;
+
+    tl_cell_copy(r->checkout, sizeof r->checkout, &row->cell[0]);
+    r->amount_minor = row->cell[1].number;
+    r->tried_s = row->cell[2].number;
+    return false;
+}
+
+/* Gives why it was not sent, or NULL. */
+static const char *send_refund(struct tl_carding *k, const struct request *r,
+                               struct tl_checkout *checkout, struct tl_card_fact *fact)
+{
+    enum tl_status status;
+
+    if (r->tried_s == 0 && r->amount_minor > refundable(k, checkout, NULL, NULL))
+        return "a refund was not sent, because the credit is gone";
+    if (r->tried_s != 0 && k->now_s > r->tried_s + TL_CARD_REPEAT_S)
+        return "the processor never said whether a refund was made";
+    (void)tl_carding_write(k, "UPDATE card_refund SET tried_s = ? WHERE id = ? AND tried_s = 0",
+                           TL_CELLS(tl_cell_int(k->now_s), tl_cell_text(r->id)));
+    if (!tl_carding_ok(k))
+        return NULL;
+    status = k->processor->kind->refund(
+        k->processor,
+        &(struct tl_card_order){
+            .id = r->id, .amount_minor = r->amount_minor, .payment = checkout->course.payment},
+        fact, k->why);
+    if (status == TL_ERR_REFUSED || (status == TL_OK && fact->kind != TL_FACT_REFUNDED))
+        return "the processor did not make a refund";
+    k->status = status;
+    return NULL;
+}
+
+void tl_refund_send(struct tl_carding *k, const char *refund)
+{
+    struct tl_card_fact fact = {.at_s = k->now_s};
+    struct request r = {.id = refund};
+    struct tl_checkout checkout;
+    const char *alarm;
+
+    tl_db_few(k->db, "SELECT checkout, amount_minor, tried_s FROM card_refund WHERE id = ?",
+              TL_CELLS(tl_cell_text(refund)), &(struct tl_db_visitor){take_request, &r});
+    tl_checkout_settle(k, r.checkout);
+    if (tl_checkout_load(k, r.checkout, &checkout) && checkout.due == checkout.done) {
+        fact.live = checkout.live;
+        alarm = send_refund(k, &r, &checkout, &fact);
+        if (alarm != NULL)
+            tl_checkout_alarm(k, r.checkout, alarm);
+        tl_db_begin(k->db);
+        if (alarm == NULL)
+            tl_fact_insert(k, &fact);
+        tl_db_put(k->db, "UPDATE card_refund SET done = 1 WHERE id = ?",
+                  TL_CELLS(tl_cell_text(refund)));
+        tl_carding_commit(k);
+        tl_checkout_settle(k, r.checkout);
+    }
+    tl_checkout_free(&checkout);
+}

@@ -1,0 +1,339 @@
+/* Posts the entries that a payment's facts call for.
+ *
+ * Each entry is in the records before it is sent, and its reference follows from its number there.
+ * So after a crash the same entry is sent again, and has no second effect. */
+#include "carding.h"
+
+#include "tl/asks.h"
+#include "tl/debtor.h"
+#include "tl/listing.h"
+
+#include <string.h>
+
+#define BUSY_S    120
+#define HELD_S    3600 /* until a debt that holds money back is looked at again */
+#define TURNS_MAX 16u
+
+/* ---- the debts ---- */
+
+/* A payment on several debts is never applied to a disputed one (12 CFR 1006.30(c)). */
+static const char *held_by(const struct tl_act_debt *debt, size_t shares)
+{
+    if (debt->hidden)
+        return NULL;
+    if (debt->c.stage == TL_STAGE_SOLD)
+        return "the debt was sold";
+    return shares > 1 && debt->c.disputes.count > 0 ? "one of its debts is disputed" : NULL;
+}
+
+void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout)
+{
+    struct tl_course *c = &checkout->course;
+
+    for (struct tl_course_share *share = c->share; share < c->share + c->shares; share++) {
+        const size_t at = tl_card_debt(a, &share->case_id);
+
+        share->held = at == SIZE_MAX ? "the debt is gone" : held_by(&a->debt[at], c->shares);
+        if (at == SIZE_MAX)
+            continue;
+        share->credit_minor = a->debt[at].c.unapplied_minor;
+        share->listed = a->debt[at].c.list_rows.count > 0;
+    }
+}
+
+/* ---- entries ---- */
+
+/* The first payments share one name, as the parts of any payment do. */
+void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry)
+{
+    const struct tl_course_entry *all = checkout->course.entry;
+    size_t nth = 0;
+
+    if (all[entry].type == TL_ENTRY_PAYMENT_REVERSAL && all[entry].undoes < entry)
+        entry = all[entry].undoes;
+    for (size_t i = 0; i < entry; i++)
+        nth += all[i].share == all[entry].share;
+    if (nth == 0)
+        (void)snprintf(out, TL_ACT_REF, TL_CARD_PREFIX "%s", checkout->id);
+    else
+        (void)snprintf(out, TL_ACT_REF, TL_CARD_PREFIX "%s.%zu", checkout->id, entry);
+}
+
+static void intend(struct tl_carding *k, const struct tl_checkout *checkout, size_t from)
+{
+    const struct tl_course *c = &checkout->course;
+
+    tl_db_begin(k->db);
+    for (const struct tl_course_entry *e = c->entry + from; e < c->entry + c->entries; e++)
+        tl_db_put(k->db, "INSERT INTO card_entry VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 0)",
+                  TL_CELLS(tl_cell_text(checkout->id), tl_cell_int(e - c->entry),
+                           tl_cell_int((int64_t)e->share), tl_cell_int(e->type),
+                           tl_cell_int((int64_t)e->undoes), tl_cell_int(e->amount_minor),
+                           tl_cell_int(e->at_s), tl_cell_int(e->cause)));
+    tl_carding_commit(k);
+}
+
+static void add_step(struct tl_acting *a, const struct tl_course *c,
+                     const struct tl_course_entry *entry, struct tl_act_step step)
+{
+    union tl_body body = {.refund = {entry->amount_minor}};
+
+    if (entry->type == TL_ENTRY_PAYMENT)
+        body.payment =
+            (struct tl_body_payment){.amount_minor = entry->amount_minor,
+                                     .method = c->by_bank ? TL_PAY_TRANSFER : TL_PAY_CARD};
+    if (entry->type == TL_ENTRY_PAYMENT_REVERSAL)
+        body.reversal = (struct tl_body_reversal){
+            .payment = tl_bytes_str(step.ref),
+            .reason = entry->cause == TL_CAUSE_REFUND ? TL_REVERSAL_ERROR : TL_REVERSAL_CHARGEBACK};
+    a->on = tl_card_day(entry->at_s);
+    tl_act_add(a, step, &body);
+}
+
+/* Gives how many intended entries the ledger lacks; with `add`, it plans them. */
+static size_t look_up(struct tl_acting *a, struct tl_checkout *checkout, bool add)
+{
+    struct tl_course *c = &checkout->course;
+    size_t lacking = 0;
+
+    for (struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
+        const struct tl_id *id = &c->share[e->share].case_id;
+        struct tl_act_step step = {.type = e->type};
+
+        if (e->outcome != TL_OUTCOME_INTENDED)
+            continue;
+        step.debt = tl_card_debt(a, id);
+        tl_checkout_ref(step.ref, checkout, (size_t)(e - c->entry));
+        e->outcome = tl_card_entry_find(a, id, e->type, step.ref, &e->leaf);
+        if (e->outcome == TL_OUTCOME_INTENDED && step.debt == SIZE_MAX && a->status == TL_OK)
+            e->outcome = TL_OUTCOME_DENIED;
+        lacking += e->outcome == TL_OUTCOME_INTENDED;
+        if (e->outcome == TL_OUTCOME_INTENDED && add)
+            add_step(a, c, e, step);
+    }
+    return lacking;
+}
+
+static void mark(struct tl_carding *k, const struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+
+    tl_db_begin(k->db);
+    for (size_t i = 0; i < c->entries; i++)
+        tl_db_put(k->db,
+                  "UPDATE card_entry SET outcome = ?, leaf = ? WHERE checkout = ? AND number = ?"
+                  " AND outcome = 0",
+                  TL_CELLS(tl_cell_int(c->entry[i].outcome), tl_cell_int((int64_t)c->entry[i].leaf),
+                           tl_cell_text(checkout->id), tl_cell_int((int64_t)i)));
+    tl_carding_commit(k);
+}
+
+static bool has_outcome(const struct tl_course *c, enum tl_course_outcome outcome)
+{
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].outcome == outcome)
+            return true;
+    return false;
+}
+
+/* One envelope, so that a reversal and the payment of its rest come together.  False: none. */
+static bool turn(struct tl_carding *k, struct tl_checkout *checkout)
+{
+    struct tl_course *c = &checkout->course;
+    const size_t before = c->entries;
+    struct tl_acting a;
+    bool sends;
+
+    tl_card_debts_open(k, &a);
+    tl_checkout_look(&a, checkout);
+    sends = a.status == TL_OK && (has_outcome(c, TL_OUTCOME_INTENDED) || tl_course_plan(c));
+    if (c->entries > before)
+        intend(k, checkout, before);
+    if (sends && k->status == TL_OK && look_up(&a, checkout, true) > 0) {
+        tl_act_send(&a);
+        if (look_up(&a, checkout, false) > 0)
+            tl_act_fail(&a, TL_ERR_TIMEOUT, NULL, "the ledger does not show card payment %s yet",
+                        checkout->id);
+    }
+    tl_card_debts_close(k, &a);
+    if (sends && k->status == TL_OK)
+        mark(k, checkout);
+    return sends && k->status == TL_OK;
+}
+
+/* ---- what a person must know ---- */
+
+static void say(char note[TL_CARD_NOTE], const char *amount, const char *words, const char *cause)
+{
+    const size_t len = strlen(note);
+
+    (void)snprintf(note + len, TL_CARD_NOTE - len, "%s%s%s%s", len > 0 ? "; " : "", amount, words,
+                   cause);
+}
+
+static const char *why_held(const struct tl_course *c)
+{
+    if (c->unexpected)
+        return "it is not the amount that was asked for";
+    for (size_t i = 0; i < c->shares; i++)
+        if (c->share[i].held != NULL)
+            return c->share[i].held;
+    return has_outcome(c, TL_OUTCOME_DENIED) ? "the contract denied it" : "it was paid twice";
+}
+
+static int64_t owed_again(const struct tl_course *c)
+{
+    int64_t sum = 0;
+
+    for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++)
+        if (e->cause == TL_CAUSE_REFUND && e->type != TL_ENTRY_REFUND_PAID)
+            sum += e->type == TL_ENTRY_PAYMENT ? -e->amount_minor : e->amount_minor;
+    return sum;
+}
+
+void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    const int64_t waits = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+    const struct {
+        int64_t minor;
+        const char *words;
+        const char *cause;
+    } parts[] = {{waits, " is not posted: ", why_held(c)},
+                 {-waits, " went back, but the contract denied the entry", ""},
+                 {c->back_minor[TL_CAUSE_CHARGEBACK], " was charged back", ""},
+                 {owed_again(c), " was refunded, and is owed again", ""},
+                 {-owed_again(c), " is credit again, because its refund failed", ""}};
+    char money[TL_MONEY_TEXT];
+
+    note[0] = '\0';
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        if (parts[i].minor > 0)
+            say(note, tl_money_text(money, parts[i].minor, c->currency, TL_MONEY_FULL),
+                parts[i].words, parts[i].cause);
+    if (c->foreign)
+        say(note, "", "money in another currency is not posted", "");
+    if (has_outcome(c, TL_OUTCOME_FLAGGED))
+        say(note, "", "the contract flagged an entry", "");
+    if (checkout->alarm[0] != '\0')
+        say(note, "", checkout->alarm, "");
+}
+
+static void ask_person(struct tl_carding *k, const struct tl_checkout *checkout, const char *note)
+{
+    char key[TL_CARD_ID];
+    char text[TL_CARD_NOTE + 48u];
+    enum tl_status status;
+
+    tl_carding_id(k, key, checkout->id, tl_bytes_str(note));
+    (void)snprintf(text, sizeof text, "Card payment %.8s: %s.", checkout->id, note);
+    status = tl_debtor_asks(
+        k->ws,
+        &(struct tl_ask){.case_id = checkout->course.share[0].case_id,
+                         .message = checkout->message[0] != '\0' ? checkout->message : NULL,
+                         .key = key,
+                         .topic = "card payment",
+                         .note = text,
+                         .urgency = TL_URGENCY_NEXT_DAY},
+        NULL, k->why);
+    /* A debt that has left the member has no queue, but the list of card payments shows it. */
+    k->status = status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
+static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    struct tl_json *entries = tl_json_array();
+    struct tl_json *facts = tl_json_object();
+
+    for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
+        struct tl_json *row;
+
+        if (e->cause != TL_CAUSE_PAYMENT || e->outcome == TL_OUTCOME_DENIED)
+            continue;
+        row = tl_json_object();
+        tl_json_set_int(row, "leaf", (int64_t)e->leaf);
+        tl_json_add(entries, row);
+    }
+    tl_json_set_str(facts, "payment", checkout->id);
+    tl_json_set(facts, "automatic", tl_json_bool(checkout->automatic));
+    tl_json_set(facts, "several", tl_json_bool(c->shares > 1));
+    tl_json_set(facts, "partly", tl_json_bool(tl_json_count(entries) < c->shares));
+    if (tl_json_count(entries) > 0)
+        k->status = tl_debtor_did(
+            k->ws,
+            &(struct tl_deed){.kind = "payment",
+                              .ref = checkout->id,
+                              .case_id = c->share[0].case_id,
+                              .debtor = checkout->debtor,
+                              .message = checkout->message[0] != '\0' ? checkout->message : NULL,
+                              .amount_minor = c->paid_minor,
+                              .currency = c->currency,
+                              .result = entries,
+                              .facts = facts},
+            checkout->deed, k->why);
+    tl_json_free(entries);
+    tl_json_free(facts);
+}
+
+static void finish(struct tl_carding *k, struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    const int64_t posted = tl_course_posted(c, TL_COURSE_ALL);
+    char note[TL_CARD_NOTE];
+
+    tl_checkout_note(note, checkout);
+    if (tl_carding_ok(k) && checkout->deed[0] == '\0')
+        keep_deed(k, checkout);
+    if (tl_carding_ok(k) && note[0] != '\0' && strcmp(note, checkout->note) != 0)
+        ask_person(k, checkout, note);
+    (void)tl_carding_write(
+        k,
+        "UPDATE card_checkout SET done = ?, again_s = ?, state = ?, paid_s = ?, paid_minor = ?,"
+        " refunded_minor = ?, charged_back_minor = ?, posted_minor = ?, closed_minor = ?, note = "
+        "?, deed = ? WHERE id"
+        " = ?",
+        TL_CELLS(tl_cell_int(checkout->due),
+                 tl_cell_int(posted < tl_course_target(c) ? k->now_s + HELD_S : 0),
+                 tl_cell_int(c->state), tl_cell_int(c->at_s[TL_CAUSE_PAYMENT]),
+                 tl_cell_int(c->paid_minor), tl_cell_int(c->back_minor[TL_CAUSE_REFUND]),
+                 tl_cell_int(c->back_minor[TL_CAUSE_CHARGEBACK]), tl_cell_int(posted),
+                 tl_cell_int(tl_course_aside(c)), tl_cell_text(note), tl_cell_text(checkout->deed),
+                 tl_cell_text(checkout->id)));
+}
+
+static void settle_once(struct tl_carding *k, const char *id)
+{
+    struct tl_checkout checkout;
+
+    if (tl_checkout_load(k, id, &checkout)) {
+        for (uint32_t i = 0; checkout.course.state == TL_COURSE_PAID && turn(k, &checkout); i++)
+            if (i == TURNS_MAX)
+                tl_carding_fail(k, TL_ERR_LIMIT, NULL, "a card payment's entries do not end");
+        finish(k, &checkout);
+    }
+    tl_checkout_free(&checkout);
+}
+
+/* `busy_s` only saves work.  Two programs cannot intend different entries under one number. */
+void tl_checkout_settle(struct tl_carding *k, const char *id)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+    struct tl_why ignored = {0};
+    struct tl_carding after = *k;
+
+    if (tl_carding_write(k,
+                         "UPDATE card_checkout SET busy_s = ? WHERE id = ? AND busy_s NOT BETWEEN ?"
+                         " AND ?",
+                         TL_CELLS(tl_cell_int(k->now_s), cell, tl_cell_int(k->now_s - BUSY_S),
+                                  tl_cell_int(k->now_s + BUSY_S))) != 1)
+        return;
+    do
+        settle_once(k, id);
+    while (tl_carding_ok(k) &&
+           tl_db_number(k->db, "SELECT due - done FROM card_checkout WHERE id = ?", &cell, 1, 0) >
+               0);
+    after.why = &ignored;
+    tl_db_reset(k->db);
+    (void)tl_carding_write(&after, "UPDATE card_checkout SET busy_s = 0 WHERE id = ?", &cell, 1);
+}

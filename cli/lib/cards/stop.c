@@ -1,0 +1,132 @@
+/* Stops automatic payments: in the records at once, and on the ledger as soon as it answers. */
+#include "mandate.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "records/labels.h"
+
+#include <string.h>
+
+void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id)
+{
+    char hex[TL_ACT_HEX];
+    const struct tl_cell debt = tl_cell_case(hex, case_id);
+
+    if (!tl_carding_ok(k))
+        return;
+    tl_db_begin(k->db);
+    /* A repeat must not stop what the debtor has started since. */
+    if (tl_db_run(k->db,
+                  "INSERT INTO card_stop VALUES (?, ?, ?, (SELECT count(*) FROM card_mandate WHERE"
+                  " case_id = ? AND state = 1), 0) ON CONFLICT DO NOTHING",
+                  TL_CELLS(tl_cell_text(id), debt, tl_cell_int(k->now_s), debt)) == 1)
+        tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2", &debt,
+                  1);
+    tl_carding_commit(k);
+}
+
+struct stop {
+    struct tl_id case_id;
+    int64_t made_s;
+    bool was_on;
+    bool done;
+    bool found;
+};
+
+static bool take_stop(void *host, const struct tl_db_row *row)
+{
+    struct stop *s = host;
+
+    s->found = tl_cell_to_case(&s->case_id, &row->cell[0]);
+    s->made_s = row->cell[1].number;
+    s->was_on = row->cell[2].number != 0;
+    s->done = row->cell[3].number != 0;
+    return false;
+}
+
+static struct stop stop_load(struct tl_carding *k, const char *id)
+{
+    struct stop s = {.found = false};
+
+    if (tl_carding_ok(k))
+        tl_db_few(k->db, "SELECT case_id, made_s, was_on, done FROM card_stop WHERE id = ?",
+                  TL_CELLS(tl_cell_text(id)), &(struct tl_db_visitor){take_stop, &s});
+    return s;
+}
+
+/* It stands on the ledger, and is not a card that the debtor has authorized since. */
+static bool is_to_revoke(struct tl_carding *k, const struct stop *s)
+{
+    struct tl_autopay_debt *debt = tl_autopay_debt_new(k, &s->case_id);
+    struct tl_mandate m;
+    const bool revoke = debt->authorized &&
+                        !(tl_mandate_load(k, debt->mandate, &m) && m.state < TL_MANDATE_STOPPED);
+
+    tl_mem_free(debt);
+    return revoke;
+}
+
+/* Gives the revocation's record, or 0. */
+static uint64_t record(struct tl_carding *k, const char *id, const struct stop *s)
+{
+    const bool revoke = !s->done && is_to_revoke(k, s);
+    struct tl_act_step step = {.type = TL_ENTRY_AUTOPAY_REVOKE};
+    struct tl_acting a;
+    uint64_t leaf = 0;
+
+    (void)snprintf(step.ref, sizeof step.ref, "stop-%s", id);
+    tl_card_debts_open(k, &a);
+    step.debt = tl_card_debt(&a, &s->case_id);
+    a.on = tl_card_day(s->made_s);
+    if (revoke && step.debt != SIZE_MAX)
+        (void)tl_card_entry_post(&a, step, &(union tl_body){0}, &leaf);
+    else
+        (void)tl_card_entry_find(&a, &s->case_id, step.type, step.ref, &leaf);
+    tl_card_debts_close(k, &a);
+    (void)tl_carding_write(k, "UPDATE card_stop SET done = 1 WHERE id = ? AND done = 0",
+                           TL_CELLS(tl_cell_text(id)));
+    return leaf;
+}
+
+void tl_stop_record(struct tl_carding *k, const char *id)
+{
+    const struct stop s = stop_load(k, id);
+
+    if (s.found)
+        (void)record(k, id, &s);
+}
+
+enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case_id,
+                               const char *key, struct tl_autopay_stopped *out, struct tl_why *why)
+{
+    struct tl_why cause = {0};
+    struct tl_carding k;
+    char id[TL_CARD_ID];
+    char hex[TL_ACT_HEX];
+    struct stop s;
+
+    *out = (struct tl_autopay_stopped){.was_on = false};
+    tl_carding_open(&k, ws, NULL, why);
+    if (k.status != TL_OK)
+        return k.status;
+    tl_carding_id(&k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
+    tl_stop_keep(&k, case_id, id);
+    s = stop_load(&k, id);
+    out->in_flight =
+        tl_autopay_debit_sent(&k, case_id) ||
+        tl_db_number(k.db,
+                     "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
+                     " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = 0 AND c.answered < 2",
+                     TL_CELLS(tl_cell_case(hex, case_id)), 0) > 0;
+    if (!tl_carding_ok(&k))
+        return k.status;
+    k.why = &cause;
+    out->leaf = record(&k, id, &s);
+    out->recorded = tl_carding_ok(&k);
+    out->was_on = s.was_on || out->leaf != 0;
+    if (!out->recorded)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "a stop of automatic payments is stored, but not on the ledger yet: %s",
+                cause.text);
+    return TL_OK;
+}

@@ -1,0 +1,306 @@
+/* Keeps checkouts, facts and intended entries in the member's records. */
+#include "carding.h"
+
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/today.h"
+#include "records/labels.h"
+
+#include "tl/clock.h"
+
+#include <string.h>
+
+/* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
+ * to, for lists.  card_mandate, card_stop: mandate.h. */
+static const char *const steps[] = {
+    "CREATE TABLE card_checkout (id TEXT PRIMARY KEY, message TEXT NOT NULL, debtor INTEGER NOT"
+    " NULL, automatic INTEGER NOT NULL, live INTEGER NOT NULL, currency INTEGER NOT NULL, made_s"
+    " INTEGER NOT NULL, answered INTEGER NOT NULL DEFAULT 0, due"
+    " INTEGER NOT NULL DEFAULT 0, done INTEGER NOT NULL DEFAULT 0, busy_s INTEGER NOT NULL DEFAULT"
+    " 0, again_s INTEGER NOT NULL DEFAULT 0, state INTEGER NOT NULL DEFAULT 0, paid_s INTEGER NOT"
+    " NULL DEFAULT 0, paid_minor INTEGER NOT NULL DEFAULT 0, refunded_minor INTEGER NOT NULL"
+    " DEFAULT 0, charged_back_minor INTEGER NOT NULL DEFAULT 0, posted_minor INTEGER NOT NULL"
+    " DEFAULT 0, closed_minor INTEGER NOT NULL DEFAULT 0, aside_minor INTEGER NOT NULL DEFAULT 0, "
+    "aside_after_minor INTEGER NOT NULL DEFAULT 0, note TEXT NOT NULL DEFAULT '', alarm TEXT"
+    " NOT NULL DEFAULT '', closed TEXT NOT NULL DEFAULT '', deed TEXT NOT NULL DEFAULT '');"
+    "CREATE INDEX card_checkout_due ON card_checkout (made_s) WHERE due <> done OR again_s > 0;"
+    "CREATE TABLE card_share (checkout TEXT NOT NULL, place INTEGER NOT NULL, case_id TEXT NOT"
+    " NULL, amount_minor INTEGER NOT NULL, PRIMARY KEY (checkout, place));"
+    "CREATE INDEX card_share_case ON card_share (case_id);"
+    "CREATE TABLE card_fact (kind INTEGER NOT NULL, object TEXT NOT NULL, ours TEXT NOT NULL,"
+    " payment TEXT NOT NULL, amount_minor INTEGER NOT NULL, currency INTEGER NOT NULL, at_s INTEGER"
+    " NOT NULL, live INTEGER NOT NULL, PRIMARY KEY (kind, object));"
+    "CREATE INDEX card_fact_ours ON card_fact (ours);"
+    "CREATE INDEX card_fact_payment ON card_fact (payment);"
+    "CREATE TABLE card_entry (checkout TEXT NOT NULL, number INTEGER NOT NULL, place INTEGER NOT"
+    " NULL, type INTEGER NOT NULL, undoes INTEGER NOT NULL, amount_minor INTEGER NOT NULL, at_s"
+    " INTEGER NOT NULL, cause INTEGER NOT NULL, outcome INTEGER NOT NULL, leaf INTEGER NOT NULL,"
+    " PRIMARY KEY (checkout, number));"
+    "CREATE TABLE card_refund (id TEXT PRIMARY KEY, checkout TEXT NOT NULL, amount_minor INTEGER"
+    " NOT NULL, asked_s INTEGER NOT NULL, tried_s INTEGER NOT NULL, done INTEGER NOT NULL);"
+    "CREATE INDEX card_refund_checkout ON card_refund (checkout);"
+    "CREATE TABLE card_poll (processor TEXT PRIMARY KEY, at_s INTEGER NOT NULL);"
+    "CREATE TABLE card_mandate (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, message TEXT NOT NULL,"
+    " debtor INTEGER NOT NULL, live INTEGER NOT NULL, most_minor INTEGER NOT NULL, currency INTEGER"
+    " NOT NULL, first_on INTEGER NOT NULL, broken INTEGER NOT NULL, words TEXT NOT NULL, made_s"
+    " INTEGER NOT NULL, state INTEGER NOT NULL DEFAULT 0, again_s INTEGER NOT NULL DEFAULT 0, deed"
+    " TEXT NOT NULL DEFAULT '');"
+    "CREATE INDEX card_mandate_case ON card_mandate (case_id);"
+    "CREATE TABLE card_stop (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, made_s INTEGER NOT NULL,"
+    " was_on INTEGER NOT NULL, done INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"cards", steps, sizeof steps / sizeof steps[0]};
+
+/* ---- an operation ---- */
+
+int64_t tl_card_now_s(void)
+{
+    return (int64_t)(tl_clock_wall_ms() / 1000u);
+}
+
+void tl_carding_open(struct tl_carding *k, struct tl_workspace *ws,
+                     const struct tl_processor *processor, struct tl_why *why)
+{
+    struct tl_records *records;
+
+    *k =
+        (struct tl_carding){.ws = ws, .processor = processor, .why = why, .now_s = tl_card_now_s()};
+    k->status = tl_workspace_records(ws, &records, why);
+    if (k->status == TL_OK && records->apart)
+        tl_carding_fail(k, TL_ERR_UNREACHABLE, "records",
+                        "card payments are in the member's records, which are out of reach");
+    if (k->status == TL_OK)
+        k->status = tl_records_need(records, &part, why);
+    k->db = records->db;
+}
+
+bool tl_carding_ok(struct tl_carding *k)
+{
+    if (k->status == TL_OK)
+        k->status = tl_db_status(k->db, k->why);
+    return k->status == TL_OK;
+}
+
+enum tl_status tl_carding_end(struct tl_carding *k)
+{
+    (void)tl_carding_ok(k);
+    return k->status;
+}
+
+void tl_carding_fail(struct tl_carding *k, enum tl_status status, const char *field,
+                     const char *text)
+{
+    if (tl_carding_ok(k))
+        k->status = tl_why_field(k->why, status, field, "%s", text);
+}
+
+void tl_carding_commit(struct tl_carding *k)
+{
+    if (k->status == TL_OK)
+        k->status = tl_records_commit(k->db, k->why);
+    else
+        tl_db_rollback(k->db);
+}
+
+int64_t tl_carding_write(struct tl_carding *k, const char *sql, const struct tl_cell *cells,
+                         size_t count)
+{
+    int64_t changed;
+
+    if (!tl_carding_ok(k))
+        return 0;
+    tl_db_begin(k->db);
+    changed = tl_db_run(k->db, sql, cells, count);
+    tl_carding_commit(k);
+    return k->status == TL_OK ? changed : 0;
+}
+
+static bool take_text(void *host, const struct tl_db_row *row)
+{
+    tl_json_add(host, tl_json_text(row->cell[0].bytes));
+    return true;
+}
+
+struct tl_json *tl_carding_texts(struct tl_carding *k, const char *sql, const struct tl_cell *cells,
+                                 size_t count)
+{
+    struct tl_json *texts = tl_json_array();
+
+    if (tl_carding_ok(k))
+        tl_db_each(k->db, sql, cells, count, &(struct tl_db_visitor){take_text, texts});
+    return texts;
+}
+
+void tl_carding_id(const struct tl_carding *k, char out[TL_CARD_ID], const char *key,
+                   struct tl_bytes more)
+{
+    const struct tl_records *records = &k->ws->records;
+    struct tl_hash hash;
+
+    tl_records_derive(&hash, tl_bytes(records->key.b, sizeof records->key.b), key, more);
+    tl_hex(out, tl_bytes(hash.b, (TL_CARD_ID - 1u) / 2u));
+}
+
+int32_t tl_card_day(int64_t time_s)
+{
+    const int32_t day = tl_moment_of(time_s, tl_local_offset_min(time_s)).date;
+
+    return day < tl_today() ? day : tl_today();
+}
+
+/* ---- writing ---- */
+
+void tl_checkout_insert(struct tl_carding *k, const struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    const struct tl_cell id = tl_cell_text(checkout->id);
+    char hex[TL_ACT_HEX];
+
+    if (tl_db_run(k->db,
+                  "INSERT INTO card_checkout (id, message, debtor, automatic, live, currency,"
+                  " made_s) VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                  TL_CELLS(id, tl_cell_text(checkout->message), tl_cell_int(checkout->debtor),
+                           tl_cell_int(checkout->automatic), tl_cell_int(checkout->live),
+                           tl_cell_int(c->currency), tl_cell_int(k->now_s))) != 1)
+        return;
+    for (size_t i = 0; i < c->shares; i++)
+        tl_db_put(k->db, "INSERT INTO card_share VALUES (?, ?, ?, ?)",
+                  TL_CELLS(id, tl_cell_int((int64_t)i), tl_cell_case(hex, &c->share[i].case_id),
+                           tl_cell_int(c->share[i].amount_minor)));
+}
+
+void tl_fact_insert(struct tl_carding *k, const struct tl_card_fact *fact)
+{
+    const struct tl_cell kind = tl_cell_int(fact->kind);
+    const struct tl_cell object = tl_cell_text(fact->object);
+    const struct tl_cell at = tl_cell_int(fact->at_s);
+    const struct tl_cell amount = tl_cell_int(fact->amount_minor);
+    const struct tl_cell ours = tl_cell_text(fact->ours);
+    const struct tl_cell payment = tl_cell_text(fact->payment);
+    int64_t changed = tl_db_run(
+        k->db, "INSERT INTO card_fact VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+        TL_CELLS(kind, object, ours, payment, amount, tl_cell_int(fact->currency), at,
+                 tl_cell_int(fact->live)));
+
+    /* Several events tell of one thing.  Which of them came first must not matter. */
+    tl_db_put(k->db, "UPDATE card_fact SET at_s = ? WHERE kind = ? AND object = ? AND at_s > ?",
+              TL_CELLS(at, kind, object, at));
+    changed += tl_db_run(
+        k->db,
+        "UPDATE card_fact SET amount_minor = ? WHERE kind = ? AND object = ? AND amount_minor < ?",
+        TL_CELLS(amount, kind, object, amount));
+    if (changed > 0)
+        tl_db_put(k->db,
+                  "UPDATE card_checkout SET due = due + 1 WHERE id = ? OR id IN (SELECT ours FROM"
+                  " card_fact WHERE payment = ? AND payment <> '')",
+                  TL_CELLS(ours, payment));
+}
+
+void tl_checkout_alarm(struct tl_carding *k, const char *id, const char *text)
+{
+    (void)tl_carding_write(k, "UPDATE card_checkout SET alarm = ?, due = due + 1 WHERE id = ?",
+                           TL_CELLS(tl_cell_text(text), tl_cell_text(id)));
+}
+
+/* ---- reading ---- */
+
+static bool take_checkout(void *host, const struct tl_db_row *row)
+{
+    struct tl_checkout *out = host;
+
+    tl_cell_copy(out->id, sizeof out->id, &row->cell[0]);
+    tl_cell_copy(out->message, sizeof out->message, &row->cell[1]);
+    out->debtor = (uint8_t)row->cell[2].number;
+    out->automatic = row->cell[3].number != 0;
+    out->live = row->cell[4].number != 0;
+    out->course.currency = (uint16_t)row->cell[5].number;
+    out->made_s = row->cell[6].number;
+    out->due = row->cell[7].number;
+    out->done = row->cell[8].number;
+    out->course.aside_minor = row->cell[9].number;
+    tl_cell_copy(out->note, sizeof out->note, &row->cell[10]);
+    tl_cell_copy(out->alarm, sizeof out->alarm, &row->cell[11]);
+    tl_cell_copy(out->deed, sizeof out->deed, &row->cell[12]);
+    out->course.aside_after_minor = row->cell[13].number;
+    return false;
+}
+
+static bool take_share(void *host, const struct tl_db_row *row)
+{
+    struct tl_course *c = host;
+
+    c->share[c->shares].amount_minor = row->cell[1].number;
+    c->shares += tl_cell_to_case(&c->share[c->shares].case_id, &row->cell[0]);
+    return c->shares < TL_CARD_DEBTS_MAX;
+}
+
+static bool take_entry(void *host, const struct tl_db_row *row)
+{
+    tl_course_append(
+        host, (struct tl_course_entry){.share = (size_t)row->cell[0].number % TL_CARD_DEBTS_MAX,
+                                       .type = (uint16_t)row->cell[1].number,
+                                       .undoes = (size_t)row->cell[2].number,
+                                       .amount_minor = row->cell[3].number,
+                                       .at_s = row->cell[4].number,
+                                       .cause = (enum tl_course_cause)row->cell[5].number,
+                                       .outcome = (enum tl_course_outcome)row->cell[6].number,
+                                       .leaf = (uint64_t)row->cell[7].number});
+    return true;
+}
+
+struct facts {
+    struct tl_card_fact *item;
+    size_t count;
+    size_t cap;
+};
+
+static bool take_fact(void *host, const struct tl_db_row *row)
+{
+    struct facts *all = host;
+    struct tl_card_fact fact = {.kind = (enum tl_fact_kind)row->cell[0].number,
+                                .amount_minor = row->cell[3].number,
+                                .currency = (uint16_t)row->cell[4].number,
+                                .at_s = row->cell[5].number};
+
+    tl_cell_copy(fact.object, sizeof fact.object, &row->cell[1]);
+    tl_cell_copy(fact.payment, sizeof fact.payment, &row->cell[2]);
+    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof fact);
+    all->item[all->count++] = fact;
+    return true;
+}
+
+/* `due` is read first, so a fact that comes meanwhile leaves the checkout due. */
+bool tl_checkout_load(struct tl_carding *k, const char *id, struct tl_checkout *out)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+    struct facts facts = {.item = NULL};
+
+    *out = (struct tl_checkout){.made_s = 0};
+    if (!tl_carding_ok(k))
+        return false;
+    tl_db_few(k->db,
+              "SELECT id, message, debtor, automatic, live, currency, made_s, due, done,"
+              " aside_minor, note, alarm, deed, aside_after_minor FROM card_checkout WHERE id = ?",
+              &cell, 1, &(struct tl_db_visitor){take_checkout, out});
+    tl_db_few(k->db,
+              "SELECT case_id, amount_minor FROM card_share WHERE checkout = ? ORDER BY place",
+              &cell, 1, &(struct tl_db_visitor){take_share, &out->course});
+    tl_db_few(k->db,
+              "SELECT place, type, undoes, amount_minor, at_s, cause, outcome, leaf FROM card_entry"
+              " WHERE checkout = ? ORDER BY number",
+              &cell, 1, &(struct tl_db_visitor){take_entry, &out->course});
+    tl_db_few(k->db,
+              "SELECT kind, object, payment, amount_minor, currency, at_s FROM card_fact WHERE live"
+              " = ? AND (ours = ? OR payment IN (SELECT payment FROM card_fact WHERE ours = ? AND"
+              " payment <> ''))",
+              TL_CELLS(tl_cell_int(out->live), cell, cell),
+              &(struct tl_db_visitor){take_fact, &facts});
+    tl_course_add_up(&out->course, facts.item, facts.count);
+    tl_mem_free(facts.item);
+    return tl_carding_ok(k) && out->id[0] != '\0';
+}
+
+void tl_checkout_free(struct tl_checkout *checkout)
+{
+    tl_mem_free(checkout->course.entry);
+    checkout->course.entry = NULL;
+}

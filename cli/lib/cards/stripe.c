@@ -1,0 +1,340 @@
+/* Stripe's requests.  All go to the configured address, so the key reaches no other host. */
+#include "stripe.h"
+
+#include "base/currency.h"
+#include "base/mem.h"
+#include "fields/fields.h"
+#include "http/http_client.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define VERSION      "2026-08-26.dahlia"
+#define TIMEOUT_MS   20000u
+#define FORM_BYTES   8192u
+#define ANSWER_BYTES ((size_t)8 << 20)
+#define KEY_BYTES    512u
+#define PAGES_MAX    10000u
+
+struct call {
+    const char *path;
+    const char *once; /* the idempotency key; NULL: a GET */
+    char form[FORM_BYTES];
+    size_t len;
+    struct tl_json *answer;
+};
+
+/* ---- one request ---- */
+
+static void put(struct call *c, char letter)
+{
+    if (c->len < sizeof c->form)
+        c->form[c->len++] = letter;
+}
+
+static void escape(struct call *c, const char *text)
+{
+    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
+    static const char digits[] = "0123456789ABCDEF";
+
+    for (; *text != '\0'; text++) {
+        if (strchr(plain, *text) != NULL) {
+            put(c, *text);
+            continue;
+        }
+        put(c, '%');
+        put(c, digits[(uint8_t)*text >> 4]);
+        put(c, digits[(uint8_t)*text & 15u]);
+    }
+}
+
+static void field(struct call *c, const char *name, const char *value)
+{
+    if (c->len > 0)
+        put(c, '&');
+    escape(c, name);
+    put(c, '=');
+    escape(c, value);
+}
+
+static void number(struct call *c, const char *name, int64_t value)
+{
+    char text[24];
+
+    (void)snprintf(text, sizeof text, "%" PRId64, value);
+    field(c, name, text);
+}
+
+static void currency(struct call *c, const char *name, uint16_t iso)
+{
+    char code[4] = "";
+
+    for (size_t i = 0; i < 3; i++)
+        code[i] = (char)(tl_currency_numbered(iso)->code[i] | 0x20);
+    field(c, name, code);
+}
+
+/* Stripe's own sentence can quote a key or a card, so only its codes are passed on. */
+static enum tl_status judge(const struct call *c, uint16_t code, struct tl_why *why)
+{
+    const struct tl_json *error = tl_json_get(c->answer, "error");
+    const char *word = tl_json_chars(tl_json_get(error, "code"));
+    const char *type = tl_json_chars(tl_json_get(error, "type"));
+    const bool refused = (code == 400 || code == 402 || code == 404) && type != NULL &&
+                         strcmp(type, "idempotency_error") != 0;
+
+    if (code == 200 && tl_json_is_object(c->answer))
+        return TL_OK;
+    if (word == NULL)
+        word = type != NULL ? type : "";
+    return tl_why_set(why, refused ? TL_ERR_REFUSED : TL_ERR_UNREACHABLE,
+                      "the card processor answered %u %.*s%s", (unsigned)code,
+                      (int)strspn(word, "abcdefghijklmnopqrstuvwxyz_"), word,
+                      code == 401 || code == 403 ? "; check its key" : "");
+}
+
+static enum tl_status exchange(const struct tl_processor *p, struct call *c, const char *login,
+                               struct tl_why *why)
+{
+    const bool get = c->once == NULL;
+    char url[TL_CARD_URL + FORM_BYTES];
+    char once[96];
+    const char *const headers[] = {login, "Stripe-Version: " VERSION, get ? NULL : once,
+                                   "Content-Type: application/x-www-form-urlencoded", NULL};
+    const struct tl_http_request request = {.url = url,
+                                            .get = get,
+                                            .body = tl_bytes(c->form, get ? 0 : c->len),
+                                            .headers = headers,
+                                            .ca_file = p->ca_file,
+                                            .timeout_ms = TIMEOUT_MS};
+    struct tl_http_response response = {.body = tl_buf(tl_mem_reserve(ANSWER_BYTES), ANSWER_BYTES)};
+    char fault[160];
+    enum tl_status status;
+
+    (void)snprintf(once, sizeof once, "Idempotency-Key: %s", get ? "" : c->once);
+    (void)snprintf(url, sizeof url, "%s%s%s%.*s", p->url, c->path, get ? "?" : "",
+                   get ? (int)c->len : 0, c->form);
+    status = tl_http_send(&request, &response, why);
+    if (status == TL_OK) {
+        c->answer = tl_json_parse(tl_buf_bytes(&response.body), fault, sizeof fault);
+        status = judge(c, response.code, why);
+    }
+    tl_mem_release(response.body.ptr, ANSWER_BYTES);
+    return status;
+}
+
+/* The caller frees c->answer, also after a failure. */
+static enum tl_status send_call(const struct tl_processor *p, struct call *c, struct tl_why *why)
+{
+    struct tl_file_bytes key;
+    char login[KEY_BYTES];
+    enum tl_status status;
+
+    if (c->len == sizeof c->form)
+        return tl_why_set(why, TL_ERR_LIMIT, "the request to the card processor is too long");
+    status = tl_secret_read(p->key_file, &key, why);
+    if (status != TL_OK)
+        return status;
+    (void)snprintf(login, sizeof login, "Authorization: Bearer %s", key.text);
+    tl_file_bytes_free(&key);
+    status = exchange(p, c, login, why);
+    tl_wipe(login, sizeof login);
+    return status;
+}
+
+/* Sends the call, and copies one text of the answer. */
+static enum tl_status ask(const struct tl_processor *p, struct call *c, const char *key,
+                          char out[TL_CARD_URL], struct tl_why *why)
+{
+    enum tl_status status = send_call(p, c, why);
+    const char *text = tl_json_chars(tl_json_get(c->answer, key));
+
+    if (status == TL_OK && (text == NULL || strlen(text) >= TL_CARD_URL))
+        status = tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer has no '%s'", key);
+    else if (status == TL_OK)
+        (void)memcpy(out, text, strlen(text) + 1u);
+    tl_json_free(c->answer);
+    return status;
+}
+
+/* ---- the requests ---- */
+
+static enum tl_status is_live(const struct tl_processor *p, bool *live, struct tl_why *why)
+{
+    struct tl_file_bytes key;
+    enum tl_status status = tl_secret_read(p->key_file, &key, why);
+
+    if (status != TL_OK)
+        return status;
+    *live = key.len > 8 && strncmp(key.text + 1, "k_live_", 7) == 0;
+    if (key.len <= 8 || key.len > KEY_BYTES - 32u || (key.text[0] != 's' && key.text[0] != 'r') ||
+        (!*live && strncmp(key.text + 1, "k_test_", 7) != 0))
+        status = tl_why_set(why, TL_ERR_ENCODING,
+                            "'%s' must hold a secret or restricted key, such as rk_live_...",
+                            p->key_file);
+    tl_file_bytes_free(&key);
+    return status;
+}
+
+/* A card can be charged again only if it belongs to a customer.  Ours has no details. */
+static enum tl_status ask_to_save(const struct tl_processor *p, const struct tl_card_order *order,
+                                  struct call *session, struct tl_why *why)
+{
+    char once[TL_CARD_ID + 16u];
+    char customer[TL_CARD_URL] = "";
+    struct call c = {.path = "/v1/customers", .once = once};
+    enum tl_status status;
+
+    (void)snprintf(once, sizeof once, "%s-customer", order->id);
+    field(&c, "metadata[" TL_STRIPE_MARK "]", order->id);
+    status = ask(p, &c, "id", customer, why);
+    field(session, "mode", "setup");
+    field(session, "customer", customer);
+    field(session, "payment_method_types[0]", "card");
+    field(session, "setup_intent_data[metadata][" TL_STRIPE_MARK "]", order->id);
+    return status;
+}
+
+static void ask_to_pay(const struct tl_card_order *order, struct call *c)
+{
+    field(c, "mode", "payment");
+    field(c, "submit_type", "pay");
+    /* Its conversion would cost the debtor a fee. */
+    field(c, "adaptive_pricing[enabled]", "false");
+    field(c, "line_items[0][quantity]", "1");
+    currency(c, "line_items[0][price_data][currency]", order->currency);
+    number(c, "line_items[0][price_data][unit_amount]", order->amount_minor);
+    field(c, "line_items[0][price_data][product_data][name]",
+          strcmp(order->visit->language, "es") == 0 ? "Pago" : "Payment");
+}
+
+static enum tl_status page(const struct tl_processor *p, const struct tl_card_order *order,
+                           char url[TL_CARD_URL], struct tl_why *why)
+{
+    struct call c = {.path = "/v1/checkout/sessions", .once = order->id};
+    enum tl_status status = TL_OK;
+
+    if (order->amount_minor == 0)
+        status = ask_to_save(p, order, &c, why);
+    else
+        ask_to_pay(order, &c);
+    field(&c, "client_reference_id", order->id);
+    field(&c, "locale", strcmp(order->visit->language, "es") == 0 ? "es-419" : "en");
+    number(&c, "expires_at", order->until_s);
+    field(&c, "cancel_url", order->visit->quit_url);
+    field(&c, "success_url", order->visit->back_url);
+    escape(&c, order->id);
+    return status == TL_OK ? ask(p, &c, "url", url, why) : status;
+}
+
+static enum tl_status charge(const struct tl_processor *p, const struct tl_card_order *order,
+                             struct tl_why *why)
+{
+    struct call c = {.path = "/v1/payment_intents", .once = order->id};
+    char id[TL_CARD_URL];
+
+    number(&c, "amount", order->amount_minor);
+    currency(&c, "currency", order->currency);
+    field(&c, "customer", order->customer);
+    field(&c, "payment_method", order->card);
+    field(&c, "payment_method_types[0]", "card");
+    field(&c, "confirm", "true");
+    field(&c, "off_session", "true");
+    field(&c, "metadata[" TL_STRIPE_MARK "]", order->id);
+    return ask(p, &c, "id", id, why);
+}
+
+static enum tl_status refund(const struct tl_processor *p, const struct tl_card_order *order,
+                             struct tl_card_fact *fact, struct tl_why *why)
+{
+    struct call c = {.path = "/v1/refunds", .once = order->id};
+    enum tl_status status;
+
+    field(&c, "payment_intent", order->payment);
+    number(&c, "amount", order->amount_minor);
+    status = send_call(p, &c, why);
+    if (status == TL_OK && !tl_stripe_read_refund(c.answer, fact))
+        status = tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer is not a refund");
+    tl_json_free(c.answer);
+    return status;
+}
+
+static enum tl_status forget(const struct tl_processor *p, const char *card, struct tl_why *why)
+{
+    char path[TL_CARD_NAME + 32u];
+    char once[80];
+    char id[TL_CARD_URL];
+    struct call c = {.path = path, .once = once};
+
+    (void)snprintf(path, sizeof path, "/v1/payment_methods/%s/detach", card);
+    (void)snprintf(once, sizeof once, "%.64s-detach", card);
+    return ask(p, &c, "id", id, why);
+}
+
+/* ---- missed events ---- */
+
+/* Leaves the id to go on after, or "" at the end.  An unreadable event does not hide the rest. */
+static enum tl_status take_page(const struct tl_json *list, const struct tl_fact_taker *taker,
+                                char after[TL_CARD_NAME], size_t *unread, struct tl_why *why)
+{
+    const struct tl_json *events = tl_json_get(list, "data");
+    const char *last = NULL;
+    enum tl_status status = TL_OK;
+    bool more = false;
+
+    if (!tl_json_is_array(events) || !tl_json_truth(tl_json_get(list, "has_more"), &more))
+        return tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer is not a list");
+    for (size_t i = 0; i < tl_json_count(events) && status == TL_OK; i++) {
+        struct tl_card_fact fact;
+
+        last = tl_json_chars(tl_json_get(tl_json_at(events, i), "id"));
+        if (tl_stripe_read(tl_json_at(events, i), &fact))
+            status = taker->take(taker->host, &fact, why);
+        else
+            ++*unread;
+    }
+    (void)snprintf(after, TL_CARD_NAME, "%s", more && last != NULL ? last : "");
+    return status;
+}
+
+static enum tl_status poll_events(const struct tl_processor *p, int64_t since_s,
+                                  const struct tl_fact_taker *taker, struct tl_why *why)
+{
+    char after[TL_CARD_NAME] = "";
+    enum tl_status status = TL_OK;
+    size_t unread = 0;
+
+    for (uint32_t n = 0; status == TL_OK && (n == 0 || after[0] != '\0'); n++) {
+        struct call c = {.path = "/v1/events"};
+
+        if (n == PAGES_MAX)
+            return tl_why_set(why, TL_ERR_LIMIT, "the card processor's events do not end");
+        number(&c, "limit", 100);
+        number(&c, "created[gte]", since_s);
+        for (size_t i = 0; tl_stripe_event_type(i) != NULL; i++)
+            field(&c, "types[]", tl_stripe_event_type(i));
+        if (n > 0)
+            field(&c, "starting_after", after);
+        status = send_call(p, &c, why);
+        if (status == TL_OK)
+            status = take_page(c.answer, taker, after, &unread, why);
+        tl_json_free(c.answer);
+    }
+    if (status == TL_OK && unread > 0)
+        return tl_why_set(why, TL_ERR_PARTIAL,
+                          "%zu of the card processor's events cannot be read; compare its list "
+                          "of payments with ours",
+                          unread);
+    return status;
+}
+
+const struct tl_processor_kind tl_stripe = {.name = "stripe",
+                                            .pages = "https://checkout.stripe.com",
+                                            .is_live = is_live,
+                                            .page = page,
+                                            .charge = charge,
+                                            .refund = refund,
+                                            .forget = forget,
+                                            .poll = poll_events,
+                                            .is_signed = tl_stripe_is_signed,
+                                            .read = tl_stripe_read};

@@ -1,0 +1,262 @@
+/* Checks and reads Stripe's events.  It keeps only ids and amounts, never the payer's details. */
+#include "stripe.h"
+
+#include "base/currency.h"
+
+#include "tl/entry.h"
+
+#include <sodium.h>
+#include <string.h>
+
+#define TOLERANCE_S 300
+#define TIME_DIGITS 12u
+#define TIME_MAX_S  INT64_C(99999999999)
+#define MAC_BYTES   ((size_t)crypto_auth_hmacsha256_BYTES)
+
+/* ---- the signature ---- */
+
+/* The value of the next item with this name, from *at on; false at the end. */
+static bool next_item(const char **at, const char *name, struct tl_bytes *value)
+{
+    while (**at != '\0') {
+        const char *item = *at + strspn(*at, " ");
+        const size_t len = strcspn(item, ",");
+
+        *at = item + len + (item[len] == ',');
+        if (strncmp(item, name, strlen(name)) == 0) {
+            *value = tl_bytes(item + strlen(name), len - strlen(name));
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_fresh(struct tl_bytes time, int64_t now_s)
+{
+    int64_t at_s = 0;
+
+    if (time.len > TIME_DIGITS)
+        return false;
+    for (size_t i = 0; i < time.len; i++) {
+        if (time.ptr[i] < '0' || time.ptr[i] > '9')
+            return false;
+        at_s = at_s * 10 + (time.ptr[i] - '0');
+    }
+    return at_s >= now_s - TOLERANCE_S && at_s <= now_s + TOLERANCE_S;
+}
+
+bool tl_stripe_is_signed(struct tl_bytes secret, const char *header, struct tl_bytes body,
+                         int64_t now_s)
+{
+    crypto_auth_hmacsha256_state state;
+    uint8_t mac[MAC_BYTES];
+    char hex[2u * MAC_BYTES + 1u];
+    struct tl_bytes value;
+    const char *at = header;
+    bool found = false;
+
+    if (secret.len == 0 || !next_item(&at, "t=", &value) || !is_fresh(value, now_s))
+        return false;
+    (void)crypto_auth_hmacsha256_init(&state, secret.ptr, secret.len);
+    (void)crypto_auth_hmacsha256_update(&state, value.ptr, value.len);
+    (void)crypto_auth_hmacsha256_update(&state, (const uint8_t *)".", 1);
+    (void)crypto_auth_hmacsha256_update(&state, body.ptr, body.len);
+    (void)crypto_auth_hmacsha256_final(&state, mac);
+    sodium_memzero(&state, sizeof state);
+    tl_hex(hex, tl_bytes(mac, sizeof mac));
+    /* While Stripe replaces a secret, it signs with both. */
+    for (at = header; next_item(&at, "v1=", &value);)
+        found =
+            found || (value.len == 2u * MAC_BYTES && sodium_memcmp(value.ptr, hex, value.len) == 0);
+    return found;
+}
+
+/* ---- values ---- */
+
+static const char *text_of(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+static bool has(const struct tl_json *object, const char *key, const char *word)
+{
+    return strcmp(text_of(object, key), word) == 0;
+}
+
+/* Ids go into URLs, so they may have nothing that would change one. */
+static bool id_read(char *out, size_t cap, const char *text)
+{
+    const size_t len =
+        strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+
+    if (len == 0 || len >= cap || text[len] != '\0')
+        return false;
+    (void)memcpy(out, text, len + 1u);
+    return true;
+}
+
+static bool name_read(char out[TL_CARD_NAME], const struct tl_json *object, const char *key)
+{
+    return id_read(out, TL_CARD_NAME, text_of(object, key));
+}
+
+static bool is_ours(struct tl_card_fact *fact, const char *id)
+{
+    if (strlen(id) == TL_CARD_ID - 1u && id_read(fact->ours, sizeof fact->ours, id))
+        return true;
+    fact->kind = TL_FACT_NONE;
+    return false;
+}
+
+static const char *mark_of(const struct tl_json *object)
+{
+    return text_of(tl_json_get(object, "metadata"), TL_STRIPE_MARK);
+}
+
+static bool money_read(struct tl_card_fact *fact, const struct tl_json *object, const char *key)
+{
+    const char *lower = text_of(object, "currency");
+    const struct tl_currency *currency;
+    char code[3];
+
+    if (strlen(lower) != sizeof code)
+        return false;
+    for (size_t i = 0; i < sizeof code; i++)
+        code[i] = (char)(lower[i] & ~0x20);
+    currency = tl_currency_coded(tl_bytes(code, sizeof code));
+    fact->currency = currency != NULL ? (uint16_t)currency->number : 0;
+    return tl_json_number(tl_json_get(object, key), &fact->amount_minor) &&
+           fact->amount_minor >= 0 && fact->amount_minor <= TL_AMOUNT_MAX;
+}
+
+/* ---- objects ---- */
+
+static bool read_session(const struct tl_json *session, struct tl_card_fact *fact)
+{
+    if (!is_ours(fact, text_of(session, "client_reference_id")))
+        return true;
+    if (!has(session, "mode", "payment")) {
+        fact->kind = TL_FACT_NONE;
+        return true;
+    }
+    if (fact->kind == TL_FACT_PAID && !has(session, "payment_status", "paid"))
+        fact->kind = TL_FACT_PENDING;
+    if (fact->kind != TL_FACT_PAID && fact->kind != TL_FACT_PAID_BY_BANK)
+        return name_read(fact->object, session, "id");
+    return name_read(fact->payment, session, "payment_intent") &&
+           name_read(fact->object, session, "payment_intent") &&
+           money_read(fact, session, "amount_total");
+}
+
+/* Only automatic charges have the mark: on the hosted page a declined card is not the end. */
+static bool read_intent(const struct tl_json *intent, struct tl_card_fact *fact)
+{
+    return !is_ours(fact, mark_of(intent)) ||
+           (name_read(fact->payment, intent, "id") && name_read(fact->object, intent, "id") &&
+            (fact->kind != TL_FACT_PAID || money_read(fact, intent, "amount_received")));
+}
+
+static bool read_setup(const struct tl_json *setup, struct tl_card_fact *fact)
+{
+    return !is_ours(fact, mark_of(setup)) || (name_read(fact->payment, setup, "customer") &&
+                                              name_read(fact->object, setup, "payment_method"));
+}
+
+/* Whether the payment is ours may show only later. */
+static bool read_part(const struct tl_json *part, struct tl_card_fact *fact)
+{
+    if (tl_json_is_null(tl_json_get(part, "payment_intent"))) {
+        fact->kind = TL_FACT_NONE;
+        return true;
+    }
+    return name_read(fact->payment, part, "payment_intent") &&
+           name_read(fact->object, part, "id") && money_read(fact, part, "amount");
+}
+
+bool tl_stripe_read_refund(const struct tl_json *refund, struct tl_card_fact *fact)
+{
+    if (has(refund, "status", "failed") || has(refund, "status", "canceled"))
+        fact->kind = TL_FACT_REFUND_FAILED;
+    else if (has(refund, "status", "succeeded") || has(refund, "status", "pending"))
+        fact->kind = TL_FACT_REFUNDED;
+    else
+        fact->kind = TL_FACT_NONE;
+    return read_part(refund, fact);
+}
+
+/* `amount` stays what was disputed.  Only the balance shows that a part came back. */
+static bool read_reinstated(const struct tl_json *dispute, struct tl_card_fact *fact)
+{
+    const struct tl_json *moves = tl_json_get(dispute, "balance_transactions");
+
+    if (!read_part(dispute, fact))
+        return false;
+    for (size_t i = 0; i < tl_json_count(moves); i++) {
+        struct tl_card_fact move = {.kind = TL_FACT_NONE};
+
+        if (money_read(&move, tl_json_at(moves, i), "amount") && move.amount_minor > 0 &&
+            move.currency == fact->currency)
+            fact->amount_minor = move.amount_minor;
+    }
+    return true;
+}
+
+static bool read_payout(const struct tl_json *payout, struct tl_card_fact *fact)
+{
+    const char *words = text_of(payout, "statement_descriptor");
+
+    if (!money_read(fact, payout, "amount")) { /* Stripe also draws on the account */
+        fact->kind = TL_FACT_NONE;
+        return true;
+    }
+    if (strlen(words) < sizeof fact->words)
+        (void)memcpy(fact->words, words, strlen(words) + 1u);
+    return name_read(fact->object, payout, "id") &&
+           tl_json_number(tl_json_get(payout, "arrival_date"), &fact->at_s);
+}
+
+static const struct {
+    const char *type;
+    enum tl_fact_kind kind;
+    bool (*read)(const struct tl_json *object, struct tl_card_fact *fact);
+} types[] = {{"checkout.session.completed", TL_FACT_PAID, read_session},
+             {"checkout.session.async_payment_succeeded", TL_FACT_PAID_BY_BANK, read_session},
+             {"checkout.session.async_payment_failed", TL_FACT_FAILED, read_session},
+             {"checkout.session.expired", TL_FACT_EXPIRED, read_session},
+             {"payment_intent.succeeded", TL_FACT_PAID, read_intent},
+             {"payment_intent.payment_failed", TL_FACT_FAILED, read_intent},
+             {"setup_intent.succeeded", TL_FACT_CARD_SAVED, read_setup},
+             {"refund.created", TL_FACT_REFUNDED, tl_stripe_read_refund},
+             {"refund.updated", TL_FACT_REFUNDED, tl_stripe_read_refund},
+             {"refund.failed", TL_FACT_REFUNDED, tl_stripe_read_refund},
+             {"charge.dispute.funds_withdrawn", TL_FACT_CHARGED_BACK, read_part},
+             {"charge.dispute.funds_reinstated", TL_FACT_REINSTATED, read_reinstated},
+             {"payout.created", TL_FACT_PAYOUT, read_payout},
+             {"payout.paid", TL_FACT_PAYOUT, read_payout}};
+
+const char *tl_stripe_event_type(size_t index)
+{
+    return index < sizeof types / sizeof types[0] ? types[index].type : NULL;
+}
+
+bool tl_stripe_read(const struct tl_json *event, struct tl_card_fact *fact)
+{
+    const struct tl_json *object = tl_json_get(tl_json_get(event, "data"), "object");
+
+    *fact = (struct tl_card_fact){.kind = TL_FACT_NONE};
+    if (!has(event, "object", "event") || !tl_json_is_object(object) ||
+        !tl_json_truth(tl_json_get(event, "livemode"), &fact->live) ||
+        !tl_json_number(tl_json_get(event, "created"), &fact->at_s))
+        return false;
+    /* An event with `account` is of a connected account, whose money is not ours. */
+    for (size_t i = 0; tl_stripe_event_type(i) != NULL && has(event, "account", ""); i++) {
+        if (!has(event, "type", types[i].type))
+            continue;
+        fact->kind = types[i].kind;
+        if (!types[i].read(object, fact))
+            return false;
+    }
+    return fact->at_s > 0 && fact->at_s <= TIME_MAX_S;
+}

@@ -1,0 +1,48 @@
+/* The words of an authorization (12 CFR 1005.10(b) to (d)).  Each authorization keeps its own. */
+#include "mandate.h"
+
+#include "wording/phrases.h"
+
+#include <string.h>
+
+_Static_assert(TL_MANDATE_LATE_DAYS == 3, "the text says three days");
+
+void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request *request)
+{
+    const bool spanish = strcmp(request->language, "es") == 0;
+    const char *phone = request->phone != NULL ? request->phone : "";
+    const char *by_phone = phone[0] == '\0' ? "" : spanish ? " o llamando al " : " or by calling ";
+    char most[TL_MONEY_TEXT];
+    char next[TL_MONEY_TEXT];
+    char day[TL_DATE_WORDS] = "";
+    char date[11];
+
+    tl_date_text(date, terms->next_on);
+    (void)tl_date_words(day, date, spanish ? TL_SPANISH : TL_ENGLISH, false);
+    (void)tl_money_text(most, terms->most_minor, terms->currency, TL_MONEY_FULL);
+    (void)tl_money_text(next, terms->next_minor, terms->currency, TL_MONEY_FULL);
+    (void)snprintf(
+        terms->text, sizeof terms->text,
+        spanish
+            ? "Autorizo a %.200s a cobrar cada pago de mi plan a la tarjeta que voy a ingresar, el "
+              "día en que vence o hasta tres días después. El primer cobro es de %s, el %s. Si "
+              "cambio el plan, los cobros siguen las nuevas fechas. Terminan cuando termina el "
+              "plan.\nCada cobro es lo que falte de ese pago, y nunca más de %s. Tengo derecho a "
+              "un "
+              "aviso 10 días antes de un cobro de monto distinto. Elijo recibirlo solo si un cobro "
+              "fuera mayor que ese límite.\nNo hay ningún cargo por este servicio, y puedo pagar "
+              "mi "
+              "plan de otra manera. Puedo suspender los cobros en cualquier momento en este sitio "
+              "web%s%.60s. También puedo pedirle a mi banco que detenga un cobro, al menos tres "
+              "días hábiles antes."
+            : "I authorize %.200s to charge each payment of my plan to the card that I am about to "
+              "enter, on the day it is due or up to three days later. The first charge is %s on "
+              "%s. If I change the plan, the charges follow its new dates. They end when the plan "
+              "ends.\nEach charge is what is left to pay of that payment, and never more than %s. "
+              "I have the right to 10 days' notice of a charge with a different amount. I choose "
+              "to get notice only if a charge would be above that limit.\nThere is no fee, and I "
+              "can pay my plan in another way. I can stop the charges at any time on this "
+              "website%s%.60s. I can also tell my bank to stop a charge, at least three business "
+              "days before it.",
+        request->payee, next, day, most, by_phone, phone);
+}

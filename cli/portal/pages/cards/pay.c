@@ -1,0 +1,347 @@
+/* One payment: choose the debts and amounts, review them, and go to the processor. */
+#include "paying.h"
+
+#include "base/decimal.h"
+#include "base/mem.h"
+#include "web/words.h"
+
+#include "tl/offers.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define HEX ((size_t)2 * TL_ID_BYTES)
+
+/* The debts that one payment can cover, and what the debtor has chosen. */
+struct choice {
+    struct tl_page *page;
+    const struct tl_json *debt[TL_DEBTOR_DEBTS_MAX];
+    size_t debts;
+    int64_t currency;
+    bool others; /* in another currency */
+    struct tl_card_shares shares;
+    const struct tl_json *chosen[TL_CARD_DEBTS_MAX];
+    int64_t sum;
+    const struct tl_json *wrong; /* the debt whose amount is */
+    bool failed;
+};
+
+static int64_t number_of(const struct tl_json *debt, const char *key)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(debt, key), &number) ? number : 0;
+}
+
+static const char *hex_of(const struct tl_json *debt)
+{
+    return tl_json_chars(tl_json_get(debt, "case"));
+}
+
+static struct tl_id id_of(const struct tl_json *debt)
+{
+    struct tl_id id;
+
+    return tl_unhex(id.b, TL_ID_BYTES, hex_of(debt)) ? id : (struct tl_id){{0}};
+}
+
+/* False: nothing can be paid here, and the page says so. */
+static bool begin(struct choice *c, struct tl_page *page)
+{
+    const struct tl_json *all = tl_portal_debts(page);
+    const struct tl_json *named = tl_portal_debt(page);
+    bool asked = false;
+
+    *c = (struct choice){.page = page};
+    for (size_t i = 0; i < tl_json_count(all) && i < TL_DEBTOR_DEBTS_MAX; i++) {
+        const struct tl_json *debt = tl_json_at(all, i);
+        const int64_t currency = number_of(debt, "currency");
+
+        if ((named != NULL && debt != named) || tl_json_get(debt, "may_prompt") == NULL)
+            continue;
+        asked = true;
+        if (!tl_card_takes((uint16_t)currency) || (c->debts > 0 && currency != c->currency)) {
+            c->others = true;
+            continue;
+        }
+        c->currency = currency;
+        c->debt[c->debts++] = debt;
+    }
+    if (c->debts > 0 && tl_portal_settings(page)->processor != NULL)
+        return true;
+    tl_json_set(page->data, "asked", tl_json_bool(asked));
+    tl_page_show(page, "cards/elsewhere",
+                 asked ? TL_IN(page, "How to pay", "Cómo pagar")
+                       : TL_IN(page, "Nothing to pay here", "No hay nada que pagar aquí"));
+    return false;
+}
+
+/* ---- choosing ---- */
+
+/* Gives the next payment of the debt's plan, if that is less than the balance. */
+static int64_t next_of(struct choice *c, int32_t *due_on)
+{
+    struct tl_arranged *plan = tl_mem_new(1, sizeof *plan);
+    const struct tl_id id = id_of(c->debt[0]);
+    int64_t minor = 0;
+
+    if (tl_json_get(c->debt[0], "deal") != NULL &&
+        tl_arranged_of(c->page->ws, &id, plan, &(struct tl_why){0}) == TL_OK &&
+        plan->next_minor < number_of(c->debt[0], "owed_minor")) {
+        minor = plan->next_minor;
+        *due_on = plan->next_on;
+    }
+    tl_mem_free(plan);
+    return minor;
+}
+
+static void warn_of_coming(struct choice *c)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < c->debts; i++) {
+        const struct tl_id id = id_of(c->debt[i]);
+        int64_t minor = 0;
+
+        if (tl_card_coming(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
+            sum += minor;
+    }
+    if (sum > 0)
+        tl_json_set(c->page->data, "coming", tl_say_money(sum, c->currency));
+}
+
+static void show_one(struct choice *c)
+{
+    struct tl_page *page = c->page;
+    const char *pick = tl_page_value(page, "pick");
+    int32_t due_on = 0;
+    const int64_t next = next_of(c, &due_on);
+    struct tl_json *picked = tl_json_object();
+
+    if (pick != NULL &&
+        (strcmp(pick, "all") == 0 || strcmp(pick, "next") == 0 || strcmp(pick, "other") == 0))
+        tl_json_set(picked, pick, tl_json_bool(true));
+    tl_json_set(page->data, "picked", picked);
+    tl_json_set(page->data, "debt", tl_portal_debt_words(page, c->debt[0]));
+    if (next > 0) {
+        tl_json_set(page->data, "next", tl_say_money(next, c->currency));
+        tl_json_set(page->data, "next_on", tl_portal_day(page, due_on));
+    }
+    tl_page_show(page, "cards/one", TL_IN(page, "Make a payment", "Hacer un pago"));
+}
+
+static const char *typed_for(const struct choice *c, const struct tl_json *debt)
+{
+    char name[HEX + 8u];
+
+    (void)snprintf(name, sizeof name, "amount-%s", hex_of(debt));
+    return tl_page_value(c->page, name);
+}
+
+static void show_several(struct choice *c)
+{
+    struct tl_page *page = c->page;
+    struct tl_json *rows = tl_json_array();
+    int64_t total = 0;
+
+    for (size_t i = 0; i < c->debts; i++) {
+        struct tl_json *row = tl_json_object();
+        const char *typed = typed_for(c, c->debt[i]);
+
+        tl_json_set(row, "debt", tl_portal_debt_words(page, c->debt[i]));
+        tl_json_set_str(row, "typed", typed != NULL ? typed : "");
+        tl_json_set(row, "wrong", tl_json_bool(c->debt[i] == c->wrong));
+        tl_json_add(rows, row);
+        total += number_of(c->debt[i], "owed_minor");
+    }
+    tl_json_set(page->data, "rows", rows);
+    tl_json_set(page->data, "others", tl_json_bool(c->others));
+    if (c->debts <= TL_CARD_DEBTS_MAX)
+        tl_json_set(page->data, "total", tl_say_money(total, c->currency));
+    tl_page_show(page, "cards/several", TL_IN(page, "Make a payment", "Hacer un pago"));
+}
+
+static void show_form(struct choice *c)
+{
+    warn_of_coming(c);
+    (c->debts == 1 ? show_one : show_several)(c);
+}
+
+static void choose(struct tl_page *page)
+{
+    struct choice c;
+
+    if (begin(&c, page))
+        show_form(&c);
+}
+
+/* ---- reading the choice ---- */
+
+static void fail(struct choice *c, const char *field, const char *sentence)
+{
+    if (!c->failed)
+        tl_page_error(c->page, field, "%s", sentence);
+    c->failed = true;
+}
+
+static void add(struct choice *c, const struct tl_json *debt, int64_t minor)
+{
+    if (c->failed)
+        return;
+    if (minor > number_of(debt, "owed_minor")) {
+        c->wrong = debt;
+        fail(c, "amount",
+             TL_IN(c->page, "Enter no more than the balance.", "No escriba más que el saldo."));
+    } else if (c->shares.count == TL_CARD_DEBTS_MAX) {
+        fail(c, NULL,
+             TL_IN(c->page, "One payment can cover up to 32 accounts.",
+                   "Un pago puede cubrir hasta 32 cuentas."));
+    } else if (minor > 0) {
+        c->chosen[c->shares.count] = debt;
+        c->shares.item[c->shares.count++] = (struct tl_card_share){id_of(debt), minor};
+        c->sum += minor;
+    }
+}
+
+static void add_typed(struct choice *c, const struct tl_json *debt, const char *text)
+{
+    const struct tl_decimal_style style = {.point = '.', .group = ',', .exponent = 2};
+    const char *digits = text + strspn(text, "$ ");
+    const char *point = strchr(digits, '.');
+    int64_t minor = 0;
+
+    if (digits[strspn(digits, "0123456789.,")] == '\0' && (point == NULL || strlen(point) <= 3) &&
+        tl_decimal_parse(tl_bytes_str(digits), &style, &minor) == TL_OK) {
+        add(c, debt, minor);
+    } else if (!c->failed) {
+        c->wrong = debt;
+        fail(c, "amount",
+             TL_IN(c->page, "Enter an amount like 25 or 25.50.",
+                   "Escriba un monto como 25 o 25.50, con punto decimal."));
+    }
+}
+
+static void read_one(struct choice *c, const char *pick)
+{
+    const char *typed = tl_page_value(c->page, "amount");
+    int32_t due_on;
+
+    if (typed != NULL && pick[0] != '\0' && strcmp(pick, "other") != 0)
+        fail(c, "amount",
+             TL_IN(c->page, "Choose \"Another amount\", or clear the amount that you typed.",
+                   "Elija \"Otro monto\" o borre el monto que escribió."));
+    else if (typed != NULL)
+        add_typed(c, c->debt[0], typed);
+    else if (strcmp(pick, "all") == 0)
+        add(c, c->debt[0], number_of(c->debt[0], "owed_minor"));
+    else if (strcmp(pick, "next") == 0)
+        add(c, c->debt[0], next_of(c, &due_on));
+}
+
+static void check_sum(struct choice *c)
+{
+    if (c->sum == 0)
+        fail(c, "amount", TL_IN(c->page, "Choose how much to pay.", "Elija cuánto desea pagar."));
+    if (c->sum < TL_CARD_LEAST_MINOR || c->sum > TL_CARD_MOST_MINOR)
+        fail(c, "amount",
+             TL_IN(c->page,
+                   "A payment here is between 0.50 and 999,999.99. For another amount, contact us.",
+                   "Aquí un pago es de entre 0.50 y 999,999.99. Para otro monto, comuníquese con "
+                   "nosotros."));
+}
+
+static void show_review(struct choice *c)
+{
+    struct tl_page *page = c->page;
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < c->shares.count; i++) {
+        const int64_t minor = c->shares.item[i].amount_minor;
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set(row, "debt", tl_portal_debt_words(page, c->chosen[i]));
+        tl_json_set(row, "amount", tl_say_money(minor, c->currency));
+        tl_json_set(row, "share", tl_say("%s:%" PRId64, hex_of(c->chosen[i]), minor));
+        tl_json_add(rows, row);
+    }
+    tl_json_set(page->data, "rows", rows);
+    tl_json_set(page->data, "total", tl_say_money(c->sum, c->currency));
+    tl_json_set(page->data, "named", tl_json_keep(tl_json_get(tl_portal_debt(page), "case")));
+    warn_of_coming(c);
+    tl_page_allow_form(page, tl_processor_pages(tl_portal_settings(page)->processor));
+    tl_page_show(page, "cards/review", TL_IN(page, "Check your payment", "Revise su pago"));
+}
+
+static void review(struct tl_page *page)
+{
+    const char *pick = tl_page_exact(page, "pick");
+    struct choice c;
+
+    if (!begin(&c, page))
+        return;
+    if (c.debts == 1)
+        read_one(&c, pick);
+    for (size_t i = 0; c.debts > 1 && i < c.debts; i++) {
+        if (strcmp(pick, "all") == 0)
+            add(&c, c.debt[i], number_of(c.debt[i], "owed_minor"));
+        else if (typed_for(&c, c.debt[i]) != NULL)
+            add_typed(&c, c.debt[i], typed_for(&c, c.debt[i]));
+    }
+    check_sum(&c);
+    (c.failed ? show_form : show_review)(&c);
+}
+
+/* ---- confirming ---- */
+
+/* False: it names no debt that can be paid now, or is more than its balance. */
+static bool add_reviewed(struct choice *c, const char *share)
+{
+    for (size_t i = 0; share != NULL && i < c->debts; i++) {
+        char *end;
+        int64_t minor;
+
+        if (strncmp(share, hex_of(c->debt[i]), HEX) != 0 || share[HEX] != ':')
+            continue;
+        minor = strtoll(share + HEX + 1u, &end, 10);
+        if (*end != '\0' || minor <= 0 || minor > number_of(c->debt[i], "owed_minor"))
+            return false;
+        add(c, c->debt[i], minor);
+        return !c->failed;
+    }
+    return false;
+}
+
+static void confirm(struct tl_page *page)
+{
+    const struct tl_json *shares = tl_page_values(page, "share");
+    enum tl_status status = TL_OK;
+    struct tl_card_page hosted;
+    struct tl_leaving leaving;
+    struct tl_why why = {0};
+    struct choice c;
+
+    if (!begin(&c, page))
+        return;
+    for (size_t i = 0; i < tl_json_count(shares) && status == TL_OK; i++)
+        status = add_reviewed(&c, tl_json_chars(tl_json_at(shares, i))) ? TL_OK : TL_ERR_REFUSED;
+    tl_paying_leave_for(&leaving, page, "/account");
+    if (status == TL_OK)
+        status = tl_card_checkout(page->ws, tl_portal_settings(page)->processor, &leaving.visit,
+                                  &c.shares, &hosted, &why);
+    if (status == TL_OK) {
+        tl_paying_go(page, &hosted);
+    } else if (status == TL_ERR_REFUSED || status == TL_ERR_RANGE) {
+        fail(&c, NULL,
+             TL_IN(page, "Your account has changed since you chose. Please choose again.",
+                   "Su cuenta cambió desde que eligió. Elija de nuevo."));
+        show_form(&c);
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+}
+
+const struct tl_page_route tl_pay_routes[] = {{"GET", "/pay", choose, 0, 0},
+                                              {"POST", "/pay", review, 0, 0},
+                                              {"POST", "/pay/confirm", confirm, 0, 0},
+                                              {.method = NULL}};
