@@ -188,6 +188,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_send_status,
          &tl_cmd_send_waiting,
          &tl_cmd_send_log,
+         &tl_cmd_send_funnel,
          &tl_cmd_send_show,
          &tl_cmd_send_stop,
          &tl_cmd_send_start,

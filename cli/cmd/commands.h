@@ -97,6 +97,7 @@ extern const struct tl_cmd tl_cmd_send_templates;
 extern const struct tl_cmd tl_cmd_send_status;
 extern const struct tl_cmd tl_cmd_send_waiting;
 extern const struct tl_cmd tl_cmd_send_log;
+extern const struct tl_cmd tl_cmd_send_funnel;
 extern const struct tl_cmd tl_cmd_send_show;
 extern const struct tl_cmd tl_cmd_send_replies;
 extern const struct tl_cmd tl_cmd_send_done;

@@ -803,6 +803,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally send log* [CASE] [--since DATE] [--state STATE]
 	List messages, and what became of each.
 
+*tally send funnel* [--since DATE] [--until DATE]
+	Count who signed in, paid or opted out after a message.
+
 *tally send show* ID [--out FILE]
 	Show the words of a message or a reply.
 

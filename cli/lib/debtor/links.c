@@ -67,13 +67,6 @@ bool tl_debtor_secret(char out[TL_DEBTOR_SECRET_TEXT], const char *typed)
     return len == SECRET_LEN;
 }
 
-void tl_debtor_code(char out[TL_DEBTOR_CODE_TEXT], const char *secret)
-{
-    TL_CHECK(strlen(secret) == SECRET_LEN);
-    (void)snprintf(out, TL_DEBTOR_CODE_TEXT, "%.4s-%.4s-%.4s-%.4s", secret, secret + 4, secret + 8,
-                   secret + 12);
-}
-
 /* ---- the person ---- */
 
 enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *person)

@@ -150,6 +150,7 @@ static enum tl_status gather(struct story *s, struct tl_why *why)
                        from[0]);
         cases = tl_db_json_rows(s->t.book->db, sql, &key, 1);
         tl_story_messages(&s->t, cases, extras, s->by_ref);
+        tl_story_deeds(&s->t, cases, extras);
         if (s->request->purpose != NULL)
             status = tl_story_notes(&s->t, cases, s->request->purpose, extras, why);
         tl_json_free(cases);

@@ -63,6 +63,10 @@ void tl_story_messages(struct tl_telling *t, const struct tl_json *cases, struct
 /* Adds the words of the event's "message". */
 void tl_story_words(struct tl_telling *t, struct tl_json *event);
 
+/* ---- deeds.c: adds what the debtors of those cases did on the portal ---- */
+
+void tl_story_deeds(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events);
+
 /* ---- next.c ---- */
 
 void tl_standing_next(struct tl_telling *t, struct tl_json *row);

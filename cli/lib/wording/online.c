@@ -6,7 +6,16 @@
 #include "base/mem.h"
 #include "debtor/secrets.h"
 
+#include "tl/check.h"
+
 #include <string.h>
+
+void tl_debtor_code(char out[TL_DEBTOR_CODE_TEXT], const char *secret)
+{
+    TL_CHECK(strlen(secret) == TL_DEBTOR_SECRET_TEXT - 1u);
+    (void)snprintf(out, TL_DEBTOR_CODE_TEXT, "%.4s-%.4s-%.4s-%.4s", secret, secret + 4, secret + 8,
+                   secret + 12);
+}
 
 void tl_portal_ways_make(struct tl_portal_ways *out, const char *portal, const char *secret)
 {

@@ -47,6 +47,7 @@ static const struct tl_page_route *const areas[] = {
     /* the assistant */
 
     /* opting out, and documents */
+    tl_stop_routes, tl_document_routes,
 
     NULL};
 

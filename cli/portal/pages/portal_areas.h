@@ -29,5 +29,7 @@ bool tl_paying_chore(struct tl_workspace *ws);
 /* the assistant */
 
 /* opting out, and documents */
+extern const struct tl_page_route tl_stop_routes[];
+extern const struct tl_page_route tl_document_routes[];
 
 #endif

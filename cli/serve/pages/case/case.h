@@ -63,7 +63,7 @@ struct tl_case_form {
     const char *title;
     const char *about;
     const char *button;
-    const char *done;
+    const char *done; /* NULL: `run` says it */
     const struct tl_form_field *fields;
     const struct tl_operation *operation;
     const char *step; /* a fixed argument of that name; optional */
@@ -85,6 +85,10 @@ void tl_case_form(struct tl_page *page, const char *path);
 
 enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why);
 enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why *why);
+
+/* ---- portal_code.c ---- */
+
+enum tl_status tl_case_give_code(const struct tl_open_case *c, struct tl_why *why);
 
 /* ---- the other handlers ---- */
 

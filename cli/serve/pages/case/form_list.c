@@ -204,6 +204,12 @@ static const struct tl_form_field document_fields[] = {
                 "letter", "Letter", "judgment", "Judgment", "bill_of_sale", "Bill of sale")},
     END};
 
+static const struct tl_form_field code_fields[] = {
+    DEBTOR,
+    {"revoke", "End all earlier links and codes of this case", .look = TL_INPUT_TICK,
+     .note = "Choose this if somebody else may have one."},
+    {.name = NULL}};
+
 static const struct tl_form_field address_fields[] = {
     {"name", "Name", .look = TL_INPUT_TEXT},
     {"phone", "Phone", .look = TL_INPUT_SHORT},
@@ -314,6 +320,11 @@ const struct tl_case_form tl_case_forms[] = {
     {"address", "Change contact details", .button = "Save details",
      .done = "The contact details are saved.", .fields = address_fields, .run = tl_case_save_person,
      .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT, .whole = true},
+    {"code", "New portal code",
+     .about = "For a customer who lost their link or is locked out. Check who you are speaking to "
+              "first. The log of reads shows that you made it.",
+     .button = "Make a code", .fields = code_fields, .run = tl_case_give_code,
+     .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT},
     {"place", "Place with an agency", .button = "Offer case",
      .done = "The case is offered to the agency.", .fields = place_fields,
      .operation = &tl_op_placement, .step = "offer", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,

@@ -407,7 +407,7 @@ static void save(const struct tl_open_case *c, const struct tl_case_form *form)
         show(c, form, why.field);
         return;
     }
-    if (form->run != NULL)
+    if (form->run != NULL && form->done != NULL)
         tl_page_notice(c->page, "%s", form->done);
     /* After these, the member may no longer see the case. */
     back = (form->is & (TL_IS_OFFERED_IN | TL_IS_PLACED_IN)) != 0 && form->step != NULL &&

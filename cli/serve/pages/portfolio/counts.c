@@ -1,6 +1,8 @@
 /* Runs the reports that the overview shows, through the cache of slow figures. */
 #include "portfolio.h"
 
+#include "tl/funnel.h"
+
 #include <string.h>
 
 const struct tl_period tl_periods[TL_PERIODS] = {
@@ -49,6 +51,18 @@ static void add_figure(struct counting *c, enum tl_report_by by)
     add_report(c, tl_name_of(&tl_report_by_words, by), TL_REPORT_PORTFOLIO, by);
 }
 
+static void add_funnel(struct counting *c)
+{
+    const struct tl_funnel_request request = {.since = {.given = true, .days = c->request.since},
+                                              .until = {.given = true, .days = c->request.until}};
+    struct tl_sink *sink = tl_sink_tree();
+
+    if (c->status == TL_OK)
+        c->status = tl_funnel(c->ws, &request, sink, c->why);
+    tl_json_set(c->out, "funnel", tl_json_keep(tl_sink_tree_value(sink)));
+    tl_sink_free(sink);
+}
+
 static enum tl_status count_now(struct tl_workspace *ws, const struct tl_json *args,
                                 struct tl_json **out, struct tl_why *why)
 {
@@ -91,6 +105,7 @@ static enum tl_status count_period(struct tl_workspace *ws, const struct tl_json
     add_figure(&c, TL_REPORT_BY_COLLECTOR);
     add_figure(&c, TL_REPORT_BY_STRATEGY);
     add_report(&c, "collected", TL_REPORT_COLLECTED, TL_REPORT_BY_DEFAULT);
+    add_funnel(&c);
     c.request.until = since - 1;
     c.request.since = since - 1 - (until - since);
     add_report(&c, "before", TL_REPORT_PORTFOLIO, TL_REPORT_BY_MONTH);

@@ -115,6 +115,7 @@ static void set_cards(struct tl_page *page, const struct tl_counts *counts)
     tl_json_set(page->data, "headlines", tl_card_headlines(counts, page->can));
     tl_json_set(page->data, "collected", tl_card_collected(counts));
     tl_json_set(page->data, "owed", tl_card_owed(counts));
+    tl_json_set(page->data, "funnel", tl_card_funnel(counts));
     tl_json_set(page->data, "moves", tl_card_moves(counts));
     if (recovery != NULL || ranking != NULL) {
         struct tl_json *placements = tl_json_object();
@@ -195,6 +196,7 @@ static void send_invoices(struct tl_page *page)
 const struct tl_page_route tl_portfolio_routes[] = {
     {"GET", "/portfolio", show_overview, TL_CAN_VIEW, 0},
     {"GET", "/portfolio/figures.csv", send_figures, TL_CAN_VIEW, 0},
+    {"GET", "/portfolio/funnel.csv", tl_portfolio_send_funnel, TL_CAN_VIEW, 0},
     {"GET", "/portfolio/cases", tl_portfolio_show_cases, TL_CAN_VIEW, 0},
     {"GET", "/portfolio/cases.csv", tl_portfolio_send_cases, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},
     {"GET", "/portfolio/invoices.csv", send_invoices, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},

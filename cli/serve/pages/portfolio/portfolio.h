@@ -94,6 +94,11 @@ struct tl_json *tl_card_moves(const struct tl_counts *counts);
 struct tl_json *tl_card_recovery(const struct tl_counts *counts);
 struct tl_json *tl_card_ranking(const struct tl_counts *counts);
 
+/* ---- funnel.c ---- */
+
+struct tl_json *tl_card_funnel(const struct tl_counts *counts);
+void tl_portfolio_send_funnel(struct tl_page *page);
+
 /* ---- cases.c ---- */
 
 void tl_portfolio_show_cases(struct tl_page *page);

@@ -2,7 +2,7 @@
 #include "tl/papers.h"
 
 #include "base/mem.h"
-#include "messages/journal.h"
+#include "journal.h"
 #include "report/report.h"
 #include "work/ways.h"
 

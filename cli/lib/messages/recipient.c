@@ -1,9 +1,9 @@
 /* Takes opt-outs and reports of a wrong person from the holder of a link. */
 #include "tl/recipient.h"
 
-#include "links.h"
+#include "debtor/links.h"
 
-#include "messages/journal.h"
+#include "journal.h"
 
 #include <inttypes.h>
 

@@ -1,0 +1,215 @@
+/* The letters and emails that a debtor was sent, and the documents of their debts. */
+#include "pages/portal_areas.h"
+
+#include "web/words.h"
+
+#include "tl/papers.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* The node logs a read for each debt whose documents are listed. */
+#define LISTED_DEBTS_MAX 5u
+
+static const char *text_of(const struct tl_json *row, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(row, key));
+
+    return text != NULL ? text : "";
+}
+
+/* Of a message's step, or a document's kind. */
+static const char *title_of(const struct tl_page *page, const char *word)
+{
+    static const char *const titles[][3] = {
+        {"predue_reminder", "Reminder", "Recordatorio"},
+        {"reminder", "Reminder", "Recordatorio"},
+        {"demand", "Demand for payment", "Requerimiento de pago"},
+        {"settlement_offer", "Settlement offer", "Oferta de liquidación"},
+        {"validation", "Validation notice", "Aviso de validación"},
+        {"legal_notice", "Notice of legal action", "Aviso de acción legal"},
+        {"correction", "Correction of an amount", "Corrección de un monto"},
+        {"notice", "Notice", "Aviso"},
+        {"debit_notice", "Notice of a debit", "Aviso de débito"},
+        {"contract", "Contract", "Contrato"},
+        {"statement", "Statement", "Estado de cuenta"},
+        {"judgment", "Judgment", "Sentencia"}};
+
+    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
+        if (strcmp(titles[i][0], word) == 0)
+            return TL_IN(page, titles[i][1], titles[i][2]);
+    return TL_IN(page, "Message", "Mensaje");
+}
+
+/* ---- messages ---- */
+
+static struct tl_json *message_words(const struct tl_page *page, const struct tl_json *message)
+{
+    struct tl_json *words = tl_json_object();
+
+    tl_json_set_str(words, "id", text_of(message, "id"));
+    tl_json_set_str(words, "title", title_of(page, text_of(message, "step")));
+    tl_json_set(words, "date", tl_portal_date(page, tl_json_get(message, "date")));
+    tl_json_set(words, "by_email", tl_json_bool(strcmp(text_of(message, "channel"), "email") == 0));
+    return words;
+}
+
+/* The caller frees *all.  False: it has answered. */
+static bool find_messages(struct tl_page *page, const char *id, struct tl_json **all)
+{
+    struct tl_why why = {0};
+    enum tl_status status = tl_papers_messages(page->ws, tl_portal_visitor(page), id, all, &why);
+
+    if (status == TL_OK && id != NULL && tl_json_count(*all) == 0)
+        status = TL_ERR_NOT_FOUND;
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+static void show_message(struct tl_page *page)
+{
+    struct tl_json *all = NULL;
+
+    if (find_messages(page, tl_page_exact(page, "id"), &all)) {
+        const struct tl_json *message = tl_json_at(all, 0);
+
+        tl_json_set(page->data, "message", message_words(page, message));
+        tl_json_set_str(page->data, "text", text_of(message, "text"));
+        tl_page_show(page, "documents/message", title_of(page, text_of(message, "step")));
+    }
+    tl_json_free(all);
+}
+
+static void give_message(struct tl_page *page)
+{
+    struct tl_json *all = NULL;
+
+    if (find_messages(page, tl_page_exact(page, "id"), &all)) {
+        const struct tl_json *message = tl_json_at(all, 0);
+        const char *subject = text_of(message, "subject");
+        char name[48];
+
+        (void)snprintf(name, sizeof name, "%s-%s.txt", text_of(message, "channel"),
+                       text_of(message, "date"));
+        (void)fprintf(tl_page_file(page, "text/plain; charset=utf-8", name), "%s%s%s\n", subject,
+                      subject[0] != '\0' ? "\n\n" : "", text_of(message, "text"));
+    }
+    tl_json_free(all);
+}
+
+/* ---- documents ---- */
+
+static bool is_shown(const struct tl_json *debt)
+{
+    return strcmp(text_of(debt, "state"), "moved") != 0;
+}
+
+static int64_t number_of(const struct tl_json *row)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(row, "document"), &number) ? number : 0;
+}
+
+static enum tl_status add_documents(struct tl_page *page, const struct tl_json *debt,
+                                    struct tl_json *list, struct tl_why *why)
+{
+    struct tl_json *rows = NULL;
+    const enum tl_status status = tl_papers_documents(page->ws, text_of(debt, "case"), &rows, why);
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *words = tl_json_object();
+
+        tl_json_set_str(words, "title", title_of(page, text_of(row, "kind")));
+        tl_json_set(words, "date", tl_portal_date(page, tl_json_get(row, "attached_on")));
+        tl_json_set(words, "of", tl_portal_debt_words(page, debt));
+        tl_json_set(words, "path",
+                    tl_say("/debts/%s/documents/%" PRId64, text_of(debt, "case"), number_of(row)));
+        tl_json_add(list, words);
+    }
+    tl_json_free(rows);
+    return status;
+}
+
+/* The first few debts, or the one that was asked for, are listed.  The others get a link. */
+static bool list_documents(struct tl_page *page)
+{
+    const struct tl_json *debts = tl_portal_debts(page);
+    const struct tl_json *named = tl_portal_debt(page);
+    struct tl_json *documents = tl_json_array();
+    struct tl_json *others = tl_json_array();
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < tl_json_count(debts) && status == TL_OK; i++) {
+        const struct tl_json *debt = tl_json_at(debts, i);
+
+        if (!is_shown(debt))
+            continue;
+        if (named != NULL ? debt == named : i < LISTED_DEBTS_MAX)
+            status = add_documents(page, debt, documents, &why);
+        else
+            tl_json_add(others, tl_portal_debt_words(page, debt));
+    }
+    tl_json_set(page->data, "has_documents", tl_json_bool(tl_json_count(documents) > 0));
+    tl_json_set(page->data, "has_others", tl_json_bool(tl_json_count(others) > 0));
+    tl_json_set(page->data, "documents", documents);
+    tl_json_set(page->data, "others", others);
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+static void show_list(struct tl_page *page)
+{
+    struct tl_json *all = NULL;
+
+    if (find_messages(page, NULL, &all) && list_documents(page)) {
+        struct tl_json *messages = tl_json_array();
+
+        for (size_t i = 0; i < tl_json_count(all); i++)
+            tl_json_add(messages, message_words(page, tl_json_at(all, i)));
+        tl_json_set(page->data, "has_messages", tl_json_bool(tl_json_count(all) > 0));
+        tl_json_set(page->data, "messages", messages);
+        tl_page_show(page, "documents/list",
+                     TL_IN(page, "Notices and documents", "Avisos y documentos"));
+    }
+    tl_json_free(all);
+}
+
+/* The name that staff gave a file can be a note of theirs, so only its ending is used. */
+static void name_file(char out[64], const struct tl_json *row)
+{
+    const char *ending = strrchr(text_of(row, "name"), '.');
+
+    (void)snprintf(out, 64, "%.20s-%" PRId64 "%s", text_of(row, "kind"), number_of(row),
+                   ending != NULL && strlen(ending) <= 5 ? ending : "");
+}
+
+static void give_document(struct tl_page *page)
+{
+    const struct tl_json *debt = tl_portal_debt(page);
+    const struct tl_json *row = NULL;
+    struct tl_json *rows = NULL;
+    struct tl_why why = {0};
+    char name[64];
+    enum tl_status status =
+        is_shown(debt) ? tl_papers_documents(page->ws, text_of(debt, "case"), &rows, &why) : TL_OK;
+
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        if (number_of(tl_json_at(rows, i)) == tl_page_number(page, "number", 0))
+            row = tl_json_at(rows, i);
+    if (row != NULL) {
+        name_file(name, row);
+        status = tl_papers_document(page->ws, text_of(debt, "case"), row,
+                                    tl_page_file(page, "application/octet-stream", name), &why);
+    }
+    if (row == NULL || status != TL_OK)
+        (void)tl_page_fail(page, status != TL_OK ? status : TL_ERR_NOT_FOUND, &why);
+    tl_json_free(rows);
+}
+
+const struct tl_page_route tl_document_routes[] = {
+    {"GET", "/documents", show_list, 0, 0},
+    {"GET", "/documents/{id}", show_message, 0, 0},
+    {"GET", "/documents/{id}/file", give_message, 0, 0},
+    {"GET", "/debts/{debt}/documents/{number}", give_document, 0, 0},
+    {.method = NULL}};

@@ -1,0 +1,126 @@
+/* Opting out and "wrong person", which need no second fact and name no debt. */
+#include "pages/portal_areas.h"
+
+#include "tl/recipient.h"
+
+struct holder {
+    char secret[TL_DEBTOR_SECRET_TEXT]; /* empty: the debtor is signed in */
+    char message[TL_MESSAGE_ID_TEXT];   /* empty: staff gave out the code */
+};
+
+/* False: it has answered. */
+static bool find_holder(struct tl_page *page, struct holder *h)
+{
+    const struct tl_debtor_visitor *who = tl_portal_visitor(page);
+    struct tl_debtor_link link = {.message = ""};
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+
+    *h = (struct holder){.secret = ""};
+    if (who == NULL)
+        status = tl_debtor_secret(h->secret, tl_page_exact(page, "link"))
+                     ? tl_debtor_link_find(page->ws, h->secret, &link, &why)
+                     : TL_ERR_NOT_FOUND;
+    if (status == TL_ERR_NOT_FOUND)
+        tl_portal_slow(page);
+    (void)snprintf(h->message, sizeof h->message, "%s", who != NULL ? who->message : link.message);
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+static bool describe(struct tl_page *page, const struct holder *h, struct tl_recipient *is)
+{
+    struct tl_why why = {0};
+    enum tl_status status = TL_OK;
+
+    *is = (struct tl_recipient){.way = TL_WAY_CALLS};
+    if (h->message[0] != '\0')
+        status = tl_recipient_find(page->ws, h->message, is, &why);
+    if (h->secret[0] != '\0')
+        tl_json_set_str(page->data, "link", h->secret);
+    tl_json_set(page->data, "by_email", tl_json_bool(is->way == TL_WAY_EMAIL));
+    tl_json_set(page->data, "by_text", tl_json_bool(is->way == TL_WAY_TEXTS));
+    tl_json_set(page->data, "by_letter", tl_json_bool(is->way == TL_WAY_LETTERS));
+    tl_json_set(page->data, "by_message", tl_json_bool(h->message[0] != '\0'));
+    tl_json_set(page->data, "can_stop",
+                tl_json_bool((is->way == TL_WAY_EMAIL || is->way == TL_WAY_TEXTS) && !is->stopped));
+    tl_json_set(page->data, "stopped", tl_json_bool(is->stopped));
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+static void show_to(struct tl_page *page, const struct holder *h, bool wrong)
+{
+    struct tl_recipient is;
+
+    if (!describe(page, h, &is))
+        return;
+    if (is.wrong_person)
+        tl_page_show(page, "stop/thanks",
+                     TL_IN(page, "Thank you for telling us", "Gracias por avisarnos"));
+    else if (wrong && h->message[0] != '\0')
+        tl_page_show(page, "stop/wrong", TL_IN(page, "Wrong person", "Persona equivocada"));
+    else
+        tl_page_show(page, "stop/stop",
+                     is.stopped ? TL_IN(page, "You have opted out", "Se dio de baja")
+                                : TL_IN(page, "Stop messages", "No recibir mensajes"));
+}
+
+static void show_stop(struct tl_page *page)
+{
+    struct holder h;
+
+    if (find_holder(page, &h))
+        show_to(page, &h, false);
+}
+
+static void show_wrong(struct tl_page *page)
+{
+    struct holder h;
+
+    if (find_holder(page, &h))
+        show_to(page, &h, true);
+}
+
+/* False: it has answered. */
+static bool act(struct tl_page *page, const struct holder *h,
+                enum tl_status (*action)(struct tl_workspace *, const char *, struct tl_why *))
+{
+    struct tl_why why = {0};
+    const enum tl_status status = action(page->ws, h->message, &why);
+
+    return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+/* RFC 8058 forbids a redirect here. */
+static void stop_by_link(struct tl_page *page)
+{
+    struct holder h;
+
+    if (find_holder(page, &h) && act(page, &h, tl_recipient_stop))
+        show_to(page, &h, false);
+}
+
+static void stop_signed_in(struct tl_page *page)
+{
+    struct holder h;
+
+    if (find_holder(page, &h) && act(page, &h, tl_recipient_stop))
+        tl_page_go(page, "/stop");
+}
+
+static void take_wrong(struct tl_page *page)
+{
+    struct holder h;
+
+    if (find_holder(page, &h) && act(page, &h, tl_recipient_is_wrong))
+        tl_page_go(page, "/stop/%s", h.secret);
+}
+
+/* A mail program posts from anywhere, with a body in either encoding of a form. */
+const struct tl_page_route tl_stop_routes[] = {
+    {"GET", "/stop", show_stop, 0, TL_PAGE_NO_BOOK},
+    {"POST", "/stop", stop_signed_in, 0, TL_PAGE_NO_BOOK},
+    {"GET", "/stop/{link}", show_stop, 0, TL_PAGE_OPEN},
+    {"POST", "/stop/{link}", stop_by_link, 0, TL_PAGE_OPEN | TL_PAGE_ANY_ORIGIN | TL_PAGE_RAW},
+    {"GET", "/stop/{link}/wrong", show_wrong, 0, TL_PAGE_OPEN},
+    {"POST", "/stop/{link}/wrong", take_wrong, 0, TL_PAGE_OPEN},
+    {.method = NULL}};
