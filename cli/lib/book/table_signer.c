@@ -1,4 +1,4 @@
-/* Table signer, which is filled from receipts. */
+/* Tables signer and self_service, which are filled from receipts. */
 #include "signers.h"
 #include "table.h"
 
@@ -17,6 +17,7 @@ struct envelope {
     char key[2 * sizeof(struct tl_pubkey) + 1];
     uint64_t sequence;
     size_t entries;
+    bool by_portal;
 };
 
 struct item {
@@ -36,9 +37,12 @@ struct wanted {
     "SELECT t.leaf, (SELECT l.height FROM leaf l WHERE l.leaf = t.leaf), (SELECT c.party FROM" \
     " case_now c WHERE c.case_id = t.case_id) FROM " table " t WHERE t.leaf >= ? AND " test \
     " = (SELECT member FROM progress) AND NOT EXISTS (SELECT 1 FROM signer g WHERE g.leaf = t.leaf)"
+#define CHOSEN \
+    "(SELECT l.type FROM leaf l WHERE l.leaf = t.leaf) IN ('PLAN_CHOSEN', 'PLAN_CHANGE'," \
+    " 'SETTLEMENT_CHOSEN')"
 static const char missing[] =
     UNSIGNED("contact", TL_BOOK_BY_A_PERSON " AND t.author") " UNION ALL "
-    UNSIGNED("promise", "t.kind = 'promise' AND t.party") " ORDER BY 1 LIMIT 512";
+    UNSIGNED("promise", "(t.kind = 'promise' OR " CHOSEN ") AND t.party") " ORDER BY 1 LIMIT 512";
 /* clang-format on */
 
 static bool want(void *host, const struct tl_db_row *row)
@@ -57,6 +61,7 @@ static enum tl_status envelope_of(struct tl_casebook *book, const struct item *i
 {
     const struct tl_leaf_query query = {(uint64_t)item->leaf};
     struct tl_authorship author;
+    struct tl_author signer;
     struct tl_receipt receipt;
     struct tl_blob blob;
     const enum tl_status status =
@@ -72,6 +77,8 @@ static enum tl_status envelope_of(struct tl_casebook *book, const struct item *i
     tl_hex(out->key, tl_bytes(author.author.b, sizeof author.author.b));
     out->sequence = author.sequence;
     out->entries = author.count;
+    out->by_portal = tl_genesis_author(book->names, &author.author, &signer) &&
+                     (signer.rights & TL_RIGHT_PORTAL) != 0;
     return TL_OK;
 }
 
@@ -120,6 +127,9 @@ static void put_all(struct tl_casebook *book, const struct wanted *wanted)
 
         TL_BOOK_RUN(book, "INSERT INTO signer (leaf, key) VALUES (?, ?) ON CONFLICT DO NOTHING",
                     cells);
+        if (wanted->item[i].envelope.by_portal)
+            tl_db_put(book->db, "INSERT INTO self_service (leaf) VALUES (?) ON CONFLICT DO NOTHING",
+                      cells, 1);
     }
     tl_db_script(book->db, "COMMIT");
 }
@@ -154,6 +164,34 @@ enum tl_status tl_book_signers(struct tl_casebook *book, struct tl_why *why)
     for (bool more = true; more;)
         status = tl_book_signers_step(book, &more, why);
     return status;
+}
+
+static bool is_own(struct tl_casebook *book, struct tl_bytes id)
+{
+    const struct tl_cell cell = {.kind = TL_CELL_TEXT, .bytes = id};
+
+    return tl_db_number(book->db, "SELECT 1 FROM progress WHERE member = ?", &cell, 1, 0) == 1;
+}
+
+/* The keys are copied first, because the members may change with the node's next answer. */
+enum tl_status tl_book_self_service(struct tl_casebook *book, struct tl_why *why)
+{
+    struct tl_sequence_query query[TL_MEMBER_KEYS_MAX];
+    struct tl_sequence_reply reply = {.recorded = 0};
+    struct tl_member member = {.roles = 0};
+    struct tl_member_key key;
+    enum tl_status status = TL_OK;
+    size_t count = 0;
+
+    for (uint32_t i = 0; tl_genesis_member(book->names, i, &member); i++)
+        if (is_own(book, member.id))
+            break;
+    while (tl_list_next(&member.keys, &tl_member_key_record, &key))
+        if ((key.rights & TL_RIGHT_PORTAL) != 0)
+            query[count++] = (struct tl_sequence_query){.key = key.key};
+    for (size_t i = 0; status == TL_OK && reply.recorded == 0 && i < count; i++)
+        status = tl_ask_sequence(book->client, &query[i], &reply, why);
+    return status == TL_OK && reply.recorded != 0 ? tl_book_signers(book, why) : status;
 }
 
 const struct tl_table tl_table_signer = {.tables = TL_BOOK_SIGNER_TABLE};

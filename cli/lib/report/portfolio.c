@@ -81,6 +81,15 @@ static enum tl_status settle_days(struct tl_figure_run *run, const struct tl_rep
 
 /* ---- a run ---- */
 
+static enum tl_status find_signers(const struct tl_figure_run *run, struct tl_why *why)
+{
+    const enum tl_report_by by = run->figure->by;
+
+    if (by == TL_REPORT_BY_WEEK || by == TL_REPORT_BY_MONTH || by == TL_REPORT_BY_STRATEGY)
+        return tl_book_self_service(run->book, why);
+    return by == TL_REPORT_BY_COLLECTOR ? tl_book_signers(run->book, why) : TL_OK;
+}
+
 enum tl_status tl_figure_begin(struct tl_figure_run *run, const struct tl_report_job *job)
 {
     const struct tl_report_request *request = job->request;
@@ -95,8 +104,8 @@ enum tl_status tl_figure_begin(struct tl_figure_run *run, const struct tl_report
     status = tl_report_receivables(job, &run->book);
     if (status == TL_OK)
         status = settle_days(run, job);
-    if (status == TL_OK && request->by == TL_REPORT_BY_COLLECTOR)
-        status = tl_book_signers(run->book, job->why);
+    if (status == TL_OK)
+        status = find_signers(run, job->why);
     if (status != TL_OK)
         return status;
     tl_date_text(run->date[0], run->since);
@@ -275,9 +284,14 @@ static enum tl_status name_collector(struct table *t, struct tl_json *row, const
 {
     char name[TL_STAFF_NAME_TEXT] = TL_PORTFOLIO_UNKNOWN;
     struct tl_pubkey key;
+    struct tl_author author;
+    const bool known = tl_unhex(key.b, sizeof key.b, hex);
     enum tl_status status = TL_OK;
 
-    if (tl_unhex(key.b, sizeof key.b, hex))
+    if (known && tl_genesis_author(t->run.book->names, &key, &author) &&
+        (author.rights & TL_RIGHT_PORTAL) != 0)
+        (void)snprintf(name, sizeof name, "(customers, on the portal)");
+    else if (known)
         status = tl_staff_of_key(t->ws, &key, name, why);
     if (status == TL_ERR_NOT_FOUND)
         (void)snprintf(name, sizeof name, "(key %.8s)", hex);

@@ -34,12 +34,14 @@ static const char ours[] =
     " AND (a.me IN (p.agency, p.received_by) OR ((p.agency IS NOT NULL OR p.received_by IS NULL)"
     " AND " IN_OUR_TIME("p.entry") " AND " OWNED_ONCE ")))";
 
+#define NOT_BY_PORTAL " AND NOT EXISTS (SELECT 1 FROM self_service s WHERE s.leaf = t.leaf)"
 /* Dates decide, and not the order of recording: a reversal then counts where its payment did. */
 #define TOOK_STAFF \
     "EXISTS (SELECT 1 FROM contact t WHERE t.case_id = p.case_id AND t.author = p.me AND t.day <=" \
-    " p.paid_day AND (" TL_BOOK_BY_A_PERSON " OR t.kind = 'legal notice'))" \
+    " p.paid_day AND (" TL_BOOK_BY_A_PERSON " OR t.kind = 'legal notice')" NOT_BY_PORTAL ")" \
     " OR EXISTS (SELECT 1 FROM promise t WHERE t.case_id = p.case_id AND t.party = p.me AND" \
-    " CASE WHEN t.kind = 'promise' THEN t.made_on ELSE t.accepted_on END <= p.paid_on)" \
+    " CASE WHEN t.kind = 'promise' THEN t.made_on ELSE t.accepted_on END <= p.paid_on" \
+    NOT_BY_PORTAL ")" \
     " OR EXISTS (SELECT 1 FROM dispute t WHERE t.case_id = p.case_id AND t.opened_day <=" \
     " p.paid_day AND t.leaf > coalesce(p.placement, -1))" \
     " OR (p.placement IS NULL AND EXISTS (SELECT 1 FROM placement t WHERE t.case_id = p.case_id" \
@@ -325,8 +327,8 @@ static const struct tl_figure by_collector = {
               {BY_SIGNER ONE_IF("t.made_on BETWEEN a.since AND a.until") " AS promises,"
                ENDED_AS("kept") "," ENDED_AS("broken")
                " FROM a CROSS JOIN promise_now t JOIN signer g ON g.leaf = t.leaf"
-               " JOIN case_now c ON c.case_id = t.case_id WHERE t.made_on BETWEEN a.since AND"
-               " a.until OR t.ended_on BETWEEN a.since AND a.until",
+               " JOIN case_now c ON c.case_id = t.case_id WHERE t.kind = 'promise' AND"
+               " (t.made_on BETWEEN a.since AND a.until OR t.ended_on BETWEEN a.since AND a.until)",
                {"promises", "kept", "broken"}},
               {"SELECT p.case_id, p.currency, g.key AS grp, 0 AS place, p.amount_minor AS"
                " collected_minor FROM ours p JOIN signer g ON g.leaf = " EARNED_BY

@@ -284,8 +284,11 @@ static void name_key(struct tl_telling *t, struct tl_json *event, const struct t
 
     if (tl_staff_of_key(t->ws, key, name, &ignored) == TL_OK)
         tl_json_set_str(event, "person", name);
-    if (tl_genesis_author(t->book->names, key, &author) &&
-        tl_genesis_member(t->book->names, author.member, &member))
+    if (!tl_genesis_author(t->book->names, key, &author))
+        return;
+    if ((author.rights & TL_RIGHT_PORTAL) != 0)
+        tl_json_set_str(event, "person", "the customer, on the portal");
+    if (tl_genesis_member(t->book->names, author.member, &member))
         tl_json_set(event, "member", tl_json_text(member.id));
     hide_author(t, event);
 }
