@@ -3,6 +3,7 @@ import contextlib
 import pathlib
 import re
 import shutil
+import sqlite3
 import subprocess
 import time
 
@@ -111,6 +112,17 @@ def broken_by_hand(acme, admin, file, smtp):
     file.write_text(before)
 
 
+def unsigned(acme, admin, file):
+    """The portal can write to the records, but has no key of the staff."""
+    before = file.read_text()
+    admin.get(SENDING).submit("Save mail server", mailbox="")
+    with contextlib.closing(sqlite3.connect(f"{acme.node.dir}/records/records.db")) as records, records:
+        records.execute("UPDATE setting_change SET signature = zeroblob(64)")
+    acme.node.run("run", "--once", check=False)
+    admin.get(SENDING).has("Failed", "key of the staff")
+    expect(file.read_text() == before, "an unsigned change was written")
+
+
 def templates(acme, manager, file):
     page = manager.get("/settings/templates").follow("Edit First reminder in English").has("Standard", "Birch Street Bakery", NAME)
     shipped = dict(page.form("Preview").pairs)["text"]
@@ -180,6 +192,7 @@ def pages_settings(build, _):
             sending(acme, admin, manager, file, smtp)
             templates(acme, manager, file)
             schedule(acme, manager)
+        unsigned(acme, admin, file)
         broken_by_hand(acme, admin, file, smtp)
         for path in (acme.home / "routine.log", server.log, *pathlib.Path(acme.node.dir, "records").glob("*.*")):
             expect(b"w0rd" not in path.read_bytes(), f"{path.name} has the password")

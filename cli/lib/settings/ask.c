@@ -52,7 +52,7 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
     if (status == TL_OK)
         status = check(&(struct tl_checking){ws, records, typed, &change}, why);
     if (status == TL_OK && change.what[0] != '\0') {
-        status = tl_change_add(records, &change, request, why);
+        status = tl_change_add(ws, &change, request, why);
         ring(ws);
     }
     tl_json_free(change.values);

@@ -2,7 +2,9 @@
 #include "changes.h"
 
 #include "base/mem.h"
+#include "client/names.h"
 #include "records/messages.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -16,7 +18,9 @@ static const char *const steps[] = {
     " name TEXT NOT NULL, at_s INTEGER NOT NULL, state INTEGER NOT NULL, outcome TEXT NOT NULL,"
     " sealed BLOB);"
     "CREATE INDEX setting_change_order ON setting_change (number);"
-    "CREATE TABLE setting_copy (name TEXT PRIMARY KEY, body TEXT NOT NULL);"};
+    "CREATE TABLE setting_copy (name TEXT PRIMARY KEY, body TEXT NOT NULL);",
+    "ALTER TABLE setting_change ADD COLUMN signer BLOB;"
+    "ALTER TABLE setting_change ADD COLUMN signature BLOB;"};
 static const struct tl_records_part part = {"settings", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why)
@@ -40,11 +44,26 @@ static const char *seal_name(char out[SEAL_TEXT], const struct tl_setting_change
     return out;
 }
 
-enum tl_status tl_change_add(struct tl_records *records, const struct tl_setting_change *change,
+static struct tl_hash signed_part(const char *name, struct tl_bytes sealed)
+{
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_domain(&hasher, "tallystick/setting-change/v1");
+    tl_hasher_put(&hasher, tl_bytes(name, strlen(name) + 1u));
+    tl_hasher_put(&hasher, sealed);
+    tl_hasher_done(&hasher, &hash);
+    return hash;
+}
+
+enum tl_status tl_change_add(struct tl_workspace *ws, const struct tl_setting_change *change,
                              const struct tl_setting_request *by, struct tl_why *why)
 {
+    struct tl_records *records = &ws->records;
     char name[SEAL_TEXT];
     const struct tl_bytes sealed = tl_sealed_new(records, seal_name(name, change), change->values);
+    const struct tl_hash hash = signed_part(name, sealed);
+    struct tl_sig sig;
     struct tl_cell cells[] = {tl_cell_text(change->reference),
                               tl_cell_int(0),
                               tl_cell_int(change->setting),
@@ -53,17 +72,20 @@ enum tl_status tl_change_add(struct tl_records *records, const struct tl_setting
                               tl_cell_int(by->staff),
                               tl_cell_text(by->name),
                               tl_cell_int(change->at_s),
-                              tl_cell_blob(sealed)};
+                              tl_cell_blob(sealed),
+                              tl_cell_blob(tl_bytes(&ws->key.pub, sizeof ws->key.pub)),
+                              tl_cell_blob(tl_bytes(&sig, sizeof sig))};
 
+    tl_sign(&sig, tl_bytes(hash.b, sizeof hash.b), &ws->key.sec);
     tl_db_begin(records->db);
     cells[1].number =
         1 + tl_db_number(records->db,
                          "SELECT number FROM setting_change ORDER BY number DESC LIMIT 1", NULL, 0,
                          0);
     (void)tl_db_run(records->db,
-                    "INSERT INTO setting_change VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, '', ?)"
+                    "INSERT INTO setting_change VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, '', ?, ?, ?)"
                     " ON CONFLICT DO NOTHING",
-                    cells, 9);
+                    cells, 11);
     tl_mem_free((void *)sealed.ptr);
     return tl_records_commit(records->db, why);
 }
@@ -74,6 +96,23 @@ struct waiting {
     size_t len;
     int64_t number;
 };
+
+static void signer_take(struct tl_setting_change *change, struct tl_bytes sealed,
+                        struct tl_bytes signer, struct tl_bytes signature)
+{
+    char name[SEAL_TEXT];
+    const struct tl_hash hash = signed_part(seal_name(name, change), sealed);
+    struct tl_pubkey key;
+    struct tl_sig sig;
+
+    if (signer.len != sizeof key || signature.len != sizeof sig)
+        return;
+    memcpy(&key, signer.ptr, sizeof key);
+    memcpy(&sig, signature.ptr, sizeof sig);
+    if (tl_pubkey_valid(&key) &&
+        tl_sig_verify(&sig, tl_bytes(hash.b, sizeof hash.b), &key) == TL_OK)
+        change->signer = key;
+}
 
 static bool waiting_take(void *host, const struct tl_db_row *row)
 {
@@ -86,6 +125,7 @@ static bool waiting_take(void *host, const struct tl_db_row *row)
     tl_cell_copy(w->change.reference, TL_CHANGE_TEXT, &row->cell[3]);
     tl_cell_copy(w->change.subject, TL_CHANGE_TEXT, &row->cell[4]);
     tl_cell_copy(w->change.what, TL_CHANGE_TEXT, &row->cell[5]);
+    signer_take(&w->change, sealed, row->cell[7].bytes, row->cell[8].bytes);
     w->sealed = tl_mem_copy(sealed.len > 0 ? (const char *)sealed.ptr : "", sealed.len);
     w->len = sealed.len;
     return false;
@@ -102,8 +142,9 @@ void tl_changes_waiting(struct tl_records *records,
 
         w.sealed = NULL;
         tl_db_few(records->db,
-                  "SELECT number, setting, at_s, reference, subject, what, sealed FROM"
-                  " setting_change WHERE state = 0 AND number > ? ORDER BY number LIMIT 1",
+                  "SELECT number, setting, at_s, reference, subject, what, sealed, signer,"
+                  " signature FROM setting_change WHERE state = 0 AND number > ?"
+                  " ORDER BY number LIMIT 1",
                   &after, 1, &(struct tl_db_visitor){waiting_take, &w});
         if (w.sealed == NULL)
             return;
@@ -115,6 +156,32 @@ void tl_changes_waiting(struct tl_records *records,
         tl_json_free(w.change.values);
         tl_mem_free(w.sealed);
     }
+}
+
+static bool may_ask(const struct tl_workspace *ws, const struct tl_genesis *members,
+                    const struct tl_pubkey *key)
+{
+    struct tl_author author;
+    struct tl_member member;
+
+    return tl_genesis_author(members, key, &author) && (author.rights & TL_RIGHT_SUBMIT) != 0 &&
+           tl_genesis_member(members, author.member, &member) &&
+           tl_bytes_eq(member.id, tl_bytes_str(ws->key.member));
+}
+
+enum tl_status tl_change_admit(struct tl_workspace *ws, const struct tl_setting_change *change,
+                               struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    if (status == TL_OK)
+        status = tl_names_renew(ws->client, why);
+    if (may_ask(ws, status == TL_OK ? tl_names(ws->client) : &ws->genesis.genesis, &change->signer))
+        return TL_OK;
+    return status != TL_OK
+               ? TL_ERR_UNREACHABLE
+               : tl_why_set(why, TL_ERR_DENIED,
+                            "no key of the staff signed the request; make the change again");
 }
 
 void tl_change_end(struct tl_records *records, const char *reference, bool done,

@@ -17,12 +17,14 @@ struct tl_setting_change {
     char what[TL_CHANGE_TEXT];    /* for people; never a secret */
     int64_t at_s;
     struct tl_json *values; /* checked, and only those that change; the owner frees them */
+    /* Of a change that waits: who signed it.  Zero: nobody, or the signature is wrong. */
+    struct tl_pubkey signer;
 };
 
 /* Call it before the others. */
 TL_MUST_USE enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why);
-/* It does nothing if the reference is known. */
-TL_MUST_USE enum tl_status tl_change_add(struct tl_records *records,
+/* Signs it with the workspace's key.  It does nothing if the reference is known. */
+TL_MUST_USE enum tl_status tl_change_add(struct tl_workspace *ws,
                                          const struct tl_setting_change *change,
                                          const struct tl_setting_request *by, struct tl_why *why);
 /* Shows the changes that wait, oldest first.  `values` is NULL if a row was not written with the
@@ -30,6 +32,12 @@ TL_MUST_USE enum tl_status tl_change_add(struct tl_records *records,
 void tl_changes_waiting(struct tl_records *records,
                         void (*visit)(void *host, const struct tl_setting_change *change),
                         void *host);
+/* The portal can write to the records too, so a change counts only if one of the member's keys with
+ * the right `submit` signed it.  TL_ERR_DENIED: none did.  TL_ERR_UNREACHABLE: only the node can
+ * tell, and it does not answer. */
+TL_MUST_USE enum tl_status tl_change_admit(struct tl_workspace *ws,
+                                           const struct tl_setting_change *change,
+                                           struct tl_why *why);
 /* Keeps the answer, and forgets the values. */
 void tl_change_end(struct tl_records *records, const char *reference, bool done,
                    const char *outcome);

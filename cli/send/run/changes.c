@@ -331,7 +331,13 @@ static void take(void *host, const struct tl_setting_change *change)
         return;
     tl_round_pulse(c->round, ANSWER_WITHIN_S);
     c->outcome[0] = '\0';
-    status = carry_out(c, change, &why);
+    status = tl_change_admit(c->host->ws, change, &why);
+    if (status == TL_ERR_UNREACHABLE) {
+        tl_warning("a change of the settings waits: %s", why.text);
+        return;
+    }
+    if (status == TL_OK)
+        status = carry_out(c, change, &why);
     if (change->setting == TL_SETTING_SCHEDULE &&
         (status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL)) {
         tl_warning("a change of the schedule waits: %s", why.text);
