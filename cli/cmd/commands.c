@@ -206,6 +206,7 @@ const struct tl_subject tl_subjects[] = {
     {"the debtor's page",
      {
          &tl_cmd_portal,
+         &tl_cmd_portal_setup,
          &tl_cmd_portal_link,
      }},
     {"the HTTP API",

@@ -76,6 +76,7 @@ extern const struct tl_cmd tl_cmd_placement_return;
 extern const struct tl_cmd tl_cmd_letterhead;
 extern const struct tl_cmd tl_cmd_portal;
 extern const struct tl_cmd tl_cmd_portal_link;
+extern const struct tl_cmd tl_cmd_portal_setup;
 extern const struct tl_cmd tl_cmd_serve;
 extern const struct tl_cmd tl_cmd_staff_add;
 extern const struct tl_cmd tl_cmd_staff_list;

@@ -2,6 +2,7 @@
 #include "portal.h"
 
 #include "call/say.h"
+#include "debtor/portal_key.h"
 #include "pages/portal_areas.h"
 #include "process.h"
 #include "settings/portal_settings.h"
@@ -12,7 +13,6 @@
 #include <string.h>
 
 #define SETTINGS_FILE "portal.yaml"
-#define KEY_FILE      "author-portal.key"
 
 struct portal {
     struct tl_portal_settings settings;
@@ -45,14 +45,12 @@ static enum tl_status read_settings(struct tl_portal_settings *settings, const s
     return tl_why_wrap(why, status, "cannot use the settings");
 }
 
-/* The portal's own key is the caller's, or lies beside it. */
+/* People must be able to opt out while the node is down. */
 static enum tl_status find_key(struct portal *p, struct tl_workspace *ws, struct tl_why *why)
 {
-    const char *slash = strrchr(ws->config.key, '/');
+    const enum tl_status status = tl_portal_key_find(ws, p->key, why);
 
-    (void)snprintf(p->key, sizeof p->key, "%.*s" KEY_FILE,
-                   slash != NULL ? (int)(slash - ws->config.key) + 1 : 0, ws->config.key);
-    return tl_file_exists(p->key) ? TL_OK : tl_token_key(ws, p->key, why);
+    return status == TL_ERR_UNREACHABLE ? TL_OK : status;
 }
 
 static enum tl_status start(struct portal *p, struct tl_call *call, struct tl_why *why)

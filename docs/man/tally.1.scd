@@ -867,6 +867,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put a proxy with TLS in
 	front of it. See docs/portal/README.md.
 
+*tally portal setup* URL
+	Set up the portal, and link messages to it.
+
+	Writes the address into portal.yaml and send.yaml, beside the genesis file. If root runs it for a member in
+	/var/lib/tallystick, it opens the member's records to the user tallystick-portal, and systemd starts
+	tally-portal@NAME. Run it again after a restore, or to change the address. For a new member, give tally init
+	\--portal URL.
+
 *tally portal link* CASE [--revoke]
 	Make a link and a code for a debtor who asks for one.
 

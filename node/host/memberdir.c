@@ -4,12 +4,14 @@
 #include "tl/address.h"
 #include "tl/check.h"
 #include "tl/keyfile.h"
+#include "tl/records_place.h"
 #include "tl/tlscert.h"
 
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static const char *const item_names[TL_MEMBERDIR_ITEM_COUNT] = {
@@ -59,6 +61,23 @@ static enum tl_status too_long(const char *dir, struct tl_why *why)
     return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
 }
 
+/* A group that may write to the records and enter the socket's folder may use the socket. */
+static enum tl_status share_socket(const char *dir, const char *link, struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+    struct stat records;
+    struct stat folder;
+
+    if (!tl_path_join(path, sizeof path, dir, TL_RECORDS_FOLDER) || stat(path, &records) != 0 ||
+        !tl_path_join(path, sizeof path, dir, "socket") || stat(path, &folder) != 0 ||
+        (records.st_mode & S_IWGRP) == 0 || (folder.st_mode & S_IXGRP) == 0 ||
+        folder.st_gid != records.st_gid)
+        return TL_OK;
+    if (chown(link, (uid_t)-1, folder.st_gid) != 0 || chmod(link, 0660) != 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot open \"%s\" to the group of the records", link);
+    return TL_OK;
+}
+
 enum tl_status tl_memberdir_link_socket(const char *dir, const char *socket, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
@@ -68,9 +87,9 @@ enum tl_status tl_memberdir_link_socket(const char *dir, const char *socket, str
     if (strcmp(path, socket) == 0)
         return TL_OK;
     (void)unlink(path);
-    if (link(socket, path) == 0 || errno == ENOENT)
-        return TL_OK;
-    return tl_why_errno(why, TL_ERR_IO, "cannot link \"%s\"", path);
+    if (link(socket, path) == 0)
+        return share_socket(dir, path, why);
+    return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot link \"%s\"", path);
 }
 
 /* ---- making one ---- */

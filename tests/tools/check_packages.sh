@@ -257,6 +257,16 @@ serve() {
     holds "and little to attack" on systemd-analyze security --offline=yes --threshold=20 tally-serve@acme.service
 }
 
+portal() {
+    section "the debtors' portal"
+    holds "root sets it up" on tally portal setup http://127.0.0.1:7490
+    holds "it answers" soon on curl -sSf http://127.0.0.1:7490/
+    holds "as a user of its own" says tallystick-portal systemctl show -p User --value tally-portal@acme
+    holds "systemd finds no fault with the unit" says "" systemd-analyze verify tally-portal@acme.service
+    holds "and little to attack" on systemd-analyze security --offline=yes --threshold=20 tally-portal@acme.service
+    on systemctl disable -q --now tally-portal@acme
+}
+
 again() {
     [ "$(on systemctl show -p NRestarts --value "tallyd@ends-$1")" -gt 0 ]
 }
@@ -394,6 +404,7 @@ join
 upgrade
 routine
 serve
+portal
 remove
 installed
 section "all $held hold"

@@ -55,11 +55,20 @@ void tl_owner_of_new(struct tl_owner *owner, const char *dir)
     tl_owner_of(owner, above);
 }
 
+/* All of the owner's groups: files of the records may belong to a clerk, or to the portal. */
+static bool groups_take(const struct tl_owner *owner)
+{
+    const struct passwd *user = getpwuid(owner->user);
+
+    return (user != NULL ? initgroups(user->pw_name, owner->group) : setgroups(1, &owner->group)) ==
+           0;
+}
+
 enum tl_status tl_owner_begin(const struct tl_owner *owner, struct tl_why *why)
 {
     if (!owner->other)
         return TL_OK;
-    if (setgroups(1, &owner->group) != 0 || setegid(owner->group) != 0 || seteuid(owner->user) != 0)
+    if (!groups_take(owner) || setegid(owner->group) != 0 || seteuid(owner->user) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot work as user %ld", (long)owner->user);
     return TL_OK;
 }

@@ -9,6 +9,7 @@
 #include "first.h"
 #include "machine.h"
 #include "node_child.h"
+#include "portal.h"
 #include "routine.h"
 
 #include "tl/keyfile.h"
@@ -32,6 +33,7 @@ static const struct tl_opt options[] = {
     {"roles", "LIST", "the member's roles (default: creditor,servicer)"},
     {"first-day", "DATE", "the ledger's first day (default: today)"},
     {"tallyd", "PATH", "the node program (default: next to tally)"},
+    {"portal", "URL", "the address at which debtors reach their page: https://pay.example.com"},
     TL_ROUTINE_OPTIONS,
     TL_OPT_END};
 
@@ -46,6 +48,7 @@ struct making {
     char program[TL_PATH_MAX];
     char dir[TL_PATH_MAX];
     struct tl_routine_setup routine;
+    struct tl_portal_setup portal;
     bool runs;
     bool routine_runs;
     bool pages_run;
@@ -226,6 +229,8 @@ static enum tl_status member_make(struct making *m, struct tl_why *why)
     tl_owner_end(&m->owner);
     if (status == TL_OK)
         status = tl_routine_setup_write(&m->routine, m->dir, why);
+    if (status == TL_OK)
+        status = tl_portal_setup_write(&m->portal, why);
     if (status != TL_OK)
         tl_tree_remove(m->dir);
     return status;
@@ -291,7 +296,10 @@ static enum tl_status node_start(struct making *m, struct tl_why *why)
         return tl_why_wrap(why, status, "the member was created, but its routine is not running");
     status = tl_machine_start(TL_UNIT_PAGES, m->member, why);
     m->pages_run = status == TL_OK;
-    return tl_why_wrap(why, status, "the member was created, but its pages are not served");
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "the member was created, but its pages are not served");
+    return tl_why_wrap(why, tl_portal_setup_start(&m->portal, why),
+                       "the member was created, but its portal is not running");
 }
 
 /* ---- what is told ---- */
@@ -350,6 +358,8 @@ static struct tl_json *told(const struct making *m)
     tl_json_set(row, "live", tl_json_bool(m->routine.live));
     tl_json_set_str(row, "pages", m->first.pages);
     tl_json_set(row, "pages_run", tl_json_bool(m->pages_run));
+    if (m->portal.url != NULL)
+        tl_json_set_str(row, "portal", m->portal.url);
     tl_json_set_str(row, "sign_in_link", m->first.link);
     return row;
 }
@@ -371,6 +381,7 @@ static void next_steps(const struct making *m, const char *start)
     (void)printf("\nsign in with this link, which works once, within %d days\n  %s\n",
                  TL_STAFF_LINK_DAYS, m->first.link);
     tl_routine_setup_tell(&m->routine, m->dir, m->routine_runs, sudo);
+    tl_portal_setup_tell(&m->portal);
     (void)printf("\nor load your open invoices now, and see what is due today\n"
                  "  %stally reconcile invoices.csv --customers customers.csv\n"
                  "  %stally work\n",
@@ -398,6 +409,7 @@ static void tell(const struct making *m)
         TL_COLUMN("live", "sends messages", FLAG, .in = TL_IN_JSON),
         TL_COLUMN("pages", "pages", TEXT),
         TL_COLUMN("pages_run", "pages are served", FLAG, .in = TL_IN_JSON),
+        TL_COLUMN("portal", "portal", TEXT, .sparse = true),
         TL_COLUMN("sign_in_link", "sign-in link", TEXT, .in = TL_IN_JSON),
         TL_COLUMN_END};
     struct tl_json *row = told(m);
@@ -450,6 +462,11 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     status = answers_read(m, why);
     if (status == TL_OK)
         status = routine_read(m, why);
+    m->portal = (struct tl_portal_setup){.url = tl_opt_value(&call->args, "portal"),
+                                         .dir = m->dir,
+                                         .member = m->owner.other ? m->member : NULL};
+    if (status == TL_OK)
+        status = tl_portal_setup_check(&m->portal, why);
     if (status == TL_OK)
         status = run_made(m, why);
     tl_routine_setup_free(&m->routine);

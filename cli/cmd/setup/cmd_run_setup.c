@@ -8,7 +8,6 @@
 
 #include <libgen.h>
 #include <string.h>
-#include <unistd.h>
 
 static const struct tl_opt options[] = {TL_ROUTINE_OPTIONS, TL_OPT_END};
 
@@ -31,12 +30,9 @@ static void tell(const struct tl_call *call, const struct tl_routine_setup *setu
 
 static enum tl_status set_up(struct tl_call *call, const char *dir, struct tl_why *why)
 {
-    static const char machine[] = TL_MACHINE_MEMBERS "/";
     const char *name = strrchr(dir, '/') != NULL ? strrchr(dir, '/') + 1 : dir;
     const struct tl_routine_member member = {.name = name,
-                                             .of_machine =
-                                                 geteuid() == 0 && name == dir + strlen(machine) &&
-                                                 strncmp(dir, machine, strlen(machine)) == 0};
+                                             .of_machine = tl_machine_member(dir) != NULL};
     const bool starts = member.of_machine && tl_machine_starts();
     struct tl_routine_setup setup;
     enum tl_status status = tl_routine_setup_read(&setup, &call->args, &member, why);

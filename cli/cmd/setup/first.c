@@ -115,7 +115,7 @@ static enum tl_status publish(const struct tl_first *first, const char *dir,
 
 /* ---- the member ---- */
 
-static enum tl_status free_address(uint32_t first, char *out, size_t cap, struct tl_why *why)
+enum tl_status tl_free_address(uint32_t first, char *out, size_t cap, struct tl_why *why)
 {
     for (uint32_t port = first; port < first + PORTS; port++) {
         struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
@@ -136,7 +136,7 @@ static enum tl_status free_address(uint32_t first, char *out, size_t cap, struct
 
 enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
 {
-    return free_address(PORT_FIRST, out, cap, why);
+    return tl_free_address(PORT_FIRST, out, cap, why);
 }
 
 /* Another member of this machine may have the default. */
@@ -145,7 +145,7 @@ static enum tl_status pages_place(const char *dir, struct tl_why *why)
     char address[64];
     char path[TL_PATH_MAX];
     char text[96];
-    const enum tl_status status = free_address(PORT_PAGES, address, sizeof address, why);
+    const enum tl_status status = tl_free_address(PORT_PAGES, address, sizeof address, why);
 
     if (status != TL_OK || strcmp(address, TL_STAFF_LISTEN) == 0)
         return status;

@@ -45,4 +45,8 @@ TL_MUST_USE enum tl_status tl_first_address(char *out, size_t cap, struct tl_why
 TL_MUST_USE enum tl_status tl_first_make(struct tl_first *first, const char *dir,
                                          struct tl_why *why);
 
+/* tl_free_address writes 127.0.0.1 with the first port from `first` on that nothing listens on. */
+TL_MUST_USE enum tl_status tl_free_address(uint32_t first, char *out, size_t cap,
+                                           struct tl_why *why);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -39,12 +40,23 @@ enum tl_status tl_machine_backups(const char *folder, const struct tl_owner *own
     return status != TL_OK || tl_file_exists(folder) ? status : folder_make(folder, owner, why);
 }
 
+const char *tl_machine_member(const char *dir)
+{
+    static const char machine[] = TL_MACHINE_MEMBERS "/";
+
+    if (geteuid() != 0 || strncmp(dir, machine, strlen(machine)) != 0)
+        return NULL;
+    return strchr(dir + strlen(machine), '/') == NULL ? dir + strlen(machine) : NULL;
+}
+
 bool tl_machine_starts(void)
 {
     return tl_file_exists("/run/systemd/system");
 }
 
-enum tl_status tl_machine_start(const char *name, const char *member, struct tl_why *why)
+/* `now` is an option, or NULL. */
+static enum tl_status systemctl(const char *verb, const char *now, const char *name,
+                                const char *member, struct tl_why *why)
 {
     char unit[320];
     int code = 0;
@@ -54,7 +66,7 @@ enum tl_status tl_machine_start(const char *name, const char *member, struct tl_
     (void)fflush(stdout);
     child = fork();
     if (child == 0) {
-        (void)execlp("systemctl", "systemctl", "--quiet", "enable", "--now", unit, (char *)NULL);
+        (void)execlp("systemctl", "systemctl", "--quiet", verb, unit, now, (char *)NULL);
         _exit(127);
     }
     if (child < 0 || waitpid(child, &code, 0) != child)
@@ -63,4 +75,16 @@ enum tl_status tl_machine_start(const char *name, const char *member, struct tl_
         return tl_why_set(why, TL_ERR_IO, "systemd did not start \"%s\"; see: systemctl status %s",
                           unit, unit);
     return TL_OK;
+}
+
+enum tl_status tl_machine_start(const char *name, const char *member, struct tl_why *why)
+{
+    return systemctl("enable", "--now", name, member, why);
+}
+
+enum tl_status tl_machine_restart(const char *name, const char *member, struct tl_why *why)
+{
+    const enum tl_status status = systemctl("enable", NULL, name, member, why);
+
+    return status == TL_OK ? systemctl("restart", NULL, name, member, why) : status;
 }

@@ -121,7 +121,7 @@ static enum tl_status fault_tell(const char *path, const char *said, struct tl_w
     return status;
 }
 
-static enum tl_status settings_check(const char *text, struct tl_why *why)
+enum tl_status tl_routine_settings_check(const char *text, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
     char said[4096] = "";
@@ -164,7 +164,7 @@ enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup, const struc
         status = tl_why_wrap(why, TL_ERR_USAGE, "cannot use the options");
     for (const struct tl_opt *option = options; option->name != NULL; option++)
         any |= tl_opt_given(args, option->name);
-    return status == TL_OK && any ? settings_check(setup->settings, why) : status;
+    return status == TL_OK && any ? tl_routine_settings_check(setup->settings, why) : status;
 }
 
 /* ---- writing ---- */

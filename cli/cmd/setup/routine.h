@@ -46,6 +46,8 @@ TL_MUST_USE enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup,
                                                  const struct tl_args *args,
                                                  const struct tl_routine_member *member,
                                                  struct tl_why *why);
+/* tl_routine_settings_check has the sender check the text of a send.yaml that names no file. */
+TL_MUST_USE enum tl_status tl_routine_settings_check(const char *text, struct tl_why *why);
 /* tl_routine_setup_write works as the owner of `dir`.  TL_ERR_CONFLICT: it has settings of its own.
  */
 TL_MUST_USE enum tl_status tl_routine_setup_write(const struct tl_routine_setup *setup,

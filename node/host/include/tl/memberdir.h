@@ -90,7 +90,8 @@ TL_MUST_USE bool tl_memberdir_path(char *out, size_t cap, const char *dir,
 TL_MUST_USE bool tl_memberdir_author_path(char *out, size_t cap, const char *dir, const char *name);
 
 /* tl_memberdir_link_socket links the control socket as DIR/socket/api.sock, if that folder exists.
- * The socket is new at each start, so a sandbox that may not see all of DIR must mount a folder. */
+ * The socket is new at each start, so a sandbox that may not see all of DIR must mount a folder.
+ * If that folder has the group that shares the records, the socket is opened to that group. */
 TL_MUST_USE enum tl_status tl_memberdir_link_socket(const char *dir, const char *socket,
                                                     struct tl_why *why);
 
