@@ -393,7 +393,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	each period. While a plan runs, the offers are those that can replace it.
 
 *tally plan choose* INVOICE AMOUNT|--settle --first DATE [--every PERIOD]
-	Record a plan or settlement that the debtor chose from the menu.
+	Record a plan or settlement from the policy's menu.
 
 	AMOUNT is each installment; the last one is what is left. The plan has the policy's grace days, and a missed
 	installment moves to its end as often as the policy allows.

@@ -1,6 +1,6 @@
 /* The menu against the contract.  Over random menus, balances and states: each offer that is drawn
  * up is accepted and adds up, what lies outside is denied, and a plan goes as a simple model says,
- * also when payments are told late.
+ * also when payments are told late or come back.
  *
  *   test_offers [HISTORIES [SEED]] */
 #include "offers/offers.h"
@@ -82,6 +82,16 @@ static void pay_on(uint32_t no, int32_t day, int64_t minor)
 
     (void)snprintf(name, sizeof name, "p%u", t.payments++);
     rig_pay(&t.rig, no, day, name, minor);
+}
+
+static void return_last(uint32_t no, int32_t day)
+{
+    char name[16];
+
+    (void)snprintf(name, sizeof name, "p%u", t.payments - 1u);
+    rig_send(
+        &t.rig, CITY, TL_ENTRY_PAYMENT_REVERSAL, no, day, NULL,
+        &(struct tl_body_reversal){.payment = tl_bytes_str(name), .reason = TL_REVERSAL_BOUNCED});
 }
 
 static const struct tl_offers *draw(uint32_t no)
@@ -217,7 +227,9 @@ static void play(uint32_t no, const struct tl_offer *offer)
         const int64_t amount = left < offer->part_minor ? left : offer->part_minor;
         const struct tl_case c = rig_case(&t.rig, no);
         const struct tl_plan_part part = tl_plan_part_at(&c, i);
-        const int32_t what = roll(5);
+        const int32_t what = roll(7);
+        /* A reversal does not bring back the plan that its payment completed. */
+        const bool returned = what == 2 && amount < left;
 
         assert_int_equal(c.deal, TL_DEAL_PLAN);
         assert_int_equal(c.deal_parts, offer->parts + missed);
@@ -229,8 +241,11 @@ static void play(uint32_t no, const struct tl_offer *offer)
             continue;
         }
         pay_on(no, part.due_on, amount); /* for 1, told after it was judged missed */
-        left -= amount;
         reach(c.deal_next_on + 1);
+        if (returned)
+            return_last(no, part.due_on); /* after it was judged kept */
+        left -= returned ? 0 : amount;
+        missed += returned;
     }
     assert_int_equal(owed(no), left);
     assert_int_equal(rig_case(&t.rig, no).deal, TL_DEAL_NONE);

@@ -165,6 +165,7 @@ static void the_key_writes_nothing_that_only_staff_may(void **state)
                                         "DEBT_SALE",
                                         "PERSON_MATCH",
                                         "PLAN_OFFER",
+                                        "PLAN_END",
                                         "SETTLEMENT_OFFER"};
     const struct tl_type_info *info;
     static const union tl_body blank;

@@ -72,7 +72,7 @@ static enum tl_status act_choose(struct tl_call *call, struct tl_why *why)
 const struct tl_cmd tl_cmd_plan_choose = {
     .name = "plan choose",
     .usage = "INVOICE AMOUNT|--settle --first DATE [--every PERIOD]",
-    .summary = "record a plan or settlement that the debtor chose from the menu",
+    .summary = "record a plan or settlement from the policy's menu",
     .more = "AMOUNT is each installment; the last one is what is left. The plan has the policy's "
             "grace days, and a missed installment moves to its end as often as the policy allows.",
     .example = "tally plan choose INV-1001 104.00 --first 2026-04-01",

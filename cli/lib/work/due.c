@@ -166,7 +166,8 @@ static void take_law(struct loading *l, struct tl_due *due, const struct tl_case
     struct tl_outlook_case law;
     struct tl_validation period;
 
-    due->validation_until_on = TL_DATE_NONE;
+    due->validation_until_on =
+        due->kind == TL_DUE_SETTLEMENT_OFFER ? c->validation_until_on : TL_DATE_NONE;
     if (l->list->outlook == NULL)
         return;
     due->barred = tl_outlook_barred(l->list->outlook, c, day) == TL_BARRED_YES;

@@ -88,7 +88,7 @@ struct tl_due {
     bool takes_texts; /* the debtor consented to them */
     bool takes_voice; /* and to recorded calls */
     char area[9];
-    int32_t validation_until_on; /* if that notice is sent on the first open day; or none */
+    int32_t validation_until_on; /* if that notice is sent today; of an offer, the case's */
     int64_t offer_minor;         /* of a settlement offer */
 };
 

@@ -375,7 +375,9 @@ static bool has_deadline(const struct tl_due *due)
 /* One letter has one deadline: the longest that a policy of its demands gives. */
 static int32_t pay_by_of(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
+    const struct tl_due *first = &o->due.item[row->place[0].step];
     uint32_t days = o->request.deadline_days;
+    int32_t pay_by;
 
     for (size_t i = 0; i < row->count && o->request.deadline_days == 0; i++) {
         const struct tl_due *due = &o->due.item[row->place[i].step];
@@ -386,7 +388,11 @@ static int32_t pay_by_of(const struct tl_outgoing *o, const struct tl_outgoing_r
         if (due->kind == TL_DUE_SETTLEMENT_OFFER)
             days = OFFER_DAYS;
     }
-    return o->day + (int32_t)(days != 0 ? days : DEADLINE_DAYS);
+    pay_by = o->day + (int32_t)(days != 0 ? days : DEADLINE_DAYS);
+    /* The contract denies an offer that expires within the validation period. */
+    return first->kind == TL_DUE_SETTLEMENT_OFFER && first->validation_until_on > pay_by
+               ? first->validation_until_on
+               : pay_by;
 }
 
 /* All that the row says, and what will be recorded of the steps beside the first. */

@@ -21,6 +21,21 @@ title: US consumer debts, treated by score and response
 # leaves 14 days to pay, from the day it is sent.
 waiting: {demand_days: 14, call_days: 14}
 
+# What a consumer may choose without a person's consent.  The figures are the consortium's choice.
+menu:
+  installments: [3, 6, 12, 24]
+  every: [week, fortnight, month]
+  smallest: 2_500
+  first_within_days: 30
+  grace_days: 5
+  misses: 2
+  moves: 3
+  move_days: 14
+  tries: 3
+  settle_percent: 75
+  settle_after_days: 90
+  pause_days: 30
+
 allocation: [cost, fee, tax, interest, principal]
 
 # What a dispute under each regime sets.

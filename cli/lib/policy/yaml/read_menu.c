@@ -2,6 +2,7 @@
 #include "compile.h"
 
 #include "tl/menu.h"
+#include "tl/portal_key.h"
 
 struct reading {
     const struct compile *c;
@@ -89,7 +90,7 @@ enum tl_status tl_compile_menu(const struct compile *c, const struct tl_yaml_nod
     menu->settle_percent = (uint8_t)number(&r, node, "settle_percent", (struct range){1, 99, 0});
     menu->settle_after_days =
         (uint16_t)number(&r, node, "settle_after_days", (struct range){0, 3650, 0});
-    menu->pause_days =
-        (uint16_t)number(&r, node, "pause_days", (struct range){1, 365, TL_MENU_PAUSE_DAYS});
+    menu->pause_days = (uint16_t)number(
+        &r, node, "pause_days", (struct range){1, TL_PORTAL_HARDSHIP_DAYS, TL_MENU_PAUSE_DAYS});
     return r.status;
 }
