@@ -24,6 +24,7 @@ def hosted(page, button, /, **values):
 class Shop:
     def __init__(self, lender):
         self.lender, self.node, self.portal, self.processor = lender, lender.node, None, None
+        self.seen = 0
         self.clock, self.first, self.ahead, self.day = lender.home / "clock", datetime.datetime.now(datetime.UTC).date(), 0, 0
         self.clock.write_bytes(bytes(STEPS_LEFT + 8))
         self.node.environment = {"LD_PRELOAD": f"{lender.build}/tests/e2e/libtally_faults.so", "TALLY_FAULTS": str(self.clock)}
@@ -44,11 +45,14 @@ class Shop:
         self.portal.stop()
         self.portal.start(self.portal.port)
 
-    def chores(self, number):
+    def chores(self, number, resend=False):
         """Lets the portal's chores run to their end once: a page waits for their start, and the portal's stop for their end."""
         self.restart()
         visitor = self.portal.sign_in(number)
         self.restart()
+        for event in self.processor.events[self.seen:] if resend else ():  # the portal did not listen while it stopped
+            self.processor.send(event)
+        self.seen = len(self.processor.events)
         return visitor
 
     def net(self, number):

@@ -1,0 +1,221 @@
+"""Card payments: repeated, late, reordered, altered and stale events leave exactly the right payments."""
+import contextlib
+import copy
+import json
+
+import portaling
+from carding import hosted, shop, signature
+from consortium import expect, sized, wait_until
+
+DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
+         ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"))
+
+
+def page_for(visitor, amount):
+    return hosted(visitor.get("/pay").submit("Review payment", amount=amount), "Continue to pay")
+
+
+def back(s, visitor, url, status=200):
+    return visitor.get(s.processor.session(url)["success_url"].removeprefix(s.portal.url), status)
+
+
+@contextlib.contextmanager
+def held_back(processor):
+    """Gives the events that happen meanwhile, afterward."""
+    endpoint, processor.endpoint, start, events = processor.endpoint, None, len(processor.events), []
+    yield events
+    processor.endpoint = endpoint
+    events += processor.events[start:]
+
+
+def notes(s):
+    return {row["id"]: row["note"] for row in s.cards("--waiting")["payments"]}
+
+
+def pays_once(s, build):
+    maya, p = s.portal.sign_in("A-1"), s.processor
+    form = maya.get("/pay")
+    for typed, says in (("", "Choose how much"), ("12,5", "like 25"), ("1.005", "like 25"), ("-5", "like 25"), ("0.49", "between 0.50"),
+                        ("1248.01", "no more than")):
+        form.submit("Review payment", 422, amount=typed).has(says)
+    form.submit("Review payment", 422, pick="all", amount="5").has("clear the amount")
+    review = form.submit("Review payment", amount="$248").has("$248.00")
+    expect(p.url in review.headers["Content-Security-Policy"], "a browser would not follow the redirect")
+    confirm = review.form("Continue to pay")
+    url = confirm.send(303).headers["Location"]
+    s.restart()
+    expect(confirm.send(303).headers["Location"] == url and len(p.all("checkout.session")) == 1, "a repeat opened another page")
+    expect(not any(word in str(p.requests) for word in ("Maya", "A-1", maya.debt[7:], "Hollis")), f"the processor learns {p.requests}")
+    back(s, maya, url).has("waiting for confirmation")
+    back(s, s.portal.sign_in("C-1"), url, 404)
+
+    with held_back(p) as events:
+        p.pay(url)
+    body = json.dumps(events[-1]).encode()
+    for sent, header in ((body.replace(b"24800", b"94800"), signature(body, p.now())), (body, signature(body, p.now() - 3600)),
+                         (body, signature(body, p.now(), "whsec_other")), (body, ""), (b"{", None)):
+        expect(p.send(sent, header) == 400, f"an event is taken with the signature {header}")
+    expect(p.send(events[-1] | {"livemode": True}) == 200, "an event of the other mode is to be ignored")
+    s.owes("A-1", 124800)
+    expect([p.send(event) for event in events * 2] == [200] * 4, "an event is refused")
+    s.owes("A-1", 100000)
+    expect(len(s.entries("A-1", "PAYMENT")) == 1, "it is on the ledger twice")
+    receipt = back(s, maya, url).has("We received your payment", "$248.00", "$1,000.00")
+    said, = portaling.verified(receipt, build, s.lender.home)
+    expect(f"{s.entries('A-1', 'PAYMENT')[0]['leaf']}" in said, f"the proof is not of the payment: {said}")
+    s.restart()
+    expect(confirm.send().path == receipt.path, "Back and resend does not lead to the receipt")
+    return maya
+
+
+def waits_for_the_bank(s, maya):
+    for paid, left in ((False, 100000), (True, 95000)):
+        url = page_for(maya, "50")
+        payment = s.processor.pay(url, by_bank=True)
+        back(s, maya, url).has("Your bank is sending")
+        maya.get("/pay").has("$50.00 is on its way")
+        s.owes("A-1", 100000)
+        s.processor.clear(payment, paid)
+        back(s, maya, url).has("We received" if paid else "did not go through")
+        s.owes("A-1", left)
+
+
+def keeps_another_amount_apart(s, maya):
+    with held_back(s.processor) as events:
+        url = page_for(maya, "10")
+        s.processor.session(url)["amount_total"] = 1100
+        s.processor.pay(url)
+    stranger = copy.deepcopy(events[-1])
+    stranger["data"]["object"].update(client_reference_id="order-7", payment_intent="pi_other")
+    expect([s.processor.send(event) for event in (*events, stranger)] == [200] * 3, "an event is refused")
+    (name, note), = notes(s).items()
+    expect("11.00 USD is not posted" in note, note)
+    expect([reply["number"] for reply in s.node.ask("send", "replies")] == ["A-1"], "nobody is asked")
+    s.node.run("card", "close", name[:8], book=str(s.lender.home / "b.db"))
+    expect(not notes(s), "it still waits")
+    s.owes("A-1", 95000)
+
+
+def refunds_a_second_payment(s):
+    ann, p = s.portal.sign_in("C-1"), s.processor
+    urls = [hosted(ann.get("/pay").submit("Review payment", pick="all"), "Continue to pay") for _ in range(2)]
+    late = ann.get("/pay").submit("Review payment", pick="all")
+    _, second = map(p.pay, urls)
+    late.submit("Continue to pay").has("Nothing to pay")
+    s.owes("C-1", -8000)
+    name = p.session(urls[1])["client_reference_id"]
+    expect("only 80.00 USD" in s.node.run("card", "refund", name, "80.01", check=False).stderr, "more than the credit is refunded")
+    p.faults.append("lost")
+    s.node.run("card", "refund", name, "30", book=str(s.lender.home / "b.db"))
+    s.chores("C-1")
+    wait_until(lambda: not any("refunding_minor" in row for row in s.cards()["payments"]), 60, "the refund")
+    expect([refund["amount"] for refund in p.all("refund")] == [3000], f"the refunds are {p.all('refund')}")
+    s.owes("C-1", -5000)
+    p.refund(second)
+    wait_until(lambda: s.net("C-1") == 0, 60, "the second refund")
+    expect(len(s.entries("C-1", "REFUND_PAID")) == 2 and not notes(s), "a refund of credit is a reversal")
+
+
+def holds_a_disputed_share(s):
+    luis, first, second = s.portal.sign_in("B-1"), *(s.node.ask("case", "show", number)["case"] for number in ("B-1", "B-2"))
+    luis.get("/pay").submit("Pay them all").has("$400.00")
+    url = hosted(luis.get("/pay").submit("Review payment", **{f"amount-{first}": "20", f"amount-{second}": "70"}), "Continue to pay")
+    s.node.run("dispute", "B-2")
+    s.processor.pay(url)
+    s.owes("B-1", 28000)
+    s.owes("B-2", 10000)
+    expect(list(notes(s).values()) == ["70.00 USD is not posted: one of its debts is disputed"], notes(s))
+    s.node.run("dispute", "resolve", "B-2", "withdrawn")
+    s.go(1)
+    s.chores("B-1")
+    s.owes("B-2", 3000)
+    expect(not notes(s), notes(s))
+
+
+def takes_any_order(s, rng):
+    bo, p, before = s.portal.sign_in("D-1"), s.processor, s.processor.held()
+    with held_back(p) as events:
+        for _ in range(sized(2, 12)):
+            payment = p.pay(page_for(bo, "600"))
+            p.refund(payment, rng.randrange(1, 10000))
+            p.fail_refund(p.refund(payment, rng.randrange(1, 10000)))
+            p.charge_back(payment, rng.randrange(1, 10000))
+            p.reinstate(p.charge_back(payment, 20000), rng.choice((5000, 20000)))
+    events += rng.sample(events, len(events) // 3)
+    rng.shuffle(events)
+    expect({p.send(event) for event in events} == {200}, "an event is refused")
+    wait_until(lambda: s.net("D-1") == 900000 - (p.held() - before), 60, "the balance that the events add up to")
+    return bo
+
+
+def catches_up(s, bo):
+    p, owed = s.processor, s.net("D-1")
+    urls = [page_for(bo, amount) for amount in ("1", "2")]
+    s.node.stop()
+    with held_back(p) as events:
+        p.pay(urls[0])
+    expect(p.send(events[-1]) == 200, "an event is refused while the node is down")
+    back(s, bo, urls[0]).has("does not show it yet")
+    s.lender.start()
+    with held_back(p):
+        p.pay(urls[1])
+        for _ in range(120):  # more than one page of events
+            p.tell("checkout.session.expired", {"id": "cs_other"})
+    s.go(2)
+    s.chores("D-1")
+    s.owes("D-1", owed - 300)
+    expect({row["date"] for row in s.entries("D-1", "PAYMENT")} == {str(s.date(1))}, "a payment is dated the day of posting")
+
+
+def changes_the_secret(s):
+    old = s.lender.home / "old.secret"
+    (s.lender.home / "card.secret").rename(old)
+    (s.lender.home / "card.secret").touch(0o600)
+    (s.lender.home / "card.secret").write_text("whsec_new\n")
+    event = s.processor.events[0]
+    expect(s.processor.send(event) == 400, "the old secret still works")
+    s.portal.settings.write_text(s.portal.settings.read_text() + f"  old_secret_file: {old}\n")
+    s.restart()
+    for s.processor.secret in ("whsec_madeup", "whsec_new"):
+        expect(s.processor.send(event) == 200, f"{s.processor.secret} does not work")
+
+
+def counts_nothing_twice(s):
+    """The payout and a later list show card money again.  Maya's own transfer of a like amount is new."""
+    s.processor.pay_out(24800)
+    lines = "".join(f"<STMTTRN><TRNTYPE>CREDIT<DTPOSTED>{s.date(0):%Y%m%d}<TRNAMT>248.00<FITID>{n}<NAME>{name}<MEMO>{text}</STMTTRN>"
+                    for n, (name, text) in enumerate((("STRIPE", "TRANSFER ST-1"), ("Maya Able", "invoice A-1"))))
+    statement = s.lender.home / "bank.ofx"
+    statement.write_text("OFXHEADER:100\nDATA:OFXSGML\n\n<OFX><BANKMSGSRSV1><STMTTRNRS><STMTRS><CURDEF>USD<BANKACCTFROM><BANKID>1<ACCTID>77"
+                         f"</BANKACCTFROM><BANKTRANLIST>{lines}</BANKTRANLIST></STMTRS></STMTTRNRS></BANKMSGSRSV1></OFX>")
+    said = s.node.run("bank", str(statement), check=False).stdout
+    inbox = s.node.ask("bank", "inbox")
+    expect("processor's payout" in said and len(inbox) == 1 and "payment on the ledger" not in str(inbox), f"{said}{inbox}")
+    rest = [(*row[:4], f"{s.net(row[0]) / 100:.2f}") for row in DEBTS if row[0] != "C-1"]
+    s.lender.load(rest)
+    s.owes("A-1", 95000)
+    s.owes("B-2", 3000)
+
+
+def ties_out(s):
+    total, = s.cards("--since", str(s.date(0)))["totals"]
+    expect(total["ledger_minor"] + total["closed_minor"] == s.processor.held() and total["difference_minor"] == 0, total)
+    expect(not s.cards("--since", str(s.date(3)))["payments"][len(notes(s)):], "--since lists earlier payments")
+    s.node.run("pay", "reverse", "B-1", "--reason", "error")
+    expect(s.node.run("card", "list", check=False).returncode == 8, "a reversal by hand goes unnoticed")
+
+
+def portal_cards(build, rng):
+    with shop(build, DEBTS) as s:
+        maya = pays_once(s, build)
+        waits_for_the_bank(s, maya)
+        keeps_another_amount_apart(s, maya)
+        refunds_a_second_payment(s)
+        holds_a_disputed_share(s)
+        catches_up(s, takes_any_order(s, rng))
+        changes_the_secret(s)
+        counts_nothing_twice(s)
+        ties_out(s)
+        s.portal.stop()
+        s.portal.settings.write_text(portaling.SETTINGS)
+        s.portal.start().sign_in("A-1", "es").get("/pay").has("Cómo pagar", "(518) 555-0100", "12 Mill Road")
