@@ -2,7 +2,8 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # Too slow for `make check`, which has a shorter test of each one's feature.  `make more` and CI run them.
-set(more upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
+set(more portal_autopay portal_recall
+    upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
     portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user)
 
@@ -67,7 +68,8 @@ tl_e2e(LARGE COST 60 TESTS api_nginx api_schema documents month_end half_year ru
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library
-       quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries)
+       quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries
+       portal_cards)
 
 # It links the library alone, so it can include only the public headers.
 add_executable(library_user library_user.c)

@@ -25,7 +25,7 @@ def owe(s, *dollars):
 
 
 def portal_autopay(build, rng):
-    with shop(build, DEBTS) as s:
+    with shop(build, [*DEBTS, ("E-1", "KE", "Pat East", 45, "400.00")]) as s:
         p = s.processor
         maya = s.portal.sign_in("A-1")
         maya.get(maya.debt + "/autopay").has("for a payment plan")
@@ -37,6 +37,10 @@ def portal_autopay(build, rng):
         expect(f"{s.entries('A-1', 'AUTOPAY_AUTHORISE')[0]['leaf']}" in said, f"the proof is of something else: {said}")
         expect("A-1" not in s.node.run("bank", "debit", "--dry-run", json=True).stdout, "a bank account would be debited too")
 
+        s.node.run("plan", "choose", "E-1", "100", first=str(s.date(1)))
+        authorize(s, "E-1")
+        s.node.run("plan", "move", "E-1", str(s.date(2)))
+
         s.go(1, 3)  # still the day before in America
         s.chores("A-1", resend=True)
         owe(s, 400, 400, 400, 400)
@@ -47,9 +51,11 @@ def portal_autopay(build, rng):
         s.chores("A-1", resend=True)
         s.chores("A-1", resend=True)
         owe(s, 300, 400, 300, 300)
+        s.owes("E-1", 40000)
         s.go(2)
         maya = s.chores("A-1", resend=True)
         owe(s, 300, 400, 300, 300)
+        s.owes("E-1", 30000)
 
         review = maya.get(maya.debt + "/autopay").has("They are on").follow("Stop automatic")
         confirm = review.form("Stop automatic")
@@ -78,5 +84,5 @@ def portal_autopay(build, rng):
             s.go(day)
             s.chores("A-1", resend=True)
         owe(s, 300, 300, 300, 300)
-        expect([row["state"] for row in s.cards()["payments"]] == ["paid"] * 4 + ["failed"], s.cards())
-        expect(len(p.all("payment_intent")) == 5, "a declined card is charged again")
+        expect([row["state"] for row in s.cards()["payments"]] == ["paid"] * 5 + ["failed"], s.cards())
+        expect(len(p.all("payment_intent")) == 6, "a declined card is charged again")
