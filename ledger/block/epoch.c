@@ -109,11 +109,6 @@ const char *tl_epoch_follows(const struct tl_epoch *next, const struct tl_epoch 
     return NULL;
 }
 
-uint16_t tl_rights_known_by(uint32_t rules)
-{
-    return rules == 0 || rules >= 15 ? TL_RIGHTS_SIGNED : TL_RIGHT_ALL;
-}
-
 uint32_t tl_epoch_silent(const struct tl_epoch *epoch)
 {
     return epoch->suspended | epoch->removed;

@@ -270,6 +270,11 @@ static uint32_t fields_of(struct tl_bytes bytes)
     return tl_read_array(&r, (uint32_t)tl_genesis_record.count);
 }
 
+uint16_t tl_rights_known_by(uint32_t rules)
+{
+    return rules == 0 || rules >= 15 ? TL_RIGHTS_SIGNED : TL_RIGHT_ALL;
+}
+
 static uint16_t rights_given(struct tl_list members)
 {
     struct tl_member member;

@@ -198,7 +198,7 @@ static void the_key_writes_only_a_debtors_values(void **state)
     EDGE(PAYMENT, payment, TL_PAY_CARD, TL_PAY_CASH, .payment = name, .amount_minor = 1, .method =);
     EDGE(PAYMENT, payment, name, TL_BYTES_NONE, .method = TL_PAY_CARD, .amount_minor = 1,
          .payment =);
-    EDGE(PAYMENT_SHARE, share, TL_PAY_CARD, TL_PAY_CHECK, .payment = name, .amount_minor = 1,
+    EDGE(PAYMENT_SHARE, share, TL_PAY_TRANSFER, TL_PAY_CHECK, .payment = name, .amount_minor = 1,
          .total_minor = 2, .method =);
     EDGE(PAYMENT_REVERSAL, reversal, 0, 1, .payment = name, .fee_minor =);
     EDGE(PREFERENCES, preferences, TL_BYTES_NONE, name, .signed_in =);

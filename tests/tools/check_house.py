@@ -70,6 +70,7 @@ DOORS = {
 VERSIONS = {"contracts/run/versions.c",
             "ledger/bytes/record.c",  # since which rules a field is written
             "ledger/block/epoch.c",  # a plan never goes back
+            "ledger/block/genesis.c",  # since which rules a key can have a right
             "cli/cmd/members/programs.c",  # what other members' programs say they know
             "cli/verify/tally-verify.c"}  # as epoch.c, alone
 ORDER = r"(?<![-<>])[<>]=?(?![<>])"

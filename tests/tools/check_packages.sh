@@ -346,7 +346,7 @@ remove() {
 }
 
 nothing_runs() {
-    ! pgrep --ns "$init" --nslist pid -x 'tallyd|tally-send|tally-serve'
+    ! pgrep --ns "$init" --nslist pid -x 'tallyd|tally-send|tally-serve|tally-portal'
 }
 
 unchanged() {
