@@ -23,7 +23,7 @@ import threading
 import time
 import urllib.parse
 from collections.abc import Callable
-from typing import Any
+from typing import Any, Self
 
 KEY = "sk_test_madeup"
 SECRET = "whsec_madeup"
@@ -33,11 +33,13 @@ WORDS = {
     "es": ("Procesador de tarjetas simulado", "Esta página simula un procesador de tarjetas. No se mueve dinero.", "Pagar",
            "Guardar tarjeta", "Volver"),
 }
+STYLE = """body { font: 1.1rem/1.5 system-ui, sans-serif; max-width: 26rem; margin: 2rem auto; padding: 0 1rem }
+button { font: inherit; width: 100%; padding: .75rem }
+"""
 PAGE = """<!doctype html>
 <html lang="{language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{title}</title><link rel="icon" href="data:,">
-<style>body {{ font: 1.1rem/1.5 system-ui, sans-serif; max-width: 26rem; margin: 2rem auto; padding: 0 1rem }}
-button {{ font: inherit; width: 100%; padding: .75rem }}</style></head>
+<link rel="stylesheet" href="{url}/style.css"></head>
 <body><main><h1>{title}</h1><p>{about}</p><p><strong>{amount}</strong></p>
 <form method="post"><button>{button}</button></form><p><a href="{back_url}">{back}</a></p></main></body></html>
 """
@@ -77,7 +79,7 @@ class Processor:
         self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), type("Bound", (Handler,), {"processor": self}))
         self.url = f"http://127.0.0.1:{self.server.server_port}"
 
-    def __enter__(self) -> "Processor":
+    def __enter__(self) -> Self:
         threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
         return self
 
@@ -272,7 +274,7 @@ class Processor:
         language = session["locale"][:2]
         title, about, pay, save, back = WORDS[language]
         minor = session["amount_total"]
-        return PAGE.format(language=language, title=title, about=about, button=pay if minor else save, back=back,
+        return PAGE.format(url=self.url, language=language, title=title, about=about, button=pay if minor else save, back=back,
                            amount=f"{minor // 100:,}.{minor % 100:02} {session['currency'].upper()}" if minor else "",
                            back_url=html.escape(session["cancel_url"]))
 
@@ -286,7 +288,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def answer(self, status: int, body: str | Thing, location: str | None = None) -> None:
         data = (body if isinstance(body, str) else json.dumps(body)).encode()
         self.send_response(status)
-        self.send_header("Content-Type", "text/html; charset=utf-8" if isinstance(body, str) else "application/json")
+        kind = "text/css" if body is STYLE else "text/html" if isinstance(body, str) else "application/json"
+        self.send_header("Content-Type", f"{kind}; charset=utf-8")
         self.send_header("Content-Length", str(len(data)))
         if location is not None:
             self.send_header("Location", location)
@@ -305,6 +308,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         url = urllib.parse.urlsplit(self.path)
         if self.is_page():
             self.answer(200, self.processor.page(self.processor.session(self.path)))
+        elif url.path == "/style.css":
+            self.answer(200, STYLE)
         elif url.path != "/v1/events":
             self.answer(*Rejected(404, "url_invalid").answer)
         elif self.is_allowed():
