@@ -7,7 +7,9 @@
 #include "base/mem.h"
 #include "base/words.h"
 #include "client/requests.h"
+#include "import/own_data.h"
 #include "records/labels.h"
+#include "requests/request.h"
 
 #include <stddef.h>
 #include <stdlib.h>
@@ -220,6 +222,56 @@ static enum tl_status add_known(struct tl_reconcile *r, struct tl_people *people
     return tl_why_wrap(why, status, "cannot read a customer's details from the vault");
 }
 
+static void find_corrected(struct tl_reconcile *r)
+{
+    struct tl_json *times = tl_request_corrections(r->records);
+    int64_t *newest = tl_mem_new(r->list.customer_count + 1u, sizeof *newest);
+
+    for (size_t i = 0; i < r->debts && times != NULL; i++) {
+        const struct tl_list_debt *debt = &r->debt[i];
+        struct tl_list_customer *customer = find(r, debt);
+        char hex[2u * TL_ID_BYTES + 1u];
+        int64_t time_s;
+
+        tl_hex(hex, tl_bytes(debt->id.b, TL_ID_BYTES));
+        if (customer == NULL || debt->erased || strcmp(debt->customer, customer->key) != 0 ||
+            !tl_json_number(tl_json_get(times, hex), &time_s) ||
+            time_s < newest[customer - r->customer])
+            continue;
+        newest[customer - r->customer] = time_s;
+        customer->corrected = debt;
+    }
+    tl_mem_free(newest);
+    tl_json_free(times);
+}
+
+static bool is_joint(struct tl_bytes field)
+{
+    return field.len > 5 && memcmp(field.ptr, "joint", 5) == 0;
+}
+
+/* A new invoice must not bring back the address that the debtor has replaced. */
+static enum tl_status add_debtors_own(struct tl_reconcile *r, struct tl_people *people,
+                                      const struct tl_list_debt *debt, struct tl_why *why)
+{
+    const struct tl_list_debt *from = find(r, debt)->corrected;
+    struct tl_personal_field field;
+    struct tl_personal known;
+    enum tl_status status;
+
+    if (from == NULL || debt->stored.name != 0 || debt->stored.address != 0)
+        return TL_OK;
+    status = tl_ask_vault_get(
+        r->ws->client, &(struct tl_vault_query){from->id, tl_bytes_str("import")}, &known, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read a customer's details from the vault");
+    for (struct tl_list left = known.fields;
+         tl_list_next(&left, &tl_personal_field_record, &field);)
+        if (tl_own_data_has(known.fields, field.name) && !is_joint(field.name))
+            tl_people_add(people, &debt->id, &(struct tl_vault_text){field.name, field.value});
+    return TL_OK;
+}
+
 static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
                              const struct tl_list_debt *debt, struct tl_why *why)
 {
@@ -271,9 +323,14 @@ enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why)
     struct tl_people people = {0};
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < r->debts && status == TL_OK; i++)
-        if (tl_list_person_is_due(r, &r->debt[i]))
-            status = gather(r, &people, &r->debt[i], why);
+    find_corrected(r);
+    for (size_t i = 0; i < r->debts && status == TL_OK; i++) {
+        if (!tl_list_person_is_due(r, &r->debt[i]))
+            continue;
+        status = gather(r, &people, &r->debt[i], why);
+        if (status == TL_OK)
+            status = add_debtors_own(r, &people, &r->debt[i], why);
+    }
     if (status == TL_OK)
         status = tl_people_send(&people, r->ws->client, &r->people, why);
     tl_people_free(&people);

@@ -113,6 +113,7 @@ struct tl_list_customer {
     const struct tl_open_customer *row;
     const struct tl_list_debt *addressed; /* the debt with the newest address, or NULL */
     const struct tl_list_debt *named;     /* for a row without a name, a debt that has one */
+    const struct tl_list_debt *corrected; /* the last debt on which the debtor gave an address */
     int64_t name_hash;
     int64_t address_hash; /* 0: the list has no address */
 };

@@ -60,6 +60,23 @@ static void channels(struct tl_request_run *r)
                            &(struct tl_body_preferences){.debtor = q->debtor, .no_work = true});
 }
 
+static void quiet_days(struct tl_request_run *r)
+{
+    const uint32_t days = r->request->quiet_days;
+    const struct tl_body_quiet_days body = {.debtor = r->request->debtor,
+                                            .monday = (days & 1u) != 0,
+                                            .tuesday = (days & 2u) != 0,
+                                            .wednesday = (days & 4u) != 0,
+                                            .thursday = (days & 8u) != 0,
+                                            .friday = (days & 16u) != 0,
+                                            .saturday = (days & 32u) != 0,
+                                            .sunday = (days & 64u) != 0};
+
+    for (size_t i = 0; i < r->a.debts; i++)
+        if (tl_request_reaches(r, i) && tl_request_debtor(r, i)->d.quiet_days != days)
+            tl_request_add(r, i, TL_ENTRY_QUIET_DAYS, "days", &body);
+}
+
 /* Only the rules for consumers' debts know quiet hours. */
 static void hours(struct tl_request_run *r)
 {
@@ -73,6 +90,7 @@ static void hours(struct tl_request_run *r)
                            &(struct tl_body_preferences){.debtor = q->debtor,
                                                          .quiet_from_min = (uint16_t)q->to_min,
                                                          .quiet_to_min = (uint16_t)q->from_min});
+    quiet_days(r);
     if (r->a.debt[r->own].c.debt_class != TL_DEBT_CONSUMER) {
         r->referred = true;
         r->note = "The sender does not keep to these hours, because it is not a consumer's debt.";

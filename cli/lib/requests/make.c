@@ -8,11 +8,14 @@
 
 #include "tl/agency.h"
 #include "tl/asks.h"
+#include "tl/clock.h"
 #include "tl/file.h"
 
 #include <string.h>
 
-#define NAME_LETTERS 13u
+#define NAME_LETTERS   13u
+#define CLAIM_TRIES    100u
+#define CLAIM_PAUSE_MS 100u
 
 /* What a person has to do, by kind.  A kind without a task needs nobody, as long as all goes well.
  */
@@ -239,17 +242,26 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_debtor_reques
     struct tl_records *records;
     enum tl_status status = tl_request_tables(ws, &records, why);
 
-    if (status == TL_OK) {
-        set_name(&r, records);
-        status = tl_request_store(records, &r, &time_s, why);
-    }
-    *stored = status == TL_OK;
-    if (status != TL_OK || out->result != TL_REQUEST_WAITS)
+    if (status != TL_OK)
         return status;
+    set_name(&r, records);
+    for (uint32_t tries = 0;; tries++) {
+        status = tl_request_store(records, &r, &time_s, why);
+        *stored = status == TL_OK;
+        if (status != TL_OK || out->result != TL_REQUEST_WAITS)
+            return status;
+        if (tl_request_claim(records, r.name, tl_now_s()))
+            break;
+        if (tries == CLAIM_TRIES)
+            return tl_why_set(why, TL_ERR_FULL, "another program is recording it");
+        tl_clock_sleep_ms(CLAIM_PAUSE_MS);
+    }
     waiting = *out;
     status = carry_out(&r, ws, why);
-    if (status != TL_OK)
+    if (status != TL_OK) {
         *out = waiting;
+        tl_request_unclaim(records, r.name);
+    }
     return status;
 }
 

@@ -87,7 +87,7 @@ static void put_choices(struct text *t, const struct tl_request_run *r)
         put_text(t, "Reason: ", tl_name_of(&tl_dispute_reason_names, q->reason));
     if (q->amount_minor != 0 && r->a.currency != 0)
         put_text(t, "Disputed part: ", tl_act_money(money, &r->a, q->amount_minor));
-    if (q->days != 0)
+    if (q->days != 0 && q->days != TL_REQUEST_LONGER)
         put(t, "Days: %u\n", (unsigned)q->days);
     if (q->kind == TL_REQUEST_BANKRUPTCY && q->chapter == 0)
         put(t, "Chapter: not known\n");
@@ -180,6 +180,8 @@ static bool attach(struct tl_request_run *r, const char *name, struct tl_bytes c
     }
     if (first && commitment != NULL)
         r->a.has_doc_hash = tl_unhex(r->a.doc_hash.b, TL_HASH_BYTES, commitment);
+    if (tl_status_fault(status) == TL_FAULT_ENV)
+        tl_act_fail(&r->a, status, NULL, "%s", cause.text);
     tl_sink_free(sink);
     return status == TL_OK;
 }
@@ -214,7 +216,7 @@ void tl_request_attach(struct tl_request_run *r)
         tl_wipe(statement, strlen(statement));
         tl_mem_free(statement);
     }
-    for (size_t i = 0; i < q->file_count && i < files_left; i++) {
+    for (size_t i = 0; i < q->file_count && i < files_left && r->a.status == TL_OK; i++) {
         (void)snprintf(name, sizeof name, "debtor-%s-%s-%zu.%s", kind, day, i + 1u,
                        tl_request_file_type(q->files[i]));
         r->out->files += attach(r, name, q->files[i], false);

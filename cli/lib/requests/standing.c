@@ -2,10 +2,13 @@
 #include "request.h"
 
 #include "base/mem.h"
+#include "book/policies.h"
+
+#include "tl/menu.h"
+#include "tl/portal_key.h"
 
 #include <string.h>
 
-#define PAUSE_DAYS       30u
 #define PAUSE_AGAIN_DAYS 365 /* a second pause within this time needs a person */
 
 static bool is_named(const struct tl_request_run *r, const struct tl_id *id)
@@ -44,6 +47,9 @@ void tl_request_begin(struct tl_request_run *r, struct tl_workspace *ws,
     if (r->request->debtor >= tl_facets_debtors(r->facets))
         tl_act_fail(&r->a, TL_ERR_NOT_FOUND, "debtor", "the debt has no such joint debtor");
     load_others(r, who);
+    for (size_t i = 0; i < r->a.debts && r->a.status == TL_OK; i++)
+        if (!tl_book_policy_known(r->a.book, &r->a.debt[i].c.policy))
+            r->a.status = tl_book_policies_read(r->a.book, why);
 }
 
 enum tl_status tl_request_end(struct tl_request_run *r)
@@ -77,15 +83,27 @@ static bool had_pause(const struct tl_request_run *r, const char *hex)
                3, 0) > 0;
 }
 
+/* A pause that lets the reminders go on would not be what the debtor is told. */
+static uint32_t pause_days(const struct tl_request_run *r, size_t debt)
+{
+    const struct tl_policy *policy = tl_book_policy(r->a.book, &r->a.debt[debt].c.policy);
+
+    return policy != NULL && (policy->hold_masks[TL_HOLD_HARDSHIP] >> TL_CLASS_CONTACT & 1u) != 0
+               ? tl_menu_pause_days(policy)
+               : 0;
+}
+
 static void count_all(const struct tl_request_run *r, struct tl_request_standing *s)
 {
     uint32_t files = 0;
 
-    s->pause_days = s->consumer && !s->ended ? PAUSE_DAYS : 0;
+    s->pause_days = s->consumer && !s->ended ? TL_PORTAL_HARDSHIP_DAYS : 0;
     for (size_t i = 0; i < r->a.debts; i++) {
         char hex[TL_ACT_HEX];
 
         files += tl_request_files(r->a.records, tl_act_hex(hex, &r->a.debt[i]));
+        if (tl_request_reaches(r, i) && pause_days(r, i) < s->pause_days)
+            s->pause_days = pause_days(r, i);
         if (had_pause(r, hex))
             s->pause_days = 0;
     }
@@ -110,6 +128,7 @@ struct tl_request_standing tl_request_stands(struct tl_request_run *r)
                                     .to_min = debtor->d.quiet_from_min,
                                     .stopped = debtor->d.closed & ~(uint32_t)dealing->agreed &
                                                TL_REQUEST_CHANNEL_BITS,
+                                    .quiet_days = debtor->d.quiet_days,
                                     .not_at_work = debtor->d.no_work,
                                     .texts = dealing->sms_until_on >= r->a.on,
                                     .esign = tl_debtor_consents(debtor, TL_CONSENT_ESIGN, r->a.on)};

@@ -13,13 +13,16 @@
 #include <stddef.h>
 #include <string.h>
 
+#define CLAIM_S 120 /* after a crash, another program takes over */
+
 /* `content` is a keyed hash; `result` is an enum tl_request_result; `leaves` has 8 bytes for each.
  */
 static const char *const steps[] = {
     "CREATE TABLE request (name TEXT PRIMARY KEY, case_id TEXT NOT NULL, kind INTEGER NOT NULL,"
     " time_s INTEGER NOT NULL, content TEXT NOT NULL, sealed BLOB, result INTEGER NOT NULL,"
     " answer_by INTEGER NOT NULL, until_on INTEGER NOT NULL, must_stop INTEGER NOT NULL,"
-    " files INTEGER NOT NULL, documents INTEGER NOT NULL, leaves BLOB);"
+    " files INTEGER NOT NULL, documents INTEGER NOT NULL, leaves BLOB,"
+    " claimed_until_s INTEGER NOT NULL);"
     "CREATE INDEX request_case ON request (case_id, time_s);"
     "CREATE INDEX request_waiting ON request (time_s) WHERE result = 0;"};
 static const struct tl_records_part part = {"requests", steps, sizeof steps / sizeof steps[0]};
@@ -178,7 +181,7 @@ static bool insert(struct tl_records *records, const struct tl_request_run *r,
 
     if (room)
         tl_db_put(records->db,
-                  "INSERT INTO request VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?, 0, 0, 0, NULL)", cells,
+                  "INSERT INTO request VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?, 0, 0, 0, NULL, 0)", cells,
                   sizeof cells / sizeof cells[0]);
     tl_mem_free((void *)sealed.ptr);
     return room;
@@ -204,8 +207,8 @@ enum tl_status tl_request_store(struct tl_records *records, const struct tl_requ
     if (status != TL_OK)
         return status;
     if (!stored)
-        return tl_why_set(why, TL_ERR_FULL, "a debt takes at most %u requests in 24 hours",
-                          TL_REQUESTS_A_DAY);
+        return tl_why_field(why, TL_ERR_FULL, "case",
+                            "a debt takes at most %u requests in 24 hours", TL_REQUESTS_A_DAY);
     if (strcmp(content.text, f.content.text) != 0)
         return tl_why_field(why, TL_ERR_CONFLICT, "ref", "another request has this reference");
     *time_s = f.time_s;
@@ -239,6 +242,25 @@ enum tl_status tl_request_store_outcome(struct tl_records *records, const struct
     return tl_records_commit(records->db, why);
 }
 
+bool tl_request_claim(struct tl_records *records, const char *name, int64_t now_s)
+{
+    const struct tl_cell cells[] = {tl_cell_int(now_s + CLAIM_S), tl_cell_text(name),
+                                    tl_cell_int(now_s), tl_cell_int(now_s + 2 * CLAIM_S)};
+
+    /* A claim that ends much later than a new one would was made before the clock was set back. */
+    return tl_db_run(records->db,
+                     "UPDATE request SET claimed_until_s = ? WHERE name = ? AND result = 0 AND"
+                     " (claimed_until_s <= ? OR claimed_until_s > ?)",
+                     cells, 4) == 1;
+}
+
+void tl_request_unclaim(struct tl_records *records, const char *name)
+{
+    tl_db_reset(records->db);
+    (void)tl_db_run(records->db, "UPDATE request SET claimed_until_s = 0 WHERE name = ?",
+                    (const struct tl_cell[]){tl_cell_text(name)}, 1);
+}
+
 struct waiting {
     struct tl_records *records;
     struct tl_json *tree;
@@ -264,6 +286,32 @@ struct tl_json *tl_request_waiting(struct tl_records *records, struct tl_debtor_
     if (w.tree != NULL)
         *request = request_in(w.tree);
     return w.tree;
+}
+
+static bool take_correction(void *host, const struct tl_db_row *row)
+{
+    struct tl_json **times = host;
+    char hex[TL_ACT_HEX];
+
+    if (*times == NULL)
+        *times = tl_json_object();
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    tl_json_set_int(*times, hex, row->cell[1].number);
+    return true;
+}
+
+struct tl_json *tl_request_corrections(struct tl_records *records)
+{
+    const struct tl_cell kinds[] = {tl_cell_int(TL_REQUEST_LANGUAGE),
+                                    tl_cell_int(TL_REQUEST_PHONE)};
+    struct tl_json *times = NULL;
+
+    if (tl_db_has(records->db, "request"))
+        tl_db_each(records->db,
+                   "SELECT case_id, max(time_s) FROM request WHERE kind >= ? AND kind <= ? AND"
+                   " result <> 0 GROUP BY case_id",
+                   kinds, 2, &(struct tl_db_visitor){take_correction, &times});
+    return times;
 }
 
 static uint32_t sum_of(struct tl_records *records, const char *sql, const char *case_hex)

@@ -10,6 +10,7 @@ static const struct tl_deed_kind *const kinds[] = {
     tl_paying_kinds,
 
     /* rights */
+    tl_rights_deeds,
 
     /* the assistant */
 
@@ -43,6 +44,7 @@ static const struct tl_page_route *const areas[] = {
     tl_pay_routes, tl_processor_routes, tl_autopay_routes,
 
     /* rights */
+    tl_rights_routes,
 
     /* the assistant */
 
@@ -56,6 +58,7 @@ static const struct tl_chore chores[] = {
     {tl_paying_chore},
 
     /* rights */
+    {tl_rights_catch_up},
 
     {NULL}};
 /* clang-format on */

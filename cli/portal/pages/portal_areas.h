@@ -25,6 +25,9 @@ extern const struct tl_deed_kind tl_paying_kinds[];
 bool tl_paying_chore(struct tl_workspace *ws);
 
 /* rights */
+extern const struct tl_page_route tl_rights_routes[];
+extern const struct tl_deed_kind tl_rights_deeds[];
+bool tl_rights_catch_up(struct tl_workspace *ws);
 
 /* the assistant */
 

@@ -87,7 +87,7 @@ static enum tl_status read_letterhead(struct tl_page *page, struct tl_why *why)
     return tl_db_status(records->db, why);
 }
 
-static enum tl_status read_debts(struct tl_page *page, struct tl_why *why)
+enum tl_status tl_portal_read_debts(struct tl_page *page, struct tl_why *why)
 {
     struct tl_visit *visit = page->visit;
     struct tl_guest *guest = visit->guest;
@@ -121,7 +121,7 @@ static void run(struct tl_page *page)
         status = read_letterhead(page, &why);
     }
     if (status == TL_OK && visit->signed_in && (visit->route->flags & TL_PAGE_NO_BOOK) == 0)
-        status = read_debts(page, &why);
+        status = tl_portal_read_debts(page, &why);
     if (status == TL_OK)
         visit->route->handle(page);
     else

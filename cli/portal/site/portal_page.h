@@ -24,6 +24,8 @@ const char *tl_portal_firm_name(const struct tl_page *page);
 const struct tl_debtor_visitor *tl_portal_visitor(const struct tl_page *page);
 /* As tl_debtor_debts gave them before the handler ran. */
 const struct tl_json *tl_portal_debts(const struct tl_page *page);
+/* Loads them once, for a route with TL_PAGE_NO_BOOK.  TL_ERR_NOT_FOUND: "debt" names none. */
+TL_MUST_USE enum tl_status tl_portal_read_debts(struct tl_page *page, struct tl_why *why);
 /* The one that the value "debt" of the path, form or query names; or NULL.  If there is one,
  * page->data has it as "debt", in the words of templates/parts/debt.json. */
 const struct tl_json *tl_portal_debt(struct tl_page *page);

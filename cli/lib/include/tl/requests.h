@@ -46,8 +46,9 @@ extern const struct tl_names tl_request_kind_names;
 #define TL_REQUEST_WORDS_MAX   16384u /* bytes */
 #define TL_REQUEST_FILES       4u     /* of one request */
 #define TL_REQUEST_FILE_MAX    (8u << 20)
-#define TL_REQUEST_FILES_TOTAL 20u /* of all requests about one person's debts */
-#define TL_REQUESTS_A_DAY      50u /* about one debt */
+#define TL_REQUEST_FILES_TOTAL 20u        /* of all requests about one person's debts */
+#define TL_REQUESTS_A_DAY      50u        /* about one debt */
+#define TL_REQUEST_LONGER      UINT32_MAX /* days: more than needs no person */
 #define TL_REQUEST_CHANNEL_BITS                                                                    \
     (1u << TL_CHANNEL_CALL | 1u << TL_CHANNEL_LETTER | 1u << TL_CHANNEL_EMAIL |                    \
      1u << TL_CHANNEL_SMS)
@@ -121,7 +122,8 @@ TL_MUST_USE enum tl_status tl_request_check(const struct tl_debtor_request *requ
                                             struct tl_why *why);
 /* tl_request_make checks the request and carries it out.  After a failure nothing is promised, and
  * a repeat is safe.  A repeat gives the first outcome, or completes a request that waits.
- * TL_ERR_CONFLICT: the reference belongs to another request.  TL_ERR_FULL: too many today. */
+ * TL_ERR_CONFLICT: the reference belongs to another request.  TL_ERR_FULL with the field "case":
+ * too many today. */
 TL_MUST_USE enum tl_status tl_request_make(struct tl_workspace *ws,
                                            const struct tl_debtor_request *request,
                                            struct tl_request_outcome *out, struct tl_why *why);

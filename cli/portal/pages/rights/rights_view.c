@@ -1,0 +1,230 @@
+/* Words a request for its form, its review and its confirmation. */
+#include "rights_view.h"
+
+#include "web/words.h"
+
+#include <string.h>
+
+#define FIRST_HOUR 8u
+#define LAST_HOUR  21u
+
+static void set_flag(struct tl_json *object, const char *key, bool value)
+{
+    tl_json_set(object, key, tl_json_bool(value));
+}
+
+static struct tl_json *clock_words(struct tl_page *page, uint32_t minute)
+{
+    const unsigned hour = minute / 60u;
+
+    return tl_say("%u:%02u %s", (hour + 11u) % 12u + 1u, (unsigned)(minute % 60u),
+                  hour < 12 ? TL_IN(page, "am", "a. m.") : TL_IN(page, "pm", "p. m."));
+}
+
+static struct tl_json *clock_value(uint32_t minute)
+{
+    return tl_say("%02u:%02u", (unsigned)(minute / 60u), (unsigned)(minute % 60u));
+}
+
+static void set_hours(struct tl_page *page, struct tl_json *shown, uint32_t from, uint32_t to)
+{
+    if (from == to)
+        return;
+    tl_json_set(shown, "from", clock_words(page, from));
+    tl_json_set(shown, "to", clock_words(page, to));
+}
+
+/* A template cannot compare, so reason=amount becomes the flag reason_amount. */
+static void flag_choice(void *flags, const char *key, const struct tl_json *value)
+{
+    char name[48];
+
+    if (strspn(tl_json_chars(value), "abcdefghijklmnopqrstuvwxyz_0123456789") ==
+            strlen(tl_json_chars(value)) &&
+        snprintf(name, sizeof name, "%s_%s", key, tl_json_chars(value)) < (int)sizeof name)
+        set_flag(flags, name, true);
+}
+
+static struct tl_json *shown_of(struct tl_page *page, const struct tl_rights_form *form,
+                                const struct tl_json *typed)
+{
+    static const char *const dates[] = {"died", "since", "until"};
+    struct tl_rights_reading reading = {.words = ""};
+    struct tl_json *shown = tl_json_object();
+
+    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+        tl_json_set(shown, dates[i], tl_portal_date(page, tl_json_get(typed, dates[i])));
+    if (form->kind == TL_REQUEST_HOURS &&
+        tl_rights_read(form, typed, &(struct tl_request_standing){0}, &reading) == NULL)
+        set_hours(page, shown, reading.request.from_min, reading.request.to_min);
+    return shown;
+}
+
+void tl_rights_view_typed(struct tl_page *page, const struct tl_rights_form *form,
+                          const struct tl_json *typed)
+{
+    const char *consent = tl_rights_text(typed, "consent");
+    struct tl_json *is = tl_json_object();
+    struct tl_json *on = tl_json_object();
+
+    set_flag(is, form->word, true);
+    tl_json_each(typed, flag_choice, on);
+    tl_json_set(page->data, "is", is);
+    tl_json_set(page->data, "on", on);
+    tl_json_set(page->data, "v", tl_json_keep(typed));
+    tl_json_set(page->data, "shown", shown_of(page, form, typed));
+    tl_json_set_str(page->data, "heading", TL_IN(page, form->heading[0], form->heading[1]));
+    set_flag(page->data, "about_debt", form->about_debt || form->kind == TL_REQUEST_IDENTITY_THEFT);
+    if (consent != NULL)
+        set_flag(page->data, "withdraws", strcmp(consent, "withdraw") == 0);
+}
+
+void tl_rights_view_standing(struct tl_page *page, const struct tl_request_standing *now)
+{
+    struct tl_json *words = tl_json_object();
+    struct tl_json *stopped = tl_json_object();
+
+    for (uint32_t channel = 0; channel <= TL_CHANNEL_SMS; channel++)
+        set_flag(stopped, tl_name_of(&tl_channel_names, channel),
+                 (now->stopped >> channel & 1u) != 0);
+    set_flag(words, "consumer", now->consumer);
+    set_flag(words, "disputed", now->disputed);
+    set_flag(words, "paused", now->paused);
+    set_flag(words, "ceased", now->ceased);
+    set_flag(words, "stopped", now->stopped != 0);
+    set_flag(words, "not_at_work", now->not_at_work);
+    set_flag(words, "texts", now->texts);
+    set_flag(words, "esign", now->esign);
+    set_hours(page, words, now->from_min, now->to_min);
+    tl_json_set(page->data, "now", words);
+    tl_json_set(page->data, "stopped", stopped);
+}
+
+struct tl_json *tl_rights_present_hours(const struct tl_request_standing *now)
+{
+    struct tl_json *typed = tl_json_object();
+
+    if (now->from_min != now->to_min) {
+        tl_json_set(typed, "from", clock_value(now->from_min));
+        tl_json_set(typed, "to", clock_value(now->to_min));
+    }
+    for (uint32_t day = 0; day < 7; day++)
+        if ((now->quiet_days >> day & 1u) != 0)
+            tl_json_set_str(typed, tl_rights_days[day], "yes");
+    return typed;
+}
+
+static struct tl_json *hour_options(struct tl_page *page, const char *chosen, uint32_t first)
+{
+    struct tl_json *options = tl_json_array();
+
+    for (uint32_t hour = first; hour < first + LAST_HOUR - FIRST_HOUR; hour++) {
+        struct tl_json *option = tl_json_object();
+        struct tl_json *value = clock_value(hour * 60u);
+
+        set_flag(option, "chosen", chosen != NULL && strcmp(chosen, tl_json_chars(value)) == 0);
+        tl_json_set(option, "value", value);
+        tl_json_set(option, "label", clock_words(page, hour * 60u));
+        tl_json_add(options, option);
+    }
+    return options;
+}
+
+void tl_rights_view_choices(struct tl_page *page, const struct tl_json *typed)
+{
+    const struct tl_json *debts = tl_portal_debts(page);
+    const char *account = tl_rights_text(typed, "account");
+    struct tl_json *hours = tl_json_object();
+    struct tl_json *rows = tl_json_array();
+
+    tl_json_set(hours, "from", hour_options(page, tl_rights_text(typed, "from"), FIRST_HOUR));
+    tl_json_set(hours, "to", hour_options(page, tl_rights_text(typed, "to"), FIRST_HOUR + 1u));
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        const struct tl_json *debt = tl_json_at(debts, i);
+        struct tl_json *row;
+
+        if (strcmp(tl_rights_text(debt, "state"), "moved") == 0)
+            continue;
+        row = tl_portal_debt_words(page, debt);
+        set_flag(row, "chosen",
+                 account != NULL && strcmp(account, tl_rights_text(debt, "case")) == 0);
+        tl_json_add(rows, row);
+    }
+    tl_json_set(page->data, "hours", hours);
+    tl_json_set(page->data, "debts", rows);
+}
+
+static void add_hidden(void *list, const char *key, const struct tl_json *value)
+{
+    struct tl_json *field = tl_json_object();
+
+    tl_json_set_str(field, "name", key);
+    tl_json_set(field, "value", tl_json_keep(value));
+    tl_json_add(list, field);
+}
+
+void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, uint32_t files)
+{
+    struct tl_json *hidden = tl_json_array();
+    struct tl_json *slots = tl_json_array();
+
+    tl_json_each(typed, add_hidden, hidden);
+    for (uint32_t i = 1; i <= files; i++)
+        tl_json_add(slots, tl_json_int(i));
+    tl_json_set(page->data, "hidden", hidden);
+    tl_json_set(page->data, "slots", slots);
+    set_flag(page->data, "takes_files", files > 0);
+    tl_json_set_int(page->data, "file_mib", TL_REQUEST_FILE_MAX >> 20);
+    tl_json_set_int(page->data, "form_mib", (TL_PORTAL_UPLOAD_MAX >> 20) - 1u);
+}
+
+/* ---- facts ---- */
+
+static void set_date(struct tl_json *facts, const char *key, int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    if (day != TL_DATE_NONE)
+        tl_json_set_str(facts, key, text);
+}
+
+struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
+                                   const struct tl_request_standing *now)
+{
+    struct tl_json *facts = tl_json_object();
+
+    set_flag(facts, "stops",
+             form->kind == TL_REQUEST_CREDITOR ? now->creditor_stops : now->dispute_stops);
+    set_flag(facts, "consumer", now->consumer);
+    if (!now->dispute_stops)
+        set_date(facts, "late", now->dispute_by);
+    tl_json_set_int(facts, "pause_days", now->pause_days);
+    return facts;
+}
+
+void tl_rights_set_outcome(struct tl_json *facts, const struct tl_request_outcome *outcome,
+                           size_t files_sent)
+{
+    set_flag(facts, "stops", outcome->must_stop);
+    set_flag(facts, "waits", outcome->result == TL_REQUEST_WAITS);
+    set_flag(facts, "referred", outcome->result == TL_REQUEST_REFERRED);
+    set_flag(facts, "files_lost", outcome->files < files_sent);
+    tl_json_set_int(facts, "files", outcome->files);
+    set_date(facts, "received", outcome->received_on);
+    set_date(facts, "answer_by", outcome->answer_by);
+    set_date(facts, "paused_until", outcome->until_on);
+}
+
+void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts)
+{
+    static const char *const same[] = {"stops",      "consumer", "pause_days", "waits", "referred",
+                                       "files_lost", "files",    "wording",    "part"};
+    static const char *const dates[] = {"late", "received", "answer_by", "paused_until"};
+
+    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++)
+        tl_json_set(page->data, same[i], tl_json_keep(tl_json_get(facts, same[i])));
+    for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
+        tl_json_set(page->data, dates[i], tl_portal_date(page, tl_json_get(facts, dates[i])));
+    set_flag(page->data, "has_wording", tl_json_get(facts, "wording") != NULL);
+}
