@@ -83,9 +83,9 @@ def walk(build, mail):
             expect(not post.messages and not acme.node.ask("send", "log"), "something went out before the switch")
             if not mail:
                 paging.sign_in(server, "viewer").get("/setup/messages", 403)
-                page.form("Switch on").send(403, visitor=paging.sign_in(server, "clerk"))
+                page.form("Go live").send(403, visitor=paging.sign_in(server, "clerk"))
 
-            page.submit("Switch on")
+            page.submit("Go live")
             sending = until(owner, "/setup", "Sending is on").follow("See what was sent")
             wait_until(lambda: any("/letters/" in link for link in owner.get(sending.path).links), COMMAND_SECONDS, "the letters")
             batch = next(link for link in owner.get(sending.path).links if "/letters/" in link).removesuffix("/pdf")

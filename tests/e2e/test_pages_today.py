@@ -174,7 +174,7 @@ def approvals(m, manager):
 
 
 def messages(m, clerk):
-    page = clerk.get("/").follow("Settle").follow("Settle it").has(f"ap{DROPPED}@example.com")
+    page = clerk.get("/").follow("Review unclear").follow("Say if it left").has(f"ap{DROPPED}@example.com")
     page.submit("Yes, it left").has("counts as sent").lacks("may or may not")
     same(m.ask("send", "log", f"INV-{DROPPED}")[0]["state"], "sent", "the settled message")
 

@@ -66,7 +66,7 @@ def first_admin(m, server):
 
 
 def adding(m, server, admin):
-    form = admin.get("/settings/staff").has(SCRIPT, "room for 11 more").form("Add and show", name="Bo Reed", login="bo", role="clerk")
+    form = admin.get("/settings/staff").has(SCRIPT, "You can add 11 more").form("Add and show", name="Bo Reed", login="bo", role="clerk")
     link = secret_of(form.send())
     expect(link.startswith(f"{server.url}/welcome/"), f"the link is {link}")
     form.send().lacks(link, "already in use")

@@ -2,6 +2,7 @@
 #include "columns.h"
 #include "find.h"
 
+#include "base/filed_number.h"
 #include "base/mem.h"
 #include "base/pay_reference.h"
 #include "base/tell.h"
@@ -104,23 +105,9 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     return row;
 }
 
-/* A list's credit or payment is filed as "payment-5521-9f3c01ab" (lists/open_list.h).  The customer
- * knows it as 5521. */
 static struct tl_json *known_as(struct tl_bytes number)
 {
-    static const char *const kinds[] = {"credit-", "payment-"};
-    enum { DIGEST = 1 + 8 };
-    const char *text = (const char *)number.ptr;
-
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        const size_t len = strlen(kinds[i]);
-
-        if (number.len > len + DIGEST && strncmp(text, kinds[i], len) == 0 &&
-            text[number.len - DIGEST] == '-' &&
-            strspn(text + number.len - DIGEST + 1, "0123456789abcdef") == DIGEST - 1)
-            return tl_json_text(tl_bytes(text + len, number.len - len - DIGEST));
-    }
-    return tl_json_text(number);
+    return tl_json_text(tl_filed_number(number).number);
 }
 
 static bool add_posting(void *host, const struct tl_db_row *found)

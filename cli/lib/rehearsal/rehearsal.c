@@ -263,7 +263,7 @@ enum tl_status tl_rehearsal_message(struct tl_workspace *ws,
     while (preview.way < TL_ALL_WAYS && strcmp(tl_ways[preview.way].word, request->channel) != 0)
         preview.way++;
     if (preview.way == TL_ALL_WAYS)
-        return tl_why_field(why, TL_ERR_NOT_FOUND, "channel", "there is no such channel");
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "channel", "unknown channel");
     status = rehearsal_open(&r, ws, why);
     preview.name = r.sender.name;
     if (status == TL_OK)

@@ -162,7 +162,7 @@ bool tl_api_route(struct tl_api_request *r)
     }
     if (allowed[0] == '\0')
         return tl_api_refuse(r, TL_PROBLEM_NOT_FOUND,
-                             "there is no such path: /v1/openapi.json lists them; write a slash "
+                             "unknown path: /v1/openapi.json lists the paths; write a slash "
                              "in an account number as %%2F");
     tl_api_refuse(r, TL_PROBLEM_METHOD, "use %s", allowed);
     tl_api_header(r, "Allow", "%s", allowed);

@@ -17,6 +17,8 @@ extern const struct tl_page_route tl_node_routes[];
 extern const struct tl_page_route tl_today_routes[];
 
 extern const struct tl_page_route tl_case_routes[];
+/* An account number for people: a list's "credit-CM-7-9f3c01ab" is "Credit CM-7".  The caller's. */
+struct tl_json *tl_page_account(const char *number);
 /* A chore that fills the search index. */
 bool tl_index_people(struct tl_workspace *ws);
 

@@ -7,7 +7,7 @@
     }
 #define SCOPE                                                                                      \
     {                                                                                              \
-        "scope", "This is about", .look = TL_INPUT_RADIO                                           \
+        "scope", "This applies to", .look = TL_INPUT_RADIO                                         \
     }
 #define DATE                                                                                       \
     {                                                                                              \
@@ -47,7 +47,7 @@ static const struct tl_form_field call_fields[] = {
     {"date", "Date of the call", .look = TL_INPUT_DAY, .rare = true,
      .note = "Leave both empty if the call was just now."},
     {"time", "Time of the call", .look = TL_INPUT_TIME, .rare = true,
-     .note = "On the customer's clock."},
+     .note = "In the customer's time zone."},
     END};
 
 static const struct tl_form_field promise_fields[] = {
@@ -69,8 +69,7 @@ static const struct tl_form_field plan_fields[] = {
     END};
 
 static const struct tl_form_field settlement_fields[] = {
-    {"amount_minor", "Amount to be paid", .look = TL_INPUT_AMOUNT,
-     .note = "Leave both empty if the customer accepts an offer that you sent."},
+    {"amount_minor", "Amount to be paid", .look = TL_INPUT_AMOUNT},
     {"pay_by", "To be paid by", .look = TL_INPUT_DAY},
     RARE_DATE,
     END};
@@ -123,8 +122,8 @@ static const struct tl_form_field dispute_fields[] = {
 static const struct tl_form_field dispute_end_fields[] = {
     WHICH_DISPUTE,
     {"outcome", "How did it end?", .look = TL_INPUT_RADIO, .required = true,
-     TL_CHOICES("rejected", "Rejected: the debt stands", "upheld", "Upheld: the customer is right",
-                "withdrawn", "The customer withdrew it")},
+     TL_CHOICES("rejected", "Rejected: the debt is valid", "upheld",
+                "Upheld: the customer is right", "withdrawn", "The customer withdrew it")},
     {"amount_minor", "Amount to take off", .look = TL_INPUT_AMOUNT,
      .note = "Only if it is upheld. Leave it empty for all that was disputed."},
     RARE_DATE,
@@ -184,9 +183,8 @@ static const struct tl_form_field complaint_fields[] = {
     {"source", "Who complained?", .param = "from", .look = TL_INPUT_RADIO, .preset = "consumer",
      TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state agency",
                 "creditor", "The creditor", "other", "Somebody else")},
-    {"answer_by", "Answer by", .look = TL_INPUT_DAY,
-     .note = "Leave it empty for 15 days after it came."},
     {"date", "Received on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."},
+    {"answer_by", "Answer by", .look = TL_INPUT_DAY, .note = "Leave it empty for 15 days later."},
     END};
 
 static const struct tl_form_field complaint_answer_fields[] = {
@@ -198,7 +196,7 @@ static const struct tl_form_field note_fields[] = {
     {"text", "Note", .look = TL_INPUT_LINES, .required = true}, END};
 
 static const struct tl_form_field document_fields[] = {
-    {"file", "File", .look = TL_INPUT_FILE, .required = true, .note = "Up to 20 MiB."},
+    {"file", "File", .look = TL_INPUT_FILE, .required = true, .note = "Up to 20 MB."},
     {"kind", "What is it?", .look = TL_INPUT_SELECT,
      TL_CHOICES("other", "Other", "contract", "Contract", "statement", "Statement or invoice",
                 "letter", "Letter", "judgment", "Judgment", "bill_of_sale", "Bill of sale")},
@@ -255,8 +253,8 @@ const struct tl_case_form tl_case_forms[] = {
      .done = "The payment plan is recorded.", .fields = plan_fields, .operation = &tl_op_plan,
      .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT, .is = TL_IS_OPEN},
     {"settlement", "Settle for less",
-     .about =
-         "If the customer pays this in time, the rest is forgiven. The policy limits how much.",
+     .about = "If the customer pays this in time, the rest is forgiven. The policy limits how "
+              "much. If the customer accepts an offer that you sent, leave both fields empty.",
      .button = "Save settlement", .done = "The settlement is recorded.",
      .fields = settlement_fields, .operation = &tl_op_settle, .group = TL_FORMS_COLLECT,
      .can = TL_CAN_COLLECT, .is = TL_IS_OPEN},
@@ -289,18 +287,22 @@ const struct tl_case_form tl_case_forms[] = {
     {"hold", "Set a hold", .about = "Collection stops until somebody releases the hold.",
      .button = "Set hold", .done = "The hold is set.", .fields = hold_fields,
      .operation = &tl_op_hold, .group = TL_FORMS_PROTECT, .can = TL_CAN_PROTECT, .is = TL_IS_OPEN},
-    {"release", "Release a hold", .about = "Collection goes on.", .button = "Release hold",
-     .done = "The hold is released.", .fields = release_fields, .operation = &tl_op_hold_release,
-     .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE, .is = TL_IS_ON_HOLD},
+    {"release", "Release a hold",
+     .about = "Collection resumes, unless a dispute or another hold still stops it.",
+     .button = "Release hold", .done = "The hold is released.", .fields = release_fields,
+     .operation = &tl_op_hold_release, .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE,
+     .is = TL_IS_ON_HOLD},
     {"report", "Opt-out, bankruptcy, attorney…",
      .about = "Record what you have learned about the customer. It also protects the person's "
               "other debts, as far as the law reaches.",
      .button = "Save", .done = "It is recorded.", .fields = report_fields,
      .operation = &tl_op_consumer_report, .group = TL_FORMS_PROTECT, .can = TL_CAN_PROTECT,
      .whole = true},
-    {"report-end", "Withdraw an opt-out or report", .button = "Withdraw",
-     .done = "It is withdrawn.", .fields = report_end_fields, .operation = &tl_op_consumer_undo,
-     .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE, .whole = true},
+    {"report-end", "Withdraw an opt-out or report",
+     .about = "Contact that it has stopped may begin again. The history keeps both records.",
+     .button = "Withdraw", .done = "It is withdrawn.", .fields = report_end_fields,
+     .operation = &tl_op_consumer_undo, .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE,
+     .whole = true},
     {"complaint", "Record a complaint",
      .about = "It stays on the work list until it is answered. Put what was said into a note.",
      .button = "Save complaint", .done = "The complaint is recorded.", .fields = complaint_fields,
@@ -325,22 +327,29 @@ const struct tl_case_form tl_case_forms[] = {
               "first. The log of reads shows that you made it.",
      .button = "Make a code", .fields = code_fields, .run = tl_case_give_code,
      .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT},
-    {"place", "Place with an agency", .button = "Offer case",
-     .done = "The case is offered to the agency.", .fields = place_fields,
+    {"place", "Place with an agency",
+     .about = "The agency gets an offer. Once it accepts, it collects the debt and sees the "
+              "customer's data.",
+     .button = "Offer case", .done = "The case is offered to the agency.", .fields = place_fields,
      .operation = &tl_op_placement, .step = "offer", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
      .is = TL_IS_OPEN | TL_IS_OWNED | TL_IS_PLACEABLE},
     {"recall", "Recall from the agency",
      .about = "This also withdraws an offer that has no answer yet.", .button = "Recall",
      .done = "The recall is recorded.", .fields = recall_fields, .operation = &tl_op_placement,
      .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_OWNED | TL_IS_PLACED_OUT},
-    {"accept", "Accept the case", .button = "Accept case", .done = "The case is yours.",
-     .fields = no_fields, .operation = &tl_op_placement, .step = "accept", .group = TL_FORMS_CASE,
-     .can = TL_CAN_MANAGE, .is = TL_IS_OFFERED_IN},
-    {"decline", "Decline the case", .button = "Decline case", .done = "The case is declined.",
-     .fields = no_fields, .operation = &tl_op_placement, .step = "reject", .group = TL_FORMS_CASE,
-     .can = TL_CAN_MANAGE, .is = TL_IS_OFFERED_IN},
+    {"accept", "Accept the case",
+     .about = "Your agency then collects this debt, and gets the customer's name, contact details "
+              "and documents.",
+     .button = "Accept case", .done = "The case is yours.", .fields = no_fields,
+     .operation = &tl_op_placement, .step = "accept", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
+     .is = TL_IS_OFFERED_IN},
+    {"decline", "Decline the case",
+     .about = "The case stays with the creditor, and you will no longer see it.",
+     .button = "Decline case", .done = "The case is declined.", .fields = no_fields,
+     .operation = &tl_op_placement, .step = "reject", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
+     .is = TL_IS_OFFERED_IN},
     {"keep", "Object to a recall",
-     .about = "The creditor has announced a recall, and you ask to keep the case.",
+     .about = "If the creditor has announced a recall, you can ask to keep the case.",
      .button = "Ask to keep it", .done = "Your objection is recorded.", .fields = no_fields,
      .operation = &tl_op_placement, .step = "keep", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
      .is = TL_IS_OPEN | TL_IS_PLACED_IN},

@@ -385,8 +385,7 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
     if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
         status = TL_OK;
     if (status == TL_ERR_REFUSED && why->text[0] == '\0')
-        (void)tl_why_set(why, status, "this had no effect: %s",
-                         tl_row_text(entry_that_is(tl_sink_tree_value(sink), "denied"), "reason"));
+        (void)tl_why_set(why, status, "this had no effect, for the reason below");
     if (status == TL_OK)
         tell(c, form, tl_sink_tree_value(sink), whole);
     tl_sink_free(sink);

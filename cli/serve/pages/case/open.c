@@ -1,6 +1,8 @@
 /* Reads the case that a path names, and words the head of its pages. */
 #include "case.h"
 
+#include "base/filed_number.h"
+
 #include <string.h>
 
 const char *tl_row_text(const struct tl_json *row, const char *key)
@@ -35,9 +37,18 @@ const char *tl_case_purpose(const struct tl_page *page, const char *purpose)
     return (page->can & TL_CAN_PERSONAL) != 0 ? purpose : NULL;
 }
 
+struct tl_json *tl_page_account(const char *number)
+{
+    const struct tl_filed_number filed = tl_filed_number(tl_bytes_str(number));
+
+    return filed.kind == NULL ? tl_json_str(number)
+                              : tl_say("%s %.*s", filed.kind, (int)filed.number.len,
+                                       (const char *)filed.number.ptr);
+}
+
 struct tl_json *tl_case_number(const struct tl_json *row)
 {
-    return tl_row_text(row, "number")[0] != '\0' ? tl_json_str(tl_row_text(row, "number"))
+    return tl_row_text(row, "number")[0] != '\0' ? tl_page_account(tl_row_text(row, "number"))
                                                  : tl_say("%.12s…", tl_row_text(row, "case"));
 }
 

@@ -243,18 +243,17 @@ void tl_setup_switch_on(struct tl_page *page)
 
     tl_json_set_str(values, "mode", "live");
     if (read && !tl_money_flag(page->data, "ready"))
-        status = tl_why_set(&why, TL_ERR_USAGE, "finish the first two steps before you switch on");
+        status = tl_why_set(&why, TL_ERR_USAGE, "finish the first two steps before you go live");
     else if (read)
         status = tl_setting_ask(page->ws, &request, &change, &why);
     if (read && status != TL_OK) {
         tl_page_error_of(page, status, &why);
         tl_page_show(page, "setup/steps", "First steps");
     } else if (read) {
-        tl_page_notice(
-            page, "%s",
-            tl_money_flag(change, "waiting")
-                ? "sending will be switched on as soon as the daily routine takes your request"
-                : "sending is on");
+        tl_page_notice(page, "%s",
+                       tl_money_flag(change, "waiting")
+                           ? "you will go live as soon as the daily routine takes your request"
+                           : "sending is on");
         tl_page_go(page, "/setup");
     }
     tl_json_free(change);

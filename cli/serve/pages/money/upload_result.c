@@ -1,6 +1,8 @@
 /* What a list, a bank file or an undo would change, or has changed. */
 #include "money.h"
 
+#include "pages/areas.h"
+
 #include "tl/uploads.h"
 
 #include <string.h>
@@ -63,7 +65,7 @@ static void change_add(struct tl_page *page, const struct tl_json *view, const s
     if (tl_json_get(row, "ledger_minor") != NULL ? !tl_money_is(row, "change", "not recorded")
                                                  : tl_money_is(view, "state", "recorded"))
         tl_money_copy(item, row, "case");
-    tl_json_set_str(item, "number", tl_money_word(row, "number"));
+    tl_json_set(item, "number", tl_page_account(tl_money_word(row, "number")));
     tl_money_copy(item, row, "name");
     tl_json_set_str(item, "change", tl_money_wording(words, tl_money_word(row, "change")));
     tl_json_set_str(item, "tone",
@@ -226,9 +228,9 @@ static void undo_set(struct tl_page *page, const struct tl_json *view, const str
 
         tl_page_saw(page, tl_money_word(row, "case"));
         tl_money_copy(item, row, "case");
-        tl_json_set_str(item, "number",
-                        tl_money_is(row, "number", "") ? "Without a number"
-                                                       : tl_money_word(row, "number"));
+        tl_json_set(item, "number",
+                    tl_money_is(row, "number", "") ? tl_json_str("Without a number")
+                                                   : tl_page_account(tl_money_word(row, "number")));
         tl_money_copy(item, row, "customer");
         tl_money_copy(item, row, "stays");
         tl_json_set(

@@ -62,7 +62,7 @@ static struct tl_json *args_of(struct tl_page *page, struct tl_portfolio_cases_r
     if (request_of(args, request))
         return args;
     tl_json_free(args);
-    (void)tl_page_refuse(page, 404, "The portfolio has no such figure.");
+    (void)tl_page_refuse(page, 404, "This link does not name a figure of the portfolio.");
     return NULL;
 }
 
@@ -74,7 +74,7 @@ static enum tl_status count_cases(struct tl_workspace *ws, const struct tl_json 
     enum tl_status status;
 
     if (!request_of(args, &request))
-        return tl_why_set(why, TL_ERR_USAGE, "the portfolio has no such figure");
+        return tl_why_set(why, TL_ERR_USAGE, "this link does not name a figure of the portfolio");
     request.limit = LISTED_MAX;
     sink = tl_sink_tree();
     status = tl_portfolio_cases(ws, &request, sink, why);
@@ -162,7 +162,7 @@ static struct tl_json *case_row(const struct list *l, const struct tl_json *row)
     if (tl_json_get(row, "name") != NULL)
         tl_page_saw(l->page, id);
     return row_of(tl_portfolio_cell("Case", false,
-                                    number != NULL ? tl_json_str(number) : tl_say("%.8s", id),
+                                    number != NULL ? tl_page_account(number) : tl_say("%.8s", id),
                                     text_in(row, "stage") != NULL ? tl_say("/cases/%s", id) : NULL),
                   cells_of(l, row, part_of(l, row)));
 }

@@ -121,7 +121,7 @@ bool tl_counts_get(struct tl_page *page, struct tl_counts *counts)
 
     *counts = (struct tl_counts){.period = period_named(tl_page_value(page, "period"))};
     if (counts->period == NULL)
-        return tl_page_refuse(page, 404, "The portfolio has no such period.");
+        return tl_page_refuse(page, 404, "This link does not name a period of the portfolio.");
     counts->members = tl_page_members(page);
     counts->now = tl_page_figures(page, &now, NULL);
     if (counts->now == NULL)

@@ -164,7 +164,7 @@ static void send_figures(struct tl_page *page)
     }
     rows = view != NULL ? tl_json_keep(tl_counts_rows(&counts, name)) : NULL;
     if (rows == NULL) {
-        (void)tl_page_refuse(page, 404, "The portfolio has no such figure.");
+        (void)tl_page_refuse(page, 404, "This link does not name a figure of the portfolio.");
         return;
     }
     (void)snprintf(file, sizeof file, "portfolio-by-%s.csv", name);
@@ -184,7 +184,7 @@ static void send_invoices(struct tl_page *page)
     enum tl_status status;
 
     if (until == NULL || !tl_date_parse(tl_bytes_str(until), &request.until)) {
-        (void)tl_page_refuse(page, 404, "The portfolio has no such figure.");
+        (void)tl_page_refuse(page, 404, "This link does not name a figure of the portfolio.");
         return;
     }
     tl_page_saw(page, NULL);

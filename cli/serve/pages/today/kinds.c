@@ -65,11 +65,11 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
     (void)page;
     tl_json_set_str(to, "label", offer ? "Customer's offer" : kind->one);
     tl_json_set_str(to, "tone", kind->tone);
-    tl_json_set_str(to, "todo",
+    tl_json_set_str(to, "task",
                     offer ? "The customer offers to settle for less."
                     : strcmp(rule, "work.says_paid") == 0
                         ? "Said it was paid, but no payment came. Call."
-                        : kind->todo);
+                        : kind->task);
     if (offer || strcmp(kind->kind, "legal_review") == 0)
         tl_json_set(to, "open", tl_say("/approvals/%s", tl_desk_text(row, "case")));
     tl_json_set(to, "owed",
@@ -119,7 +119,7 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
         tl_json_set(to, "open", tl_say("/replies/%s", tl_desk_text(row, "id")));
     if (personal && !about.safety)
         tl_json_set(to, "quote", tl_json_keep(tl_json_get(row, "begins")));
-    tl_json_set_str(to, "todo", personal ? "Open this message to read it." : "A customer wrote.");
+    tl_json_set_str(to, "task", personal ? "Open this message to read it." : "A customer wrote.");
     tl_json_set_str(to, "note",
                     tl_json_get(row, "case") != NULL
                         ? "Reminders wait until it is marked done."

@@ -1,6 +1,8 @@
 /* What the lists of this area share: the survey, people's names, and pages. */
 #include "today.h"
 
+#include "pages/areas.h"
+
 #include "tl/case_names.h"
 #include "tl/law.h"
 
@@ -123,10 +125,10 @@ static struct tl_json *who_of(const struct tl_json *row)
     tl_json_set(who, "link", tl_say("/cases/%s", id));
     tl_json_set(who, "title",
                 name[0] != '\0'     ? tl_json_str(name)
-                : number[0] != '\0' ? tl_json_str(number)
+                : number[0] != '\0' ? tl_page_account(number)
                                     : tl_say("Case %.8s", id));
     if (name[0] != '\0' && number[0] != '\0')
-        tl_json_set_str(who, "number", number);
+        tl_json_set(who, "number", tl_page_account(number));
     return who;
 }
 

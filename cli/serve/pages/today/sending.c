@@ -70,7 +70,7 @@ void tl_desk_sending(struct tl_page *page)
         return;
     if (survey != NULL)
         tl_desk_add_outgoing(page, survey, SIZE_MAX);
-    tl_json_set(page->data, "todo",
+    tl_json_set(page->data, "needs_person",
                 tl_json_bool(tl_json_count(tl_json_get(page->data, "batches")) > 0 ||
                              tl_json_get(tl_json_get(page->data, "sender"), "unclear") != NULL));
     tl_json_set(page->data, "only_unclear", tl_json_bool(unclear));
@@ -134,7 +134,7 @@ void tl_desk_message_settle(struct tl_page *page)
             : tl_why_set(&why, TL_ERR_USAGE, "say whether the message left");
 
     if (status == TL_ERR_REFUSED)
-        status = tl_why_set(&why, status, "this message is settled already");
+        status = tl_why_set(&why, status, "somebody has already said whether this message left");
     if (status != TL_OK) {
         tl_page_error_of(page, status, &why);
         tl_desk_message(page);

@@ -53,7 +53,7 @@ struct tl_desk_kind {
     const char *one;
     const char *many;
     const char *tone; /* of its tag */
-    const char *todo;
+    const char *task;
 };
 /* Never NULL. */
 const struct tl_desk_kind *tl_desk_kind(const char *kind);
@@ -63,7 +63,7 @@ struct tl_desk_about {
     bool legal; /* it may limit or end collection */
 };
 struct tl_desk_about tl_desk_about(const struct tl_json *reply);
-/* For a row of work, a complaint or a reply: label, tone, todo, quote, when, since, owed, open. */
+/* For a row of work, a complaint or a reply: label, tone, task, quote, when, since, owed, open. */
 tl_desk_fill tl_desk_fill_work;
 tl_desk_fill tl_desk_fill_reply;
 

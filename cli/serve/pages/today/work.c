@@ -75,7 +75,7 @@ void tl_desk_work(struct tl_page *page)
     struct tl_why why = {0};
 
     if (part.of != NULL && tl_desk_kind(part.of)->kind[0] == '\0') {
-        (void)tl_page_refuse(page, 404, "there is no such kind of work");
+        (void)tl_page_refuse(page, 404, "this link does not name a kind of work");
         return;
     }
     if (!tl_desk_went_well(page, tl_today_complaints(page->ws, &complaints, &why), &why))
