@@ -38,6 +38,10 @@ static const char top[] =
     ".n { text-align: right; font-variant-numeric: tabular-nums }\n"
     "td.n, td.d { white-space: nowrap }\n"
     ".sum td, .aging td:last-child { font-weight: bold }\n"
+    "@media screen and (max-width: 30em) { body { padding: 1em 0.5em }\n"
+    "  header { display: block; margin-bottom: 1em } header div + div { text-align: left }\n"
+    "  h1 { margin-top: 8pt } address { min-height: 0; padding: 0 }\n"
+    "  table, th { font-size: 8pt } th, td { padding: 3pt 2pt } }\n"
     "</style>\n</head>\n<body>\n";
 
 struct page {

@@ -2,6 +2,7 @@
 #include "tl/member_names.h"
 
 #include "base/tell.h"
+#include "client/names.h"
 #include "records/wording.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -55,6 +56,24 @@ const char *tl_member_called(const struct tl_json *names, const char *id)
     const char *name = id != NULL ? tl_json_chars(tl_json_get(names, id)) : NULL;
 
     return name != NULL ? name : id;
+}
+
+void tl_member_describe_own(struct tl_workspace *ws, struct tl_json *to)
+{
+    struct tl_json *names = tl_member_names(ws);
+    struct tl_why ignored = {0};
+    struct tl_client *client;
+    struct tl_member member;
+    uint32_t place;
+
+    tl_json_set(to, "called", tl_json_keep(tl_json_get(names, ws->key.member)));
+    tl_json_free(names);
+    if (tl_workspace_client(ws, &client, &ignored) == TL_OK &&
+        tl_client_place(client, &place, &ignored) == TL_OK &&
+        tl_genesis_member(tl_names(client), place, &member))
+        tl_json_set(to, "agency",
+                    tl_json_bool((member.roles & (TL_ROLE_AGENCY | TL_ROLE_CREDITOR |
+                                                  TL_ROLE_DEBT_BUYER)) == TL_ROLE_AGENCY));
 }
 
 static struct tl_json *rows_of(struct tl_workspace *ws, const struct tl_genesis *genesis)

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 
 #include "tl/health.h"
+#include "tl/member_names.h"
 
 #include <string.h>
 
@@ -72,6 +73,8 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
 
     if (trouble != NULL)
         tl_json_set_str(node, "trouble", trouble);
+    if (health.passed[TL_HEALTH_NODE])
+        tl_member_describe_own(ws, node);
     if (health.members > 1u)
         tl_json_set(node, "members",
                     tl_say("%u of %u members are up", health.members_up, health.members));

@@ -17,6 +17,10 @@ struct tl_json *tl_member_names(struct tl_workspace *ws);
 /* tl_member_called lends the name in such an object, or else the id.  NULL gives NULL. */
 const char *tl_member_called(const struct tl_json *names, const char *id);
 
+/* tl_member_describe_own sets "called" to our member's name, if it has one, and the flag "agency"
+ * if it collects for others and has no role that owns debts.  It omits what it cannot find out. */
+void tl_member_describe_own(struct tl_workspace *ws, struct tl_json *to);
+
 struct tl_member_name_request {
     const char *member; /* NULL: change nothing */
     const char *name;   /* "" removes it */
