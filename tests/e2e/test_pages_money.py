@@ -177,7 +177,7 @@ def bank_questions(server, clerk):
     page = check("back.csv", f"Date,Description,Amount\n{day},RETURNED ITEM ACH CREDIT BIRCH TOOLS,-250.00\n").has("Reverses a payment")
     ended(page.submit("Record this file")).has("Payment reversed")
     expect(owed(server.node) == before | {"1004": 25000, "1005": 25000}, "the return did not take back the payment")
-    clerk.get("/money/entries").follow("RETURNED").follow("See the payment that came back").has("Receipt: $250.00")
+    clerk.get("/money/entries").follow("RETURNED").follow("See the returned payment").has("Receipt: $250.00")
     sums = f"Date,Description,Amount,Balance\n{day},ONE,1.00,11.00\n{day},TWO,2.00,13.00\n{day},THREE,4.00,99.00\n"
     page = check("sums.csv", sums).has("A check has stopped this file").lacks("Record this file")
     ended(page.submit("The entries are right")).has("Record this file")

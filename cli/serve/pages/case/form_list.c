@@ -40,7 +40,7 @@ static const struct tl_form_field call_fields[] = {
                 "Spoke: promised to pay", "says_paid", "Spoke: says it is paid", "dispute",
                 "Spoke: disputes the debt", "stop_calling", "Spoke: asked for no more calls")},
     {"amount_minor", "Amount promised", .look = TL_INPUT_AMOUNT, .note = "Only for a promise."},
-    {"pay_by", "Promised by", .look = TL_INPUT_DAY},
+    {"pay_by", "Promised by", .look = TL_INPUT_DAY, .note = "Only for a promise."},
     {"others", "The call was about", .look = TL_INPUT_RADIO, .preset = "true"},
     DEBTOR,
     {"inbound", "The customer called us", .look = TL_INPUT_TICK},
