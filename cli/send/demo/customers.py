@@ -17,6 +17,7 @@ from collections.abc import Iterable, Sequence
 
 from creditor import BILLING
 from member import DemoError
+from portal import Portal
 
 DAY = datetime.timedelta(1)
 TERMS = 30 * DAY
@@ -132,6 +133,7 @@ class Town:
         self.booked: list[Payment] = []
         self.balance_cents = 8_000_000
         self.rng = random.Random(2)
+        self.portal: Portal | None = None
 
     def read_email(self, message: email.message.EmailMessage, now: datetime.datetime) -> None:
         customer = next(c for c in self.customers if c.address == message["Delivered-To"])
@@ -141,7 +143,23 @@ class Town:
         if customer.habit in REPLIES and customer.messages == 1:
             self.replies.add(reply(message, REPLIES[customer.habit], now))
         if customer.habit in PAYS_AT and customer.messages >= PAYS_AT[customer.habit]:
-            self.pay(customer, text_of(message), now.date() + self.rng.randint(1, 3) * DAY)
+            day = now.date() + self.rng.randint(1, 3) * DAY
+            if self.portal is None or not self.pays_online(self.portal, customer, text_of(message), now.date()):
+                self.pay(customer, text_of(message), day)
+
+    def pays_online(self, portal: Portal, customer: Customer, text: str, today: datetime.date) -> bool:
+        """A third of those who pay use a card.  The slowest of the others take a plan, and pay it off early."""
+        if customer.paying or customer.habit in SPECIAL:
+            return False
+        if customer.number % 3 == 2:
+            portal.pay(text)
+            self.book(Payment(today, customer, [i.number for i in customer.invoices], sum(i.cents for i in customer.invoices)))
+            return True
+        if customer.habit is Habit.THIRD:
+            portal.agree(text)
+        elif customer.number % 3 == 0:
+            portal.sign_in(text)
+        return False
 
     def read_letter(self, text: str, today: datetime.date) -> None:
         customer = next((c for c in self.customers if c.name in text), None)  # or one of the agencies' old debts

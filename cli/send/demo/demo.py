@@ -27,6 +27,7 @@ from outcome import (
     headline,
 )
 from pages import write_pages
+from portal import ZIP, Portal
 from post import Email, Post
 
 START = datetime.date(2026, 3, 2)  # a Monday
@@ -108,7 +109,16 @@ def show_end(post: Post, debts: list[Debt], build: pathlib.Path) -> None:
     say(f"{DEFINITION} {CAUTION}")
 
 
-def serve(creditor: Creditor, agency: Agency) -> None:
+def show_link(creditor: Creditor, portal: Portal) -> None:
+    """Of the newest debt that is still with the creditor."""
+    debt = [debt for debt in debts_of(creditor) if debt.result == OPEN][-1]
+    print("\n== A debtor's page\n")
+    say(f"This is the link for invoice {debt.number}. Its question is the ZIP code, and the answer is {ZIP}. Card payments go "
+        f"to an imitation of a processor. The links in the emails work too, and the letters' codes at {portal.url}.")
+    print(f"\n  {creditor.ask('portal', 'link', debt.number)['link']}")
+
+
+def serve(creditor: Creditor, agency: Agency, portal: Portal) -> None:
     """From here on the demo's clock runs as any clock does."""
     os.utime(creditor.dir / "backup-made", (creditor.now.timestamp(),) * 2)  # files get the machine's time
     creditor.start("routine", "", "cli/tally", "run")
@@ -118,6 +128,7 @@ def serve(creditor: Creditor, agency: Agency) -> None:
                                       (agency, 7481, agency.title, ("add", "owner", "--role", "admin"))):
         print(f"\n  {title} ({member.name}), {'the creditor' if member is creditor else 'an agency'}: {member.serve(port)}")
         print(f"  {member.ask('staff', *link)['link']}")
+    show_link(creditor, portal)
     print("\nTo stop it: make demo-stop")
 
 
@@ -127,17 +138,20 @@ def play(creditor: Creditor, town: Town, weeks: int, with_pages: bool) -> None:
     creditor.create()
     creditor.start_node()
     agencies = add_agencies(creditor) if with_pages else []
+    if with_pages:
+        town.portal = Portal(creditor)
+        town.portal.start()
     debts = run_weeks(creditor, town, post, weeks, agencies)
     write_pages(post, town, debts)
     show_end(post, debts, creditor.build)
-    if with_pages:
+    if town.portal is not None:
         run_day(creditor, town, post, START + 7 * weeks * DAY)
         agencies[1].work(START + 7 * weeks * DAY)  # the other's calls are left for the visitor
-        serve(creditor, agencies[0])
+        serve(creditor, agencies[0], town.portal)
 
 
 def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int, with_pages: bool) -> None:
-    for needed in ("cli/tally", "cli/tally-send", "cli/tally-serve", "cli/libtally_demo_clock.so", "node/tallyd"):
+    for needed in ("cli/tally", "cli/tally-send", "cli/tally-serve", "cli/tally-portal", "cli/libtally_demo_clock.so", "node/tallyd"):
         if not (build / needed).exists():
             raise DemoError(f"'{build / needed}' is not built: run 'make demo'")
     make_home(home)
@@ -146,7 +160,7 @@ def demo(build: pathlib.Path, home: pathlib.Path, count: int, weeks: int, with_p
         "invoices every Monday. 'tally run' does the rest, and no person helps. Email goes to a local mailbox, and the "
         "days pass only for the demo's own processes.")
     if with_pages:
-        say("Two agencies share the ledger. The policy places 24 old debts with them.")
+        say("Two agencies share the ledger. The policy places 24 old debts with them. Some customers use the portal.")
     days = 7 * weeks + (18 if with_pages else 0)  # so that reminders are still going out
     town = Town(make_customers(count, START, days), mailbox.Maildir(home / "maildir/replies"))
     try:
@@ -165,7 +179,7 @@ def main() -> int:
     parser.add_argument("--customers", type=int, default=60, metavar="N",
                         choices=range(len(SPECIAL), len(PLACES) * len(TRADES) + 1), help="7 to 60 (default: 60)")
     parser.add_argument("--weeks", type=int, default=9, metavar="N", choices=range(2, 14), help="2 to 13 (default: 9)")
-    parser.add_argument("--serve", action="store_true", help="add two agencies, and leave the staff's pages running")
+    parser.add_argument("--serve", action="store_true", help="add two agencies, and leave the staff's pages and the portal running")
     parser.add_argument("--stop", action="store_true", help="only stop a demo that was left running")
     options = parser.parse_args()
     for ending in (signal.SIGTERM, signal.SIGHUP):  # so that the node is stopped, as after Ctrl-C
