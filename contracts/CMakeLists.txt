@@ -27,7 +27,7 @@ tl_room(tl_contracts PURE
             lifecycle/acts.c lifecycle/deals.c lifecycle/endings.c lifecycle/holds.c lifecycle/letters.c
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
-            lifecycle/choices.c lifecycle/offers.c
+            lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
             lifecycle/documents.c
             # what each kind of entry does
             entries/agreement.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c

@@ -360,6 +360,7 @@ static const struct family {
     {tl_about_person, tl_apply_about_person},
     {states_terms, tl_apply_terms},
     {sale_entry, tl_apply_sale},
+    {tl_choice_entry, tl_apply_choice},
     {tl_deal_entry, tl_apply_deal},
     {tl_law_entry, tl_apply_law},
     {tl_document_entry, tl_apply_document},

@@ -16,6 +16,12 @@
 #include "tl/law.h"
 #include "tl/menu.h"
 
+bool tl_choice_entry(uint16_t type)
+{
+    return type == TL_ENTRY_SETTLEMENT_CHOSEN ||
+           (type >= TL_ENTRY_PLAN_CHOSEN && type <= TL_ENTRY_PLAN_END);
+}
+
 bool tl_deal_entry(uint16_t type)
 {
     return type == TL_ENTRY_SETTLEMENT_OFFER || type == TL_ENTRY_SETTLEMENT_ACCEPT ||
@@ -365,8 +371,6 @@ void tl_apply_deal(struct run *r, struct work *w, const struct tl_entry *e, cons
 
     if (fault != NULL)
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
-    else if (tl_choice_entry(e->type))
-        tl_apply_choice(r, w, e, b);
     else if (e->type == TL_ENTRY_SETTLEMENT_OFFER)
         settlement_offer(r, w, e, &b->settlement);
     else if (e->type == TL_ENTRY_SETTLEMENT_OFFER_PARTS)

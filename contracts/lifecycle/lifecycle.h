@@ -35,6 +35,7 @@ void tl_schedule_due(struct run *r, struct work *w, const struct why *why);
 void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e, int64_t amount);
 void tl_apply_deal(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b);
 bool tl_deal_entry(uint16_t type);
+bool tl_choice_entry(uint16_t type); /* those among them that choices.c has */
 /* An offer takes the place of the deal before it; tl_deal_begin makes it an agreement. */
 void tl_offer_keep(struct run *r, struct work *w, enum tl_deal deal, int64_t amount);
 void tl_deal_begin(struct run *r, struct work *w);
@@ -95,9 +96,12 @@ void tl_collector_leaves(const struct run *r, struct work *w);
 void tl_collector_begins(const struct run *r, struct work *w, int32_t on);
 
 /* choices.c */
-bool tl_choice_entry(uint16_t type);
 void tl_apply_choice(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *b);
+
+/* shifts.c */
+/* An installment is due on that day; with TL_DATE_NONE, at the end.  The list must have room. */
+void tl_plan_shift(struct run *r, struct work *w, uint32_t index, int32_t due_on);
 /* The installment that was just judged and missed moves to the end; false: the plan is broken. */
 bool tl_plan_defer(struct run *r, struct work *w, const struct why *why);
 
