@@ -197,6 +197,8 @@ const struct tl_subject tl_subjects[] = {
      {
          &tl_cmd_send_replies,
          &tl_cmd_send_done,
+         &tl_cmd_send_answer,
+         &tl_cmd_send_undo,
          &tl_cmd_send_opt_out,
          &tl_cmd_send_pull,
          &tl_cmd_send_mailed,

@@ -102,6 +102,8 @@ extern const struct tl_cmd tl_cmd_send_funnel;
 extern const struct tl_cmd tl_cmd_send_show;
 extern const struct tl_cmd tl_cmd_send_replies;
 extern const struct tl_cmd tl_cmd_send_done;
+extern const struct tl_cmd tl_cmd_send_answer;
+extern const struct tl_cmd tl_cmd_send_undo;
 extern const struct tl_cmd tl_cmd_send_opt_out;
 extern const struct tl_cmd tl_cmd_send_mailed;
 extern const struct tl_cmd tl_cmd_send_pull;

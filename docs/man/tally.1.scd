@@ -832,6 +832,18 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	First record what the reply says, such as a dispute, a promise or a request to stop. If it says that a debt is
 	paid: tally submit RECORD --case CASE --set act=says\_paid
 
+*tally send answer* ID TEXT
+	Answer what a debtor wrote on the portal.
+
+	The debtor reads the answer after signing in, and the sender says by email that it waits. The reply is then
+	done, so first record what it says.
+
+*tally send undo* ID
+	Take back what the assistant did for a reply.
+
+	It releases the assistant's holds, withdraws its disputes, and lifts its stop of an address. Only the debtor
+	can start automatic payments again.
+
 *tally send opt-out* ADDRESS [--undo]
 	Stop all messages to an email address or phone number.
 

@@ -28,7 +28,7 @@ LAYERS = {
     "cli/lib": ("base", "result", "db", "http", "intake", "intents", "fields", "template", "wording",
                 "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
                 "workspace", "policy", "settings", "import", "post", "receipt", "cases", "vault", "autopay", "work", "tokens", "staff", "report", "search",
-                "customer", "debtor", "metro2", "actions", "offers", "debits", "messages", "requests", "cards", "bank", "reconcile", "today", "uploads", "rehearsal", "compliance", "story", "operations", "events", "health"),
+                "customer", "debtor", "metro2", "actions", "offers", "debits", "messages", "requests", "cards", "assistant", "bank", "reconcile", "today", "uploads", "rehearsal", "compliance", "story", "operations", "events", "health"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
     "cli/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),

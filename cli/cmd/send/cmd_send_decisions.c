@@ -4,7 +4,7 @@
 #include "base/today.h"
 #include "result/emit.h"
 
-#include "tl/messages.h"
+#include "tl/assistant.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -96,6 +96,45 @@ const struct tl_cmd tl_cmd_send_done = {
     .example = "tally send done 4f0c21ab",
     .options = TL_OPTIONS_NONE,
     .act = act_done};
+
+static enum tl_status act_answer(struct tl_call *call, struct tl_why *why)
+{
+    enum tl_status status =
+        tl_cmd_words(call, 2, 2, "the id of a reply, and your answer in quotes");
+
+    if (status == TL_OK)
+        status = tl_ask_answer(call->ws, call->args.word[0], call->args.word[1], why);
+    return say_done(call, status, "The debtor can read your answer on the portal.", why);
+}
+
+const struct tl_cmd tl_cmd_send_answer = {
+    .name = "send answer",
+    .usage = "ID TEXT",
+    .summary = "answer what a debtor wrote on the portal",
+    .more = "The debtor reads the answer after signing in, and the sender says by email that it "
+            "waits.  The reply is then done, so first record what it says.",
+    .example = "tally send answer 4f0c21ab \"We have corrected the fee.\"",
+    .options = TL_OPTIONS_NONE,
+    .act = act_answer};
+
+static enum tl_status act_undo(struct tl_call *call, struct tl_why *why)
+{
+    enum tl_status status = tl_cmd_words(call, 1, 1, "the id of a reply");
+
+    if (status == TL_OK)
+        status = tl_assistant_undo(call->ws, call->args.word[0], why);
+    return say_done(call, status, "Undone. The reply waits until you mark it done.", why);
+}
+
+const struct tl_cmd tl_cmd_send_undo = {
+    .name = "send undo",
+    .usage = "ID",
+    .summary = "take back what the assistant did for a reply",
+    .more = "It releases the assistant's holds, withdraws its disputes, and lifts its stop of an "
+            "address.  Only the debtor can start automatic payments again.",
+    .example = "tally send undo 4f0c21ab",
+    .options = TL_OPTIONS_NONE,
+    .act = act_undo};
 
 static enum tl_status act_opt_out(struct tl_call *call, struct tl_why *why)
 {

@@ -11,6 +11,7 @@
  *   dispute_answer, review, legal_review, debit   what ends, offers, releases or pays
  *
  * RECORD with the kind as its act says of any of them that somebody has seen to it otherwise. */
+#include "answer_ref.h"
 #include "says_paid.h"
 #include "table.h"
 
@@ -106,6 +107,12 @@ static void put_answers(struct tl_casebook *book, const struct tl_book_leaf *lea
         put_answer(book, leaf, answers->kind[i], false);
 }
 
+static bool is_answer(const struct tl_book_leaf *leaf)
+{
+    return leaf->ref.bytes.len > strlen(TL_ANSWER_REF) &&
+           memcmp(leaf->ref.bytes.ptr, TL_ANSWER_REF, strlen(TL_ANSWER_REF)) == 0;
+}
+
 /* Whom nobody answered is called again the next day.  Who looks for a debtor with others has not
  * spoken to him. */
 static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *leaf)
@@ -123,7 +130,7 @@ static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *lea
     if (!tl_book_is(channel, spoken)) {
         if (strcmp(outcome, "bounced") == 0)
             put_returned(book, leaf);
-        else if (strcmp(leaf->type, "CONTACT_ATTEMPT") == 0)
+        else if (strcmp(leaf->type, "CONTACT_ATTEMPT") == 0 && !is_answer(leaf))
             put_answers(book, leaf, &wrote);
     } else if (tl_book_is(outcome, vain)) {
         put_answer(book, leaf, "call", true);

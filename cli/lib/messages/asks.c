@@ -20,13 +20,18 @@ static enum tl_status find_asker(struct tl_workspace *ws, struct tl_records *rec
 {
     struct tl_due_list list = {.outlook = NULL};
     struct tl_journal_row message;
-    struct tl_casebook *book;
+    struct tl_casebook *book = NULL;
     struct tl_due *due;
-    enum tl_status status = tl_workspace_book(ws, &book, why);
+    enum tl_status status = tl_workspace_reach(ws, why);
 
-    if (status != TL_OK)
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &book, why);
+    /* A debt's customer seldom changes, and the request must not be lost. */
+    if (status != TL_OK && tl_workspace_book_as_is(ws, &book, NULL) != TL_OK)
         return status;
-    (void)tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", ask->message, &message);
+    *why = (struct tl_why){0};
+    if (!tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", ask->message, &message))
+        message.debtor = ask->debtor;
     due = tl_due_add_case(&list, book, &ask->case_id);
     status = tl_db_status(book->db, why);
     if (status == TL_OK && due == NULL)
@@ -81,6 +86,8 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
         tl_json_set_str(row->notes, "topic", ask->topic);
         tl_json_set_str(row->notes, "urgency", tl_urgency_words[ask->urgency]);
     }
+    if (ask->message != NULL)
+        tl_json_set_str(row->notes, "message", ask->message);
     if (ask->note != NULL && ask->note[0] != '\0')
         tl_json_set_str(row->notes, "note", ask->note);
     tl_ask_row_keep(records, row);
@@ -110,8 +117,10 @@ enum tl_status tl_ask_store(struct tl_workspace *ws, const struct tl_ask *ask, b
     id = tl_alias_of(records, hex, ask->key);
     tl_given_begin(&given);
     if (!tl_ask_row_read(records, id.text, out)) {
-        *out = (struct tl_ask_row){
-            .has_case = true, .case_id = ask->case_id, .debtor = asker.debtor, .unread = unread};
+        *out = (struct tl_ask_row){.has_case = true,
+                                   .case_id = ask->case_id,
+                                   .debtor = asker.debtor,
+                                   .unread = unread || raised.urgency == TL_URGENCY_NOW};
         (void)memcpy(out->id, id.text, sizeof out->id);
         add_request(records, &raised, &asker, out);
     }
@@ -192,7 +201,7 @@ enum tl_status tl_ask_answer(struct tl_workspace *ws, const char *id, const char
     answer = tl_alias_of(records, full, text);
     words = tl_json_object();
     tl_json_set_str(words, "by", "staff");
-    tl_json_set_str(words, "text", text);
+    tl_json_set_str(words, "words", text);
     tl_given_begin(&given);
     (void)tl_answer_row_add(records, &answer, full, words, true);
     tl_reply_close(records, full);

@@ -62,7 +62,7 @@ static void close_channel(struct handing *h, const char *cause)
     (void)snprintf(closed, TL_REASON_TEXT, "%.300s", cause);
 }
 
-static void new_id(char out[TL_MESSAGE_ID_TEXT])
+void tl_message_id_new(char out[TL_MESSAGE_ID_TEXT])
 {
     static const char digits[] = "0123456789abcdefghjkmnpqrstvwxyz";
     uint8_t random[TL_MESSAGE_ID_TEXT - 1u];
@@ -74,13 +74,21 @@ static void new_id(char out[TL_MESSAGE_ID_TEXT])
 }
 
 /* A person is a name at an address, under whatever customer number. */
+struct tl_alias tl_person_alias(const struct tl_records *records,
+                                const struct tl_work_person *person, const char *to)
+{
+    const struct tl_alias where = tl_address_alias(records, to[0] != '\0' ? to : person->street);
+    char key[2u * TL_HASH_BYTES + sizeof where.text];
+
+    tl_hex(key, tl_bytes(person->called.b, TL_HASH_BYTES));
+    (void)memcpy(key + (size_t)2 * TL_HASH_BYTES, where.text, sizeof where.text);
+    return tl_alias_of(records, "person", key);
+}
+
 static void describe(struct handing *h)
 {
     struct tl_journal_row *m = &h->message;
     const struct tl_records *records = h->p->records;
-    const struct tl_alias where =
-        tl_address_alias(records, h->to[0] != '\0' ? h->to : h->person->street);
-    char key[2u * TL_HASH_BYTES + sizeof where.text];
 
     *m = (struct tl_journal_row){.way = h->o->request.way,
                                  .case_id = h->due->case_id,
@@ -89,10 +97,8 @@ static void describe(struct handing *h)
                                  .customer = tl_outgoing_customer(h->o, h->due),
                                  .day = h->p->day,
                                  .ended_on = h->p->day};
-    new_id(m->id);
-    tl_hex(key, tl_bytes(h->person->called.b, TL_HASH_BYTES));
-    (void)memcpy(key + (size_t)2 * TL_HASH_BYTES, where.text, sizeof where.text);
-    m->person = tl_alias_of(records, "person", key);
+    tl_message_id_new(m->id);
+    m->person = tl_person_alias(records, h->person, h->to);
 }
 
 /* ---- before the words ---- */

@@ -131,9 +131,16 @@ struct tl_json *tl_words_received(const char *address, const char *subject, cons
     return words;
 }
 
-static struct tl_json *words_of(const struct tl_inbound *in)
+static struct tl_json *words_of(const struct tl_inbound *in, bool from_debtor)
 {
-    return tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
+    struct tl_json *words =
+        tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
+
+    if (from_debtor && !in->by_machine)
+        tl_json_set(words, "answerable", tl_json_bool(true));
+    if (in->thread != NULL)
+        tl_json_set_str(words, "thread", in->thread);
+    return words;
 }
 
 /* The ledger knows channels and no addresses, and must not take the debtor's new one for wrong. */
@@ -162,7 +169,7 @@ static bool keep(struct receiving *r)
          (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r)) ||
          (r->in->kind == TL_INBOUND_REPLY && reply && r->in->way != TL_WAY_VOICE &&
           r->address.text[0] != '\0' && is_from_recipient(r)));
-    struct tl_json *words = reply || for_ledger ? words_of(r->in) : NULL;
+    struct tl_json *words = reply || for_ledger ? words_of(r->in, reply && for_ledger) : NULL;
     const struct tl_bytes sealed =
         words != NULL ? tl_sealed_new(r->records, r->id.text, words) : TL_BYTES_NONE;
     const struct tl_cell cells[] = {

@@ -50,11 +50,11 @@ static void flag(struct tl_journal_rows *rows, int64_t line, const char *verdict
                        verdict, cause);
 }
 
-static void flag_all(struct tl_journal_rows *rows, const struct tl_results *results,
+static void flag_all(struct tl_journal_rows *rows, const struct tl_json *rejects,
                      const struct tl_faults *faults)
 {
-    for (size_t i = 0; i < tl_json_count(results->rejects); i++) {
-        const struct tl_json *reject = tl_json_at(results->rejects, i);
+    for (size_t i = 0; i < tl_json_count(rejects); i++) {
+        const struct tl_json *reject = tl_json_at(rejects, i);
         int64_t line = 0;
 
         (void)tl_json_number(tl_json_get(reject, "line"), &line);
@@ -110,12 +110,86 @@ static enum tl_status record_results(struct tl_workspace *ws, struct tl_journal_
     if (status == TL_OK)
         status = tl_results_done(&results, &done.faults, why);
     if (status == TL_OK) {
-        flag_all(rows, &results, &done.faults);
+        flag_all(rows, results.rejects, &done.faults);
         status = mark_recorded(results.given.db, rows, flagged, why);
     }
     tl_faults_free(&done.faults);
     tl_results_free(&results);
     tl_mem_free(known);
+    return status;
+}
+
+uint32_t tl_answer_marks(const char *step)
+{
+    if (strcmp(step, TL_STEP_CONFIRMATION) == 0)
+        return TL_MARK_CONFIRMS;
+    return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT |
+           (strcmp(step, TL_STEP_ANSWER) == 0 ? TL_MARK_REPLY : 0u);
+}
+
+/* An answer completes no step, so it has no row among the exports, and its bounce reopens none. */
+static void add_answer(struct tl_batch *batch, const struct tl_journal_row *m, size_t line)
+{
+    const struct tl_entry entry = {.type = TL_ENTRY_CONTACT_ATTEMPT,
+                                   .case_id = m->case_id,
+                                   .value_date = tl_moment_of(m->time_s, m->offset_min).date,
+                                   .event_time_s = m->time_s,
+                                   .tz_offset_min = m->offset_min,
+                                   .ext_ref = tl_bytes_str(m->reference),
+                                   .doc_hash = tl_bytes(m->commitment.b, TL_HASH_BYTES)};
+    const union tl_body body = {.contact = {.channel = tl_ways[m->way].channel,
+                                            .outcome = TL_CONTACT_DELIVERED,
+                                            .debtor = m->debtor,
+                                            .marks = tl_answer_marks(m->step)}};
+
+    if (m->reference[0] != '\0' && tl_journal_is(m, TL_SENT))
+        TL_CHECK(tl_batch_add_entry(batch, &entry, &body, line));
+}
+
+static enum tl_status record_answers(struct tl_workspace *ws, struct tl_journal_rows *rows,
+                                     uint64_t *flagged, struct tl_why *why)
+{
+    struct tl_import_result done = {0};
+    struct tl_batch batch = {0};
+    struct tl_client *client;
+    enum tl_status status = tl_workspace_client(ws, &client, why);
+
+    for (size_t i = 0; i < rows->count; i++)
+        add_answer(&batch, &rows->item[i], i + 1u);
+    tl_batch_order(&batch);
+    if (status == TL_OK)
+        status = post(client, &batch, &done, why);
+    if (status == TL_OK) {
+        flag_all(rows, NULL, &done.faults);
+        status = mark_recorded(ws->records.db, rows, flagged, why);
+    }
+    tl_faults_free(&done.faults);
+    tl_batch_free(&batch);
+    return status;
+}
+
+#define UNRECORDED                                                                                 \
+    TL_JOURNAL_SELECT "state <> recorded AND state IN ('" TL_SENT "', '" TL_BOUNCED                \
+                      "', '" TL_UNDELIVERED "') AND"
+
+static enum tl_status record_all(struct tl_workspace *ws, bool answers, uint64_t *flagged,
+                                 struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (bool more = true; more && status == TL_OK;) {
+        struct tl_journal_rows rows =
+            tl_journal_rows(&ws->records,
+                            answers ? UNRECORDED TL_IS_ANSWER " ORDER BY time_s LIMIT 1000"
+                                    : UNRECORDED " NOT" TL_IS_ANSWER " ORDER BY time_s LIMIT 1000",
+                            NULL);
+
+        more = rows.count > 0;
+        status = !more     ? tl_db_status(ws->records.db, why)
+                 : answers ? record_answers(ws, &rows, flagged, why)
+                           : record_results(ws, &rows, flagged, why);
+        tl_mem_free(rows.item);
+    }
     return status;
 }
 
@@ -258,17 +332,10 @@ enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *flagged, stru
     struct tl_given given;
     enum tl_status status = tl_messages_open(ws, &given, &records, why);
 
-    for (bool more = true; more && status == TL_OK;) {
-        struct tl_journal_rows rows = tl_journal_rows(
-            records,
-            TL_JOURNAL_SELECT "state <> recorded AND state IN ('" TL_SENT "', '" TL_BOUNCED
-                              "', '" TL_UNDELIVERED "') ORDER BY time_s LIMIT 1000",
-            NULL);
-
-        more = rows.count > 0;
-        status = more ? record_results(ws, &rows, flagged, why) : tl_db_status(records->db, why);
-        tl_mem_free(rows.item);
-    }
+    if (status == TL_OK)
+        status = record_all(ws, false, flagged, why);
+    if (status == TL_OK)
+        status = record_all(ws, true, flagged, why);
     for (bool more = true; more && status == TL_OK;)
         status = record_inbound(ws, records, &more, why);
     return tl_why_wrap(why, status, "cannot record the results of messages");

@@ -1,5 +1,6 @@
 /* Shows the journal: messages, replies, their words, and the steps that wait. */
 #include "pass.h"
+#include "reply_acts.h"
 #include "reply_intents.h"
 
 #include "base/mem.h"
@@ -46,11 +47,12 @@ static const struct tl_column reply_columns[] = {
     CASE_COLUMNS,
     TL_COLUMN("from", "from", TEXT, .rank = 5, .personal = true),
     TL_COLUMN("begins", "begins", TEXT, .rank = 3, .personal = true),
-    TL_COLUMN("intents", "about", TEXT, .in = TL_IN_DATA, .personal = true),
-    TL_COLUMN("about", "about", TEXT, .in = TL_IN_TABLE, .rank = 2, .personal = true),
+    TL_COLUMN("intents", "intents", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("about", "about", TEXT, .rank = 2, .personal = true),
     TL_COLUMN("urgency", "urgency", WORD, .in = TL_IN_DATA),
     TL_COLUMN("due_on", "answer by", DATE, .rank = 4),
     TL_COLUMN("overdue", "overdue", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("assistant", "the assistant", TEXT, .rank = 3, .sparse = true, .personal = true),
     TL_COLUMN_END};
 const struct tl_shape tl_replies_shape = {
     "send.replies",
@@ -83,11 +85,15 @@ const struct tl_shape tl_letters_pull_shape = {
 
 static const struct tl_column word_columns[] = {
     TL_COLUMN("document", "words", PROSE, .personal = true), TL_COLUMN_END};
+static const struct tl_column sequel_columns[] = {
+    TL_COLUMN("since", "since then", PROSE, .sparse = true, .personal = true), TL_COLUMN_END};
 static const struct tl_column proof_columns[] = {
     TL_COLUMN("id", "id", TEXT), TL_COLUMN("salt", "salt", TEXT),
     TL_COLUMN("commitment", "commitment", TEXT), TL_COLUMN_END};
 const struct tl_shape tl_message_shape = {
-    "send.show", "Message", {{.columns = word_columns}, {.columns = proof_columns}}};
+    "send.show",
+    "Message",
+    {{.columns = word_columns}, {.columns = proof_columns}, {.columns = sequel_columns}}};
 
 struct listing {
     struct tl_workspace *ws;
@@ -268,6 +274,7 @@ static bool take_reply(void *host, const struct tl_db_row *found)
         tl_json_set_str(row, "from", from);
     tl_json_set(row, "begins", excerpt_of(reply.words));
     tl_stored_reply_describe(&reply, row);
+    tl_json_set(row, "assistant", tl_acts_in_brief(reply.ask.notes));
     if (r->rows[reply.intents.urgency] == NULL)
         r->rows[reply.intents.urgency] = tl_json_array();
     tl_json_add(r->rows[reply.intents.urgency], row);
@@ -366,11 +373,12 @@ static enum tl_status show(const struct opening *o, const char *out, struct tl_s
 {
     struct tl_hash commitment;
     char *document = tl_words_document(o->words, &commitment);
-    struct tl_json *sections[] = {tl_json_object(), tl_json_object()};
+    struct tl_json *sections[] = {tl_json_object(), tl_json_object(), tl_json_object()};
     const enum tl_status status =
         out != NULL ? tl_file_create(out, tl_bytes_str(document), TL_FILE_SECRET, why) : TL_OK;
 
     tl_json_set_str(sections[0], "document", document);
+    tl_json_set(sections[2], "since", tl_reply_sequel(o->records, o->id));
     tl_mem_free(document);
     tl_json_set_str(sections[1], "id", o->id);
     tl_json_set(sections[1], "salt", tl_json_keep(tl_json_get(o->words, "salt")));
@@ -379,6 +387,7 @@ static enum tl_status show(const struct opening *o, const char *out, struct tl_s
         return tl_emit(sink, &tl_message_shape, sections, why);
     tl_json_free(sections[0]);
     tl_json_free(sections[1]);
+    tl_json_free(sections[2]);
     return status;
 }
 

@@ -7,7 +7,9 @@
  *   facts.c    what the message says
  *   handoff.c  the last check, the intention on disk, and the carrier
  *   letters.c  whether a letter is still right while its batch waits
- *   ledger.c   the results on the ledger */
+ *   ledger.c   the results on the ledger
+ *
+ * The assistant reads and answers replies first (struct tl_send_helper). */
 #ifndef TL_MESSAGES_PASS_H
 #define TL_MESSAGES_PASS_H
 
@@ -50,6 +52,12 @@ struct tl_pass {
     uint64_t flagged;
     uint64_t given_up;              /* messages that were put off for too long */
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
+};
+
+/* `read` follows the recording of new replies, and `answer` precedes the day's steps. */
+struct tl_send_helper {
+    enum tl_status (*read)(struct tl_pass *p, struct tl_why *why);
+    enum tl_status (*answer)(struct tl_pass *p, struct tl_why *why);
 };
 
 /* queue.c.  Steps are ordered by person. */
@@ -97,6 +105,9 @@ void tl_message_sender(struct tl_outgoing *o, const char *name);
 /* handoff.c.  A row that does not go out has its steps skipped, with the reason. */
 TL_MUST_USE enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o,
                                           struct tl_outgoing_row *row, struct tl_why *why);
+void tl_message_id_new(char out[TL_MESSAGE_ID_TEXT]);
+struct tl_alias tl_person_alias(const struct tl_records *records,
+                                const struct tl_work_person *person, const char *to);
 
 /* letters.c.  tl_letter_note stores how a letter's debts stand, in the transaction of its claim.
  * tl_letters_review compares, and sets the `detail` of each letter that waits to be mailed.
@@ -114,5 +125,12 @@ void tl_letter_files_drop(struct tl_records *records);
 /* ledger.c.  It adds to *flagged what the ledger did not take without fault. */
 TL_MUST_USE enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *flagged,
                                             struct tl_why *why);
+/* The steps of the journal that answer a reply, and the marks of their entries. */
+#define TL_STEP_ANSWER       "answer"
+#define TL_STEP_CONFIRMATION "confirmation"
+#define TL_STEP_ANSWER_WAITS "answer_waits"
+#define TL_IS_ANSWER                                                                               \
+    " step IN ('" TL_STEP_ANSWER "', '" TL_STEP_CONFIRMATION "', '" TL_STEP_ANSWER_WAITS "')"
+uint32_t tl_answer_marks(const char *step);
 
 #endif

@@ -1,4 +1,5 @@
 /* Gives staff the replies that wait, and one reply with the message that it answers. */
+#include "reply_acts.h"
 #include "reply_intents.h"
 
 #include "base/moment.h"
@@ -68,21 +69,6 @@ static struct tl_json *message_of(struct tl_records *records, const char *id)
     return r.row;
 }
 
-static struct tl_json *answers_of(struct tl_records *records, const char *id)
-{
-    struct tl_json *answers = tl_answer_rows(records, id);
-
-    for (size_t i = 0; i < tl_json_count(answers); i++) {
-        struct tl_json *answer = tl_json_keep(tl_json_at(answers, i));
-        int64_t time_s = 0;
-
-        (void)tl_json_number(tl_json_get(answer, "time_s"), &time_s);
-        set_time(answer, "at", time_s);
-        tl_json_free(answer);
-    }
-    return answers;
-}
-
 static struct tl_json *reply_of(struct tl_records *records, const char *id)
 {
     struct tl_reply_reader reader = {.records = records};
@@ -101,7 +87,9 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
         tl_json_set(row, "case", tl_json_hex(tl_bytes(reply.ask.case_id.b, TL_ID_BYTES)));
     tl_json_set(row, "answers", message_of(records, reply.message));
     tl_json_set(row, "note", tl_json_keep(tl_json_get(reply.ask.notes, "note")));
-    tl_json_set(row, "answered", answers_of(records, id));
+    tl_json_set(row, "answered", tl_reply_answers(records, id));
+    tl_json_set(row, "did", tl_acts_told(reply.ask.notes));
+    tl_json_set(row, "can_undo", tl_json_bool(tl_acts_can_undo(reply.ask.notes)));
     tl_json_set(row, "stopped",
                 tl_json_bool(tl_address_stopped(records, &reply.address, (uint32_t)reply.way) ==
                              TL_STOP_OPTED_OUT));

@@ -85,6 +85,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         status = recover(p, why);
     if (status == TL_OK && !p->request->dry_run)
         status = tl_ledger_record(p->ws, &p->flagged, why);
+    if (status == TL_OK && p->request->helper != NULL)
+        status = p->request->helper->read(p, why);
     if (status == TL_OK && !p->request->dry_run)
         status = tl_letters_review(p->ws, p->records, why);
     if (status == TL_OK)
@@ -178,6 +180,8 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_emit_begin(p->sink, &tl_send_shape, why);
+    if (status == TL_OK && p->request->helper != NULL)
+        status = p->request->helper->answer(p, why);
     if (status == TL_OK)
         status = tl_pages_send(p, why);
     if (status != TL_OK) {

@@ -136,10 +136,8 @@ static void add_waits(struct telling *t)
 }
 
 /* Only counts, because the daily summary goes out by email. */
-static void add_urgent(struct telling *t)
+static void add_urgent(struct telling *t, const int64_t count[TL_INTENT_COUNT])
 {
-    const struct tl_reply_counts counts = tl_replies_count(t->records);
-    const int64_t *count = counts.by_intent;
     int64_t urgent = 0;
     char kinds[500] = "";
 
@@ -158,6 +156,10 @@ static void add_urgent(struct telling *t)
     }
     if (urgent > 0)
         add(t, "protected", urgent, "Replies to read first: %s.", kinds);
+}
+
+static void add_deadlines(struct telling *t, struct tl_reply_counts counts)
+{
     if (counts.overdue > 0)
         add(t, "overdue", counts.overdue, "%" PRId64 " %s past the deadline for an answer.",
             counts.overdue, counts.overdue == 1 ? "reply is" : "replies are");
@@ -180,12 +182,14 @@ static void add_needs(struct telling *t)
         {"flagged", "SELECT count(*) FROM message WHERE day > ? AND detail LIKE '" TL_FLAGGED "%'",
          "message of the last 7 days was denied or flagged by the ledger.",
          "messages of the last 7 days were denied or flagged by the ledger."}};
+    const struct tl_reply_counts replies = tl_replies_count(t->records);
 
     t->needs_person = true;
-    add_urgent(t);
+    add_urgent(t, replies.by_intent);
     add_holds(t);
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
+    add_deadlines(t, replies);
     tl_db_each(t->records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){add_batch, t});
     add_waits(t);
     t->needs_person = false;

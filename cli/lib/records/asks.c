@@ -1,4 +1,4 @@
-/* Makes, reads and writes the tables of requests and answers. */
+/* Reads and writes requests and answers.  messages.c makes and erases their tables. */
 #include "asks.h"
 
 #include "labels.h"
@@ -6,43 +6,6 @@
 #include "base/mem.h"
 
 #include "tl/clock.h"
-
-/* ask: `id` is that of the table inbound; `case_id` is '' if the writer is not known.
- * ask_answer: `to_send` is 1 until the sender has dealt with it; `message` is then the journal's
- * id, or '' if nothing went out. */
-static const char *const steps[] = {
-    "CREATE TABLE ask (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
-    " due_on INTEGER NOT NULL, unread INTEGER NOT NULL, sealed BLOB);"
-    "CREATE INDEX ask_case ON ask (case_id);"
-    "CREATE TABLE ask_answer (id TEXT PRIMARY KEY, ask TEXT NOT NULL, time_ms INTEGER NOT NULL,"
-    " to_send INTEGER NOT NULL, message TEXT NOT NULL, sealed BLOB);"
-    "CREATE INDEX ask_answer_of ON ask_answer (ask, time_ms);"
-    "CREATE INDEX ask_answer_to_send ON ask_answer (time_ms) WHERE to_send <> 0;"};
-static const struct tl_records_part part = {"asks", steps, sizeof steps / sizeof steps[0]};
-
-enum tl_status tl_ask_tables_need(struct tl_records *records, struct tl_why *why)
-{
-    return tl_records_need(records, &part, why);
-}
-
-/* A reply to a message goes with any debt that the message named. */
-#define OF_CASE                                                                                    \
-    " IN (SELECT id FROM ask WHERE case_id = ? UNION SELECT id FROM inbound WHERE message IN"      \
-    " (SELECT message FROM message_case WHERE case_id = ?))"
-
-void tl_ask_tables_erase(struct tl_records *records, const struct tl_id *id)
-{
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
-    const struct tl_cell cells[] = {cell, cell};
-
-    if (!tl_db_has(records->db, "ask_answer"))
-        return;
-    tl_db_put(records->db, "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" OF_CASE,
-              cells, 2);
-    tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id" OF_CASE, cells, 2);
-    tl_db_put(records->db, "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" OF_CASE, cells, 2);
-}
 
 /* The reply's own words are sealed under its id, so these take another. */
 #define NOTES_ID 40u
@@ -119,6 +82,20 @@ bool tl_answer_row_add(struct tl_records *records, const struct tl_alias *id, co
 
     tl_mem_free((void *)sealed.ptr);
     return added == 1;
+}
+
+void tl_answer_row_set(struct tl_records *records, const char *id, const struct tl_json *words,
+                       const char *message, bool to_send)
+{
+    const struct tl_bytes sealed = tl_sealed_new(records, id, words);
+    const struct tl_cell cells[] = {tl_cell_int(to_send), tl_cell_text(message),
+                                    tl_cell_blob(sealed), tl_cell_text(id)};
+
+    tl_db_put(records->db,
+              "UPDATE ask_answer SET to_send = ?, message = ?, sealed = ? WHERE id = ? AND sealed"
+              " IS NOT NULL",
+              cells, sizeof cells / sizeof cells[0]);
+    tl_mem_free((void *)sealed.ptr);
 }
 
 /* id, time_ms, sealed */

@@ -9,10 +9,10 @@
 
 /* In the column `way` of a reply, beside enum tl_way. */
 #define TL_WAY_PORTAL 9
-
-TL_MUST_USE enum tl_status tl_ask_tables_need(struct tl_records *records, struct tl_why *why);
-/* In a transaction, removes all words of a case's requests and answers. */
-void tl_ask_tables_erase(struct tl_records *records, const struct tl_id *id);
+/* In the sender's table: how many safety concerns the assistant has met, and of how many staff were
+ * told. */
+#define TL_SAFETY_ALARMS "safety_alarms"
+#define TL_SAFETY_TOLD   "safety_told"
 
 struct tl_ask_row {
     char id[33]; /* the reply's */
@@ -32,6 +32,9 @@ void tl_ask_row_keep(struct tl_records *records, const struct tl_ask_row *row);
  * id is known. */
 bool tl_answer_row_add(struct tl_records *records, const struct tl_alias *id, const char *reply,
                        const struct tl_json *words, bool to_send);
+/* In a transaction, replaces its words, and notes the journal's id for it, or "". */
+void tl_answer_row_set(struct tl_records *records, const char *id, const struct tl_json *words,
+                       const char *message, bool to_send);
 /* The caller's array of the words of a reply's answers, oldest first, each with `time_s`. */
 struct tl_json *tl_answer_rows(struct tl_records *records, const char *reply);
 

@@ -1,7 +1,6 @@
 /* Makes the tables of automatic messages, and the aliases and ciphertexts in them. */
 #include "messages.h"
 
-#include "asks.h"
 #include "labels.h"
 
 #include "base/mem.h"
@@ -59,11 +58,25 @@ static const char *const steps[] = {
      "CREATE TABLE letter_file (batch TEXT PRIMARY KEY, sealed BLOB NOT NULL);")};
 static const struct tl_records_part part = {"messages", steps, sizeof steps / sizeof steps[0]};
 
+/* ask: `id` is that of the table inbound; `case_id` is '' if the writer is not known.
+ * ask_answer: `to_send` is 1 until the sender has dealt with it; `message` is then the journal's
+ * id, or '' if nothing went out. */
+static const char *const ask_steps[] = {
+    "CREATE TABLE ask (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
+    " due_on INTEGER NOT NULL, unread INTEGER NOT NULL, sealed BLOB);"
+    "CREATE INDEX ask_case ON ask (case_id);"
+    "CREATE TABLE ask_answer (id TEXT PRIMARY KEY, ask TEXT NOT NULL, time_ms INTEGER NOT NULL,"
+    " to_send INTEGER NOT NULL, message TEXT NOT NULL, sealed BLOB);"
+    "CREATE INDEX ask_answer_of ON ask_answer (ask, time_ms);"
+    "CREATE INDEX ask_answer_to_send ON ask_answer (time_ms) WHERE to_send <> 0;"};
+static const struct tl_records_part ask_part = {"asks", ask_steps,
+                                                sizeof ask_steps / sizeof ask_steps[0]};
+
 enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why)
 {
     const enum tl_status status = tl_records_need(records, &part, why);
 
-    return status == TL_OK ? tl_ask_tables_need(records, why) : status;
+    return status == TL_OK ? tl_records_need(records, &ask_part, why) : status;
 }
 
 bool tl_message_tables_exist(struct tl_records *records)
@@ -72,6 +85,26 @@ bool tl_message_tables_exist(struct tl_records *records)
 }
 
 #define OF_CASE " IN (SELECT message FROM message_case WHERE case_id = ?)"
+
+/* A reply to a message goes with any debt that the message named. */
+#define ASKED_OF_CASE                                                                              \
+    " IN (SELECT id FROM ask WHERE case_id = ? UNION SELECT id FROM inbound WHERE message IN"      \
+    " (SELECT message FROM message_case WHERE case_id = ?))"
+
+static void erase_asks(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    const struct tl_cell cells[] = {cell, cell};
+
+    if (!tl_db_has(records->db, "ask_answer"))
+        return;
+    tl_db_put(records->db,
+              "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" ASKED_OF_CASE, cells, 2);
+    tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id" ASKED_OF_CASE, cells, 2);
+    tl_db_put(records->db, "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" ASKED_OF_CASE, cells,
+              2);
+}
 
 void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
@@ -83,7 +116,7 @@ void tl_message_tables_erase(struct tl_records *records, const struct tl_id *id)
     tl_db_put(records->db, "UPDATE message SET sealed = NULL, person = '' WHERE id" OF_CASE, &cell,
               1);
     tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE message" OF_CASE, &cell, 1);
-    tl_ask_tables_erase(records, id);
+    erase_asks(records, id);
     if (tl_db_has(records->db, "letter_file"))
         tl_db_put(
             records->db,
@@ -244,7 +277,7 @@ struct tl_open_replies tl_open_replies(struct tl_records *records)
 {
     struct tl_open_replies all = {NULL, 0, 0};
 
-    if (tl_message_tables_exist(records) && tl_ask_tables_need(records, NULL) == TL_OK)
+    if (tl_message_tables_exist(records) && tl_records_need(records, &ask_part, NULL) == TL_OK)
         tl_db_each(records->db,
                    "SELECT i.id, i.time_s, coalesce(m.case_id, a.case_id) AS debt FROM inbound i"
                    " LEFT JOIN message m ON m.id = i.message LEFT JOIN ask a ON a.id = i.id"

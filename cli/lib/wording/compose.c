@@ -277,9 +277,9 @@ static enum tl_status finish_email(struct tl_composed *out, struct part *p,
     return status;
 }
 
-enum tl_status tl_compose(const struct tl_wording *wording, const struct tl_json *facts,
-                          const struct tl_opt_out_ways *ways, struct tl_composed *out,
-                          struct tl_why *why)
+static enum tl_status compose_step(const struct tl_wording *wording, const struct tl_json *facts,
+                                   const struct tl_opt_out_ways *ways, struct tl_composed *out,
+                                   struct tl_why *why)
 {
     struct part p = {.o = {.facts = facts, .sender = wording->sender}};
     enum tl_status status = tl_occasion_read(&p.o, why);
@@ -305,12 +305,15 @@ enum tl_status tl_compose(const struct tl_wording *wording, const struct tl_json
     return status;
 }
 
-void tl_composed_free(struct tl_composed *composed)
+enum tl_status tl_compose(const struct tl_wording *wording, const struct tl_json *facts,
+                          const struct tl_opt_out_ways *ways, struct tl_composed *out,
+                          struct tl_why *why)
 {
-    tl_mem_free(composed->subject);
-    tl_mem_free(composed->text);
-    tl_mem_free(composed->html);
-    tl_mem_free(composed->stop_url);
-    tl_json_free(composed->page);
-    *composed = (struct tl_composed){0};
+    struct tl_answer_occasion answer = {.sender = wording->sender, .facts = facts};
+
+    if (tl_fact_text(facts, "form") == NULL)
+        return compose_step(wording, facts, ways, out, why);
+    if (ways != NULL)
+        answer.ways = *ways;
+    return tl_answer_compose(wording->answers, &answer, out, why);
 }

@@ -1,5 +1,6 @@
 /* compose.h -- turns the facts of a message (tl/messages.h) into its words, by templates.
  *
+ * Facts with a `form` are those of an answer (answer.h).
  * One thread.  Failures name the template's file and line, and hold no personal data. */
 #ifndef TL_WORDING_COMPOSE_H
 #define TL_WORDING_COMPOSE_H

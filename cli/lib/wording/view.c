@@ -99,7 +99,7 @@ static struct tl_json *typed_lines(const char *text)
     return lines.len > 0 ? tl_json_text(lines) : NULL;
 }
 
-static struct tl_json *sender_view(const struct tl_sender *sender)
+struct tl_json *tl_view_sender(const struct tl_sender *sender)
 {
     struct tl_json *view = tl_json_object();
     struct tl_json *lines = tl_postal_sender(sender, false);
@@ -154,7 +154,7 @@ static struct tl_json *pay_url(const char *form, const char *reference)
 
 /* ---- the message ---- */
 
-static struct tl_json *opt_out(const struct tl_occasion *o)
+struct tl_json *tl_view_opt_out(const struct tl_occasion *o)
 {
     const struct tl_phrases *p = &tl_phrases[o->language];
 
@@ -277,8 +277,8 @@ enum tl_status tl_view_make(struct tl_json **out, const struct tl_occasion *o, s
     struct tl_json *view = tl_json_object();
     enum tl_status status = set_dates(view, o, why);
 
-    tl_json_set(view, "sender", sender_view(o->sender));
-    tl_json_set(view, "opt_out", opt_out(o));
+    tl_json_set(view, "sender", tl_view_sender(o->sender));
+    tl_json_set(view, "opt_out", tl_view_opt_out(o));
     set_flags(view, o);
     if (status == TL_OK && !tl_forms[o->form].discreet)
         status = set_debts(view, o, why);

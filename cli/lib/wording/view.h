@@ -11,5 +11,8 @@ struct tl_json *tl_view_shape(bool discreet);
 /* TL_ERR_USAGE: the facts are incomplete, or do not add up. */
 TL_MUST_USE enum tl_status tl_view_make(struct tl_json **out, const struct tl_occasion *o,
                                         struct tl_why *why);
+/* Two of its values.  The second is NULL for a letter. */
+struct tl_json *tl_view_sender(const struct tl_sender *sender);
+struct tl_json *tl_view_opt_out(const struct tl_occasion *o);
 
 #endif

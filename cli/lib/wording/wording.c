@@ -60,6 +60,8 @@ static enum tl_status load_all(struct tl_wording *w, struct tl_wording_files *fi
     for (size_t language = 0; language < TL_LANGUAGES && status == TL_OK; language++)
         status = load(&w->online[language], &(struct shelf){files, tl_language_codes[language]},
                       "online", tl_view_shape(false), why);
+    if (status == TL_OK)
+        status = tl_answer_forms_open(&w->answers, files, w->sender, why);
     return status == TL_OK ? tl_wording_files_all_used(files, why) : status;
 }
 
@@ -171,5 +173,6 @@ void tl_wording_close(struct tl_wording *wording)
     for (size_t language = 0; language < TL_LANGUAGES; language++)
         unload(&wording->online[language]);
     unload(&wording->html);
+    tl_answer_forms_close(wording->answers);
     tl_mem_free(wording);
 }

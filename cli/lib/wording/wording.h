@@ -2,6 +2,7 @@
 #ifndef TL_WORDING_LOADED_H
 #define TL_WORDING_LOADED_H
 
+#include "answer.h"
 #include "occasion.h"
 
 #include "tl/template.h"
@@ -16,6 +17,7 @@ struct tl_wording {
     struct tl_loaded form[TL_LANGUAGES][TL_FORMS];
     struct tl_loaded online[TL_LANGUAGES];
     struct tl_loaded html;
+    struct tl_answer_forms *answers;
 };
 
 #endif

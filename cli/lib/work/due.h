@@ -90,6 +90,7 @@ struct tl_due {
     char area[9];
     int32_t validation_until_on; /* if that notice is sent today; of an offer, the case's */
     int64_t offer_minor;         /* of a settlement offer */
+    uint32_t marks;              /* of an answer, in place of those of its way */
 };
 
 struct tl_due_list {

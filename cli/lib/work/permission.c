@@ -19,7 +19,7 @@ static struct tl_body_act plan_of(const struct tl_due *due, enum tl_way way)
     struct tl_body_act plan = {.act = TL_ACT_CONTACT, .debtor = due->debtor};
 
     plan.channel = tl_ways[way].channel;
-    plan.marks = tl_ways[way].marks;
+    plan.marks = due->marks != 0 ? due->marks : tl_ways[way].marks;
     if (due->kind == TL_DUE_DEMAND)
         plan.marks |= TL_MARK_DEADLINE;
     if (due->suit) {

@@ -13,6 +13,7 @@ static const struct tl_deed_kind *const kinds[] = {
     tl_rights_deeds,
 
     /* the assistant */
+    tl_ask_deeds,
 
     /* opting out */
 
@@ -47,6 +48,7 @@ static const struct tl_page_route *const areas[] = {
     tl_rights_routes,
 
     /* the assistant */
+    tl_ask_routes,
 
     /* opting out, and documents */
     tl_stop_routes, tl_document_routes,

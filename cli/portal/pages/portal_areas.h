@@ -30,6 +30,8 @@ extern const struct tl_deed_kind tl_rights_deeds[];
 bool tl_rights_catch_up(struct tl_workspace *ws);
 
 /* the assistant */
+extern const struct tl_page_route tl_ask_routes[];
+extern const struct tl_deed_kind tl_ask_deeds[];
 
 /* opting out, and documents */
 extern const struct tl_page_route tl_stop_routes[];

@@ -6,6 +6,8 @@
 
 #include "tl/requests.h"
 
+#include "tl/assistant.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -95,6 +97,7 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
     request->rules = settings->rules;
     request->rules.name = settings->sender.name;
     request->carrier = tl_office_carrier(office);
+    request->helper = &tl_assistant;
     request->stamp = settings->stamp;
     if (!request->dry_run)
         status = take_turn(settings->fields.folder, &turn, why);

@@ -114,6 +114,9 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
                              .html = words->html,
                              .language = words->language,
                              .stop_url = words->stop_url,
+                             .answers = fact(message, "form") != NULL &&
+                                        fact(message, "received_on") != NULL,
+                             .thread = fact(message, "thread"),
                              .to_staff = redirected,
                              .files = a.file};
     enum tl_status status = message->way == TL_WAY_TEXTS || message->way == TL_WAY_VOICE

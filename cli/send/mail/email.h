@@ -51,6 +51,8 @@ struct tl_email {
     const char *html;     /* optional */
     const char *language; /* optional */
     const char *stop_url; /* for one click (RFC 8058); default: from the settings */
+    bool answers;         /* a person's message: RFC 3834 */
+    const char *thread;   /* the Message-ID of that one; optional */
     bool to_staff;        /* no unsubscribe headers */
     const struct tl_email_file *files;
     size_t file_count;

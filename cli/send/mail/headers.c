@@ -193,6 +193,23 @@ static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_sett
         tl_mail_add(out, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
 }
 
+/* A Message-ID comes from a stranger, so it is copied only if it is one plain token. */
+static void put_thread(struct tl_mail_text *out, const struct tl_email *email)
+{
+    static const char *const headers[] = {"In-Reply-To:\r\n ", "References:\r\n "};
+    const char *id = email->thread != NULL ? email->thread : "";
+    const size_t len = id[0] == '<' ? strspn(id + 1, ALPHANUMERIC "@.!#$%&'*+-/=?^_`{|}~[]:") : 0;
+
+    tl_mail_add(out, email->answers
+                         ? "Auto-Submitted: auto-replied\r\nX-Auto-Response-Suppress: All\r\n"
+                         : "Auto-Submitted: auto-generated\r\n");
+    for (size_t i = 0; i < 2 && len > 0 && len < 900 && strcmp(id + 1 + len, ">") == 0; i++) {
+        tl_mail_add(out, headers[i]);
+        tl_mail_add(out, id);
+        tl_mail_add(out, "\r\n");
+    }
+}
+
 static bool is_token(const char *text)
 {
     return text != NULL && text[0] != '\0' && strlen(text) <= 64 &&
@@ -228,7 +245,8 @@ enum tl_status tl_email_headers(struct tl_mail_text *out, const struct tl_email_
     tl_mail_add(out, "Message-ID: <");
     tl_mail_add(out, email->id);
     tl_mail_add(out, strchr(settings->from, '@'));
-    tl_mail_add(out, ">\r\nAuto-Submitted: auto-generated\r\n");
+    tl_mail_add(out, ">\r\n");
+    put_thread(out, email);
     if (email->language != NULL) {
         tl_mail_add(out, "Content-Language: ");
         tl_mail_add(out, email->language);

@@ -203,6 +203,31 @@ static bool is_automatic(const struct reading *reading)
                           "Automatic reply:|Out of Office AutoReply:|Respuesta automática:");
 }
 
+/* Whatever RFC 3834 forbids answering.  A person still reads it. */
+static bool is_by_machine(const struct tl_mime *mime)
+{
+    const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
+    const struct tl_bytes submitted = tl_mail_field(headers, "Auto-Submitted");
+
+    return (submitted.len > 0 && !tl_mail_begins(submitted, "no")) ||
+           mime->report_kind != TL_REPORT_NONE || tl_mail_is_from_server(mime) ||
+           tl_mail_begins(tl_mail_field(headers, "Precedence"), "bulk|junk|list") ||
+           tl_mail_field(headers, "List-Id").len > 0 ||
+           tl_mail_begins(tl_mail_field(headers, "Return-Path"), "<>") ||
+           tl_mail_has(tl_mail_field(headers, "X-Auto-Response-Suppress"), "All|AutoReply");
+}
+
+static char *thread_of(const struct tl_mime *mime)
+{
+    const struct tl_bytes id = tl_trimmed(
+        tl_mail_field(tl_mail_bytes(&mime->headers), "Message-ID"), TL_WHITESPACE, TL_WHITESPACE);
+
+    for (size_t i = 0; i < id.len; i++)
+        if (id.ptr[i] <= ' ' || id.ptr[i] > '~')
+            return NULL;
+    return id.len > 0 && id.len <= NOTE_MAX ? tl_mem_copy((const char *)id.ptr, id.len) : NULL;
+}
+
 static bool asks_to_stop(const struct tl_mime *mime, const struct tl_reply_parts *parts)
 {
     const char *subject = mime->subject.chars;
@@ -230,7 +255,9 @@ static enum tl_status show_written(struct reading *reading, struct tl_why *why)
 {
     const struct tl_mime *mime = &reading->mime;
     const bool whole = mime->readable && !reading->too_large;
-    struct tl_inbound event = {.kind = TL_INBOUND_REPLY};
+    char *thread = thread_of(mime);
+    struct tl_inbound event = {
+        .kind = TL_INBOUND_REPLY, .thread = thread, .by_machine = is_by_machine(mime)};
     struct tl_reply_parts parts;
     enum tl_status status = TL_OK;
     const bool unsubscribe = is_unsubscribe(reading);
@@ -251,6 +278,7 @@ static enum tl_status show_written(struct reading *reading, struct tl_why *why)
     if (status == TL_OK)
         status = show(reading, event, why);
     tl_mem_free(text);
+    tl_mem_free(thread);
     tl_reply_parts_fini(&parts);
     return status;
 }

@@ -3,6 +3,7 @@
 #include "summary.h"
 
 #include "base/mem.h"
+#include "records/asks.h"
 
 #include "tl/entry.h"
 
@@ -72,6 +73,29 @@ static enum tl_status email_all(const struct tl_round *round, const struct tl_su
     }
     tl_smtp_free(smtp);
     return status;
+}
+
+/* Staff who were told twice lose less than staff who were not told. */
+void tl_job_alarm(const struct tl_round *round)
+{
+    char text[] =
+        "A customer's message may speak of self-harm. Read it now.\n\n"
+        "It is the first of the replies, on the staff's pages and in: tally send replies\n\n"
+        "Do not discuss the debt. In the US, the crisis line is 988; in an emergency, call 911.\n";
+    const struct tl_summary alarm = {.subject = "Safety concern: read it now", .text = text};
+    const int64_t alarms = tl_message_tables_exist(round->records)
+                               ? tl_sender_number(round->records, TL_SAFETY_ALARMS)
+                               : 0;
+    struct tl_why why = {0};
+    bool left = false;
+
+    if (alarms == 0 || alarms == tl_sender_number(round->records, TL_SAFETY_TOLD) ||
+        round->plan->staff_count == 0)
+        return;
+    if (email_all(round, &alarm, &left, &why) != TL_OK)
+        tl_warning("cannot tell all staff of a safety concern: %s", why.text);
+    if (left)
+        tl_sender_set(round->records, TL_SAFETY_TOLD, alarms, "");
 }
 
 /* Where nobody gets the email, `tally status` goes on showing what a person must review. */

@@ -217,14 +217,17 @@ static void jobs_do(const struct tl_round *round)
 {
     bool closed = false;
 
+    tl_job_alarm(round); /* one from the portal must not wait for the other jobs */
     if (catch_up(round, &closed)) {
         tl_job_send(round, NULL);
+        tl_job_alarm(round);
         if (closed && !tl_job_files_are_new(round) && !upload_holds(round)) {
             tl_job_debits(round);
             tl_job_metro2(round);
         }
     } else {
         tl_job_send(round, "a dropped file waits or has failed, or people are not matched yet");
+        tl_job_alarm(round);
     }
     tl_job_backup(round);
 }

@@ -115,6 +115,22 @@ static void read_portal(struct tl_send_settings *settings)
                        PORTAL_MAX);
 }
 
+static void read_assistant(struct tl_send_settings *settings)
+{
+    static const char *const keys[] = {"enabled", "crisis_line_at_once", NULL};
+    struct tl_fields *fields = &settings->fields;
+    const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "assistant", keys);
+    bool enabled = true;
+    bool at_once = true;
+
+    tl_fields_flag(fields, map, "enabled", &enabled);
+    tl_fields_flag(fields, map, "crisis_line_at_once", &at_once);
+    settings->rules.assistant =
+        (struct tl_assistant_rules){.off = !enabled, .safety_waits = !at_once};
+    if (map != NULL && enabled && settings->sender.portal == NULL)
+        tl_fields_fail(fields, map, "the assistant answers with links, so it needs 'portal'");
+}
+
 static void read_test_address(struct tl_send_settings *settings)
 {
     struct tl_fields *fields = &settings->fields;
@@ -140,9 +156,9 @@ static uint32_t ways_of(const struct tl_send_settings *settings)
 enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct tl_why *why)
 {
     static const char *const keys[] = {
-        "live",    "time_zone", "test_address", "templates", "invoices", "sender",  "reminders",
-        "hours",   "days",      "weekly_cap",   "daily_cap", "surge",    "max_age", "email",
-        "letters", "provider",  "run",          "portal",    NULL};
+        "live",    "time_zone", "test_address", "templates", "invoices",  "sender",  "reminders",
+        "hours",   "days",      "weekly_cap",   "daily_cap", "surge",     "max_age", "email",
+        "letters", "provider",  "run",          "portal",    "assistant", NULL};
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *root = fields->doc.root;
 
@@ -162,6 +178,7 @@ enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct t
                        "'invoices' and 'attach: invoices' in 'email' need each other");
     tl_send_rules_read(&settings->rules, fields, ways_of(settings));
     settings->letters.links = settings->rules.links = settings->sender.portal != NULL;
+    read_assistant(settings);
     if (fields->status == TL_OK)
         return TL_OK;
     *why = fields->why;

@@ -14,6 +14,7 @@
 struct tl_ask {
     struct tl_id case_id;
     const char *message; /* by which the debtor signed in, which tells joint debtors apart */
+    uint8_t debtor;      /* without such a message; 0: the first */
     const char *key;     /* the same whenever this request is sent again; required */
     const char *topic;   /* for staff, in a few small English words: "complaint"; required */
     const char *text;    /* the debtor's own words; optional.  Card numbers are masked */
@@ -23,8 +24,8 @@ struct tl_ask {
 };
 
 /* tl_debtor_asks stores the request durably.  *answer_by, if not NULL, is the day to tell the
- * debtor.  A key that is known adds nothing, and gives the same day.  It needs the node.
- * TL_ERR_NOT_FOUND: the member has no such case. */
+ * debtor.  A key that is known adds nothing, and gives the same day.  It works while the
+ * node is down.  TL_ERR_NOT_FOUND: the member has no such case. */
 TL_MUST_USE enum tl_status tl_debtor_asks(struct tl_workspace *ws, const struct tl_ask *ask,
                                           int32_t *answer_by, struct tl_why *why);
 

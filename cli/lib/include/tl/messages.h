@@ -40,7 +40,10 @@
  *   time_barred_disclosure   must be printed as it is
  *   of a letter: itemized_on, itemized_minor, interest_minor, fees_minor, paid_minor, credits_minor
  *   of the notice of a SEPA debit: creditor_id, mandate
- *   of a validation notice: dispute_by, original_creditor */
+ *   of a validation notice: dispute_by, original_creditor
+ *
+ * An answer to a reply has `form` and other facts instead (wording/answer.h); its step is answer,
+ * confirmation or answer_waits, and `thread` is the Message-ID of the email that it answers. */
 struct tl_outbound {
     const char *id; /* random, so it can stand in headers and links */
     enum tl_way way;
@@ -101,6 +104,12 @@ struct tl_max_age {
     bool required; /* false: a member that never loaded such a file is not held */
 };
 
+/* The assistant (tl/assistant.h) works only where messages have links. */
+struct tl_assistant_rules {
+    bool off;
+    bool safety_waits; /* the crisis line, too, obeys the hours and the contract's permission */
+};
+
 #define TL_REMINDER_WAYS 3u
 struct tl_send_rules {
     /* A reminder takes the first of these that can reach the person: email, texts, letters. */
@@ -117,12 +126,15 @@ struct tl_send_rules {
     uint32_t surge;      /* hold a day with more than this many times the usual volume; 0: never */
     struct tl_max_age max_age[TL_SOURCES];
     const char *name; /* the sender's, in place of the letterhead's; optional */
+    struct tl_assistant_rules assistant;
 };
 
+struct tl_send_helper;
 struct tl_send_request {
     enum tl_send_mode mode;
     struct tl_send_rules rules;
     struct tl_carrier carrier;
+    const struct tl_send_helper *helper; /* that answers replies (tl/assistant.h); optional */
     bool dry_run; /* with TL_SEND_LIST: it leaves no trace in the member's records */
     /* For frequent passes: a step that was skipped today is looked at again only when its time has
      * come, or its debt or `stamp` has changed.  The result then has no row for each message. */
@@ -223,6 +235,8 @@ struct tl_inbound {
     const char *text;     /* UTF-8, without quoted text; optional.  Longer text is cut and marked */
     const char *detail;   /* of a failure, without personal data; optional */
     enum tl_contact_outcome outcome;
+    const char *thread; /* of an email: its Message-ID, in angle brackets; optional */
+    bool by_machine;    /* a program may have written it, so the assistant leaves it alone */
 };
 
 /* Takes events.  The event is borrowed for the call. */
@@ -314,7 +328,9 @@ TL_MUST_USE enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_
                                              struct tl_why *why);
 /* As tl_message_read.  Instead of step, state and detail it has intents, about, urgency, due_on,
  * overdue, `done_at`, `stopped` (its address has opted out), `answers`, which is our message, a
- * form's `note`, and `answered`: our answers, each with by (staff or assistant), at and text. */
+ * form's `note`, and `answered`: our answers, each with by (staff or assistant), at, text and
+ * delivery.  `did` has a sentence for each kind of the assistant's acts, and `can_undo` is for
+ * tl_assistant_undo. */
 TL_MUST_USE enum tl_status tl_reply_read(struct tl_workspace *ws, const char *id,
                                          struct tl_json **out, struct tl_why *why);
 /* A person has dealt with it, so reminders go on. */

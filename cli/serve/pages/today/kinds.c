@@ -1,6 +1,7 @@
 /* The staff's words for each kind of work, and a row of it. */
 #include "today.h"
 
+#include "base/date_read.h"
 #include "base/today.h"
 
 #include "tl/entry.h"
@@ -86,18 +87,32 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
 
 struct tl_desk_about tl_desk_about(const struct tl_json *reply)
 {
-    const char *intents = tl_desk_text(reply, "intents");
+    const char *title = tl_desk_text(reply, "about");
     const char *urgency = tl_desk_text(reply, "urgency");
-    const struct tl_bytes first = tl_bytes(intents, strcspn(intents, ";"));
     struct tl_desk_about about = {.title = "reply",
                                   .safety = strcmp(urgency, tl_urgency_words[TL_URGENCY_NOW]) == 0,
                                   .legal =
                                       strcmp(urgency, tl_urgency_words[TL_URGENCY_TODAY]) == 0};
 
-    for (size_t i = 0; i < TL_INTENT_OTHER; i++)
-        if (tl_bytes_eq(first, tl_bytes_str(tl_intent_names[i].word)))
-            about.title = tl_intent_names[i].title;
+    if (title[0] != '\0' && strcmp(title, tl_intent_names[TL_INTENT_OTHER].title) != 0)
+        about.title = title;
     return about;
+}
+
+void tl_desk_deadline(struct tl_json *to, const struct tl_json *reply, bool safety)
+{
+    struct tl_json *day = tl_say_date(tl_json_get(reply, "due_on"));
+    char today[TL_DATE_TEXT];
+    bool overdue = false;
+
+    (void)tl_json_truth(tl_json_get(reply, "overdue"), &overdue);
+    tl_date_text(today, tl_today());
+    tl_json_set(to, "late", tl_json_bool(safety || overdue));
+    if (safety || strcmp(tl_desk_text(reply, "due_on"), today) == 0)
+        tl_json_set_str(to, "when", safety ? "Now" : "Today");
+    else if (day != NULL)
+        tl_json_set(to, "when", tl_say(overdue ? "Was due %s" : "By %s", tl_json_chars(day)));
+    tl_json_free(day);
 }
 
 /* The words of a safety concern are not for a list that anybody may walk past. */
@@ -112,9 +127,7 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
     tl_json_set(to, "label", tl_say_label(about.title));
     tl_json_set_str(to, "tone", about.safety ? "bad" : about.legal ? "warn" : "");
     tl_json_set(to, "urgent", tl_json_bool(about.safety));
-    tl_json_set(to, "late", tl_json_bool(about.safety));
-    if (about.safety || about.legal)
-        tl_json_set_str(to, "when", about.safety ? "Now" : "Today");
+    tl_desk_deadline(to, row, about.safety);
     if (personal)
         tl_json_set(to, "open", tl_say("/replies/%s", tl_desk_text(row, "id")));
     if (personal && !about.safety)
@@ -124,6 +137,8 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
                     tl_json_get(row, "case") != NULL
                         ? "Reminders wait until it is marked done."
                         : "It matches no customer, so reminders may go on.");
+    if (personal && tl_json_get(row, "assistant") != NULL)
+        tl_json_set(to, "note", tl_say("By the assistant: %s.", tl_desk_text(row, "assistant")));
     tl_json_set(to, "since", tl_say("%s · %s", tl_json_chars(channel), tl_json_chars(at)));
     tl_json_free(channel);
     tl_json_free(at);

@@ -1,6 +1,10 @@
 /* Replies that wait for a person. */
 #include "today.h"
 
+#include "tl/assistant.h"
+
+#include <string.h>
+
 void tl_desk_replies(struct tl_page *page)
 {
     const uint64_t from = tl_desk_from(page);
@@ -34,6 +38,23 @@ static void fill_words(struct tl_page *page, struct tl_json *to, const struct tl
     tl_desk_date(to, row, "at");
 }
 
+static struct tl_json *answers_of(const struct tl_json *answered)
+{
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(answered); i++) {
+        const struct tl_json *row = tl_json_at(answered, i);
+        struct tl_json *to = tl_json_object();
+
+        tl_json_set(to, "by_staff", tl_json_bool(strcmp(tl_desk_text(row, "by"), "staff") == 0));
+        tl_desk_date(to, row, "at");
+        tl_desk_copy(to, row, "text");
+        tl_desk_copy(to, row, "delivery");
+        tl_json_add(list, to);
+    }
+    return list;
+}
+
 static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     const struct tl_desk_about about = tl_desk_about(row);
@@ -44,6 +65,13 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_json_set(to, "about", tl_say_label(about.title));
     tl_json_set(to, "safety", tl_json_bool(about.safety));
     tl_json_set(to, "legal", tl_json_bool(about.legal));
+    tl_json_set(to, "portal", tl_json_bool(strcmp(tl_desk_text(row, "channel"), "portal") == 0));
+    tl_desk_deadline(to, row, about.safety);
+    tl_desk_copy(to, row, "note");
+    tl_desk_copy(to, row, "did");
+    tl_desk_copy(to, row, "can_undo");
+    tl_json_set(to, "acted", tl_json_bool(tl_json_count(tl_json_get(row, "did")) > 0));
+    tl_json_set(to, "answered", answers_of(tl_json_get(row, "answered")));
     if (tl_json_get(row, "answers") != NULL) {
         struct tl_json *ours = tl_json_object();
 
@@ -85,6 +113,37 @@ void tl_desk_reply_done(struct tl_page *page)
         return;
     tl_page_notice(page, "the reply is marked done, and holds no reminders any more");
     tl_page_go(page, "/replies");
+}
+
+void tl_desk_reply_answer(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_ask_answer(page->ws, tl_page_exact(page, "id"), tl_page_value(page, "text"), &why);
+
+    if (status == TL_OK) {
+        tl_page_notice(page, "your answer is on the portal, and the reply is done");
+        tl_page_go(page, "/replies");
+    } else {
+        tl_page_error_of(page, status, &why);
+        tl_desk_reply(page);
+    }
+}
+
+void tl_desk_reply_undo(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    const enum tl_status status = tl_assistant_undo(page->ws, tl_page_exact(page, "id"), &why);
+    struct tl_json *reply = status == TL_OK ? reply_asked(page) : NULL;
+
+    if (reply != NULL) {
+        tl_page_notice(page, "the assistant's acts are undone");
+        tl_page_go(page, "/replies/%s", tl_desk_text(reply, "id"));
+    } else if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_desk_reply(page);
+    }
+    tl_json_free(reply);
 }
 
 void tl_desk_reply_stop(struct tl_page *page)

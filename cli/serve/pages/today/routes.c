@@ -17,6 +17,8 @@ const struct tl_page_route tl_today_routes[] = {
     {"GET", "/replies", tl_desk_replies, TL_CAN_VIEW, 0},
     {"GET", "/replies/{id}", tl_desk_reply, TL_CAN_PERSONAL, 0},
     {"POST", "/replies/{id}/done", tl_desk_reply_done, COLLECTS, 0},
+    {"POST", "/replies/{id}/answer", tl_desk_reply_answer, COLLECTS, 0},
+    {"POST", "/replies/{id}/undo", tl_desk_reply_undo, TL_CAN_PERSONAL | TL_CAN_DECIDE, 0},
     {"POST", "/replies/{id}/stop", tl_desk_reply_stop, TL_CAN_PERSONAL | TL_CAN_PROTECT, 0},
     {"GET", "/approvals", tl_desk_approvals, TL_CAN_VIEW, 0},
     {"GET", "/approvals/{id}", tl_desk_approval, TL_CAN_VIEW, 0},

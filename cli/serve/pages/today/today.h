@@ -63,6 +63,8 @@ struct tl_desk_about {
     bool legal; /* it may limit or end collection */
 };
 struct tl_desk_about tl_desk_about(const struct tl_json *reply);
+/* Sets `when` and `late`. */
+void tl_desk_deadline(struct tl_json *to, const struct tl_json *reply, bool safety);
 /* For a row of work, a complaint or a reply: label, tone, task, quote, when, since, owed, open. */
 tl_desk_fill tl_desk_fill_work;
 tl_desk_fill tl_desk_fill_reply;
@@ -93,6 +95,8 @@ void tl_desk_results(struct tl_page *page);
 void tl_desk_replies(struct tl_page *page);
 void tl_desk_reply(struct tl_page *page);
 void tl_desk_reply_done(struct tl_page *page);
+void tl_desk_reply_answer(struct tl_page *page);
+void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);
 void tl_desk_approvals(struct tl_page *page);
 void tl_desk_approval(struct tl_page *page);

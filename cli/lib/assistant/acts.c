@@ -1,0 +1,408 @@
+/* Plans and does what protects the writer of a reply.
+ *
+ * An intent is a guess, so each act is one that staff can take back.  In particular, news of a
+ * death, a bankruptcy or a lawyer sets the neutral hold `manual`: the ledger could never forget a
+ * wrong word for it. */
+#include "hearing.h"
+
+#include "base/moment.h"
+#include "base/today.h"
+#include "book/says_paid.h"
+#include "work/due.h"
+#include "workspace/inside.h"
+
+#include "tl/cards.h"
+#include "tl/post.h"
+#include "tl/requests.h"
+
+#include <string.h>
+
+#define BIT(intent) TL_INTENT_BIT(TL_INTENT_##intent)
+#define HOLDING                                                                                    \
+    (BIT(SELF_HARM) | BIT(DEATH) | BIT(BANKRUPTCY) | BIT(ATTORNEY) | BIT(IDENTITY_THEFT) |         \
+     BIT(MILITARY) | BIT(CEASE) | BIT(REFUSE))
+#define REF_TEXT 64u
+
+void tl_act_mark(const struct tl_json *act, const char *state)
+{
+    struct tl_json *shared = tl_json_keep(act);
+
+    tl_json_set_str(shared, "state", state);
+    tl_json_free(shared);
+}
+
+static void note(const struct tl_json *act, const char *key, struct tl_json *take)
+{
+    struct tl_json *shared = tl_json_keep(act);
+
+    tl_json_set(shared, key, take);
+    tl_json_free(shared);
+}
+
+void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
+                     struct tl_journal_row *out)
+{
+    (void)tl_journal_find(records, TL_JOURNAL_SELECT "id = ?",
+                          reply->way == TL_WAY_PORTAL ? tl_heard_text(reply->ask.notes, "message")
+                                                      : reply->message,
+                          out);
+}
+
+const char *tl_acts_opt_out_key(char out[TL_OPT_OUT_KEY], const char *reply)
+{
+    (void)snprintf(out, TL_OPT_OUT_KEY, "assistant %.32s", reply);
+    return out;
+}
+
+enum standing { GONE, FREE, HELD };
+
+static enum standing standing_of(struct tl_casebook *book, const struct tl_id *id)
+{
+    struct tl_due_list list = {.outlook = NULL};
+    const struct tl_due *due = tl_due_add_case(&list, book, id);
+    const enum standing standing = due == NULL || due->sums.owed_minor <= 0   ? GONE
+                                   : (due->holds >> TL_HOLD_MANUAL & 1u) != 0 ? HELD
+                                                                              : FREE;
+
+    tl_due_free(&list);
+    return standing;
+}
+
+/* ---- planning ---- */
+
+struct planning {
+    struct tl_hearing *h;
+    struct tl_casebook *book;
+    struct tl_json *did;
+    struct tl_json *held; /* the cases that have such an act */
+};
+
+static void add(struct planning *p, const char *act, const char *case_hex, const char *state)
+{
+    struct tl_json *one = tl_json_object();
+
+    tl_json_set_str(one, "act", act);
+    if (case_hex != NULL)
+        tl_json_set_str(one, "case", case_hex);
+    tl_json_set_str(one, "state", state);
+    tl_json_add(p->did, one);
+}
+
+static void add_for_each(struct planning *p, const char *act, const struct tl_json *debts)
+{
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        if (tl_heard_is(tl_json_at(debts, i), "state", "open"))
+            add(p, act, tl_heard_text(tl_json_at(debts, i), "case"), TL_ACT_PLANNED);
+}
+
+static void add_hold(struct planning *p, const char *hex)
+{
+    enum standing standing;
+    struct tl_id id;
+
+    if (tl_json_get(p->held, hex) != NULL || !tl_unhex(id.b, sizeof id.b, hex))
+        return;
+    tl_json_set_int(p->held, hex, 1);
+    standing = standing_of(p->book, &id);
+    if (standing != GONE)
+        add(p, TL_DID_HOLD, hex, standing == HELD ? TL_ACT_FOUND : TL_ACT_PLANNED);
+}
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    add_hold(host, hex);
+    return true;
+}
+
+/* The same name at the same address also has the debts of other creditors. */
+static void add_holds(struct planning *p)
+{
+    const struct tl_hearing *h = p->h;
+
+    for (size_t i = 0; i < tl_json_count(h->debts); i++)
+        if (tl_heard_is(tl_json_at(h->debts, i), "state", "open"))
+            add_hold(p, tl_heard_text(tl_json_at(h->debts, i), "case"));
+    tl_db_each(h->records->db,
+               "SELECT DISTINCT c.case_id FROM message m JOIN message_case c ON c.message = m.id"
+               " WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE customer ="
+               " ?) ORDER BY 1",
+               (const struct tl_cell[]){tl_cell_text(h->reply.customer.text)}, 1,
+               &(struct tl_db_visitor){take_case, p});
+}
+
+static void add_stop(struct planning *p, const char *act)
+{
+    const struct tl_journal_row *origin = &p->h->origin;
+
+    if (origin->address.text[0] != '\0' && origin->way != TL_WAY_LETTERS)
+        add(p, act, NULL,
+            tl_address_stopped(p->h->records, &origin->address, origin->way) == TL_STOP_OPTED_OUT
+                ? TL_ACT_FOUND
+                : TL_ACT_PLANNED);
+}
+
+static void add_requests(struct planning *p)
+{
+    const struct tl_hearing *h = p->h;
+    const struct tl_intents *intents = &h->reply.intents;
+    const bool creditor = TL_HAS(intents, PROOF) && (tl_heard_words(h, "original creditor") ||
+                                                     tl_heard_words(h, "acreedor original"));
+    const bool proof = TL_HAS(intents, PROOF) &&
+                       (!creditor || tl_heard_words(h, "valida") || tl_heard_words(h, "verif") ||
+                        tl_heard_words(h, "proof") || tl_heard_words(h, "prueba"));
+
+    if (TL_HAS(intents, WRONG_PERSON) || TL_HAS(intents, STOP))
+        add_stop(p, TL_HAS(intents, WRONG_PERSON) ? TL_DID_CLOSE : TL_DID_OPT_OUT);
+    if (TL_HAS(intents, STOP_AUTOPAY))
+        add_for_each(p, TL_DID_AUTOPAY, h->debts);
+    if (TL_HAS(intents, DISPUTE) || proof)
+        add_for_each(p, TL_DID_DISPUTE, h->about);
+    if (creditor)
+        add_for_each(p, TL_DID_CREDITOR, h->about);
+    if (TL_HAS(intents, PAYMENT_SENT) && tl_answer_is_routine(h))
+        add_for_each(p, TL_DID_SAYS_PAID, h->about);
+}
+
+/* A form has done what it is for, so only a danger in its words is left to act on. */
+enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why)
+{
+    const bool form = tl_json_get(h->reply.ask.notes, "topic") != NULL;
+    struct planning p = {.h = h};
+    enum tl_status status = tl_workspace_book(h->ws, &p.book, why);
+
+    if (status != TL_OK)
+        return status;
+    p.did = tl_json_array();
+    p.held = tl_json_object();
+    if (!form)
+        add_requests(&p);
+    if ((h->reply.intents.found & (form ? BIT(SELF_HARM) : HOLDING)) != 0)
+        add_holds(&p);
+    status = tl_db_status(p.book->db, why);
+    if (status == TL_OK)
+        status = tl_db_status(h->records->db, why);
+    if (status == TL_OK)
+        tl_json_set(h->reply.ask.notes, "did", tl_json_keep(p.did));
+    tl_json_free(p.did);
+    tl_json_free(p.held);
+    return status;
+}
+
+/* ---- doing ---- */
+
+struct doing {
+    struct tl_hearing *h;
+    const struct tl_json *act;
+    struct tl_id case_id;
+    char ref[REF_TEXT];
+    const char *state; /* after a success */
+};
+
+/* A dispute's words become a document that other members can read, so private news stays out. */
+static enum tl_status request(struct doing *d, enum tl_request_kind kind,
+                              struct tl_request_outcome *out, struct tl_why *why)
+{
+    const struct tl_stored_reply *reply = &d->h->reply;
+    const char *text = tl_heard_text(reply->words, "text");
+    const bool with_words = kind == TL_REQUEST_DISPUTE && strlen(text) <= TL_REQUEST_WORDS_MAX &&
+                            (reply->intents.found & (BIT(SELF_HARM) | BIT(HARDSHIP))) == 0;
+    const bool own = memcmp(&d->case_id, &reply->ask.case_id, sizeof d->case_id) == 0;
+    const enum tl_status status = tl_request_make(
+        d->h->ws,
+        &(struct tl_debtor_request){.kind = kind,
+                                    .case_id = d->case_id,
+                                    .debtor = own ? reply->ask.debtor : 0,
+                                    .ref = d->ref,
+                                    .time_s = reply->time_s,
+                                    .queued = true,
+                                    .message = d->h->origin.id[0] != '\0' ? d->h->origin.id : NULL,
+                                    .words = with_words ? text : NULL},
+        out, why);
+
+    if (status == TL_OK && out->result == TL_REQUEST_WAITS)
+        return tl_why_set(why, TL_ERR_TIMEOUT, "the node does not answer");
+    return status;
+}
+
+/* One request holds all of a customer's debts, so most acts find their hold set. */
+static enum tl_status hold(struct doing *d, struct tl_why *why)
+{
+    struct tl_request_outcome outcome;
+    struct tl_casebook *book;
+    enum tl_status status = tl_workspace_book(d->h->ws, &book, why);
+
+    if (status != TL_OK || standing_of(book, &d->case_id) == HELD)
+        return status;
+    status = request(d, TL_REQUEST_HOLD, &outcome, why);
+    if (status == TL_OK)
+        status = tl_workspace_book(d->h->ws, &book, why);
+    if (status == TL_OK && standing_of(book, &d->case_id) != HELD)
+        d->state = TL_ACT_FAILED;
+    return status;
+}
+
+/* type, ref */
+static bool take_entry(void *host, const struct tl_db_row *row)
+{
+    struct doing *d = host;
+    const struct tl_bytes type = row->cell[0].bytes;
+
+    if (tl_bytes_eq(type, tl_bytes_str("DISPUTE_OPENED")))
+        note(d->act, "name", tl_json_text(row->cell[1].bytes));
+    else if (tl_bytes_eq(type, tl_bytes_str("CREDITOR_REQUEST")))
+        note(d->act, "name", tl_json_str("original creditor"));
+    return false;
+}
+
+/* The debtor keeps a receipt, as from the form. */
+static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct tl_why *why)
+{
+    const struct tl_stored_reply *reply = &d->h->reply;
+    struct tl_json *result = tl_json_object();
+    const bool disputes = tl_heard_is(d->act, "act", TL_DID_DISPUTE);
+    char id[TL_DEED_ID_TEXT];
+    enum tl_status status;
+
+    tl_json_set_int(result, "leaf", (int64_t)leaf);
+    status =
+        tl_debtor_did(d->h->ws,
+                      &(struct tl_deed){.kind = disputes ? "dispute_message" : "creditor_message",
+                                        .ref = d->ref,
+                                        .case_id = d->case_id,
+                                        .debtor = reply->ask.debtor,
+                                        .message = d->h->origin.id,
+                                        .result = result},
+                      id, why);
+    tl_json_free(result);
+    return status;
+}
+
+static enum tl_status dispute(struct doing *d, enum tl_request_kind kind, struct tl_why *why)
+{
+    struct tl_request_outcome outcome;
+    struct tl_casebook *book;
+    enum tl_status status = request(d, kind, &outcome, why);
+
+    if (status == TL_OK && (outcome.result != TL_REQUEST_RECORDED || outcome.leaves == 0)) {
+        d->state = TL_ACT_FAILED;
+        return TL_OK;
+    }
+    if (status == TL_OK)
+        status = tl_workspace_book(d->h->ws, &book, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_few(book->db, "SELECT type, ref FROM leaf WHERE leaf = ?",
+              (const struct tl_cell[]){tl_cell_int((int64_t)outcome.leaf[0])}, 1,
+              &(struct tl_db_visitor){take_entry, d});
+    if (kind == TL_REQUEST_DISPUTE && tl_json_get(d->act, "name") == NULL)
+        d->state = TL_ACT_FOUND;
+    status = tl_db_status(book->db, why);
+    return status == TL_OK ? give_receipt(d, outcome.leaf[0], why) : status;
+}
+
+static enum tl_status opt_out(const struct doing *d, struct tl_why *why)
+{
+    const struct tl_hearing *h = d->h;
+    char key[TL_OPT_OUT_KEY];
+
+    return tl_message_receive(
+        h->ws,
+        &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
+                             .way = h->origin.way == TL_WAY_EMAIL ? TL_WAY_EMAIL : TL_WAY_TEXTS,
+                             .key = tl_acts_opt_out_key(key, h->reply.id),
+                             .id = h->origin.id,
+                             .time_s = h->reply.time_s,
+                             .text = tl_heard_text(h->reply.words, "text")},
+        why);
+}
+
+/* The debtor has refused nothing, so the ledger keeps the channel open for the right address. */
+static enum tl_status close_address(const struct doing *d, struct tl_why *why)
+{
+    const struct tl_journal_row *origin = &d->h->origin;
+    struct tl_records *records = d->h->records;
+
+    tl_db_begin(records->db);
+    for (unsigned way = TL_WAY_CALLS; way <= TL_WAY_VOICE; way++)
+        if (tl_ways[way].by_phone == tl_ways[origin->way].by_phone)
+            tl_journal_stop(records, &origin->address, (enum tl_way)way, TL_STOP_OPTED_OUT);
+    return tl_records_commit(records->db, why);
+}
+
+static enum tl_status stop_autopay(struct doing *d, struct tl_why *why)
+{
+    struct tl_autopay_stopped stopped;
+    const enum tl_status status = tl_autopay_stop(d->h->ws, &d->case_id, d->ref, &stopped, why);
+
+    if (status == TL_OK && !stopped.was_on)
+        d->state = TL_ACT_FOUND;
+    if (status == TL_OK && stopped.in_flight)
+        note(d->act, "in_flight", tl_json_bool(true));
+    return status;
+}
+
+static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
+{
+    const int64_t time_s = d->h->reply.time_s;
+    struct tl_sink *unseen = tl_sink_tree();
+    char ref[TL_EXT_REF_MAX + 1u];
+    enum tl_status status;
+
+    (void)snprintf(ref, sizeof ref, "in-%.24s-paid", d->h->reply.id);
+    status =
+        tl_post(d->h->ws,
+                &(struct tl_post_request){
+                    .type = "RECORD",
+                    .case_name.name = tl_heard_text(d->act, "case"),
+                    .when.date = {.given = true,
+                                  .days = tl_moment_of(time_s, tl_local_offset_min(time_s)).date},
+                    .ref = ref,
+                    .not_personal = true,
+                    .fields = &(struct tl_named_value){"act", TL_SAYS_PAID_ACT},
+                    .field_count = 1},
+                unseen, why);
+    tl_sink_free(unseen);
+    return status;
+}
+
+static enum tl_status do_one(struct doing *d, struct tl_why *why)
+{
+    const char *act = tl_heard_text(d->act, "act");
+
+    (void)snprintf(d->ref, sizeof d->ref, "%.20s %.32s", act, d->h->reply.id);
+    if (strcmp(act, TL_DID_HOLD) == 0)
+        return hold(d, why);
+    if (strcmp(act, TL_DID_DISPUTE) == 0)
+        return dispute(d, TL_REQUEST_DISPUTE, why);
+    if (strcmp(act, TL_DID_CREDITOR) == 0)
+        return dispute(d, TL_REQUEST_CREDITOR, why);
+    if (strcmp(act, TL_DID_OPT_OUT) == 0)
+        return opt_out(d, why);
+    if (strcmp(act, TL_DID_CLOSE) == 0)
+        return close_address(d, why);
+    return strcmp(act, TL_DID_AUTOPAY) == 0 ? stop_autopay(d, why) : says_paid(d, why);
+}
+
+enum tl_status tl_acts_do(struct tl_hearing *h, struct tl_why *why)
+{
+    const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
+
+    for (size_t i = 0; i < tl_json_count(did); i++) {
+        struct doing d = {.h = h, .act = tl_json_at(did, i), .state = TL_ACT_DONE};
+        enum tl_status status;
+
+        if (!tl_heard_is(d.act, "state", TL_ACT_PLANNED))
+            continue;
+        d.case_id = tl_heard_case(d.act);
+        status = do_one(&d, why);
+        if (status != TL_OK && status != TL_ERR_PARTIAL && status != TL_ERR_REFUSED &&
+            tl_status_fault(status) != TL_FAULT_CALLER)
+            return status;
+        tl_act_mark(d.act, status == TL_OK ? d.state : TL_ACT_FAILED);
+        *why = (struct tl_why){0};
+    }
+    return TL_OK;
+}

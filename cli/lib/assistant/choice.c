@@ -1,0 +1,377 @@
+/* Chooses what an answer says, and whether a person is needed.  It changes nothing. */
+#include "hearing.h"
+
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/today.h"
+
+#include "tl/offers.h"
+#include "tl/reg_f.h"
+#include "tl/requests.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define BIT(intent) TL_INTENT_BIT(TL_INTENT_##intent)
+#define PROMPTING   (BIT(PAY) | BIT(PLAN) | BIT(SETTLE) | BIT(PROMISE))
+#define ANSWERED                                                                                   \
+    (PROMPTING | BIT(PAYMENT_SENT) | BIT(BALANCE) | BIT(WHO) | BIT(UPDATE_CONTACT) |               \
+     BIT(LANGUAGE) | BIT(HELP) | BIT(OTHER))
+/* An email or text to these would be what they refuse, or would tell a stranger of a debt. */
+#define UNANSWERED (BIT(CEASE) | BIT(REFUSE) | BIT(WRONG_PERSON))
+#define DEBTS_MAX  10u /* in one answer */
+#define YEAR_DAYS  366
+
+bool tl_heard_words(const struct tl_hearing *h, const char *letters)
+{
+    const size_t len = strlen(letters);
+
+    for (const char *at = tl_heard_text(h->reply.words, "text"); *at != '\0'; at++)
+        if (strncasecmp(at, letters, len) == 0)
+            return true;
+    return false;
+}
+
+static void set_flag(struct tl_json *object, const char *key, bool value)
+{
+    if (value)
+        tl_json_set(object, key, tl_json_bool(true));
+}
+
+static void set_day(struct tl_json *object, const char *key, int32_t day)
+{
+    char text[TL_DATE_TEXT];
+
+    tl_date_text(text, day);
+    if (day != TL_DATE_NONE)
+        tl_json_set_str(object, key, text);
+}
+
+static bool any_debt(const struct tl_json *debts, const char *key)
+{
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        if (tl_heard_flag(tl_json_at(debts, i), key) ||
+            tl_heard_text(tl_json_at(debts, i), key)[0] != '\0')
+            return true;
+    return false;
+}
+
+static bool is_barred(const struct tl_json *debts)
+{
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        if (tl_heard_is(tl_json_at(debts, i), "quiet", "time_barred"))
+            return true;
+    return any_debt(debts, "disclosure");
+}
+
+static bool may_prompt(const struct tl_json *debts)
+{
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        if (!tl_heard_flag(tl_json_at(debts, i), "may_prompt"))
+            return false;
+    return !any_debt(debts, "paused");
+}
+
+bool tl_answer_is_routine(const struct tl_hearing *h)
+{
+    const struct tl_intents *intents = &h->reply.intents;
+    const size_t debts = tl_json_count(h->about);
+
+    if (h->off || !intents->understood || (intents->found & ~ANSWERED) != 0 || h->again ||
+        h->in_danger || debts == 0 || (h->page && debts > DEBTS_MAX) || is_barred(h->about))
+        return false;
+    /* An address or number in the message would be lost. */
+    if (TL_HAS(intents, UPDATE_CONTACT) &&
+        strpbrk(tl_heard_text(h->reply.words, "text"), "0123456789@") != NULL)
+        return false;
+    return may_prompt(h->about) || (h->page && (intents->found & PROMPTING) == 0);
+}
+
+/* ---- links ---- */
+
+static struct tl_json *add_link(const struct tl_hearing *h, struct tl_json *answer, const char *to)
+{
+    struct tl_json *links = tl_json_keep(tl_json_get(answer, "links"));
+    struct tl_json *link = tl_json_object();
+
+    tl_json_set_str(link, "to", to);
+    if (tl_json_count(h->about) == 1)
+        tl_json_set_str(link, "case", tl_heard_text(tl_json_at(h->about, 0), "case"));
+    tl_json_add(links, link);
+    tl_json_free(links);
+    return link;
+}
+
+static void add_links(const struct tl_hearing *h, struct tl_json *answer, uint32_t found)
+{
+    static const struct {
+        uint32_t intents;
+        const char *to;
+    } links[] = {{BIT(DEATH), "death"},
+                 {BIT(BANKRUPTCY), "bankruptcy"},
+                 {BIT(ATTORNEY), "lawyer"},
+                 {BIT(IDENTITY_THEFT), "identity_theft"},
+                 {BIT(MILITARY), "military"},
+                 {BIT(DISPUTE) | BIT(PROOF), "dispute"},
+                 {BIT(CEASE) | BIT(REFUSE) | BIT(STOP) | BIT(CONTACT_LIMIT) | BIT(UPDATE_CONTACT) |
+                      BIT(LANGUAGE) | BIT(RESUME),
+                  "contact"},
+                 {BIT(HARDSHIP), "pause"},
+                 {BIT(COMPLAINT), "complain"},
+                 {BIT(PLAN) | BIT(SETTLE), "plan"},
+                 {BIT(PAY), "pay"},
+                 {BIT(BALANCE), "balance"}};
+
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
+        if ((found & links[i].intents) != 0)
+            (void)add_link(h, answer, links[i].to);
+}
+
+/* ---- routine answers ---- */
+
+static int32_t received_on(const struct tl_hearing *h)
+{
+    return tl_moment_of(h->reply.time_s, tl_local_offset_min(h->reply.time_s)).date;
+}
+
+static bool is_named_day(const struct tl_named_day *named, int32_t day, int32_t from)
+{
+    char text[TL_DATE_TEXT];
+
+    tl_date_text(text, day);
+    switch (named->kind) {
+    case TL_NAMED_IN_DAYS:
+        return day - from == named->number;
+    case TL_NAMED_WEEKDAY:
+        return day > from && tl_weekday(day) + 1 == named->number;
+    case TL_NAMED_DAY_OF_MONTH:
+        return strtol(text + 8, NULL, 10) == named->number &&
+               (named->month == 0 || strtol(text + 5, NULL, 10) == named->month);
+    case TL_NAMED_NONE:
+        break;
+    }
+    return false;
+}
+
+/* The recognizer reads hundredths, and cannot tell which of two currencies is meant. */
+static void read_back(const struct tl_hearing *h, struct tl_json *answer)
+{
+    const struct tl_intents *intents = &h->reply.intents;
+    const int64_t currency = tl_heard_number(tl_json_at(h->about, 0), "currency");
+    struct tl_json *link = add_link(h, answer, "promise");
+    struct tl_json *both[] = {link, answer};
+    bool dollars = currency == 840;
+    int32_t day = received_on(h);
+
+    for (size_t i = 0; i < tl_json_count(h->about); i++)
+        dollars = dollars && tl_heard_number(tl_json_at(h->about, i), "currency") == currency;
+    while (day <= received_on(h) + YEAR_DAYS && !is_named_day(&intents->day, day, received_on(h)))
+        day++;
+    for (size_t i = 0; i < 2; i++) {
+        if (dollars && intents->amount_cents > 0) {
+            tl_json_set_int(both[i], "amount_minor", intents->amount_cents);
+            tl_json_set_int(both[i], "currency", currency);
+        }
+        set_day(both[i], "day", day <= received_on(h) + YEAR_DAYS ? day : TL_DATE_NONE);
+    }
+}
+
+static struct tl_json *offer_of(const struct tl_offer *offer)
+{
+    static const char *const periods[] = {
+        [TL_STEP_WEEK] = "weekly", [TL_STEP_FORTNIGHT] = "biweekly", [TL_STEP_MONTH] = "monthly"};
+    struct tl_json *row = tl_json_object();
+
+    set_flag(row, offer->settles ? "settles" : periods[offer->step], true);
+    tl_json_set_int(row, "parts", offer->parts);
+    tl_json_set_int(row, "part_minor", offer->part_minor);
+    if (!offer->settles && offer->last_minor != offer->part_minor)
+        tl_json_set_int(row, "last_minor", offer->last_minor);
+    tl_json_set_int(row, "total_minor", offer->total_minor);
+    set_day(row, "first_on", offer->first_on);
+    return row;
+}
+
+/* The menu's offers of the kinds that were asked for; none if the node does not say. */
+static struct tl_json *offers_of(const struct tl_hearing *h, const struct tl_json *debt)
+{
+    const struct tl_intents *intents = &h->reply.intents;
+    const struct tl_id id = tl_heard_case(debt);
+    struct tl_offers *menu = tl_mem_new(1, sizeof *menu);
+    struct tl_json *rows = tl_json_array();
+    struct tl_why ignored = {0};
+
+    if (tl_offers_of(h->ws, &id, menu, &ignored) == TL_OK && menu->closed == TL_MENU_OPEN)
+        for (uint32_t i = 0; i < menu->count; i++)
+            if (menu->offer[i].settles ? TL_HAS(intents, SETTLE) : TL_HAS(intents, PLAN))
+                tl_json_add(rows, offer_of(&menu->offer[i]));
+    tl_mem_free(menu);
+    return rows;
+}
+
+/* False: offers were asked for, and there are none.  Only the page gets the figures. */
+static bool set_debts(const struct tl_hearing *h, struct tl_json *answer)
+{
+    static const char *const keys[] = {"number", "creditor", "currency", "owed_minor", "owed_on"};
+    const bool wants_offers = (h->reply.intents.found & (BIT(PLAN) | BIT(SETTLE))) != 0;
+    struct tl_json *debts = tl_json_array();
+    bool offered = false;
+
+    for (size_t i = 0; i < tl_json_count(h->about) && (h->page || !offered); i++) {
+        const struct tl_json *from = tl_json_at(h->about, i);
+        struct tl_json *debt = tl_json_object();
+
+        for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+            tl_json_set(debt, keys[k], tl_json_keep(tl_json_get(from, keys[k])));
+        tl_json_set(debt, "offers", wants_offers ? offers_of(h, from) : NULL);
+        offered |= tl_json_count(tl_json_get(debt, "offers")) > 0;
+        tl_json_add(debts, debt);
+    }
+    if (h->page && (offered || !wants_offers))
+        tl_json_set(answer, "debts", tl_json_keep(debts));
+    tl_json_free(debts);
+    return offered || !wants_offers;
+}
+
+static bool answer_routine(const struct tl_hearing *h, struct tl_json *answer)
+{
+    static const struct {
+        uint32_t intents;
+        const char *part;
+    } parts[] = {{BIT(WHO), "who"},
+                 {BIT(BALANCE), "balance"},
+                 {BIT(PAY), "pay"},
+                 {BIT(PLAN) | BIT(SETTLE), "plan"},
+                 {BIT(PROMISE), "promise"},
+                 {BIT(PAYMENT_SENT), "payment_sent"},
+                 {BIT(UPDATE_CONTACT), "update_contact"},
+                 {BIT(LANGUAGE), "language"},
+                 {BIT(HELP) | BIT(OTHER), "help"}};
+    const struct tl_intents *intents = &h->reply.intents;
+
+    if (!tl_answer_is_routine(h) ||
+        (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
+        !set_debts(h, answer))
+        return false;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
+    if (TL_HAS(intents, PROMISE))
+        read_back(h, answer);
+    add_links(h, answer, intents->found);
+    set_flag(answer, "closes", true);
+    return true;
+}
+
+/* ---- the rest ---- */
+
+static void tell_autopay(const struct tl_hearing *h, struct tl_json *answer)
+{
+    const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
+
+    for (size_t i = 0; i < tl_json_count(did) && tl_acts_hold(h->reply.ask.notes, TL_DID_AUTOPAY);
+         i++) {
+        const struct tl_json *act = tl_json_at(did, i);
+
+        set_flag(answer, "autopay_stopped",
+                 tl_heard_is(act, "act", TL_DID_AUTOPAY) && tl_heard_is(act, "state", TL_ACT_DONE));
+        set_flag(answer, "autopay_in_flight", tl_heard_flag(act, "in_flight"));
+    }
+}
+
+static void offer_pause(const struct tl_hearing *h, struct tl_json *answer)
+{
+    struct tl_request_standing standing;
+    struct tl_why ignored = {0};
+
+    if (!TL_HAS(&h->reply.intents, HARDSHIP) || tl_json_count(h->about) == 0 ||
+        tl_heard_flag(answer, "held") ||
+        tl_request_standing(h->ws, &h->who, &h->reply.ask.case_id, &standing, &ignored) != TL_OK ||
+        standing.pause_days == 0 || standing.paused)
+        return;
+    set_flag(answer, "hardship", true);
+    tl_json_set_int(answer, "pause_days", standing.pause_days);
+}
+
+/* A bare request to stop needs nobody, once it is in effect. */
+static void hand_over(const struct tl_hearing *h, struct tl_json *answer)
+{
+    const struct tl_json *notes = h->reply.ask.notes;
+    const struct tl_intents *intents = &h->reply.intents;
+    const bool opted_out = tl_acts_hold(notes, TL_DID_OPT_OUT);
+
+    set_flag(answer, "disputed", tl_acts_hold(notes, TL_DID_DISPUTE));
+    set_flag(answer, "creditor_asked", tl_acts_hold(notes, TL_DID_CREDITOR));
+    set_flag(answer, "held", tl_acts_hold(notes, TL_DID_HOLD));
+    set_flag(answer, "stopped", opted_out || tl_acts_hold(notes, TL_DID_CLOSE));
+    set_flag(answer, "contact_limit", TL_HAS(intents, CONTACT_LIMIT));
+    tell_autopay(h, answer);
+    offer_pause(h, answer);
+    add_links(h, answer,
+              intents->found & (TL_INTENTS_PROTECTED | BIT(UPDATE_CONTACT) | BIT(RESUME)));
+    if (opted_out && intents->understood && intents->found == BIT(STOP))
+        set_flag(answer, "closes", true);
+    else
+        set_day(answer, "answer_by", h->reply.ask.due_on);
+}
+
+static const char *language_of(const struct tl_hearing *h)
+{
+    const struct tl_intents *intents = &h->reply.intents;
+    const bool refuses_english = tl_heard_words(h, "no ") || tl_heard_words(h, "n't ");
+
+    if (TL_HAS(intents, LANGUAGE) && (tl_heard_words(h, "spanish") || tl_heard_words(h, "espa")))
+        return tl_heard_words(h, "english") && refuses_english &&
+                       strcmp(intents->language, "en") == 0
+                   ? "en"
+                   : "es";
+    if (intents->language[0] != '\0')
+        return intents->language;
+    return h->question != NULL ? h->question->language : NULL;
+}
+
+static enum tl_answer_rank rank_of(const struct tl_hearing *h)
+{
+    const struct tl_intents *intents = &h->reply.intents;
+
+    if (TL_HAS(intents, SELF_HARM) || (h->page && h->in_danger))
+        return TL_RANK_SAFETY;
+    if (h->page)
+        return TL_RANK_ROUTINE;
+    if (TL_HAS(intents, STOP) && !TL_HAS(intents, WRONG_PERSON))
+        return tl_acts_hold(h->reply.ask.notes, TL_DID_OPT_OUT) ? TL_RANK_STOP : TL_RANK_NONE;
+    if ((intents->found & UNANSWERED) != 0 || h->in_danger || is_barred(h->debts))
+        return TL_RANK_NONE;
+    if (intents->is_protected)
+        return TL_RANK_PROTECTED;
+    return h->again ? TL_RANK_NONE : TL_RANK_ROUTINE;
+}
+
+struct tl_json *tl_answer_choose(struct tl_hearing *h)
+{
+    const enum tl_answer_rank rank = rank_of(h);
+    const struct tl_json *first = tl_json_at(h->debts, 0);
+    const char *language = language_of(h);
+    struct tl_json *answer;
+
+    if (rank <= h->answered)
+        return NULL;
+    answer = tl_json_object();
+    tl_json_set_str(answer, "by", "assistant");
+    tl_json_set_int(answer, "rank", rank);
+    tl_json_set_str(answer, "form",
+                    rank == TL_RANK_SAFETY ? "answer_safety"
+                    : rank == TL_RANK_STOP ? "answer_stop"
+                                           : "answer");
+    if (language != NULL)
+        tl_json_set_str(answer, "in", language);
+    set_flag(answer, "consumer", first == NULL || tl_heard_flag(first, "consumer"));
+    set_flag(answer, "collector", any_debt(h->debts, "collector"));
+    set_flag(answer, "third_party", any_debt(h->debts, "collector"));
+    set_day(answer, "received_on", received_on(h));
+    tl_json_set(answer, "links", tl_json_array());
+    if (rank != TL_RANK_SAFETY && !answer_routine(h, answer))
+        hand_over(h, answer);
+    return answer;
+}

@@ -1,0 +1,465 @@
+/* Sends answers by email and text: each at most once, and only where a message is permitted.
+ *
+ * An answer leaves the list of those to send in the transaction that puts it into the journal.  A
+ * crash after that makes it unclear, like any message, and its reply still waits for a person. */
+#include "hearing.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "book/answer_ref.h"
+#include "debtor/links.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/file.h"
+
+#include <string.h>
+
+#define SUBJECT_TEXT 400u
+
+enum course { GOES, WAITS, DROPPED };
+
+struct delivery {
+    struct tl_pass *p;
+    struct tl_outgoing *o;
+    const char *id;        /* of the answer */
+    struct tl_json *facts; /* as stored */
+    struct tl_stored_reply reply;
+    struct tl_due *due;
+    struct tl_work_person person;
+    struct tl_journal_row message;
+    char to[TL_ADDRESS_TEXT];
+    char secret[TL_DEBTOR_SECRET_TEXT];
+    struct tl_outbound outbound;
+    struct tl_written written;
+    enum tl_answer_rank rank;
+    bool by_staff;
+    bool at_once; /* the crisis line, which is no collection contact */
+    enum course course;
+};
+
+static void drop(struct delivery *d, const char *cause)
+{
+    char text[TL_REASON_TEXT];
+
+    (void)snprintf(text, sizeof text, "%s: %.300s.",
+                   d->by_staff ? "No email told the customer of it" : "It was not sent", cause);
+    tl_json_set_str(d->facts, "delivery", text);
+    d->course = DROPPED;
+}
+
+/* A confirmation that comes hours later is one more message to somebody who wants none. */
+static void put_off(struct delivery *d, const char *cause)
+{
+    if (d->rank == TL_RANK_STOP)
+        drop(d, cause);
+    else
+        d->course = WAITS;
+}
+
+/* ---- whether it may go ---- */
+
+static bool has_newer_reply(const struct delivery *d)
+{
+    const struct tl_cell cells[] = {tl_cell_text(d->reply.customer.text), tl_cell_text(d->reply.id),
+                                    tl_cell_int(d->reply.time_s), tl_cell_int(TL_INBOUND_REPLY)};
+
+    return tl_db_number(d->p->records->db,
+                        "SELECT 1 FROM inbound WHERE customer = ? AND id <> ? AND time_s >= ? AND"
+                        " kind = ? AND handled_s IS NULL LIMIT 1",
+                        cells, 4, 0) != 0;
+}
+
+static void check_need(struct delivery *d, int64_t made_s)
+{
+    const bool promises_day = tl_json_get(d->facts, "answer_by") != NULL;
+
+    if (!d->p->rules->links || (!d->by_staff && d->p->rules->assistant.off))
+        drop(d, "the settings have no portal, or turn the assistant off");
+    else if (tl_now_s() - made_s > TL_ANSWER_WITHIN_S ||
+             (promises_day && d->reply.ask.due_on < tl_today()))
+        drop(d, "it could not go out in time");
+    else if (d->by_staff || d->rank == TL_RANK_SAFETY)
+        return;
+    else if (d->reply.done_s != 0)
+        drop(d, "a person dealt with the reply first");
+    else if (d->rank != TL_RANK_STOP && has_newer_reply(d))
+        drop(d, "the customer has written again");
+}
+
+static bool is_about_hours(const char *reason)
+{
+    return strncmp(reason, "RF-06", 5) == 0 || strncmp(reason, "RF-07", 5) == 0 ||
+           strncmp(reason, "PM-02", 5) == 0;
+}
+
+static enum tl_status check_leave(struct delivery *d, struct tl_why *why)
+{
+    struct tl_pass *p = d->p;
+    const enum tl_way way = d->message.way;
+    const struct tl_delay hours = tl_timing_hours(p, d->due, way, tl_now_s());
+    struct tl_permission permission;
+    enum tl_status status;
+
+    if (p->closed[way][0] != '\0' || (p->hold[0] != '\0' && d->rank != TL_RANK_SAFETY))
+        put_off(d, "messages were held");
+    else if (hours.reason != NULL && !d->at_once)
+        put_off(d, "it was outside the sending hours");
+    else if (d->due->barred && d->rank < TL_RANK_STOP)
+        drop(d, "the debt is time-barred");
+    if (d->course != GOES || d->at_once)
+        return TL_OK;
+    d->due->marks = tl_answer_marks(d->message.step);
+    status = tl_permission_ask_at(&permission, d->o->client, d->due, way, tl_now_s(), why);
+    if (status == TL_OK && !permission.allowed && is_about_hours(permission.reason))
+        put_off(d, permission.reason);
+    else if (status == TL_OK && !permission.allowed)
+        drop(d, permission.reason);
+    return status;
+}
+
+/* The answer goes to the address on file, whatever a forged header says. */
+static enum tl_status find_address(struct delivery *d, struct tl_why *why)
+{
+    struct tl_journal_row *m = &d->message;
+    enum tl_status status;
+
+    d->o->request.way = m->way;
+    status = tl_outgoing_person(d->o, d->due, &d->person, why);
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
+        *why = (struct tl_why){0};
+        drop(d, "the vault does not have the customer");
+        return TL_OK;
+    }
+    if (status != TL_OK)
+        return status;
+    if (!tl_message_address(d->to, &d->person, d->due, m->way))
+        d->to[0] = '\0';
+    m->address = tl_address_alias(d->p->records, d->to);
+    m->person = tl_person_alias(d->p->records, &d->person, d->to);
+    if (d->to[0] == '\0' || (!d->by_staff && strcmp(m->address.text, d->reply.address.text) != 0))
+        drop(d, "that address or number is not on file");
+    return TL_OK;
+}
+
+/* ---- the words ---- */
+
+static void set_subject(struct delivery *d, struct tl_json *facts)
+{
+    char subject[SUBJECT_TEXT];
+    struct tl_json *ours;
+    struct tl_why ignored = {0};
+    const char *first;
+
+    if (d->by_staff || d->rank >= TL_RANK_STOP ||
+        tl_message_read(d->p->ws, d->reply.message, &ours, &ignored) != TL_OK)
+        return;
+    first = tl_heard_text(ours, "subject");
+    if (first[0] != '\0' &&
+        snprintf(subject, sizeof subject, "%s%s", strncmp(first, "Re: ", 4) != 0 ? "Re: " : "",
+                 first) < (int)sizeof subject)
+        tl_json_set_str(facts, "subject", subject);
+    tl_json_free(ours);
+}
+
+static void copy_fact(void *host, const char *key, const struct tl_json *value)
+{
+    tl_json_set(host, key, tl_json_keep(value));
+}
+
+static struct tl_json *facts_of(struct delivery *d)
+{
+    struct tl_json *facts = tl_json_object();
+    const char *language = tl_work_person_language(&d->person);
+
+    tl_json_each(d->facts, copy_fact, facts);
+    if (d->by_staff)
+        tl_json_set_str(facts, "form", "answer_waits");
+    if (language != NULL && tl_json_get(facts, "in") == NULL)
+        tl_json_set_str(facts, "in", language);
+    tl_json_set_str(facts, "channel", tl_ways[d->message.way].word);
+    tl_json_set_str(facts, "step", d->message.step);
+    tl_json_set_str(facts, "name", d->person.name);
+    tl_json_set(facts, "collector", tl_json_bool(d->due->collector && d->due->consumer));
+    tl_json_set(facts, "thread", tl_json_keep(tl_json_get(d->reply.words, "thread")));
+    set_subject(d, facts);
+    return facts;
+}
+
+static void write_words(struct delivery *d, const struct tl_json *facts)
+{
+    const struct tl_carrier *carrier = &d->p->request->carrier;
+    struct tl_why cause = {0};
+    enum tl_status status;
+
+    d->outbound = (struct tl_outbound){.id = d->message.id,
+                                       .way = d->message.way,
+                                       .to = d->to,
+                                       .case_id = d->message.case_id,
+                                       .facts = facts};
+    if (d->rank < TL_RANK_STOP) {
+        tl_debtor_secret_new(d->secret);
+        d->outbound.secret = d->secret;
+    }
+    status = carrier->write(carrier->host, &d->outbound, &d->written, &cause);
+    if (status == TL_ERR_IO)
+        put_off(d, cause.text);
+    else if (status != TL_OK)
+        drop(d, cause.text);
+}
+
+/* ---- the intention, and the result ---- */
+
+static void add_cases(const struct delivery *d)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &d->message.case_id),
+                                    tl_cell_text(d->message.id), tl_cell_text(d->reply.message)};
+
+    tl_db_put(d->p->records->db, "INSERT INTO message_case VALUES (?, ?)", cells, 2);
+    tl_db_put(d->p->records->db,
+              "INSERT INTO message_case SELECT case_id, ? FROM message_case WHERE message = ? ON"
+              " CONFLICT DO NOTHING",
+              &cells[1], 2);
+}
+
+static void keep_message(struct delivery *d)
+{
+    struct tl_journal_row *m = &d->message;
+    struct tl_json *words = tl_words_sent(d->to, &d->written, d->outbound.secret);
+    struct tl_debtor_link link = {.case_id = m->case_id,
+                                  .debtor = m->debtor,
+                                  .way = m->way,
+                                  .question = tl_debtor_question_of(&d->person)};
+
+    m->time_s = tl_now_s();
+    m->offset_min = tl_due_moment(d->due, m->time_s).offset_min;
+    /* The ledger would see from its marks what the crisis line was sent for. */
+    if (d->rank != TL_RANK_SAFETY)
+        (void)snprintf(m->reference, sizeof m->reference, TL_ANSWER_REF "%s", m->id);
+    tl_mem_free(tl_words_document(words, &m->commitment));
+    tl_journal_add(d->p->records, m, words);
+    add_cases(d);
+    (void)memcpy(link.message, m->id, sizeof link.message);
+    if (d->outbound.secret != NULL)
+        tl_debtor_link_put(d->p->records, &link, d->secret);
+    if (!d->by_staff)
+        tl_json_set_str(d->facts, "words", tl_heard_text(words, "text"));
+    tl_json_set_str(d->facts, "delivery", "It is unclear whether the message left.");
+    tl_json_free(words);
+}
+
+/* The switch and the stop list are read under the lock that their writers take. */
+static enum tl_status intend(struct delivery *d, struct tl_why *why)
+{
+    struct tl_records *records = d->p->records;
+    const struct tl_cell id = tl_cell_text(d->id);
+    enum tl_stop stop;
+
+    tl_given_begin(&d->p->given);
+    stop = tl_address_stopped(records, &d->message.address, d->message.way);
+    if (tl_db_number(records->db, "SELECT to_send FROM ask_answer WHERE id = ?", &id, 1, 0) == 0)
+        d->course = WAITS;
+    else if (tl_sender_number(records, "stopped") != 0 ||
+             (d->rank != TL_RANK_SAFETY && tl_guards_hold(d->p)))
+        put_off(d, "messages were held");
+    else if (stop == TL_STOP_DEAD || (stop == TL_STOP_OPTED_OUT && d->rank < TL_RANK_STOP))
+        drop(d, "the address or number has opted out, or does not exist");
+    if (d->course == GOES) {
+        keep_message(d);
+        tl_answer_row_set(records, d->id, d->facts, d->message.id, false);
+    }
+    return tl_given_end(&d->p->given, why);
+}
+
+/* A confirmation may be dropped: the stop is in effect all the same. */
+static void close_if_settled(const struct delivery *d, bool sent)
+{
+    if (tl_heard_flag(d->facts, "closes") && (sent || d->rank == TL_RANK_STOP))
+        tl_reply_close(d->p->records, d->reply.id);
+}
+
+static void note_result(struct delivery *d, const struct tl_handoff *result)
+{
+    struct tl_pass *p = d->p;
+
+    if (result->kind == TL_HANDOFF_TAKEN) {
+        tl_json_set_str(d->facts, "delivery",
+                        d->by_staff ? "An email told the customer of it." : "It was sent.");
+        p->sent[d->message.way]++;
+        p->today++;
+    } else if (result->kind == TL_HANDOFF_UNCLEAR) {
+        p->unclear++;
+    } else if (result->kind == TL_HANDOFF_DOWN) {
+        (void)snprintf(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
+        tl_json_set_str(d->facts, "delivery", "It waits for the server.");
+        put_off(d, result->detail);
+    } else {
+        drop(d, result->detail);
+    }
+}
+
+static enum tl_status hand_over(struct delivery *d, struct tl_why *why)
+{
+    const struct tl_carrier *carrier = &d->p->request->carrier;
+    struct tl_records *records = d->p->records;
+    struct tl_journal_row *m = &d->message;
+    struct tl_handoff result = {.kind = TL_HANDOFF_UNCLEAR};
+    bool taken;
+
+    carrier->hand(carrier->host, &d->outbound, &result);
+    taken = result.kind == TL_HANDOFF_TAKEN;
+    note_result(d, &result);
+    (void)snprintf(m->detail, sizeof m->detail, "%s", result.detail);
+    (void)snprintf(m->tracking, sizeof m->tracking, "%s", result.tracking);
+    tl_given_begin(&d->p->given);
+    tl_journal_move(&d->p->given, m,
+                    taken                               ? TL_SENT
+                    : result.kind == TL_HANDOFF_UNCLEAR ? TL_UNCLEAR
+                                                        : TL_UNSENT);
+    if (taken && m->way == TL_WAY_TEXTS)
+        tl_db_put(records->db, "UPDATE message SET awaited = 1 WHERE id = ?",
+                  (const struct tl_cell[]){tl_cell_text(m->id)}, 1);
+    if (result.kind == TL_HANDOFF_REFUSED)
+        tl_journal_stop(records, &m->address, m->way, TL_STOP_DEAD);
+    tl_answer_row_set(records, d->id, d->facts, m->id, d->course == WAITS);
+    close_if_settled(d, taken);
+    tl_guards_count_unclear(d->p, m->way);
+    d->course = GOES;
+    return tl_given_end(&d->p->given, why);
+}
+
+static enum tl_status list_sent(const struct delivery *d, struct tl_why *why)
+{
+    struct tl_json *row;
+
+    if (d->p->request->unattended || !tl_journal_is(&d->message, TL_SENT))
+        return TL_OK;
+    row = tl_json_object();
+    tl_json_set_str(row, "id", d->message.id);
+    tl_json_set_str(row, "channel", tl_ways[d->message.way].word);
+    tl_json_set_str(row, "step", d->message.step);
+    tl_json_set_str(row, "number", d->due->number);
+    tl_json_set_str(row, "name", d->person.name);
+    tl_json_set_str(row, "to", d->to);
+    return tl_emit_row(d->p->sink, 0, row, why);
+}
+
+/* ---- one answer ---- */
+
+static void describe(struct delivery *d)
+{
+    struct tl_journal_row *m = &d->message;
+
+    d->by_staff = tl_heard_is(d->facts, "by", "staff");
+    d->rank = (enum tl_answer_rank)tl_heard_number(d->facts, "rank");
+    d->at_once = d->rank == TL_RANK_SAFETY && !d->p->rules->assistant.safety_waits;
+    *m = (struct tl_journal_row){.way = d->reply.way == TL_WAY_TEXTS ? TL_WAY_TEXTS : TL_WAY_EMAIL,
+                                 .case_id = d->reply.ask.case_id,
+                                 .debtor = d->reply.ask.debtor,
+                                 .customer = d->reply.customer,
+                                 .day = tl_today(),
+                                 .ended_on = tl_today(),
+                                 .state = TL_SENDING};
+    tl_message_id_new(m->id);
+    (void)snprintf(m->step, sizeof m->step, "%s",
+                   d->by_staff               ? TL_STEP_ANSWER_WAITS
+                   : d->rank == TL_RANK_STOP ? TL_STEP_CONFIRMATION
+                                             : TL_STEP_ANSWER);
+}
+
+static enum tl_status deliver(struct delivery *d, int64_t made_s, struct tl_why *why)
+{
+    struct tl_json *facts = NULL;
+    enum tl_status status = TL_OK;
+
+    describe(d);
+    check_need(d, made_s);
+    d->due =
+        d->course == GOES ? tl_due_add_case(&d->o->due, d->o->book, &d->message.case_id) : NULL;
+    if (d->due != NULL) {
+        d->due->debtor = d->message.debtor;
+        status = check_leave(d, why);
+    } else if (d->course == GOES) {
+        status = tl_db_status(d->o->book->db, why);
+        drop(d, "your member no longer has the debt");
+    }
+    if (status == TL_OK && d->course == GOES)
+        status = find_address(d, why);
+    if (status == TL_OK && d->course == GOES) {
+        facts = facts_of(d);
+        write_words(d, facts);
+    }
+    if (status == TL_OK && d->course == GOES)
+        status = intend(d, why);
+    if (status == TL_OK && d->course == GOES)
+        status = hand_over(d, why);
+    tl_json_free(facts);
+    if (status != TL_OK || d->course != DROPPED)
+        return status == TL_OK ? list_sent(d, why) : status;
+    tl_given_begin(&d->p->given);
+    tl_answer_row_set(d->p->records, d->id, d->facts, "", false);
+    close_if_settled(d, false);
+    return tl_given_end(&d->p->given, why);
+}
+
+/* id, ask, time_ms, sealed */
+static bool take_answer(void *host, const struct tl_db_row *found)
+{
+    const struct delivery *all = host;
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set(row, "id", tl_json_text(found->cell[0].bytes));
+    tl_json_set(row, "reply", tl_json_text(found->cell[1].bytes));
+    tl_json_set_int(row, "made_s", found->cell[2].number / 1000);
+    tl_json_set(row, "facts",
+                tl_sealed_open(all->p->records, tl_heard_text(row, "id"), &found->cell[3]));
+    tl_json_add(all->facts, row);
+    return true;
+}
+
+static enum tl_status deliver_all(struct tl_pass *p, const struct tl_json *rows, struct tl_why *why)
+{
+    struct tl_reply_reader reader = {.records = p->records};
+    struct tl_outgoing o = {.request.way = TL_WAY_EMAIL, .automatic = true};
+    enum tl_status status = tl_outgoing_open(&o, p->ws, why);
+
+    for (size_t i = 0; i < tl_json_count(rows) && status == TL_OK; i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct delivery d = {.p = p,
+                             .o = &o,
+                             .id = tl_heard_text(row, "id"),
+                             .facts = tl_json_keep(tl_json_get(row, "facts"))};
+
+        if (tl_stored_reply_find(&d.reply, &reader, tl_heard_text(row, "reply")))
+            status = deliver(&d, tl_heard_number(row, "made_s"), why);
+        tl_stored_reply_fini(&d.reply);
+        tl_json_free(d.facts);
+        tl_wipe(&d, sizeof d);
+    }
+    tl_recognizer_free(reader.recognizer);
+    tl_outgoing_free(&o);
+    return status;
+}
+
+enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why)
+{
+    struct delivery all = {.p = p};
+    enum tl_status status;
+
+    if (p->request->mode != TL_SEND_LIVE)
+        return TL_OK;
+    all.facts = tl_json_array();
+    tl_db_each(p->records->db,
+               "SELECT id, ask, time_ms, sealed FROM ask_answer WHERE to_send <> 0 AND sealed IS"
+               " NOT NULL ORDER BY time_ms",
+               NULL, 0, &(struct tl_db_visitor){take_answer, &all});
+    status = tl_db_status(p->records->db, why);
+    if (status == TL_OK && tl_json_count(all.facts) > 0) {
+        status = deliver_all(p, all.facts, why);
+        if (status == TL_OK)
+            status = tl_ledger_record(p->ws, &p->flagged, why);
+    }
+    tl_json_free(all.facts);
+    return status;
+}

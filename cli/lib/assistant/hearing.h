@@ -1,0 +1,86 @@
+/* hearing.h -- one reply while the assistant reads it (tl/assistant.h).  The parts, in order:
+ *
+ *   hearing.c   who wrote, about which debts, and what came before
+ *   acts.c      what protects the writer
+ *   choice.c    what the answer says, and whether a person is needed
+ *   deliver.c   the answer by email or text
+ *
+ * page.c and sender.c bring the replies, and undo.c takes the acts back.
+ *
+ * The acts are on disk before the first is done, and a repeat of each has no effect.  A reply gets
+ * one answer, which claims only acts that are done.  The reply waits, and pauses reminders, until a
+ * routine answer has been delivered or a person marks it done. */
+#ifndef TL_ASSISTANT_HEARING_H
+#define TL_ASSISTANT_HEARING_H
+
+#include "messages/pass.h"
+#include "messages/reply_acts.h"
+#include "messages/reply_intents.h"
+
+#include "tl/assistant.h"
+
+#define TL_HAS(intents, intent) (((intents)->found & TL_INTENT_BIT(TL_INTENT_##intent)) != 0)
+
+/* In the sender's table: whether its settings turn the assistant off. */
+#define TL_ASSISTANT_OFF "assistant_off"
+
+/* What is older is a person's: an automatic answer would come too late. */
+#define TL_ANSWER_WITHIN_S (5 * 86400)
+
+/* An address gets one automatic answer a day, and another only if that ranks higher. */
+enum tl_answer_rank {
+    TL_RANK_NONE,
+    TL_RANK_ROUTINE,
+    TL_RANK_PROTECTED,
+    TL_RANK_STOP,
+    TL_RANK_SAFETY
+};
+
+struct tl_hearing {
+    struct tl_workspace *ws;
+    struct tl_records *records;
+    struct tl_stored_reply reply;
+    struct tl_journal_row origin;       /* our message that it answers, or that led to the portal */
+    const struct tl_question *question; /* while the debtor waits on the page */
+    struct tl_debtor_visitor who;
+    bool page;
+    bool off;              /* it only hands over, and gives the crisis line */
+    bool known;            /* the debtor wrote it, and not a stranger or a machine */
+    struct tl_json *debts; /* as from tl_debtor_debts */
+    struct tl_json *about; /* the open ones among them that it may mean */
+    /* What came before from this customer. */
+    enum tl_answer_rank answered; /* the highest of the last day, by email or text */
+    bool again;                   /* the last answer did not help, or a person is on it */
+    bool in_danger;               /* a safety concern still waits */
+};
+
+/* hearing.c.  tl_hear reads a stored reply to its end.  `question` is NULL in the sender.  A
+ * failure of the node leaves the reply unread, and is no error if there is a question. */
+TL_MUST_USE enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader,
+                                   const char *id, const struct tl_question *question,
+                                   struct tl_why *why);
+
+/* acts.c; messages/reply_acts.h has the form of their notes. */
+TL_MUST_USE enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why);
+/* A refusal fails that act alone.  After any other failure, the rest stays planned. */
+TL_MUST_USE enum tl_status tl_acts_do(struct tl_hearing *h, struct tl_why *why);
+void tl_act_mark(const struct tl_json *act, const char *state);
+/* The key of the opt-out that a reply caused. */
+#define TL_OPT_OUT_KEY 48u
+const char *tl_acts_opt_out_key(char out[TL_OPT_OUT_KEY], const char *reply);
+/* Our message that a reply answers, or that led to the portal. */
+void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
+                     struct tl_journal_row *out);
+
+/* choice.c.  tl_answer_choose gives the caller the facts of the answer (wording/answer.h) with
+ * `rank`, `links`, and `closes` if no person is needed; or NULL for silence. */
+struct tl_json *tl_answer_choose(struct tl_hearing *h);
+/* Whether a routine answer would do, as far as the message and the debts tell. */
+bool tl_answer_is_routine(const struct tl_hearing *h);
+/* Whether the reply's text has these letters, in any case of ASCII. */
+bool tl_heard_words(const struct tl_hearing *h, const char *letters);
+
+/* deliver.c: sends the answers that may go now, drops those that never will, and records them. */
+TL_MUST_USE enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why);
+
+#endif

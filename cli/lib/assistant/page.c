@@ -1,0 +1,174 @@
+/* Takes a question on the portal, and gives the conversation there. */
+#include "hearing.h"
+
+#include "base/date_read.h"
+#include "base/mem.h"
+#include "base/today.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static enum tl_status check(const struct tl_question *q, struct tl_why *why)
+{
+    if (q->who == NULL || q->key == NULL || q->key[0] == '\0' || q->language == NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "a question needs a debtor, a key and a language");
+    if (q->text == NULL || q->text[strspn(q->text, " \t\r\n")] == '\0' ||
+        strlen(q->text) > TL_QUESTION_TEXT_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "text", "a question has 1 to %u bytes",
+                            TL_QUESTION_TEXT_MAX);
+    return TL_OK;
+}
+
+static bool has_asked_enough(struct tl_records *records, const struct tl_debtor_visitor *who)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &who->case_id), tl_cell_int(who->debtor),
+                                    tl_cell_int(TL_WAY_PORTAL), tl_cell_int(tl_now_s() - 86400)};
+
+    return tl_db_number(records->db,
+                        "SELECT count(*) FROM ask a JOIN inbound i ON i.id = a.id WHERE a.case_id ="
+                        " ? AND a.debtor = ? AND i.way = ? AND i.time_s > ?",
+                        cells, 4, 0) >= TL_QUESTIONS_A_DAY;
+}
+
+enum tl_status tl_assistant_ask(struct tl_workspace *ws, const struct tl_question *question,
+                                struct tl_why *why)
+{
+    struct tl_reply_reader reader = {.records = NULL};
+    struct tl_ask_row row = {.id = ""};
+    struct tl_given given;
+    enum tl_status status = check(question, why);
+
+    if (status == TL_OK)
+        status = tl_messages_open(ws, &given, &reader.records, why);
+    if (status != TL_OK)
+        return status;
+    if (has_asked_enough(reader.records, question->who))
+        return tl_why_set(why, TL_ERR_FULL, "a debtor can write %d times a day",
+                          TL_QUESTIONS_A_DAY);
+    status = tl_ask_store(ws,
+                          &(struct tl_ask){.case_id = question->who->case_id,
+                                           .debtor = question->who->debtor,
+                                           .message = question->who->message,
+                                           .key = question->key,
+                                           .text = question->text,
+                                           .urgency = TL_URGENCY_NEXT_DAY},
+                          true, &row, why);
+    if (status == TL_OK)
+        status = tl_hear(ws, &reader, row.id, question, why);
+    tl_json_free(row.notes);
+    tl_recognizer_free(reader.recognizer);
+    return status;
+}
+
+/* ---- the conversation ---- */
+
+struct request {
+    char id[33];
+    int64_t time_ms;
+    struct tl_json *turn;
+};
+
+struct gathering {
+    struct tl_records *records;
+    struct request *item;
+    size_t count;
+    size_t cap;
+};
+
+/* id, time_s, handled_s, sealed */
+static bool take_request(void *host, const struct tl_db_row *row)
+{
+    struct gathering *g = host;
+    struct request one = {.turn = NULL};
+    struct tl_json *words;
+    struct tl_ask_row ask;
+    char day[TL_DATE_TEXT];
+
+    tl_cell_copy(one.id, sizeof one.id, &row->cell[0]);
+    words = tl_sealed_open(g->records, one.id, &row->cell[3]);
+    (void)tl_ask_row_read(g->records, one.id, &ask);
+    one.time_ms = tl_heard_number(ask.notes, "time_ms");
+    one.turn = tl_json_object();
+    tl_json_set_str(one.turn, "by", "debtor");
+    tl_json_set_int(one.turn, "time_s", row->cell[1].number);
+    if (tl_heard_text(words, "text")[0] != '\0')
+        tl_json_set_str(one.turn, "text", tl_heard_text(words, "text"));
+    tl_date_text(day, ask.due_on);
+    if (row->cell[2].kind != TL_CELL_INT)
+        tl_json_set_str(one.turn, "answer_by", day);
+    g->item = tl_mem_grow(g->item, &g->cap, g->count + 1u, sizeof *g->item);
+    g->item[g->count++] = one;
+    tl_json_free(ask.notes);
+    tl_json_free(words);
+    return true;
+}
+
+static int by_time(const void *a, const void *b)
+{
+    const struct request *one = a;
+    const struct request *other = b;
+
+    return one->time_ms != other->time_ms ? (one->time_ms > other->time_ms ? 1 : -1)
+                                          : strcmp(one->id, other->id);
+}
+
+static void add_turns(struct tl_json *turns, struct tl_records *records, const struct request *r)
+{
+    struct tl_json *answers = tl_answer_rows(records, r->id);
+
+    if (tl_json_get(r->turn, "text") != NULL || tl_json_get(r->turn, "answer_by") != NULL ||
+        tl_json_count(answers) > 0)
+        tl_json_add(turns, tl_json_keep(r->turn));
+    for (size_t i = 0; i < tl_json_count(answers); i++) {
+        const struct tl_json *answer = tl_json_at(answers, i);
+        struct tl_json *turn = tl_json_object();
+
+        tl_json_set_str(turn, "by", tl_heard_text(answer, "by"));
+        tl_json_set_int(turn, "time_s", tl_heard_number(answer, "time_s"));
+        tl_json_set_str(turn, "text", tl_heard_text(answer, "words"));
+        tl_json_set(turn, "language", tl_json_keep(tl_json_get(answer, "in")));
+        tl_json_set(turn, "links", tl_json_keep(tl_json_get(answer, "links")));
+        if (tl_heard_number(answer, "rank") == TL_RANK_SAFETY)
+            tl_json_set(turn, "safety", tl_json_bool(true));
+        tl_json_add(turns, turn);
+    }
+    tl_json_free(answers);
+}
+
+enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
+                               uint32_t most, struct tl_json **out, struct tl_why *why)
+{
+    struct gathering g = {.item = NULL};
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_given given;
+    struct tl_json *turns;
+    enum tl_status status = tl_messages_open(ws, &given, &g.records, why);
+
+    if (status != TL_OK)
+        return status;
+    for (uint32_t i = 0; i < who->debts; i++)
+        tl_db_each(g.records->db,
+                   "SELECT i.id, i.time_s, i.handled_s, i.sealed FROM ask a JOIN inbound i ON i.id"
+                   " = a.id WHERE a.case_id = ? AND a.debtor = ? AND i.way = ? AND i.sealed IS NOT"
+                   " NULL ORDER BY i.time_s DESC LIMIT ?",
+                   (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i]),
+                                            tl_cell_int(who->debtor), tl_cell_int(TL_WAY_PORTAL),
+                                            tl_cell_int((int64_t)most + TL_QUESTIONS_A_DAY)},
+                   4, &(struct tl_db_visitor){take_request, &g});
+    if (g.count > 0)
+        qsort(g.item, g.count, sizeof *g.item, by_time);
+    turns = tl_json_array();
+    for (size_t i = 0; i < g.count; i++) {
+        if (g.count - i <= most)
+            add_turns(turns, g.records, &g.item[i]);
+        tl_json_free(g.item[i].turn);
+    }
+    tl_mem_free(g.item);
+    status = tl_db_status(g.records->db, why);
+    if (status == TL_OK)
+        *out = turns;
+    else
+        tl_json_free(turns);
+    return status;
+}

@@ -1,0 +1,70 @@
+/* Gives the assistant the replies that a pass finds. */
+#include "hearing.h"
+
+#include "base/tell.h"
+#include "workspace/inside.h"
+
+#define ON_PAGE_S 60 /* the portal may still be reading a newer question itself */
+
+static bool take_id(void *host, const struct tl_db_row *row)
+{
+    tl_json_add(host, tl_json_text(row->cell[0].bytes));
+    return true;
+}
+
+/* What came from the portal stays unread however long an outage lasts. */
+static struct tl_json *unread(struct tl_records *records)
+{
+    const struct tl_cell cells[] = {tl_cell_int(tl_now_s() - TL_ANSWER_WITHIN_S),
+                                    tl_cell_int(TL_WAY_PORTAL),
+                                    tl_cell_int(tl_now_s() - ON_PAGE_S)};
+    struct tl_json *ids = tl_json_array();
+
+    tl_db_each(records->db,
+               "SELECT i.id FROM inbound i LEFT JOIN ask a ON a.id = i.id WHERE i.handled_s IS NULL"
+               " AND i.sealed IS NOT NULL AND ((a.id IS NULL AND i.time_s > ?) OR (a.unread <> 0"
+               " AND (i.way <> ? OR i.time_s < ?))) ORDER BY i.time_s, i.id",
+               cells, 3, &(struct tl_db_visitor){take_id, ids});
+    return ids;
+}
+
+/* One reply that cannot be read must not hold up the others.  It waits for a person anyway. */
+static size_t read_all(struct tl_pass *p)
+{
+    struct tl_reply_reader reader = {.records = p->records};
+    struct tl_json *ids = unread(p->records);
+    const size_t count = tl_json_count(ids);
+
+    for (size_t i = 0; i < count; i++) {
+        const char *id = tl_json_chars(tl_json_at(ids, i));
+        struct tl_why why = {0};
+        const enum tl_status status = tl_hear(p->ws, &reader, id, NULL, &why);
+
+        tl_db_reset(p->records->db);
+        if (status != TL_OK)
+            tl_warn(tl_workspace_listener(p->ws), NULL,
+                    "the assistant has not finished with the reply %.8s: %s", id,
+                    tl_status_text(status));
+        if (status == TL_ERR_TIMEOUT)
+            break;
+    }
+    tl_recognizer_free(reader.recognizer);
+    tl_json_free(ids);
+    return count;
+}
+
+/* The ledger then gets the opt-outs that follow, or it would deny their confirmations. */
+static enum tl_status read_replies(struct tl_pass *p, struct tl_why *why)
+{
+    const struct tl_assistant_rules *rules = &p->rules->assistant;
+
+    if (p->request->dry_run)
+        return TL_OK;
+    if ((tl_sender_number(p->records, TL_ASSISTANT_OFF) != 0) != rules->off)
+        tl_sender_set(p->records, TL_ASSISTANT_OFF, rules->off, "");
+    if (p->request->mode != TL_SEND_LIVE || !p->rules->links || rules->off || read_all(p) == 0)
+        return tl_db_status(p->records->db, why);
+    return tl_ledger_record(p->ws, &p->flagged, why);
+}
+
+const struct tl_send_helper tl_assistant = {read_replies, tl_answers_send};

@@ -1,0 +1,200 @@
+/* Takes back what the assistant did because of a reply. */
+#include "hearing.h"
+
+#include "base/tell.h"
+#include "workspace/inside.h"
+
+#include "tl/consumer.h"
+
+#include <string.h>
+
+struct undoing {
+    struct tl_workspace *ws;
+    struct tl_records *records;
+    struct tl_stored_reply reply;
+    struct tl_json *relied; /* the cases whose hold another reply needs */
+    struct tl_sink *unseen;
+    size_t undone;
+};
+
+static bool take_other(void *host, const struct tl_db_row *row)
+{
+    struct undoing *u = host;
+    const struct tl_json *did;
+    struct tl_ask_row other;
+    char id[33];
+
+    tl_cell_copy(id, sizeof id, &row->cell[0]);
+    (void)tl_ask_row_read(u->records, id, &other);
+    did = tl_json_get(other.notes, "did");
+    for (size_t i = 0; i < tl_json_count(did); i++)
+        if (tl_heard_is(tl_json_at(did, i), "act", TL_DID_HOLD) &&
+            tl_heard_is(tl_json_at(did, i), "state", TL_ACT_FOUND))
+            tl_json_set_int(u->relied, tl_heard_text(tl_json_at(did, i), "case"), 1);
+    tl_json_free(other.notes);
+    return true;
+}
+
+static void find_relied(struct undoing *u)
+{
+    const struct tl_cell cells[] = {tl_cell_text(u->reply.customer.text), tl_cell_text(u->reply.id),
+                                    tl_cell_int(u->reply.time_s)};
+
+    tl_db_each(u->records->db,
+               "SELECT id FROM inbound WHERE customer = ? AND id <> ? AND time_s >= ?", cells, 3,
+               &(struct tl_db_visitor){take_other, u});
+}
+
+static enum tl_status undo_opt_out(struct undoing *u, const struct tl_journal_row *origin,
+                                   struct tl_why *why)
+{
+    static const enum tl_consumer_fact facts[] = {TL_FACT_STOP_EMAIL, TL_FACT_STOP_TEXTS};
+    char hex[2u * TL_ID_BYTES + 1u];
+    enum tl_status status = tl_messages_record(u->ws, why);
+
+    tl_hex(hex, tl_bytes(origin->case_id.b, TL_ID_BYTES));
+    if (status == TL_OK || status == TL_ERR_PARTIAL)
+        status =
+            tl_consumer_undo(u->ws,
+                             &(struct tl_consumer_undo_request){
+                                 .who = {{.name = hex, .kind = TL_TARGET_INVOICE}, origin->debtor},
+                                 .fact = facts[origin->way != TL_WAY_EMAIL],
+                                 .reason = TL_UNDO_ERROR},
+                             u->unseen, why);
+    return status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
+/* An opt-out that came by itself, earlier or since, stays. */
+static enum tl_status lift_stop(struct undoing *u, bool on_ledger, bool *stays, struct tl_why *why)
+{
+    char key[TL_OPT_OUT_KEY];
+    const struct tl_alias own =
+        tl_alias_of(u->records, "event", tl_acts_opt_out_key(key, u->reply.id));
+    struct tl_journal_row origin;
+    struct tl_cell cells[4];
+    enum tl_status status = TL_OK;
+
+    tl_heard_origin(u->records, &u->reply, &origin);
+    cells[0] = tl_cell_text(origin.address.text);
+    cells[1] = tl_cell_int(TL_INBOUND_OPT_OUT);
+    cells[2] = tl_cell_text(own.text);
+    cells[3] = tl_cell_int(u->reply.time_s);
+    *stays = tl_db_number(u->records->db,
+                          "SELECT 1 FROM inbound WHERE address = ? AND kind = ? AND id <> ? AND"
+                          " time_s >= ? LIMIT 1",
+                          cells, 4, 0) != 0;
+    if (!*stays && on_ledger)
+        status = undo_opt_out(u, &origin, why);
+    if (*stays || status != TL_OK)
+        return status;
+    tl_db_begin(u->records->db);
+    tl_db_put(u->records->db, "DELETE FROM stopped WHERE address = ?", cells, 1);
+    tl_db_put(u->records->db, "UPDATE inbound SET recorded = 1 WHERE id = ?", &cells[2], 1);
+    tl_journal_wake(u->records, true);
+    return tl_records_commit(u->records->db, why);
+}
+
+/* *stays: why the act is not undone, or NULL. */
+static enum tl_status undo_one(struct undoing *u, const struct tl_json *act, const char **stays,
+                               struct tl_why *why)
+{
+    const struct tl_target target = {.name = tl_heard_text(act, "case"), .kind = TL_TARGET_INVOICE};
+    const bool opt_out = tl_heard_is(act, "act", TL_DID_OPT_OUT);
+    enum tl_status status = TL_OK;
+    bool stopped = false;
+
+    if (tl_heard_is(act, "act", TL_DID_AUTOPAY))
+        *stays = "automatic payments stay stopped: only the debtor can authorize them again";
+    else if (tl_heard_is(act, "act", TL_DID_SAYS_PAID))
+        *stays = "the pause for a payment that is on its way ends by itself";
+    else if (tl_heard_is(act, "act", TL_DID_HOLD) && tl_json_get(u->relied, target.name) != NULL)
+        *stays = "the hold stays, because a later reply needs it too; undo that one first";
+    else if (tl_heard_is(act, "act", TL_DID_HOLD))
+        status = tl_hold(u->ws, &(struct tl_hold_request){.target = target, .release = true},
+                         u->unseen, why);
+    else if (opt_out || tl_heard_is(act, "act", TL_DID_CLOSE))
+        status = lift_stop(u, opt_out, &stopped, why);
+    else if (tl_json_get(act, "name") != NULL)
+        status =
+            tl_dispute_end(u->ws,
+                           &(struct tl_dispute_end_request){.target = target,
+                                                            .outcome = TL_ENDS_WITHDRAWN,
+                                                            .dispute = tl_heard_text(act, "name")},
+                           u->unseen, why);
+    if (stopped)
+        *stays = "the address stays stopped, because it has opted out since";
+    /* Somebody has ended it on the case. */
+    return status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
+static enum tl_status keep(struct undoing *u, struct tl_why *why)
+{
+    u->reply.ask.unread = false;
+    tl_db_begin(u->records->db);
+    tl_ask_row_keep(u->records, &u->reply.ask);
+    /* An answer that still waits would tell of what is no longer so. */
+    tl_db_put(
+        u->records->db, "DELETE FROM ask_answer WHERE ask = ? AND to_send <> 0 AND id = ?",
+        (const struct tl_cell[]){tl_cell_text(u->reply.id),
+                                 tl_cell_text(tl_alias_of(u->records, "answer", u->reply.id).text)},
+        2);
+    return tl_records_commit(u->records->db, why);
+}
+
+static enum tl_status undo_all(struct undoing *u, struct tl_why *why)
+{
+    const struct tl_json *did = tl_json_get(u->reply.ask.notes, "did");
+    const char *told = NULL;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < tl_json_count(did) && status == TL_OK; i++) {
+        const struct tl_json *act = tl_json_at(did, i);
+        const bool found = tl_heard_is(act, "state", TL_ACT_FOUND);
+        const char *stays = NULL;
+
+        if (!found && !tl_heard_is(act, "state", TL_ACT_DONE))
+            continue;
+        tl_sink_free(u->unseen);
+        u->unseen = tl_sink_tree();
+        status = found ? TL_OK : undo_one(u, act, &stays, why);
+        if (stays != NULL && stays != told)
+            tl_warn(tl_workspace_listener(u->ws), NULL, "%s", told = stays);
+        if (status != TL_OK || stays != NULL)
+            continue;
+        *why = (struct tl_why){0};
+        tl_act_mark(act, TL_ACT_UNDONE);
+        u->undone++;
+        status = keep(u, why);
+    }
+    if (status == TL_OK && u->undone == 0)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "id",
+                            "the assistant did nothing for this reply that can be undone");
+    return status;
+}
+
+enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
+{
+    struct undoing u = {.ws = ws};
+    struct tl_reply_reader reader = {.records = NULL};
+    struct tl_given given;
+    bool is_reply = false;
+    char full[33];
+    enum tl_status status = tl_messages_open(ws, &given, &u.records, why);
+
+    if (status == TL_OK)
+        status = tl_journal_name(u.records, id, full, &is_reply, why);
+    if (status != TL_OK)
+        return status;
+    reader.records = u.records;
+    u.relied = tl_json_object();
+    if (tl_stored_reply_find(&u.reply, &reader, full))
+        find_relied(&u);
+    status = tl_db_status(u.records->db, why);
+    if (status == TL_OK)
+        status = undo_all(&u, why);
+    tl_recognizer_free(reader.recognizer);
+    tl_stored_reply_fini(&u.reply);
+    tl_sink_free(u.unseen);
+    tl_json_free(u.relied);
+    return status;
+}

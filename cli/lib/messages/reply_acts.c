@@ -1,0 +1,219 @@
+/* Puts the assistant's acts and answers into words for staff. */
+#include "reply_acts.h"
+
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/today.h"
+#include "wording/draft.h"
+
+#include <string.h>
+
+/* ---- trees ---- */
+
+const char *tl_heard_text(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+bool tl_heard_is(const struct tl_json *object, const char *key, const char *word)
+{
+    return strcmp(tl_heard_text(object, key), word) == 0;
+}
+
+bool tl_heard_flag(const struct tl_json *object, const char *key)
+{
+    bool truth = false;
+
+    return tl_json_truth(tl_json_get(object, key), &truth) && truth;
+}
+
+int64_t tl_heard_number(const struct tl_json *object, const char *key)
+{
+    int64_t number = 0;
+
+    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
+}
+
+struct tl_id tl_heard_case(const struct tl_json *object)
+{
+    struct tl_id id;
+
+    return tl_unhex(id.b, sizeof id.b, tl_heard_text(object, "case")) ? id : (struct tl_id){{0}};
+}
+
+bool tl_acts_hold(const struct tl_json *notes, const char *act)
+{
+    const struct tl_json *did = tl_json_get(notes, "did");
+    bool any = false;
+
+    for (size_t i = 0; i < tl_json_count(did); i++) {
+        const struct tl_json *one = tl_json_at(did, i);
+
+        if (!tl_heard_is(one, "act", act))
+            continue;
+        if (!tl_heard_is(one, "state", TL_ACT_DONE) && !tl_heard_is(one, "state", TL_ACT_FOUND))
+            return false;
+        any = true;
+    }
+    return any;
+}
+
+/* ---- for staff ---- */
+
+static const struct kind {
+    const char *act;
+    const char *brief;
+    const char *did;
+    const char *to_do;
+    bool undoable;
+} kinds[] = {
+    {TL_DID_HOLD, "hold", "set a hold on", "set a hold on", true},
+    {TL_DID_DISPUTE, "dispute", "opened a written dispute on", "open a written dispute on", true},
+    {TL_DID_CREDITOR, "creditor request", "recorded a request for the original creditor of",
+     "record a request for the original creditor of", true},
+    {TL_DID_OPT_OUT, "opt-out", "recorded an opt-out of", "record an opt-out of", true},
+    {TL_DID_CLOSE, "address stopped", "stopped all messages to", "stop all messages to", true},
+    {TL_DID_AUTOPAY, "autopay stopped", "stopped the automatic payments of",
+     "stop the automatic payments of", false},
+    {TL_DID_SAYS_PAID, "says paid", "paused for 7 days the reminders about",
+     "pause the reminders about", false}};
+#define KINDS (sizeof kinds / sizeof kinds[0])
+
+static size_t count_of(const struct tl_json *notes, const struct kind *kind, const char *state)
+{
+    const struct tl_json *did = tl_json_get(notes, "did");
+    size_t count = 0;
+
+    for (size_t i = 0; i < tl_json_count(did); i++)
+        count += tl_heard_is(tl_json_at(did, i), "act", kind->act) &&
+                 tl_heard_is(tl_json_at(did, i), "state", state);
+    return count;
+}
+
+static void add_sentences(struct tl_json *list, const struct tl_json *notes,
+                          const struct kind *kind)
+{
+    static const struct {
+        const char *state;
+        const char *before;
+        const char *after;
+        bool past;
+    } states[] = {{TL_ACT_FAILED, "could not ", ". Do that yourself", false},
+                  {TL_ACT_PLANNED, "has yet to ", "", false},
+                  {TL_ACT_DONE, "", "", true},
+                  {TL_ACT_FOUND, "had no need to ", "", false},
+                  {TL_ACT_UNDONE, "had ", ", and your staff undid that", true}};
+    const bool address = kind == &kinds[3] || kind == &kinds[4];
+
+    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
+        const size_t count = count_of(notes, kind, states[i].state);
+        char what[40];
+        char text[200];
+
+        (void)snprintf(what, sizeof what, "%zu debt%s", count, count == 1 ? "" : "s");
+        (void)snprintf(text, sizeof text, "The assistant %s%s %s%s.", states[i].before,
+                       states[i].past ? kind->did : kind->to_do, address ? "the address" : what,
+                       states[i].after);
+        if (count > 0)
+            tl_json_add(list, tl_json_str(text));
+    }
+}
+
+struct tl_json *tl_acts_told(const struct tl_json *notes)
+{
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < KINDS; i++)
+        add_sentences(list, notes, &kinds[i]);
+    return list;
+}
+
+static struct tl_json *take_text(struct tl_draft *draft)
+{
+    struct tl_json *text = draft->len > 0 ? tl_json_str(draft->text) : NULL;
+
+    tl_mem_free(draft->text);
+    return text;
+}
+
+static void add_after(struct tl_draft *draft, const char *gap, const char *text)
+{
+    if (text[0] == '\0')
+        return;
+    tl_draft_add(draft, draft->len > 0 ? gap : "");
+    tl_draft_add(draft, text);
+}
+
+struct tl_json *tl_acts_in_brief(const struct tl_json *notes)
+{
+    struct tl_draft draft = {0};
+
+    for (size_t i = 0; i < KINDS; i++) {
+        const bool failed = count_of(notes, &kinds[i], TL_ACT_FAILED) > 0;
+
+        if (failed || count_of(notes, &kinds[i], TL_ACT_DONE) > 0)
+            add_after(&draft, ", ", kinds[i].brief);
+        add_after(&draft, " ", failed ? "(failed)" : "");
+    }
+    return take_text(&draft);
+}
+
+bool tl_acts_can_undo(const struct tl_json *notes)
+{
+    for (size_t i = 0; i < KINDS; i++)
+        if (kinds[i].undoable && count_of(notes, &kinds[i], TL_ACT_DONE) > 0)
+            return true;
+    return false;
+}
+
+struct tl_json *tl_reply_answers(struct tl_records *records, const char *id)
+{
+    struct tl_json *stored = tl_answer_rows(records, id);
+    struct tl_json *answers = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(stored); i++) {
+        const struct tl_json *from = tl_json_at(stored, i);
+        struct tl_json *answer = tl_json_object();
+        const int64_t time_s = tl_heard_number(from, "time_s");
+        char at[TL_MOMENT_TEXT];
+
+        tl_moment_text(at, time_s, tl_local_offset_min(time_s));
+        tl_json_set_str(answer, "at", at);
+        tl_json_set(answer, "by", tl_json_keep(tl_json_get(from, "by")));
+        tl_json_set(answer, "text", tl_json_keep(tl_json_get(from, "words")));
+        tl_json_set(answer, "delivery", tl_json_keep(tl_json_get(from, "delivery")));
+        if (tl_json_get(answer, "text") == NULL && tl_json_get(answer, "delivery") == NULL)
+            tl_json_set_str(answer, "delivery", "It waits until messages may go out.");
+        tl_json_add(answers, answer);
+    }
+    tl_json_free(stored);
+    return answers;
+}
+
+struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
+{
+    struct tl_json *answers = tl_reply_answers(records, id);
+    struct tl_draft draft = {0};
+    struct tl_ask_row ask;
+    struct tl_json *acts;
+
+    (void)tl_ask_row_read(records, id, &ask);
+    acts = tl_acts_told(ask.notes);
+    add_after(&draft, "", tl_heard_text(ask.notes, "note"));
+    for (size_t i = 0; i < tl_json_count(acts); i++)
+        add_after(&draft, "\n", tl_json_chars(tl_json_at(acts, i)));
+    for (size_t i = 0; i < tl_json_count(answers); i++) {
+        const struct tl_json *answer = tl_json_at(answers, i);
+
+        add_after(&draft, "\n\n",
+                  tl_heard_is(answer, "by", "staff") ? "Your answer:" : "The assistant's answer:");
+        add_after(&draft, " ", tl_heard_text(answer, "delivery"));
+        add_after(&draft, "\n", tl_heard_text(answer, "text"));
+    }
+    tl_json_free(acts);
+    tl_json_free(answers);
+    tl_json_free(ask.notes);
+    return take_text(&draft);
+}

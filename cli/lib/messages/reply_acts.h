@@ -1,0 +1,42 @@
+/* reply_acts.h -- what the assistant (tl/assistant.h) noted of a reply, and that in words for
+ * staff. Trees are the caller's to free. */
+#ifndef TL_MESSAGES_REPLY_ACTS_H
+#define TL_MESSAGES_REPLY_ACTS_H
+
+#include "records/asks.h"
+
+/* A text of an object, or "". */
+const char *tl_heard_text(const struct tl_json *object, const char *key);
+bool tl_heard_is(const struct tl_json *object, const char *key, const char *word);
+bool tl_heard_flag(const struct tl_json *object, const char *key);
+int64_t tl_heard_number(const struct tl_json *object, const char *key);
+struct tl_id tl_heard_case(const struct tl_json *object);
+
+/* The notes of a reply have `did`, a list of {act, case, state}; a dispute also has its
+ * `name`. */
+#define TL_DID_HOLD      "hold"
+#define TL_DID_DISPUTE   "dispute"
+#define TL_DID_CREDITOR  "creditor_request"
+#define TL_DID_OPT_OUT   "opt_out"
+#define TL_DID_CLOSE     "wrong_person"
+#define TL_DID_AUTOPAY   "autopay_stop"
+#define TL_DID_SAYS_PAID "says_paid"
+#define TL_ACT_PLANNED   "planned"
+#define TL_ACT_DONE      "done"
+#define TL_ACT_FOUND     "found" /* it was so already */
+#define TL_ACT_FAILED    "failed"
+#define TL_ACT_UNDONE    "undone"
+/* Whether there are such acts, and all of them are in effect. */
+bool tl_acts_hold(const struct tl_json *notes, const char *act);
+
+/* `notes` are those of a reply's row, or NULL.  An array with a sentence for each kind of act. */
+struct tl_json *tl_acts_told(const struct tl_json *notes);
+/* The acts that are in effect, in a few words; NULL: there are none. */
+struct tl_json *tl_acts_in_brief(const struct tl_json *notes);
+bool tl_acts_can_undo(const struct tl_json *notes);
+/* The caller's array of our answers to a reply, as tl_reply_read has them. */
+struct tl_json *tl_reply_answers(struct tl_records *records, const char *id);
+/* One text with a form's note, the acts and the answers; NULL: the id has none of them. */
+struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id);
+
+#endif

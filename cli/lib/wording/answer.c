@@ -1,0 +1,443 @@
+/* Loads the templates of answers, fills them in, and checks what they say. */
+#include "answer.h"
+
+#include "draft.h"
+#include "markup.h"
+#include "online.h"
+#include "phrases.h"
+#include "plain.h"
+#include "postal.h"
+#include "view.h"
+#include "wording.h"
+
+#include "base/mem.h"
+#include "base/money_text.h"
+
+#include "tl/check.h"
+
+#include <string.h>
+
+enum form { ANSWER, SAFETY, STOP, WAITS, FORMS };
+static const char *const form_names[FORMS] = {"answer", "answer_safety", "answer_stop",
+                                              "answer_waits"};
+static const char *const channels[] = {"email", "text", "page"};
+#define CHANNELS (sizeof channels / sizeof channels[0])
+/* Flags that the view takes from the facts as they are. */
+static const char *const parts[] = {"consumer",
+                                    "collector",
+                                    "third_party",
+                                    "who",
+                                    "balance",
+                                    "pay",
+                                    "plan",
+                                    "promise",
+                                    "payment_sent",
+                                    "update_contact",
+                                    "language",
+                                    "help",
+                                    "disputed",
+                                    "creditor_asked",
+                                    "held",
+                                    "stopped",
+                                    "autopay_stopped",
+                                    "autopay_in_flight",
+                                    "hardship",
+                                    "contact_limit"};
+#define PARTS (sizeof parts / sizeof parts[0])
+static const char *const periods[] = {"settles", "weekly", "biweekly", "monthly"};
+static const char *const automated[TL_LANGUAGES] = {"This is an automated answer.",
+                                                    "Esta es una respuesta automática."};
+
+struct tl_answer_forms {
+    struct tl_loaded form[TL_LANGUAGES][FORMS];
+};
+
+/* ---- the view ---- */
+
+struct filling {
+    const struct tl_answer_occasion *o;
+    enum form form;
+    enum tl_language language;
+    struct tl_portal_ways portal;
+    struct tl_json *view;
+};
+
+static bool is_by(const struct filling *f, const char *channel)
+{
+    const char *own = tl_fact_text(f->o->facts, "channel");
+
+    return own != NULL && strcmp(own, channel) == 0;
+}
+
+static struct tl_json *day_of(const struct filling *f, const struct tl_json *from, const char *key)
+{
+    const char *date = tl_fact_text(from, key);
+    char words[TL_DATE_WORDS];
+
+    return date != NULL && tl_date_words(words, date, f->language, false) ? tl_json_str(words)
+                                                                          : NULL;
+}
+
+static struct tl_json *money_of(const struct tl_json *from, const char *key,
+                                const struct tl_json *priced)
+{
+    char text[TL_MONEY_TEXT + 1u] = "$";
+    int64_t currency = 0;
+    int64_t minor;
+
+    (void)tl_json_number(tl_json_get(priced, "currency"), &currency);
+    if (!tl_json_number(tl_json_get(from, key), &minor))
+        return NULL;
+    (void)tl_money_text(text + 1, minor, currency,
+                        currency == 840 ? TL_MONEY_GROUPED : TL_MONEY_FULL);
+    return tl_json_str(text + (currency != 840));
+}
+
+static struct tl_json *offer_view(const struct filling *f, const struct tl_json *offer,
+                                  const struct tl_json *debt)
+{
+    struct tl_json *view = tl_json_object();
+
+    for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++)
+        tl_json_set(view, periods[i], tl_json_bool(tl_fact_holds(offer, periods[i])));
+    tl_json_set(view, "parts", tl_json_keep(tl_json_get(offer, "parts")));
+    tl_json_set(view, "part", money_of(offer, "part_minor", debt));
+    tl_json_set(view, "last", money_of(offer, "last_minor", debt));
+    tl_json_set(view, "total", money_of(offer, "total_minor", debt));
+    tl_json_set(view, "first_on", day_of(f, offer, "first_on"));
+    return view;
+}
+
+static struct tl_json *debt_view(const struct filling *f, const struct tl_json *debt)
+{
+    const struct tl_json *offers = tl_json_get(debt, "offers");
+    struct tl_json *view = tl_json_object();
+    struct tl_json *list = tl_json_array();
+
+    tl_json_set(view, "number", tl_typed_line(tl_fact_text(debt, "number")));
+    tl_json_set(view, "creditor", tl_typed_line(tl_fact_text(debt, "creditor")));
+    tl_json_set(view, "owed", money_of(debt, "owed_minor", debt));
+    tl_json_set(view, "owed_on", day_of(f, debt, "owed_on"));
+    for (size_t i = 0; i < tl_json_count(offers); i++)
+        tl_json_add(list, offer_view(f, tl_json_at(offers, i), debt));
+    tl_json_set(view, "has_offers", tl_json_bool(tl_json_count(offers) > 0));
+    tl_json_set(view, "offers", list);
+    return view;
+}
+
+/* Whoever holds the mailbox has not given the second fact, so only the page gets the debts. */
+static void set_parts(const struct filling *f)
+{
+    const struct tl_json *facts = f->o->facts;
+    const struct tl_json *debts = is_by(f, "page") ? tl_json_get(facts, "debts") : NULL;
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < PARTS; i++)
+        tl_json_set(f->view, parts[i], tl_json_bool(tl_fact_holds(facts, parts[i])));
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        tl_json_add(list, debt_view(f, tl_json_at(debts, i)));
+    tl_json_set(f->view, "debts", list);
+    tl_json_set(f->view, "received_on", day_of(f, facts, "received_on"));
+    tl_json_set(f->view, "answer_by", day_of(f, facts, "answer_by"));
+    tl_json_set(f->view, "promise_day", day_of(f, facts, "day"));
+    tl_json_set(f->view, "promise_amount", money_of(facts, "amount_minor", facts));
+    tl_json_set(f->view, "pause_days", tl_json_keep(tl_json_get(facts, "pause_days")));
+}
+
+static void set_statements(const struct filling *f)
+{
+    const struct tl_occasion o = {.ways = f->o->ways,
+                                  .portal = f->portal,
+                                  .language = f->language,
+                                  .medium = is_by(f, "text") ? TL_BY_TEXT : TL_BY_EMAIL};
+
+    if (tl_fact_holds(f->o->facts, "collector") && !tl_fact_holds(f->o->facts, "disclosed"))
+        tl_json_set(f->view, "collector_statement",
+                    tl_phrase(tl_phrases[f->language].collector_short,
+                              tl_fact_text(tl_json_get(f->view, "sender"), "name"), ""));
+    if (is_by(f, "page"))
+        return;
+    tl_json_set(f->view, "opt_out", tl_view_opt_out(&o));
+    if (f->portal.link[0] != '\0')
+        tl_json_set_str(f->view, "link", f->portal.link);
+}
+
+static bool is_bare(enum form form)
+{
+    return form == SAFETY || form == STOP;
+}
+
+static void fill(struct filling *f)
+{
+    f->view = tl_json_object();
+    tl_json_set(f->view, "sender", tl_view_sender(f->o->sender));
+    tl_json_set_str(f->view, "automated", automated[f->language]);
+    for (size_t i = 0; i < CHANNELS; i++)
+        tl_json_set(f->view, channels[i], tl_json_bool(is_by(f, channels[i])));
+    if (!is_bare(f->form))
+        set_statements(f);
+    if (f->form == ANSWER)
+        set_parts(f);
+}
+
+/* ---- what it must say ---- */
+
+static const char *lacking(const struct filling *f, const char *line)
+{
+    static const char *const needed[] = {"automated", "collector_statement", "opt_out",    "link",
+                                         "answer_by", "promise_amount",      "promise_day"};
+
+    for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++) {
+        const char *value = tl_fact_text(f->view, needed[i]);
+
+        if (value != NULL && strstr(line, value) == NULL)
+            return needed[i];
+    }
+    return NULL;
+}
+
+/* The sender's name may have any word in it. */
+static const char *forbidden(const struct filling *f, char *line)
+{
+    const char *name = tl_fact_text(tl_json_get(f->view, "sender"), "name");
+
+    for (char *at = name != NULL ? strstr(line, name) : NULL; at != NULL; at = strstr(at + 1, name))
+        (void)memset(at, ' ', strlen(name));
+    return strstr(line, "STOP") != NULL ? "STOP" : tl_word_of_debt(line);
+}
+
+static enum tl_status check(const struct filling *f, const struct tl_composed *words,
+                            const char *file, struct tl_why *why)
+{
+    struct tl_draft all = {0};
+    const char *name;
+    const char *word;
+    bool helps;
+
+    tl_draft_add(&all, words->text);
+    name = lacking(f, tl_one_line(all.text));
+    helps =
+        f->form != SAFETY || (strstr(all.text, "988") != NULL && strstr(all.text, "911") != NULL);
+    all.len = is_bare(f->form) ? strlen(all.text) : 0;
+    tl_draft_add(&all, " ");
+    if (words->subject != NULL && (is_bare(f->form) || tl_fact_holds(f->o->facts, "collector")) &&
+        tl_fact_text(f->o->facts, "subject") == NULL)
+        tl_draft_add(&all, words->subject);
+    word = forbidden(f, all.text);
+    tl_mem_free(all.text);
+    if (name != NULL)
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" must print {{%s}}", file, name);
+    if (!helps)
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" must give the numbers 988 and 911", file);
+    if (word != NULL)
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" must not say \"%s\"%s", file, word,
+                          is_bare(f->form) ? "" : " in its subject");
+    if (is_by(f, "email") && (words->subject == NULL || words->subject[0] == '\0'))
+        return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" needs a line that begins with @subject",
+                          file);
+    return TL_OK;
+}
+
+static char *copy_of(const char *text)
+{
+    return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
+}
+
+static void take_words(struct tl_composed *out, const struct filling *f,
+                       const struct tl_markup *markup)
+{
+    const char *subject = tl_fact_text(f->o->facts, "subject");
+    const char *stop_url = f->o->ways.url != NULL ? f->o->ways.url : f->portal.stop;
+
+    out->text = tl_blocks_plain(markup->blocks);
+    if (is_by(f, "text"))
+        (void)tl_one_line(out->text);
+    if (!is_by(f, "email"))
+        return;
+    out->subject = copy_of(subject != NULL ? subject : markup->subject);
+    out->stop_url = stop_url[0] != '\0' && !is_bare(f->form) ? copy_of(stop_url) : NULL;
+}
+
+enum tl_status tl_answer_compose(const struct tl_answer_forms *forms,
+                                 const struct tl_answer_occasion *occasion, struct tl_composed *out,
+                                 struct tl_why *why)
+{
+    const char *form = tl_fact_text(occasion->facts, "form");
+    const char *language = tl_fact_text(occasion->facts, "in");
+    struct filling f = {.o = occasion};
+    const struct tl_loaded *loaded;
+    struct tl_markup markup;
+    enum tl_status status;
+
+    while (f.form < FORMS && (form == NULL || strcmp(form, form_names[f.form]) != 0))
+        f.form++;
+    language = language != NULL ? language : occasion->sender->language;
+    f.language = language != NULL && strcmp(language, "es") == 0 ? TL_SPANISH : TL_ENGLISH;
+    *out = (struct tl_composed){.language = tl_language_codes[f.language]};
+    if (f.form == FORMS)
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves that answer");
+    loaded = &forms->form[f.language][f.form];
+    tl_portal_ways_make(&f.portal, occasion->sender->portal, occasion->ways.secret);
+    fill(&f);
+    status =
+        tl_markup_render(&markup,
+                         &(struct tl_markup_request){
+                             .template = loaded->template, .file = loaded->file, .view = f.view},
+                         why);
+    if (status == TL_OK) {
+        take_words(out, &f, &markup);
+        status = check(&f, out, loaded->file, why);
+    }
+    tl_markup_free(&markup);
+    tl_json_free(f.view);
+    if (status != TL_OK)
+        tl_composed_free(out);
+    return status;
+}
+
+/* ---- loading ---- */
+
+/* A sample that has everything, so that its view is also the shape. */
+static struct tl_json *sample(enum form form, size_t language, const char *channel, bool full)
+{
+    static const char text[] =
+        "{\"received_on\": \"2026-03-02\", \"answer_by\": \"2026-03-03\", \"day\": \"2026-03-06\","
+        " \"amount_minor\": 4000, \"currency\": 840, \"pause_days\": 30, \"debts\": [{\"number\":"
+        " \"10417\", \"creditor\": \"Maple Supply Co.\", \"currency\": 840, \"owed_minor\": 128450,"
+        " \"owed_on\": \"2026-03-02\", \"offers\": [{\"monthly\": true, \"parts\": 3,"
+        " \"part_minor\": 42817, \"last_minor\": 42816, \"total_minor\": 128450, \"first_on\":"
+        " \"2026-03-16\"}]}]}";
+    char cause[80];
+    struct tl_json *facts =
+        full ? tl_json_parse(tl_bytes_str(text), cause, sizeof cause) : tl_json_object();
+
+    TL_CHECK(facts != NULL);
+    tl_json_set_str(facts, "form", form_names[form]);
+    tl_json_set_str(facts, "in", tl_language_codes[language]);
+    tl_json_set_str(facts, "channel", channel);
+    for (size_t i = 0; i < PARTS; i++)
+        tl_json_set(facts, parts[i], tl_json_bool(full || strcmp(parts[i], "collector") == 0));
+    return facts;
+}
+
+static const struct tl_sender any_sender = {.name = "Northfield Services",
+                                            .address = "PO Box 120",
+                                            .phone = "(937) 555-0142",
+                                            .email = "accounts@example.com",
+                                            .hours = "Mon-Fri",
+                                            .contact = "Robin Ellis",
+                                            .pay = "By check",
+                                            .portal = "https://pay.example.com"};
+
+static struct tl_json *shape_of(enum form form)
+{
+    struct tl_json *facts = sample(form, TL_ENGLISH, "page", true);
+    struct filling f = {.o = &(struct tl_answer_occasion){.sender = &any_sender, .facts = facts},
+                        .form = form};
+
+    fill(&f);
+    if (!is_bare(form)) {
+        tl_json_set_str(f.view, "link", "");
+        tl_json_set_str(f.view, "opt_out", "");
+    }
+    tl_json_free(facts);
+    return f.view;
+}
+
+struct shelf {
+    struct tl_wording_files *files;
+    const char *language;
+};
+
+static bool find(void *host, const char *name, struct tl_template_source *out)
+{
+    const struct shelf *shelf = host;
+    char file[160];
+
+    (void)snprintf(file, sizeof file, "%s/%s.txt", shelf->language, name);
+    return tl_wording_files_find(shelf->files, file, out);
+}
+
+static enum tl_status load(struct tl_loaded *out, struct shelf *shelf, enum form form,
+                           struct tl_why *why)
+{
+    struct tl_json *shape = shape_of(form);
+    struct tl_template_source source;
+    const bool shipped = find(shelf, form_names[form], &source);
+    enum tl_status status;
+
+    TL_CHECK(shipped);
+    out->file = copy_of(source.file);
+    status =
+        tl_template_open(&out->template, &source,
+                         &(struct tl_template_config){TL_TEMPLATE_TEXT, shape, find, shelf}, why);
+    tl_json_free(shape);
+    return status;
+}
+
+static enum tl_status try_form(const struct tl_answer_forms *forms, struct tl_sender sender,
+                               enum form form, size_t language, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    sender.portal = any_sender.portal;
+    for (size_t i = 0; i < 2u * (form == WAITS ? 1u : CHANNELS) && status == TL_OK; i++) {
+        struct tl_json *facts = sample(form, language, channels[i / 2u], i % 2u == 0);
+        struct tl_composed words;
+
+        status = tl_answer_compose(
+            forms, &(struct tl_answer_occasion){.sender = &sender, .facts = facts}, &words, why);
+        status = tl_why_wrap(why, status, "in a sample answer by %s", channels[i / 2u]);
+        tl_composed_free(&words);
+        tl_json_free(facts);
+    }
+    return status;
+}
+
+enum tl_status tl_answer_forms_open(struct tl_answer_forms **out, struct tl_wording_files *files,
+                                    const struct tl_sender *sender, struct tl_why *why)
+{
+    struct tl_answer_forms *forms = tl_mem_new(1, sizeof *forms);
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < (size_t)TL_LANGUAGES * FORMS && status == TL_OK; i++) {
+        const enum form form = (enum form)(i % FORMS);
+
+        status = load(&forms->form[i / FORMS][form],
+                      &(struct shelf){files, tl_language_codes[i / FORMS]}, form, why);
+        if (status == TL_OK && files->count > 0)
+            status = try_form(forms, *sender, form, i / FORMS, why);
+    }
+    if (status == TL_OK)
+        *out = forms;
+    else
+        tl_answer_forms_close(forms);
+    return status;
+}
+
+void tl_answer_forms_close(struct tl_answer_forms *forms)
+{
+    for (size_t i = 0; forms != NULL && i < (size_t)TL_LANGUAGES * FORMS; i++) {
+        tl_template_close(forms->form[i / FORMS][i % FORMS].template);
+        tl_mem_free(forms->form[i / FORMS][i % FORMS].file);
+    }
+    tl_mem_free(forms);
+}
+
+enum tl_status tl_answer_compose_alone(const struct tl_json *texts, const struct tl_sender *sender,
+                                       const struct tl_json *facts, struct tl_composed *out,
+                                       struct tl_why *why)
+{
+    struct tl_wording_files files = {0};
+    struct tl_answer_forms *forms = NULL;
+    enum tl_status status = texts != NULL ? tl_wording_files_take(&files, texts, why) : TL_OK;
+
+    if (status == TL_OK)
+        status = tl_answer_forms_open(&forms, &files, sender, why);
+    if (status == TL_OK)
+        status = tl_answer_compose(
+            forms, &(struct tl_answer_occasion){.sender = sender, .facts = facts}, out, why);
+    tl_answer_forms_close(forms);
+    tl_wording_files_free(&files);
+    return status;
+}

@@ -1,0 +1,45 @@
+/* answer.h -- the words of the assistant's answers (tl/assistant.h), as plain text.
+ *
+ * The facts are an object.  A key without a value is absent.
+ *
+ *   form       answer, answer_safety, answer_stop or answer_waits: the template
+ *   channel    email, text or page
+ *   in         the language: en or es; default: the sender's
+ *   consumer, collector, third_party    as in tl/messages.h
+ *   disclosed  the page has the collector's statement in that language already
+ *   subject    in place of the template's
+ *   received_on, answer_by, day (of a promise), amount_minor and currency (likewise), pause_days
+ *   debts      only the page prints them: number, creditor, currency, owed_minor, owed_on, offers
+ *
+ * and a flag for each part of the answer, as templates/en/answer.txt has them.  One thread. */
+#ifndef TL_WORDING_ANSWER_H
+#define TL_WORDING_ANSWER_H
+
+#include "compose.h"
+#include "files.h"
+
+/* The loaded templates.  It borrows nothing. */
+struct tl_answer_forms;
+/* It fails as tl_wording_open does, and tries a user's templates with samples. */
+TL_MUST_USE enum tl_status tl_answer_forms_open(struct tl_answer_forms **out,
+                                                struct tl_wording_files *files,
+                                                const struct tl_sender *sender, struct tl_why *why);
+/* Accepts NULL. */
+void tl_answer_forms_close(struct tl_answer_forms *forms);
+
+struct tl_answer_occasion {
+    const struct tl_sender *sender;
+    const struct tl_json *facts;
+    struct tl_opt_out_ways ways;
+};
+/* TL_ERR_ENCODING: the template leaves out what the answer must say, or says what it must not. */
+TL_MUST_USE enum tl_status tl_answer_compose(const struct tl_answer_forms *forms,
+                                             const struct tl_answer_occasion *occasion,
+                                             struct tl_composed *out, struct tl_why *why);
+/* The same for one answer, with `texts` (optional) as in tl_wording_open_texts. */
+TL_MUST_USE enum tl_status tl_answer_compose_alone(const struct tl_json *texts,
+                                                   const struct tl_sender *sender,
+                                                   const struct tl_json *facts,
+                                                   struct tl_composed *out, struct tl_why *why);
+
+#endif

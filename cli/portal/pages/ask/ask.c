@@ -1,0 +1,234 @@
+/* The conversation with the assistant, and with staff. */
+#include "pages/portal_areas.h"
+
+#include "base/money_text.h"
+#include "site/portal_page.h"
+#include "workspace/inside.h"
+
+#include "tl/assistant.h"
+
+#include <string.h>
+
+#define REQUESTS_SHOWN 20u
+
+static const char *text_of(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_chars(tl_json_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+static bool holds(const struct tl_json *object, const char *key)
+{
+    bool truth = false;
+
+    return tl_json_truth(tl_json_get(object, key), &truth) && truth;
+}
+
+/* ---- what to do next ---- */
+
+static const struct next {
+    const char *to;
+    const char *before; /* the case's id, if there is an `after` */
+    const char *after;
+    bool prompts;
+    const char *words[TL_PORTAL_LANGUAGES];
+} nexts[] = {
+    {"pay", "/pay?debt=", "", true, {"Make a payment", "Hacer un pago"}},
+    {"plan", "/debts/", "/plan", true, {"Choose an offer", "Elegir una opción"}},
+    {"promise", "/debts/", "/promise", true, {"Confirm your promise", "Confirmar su promesa"}},
+    {"balance", "/debts/", "/history", false, {"See how it adds up", "Ver el desglose"}},
+    {"dispute", "/debts/", "/dispute", false, {"Add details or files", "Agregar datos o archivos"}},
+    {"pause", "/pause", NULL, false, {"Ask for a pause", "Pedir una pausa"}},
+    {"contact",
+     "/contact",
+     NULL,
+     false,
+     {"Change or stop contact", "Cambiar o detener el contacto"}},
+    {"lawyer", "/tell/lawyer", NULL, false, {"Tell us about your lawyer", "Indicar su abogado"}},
+    {"bankruptcy",
+     "/tell/bankruptcy",
+     NULL,
+     false,
+     {"Report a bankruptcy", "Informar una bancarrota"}},
+    {"death", "/tell/death", NULL, false, {"Report a death", "Informar un fallecimiento"}},
+    {"identity_theft",
+     "/tell/identity-theft",
+     NULL,
+     false,
+     {"Report identity theft", "Informar un robo de identidad"}},
+    {"military",
+     "/tell/military",
+     NULL,
+     false,
+     {"Report military service", "Informar su servicio militar"}},
+    {"complain", "/complain", NULL, false, {"Make a complaint", "Presentar una queja"}}};
+
+/* The debt may have changed since the answer. */
+static bool may_prompt(const struct tl_json *debts, const char *case_id)
+{
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        const struct tl_json *debt = tl_json_at(debts, i);
+
+        if ((case_id[0] == '\0' || strcmp(text_of(debt, "case"), case_id) == 0) &&
+            holds(debt, "may_prompt") && !holds(debt, "paused"))
+            return true;
+    }
+    return false;
+}
+
+static struct tl_json *path_of(const struct next *next, const struct tl_json *link)
+{
+    const char *case_id = text_of(link, "case");
+    const char *day = tl_json_chars(tl_json_get(link, "day"));
+    char amount[TL_MONEY_TEXT];
+    int64_t currency = 0;
+    int64_t minor = 0;
+    char path[120];
+
+    if (next->after == NULL || case_id[0] == '\0')
+        return tl_json_str(next->after == NULL ? next->before : "/account");
+    (void)snprintf(path, sizeof path, "%s%.32s%s", next->before, case_id, next->after);
+    if (strcmp(next->to, "promise") != 0)
+        return tl_json_str(path);
+    (void)tl_json_number(tl_json_get(link, "currency"), &currency);
+    (void)tl_json_number(tl_json_get(link, "amount_minor"), &minor);
+    (void)tl_money_text(amount, minor, currency, TL_MONEY_PLAIN);
+    return TL_LINK(path, "amount", minor > 0 ? amount : NULL, "date", day, "review",
+                   minor > 0 && day != NULL ? "yes" : NULL);
+}
+
+static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *links,
+                                  const struct tl_json *debts)
+{
+    struct tl_json *buttons = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(links); i++) {
+        const struct tl_json *link = tl_json_at(links, i);
+
+        for (const struct next *next = nexts; next < nexts + sizeof nexts / sizeof nexts[0];
+             next++) {
+            struct tl_json *button;
+
+            if (strcmp(next->to, text_of(link, "to")) != 0 ||
+                (next->prompts && !may_prompt(debts, text_of(link, "case"))))
+                continue;
+            button = tl_json_object();
+            tl_json_set(button, "path", path_of(next, link));
+            tl_json_set_str(button, "words", next->words[tl_portal_is_spanish(page)]);
+            tl_json_add(buttons, button);
+        }
+    }
+    return buttons;
+}
+
+/* ---- the conversation ---- */
+
+static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
+{
+    struct tl_json *turn = tl_json_object();
+    const char *text = text_of(from, "text");
+    size_t len = strlen(text);
+
+    while (len > 0 && text[len - 1u] == '\n')
+        len--;
+    tl_json_set(turn, text_of(from, "by"), tl_json_bool(true));
+    tl_json_set(turn, "text", tl_json_text(tl_bytes(text, len)));
+    tl_json_set(turn, "language", tl_json_keep(tl_json_get(from, "language")));
+    tl_json_set(turn, "safety", tl_json_bool(holds(from, "safety")));
+    tl_json_set(turn, "answer_by", tl_portal_date(page, tl_json_get(from, "answer_by")));
+    return turn;
+}
+
+static void set_turns(struct tl_page *page, const struct tl_json *said, const struct tl_json *debts)
+{
+    const size_t count = tl_json_count(said);
+    struct tl_json *turns = tl_json_array();
+    size_t latest = 0;
+
+    for (size_t i = 0; i < count; i++)
+        latest = strcmp(text_of(tl_json_at(said, i), "by"), "debtor") == 0 ? i : latest;
+    for (size_t i = 0; i < count; i++) {
+        const struct tl_json *from = tl_json_at(said, i);
+        const struct tl_json *next = tl_json_at(said, i + 1u);
+        struct tl_json *turn = turn_of(page, from);
+
+        tl_json_set(turn, "latest", tl_json_bool(i == latest));
+        /* The assistant's answer gives the day itself, or must not speak of one. */
+        tl_json_set(turn, "waits", tl_json_bool(strcmp(text_of(next, "by"), "assistant") != 0));
+        tl_json_set(turn, "buttons",
+                    buttons_of(page, next == NULL ? tl_json_get(from, "links") : NULL, debts));
+        tl_json_add(turns, turn);
+    }
+    tl_json_set(page->data, "turns", turns);
+    tl_json_set(page->data, "has_turns", tl_json_bool(count > 0));
+}
+
+static void show_talk(struct tl_page *page)
+{
+    struct tl_json *said = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_conversation(page->ws, tl_portal_visitor(page), REQUESTS_SHOWN, &said, &why);
+
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    set_turns(page, said, tl_portal_debts(page));
+    tl_page_show(page, "ask/talk", TL_IN(page, "Ask a question", "Haga una pregunta"));
+    tl_json_free(said);
+}
+
+static void explain(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    if (status == TL_ERR_FULL)
+        tl_page_error(page, NULL, "%s",
+                      TL_IN(page,
+                            "We did not take this message, because you have sent many today. "
+                            "Please use the menu below, or call us.",
+                            "No recibimos este mensaje porque hoy ya envió muchos. Use el menú de "
+                            "abajo o llámenos."));
+    else if (status == TL_ERR_USAGE)
+        tl_page_error(page, "message", "%s",
+                      TL_IN(page, "Write your message, in at most 2,000 characters.",
+                            "Escriba su mensaje, con un máximo de 2,000 caracteres."));
+    else
+        tl_page_error_of(page, status, why);
+}
+
+/* A message may be urgent, so it is taken and answered while the node is down too. */
+static void ask(struct tl_page *page)
+{
+    const struct tl_portal_settings *settings = tl_portal_settings(page);
+    const size_t language = tl_portal_is_spanish(page);
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_assistant_ask(page->ws,
+                         &(struct tl_question){.who = tl_portal_visitor(page),
+                                               .key = tl_page_ref(page),
+                                               .text = tl_page_value(page, "message"),
+                                               .language = tl_portal_languages[language],
+                                               .name = settings->name,
+                                               .phone = settings->phone,
+                                               .hours = settings->hours[language]},
+                         &why);
+
+    if (status != TL_OK)
+        explain(page, status, &why);
+    if (status == TL_OK && tl_workspace_reach(page->ws, &why) == TL_OK)
+        tl_page_go(page, "/ask#latest");
+    else
+        show_talk(page);
+}
+
+const struct tl_page_route tl_ask_routes[] = {
+    {"GET", "/ask", show_talk, 0, 0}, {"POST", "/ask", ask, 0, TL_PAGE_NO_BOOK}, {.method = NULL}};
+
+const struct tl_deed_kind tl_ask_deeds[] = {
+    {"dispute_message", {"Your dispute, by message", "Su disputa, por mensaje"}, NULL},
+    {"creditor_message",
+     {"Your request for the original creditor, by message",
+      "Su solicitud del acreedor original, por mensaje"},
+     NULL},
+    {.kind = NULL}};
