@@ -7,6 +7,7 @@ import json
 import mailbox
 import pathlib
 import sqlite3
+import time
 import zoneinfo
 
 from agencies import DEBT, MAP, PERSON, Agencies, after
@@ -85,8 +86,8 @@ class Office:
 
 
 class Routines(Agencies):
-    def __init__(self, build):
-        super().__init__(build, after(str(START), -1), MEMBERS[:2])
+    def __init__(self, build, count=2):
+        super().__init__(build, after(str(START), -1), MEMBERS[:count])
         self.clock, self.now = pathlib.Path(self.base, "clock"), None
         self.clock.write_bytes(bytes(STEPS_LEFT + 8))
         faults = {"LD_PRELOAD": f"{self.build}/tests/e2e/libtally_faults.so", "TALLY_FAULTS": str(self.clock)}
@@ -102,8 +103,13 @@ class Routines(Agencies):
 
     def wait(self, minutes):
         self.now += datetime.timedelta(minutes=minutes)
+        self.ahead = self.now.timestamp() - time.time()
         with self.clock.open("r+b") as page:
-            page.write(HEAD.pack(int((self.now - datetime.datetime.now(datetime.UTC)).total_seconds() * 1000), 0))
+            page.write(HEAD.pack(int(self.ahead * 1000), 0))
+
+    def time(self):
+        """Unix time on the members' clock, which runs on from `now`."""
+        return time.time() + self.ahead
 
     def run(self, member, *words, code=0):
         self.genesis = f"{self[member].dir}/genesis.tally"  # the settings are beside it

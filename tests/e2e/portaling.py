@@ -7,8 +7,7 @@ import paging
 from consortium import expect
 from serving import Creditor, Server, today
 
-SETTINGS = """name: Hollis Furniture
-address: 12 Mill Road, Albany, NY 12207
+SETTINGS = """address: 12 Mill Road, Albany, NY 12207
 phone: (518) 555-0100
 hours: Monday to Friday, 8 am to 6 pm
 hours_es: de lunes a viernes, de 8 a 18 h
@@ -20,9 +19,9 @@ ZIP = "78701"
 class Portal(Server):
     command = "portal"
 
-    def __init__(self, node, more=""):
+    def __init__(self, node, more="", name="Hollis Furniture"):
         """`more` is added to portal.yaml."""
-        super().__init__(node, SETTINGS + more)
+        super().__init__(node, f"name: {name}\n{SETTINGS}{more}")
 
     def link(self, number, **options):
         """The path of a new link."""

@@ -1,5 +1,5 @@
 /* Finds the debts that one debtor may see together, by the rules that messages follow. */
-#include "links.h"
+#include "known.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
@@ -18,6 +18,11 @@ struct finding {
     struct tl_mark_of marks[TL_DEBTOR_DEBTS_MAX * TL_PERSON_MARKS];
     size_t mark_count;
     size_t first[TL_DEBTOR_DEBTS_MAX];
+    struct tl_records *records;
+    size_t named;                   /* the first so many were named together in the message */
+    bool gone[TL_DEBTOR_DEBTS_MAX]; /* the member no longer has its personal data */
+    size_t guide;                   /* the first named debt that is not gone; or SIZE_MAX */
+    struct tl_known known;
 };
 
 static bool is_listed(const struct finding *f, const struct tl_id *id)
@@ -51,21 +56,21 @@ static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
 {
     const struct tl_db_visitor visitor = {take_candidate, f};
     char *customer = f->list.item[0].customer;
-    struct tl_records *records;
-    enum tl_status status = tl_debtor_records(f->ws, &records, why);
+    struct tl_records *records = f->records;
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (tl_message_tables_exist(records))
         tl_db_each(records->db,
                    "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
                    (const struct tl_cell[]){tl_cell_text(f->who->message)}, 1, &visitor);
-    tl_db_each(f->book->db,
-               "SELECT c.case_id, 1 - c.ended AS is_open FROM name n JOIN case_now c ON c.case_id ="
-               " n.case_id CROSS JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.undone"
-               " = 0 AND c.holder = p.member ORDER BY c.ended, CASE WHEN c.ended = 0 THEN c.due_on"
-               " END, c.due_on DESC, c.case_id",
-               (const struct tl_cell[]){tl_cell_text(customer)}, 1, &visitor);
+    f->named = f->list.count;
+    tl_db_each(
+        f->book->db,
+        "SELECT c.case_id, 1 - c.ended AS is_open FROM name n JOIN case_now c ON c.case_id ="
+        " n.case_id CROSS JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.undone"
+        " = 0 AND (c.holder = p.member OR c.ended <> 0) ORDER BY c.ended, CASE WHEN c.ended = 0"
+        " THEN c.due_on END, c.due_on DESC, c.case_id",
+        (const struct tl_cell[]){tl_cell_text(customer)}, 1, &visitor);
     status = tl_db_status(records->db, why);
     return status == TL_OK ? tl_casebook_status(f->book, why) : status;
 }
@@ -78,8 +83,10 @@ static void take_person(struct finding *f, size_t place, const struct tl_work_pe
 
     f->identity[place] = person->identity;
     f->mark_count += tl_person_marks(f->marks + f->mark_count, person, &debt);
-    if (place > 0)
+    if (place >= f->named || f->guide != SIZE_MAX)
         return;
+    f->guide = place;
+    f->known = tl_known_of(f->records, person);
     (void)snprintf(f->who->name, sizeof f->who->name, "%s", person->name);
     (void)snprintf(f->who->language, sizeof f->who->language, "%s",
                    language != NULL ? language : "");
@@ -97,13 +104,30 @@ static enum tl_status read_people(struct finding *f, struct tl_why *why)
         if (i > 0 && due->untold)
             continue;
         status = tl_debtor_person(f->ws, &due->case_id, f->who->debtor, &person, why);
+        f->gone[i] = status == TL_ERR_NOT_FOUND;
         if (status == TL_OK)
             take_person(f, i, &person);
-        else if (status == TL_ERR_NOT_FOUND && i > 0)
+        else if (f->gone[i])
             status = TL_OK;
     }
     tl_wipe(&person, sizeof person);
+    if (status == TL_OK && f->guide == SIZE_MAX &&
+        !tl_known_kept(f->records, &f->who->case_id, f->who->debtor, &f->known))
+        return TL_ERR_NOT_FOUND;
     return status;
+}
+
+static bool is_theirs(struct finding *f, size_t place)
+{
+    struct tl_known then;
+
+    if (!f->gone[place])
+        return place == 0 || (f->guide != SIZE_MAX && f->first[place] == f->first[f->guide]);
+    return place < f->named ||
+           (f->list.item[place].owner == f->list.item[0].owner && f->known.name.text[0] != '\0' &&
+            tl_known_kept(f->records, &f->list.item[place].case_id, f->who->debtor, &then) &&
+            strcmp(then.name.text, f->known.name.text) == 0 &&
+            strcmp(then.born.text, f->known.born.text) == 0);
 }
 
 enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor *who,
@@ -114,6 +138,8 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
 
     f->ws = ws;
     f->who = who;
+    f->named = 1;
+    f->guide = SIZE_MAX;
     who->debts = 0;
     who->has_more = false;
     if (status == TL_OK && tl_due_add_case(&f->list, f->book, &who->case_id) == NULL) {
@@ -121,6 +147,8 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
         if (status == TL_OK)
             status = tl_why_set(why, TL_ERR_NOT_FOUND, "your member does not have that case");
     }
+    if (status == TL_OK)
+        status = tl_debtor_records(ws, &f->records, why);
     /* The customer number is the first debtor's. */
     if (status == TL_OK && who->debtor == 0)
         status = add_candidates(f, why);
@@ -129,7 +157,7 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
     if (status == TL_OK)
         tl_same_person(f->first, f->identity, f->list.count, f->marks, f->mark_count);
     for (size_t i = 0; i < f->list.count && status == TL_OK; i++)
-        if (f->first[i] == 0)
+        if (is_theirs(f, i))
             who->debt[who->debts++] = f->list.item[i].case_id;
     tl_due_free(&f->list);
     tl_wipe(f, sizeof *f);

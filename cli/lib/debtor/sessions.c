@@ -1,8 +1,8 @@
 /* Checks the second fact, slows guessing, and keeps debtors' sessions. */
 #include "deeds.h"
+#include "known.h"
 #include "links.h"
 
-#include "base/ascii.h"
 #include "base/mem.h"
 #include "records/labels.h"
 
@@ -10,60 +10,8 @@
 
 #define SEEN_EVERY_S  60 /* noting every request would cost each page a write */
 #define DOUBLINGS_MAX 12
-#define FACT_TEXT     128u
 
 /* ---- the second fact ---- */
-
-/* Only letters and digits count, in any case. */
-static const char *bare(char out[FACT_TEXT], struct tl_bytes text)
-{
-    size_t len = 0;
-
-    for (size_t i = 0; i < text.len && len + 1u < FACT_TEXT; i++) {
-        const uint8_t lower = text.ptr[i] | 0x20u;
-
-        if (tl_is_digit(text.ptr[i]) || (lower >= 'a' && lower <= 'z'))
-            out[len++] = (char)lower;
-    }
-    out[len] = '\0';
-    return out;
-}
-
-/* ZIP+4 counts as its first five digits, and a spreadsheet may have dropped a leading zero. */
-static const char *bare_postcode(char out[FACT_TEXT], const char *text)
-{
-    const size_t len = strlen(bare(out, tl_bytes_str(text)));
-
-    if (strspn(out, "0123456789") != len)
-        return out;
-    if (len == 8 || len == 9)
-        out[len - 4u] = '\0';
-    return out + strspn(out, "0");
-}
-
-static bool take_number(void *host, const struct tl_label *label)
-{
-    (void)bare(host, label->number);
-    return false;
-}
-
-static bool is_the_fact(struct tl_records *records, const struct tl_debtor_link *link,
-                        const struct tl_work_person *person, const char *fact)
-{
-    char ours[FACT_TEXT] = "";
-    char theirs[FACT_TEXT];
-    int32_t born_on;
-
-    if (link->question == TL_QUESTION_BIRTH_DATE)
-        return tl_date_parse(tl_bytes_str(fact), &born_on) && born_on == person->identity.born_on;
-    if (link->question == TL_QUESTION_POSTCODE) {
-        const char *postcode = bare_postcode(ours, person->postcode);
-
-        return postcode[0] != '\0' && strcmp(postcode, bare_postcode(theirs, fact)) == 0;
-    }
-    tl_label_of(records, &link->case_id, &(struct tl_label_visitor){take_number, ours});
-    return ours[0] != '\0' && strcmp(ours, bare(theirs, tl_bytes_str(fact))) == 0;
-}
 
 /* It came by another way than the link, so it is a second fact. */
 static bool is_a_letters_code(struct tl_records *records, const struct tl_debtor_link *link,
@@ -125,7 +73,7 @@ static enum tl_status usable(const struct tl_debtor_link *link, struct tl_why *w
 
 /* One transaction judges and counts, so guesses in parallel gain nothing. */
 static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
-                            const struct tl_work_person *person, struct tl_why *why)
+                            const struct tl_known *known, struct tl_why *why)
 {
     struct tl_debtor_link link;
     struct tl_records *records;
@@ -140,7 +88,7 @@ static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answ
         tl_debtor_link_get(records, answer->secret, &link) ? usable(&link, why) : TL_ERR_NOT_FOUND;
     name_link(&t, &link);
     if (verdict == TL_OK &&
-        ((answer->fact != NULL && is_the_fact(records, &link, person, answer->fact)) ||
+        ((answer->fact != NULL && tl_known_answers(records, &link, known, answer->fact)) ||
          is_a_letters_code(records, &link, answer->code)))
         tl_db_put(records->db, "DELETE FROM debtor_try" OF_LINK, t.cell, 3);
     else if (verdict == TL_OK)
@@ -196,7 +144,8 @@ static struct tl_alias id_of(const struct tl_records *records, const char *sessi
 }
 
 static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
-                                    char session[TL_DEBTOR_SESSION], struct tl_why *why)
+                                    const struct tl_known *known, char session[TL_DEBTOR_SESSION],
+                                    struct tl_why *why)
 {
     const int64_t now_s = tl_debtor_now_s();
     uint8_t random[(TL_DEBTOR_SESSION - 1u) / 2u];
@@ -223,6 +172,7 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_deb
                                        tl_cell_int(now_s), tl_cell_int(now_s),
                                        tl_cell_blob(sealed)},
               5);
+    tl_known_keep(records, who, known);
     tl_deed_put(records,
                 &(struct tl_deed){.kind = TL_DEED_SIGN_IN,
                                   .ref = id.text,
@@ -239,7 +189,7 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
                                  char session[TL_DEBTOR_SESSION], struct tl_why *why)
 {
     struct tl_debtor_visitor who;
-    struct tl_work_person person;
+    struct tl_known known;
     struct tl_debtor_link link;
     enum tl_status status = tl_debtor_link_find(ws, answer->secret, &link, why);
 
@@ -249,14 +199,13 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
         return status;
     who = (struct tl_debtor_visitor){.case_id = link.case_id, .debtor = link.debtor};
     (void)memcpy(who.message, link.message, sizeof who.message);
-    status = tl_debtor_person(ws, &link.case_id, link.debtor, &person, why);
+    status = tl_known_of_link(ws, &link, &known, why);
     if (status == TL_OK)
-        status = judge(ws, answer, &person, why);
+        status = judge(ws, answer, &known, why);
     if (status == TL_OK)
         status = tl_debtor_find(ws, &who, why);
     if (status == TL_OK)
-        status = begin_session(ws, &who, session, why);
-    tl_wipe(&person, sizeof person);
+        status = begin_session(ws, &who, &known, session, why);
     tl_wipe(&who, sizeof who);
     return status == TL_ERR_NOT_FOUND ? TL_ERR_EXPIRED : status;
 }

@@ -11,6 +11,9 @@ static const char *const steps[] = {
     "CREATE INDEX debtor_link_case ON debtor_link (case_id);"
     "CREATE TABLE debtor_try (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, way INTEGER NOT NULL,"
     " tries INTEGER NOT NULL, paused_until_s INTEGER NOT NULL, PRIMARY KEY (case_id, debtor, way));"
+    /* Aliases of what the vault said at the last sign-in (debtor/known.h). */
+    "CREATE TABLE debtor_known (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, name TEXT NOT NULL,"
+    " born TEXT NOT NULL, postcode TEXT NOT NULL, PRIMARY KEY (case_id, debtor));"
     "CREATE TABLE debtor_session (id TEXT PRIMARY KEY, case_id TEXT NOT NULL,"
     " made_s INTEGER NOT NULL, seen_s INTEGER NOT NULL, sealed BLOB NOT NULL);"
     "CREATE INDEX debtor_session_made ON debtor_session (made_s);"
@@ -40,5 +43,6 @@ void tl_debtor_tables_erase(struct tl_records *records, const struct tl_id *id)
     if (!tl_debtor_tables_exist(records))
         return;
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM debtor_known WHERE case_id = ?", &cell, 1);
     tl_db_put(records->db, "UPDATE debtor_deed SET sealed = NULL WHERE case_id = ?", &cell, 1);
 }

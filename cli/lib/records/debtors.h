@@ -10,8 +10,8 @@
 
 TL_MUST_USE enum tl_status tl_debtor_tables_need(struct tl_records *records, struct tl_why *why);
 bool tl_debtor_tables_exist(struct tl_records *records);
-/* In a transaction, removes the case's sessions and the facts of its deeds.  Its links stay, so
- * that they can still opt out. */
+/* In a transaction, removes the case's sessions, what is known of its debtors, and the facts of its
+ * deeds.  Its links stay, so that they can still opt out. */
 void tl_debtor_tables_erase(struct tl_records *records, const struct tl_id *id);
 
 #endif

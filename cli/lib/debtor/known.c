@@ -1,0 +1,177 @@
+/* Compares a debtor's answer with what the vault says, or once said. */
+#include "known.h"
+
+#include "base/ascii.h"
+#include "db/db_json.h"
+#include "records/labels.h"
+
+#include <string.h>
+
+#define FACT_TEXT 128u
+
+/* ---- facts, however they are written ---- */
+
+/* Only letters and digits count, in any case. */
+static const char *bare(char out[FACT_TEXT], struct tl_bytes text)
+{
+    size_t len = 0;
+
+    for (size_t i = 0; i < text.len && len + 1u < FACT_TEXT; i++) {
+        const uint8_t lower = text.ptr[i] | 0x20u;
+
+        if (tl_is_digit(text.ptr[i]) || (lower >= 'a' && lower <= 'z'))
+            out[len++] = (char)lower;
+    }
+    out[len] = '\0';
+    return out;
+}
+
+/* ZIP+4 counts as its first five digits, and a spreadsheet may have dropped a leading zero. */
+static const char *bare_postcode(char out[FACT_TEXT], const char *text)
+{
+    const size_t len = strlen(bare(out, tl_bytes_str(text)));
+
+    if (strspn(out, "0123456789") != len)
+        return out;
+    if (len == 8 || len == 9)
+        out[len - 4u] = '\0';
+    return out + strspn(out, "0");
+}
+
+static bool take_number(void *host, const struct tl_label *label)
+{
+    (void)bare(host, label->number);
+    return false;
+}
+
+static struct tl_alias postcode_alias(const struct tl_records *records, const char *postcode)
+{
+    char room[FACT_TEXT];
+
+    return tl_alias_of(records, "debtor's postcode", bare_postcode(room, postcode));
+}
+
+static struct tl_alias born_alias(const struct tl_records *records, int32_t born_on)
+{
+    char date[11] = "";
+
+    if (born_on != TL_DATE_NONE)
+        tl_date_text(date, born_on);
+    return tl_alias_of(records, "debtor's birth", date);
+}
+
+struct tl_known tl_known_of(const struct tl_records *records, const struct tl_work_person *person)
+{
+    char name[2u * TL_HASH_BYTES + 1u] = "";
+
+    if (person->name[0] != '\0')
+        tl_hex(name, tl_bytes(person->called.b, TL_HASH_BYTES));
+    return (struct tl_known){tl_alias_of(records, "debtor's name", name),
+                             born_alias(records, person->identity.born_on),
+                             postcode_alias(records, person->postcode)};
+}
+
+static bool is_same(const char *ours, const char *theirs)
+{
+    return ours[0] != '\0' && strcmp(ours, theirs) == 0;
+}
+
+bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *link,
+                      const struct tl_known *known, const char *fact)
+{
+    char ours[FACT_TEXT] = "";
+    char theirs[FACT_TEXT];
+    int32_t born_on;
+
+    if (link->question == TL_QUESTION_BIRTH_DATE)
+        return tl_date_parse(tl_bytes_str(fact), &born_on) &&
+               is_same(known->born.text, born_alias(records, born_on).text);
+    if (link->question == TL_QUESTION_POSTCODE)
+        return is_same(known->postcode.text, postcode_alias(records, fact).text);
+    tl_label_of(records, &link->case_id, &(struct tl_label_visitor){take_number, ours});
+    return is_same(ours, bare(theirs, tl_bytes_str(fact)));
+}
+
+/* ---- in the records ---- */
+
+static bool take_known(void *host, const struct tl_db_row *row)
+{
+    struct tl_known **out = host;
+
+    tl_cell_copy((*out)->name.text, sizeof(*out)->name.text, &row->cell[0]);
+    tl_cell_copy((*out)->born.text, sizeof(*out)->born.text, &row->cell[1]);
+    tl_cell_copy((*out)->postcode.text, sizeof(*out)->postcode.text, &row->cell[2]);
+    *out = NULL;
+    return false;
+}
+
+bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t debtor,
+                   struct tl_known *out)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_few(records->db,
+              "SELECT name, born, postcode FROM debtor_known WHERE case_id = ? AND debtor = ?",
+              (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int(debtor)}, 2,
+              &(struct tl_db_visitor){take_known, (void *)&out});
+    return out == NULL;
+}
+
+void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *who,
+                   const struct tl_known *known)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    for (uint32_t i = 0; i < who->debts; i++)
+        tl_db_put(records->db,
+                  "INSERT INTO debtor_known VALUES (?, ?, ?, ?, ?) ON CONFLICT (case_id, debtor) DO"
+                  " UPDATE SET name = excluded.name, born = excluded.born, postcode ="
+                  " excluded.postcode",
+                  (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i]),
+                                           tl_cell_int(who->debtor), tl_cell_text(known->name.text),
+                                           tl_cell_text(known->born.text),
+                                           tl_cell_text(known->postcode.text)},
+                  5);
+}
+
+static enum tl_status read_vault(struct tl_workspace *ws, const struct tl_debtor_link *link,
+                                 const struct tl_json *others, struct tl_work_person *person,
+                                 struct tl_why *why)
+{
+    enum tl_status status = tl_debtor_person(ws, &link->case_id, link->debtor, person, why);
+    struct tl_id id;
+
+    for (size_t i = 0; i < tl_json_count(others) && status == TL_ERR_NOT_FOUND; i++)
+        if (tl_unhex(id.b, TL_ID_BYTES,
+                     tl_json_chars(tl_json_get(tl_json_at(others, i), "case_id"))))
+            status = tl_debtor_person(ws, &id, link->debtor, person, why);
+    return status;
+}
+
+enum tl_status tl_known_of_link(struct tl_workspace *ws, const struct tl_debtor_link *link,
+                                struct tl_known *out, struct tl_why *why)
+{
+    struct tl_json *others = NULL;
+    struct tl_work_person person;
+    struct tl_records *records;
+    char hex[2u * TL_ID_BYTES + 1u];
+    enum tl_status status = tl_debtor_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (link->debtor == 0 && tl_message_tables_exist(records))
+        others = tl_db_json_rows(
+            records->db, "SELECT case_id FROM message_case WHERE message = ? AND case_id <> ?",
+            (const struct tl_cell[]){tl_cell_text(link->message),
+                                     tl_cell_case(hex, &link->case_id)},
+            2);
+    status = read_vault(ws, link, others, &person, why);
+    if (status == TL_OK)
+        *out = tl_known_of(records, &person);
+    else if (status == TL_ERR_NOT_FOUND &&
+             tl_known_kept(records, &link->case_id, link->debtor, out))
+        status = TL_OK;
+    tl_wipe(&person, sizeof person);
+    tl_json_free(others);
+    return status == TL_OK ? tl_db_status(records->db, why) : status;
+}

@@ -1,0 +1,34 @@
+/* known.h -- the facts by which the portal knows a debtor, as aliases.
+ *
+ * An agency loses a debt's personal data when the debt is paid, which is when the debtor comes for
+ * the receipt.  So each sign-in leaves these aliases in the member's records, until an erasure.
+ * Failures stay in records->db, where no status is returned. */
+#ifndef TL_DEBTOR_KNOWN_H
+#define TL_DEBTOR_KNOWN_H
+
+#include "links.h"
+
+struct tl_known {
+    struct tl_alias name;
+    struct tl_alias born;
+    struct tl_alias postcode;
+};
+
+struct tl_known tl_known_of(const struct tl_records *records, const struct tl_work_person *person);
+/* False: that debtor has not signed in with that debt. */
+bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t debtor,
+                   struct tl_known *out);
+/* For each of the visitor's debts, in the caller's transaction. */
+void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *who,
+                   const struct tl_known *known);
+
+/* From the vault, for the link's debt or another that its message named; or else as it was kept.
+ * TL_ERR_NOT_FOUND: nothing is known. */
+TL_MUST_USE enum tl_status tl_known_of_link(struct tl_workspace *ws,
+                                            const struct tl_debtor_link *link, struct tl_known *out,
+                                            struct tl_why *why);
+/* `fact` is the answer to the link's question. */
+bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *link,
+                      const struct tl_known *known, const char *fact);
+
+#endif
