@@ -150,8 +150,8 @@ stripe: ## our card requests against stripe-mock, which it installs with Go
 	test -x build/go/stripe-mock || GOBIN=$(CURDIR)/build/go go install github.com/stripe/stripe-mock@v0.203.0
 	PATH="$(CURDIR)/build/go:$$PATH" python3 tests/foreign/stripe_mock.py build/dev/tests/foreign/stripe_requests
 
-browser: ## four people's days on the pages, in Chromium with axe
-	$(call built,dev,browser,,$(PROGRAMS) tally_demo_clock)
+browser: ## the staff's and the debtors' pages, in Chromium with axe
+	$(call built,dev,browser,,$(PROGRAMS) tally_demo_clock tally_faults)
 	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^browser$$'
 
 demo: ## nine weeks of collections on made-up customers; SERVE=1 leaves the pages running; DATA=FILE.csv[.gz] runs a fines log instead

@@ -50,14 +50,14 @@ file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py
 list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
 list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres options growth lost_people)
 # These run only at the large size.  agency_day, furnisher, month_end and bank_quarter cover their features.
-list(REMOVE_ITEM found half_year quarter)
+list(REMOVE_ITEM found half_year quarter portal_half_year)
 # These need other people's tools, which `make api` installs.
 set(with_tools api_nginx api_schema)
 list(REMOVE_ITEM found ${with_tools})
 tl_e2e(COST 60 LABELS long tools TESTS ${with_tools})
-# This needs Chromium, which `make browser` installs.
-list(REMOVE_ITEM found browser)
-tl_e2e(COST 60 LABELS long browser TESTS browser)
+# These need Chromium, which `make browser` installs.
+list(REMOVE_ITEM found browser portal_browser)
+tl_e2e(COST 60 LABELS long browser TESTS browser portal_browser)
 # These use such tools where they are installed.
 list(REMOVE_ITEM found webhooks metrics)
 tl_e2e(COST 30 LABELS tools TESTS webhooks metrics)
@@ -65,7 +65,7 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS api_nginx api_schema documents month_end half_year run_consumers options)
+tl_e2e(LARGE COST 60 TESTS api_nginx api_schema documents month_end half_year portal_half_year run_consumers options)
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library

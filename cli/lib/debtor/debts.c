@@ -56,7 +56,30 @@ static void set_creditor(const struct telling *t, struct tl_json *row, const str
         tl_json_set(row, "creditor", tl_json_keep(tl_json_get(t->wording, "name")));
 }
 
-/* A debt that was paid at an agency goes back to its owner, and is still the agency's to show. */
+/* A debt that is paid leaves its agency, whose copy of the case then stays as it was before.  The
+ * last records that the agency saw tell how it ended. */
+static const char *last_state_of(const struct telling *t, const struct tl_case *c)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_json *last = tl_db_json_rows(
+        t->book->db,
+        "SELECT body FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('STAGE_CHANGED',"
+        " 'PAYMENT_REVERSAL') ORDER BY leaf DESC LIMIT 1",
+        (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1);
+    const char *text = tl_json_chars(tl_json_get(tl_json_at(last, 0), "body"));
+    char cause[80];
+    struct tl_json *body =
+        text != NULL ? tl_json_parse(tl_bytes_str(text), cause, sizeof cause) : NULL;
+    const char *stage = tl_json_chars(tl_json_get(body, "to"));
+    const char *state = stage != NULL && strcmp(stage, "paid") == 0      ? "paid"
+                        : stage != NULL && strcmp(stage, "settled") == 0 ? "settled"
+                                                                         : "moved";
+
+    tl_json_free(body);
+    tl_json_free(last);
+    return state;
+}
+
 static const char *state_of(const struct telling *t, const struct tl_case *c)
 {
     if (c->stage == TL_STAGE_PAID || c->stage == TL_STAGE_SETTLED)
@@ -140,9 +163,9 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
 }
 
 static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
-                              const struct tl_due *due)
+                              const struct tl_due *due, bool has_left)
 {
-    const char *state = state_of(t, c);
+    const char *state = has_left ? last_state_of(t, c) : state_of(t, c);
     struct tl_json *row = tl_json_object();
     struct tl_member self;
 
@@ -155,8 +178,14 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
              due->consumer && tl_genesis_member(t->book->names, t->self, &self) &&
                  (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER)) != 0);
     tl_json_set_str(row, "state", state);
-    if (strcmp(state, "moved") != 0)
-        set_sums(t, row, c, due);
+    if (strcmp(state, "moved") == 0)
+        return row;
+    if (has_left) {
+        tl_json_set_int(row, "owed_minor", 0);
+        tl_report_set_date(row, "owed_on", tl_today());
+        return row;
+    }
+    set_sums(t, row, c, due);
     if (strcmp(state, "open") == 0)
         set_course(t, row, c, due);
     return row;
@@ -174,7 +203,7 @@ static bool take_debt(void *host, const struct tl_db_row *row)
     }
     due = tl_due_add_case(&t->list, t->book, &c.id);
     if (due != NULL)
-        tl_json_add(t->rows, row_of(t, &c, due));
+        tl_json_add(t->rows, row_of(t, &c, due, row->cell[1].number == 0));
     return false;
 }
 
@@ -196,8 +225,7 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
     t.list.outlook = tl_outlook_new(ws->client);
     for (uint32_t i = 0; i < who->debts; i++)
         tl_db_few(t.book->db,
-                  "SELECT record FROM case_now WHERE case_id = ? AND party <> 0 AND record IS NOT"
-                  " NULL",
+                  "SELECT record, party FROM case_now WHERE case_id = ? AND record IS NOT NULL",
                   (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i])}, 1,
                   &(struct tl_db_visitor){take_debt, &t});
     status = tl_casebook_status(t.book, why);
@@ -250,7 +278,8 @@ enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json 
     const enum tl_status status = tl_workspace_book_as_is(ws, &book, why);
 
     *out = s.lines;
-    if (status != TL_OK || !tl_json_number(tl_json_get(debt, "owed_minor"), &owed))
+    if (status != TL_OK || tl_json_get(debt, "itemized_minor") == NULL ||
+        !tl_json_number(tl_json_get(debt, "owed_minor"), &owed))
         return status;
     (void)tl_json_number(tl_json_get(debt, "credit_minor"), &credit);
     /* What cancels out within a day was a mistake. */

@@ -66,10 +66,11 @@ static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
     f->named = f->list.count;
     tl_db_each(
         f->book->db,
-        "SELECT c.case_id, 1 - c.ended AS is_open FROM name n JOIN case_now c ON c.case_id ="
-        " n.case_id CROSS JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.undone"
-        " = 0 AND (c.holder = p.member OR c.ended <> 0) ORDER BY c.ended, CASE WHEN c.ended = 0"
-        " THEN c.due_on END, c.due_on DESC, c.case_id",
+        "SELECT c.case_id, c.party * (1 - c.ended) AS is_open FROM name n JOIN case_now c ON"
+        " c.case_id = n.case_id CROSS JOIN progress p WHERE n.customer = ? AND c.record IS NOT"
+        " NULL AND c.undone = 0 AND (c.holder = p.member OR c.ended <> 0 OR c.party = 0) ORDER BY"
+        " 2 DESC, CASE WHEN c.party * (1 - c.ended) <> 0 THEN c.due_on END, c.due_on DESC, "
+        "c.case_id",
         (const struct tl_cell[]){tl_cell_text(customer)}, 1, &visitor);
     status = tl_db_status(records->db, why);
     return status == TL_OK ? tl_casebook_status(f->book, why) : status;

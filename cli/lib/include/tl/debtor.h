@@ -43,6 +43,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  * another member collects it, and the object has nothing below this line owed_minor, owed_on,
  * due_on, accrues (interest is being added) credit_minor   what the member owes the debtor on it
  *   itemized_on, itemized_minor + interest_minor + fees_minor - paid_minor - credits_minor = owed
+ *                  These are absent if a paid debt has left the member.
  *   may_prompt     it is open, and payments and offers may be suggested
  *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
  *                  attorney, cease, dispute, time_barred or hold

@@ -67,13 +67,13 @@ static const char *posting_words(struct tl_page *page, const char *kind, bool lo
     /* In each language: what raises the balance, and what lowers it. */
     static const char *const words[][5] = {
         {"invoice", "Original amount", "Credit", "Monto original", "Crédito"},
-        {"payment", "Payment taken back", "Payment", "Pago anulado", "Pago"},
+        {"payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"returned_payment", "Returned payment", "Payment", "Pago devuelto", "Pago"},
-        {"credit_note", "Credit taken back", "Credit", "Crédito anulado", "Crédito"},
+        {"credit_note", "Credit reversed", "Credit", "Crédito anulado", "Crédito"},
         {"credit_applied", "Credit moved", "Credit applied", "Crédito trasladado",
          "Crédito aplicado"},
         {"unexplained", "Adjustment", "Payment or credit", "Ajuste", "Pago o crédito"},
-        {"refund", "Refund to you", "Refund taken back", "Reembolso a usted", "Reembolso anulado"},
+        {"refund", "Refund to you", "Refund reversed", "Reembolso a usted", "Reembolso anulado"},
         {"fee", "Fee", "Fee removed", "Cargo", "Cargo anulado"},
         {"interest", "Interest", "Interest removed", "Intereses", "Intereses anulados"},
         {"accrual", "Interest", "Interest removed", "Intereses", "Intereses anulados"},
