@@ -107,6 +107,9 @@ void tl_checkout_settle(struct tl_carding *k, const char *id);
 /* ---- checkout.c ---- */
 
 int64_t tl_card_coming_of(struct tl_carding *k, const struct tl_id *case_id);
+
+/* ---- hosted.c ---- */
+
 /* Asks the processor for the hosted page, and checks its address. */
 void tl_card_page_ask(struct tl_carding *k, const struct tl_card_order *order,
                       struct tl_card_page *page);

@@ -63,21 +63,6 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
     tl_carding_commit(k);
 }
 
-void tl_card_page_ask(struct tl_carding *k, const struct tl_card_order *order,
-                      struct tl_card_page *page)
-{
-    const size_t len = strlen(k->processor->pages);
-
-    if (!tl_carding_ok(k))
-        return;
-    k->status = k->processor->kind->page(k->processor, order, page->url, k->why);
-    if (k->status == TL_ERR_REFUSED) /* callers take that for a refusal of the debt */
-        k->status = TL_ERR_UNREACHABLE;
-    if (strncmp(page->url, k->processor->pages, len) != 0 || page->url[len] != '/')
-        tl_carding_fail(k, TL_ERR_ENCODING, NULL,
-                        "the card processor's page is not at the address of the setting page_url");
-}
-
 enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_processor *processor,
                                 const struct tl_card_visit *visit,
                                 const struct tl_card_shares *shares, struct tl_card_page *page,

@@ -222,6 +222,26 @@ enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_process
     return tl_carding_end(&k);
 }
 
+/* ---- stopping ---- */
+
+void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id)
+{
+    char hex[TL_ACT_HEX];
+    const struct tl_cell debt = tl_cell_case(hex, case_id);
+
+    if (!tl_carding_ok(k))
+        return;
+    tl_db_begin(k->db);
+    /* A repeat must not stop what the debtor has started since. */
+    if (tl_db_run(k->db,
+                  "INSERT INTO card_stop VALUES (?, ?, ?, (SELECT count(*) FROM card_mandate WHERE"
+                  " case_id = ? AND state = 1), 0) ON CONFLICT DO NOTHING",
+                  TL_CELLS(tl_cell_text(id), debt, tl_cell_int(k->now_s), debt)) == 1)
+        tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2", &debt,
+                  1);
+    tl_carding_commit(k);
+}
+
 /* ---- once the card is saved ---- */
 
 static void keep_deed(struct tl_carding *k, struct tl_mandate *m, uint64_t leaf)

@@ -54,6 +54,8 @@ struct tl_autopay_debt {
 bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *out);
 /* The caller frees it with tl_mem_free.  It is all zero for a debt that the member cannot read. */
 struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct tl_id *case_id);
+/* Stops the debt's cards, and notes that the ledger is to be told. */
+void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id);
 /* Records the authorization if its card is saved.  Any other id is ignored. */
 void tl_mandate_activate(struct tl_carding *k, const char *id);
 void tl_mandate_forget(struct tl_carding *k, const char *id);
@@ -66,8 +68,6 @@ void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request 
 
 /* ---- stop.c ---- */
 
-/* Stops the debt's cards, and notes that the ledger is to be told. */
-void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id);
 void tl_stop_record(struct tl_carding *k, const char *id);
 
 /* ---- charge.c ---- */
