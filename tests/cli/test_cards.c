@@ -190,7 +190,7 @@ static void play(void)
 {
     static struct story s;
     struct tl_course c = {.currency = USD, .shares = 1u + (size_t)below(3)};
-    int64_t balance[3];
+    int64_t balance[TL_CARD_DEBTS_MAX] = {0};
     int64_t paid = 0;
     int64_t owed = 0;
 

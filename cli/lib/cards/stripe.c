@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define VERSION      "2026-08-26.dahlia"
+#define VERSION      "Stripe-Version: 2026-08-26.dahlia"
 #define TIMEOUT_MS   20000u
 #define FORM_BYTES   8192u
 #define ANSWER_BYTES ((size_t)8 << 20)
@@ -99,7 +99,7 @@ static enum tl_status exchange(const struct tl_processor *p, struct call *c, con
     const bool get = c->once == NULL;
     char url[TL_CARD_URL + FORM_BYTES];
     char once[96];
-    const char *const headers[] = {login, "Stripe-Version: " VERSION, get ? NULL : once,
+    const char *const headers[] = {login, VERSION, get ? NULL : once,
                                    "Content-Type: application/x-www-form-urlencoded", NULL};
     const struct tl_http_request request = {.url = url,
                                             .get = get,
