@@ -171,7 +171,8 @@ static void fill(struct filling *f)
 {
     f->view = tl_json_object();
     tl_json_set(f->view, "sender", tl_view_sender(f->o->sender));
-    tl_json_set_str(f->view, "automated", automated[f->language]);
+    /* The page says it above each answer. */
+    tl_json_set_str(f->view, "automated", is_by(f, "page") ? "" : automated[f->language]);
     for (size_t i = 0; i < CHANNELS; i++)
         tl_json_set(f->view, channels[i], tl_json_bool(is_by(f, channels[i])));
     if (!is_bare(f->form))

@@ -176,6 +176,9 @@ static void show_talk(struct tl_page *page)
         return;
     }
     set_turns(page, said, tl_portal_debts(page));
+    if (tl_json_count(tl_portal_debts(page)) == 1)
+        tl_json_set(page->data, "debt",
+                    tl_portal_debt_words(page, tl_json_at(tl_portal_debts(page), 0)));
     tl_page_show(page, "ask/talk", TL_IN(page, "Ask a question", "Haga una pregunta"));
     tl_json_free(said);
 }
