@@ -132,6 +132,21 @@ def staff_see_the_path(acme, portal):
                "the log does not show who made the code")
 
 
+def paused_link_gets_a_new_one(acme, portal, secret, stopped):
+    page = paging.Visitor(portal).get(f"/l/{secret}")
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        list(pool.map(lambda form: form.send(None), [page.form("Continue", fact="99999")] * 5))
+    form = page.visitor.get(page.path).form("Send me a new link")
+    form.send().has("at most one a day")
+    page.visitor.post(f"/l/{stopped}/new")
+    email, = acme.send()
+    expect(email.recipients == ["ap6@example.com"] and not re.search("INV-|100", re.sub(r"https:\S+", "", text_of(email))), text_of(email))
+    form.send()
+    expect(not acme.send() and not acme.ask("send", "replies"), "a second link in a day, or a request that waits for a person")
+    page.visitor.get(page.path).has("It has expired")
+    answer(page.visitor.get(f"/l/{secret_of(email)}"))
+
+
 def portal_links(build, rng):
     with sender(build) as acme:
         acme.set(*SETTINGS)
@@ -149,6 +164,7 @@ def portal_links(build, rng):
             documents(acme, portal, secret[5], acme.ask("send", "log", "INV-6")[0]["id"])
             ledger_has_each_once(acme)
             staff_see_the_path(acme, portal)
+            paused_link_gets_a_new_one(acme, portal, secret[6], secret[3])
 
             acme.morning(7)
             acme.load([*debts, invoice(7, 7, Email="ap1@example.com"), invoice(8, 8, Email="ap3@example.com"), invoice(9, 9)])

@@ -33,8 +33,9 @@ struct delivery {
     struct tl_outbound outbound;
     struct tl_written written;
     enum tl_answer_rank rank;
-    bool by_staff;
-    bool at_once; /* the crisis line, which is no collection contact */
+    bool by_staff; /* or on request: it answers no words, and goes to the address on file */
+    bool renews;   /* the request was for a new link */
+    bool at_once;  /* the crisis line, which is no collection contact */
     enum course course;
 };
 
@@ -174,7 +175,7 @@ static struct tl_json *facts_of(struct delivery *d)
 
     tl_json_each(d->facts, copy_fact, facts);
     if (d->by_staff)
-        tl_json_set_str(facts, "form", "answer_waits");
+        tl_json_set_str(facts, "form", d->renews ? "answer_link" : "answer_waits");
     if (language != NULL && tl_json_get(facts, "in") == NULL)
         tl_json_set_str(facts, "in", language);
     tl_json_set_str(facts, "channel", tl_ways[d->message.way].word);
@@ -241,6 +242,8 @@ static void keep_message(struct delivery *d)
     tl_journal_add(d->p->records, m, words);
     add_cases(d);
     (void)memcpy(link.message, m->id, sizeof link.message);
+    if (d->renews)
+        tl_debtor_link_replace(d->p->records, &link);
     if (d->outbound.secret != NULL)
         tl_debtor_link_put(d->p->records, &link, d->secret);
     if (!d->by_staff)
@@ -351,7 +354,8 @@ static void describe(struct delivery *d)
 {
     struct tl_journal_row *m = &d->message;
 
-    d->by_staff = tl_heard_is(d->facts, "by", "staff");
+    d->renews = tl_heard_is(d->facts, "by", TL_STEP_NEW_LINK);
+    d->by_staff = d->renews || tl_heard_is(d->facts, "by", "staff");
     d->rank = (enum tl_answer_rank)tl_heard_number(d->facts, "rank");
     d->at_once = d->rank == TL_RANK_SAFETY && !d->p->rules->assistant.safety_waits;
     *m = (struct tl_journal_row){.way = d->reply.way == TL_WAY_TEXTS ? TL_WAY_TEXTS : TL_WAY_EMAIL,
@@ -363,7 +367,8 @@ static void describe(struct delivery *d)
                                  .state = TL_SENDING};
     tl_message_id_new(m->id);
     (void)snprintf(m->step, sizeof m->step, "%s",
-                   d->by_staff               ? TL_STEP_ANSWER_WAITS
+                   d->renews                 ? TL_STEP_NEW_LINK
+                   : d->by_staff             ? TL_STEP_ANSWER_WAITS
                    : d->rank == TL_RANK_STOP ? TL_STEP_CONFIRMATION
                                              : TL_STEP_ANSWER);
 }

@@ -109,6 +109,21 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
               7);
 }
 
+void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &link->case_id), tl_cell_int(link->debtor),
+                                    tl_cell_int(link->way), tl_cell_int(tl_debtor_now_s())};
+
+    if (tl_db_run(records->db,
+                  "UPDATE debtor_try SET paused_until_s = 0 WHERE case_id = ? AND debtor = ? AND"
+                  " way = ? AND paused_until_s > ?",
+                  cells, 4) > 0)
+        tl_db_put(records->db,
+                  "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ? AND debtor = ? AND way = ?",
+                  cells, 3);
+}
+
 static bool take_link(void *host, const struct tl_db_row *row)
 {
     struct tl_debtor_link *link = host;

@@ -20,6 +20,9 @@ enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *perso
 void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT]);
 void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link *link,
                         const char *secret);
+/* If the links of that debtor and channel are paused, tl_debtor_link_replace ends them and the
+ * pause, so that only a new one works.  The wrong answers still count toward the next pause. */
+void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link);
 /* False: no message had that secret, which may be as it was typed. */
 bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct tl_debtor_link *out);
 

@@ -129,8 +129,10 @@ TL_MUST_USE enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *f
 #define TL_STEP_ANSWER       "answer"
 #define TL_STEP_CONFIRMATION "confirmation"
 #define TL_STEP_ANSWER_WAITS "answer_waits"
+#define TL_STEP_NEW_LINK     "new_link"
 #define TL_IS_ANSWER                                                                               \
-    " step IN ('" TL_STEP_ANSWER "', '" TL_STEP_CONFIRMATION "', '" TL_STEP_ANSWER_WAITS "')"
+    " step IN ('" TL_STEP_ANSWER "', '" TL_STEP_CONFIRMATION "', '" TL_STEP_ANSWER_WAITS           \
+    "', '" TL_STEP_NEW_LINK "')"
 uint32_t tl_answer_marks(const char *step);
 
 #endif

@@ -1,9 +1,11 @@
 /* Takes opt-outs and reports of a wrong person from the holder of a link. */
 #include "tl/recipient.h"
 
+#include "base/today.h"
 #include "debtor/links.h"
+#include "records/asks.h"
 
-#include "journal.h"
+#include "pass.h"
 
 #include <inttypes.h>
 
@@ -125,4 +127,39 @@ enum tl_status tl_recipient_is_wrong(struct tl_workspace *ws, const char *messag
     /* The report is known if staff have lifted its stop since. */
     return status == TL_OK && h.is.way != TL_WAY_LETTERS ? tl_recipient_stop(ws, message, why)
                                                          : status;
+}
+
+/* The request is an event that no person need read, and the link is its answer. */
+static void add_renewal(const struct holder *h)
+{
+    const struct tl_journal_row *m = &h->message;
+    struct tl_json *facts = tl_json_object();
+    struct tl_alias id;
+    char key[80];
+
+    (void)snprintf(key, sizeof key, "%s %u %d", m->customer.text, (unsigned)m->debtor,
+                   (int)tl_today());
+    id = tl_alias_of(h->records, TL_STEP_NEW_LINK, key);
+    tl_db_put(h->records->db,
+              "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1, NULL) ON CONFLICT DO NOTHING",
+              (const struct tl_cell[]){
+                  tl_cell_text(id.text), tl_cell_int(TL_INBOUND_AUTOMATIC), tl_cell_int(m->way),
+                  tl_cell_text(m->id), tl_cell_text(m->address.text),
+                  tl_cell_text(m->customer.text), tl_cell_int(tl_now_s()), tl_cell_int(tl_now_s())},
+              8);
+    tl_json_set_str(facts, "by", TL_STEP_NEW_LINK);
+    (void)tl_answer_row_add(h->records, &id, id.text, facts, true);
+    tl_json_free(facts);
+}
+
+enum tl_status tl_recipient_renew(struct tl_workspace *ws, const char *message, struct tl_why *why)
+{
+    struct holder h;
+    const enum tl_status status = find(ws, message, &h, why);
+
+    if (status != TL_OK || h.is.wrong_person)
+        return status;
+    tl_db_begin(h.records->db);
+    add_renewal(&h);
+    return tl_records_commit(h.records->db, why);
 }

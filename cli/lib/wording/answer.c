@@ -17,9 +17,9 @@
 
 #include <string.h>
 
-enum form { ANSWER, SAFETY, STOP, WAITS, FORMS };
+enum form { ANSWER, SAFETY, STOP, WAITS, NEW_LINK, FORMS };
 static const char *const form_names[FORMS] = {"answer", "answer_safety", "answer_stop",
-                                              "answer_waits"};
+                                              "answer_waits", "answer_link"};
 static const char *const channels[] = {"email", "text", "page"};
 #define CHANNELS (sizeof channels / sizeof channels[0])
 /* Flags that the view takes from the facts as they are. */
@@ -382,7 +382,11 @@ static enum tl_status try_form(const struct tl_answer_forms *forms, struct tl_se
     enum tl_status status = TL_OK;
 
     sender.portal = any_sender.portal;
-    for (size_t i = 0; i < 2u * (form == WAITS ? 1u : CHANNELS) && status == TL_OK; i++) {
+    for (size_t i = 0; i < 2u * (form == WAITS      ? 1u
+                                 : form == NEW_LINK ? 2u
+                                                    : CHANNELS) &&
+                       status == TL_OK;
+         i++) {
         struct tl_json *facts = sample(form, language, channels[i / 2u], i % 2u == 0);
         struct tl_composed words;
 

@@ -2,7 +2,7 @@
  *
  * The facts are an object.  A key without a value is absent.
  *
- *   form       answer, answer_safety, answer_stop or answer_waits: the template
+ *   form       answer, answer_safety, answer_stop, answer_waits or answer_link: the template
  *   channel    email, text or page
  *   in         the language: en or es; default: the sender's
  *   consumer, collector, third_party    as in tl/messages.h

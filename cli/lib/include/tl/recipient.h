@@ -24,5 +24,10 @@ TL_MUST_USE enum tl_status tl_recipient_stop(struct tl_workspace *ws, const char
  * that went to it.  A letter counts as returned. */
 TL_MUST_USE enum tl_status tl_recipient_is_wrong(struct tl_workspace *ws, const char *message,
                                                  struct tl_why *why);
+/* tl_recipient_renew asks for a new link.  Where it is permitted, the sender sends one to the
+ * number on file after a text, and otherwise to the email address on file.  A debtor gets one a
+ * day; further requests, and those of a wrong person, add nothing. */
+TL_MUST_USE enum tl_status tl_recipient_renew(struct tl_workspace *ws, const char *message,
+                                              struct tl_why *why);
 
 #endif

@@ -1,4 +1,5 @@
-/* Opting out and "wrong person", which need no second fact and name no debt. */
+/* Opting out, "wrong person" and asking for a new link, which need no second fact and name no debt.
+ */
 #include "pages/portal_areas.h"
 
 #include "tl/recipient.h"
@@ -6,6 +7,7 @@
 struct holder {
     char secret[TL_DEBTOR_SECRET_TEXT]; /* empty: the debtor is signed in */
     char message[TL_MESSAGE_ID_TEXT];   /* empty: staff gave out the code */
+    bool works;                         /* the link is neither expired nor paused */
 };
 
 /* False: it has answered. */
@@ -23,6 +25,7 @@ static bool find_holder(struct tl_page *page, struct holder *h)
                      : TL_ERR_NOT_FOUND;
     if (status == TL_ERR_NOT_FOUND)
         tl_portal_slow(page);
+    h->works = !link.expired && link.paused_until_s == 0;
     (void)snprintf(h->message, sizeof h->message, "%s", who != NULL ? who->message : link.message);
     return status == TL_OK || tl_page_fail(page, status, &why);
 }
@@ -115,6 +118,30 @@ static void take_wrong(struct tl_page *page)
         tl_page_go(page, "/stop/%s", h.secret);
 }
 
+/* The answer is the same whether or not a link will go out. */
+static void renew(struct tl_page *page)
+{
+    struct tl_recipient is;
+    struct holder h;
+
+    if (!find_holder(page, &h))
+        return;
+    if (h.works || h.message[0] == '\0')
+        tl_page_go(page, "/l/%s", h.secret);
+    else if (act(page, &h, tl_recipient_renew) && describe(page, &h, &is))
+        tl_page_show(page, "stop/renewed",
+                     TL_IN(page, "You asked for a new link", "Pidió un enlace nuevo"));
+}
+
+/* For the link that changes that page's language. */
+static void back_to_link(struct tl_page *page)
+{
+    struct holder h;
+
+    if (find_holder(page, &h))
+        tl_page_go(page, "/l/%s", h.secret);
+}
+
 /* A mail program posts from anywhere, with a body in either encoding of a form. */
 const struct tl_page_route tl_stop_routes[] = {
     {"GET", "/stop", show_stop, 0, TL_PAGE_NO_BOOK},
@@ -123,4 +150,6 @@ const struct tl_page_route tl_stop_routes[] = {
     {"POST", "/stop/{link}", stop_by_link, 0, TL_PAGE_OPEN | TL_PAGE_ANY_ORIGIN | TL_PAGE_RAW},
     {"GET", "/stop/{link}/wrong", show_wrong, 0, TL_PAGE_OPEN},
     {"POST", "/stop/{link}/wrong", take_wrong, 0, TL_PAGE_OPEN},
+    {"GET", "/l/{link}/new", back_to_link, 0, TL_PAGE_OPEN},
+    {"POST", "/l/{link}/new", renew, 0, TL_PAGE_OPEN},
     {.method = NULL}};
