@@ -137,6 +137,8 @@ class Town:
 
     def read_email(self, message: email.message.EmailMessage, now: datetime.datetime) -> None:
         customer = next(c for c in self.customers if c.address == message["Delivered-To"])
+        if "This is an automated answer" in text_of(message):  # it asks for nothing
+            return
         customer.messages += 1
         if customer.habit is Habit.BOUNCES:
             self.replies.add(bounce(message, customer.address, now))
