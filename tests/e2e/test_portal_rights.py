@@ -1,4 +1,5 @@
 """A debtor's disputes, uploads and reports reach the ledger once, the case and the queue, also after an outage."""
+import contextlib
 import json
 import sqlite3
 
@@ -79,7 +80,7 @@ def reports(portal):
     node = portal.node
     for name, path, values, hold, kind in (
             ("Lena", "/tell/lawyer", {"lawyer": "Quimby & Co", "reach": "512-555-0199"}, "attorney", "ATTORNEY_REPRESENTED"),
-            ("Boris", "/tell/bankruptcy", {"chapter": "13"}, "bankruptcy_stay", "HOLD_SET"),
+            ("Boris", "/tell/bankruptcy", {"chapter": "13", "court": "Waco 26-10412"}, "bankruptcy_stay", "HOLD_SET"),
             ("Dora", "/tell/death", {"reporter": "Sam, son", "died": today(-9)}, "deceased", "HOLD_SET"),
             ("Milo", "/tell/military", {"since": today(-30)}, "scra", "HOLD_SET"),
             ("Theo", "/tell/identity-theft", {}, "fraud_investigation", "IDTHEFT_REPORT"),
@@ -136,8 +137,8 @@ def staff_see_it(portal):
     node = portal.node
     with Server(node) as server:
         admin = paging.sign_in(server)
-        for number, on_case, in_queue in (("A-0418", "debtor-dispute-", "Disputed part: 57.00"), ("Lena-1", "attorney", "Quimby & Co"),
-                                          ("Boris-1", "bankruptcy", "Chapter: 13")):
+        for number, on_case, in_queue in (("A-0418", "debtor-dispute-", "Zanzibar"), ("Lena-1", "attorney", "Quimby & Co"),
+                                          ("Boris-1", "bankruptcy", "Waco 26-10412")):
             case = admin.get("/cases/" + node.ask("case", "show", number)["case"])
             expect(on_case in case.text.lower(), f"the page of {number} lacks {on_case}: {case.text}")
             texts = [admin.get("/replies/" + row["id"]).text for row in queue(node, number)]
@@ -145,10 +146,10 @@ def staff_see_it(portal):
     out = node.consortium.home / "statement.txt"
     node.run("vault", "get", "A-0418", document=1, purpose="test", out=str(out))
     expect("Zanzibar" in out.read_text() and "4242 4242" not in out.read_text() and "***-**-6789" in out.read_text(), out.read_text())
-    with sqlite3.connect(f"{node.dir}/records/records.db") as records:
+    with contextlib.closing(sqlite3.connect(f"file:{node.dir}/records/records.db?mode=ro", uri=True)) as records:
         stored = "".join(records.iterdump())
     expect("Zanzibar" not in stored + json.dumps(node.ask("case", "history", "A-0418")) + portal.log.read_text(), "words leak")
-    same([row for row in node.ask("report", "violations")], [], "violations")
+    same(node.ask("report", "violations"), [], "violations")
 
 
 def portal_rights(build, rng):
