@@ -138,7 +138,7 @@ def staff_see_it(portal):
     with Server(node) as server:
         admin = paging.sign_in(server)
         for number, on_case, in_queue in (("A-0418", "debtor-dispute-", "Zanzibar"), ("Lena-1", "attorney", "Quimby & Co"),
-                                          ("Boris-1", "bankruptcy", "Waco 26-10412")):
+                                          ("Boris-1", "bankruptcy", "Chapter: 13")):
             case = admin.get("/cases/" + node.ask("case", "show", number)["case"])
             expect(on_case in case.text.lower(), f"the page of {number} lacks {on_case}: {case.text}")
             texts = [admin.get("/replies/" + row["id"]).text for row in queue(node, number)]

@@ -148,15 +148,6 @@ char *tl_request_staff_note(const struct tl_request_run *r, const char *task)
     return t.at;
 }
 
-void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf)
-{
-    for (size_t i = 0; i < out->leaves; i++)
-        if (out->leaf[i] == leaf)
-            return;
-    if (out->leaves < TL_REQUEST_LEAVES)
-        out->leaf[out->leaves++] = leaf;
-}
-
 /* False: the case does not take it.  That must not keep the request itself from the ledger. */
 static bool attach(struct tl_request_run *r, const char *name, struct tl_bytes content, bool first)
 {

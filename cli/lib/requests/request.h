@@ -41,9 +41,9 @@ const struct tl_debtor_facts *tl_request_debtor(struct tl_request_run *r, size_t
 bool tl_request_reaches(const struct tl_request_run *r, size_t debt);
 struct tl_request_standing tl_request_stands(struct tl_request_run *r);
 
-/* ---- entries.c, contact.c ---- */
+/* ---- add.c ---- */
 
-void tl_request_plan(struct tl_request_run *r);
+void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf);
 /* Adds an entry to every debt that the request reaches.  `part` tells entries of one type apart. */
 void tl_request_add_all(struct tl_request_run *r, uint16_t type, const char *part,
                         const void *body);
@@ -51,6 +51,10 @@ void tl_request_add(struct tl_request_run *r, size_t debt, uint16_t type, const 
                     const void *body);
 /* A RECORD, for a request that no other entry shows. */
 void tl_request_add_record(struct tl_request_run *r);
+
+/* ---- entries.c, contact.c ---- */
+
+void tl_request_plan(struct tl_request_run *r);
 /* Plans the kinds from TL_REQUEST_HOURS to TL_REQUEST_ESIGN, and stores their personal data. */
 void tl_request_plan_contact(struct tl_request_run *r);
 /* After their entries are final: takes the debtor's addresses off the stop list, as allowed. */
@@ -62,7 +66,6 @@ void tl_request_lift_stops(struct tl_request_run *r);
 char *tl_request_staff_note(const struct tl_request_run *r, const char *task);
 /* Attaches the statement and the files to the case. */
 void tl_request_attach(struct tl_request_run *r);
-void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf);
 
 /* ---- store.c ---- */
 
