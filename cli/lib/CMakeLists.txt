@@ -18,7 +18,12 @@ add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c
             -DTYPE=tl_grammar_table -DNAME=tl_grammar_tables
             -DOUT=${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c -P ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake
     DEPENDS ${tables} ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake VERBATIM)
-list(APPEND sources ${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c)
+add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/weights.embedded.c
+    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/intents/weights -DHEADER=intents/classifier.h
+            -DTYPE=tl_grammar_table -DNAME=tl_classifier_weights
+            -DOUT=${CMAKE_CURRENT_BINARY_DIR}/weights.embedded.c -P ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake
+    DEPENDS intents/weights/weights.txt ${CMAKE_SOURCE_DIR}/.cmake/tl_files.cmake VERBATIM)
+list(APPEND sources ${CMAKE_CURRENT_BINARY_DIR}/tables.embedded.c ${CMAKE_CURRENT_BINARY_DIR}/weights.embedded.c)
 
 # The private headers, for the library itself, the commands and tests.
 add_library(tl_library_inside INTERFACE)

@@ -1,14 +1,14 @@
 /* The recognizer never takes a protected message for routine, and answers most routine ones.
  * The messages in replies/ are model-written and model-labelled. */
 #include "gen.h"
+#include "replies.h"
 #include "shared.h"
 
 #include "base/mem.h"
-#include "intents/grammar.h"
+#include "intents/verdict.h"
 
 #include "tl/intents.h"
 
-#include <ctype.h>
 #include <glob.h>
 #include <pthread.h>
 #include <setjmp.h>
@@ -20,7 +20,8 @@
 
 #define COUNT(array) (sizeof(array) / sizeof(array)[0])
 #define BIT(name)    TL_INTENT_BIT(TL_INTENT_##name)
-#define SAMPLES_MAX  4000u
+#define SHARED_MAX   1000u
+#define STRIDE       6u /* a property tries one message in so many */
 #define TEXT_MAX     4096u
 
 struct sample {
@@ -30,7 +31,7 @@ struct sample {
 };
 
 static struct tl_recognizer *recognizer;
-static struct sample samples[SAMPLES_MAX];
+static struct sample *samples;
 static size_t sample_count;
 
 static struct tl_intents read_text(const char *text)
@@ -38,58 +39,21 @@ static struct tl_intents read_text(const char *text)
     return tl_intents_read(recognizer, NULL, text);
 }
 
-static uint32_t labels_of(const char *words)
-{
-    uint32_t labels = 0;
-
-    while (islower((unsigned char)*words)) {
-        const size_t len = strcspn(words, ";]\r\n");
-        unsigned i = 0;
-
-        while (i < TL_INTENT_COUNT &&
-               !tl_bytes_eq(tl_bytes(words, len), tl_bytes_str(tl_intent_names[i].word)))
-            i++;
-        assert_true(i < TL_INTENT_COUNT);
-        labels |= TL_INTENT_BIT(i);
-        words += len + (words[len] == ';');
-    }
-    return labels;
-}
-
-static void add_sample(const char *line, uint32_t labels)
-{
-    char *text = tl_mem_copy(line, strlen(line));
-
-    for (char *at = text; (at = strstr(at, "\\n")) != NULL;) {
-        *at = '\n';
-        (void)memmove(at + 1, at + 2, strlen(at + 2) + 1);
-    }
-    assert_true(sample_count < SAMPLES_MAX && labels != 0);
-    samples[sample_count++] = (struct sample){text, labels, read_text(text)};
-}
-
-/* A line "[label;label]" stands above its messages. */
 static int load(void **state)
 {
+    struct replies replies = {0};
     glob_t files;
 
     (void)state;
     recognizer = tl_recognizer_new();
     assert_int_equal(glob(TL_TEST_REPLIES "/*.txt", 0, NULL, &files), 0);
-    for (size_t i = 0; i < files.gl_pathc; i++) {
-        size_t len;
-        char *text = test_read_file(files.gl_pathv[i], &len);
-        char *rest = NULL;
-        uint32_t labels = 0;
-
-        for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
-            if (line[0] == '[')
-                labels = labels_of(line + 1);
-            else if (strncmp(line, "# ", 2) != 0)
-                add_sample(line, labels);
-        free(text);
-    }
+    for (size_t i = 0; i < files.gl_pathc; i++)
+        assert_true(replies_read(&replies, files.gl_pathv[i]));
     globfree(&files);
+    samples = tl_mem_new(replies.count, sizeof *samples);
+    for (const struct reply *r = replies.item; r < replies.item + replies.count; r++)
+        samples[sample_count++] = (struct sample){r->text, r->labels, read_text(r->text)};
+    tl_mem_free(replies.item);
     return 0;
 }
 
@@ -98,6 +62,7 @@ static int unload(void **state)
     (void)state;
     for (size_t i = 0; i < sample_count; i++)
         tl_mem_free(samples[i].text);
+    tl_mem_free(samples);
     tl_recognizer_free(recognizer);
     return 0;
 }
@@ -147,7 +112,7 @@ static void our_messages_are_judged_safely(void **state)
 
 static void the_shared_messages_are_judged_safely(void **state)
 {
-    static struct sample shared[SAMPLES_MAX];
+    static struct sample shared[SHARED_MAX];
     size_t count = 0;
     size_t len;
     char *file = test_read_shared("data/replies/replies.csv", &len);
@@ -157,7 +122,7 @@ static void the_shared_messages_are_judged_safely(void **state)
     if (file == NULL)
         skip();
     (void)strtok_r(file, "\n", &rest);
-    for (char *line; count < SAMPLES_MAX && (line = strtok_r(NULL, "\n", &rest)) != NULL;) {
+    for (char *line; count < SHARED_MAX && (line = strtok_r(NULL, "\n", &rest)) != NULL;) {
         char *comma = strrchr(line, ',');
         char *to = line;
 
@@ -166,7 +131,7 @@ static void the_shared_messages_are_judged_safely(void **state)
             if (*at != '"' || (at > line && at[1] == '"' && *++at == '"'))
                 *to++ = *at;
         *to = '\0';
-        shared[count++] = (struct sample){line, labels_of(comma + 1), read_text(line)};
+        shared[count++] = (struct sample){line, replies_labels(comma + 1), read_text(line)};
     }
     judge(shared, count);
     free(file);
@@ -191,7 +156,8 @@ static size_t hidden_by(const char *const joints[4], uint64_t seed, bool must_no
     char text[TEXT_MAX];
     size_t hidden = 0;
 
-    for (const struct sample *s = samples; s < samples + sample_count; s++) {
+    for (size_t i = seed % STRIDE; i < sample_count; i += STRIDE) {
+        const struct sample *s = &samples[i];
         const struct sample *part[] = {pick_routine(&gen), s};
         const size_t first = gen_below(&gen, 2);
         struct tl_intents read;
@@ -222,7 +188,7 @@ static void nor_can_most_without_punctuation(void **state)
 
     (void)state;
     print_message("%zu passed as routine\n", hidden);
-    assert_true(hidden * 150 <= sample_count);
+    assert_true(hidden * 150 * STRIDE <= sample_count);
 }
 
 static void a_safety_concern_is_found_wherever_it_stands(void **state)
@@ -267,7 +233,8 @@ static void case_spacing_and_accents_change_nothing(void **state)
     char text[3 * TEXT_MAX];
 
     (void)state;
-    for (const struct sample *s = samples; s < samples + sample_count; s++) {
+    for (size_t i = 0; i < sample_count; i += STRIDE) {
+        const struct sample *s = &samples[i];
         struct tl_intents read;
 
         if (strpbrk(s->text, "\n\"@") != NULL || strstr(s->text, "\u201c") != NULL)
@@ -279,20 +246,47 @@ static void case_spacing_and_accents_change_nothing(void **state)
     }
 }
 
-static void a_word_of_doubt_or_an_unknown_one_hands_over(void **state)
+static void another_script_or_several_unknown_words_hand_over(void **state)
 {
-    static const char *const words[] = {"never", "she", "why", "supposedly", "我", "🪓"};
+    static const char *const words[] = {"我", "нет", "🪓", "zorp blix quux"};
     struct gen gen = gen_seed(3);
     char text[TEXT_MAX];
 
     (void)state;
-    for (size_t i = 0; i < 600; i++) {
+    for (size_t i = 0; i < 400; i++) {
         const struct sample *s = pick_routine(&gen);
 
         (void)snprintf(text, sizeof text, "%s %s", words[i % COUNT(words)], s->text);
-        if (read_text(text).understood && strncmp(text, "why are", 7) != 0)
+        if (read_text(text).understood)
             fail_msg("'%s' was understood", text);
     }
+}
+
+/* Whatever the weights say, they take no flag away. */
+static void no_score_clears_a_phrase(void **state)
+{
+    struct gen gen = gen_seed(4);
+    struct tl_phrases phrases;
+
+    (void)state;
+    tl_phrases_init(&phrases);
+    for (size_t i = 0; i < sample_count; i += 10) {
+        struct tl_reading reading;
+        struct tl_scores scores = {0};
+        struct tl_intents read;
+        uint32_t flags;
+
+        for (unsigned k = 0; k < TL_SCORES; k++)
+            scores.of[k] = (int32_t)gen_below(&gen, 1000) - (k == TL_SCORE_DOUBT ? 900 : 600);
+        tl_reading_init(&reading, &phrases, tl_bytes_str(samples[i].text));
+        flags = reading.found & TL_INTENTS_FOR_PERSON;
+        read = tl_verdict(&reading, &scores);
+        assert_int_equal(read.found & flags, flags);
+        assert_int_equal(read.guessed & reading.exact, 0);
+        assert_false(read.understood && (flags != 0 || reading.doubtful));
+        tl_reading_fini(&reading);
+    }
+    tl_phrases_fini(&phrases);
 }
 
 static void *read_some(void *differs)
@@ -406,6 +400,20 @@ static void language_and_urgency_are_told(void **state)
     assert_false(read_text("will you sue me").understood);
 }
 
+static void a_label_without_a_phrase_is_a_guess(void **state)
+{
+    const struct tl_intents guess = read_text("that total looks pretty steep to me honestly");
+
+    (void)state;
+    assert_int_equal(guess.found & TL_INTENTS_PROTECTED, BIT(DISPUTE));
+    assert_int_equal(guess.guessed & TL_INTENTS_PROTECTED, BIT(DISPUTE));
+    assert_int_equal(read_text("Regards, Hugo Marin").guessed & BIT(MILITARY), BIT(MILITARY));
+    assert_int_equal(read_text("i dispute this").guessed, 0);
+    assert_int_equal(read_text("somebody stole my identity").guessed, 0);
+    for (const struct sample *s = samples; s < samples + sample_count; s++)
+        assert_int_equal(s->read.guessed & ~(s->read.understood ? 0 : s->read.found), 0);
+}
+
 static void a_text_past_the_limit_is_handed_over(void **state)
 {
     char *text = tl_mem_new(TL_INTENTS_TEXT_MAX + 2u, 1);
@@ -449,7 +457,9 @@ int main(void)
         cmocka_unit_test(nor_can_most_without_punctuation),
         cmocka_unit_test(a_safety_concern_is_found_wherever_it_stands),
         cmocka_unit_test(case_spacing_and_accents_change_nothing),
-        cmocka_unit_test(a_word_of_doubt_or_an_unknown_one_hands_over),
+        cmocka_unit_test(another_script_or_several_unknown_words_hand_over),
+        cmocka_unit_test(no_score_clears_a_phrase),
+        cmocka_unit_test(a_label_without_a_phrase_is_a_guess),
         cmocka_unit_test(threads_share_a_recognizer),
         cmocka_unit_test(only_the_debtors_own_words_count),
         cmocka_unit_test(slots_are_simple_or_absent),

@@ -11,3 +11,12 @@ if(NOT TL_SANITIZE AND NOT TL_COVERAGE)
     add_test(NAME one_home_per_name COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_names.sh ${CMAKE_BINARY_DIR})
     set_tests_properties(pure_rooms one_home_per_name PROPERTIES LABELS lint)
 endif()
+
+# The recognizer's weights are what its trainer gives.
+add_executable(train_recognizer $<TARGET_OBJECTS:tl_panic> train_recognizer.c)
+target_link_libraries(train_recognizer PRIVATE tl_flags tl_commands)
+target_include_directories(train_recognizer PRIVATE ${CMAKE_SOURCE_DIR}/tests/support)
+target_compile_options(train_recognizer PRIVATE -O3 -ffp-contract=off)
+add_test(NAME weights_are_as_trained WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+    COMMAND sh -c "\"$0\" tests/cli/replies/*.txt | cmp - cli/lib/intents/weights/weights.txt" $<TARGET_FILE:train_recognizer>)
+set_tests_properties(weights_are_as_trained PROPERTIES LABELS "cli;long")

@@ -10,7 +10,7 @@ static uint8_t folded(uint32_t character)
 
     if (character < 0x80u && tl_is_digit((uint8_t)character))
         return (uint8_t)character;
-    return small >= 'a' && small <= 'z' ? (uint8_t)small : '#';
+    return small >= 'a' && small <= 'z' ? (uint8_t)small : '?';
 }
 
 void tl_letters_take(struct tl_buf *out, struct tl_bytes *rest)

@@ -5,7 +5,7 @@
 #include "tl/bytes.h"
 
 /* tl_letters_take moves the letters and digits at the start of `rest` to `out`, in lowercase and
- * without accents.  A letter or digit of another script becomes '#'. */
+ * without accents.  A letter or digit of another script becomes '?'. */
 void tl_letters_take(struct tl_buf *out, struct tl_bytes *rest);
 
 #endif

@@ -37,6 +37,11 @@ static void end_clause(struct scanner *s)
         push(s, &(struct tl_lexeme){0});
 }
 
+static void set_word(struct tl_lexeme *lexeme, struct tl_bytes word)
+{
+    (void)memcpy(lexeme->word, word.ptr, word.len < TL_TERM_MAX ? word.len : TL_TERM_MAX);
+}
+
 static void may_be(const struct scanner *s, struct tl_lexeme *lexeme, struct tl_bytes text)
 {
     const struct tl_term *term = tl_vocabulary_find(s->vocabulary, text);
@@ -77,6 +82,7 @@ static void push_word(struct scanner *s, struct tl_bytes word)
     struct tl_lexeme lexeme = {0};
     bool known;
 
+    set_word(&lexeme, word);
     may_be(s, &lexeme, word);
     known = lexeme.terms > 0;
     may_have_stems(s, &lexeme, word);
@@ -197,6 +203,7 @@ static void scan_figure(struct scanner *s, const struct tl_figure *figure)
 {
     struct tl_lexeme lexeme = {.hundredths = figure->hundredths};
 
+    set_word(&lexeme, tl_bytes_str(figure->also != NULL ? figure->also : figure->kind));
     may_be(s, &lexeme, tl_bytes_str(figure->kind));
     if (figure->also != NULL)
         may_be(s, &lexeme, tl_bytes_str(figure->also));

@@ -10,7 +10,8 @@ struct tl_lexeme {
     const struct tl_term *term[TL_LEXEME_TERMS];
     size_t terms; /* 0: the end of a clause */
     enum { TL_SLIP_NONE, TL_SLIP_LIKELY, TL_SLIP_WILD /* good only for a label */ } slip;
-    int64_t hundredths; /* the value of a number; or 0 */
+    int64_t hundredths;          /* the value of a number; or 0 */
+    char word[TL_TERM_MAX + 1u]; /* as typed, but for slang; or a kind such as <number> */
 };
 
 struct tl_lexemes {

@@ -33,7 +33,7 @@ void tl_window_load(struct tl_window *window, const struct tl_lexemes *lexemes, 
     if (window->lexeme != NULL)
         (void)memset(window->before, 0, window->grammar->patterns * sizeof(uint64_t));
     window->lexeme = lexemes->item + first;
-    window->words = window->starts = window->ends = window->wild = 0;
+    window->words = window->starts = window->ends = window->wild = window->slips = 0;
     for (size_t i = 0; i < count; i++) {
         const struct tl_lexeme *lexeme = &window->lexeme[i];
         const uint64_t place = UINT64_C(1) << i;
@@ -46,6 +46,8 @@ void tl_window_load(struct tl_window *window, const struct tl_lexemes *lexemes, 
             window->words |= place;
         if (lexeme->slip == TL_SLIP_WILD)
             window->wild |= place;
+        if (lexeme->slip != TL_SLIP_NONE)
+            window->slips |= place;
         for (size_t k = 0; k < lexeme->terms; k++)
             mark(window, lexeme->term[k], place);
     }

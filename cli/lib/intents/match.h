@@ -20,6 +20,7 @@ struct tl_window {
     uint64_t starts;  /* of clauses */
     uint64_t ends;
     uint64_t wild;   /* the places before wild guesses */
+    uint64_t slips;  /* and before all words that the tables know only as slips */
     uint64_t joints; /* the places before words at which a pattern may see a clause end or start */
     uint32_t filler; /* the pattern that gaps must consist of; 0: any words */
 };

@@ -66,20 +66,22 @@ static struct tl_named_day day_at(const struct tl_window *window, size_t first, 
     return (simple >> at & 1u) != 0 && is_real(&day) ? day : (struct tl_named_day){0};
 }
 
-void tl_slots_add(struct tl_slots *slots, const struct tl_window *window)
+void tl_slots_add(struct tl_slots *slots, const struct tl_window *window, uint64_t covered)
 {
     const uint64_t times = words_of(window, "@when") | words_of(window, "@lately");
     const uint64_t others = times | words_of(window, "@no_amount");
     const uint64_t amounts = words_of(window, "@quantity") & ~others;
 
     for (size_t i = 0; i < TL_WINDOW_LEXEMES; i++) {
+        const bool sure = (tl_window_clauses(window, UINT64_C(1) << i) & covered) != 0;
+
         if ((amounts >> i & 1u) != 0) {
             slots->amounts++;
-            slots->amount_cents = window->lexeme[i].hundredths;
+            slots->amount_cents = sure ? window->lexeme[i].hundredths : 0;
         }
         if (((times & ~(times << 1)) >> i & 1u) != 0) {
             slots->days++;
-            slots->day = day_at(window, i, times);
+            slots->day = sure ? day_at(window, i, times) : (struct tl_named_day){0};
         }
     }
 }

@@ -11,6 +11,7 @@ struct tl_slots {
     struct tl_named_day day;
 };
 
-void tl_slots_add(struct tl_slots *slots, const struct tl_window *window);
+/* Only the clauses whose ends are in `covered` give values; the others count all the same. */
+void tl_slots_add(struct tl_slots *slots, const struct tl_window *window, uint64_t covered);
 
 #endif

@@ -1,0 +1,159 @@
+/* The tables propose an answer.  The classifier can refuse it, and can add protected intents. */
+#include "verdict.h"
+
+#include <string.h>
+
+#define BIT(name) TL_INTENT_BIT(TL_INTENT_##name)
+#define ROUTINE   ((BIT(OTHER) - 1u) & ~TL_INTENTS_FOR_PERSON)
+
+/* Limits of the doubt score.  These and the next were chosen on messages outside the training. */
+enum {
+    DOUBT_COVERED = 30, /* from here on, a message that the tables cover is handed over */
+    DOUBT_LOOSE = -5,   /* and any other */
+    DOUBT_STRANGE = 15, /* that limit falls by so much for each strange word */
+    DOUBT_LABEL = 120   /* above this, a message can get a protected intent without a phrase */
+};
+
+/* What the score of an intent must exceed. */
+enum {
+    SCORE_HINT = -170,   /* a protected intent that has a hint, if no other is likely */
+    SCORE_PHRASE = -150, /* a routine intent that has a phrase */
+    SCORE_TALK = -100,   /* to be more than small talk */
+    SCORE_ALARM = -120,  /* self-harm, to hand the message over */
+    SCORE_WARY = -65,    /* another protected intent, to hand it over */
+    SCORE_SAFETY = -65,  /* self-harm, to get its label at any doubt above 0 */
+    SCORE_BEST = -45,    /* the best of its kind */
+    SCORE_LIKELY = 0,
+    SCORE_BESIDE = 50 /* beside another of its kind */
+};
+
+#define SLIPS_MAX   2u  /* in a message that counts as covered */
+#define STRANGE_MAX 2u  /* words in a message that is understood */
+#define LOOSE_MAX   90u /* lexemes of an understood message that the tables do not cover */
+
+/* The most urgent of the intents with the highest score, as a set; empty if `intents` is. */
+static uint32_t best_of(const struct tl_scores *scores, uint32_t intents)
+{
+    uint32_t best = 0;
+    int32_t highest = INT32_MIN;
+
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
+        if ((intents & TL_INTENT_BIT(intent)) != 0 && scores->of[intent] > highest) {
+            best = TL_INTENT_BIT(intent);
+            highest = scores->of[intent];
+        }
+    }
+    return best;
+}
+
+static uint32_t above(const struct tl_scores *scores, int32_t limit)
+{
+    uint32_t intents = 0;
+
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++)
+        intents |= scores->of[intent] > limit ? TL_INTENT_BIT(intent) : 0;
+    return intents;
+}
+
+static uint32_t for_a_person(const struct tl_reading *reading, const struct tl_scores *scores)
+{
+    const int32_t doubt = scores->of[TL_SCORE_DOUBT];
+    uint32_t found = reading->found & TL_INTENTS_FOR_PERSON;
+
+    if (doubt > DOUBT_LABEL && found == 0)
+        found = best_of(scores, TL_INTENTS_FOR_PERSON) & above(scores, SCORE_BEST);
+    if (doubt > DOUBT_LABEL && found == 0)
+        found = best_of(scores, reading->hinted & TL_INTENTS_FOR_PERSON & ~BIT(SELF_HARM)) &
+                above(scores, SCORE_HINT);
+    if (doubt > DOUBT_LABEL)
+        found |= above(scores, SCORE_BESIDE) & TL_INTENTS_FOR_PERSON;
+    if (doubt > 0)
+        found |= above(scores, SCORE_SAFETY) & BIT(SELF_HARM);
+    return found;
+}
+
+static bool is_covered(const struct tl_reading *reading)
+{
+    size_t slips = 0;
+
+    for (size_t i = 0; i < reading->lexemes.count; i++) {
+        if (reading->lexemes.item[i].slip == TL_SLIP_WILD)
+            return false;
+        slips += reading->lexemes.item[i].slip == TL_SLIP_LIKELY;
+    }
+    return !reading->uncovered && slips <= SLIPS_MAX &&
+           (reading->found != 0 || (reading->polite && !reading->more));
+}
+
+/* The classifier knows nothing of other scripts, of most emoji, or of card numbers. */
+static bool is_legible(const struct tl_lexemes *lexemes)
+{
+    for (size_t i = 0; i < lexemes->count; i++) {
+        const char *word = lexemes->item[i].word;
+
+        if (strcmp(word, "<sign>") == 0 || strcmp(word, "<unknown>") == 0 ||
+            strchr(word, '?') != NULL)
+            return false;
+    }
+    return lexemes->count <= LOOSE_MAX;
+}
+
+/* Of the routine intents that phrases and hints propose, those that the classifier accepts.  Only a
+ * phrase can ask for messages again. */
+static uint32_t routine_of(const struct tl_reading *reading, const struct tl_scores *scores,
+                           bool hints)
+{
+    const uint32_t phrases = reading->found & ~TL_INTENTS_FOR_PERSON;
+    const uint32_t proposed = phrases | (hints ? reading->hinted & ~BIT(RESUME) : 0);
+    const uint32_t best = best_of(scores, ROUTINE);
+    const uint32_t found = phrases & above(scores, SCORE_PHRASE);
+
+    return found | (best & proposed & above(scores, found != 0 ? SCORE_BESIDE : SCORE_BEST));
+}
+
+static bool is_small_talk(const struct tl_reading *reading, const struct tl_scores *scores)
+{
+    return reading->found == 0 && (reading->polite || (reading->hinted & BIT(OTHER)) != 0) &&
+           scores->strange == 0 && scores->of[TL_INTENT_OTHER] > SCORE_LIKELY &&
+           (above(scores, SCORE_TALK) & ROUTINE) == 0;
+}
+
+/* Whether a message that the tables do not cover may be answered as `routine`. */
+static bool is_plain(const struct tl_reading *reading, const struct tl_scores *scores,
+                     uint32_t routine)
+{
+    const uint32_t best = best_of(scores, ROUTINE);
+
+    if (!is_legible(&reading->lexemes) || scores->strange > STRANGE_MAX ||
+        scores->of[TL_SCORE_DOUBT] >= DOUBT_LOOSE - DOUBT_STRANGE * (int32_t)scores->strange)
+        return false;
+    if ((above(scores, SCORE_WARY) & TL_INTENTS_PROTECTED) != 0 ||
+        scores->of[TL_INTENT_SELF_HARM] > SCORE_ALARM)
+        return false;
+    if (routine == 0)
+        return is_small_talk(reading, scores);
+    return (routine & above(scores, SCORE_BEST)) != 0 &&
+           (best & ~routine & above(scores, SCORE_LIKELY)) == 0;
+}
+
+struct tl_intents tl_verdict(const struct tl_reading *reading, const struct tl_scores *scores)
+{
+    /* One who has paid and asks what this is about doubts the debt. */
+    const uint32_t puzzled = BIT(PAYMENT_SENT) | BIT(WHO);
+    const uint32_t flags = for_a_person(reading, scores);
+    const bool covered = is_covered(reading);
+    uint32_t routine = routine_of(reading, scores, flags == 0 && !(covered && reading->found == 0));
+    struct tl_intents out = {0};
+
+    if (covered && routine == 0)
+        routine = reading->found & ~TL_INTENTS_FOR_PERSON;
+    out.found = flags | routine;
+    out.understood =
+        flags == 0 && !reading->doubtful && ((routine | reading->found) & puzzled) != puzzled &&
+        (covered ? scores->of[TL_SCORE_DOUBT] < DOUBT_COVERED : is_plain(reading, scores, routine));
+    out.guessed =
+        out.found & ~(reading->exact | (reading->found & (BIT(SELF_HARM) | ~TL_INTENTS_PROTECTED)));
+    out.amount_cents = reading->slots.amounts == 1 ? reading->slots.amount_cents : 0;
+    out.day = reading->slots.days == 1 ? reading->slots.day : out.day;
+    return out;
+}
