@@ -1,4 +1,4 @@
-/* Adds a request's entries to the debts that it reaches, and their records to its outcome. */
+/* Adds a request's entries to the debts that it reaches. */
 #include "request.h"
 
 /* The first attempt may have seen another state, so a repeat is not compared with it. */
@@ -26,13 +26,4 @@ void tl_request_add_record(struct tl_request_run *r)
                    &(struct tl_body_record){
                        .act = tl_bytes_str("debtor_request"),
                        .note = tl_bytes_str(tl_name_of(&tl_request_kind_names, r->request->kind))});
-}
-
-void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf)
-{
-    for (size_t i = 0; i < out->leaves; i++)
-        if (out->leaf[i] == leaf)
-            return;
-    if (out->leaves < TL_REQUEST_LEAVES)
-        out->leaf[out->leaves++] = leaf;
 }

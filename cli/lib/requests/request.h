@@ -43,7 +43,6 @@ struct tl_request_standing tl_request_stands(struct tl_request_run *r);
 
 /* ---- add.c ---- */
 
-void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf);
 /* Adds an entry to every debt that the request reaches.  `part` tells entries of one type apart. */
 void tl_request_add_all(struct tl_request_run *r, uint16_t type, const char *part,
                         const void *body);
@@ -69,6 +68,7 @@ void tl_request_attach(struct tl_request_run *r);
 
 /* ---- store.c ---- */
 
+void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf);
 TL_MUST_USE enum tl_status tl_request_tables(struct tl_workspace *ws, struct tl_records **records,
                                              struct tl_why *why);
 /* Stores a new request, or finds a known one.  Sets *time_s and *out in both cases. */

@@ -130,6 +130,15 @@ static struct tl_debtor_request request_in(const struct tl_json *tree)
 
 /* ---- rows ---- */
 
+void tl_request_add_leaf(struct tl_request_outcome *out, uint64_t leaf)
+{
+    for (size_t i = 0; i < out->leaves; i++)
+        if (out->leaf[i] == leaf)
+            return;
+    if (out->leaves < TL_REQUEST_LEAVES)
+        out->leaf[out->leaves++] = leaf;
+}
+
 struct finding {
     struct tl_request_outcome *out;
     struct tl_alias content;
