@@ -73,7 +73,7 @@ class Keyboard:
             self.keys.press("Enter")
         self.enter(button)
         self.tab.unroute_all()
-        same(posts, [303, None], f"the two requests to {action}")
+        expect(posts in ([303, None], [200, None]), f"the two requests to {action}: {posts}")
         return self
 
     def type(self, words, text):

@@ -29,8 +29,8 @@ class HalfYear:
         for index, kind in enumerate(scripted_debtors.kinds(len(scripted_debtors.KINDS), rng) + scripted_debtors.kinds(wanted, rng)):
             day = ARRIVALS[index % len(ARRIVALS)] if index >= 2 * len(scripted_debtors.KINDS) else 0
             self.arrival = after(str(START), day)
-            # The first 20 begin with the creditor, the next 20 go to an agency after two days, and later one in three does.
-            late = 88 if index // len(scripted_debtors.KINDS) == 1 or (index >= 40 and rng.random() < 1 / 3) else 1
+            # The first 20 begin with the creditor, the next 20 go to an agency at once, and later one in three does.
+            late = 100 if index // len(scripted_debtors.KINDS) == 1 or (index >= 40 and rng.random() < 1 / 3) else 1
             person = Debtor(index, kind, after(self.arrival, -late), rng, self)
             if wanted < len(person.owed):
                 continue
@@ -116,6 +116,8 @@ class HalfYear:
         ledger.today = self.today
         if day in self.arriving:
             ledger.load(debt for person in self.arriving[day] for debt in person.debts)
+            for place, person in enumerate(person for person in self.arriving[day] if person.debts[0]["stage"] == "internal"):
+                ledger.enter(CREDITOR, "placement", "offer", person.debts[0]["customer_number"], AGENCIES[place % 2])
         due, self.later = [one for one in self.later if one[0] <= self.today], [one for one in self.later if one[0] > self.today]
         for _, happen in due:
             happen()

@@ -100,13 +100,14 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
     char hex[2u * TL_ID_BYTES + 1u];
 
     TL_CHECK(link->question != TL_QUESTION_UNKNOWN);
-    tl_db_put(records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?)",
+    tl_db_put(records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
               (const struct tl_cell[]){
                   tl_cell_text(id.text), tl_cell_case(hex, &link->case_id),
                   tl_cell_int(link->debtor), tl_cell_text(link->message), tl_cell_int(link->way),
                   tl_cell_int(link->question),
-                  tl_cell_int(tl_debtor_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S)},
-              7);
+                  tl_cell_int(tl_debtor_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
+                  tl_cell_text(link->language)},
+              8);
 }
 
 void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link)
@@ -132,6 +133,7 @@ static bool take_link(void *host, const struct tl_db_row *row)
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
     tl_cell_copy(link->message, sizeof link->message, &row->cell[2]);
+    tl_cell_copy(link->language, sizeof link->language, &row->cell[7]);
     link->debtor = (uint8_t)(row->cell[1].number % TL_DEBTORS_MAX);
     link->way = (enum tl_way)row->cell[3].number;
     link->expired = row->cell[5].number <= now_s;
@@ -152,7 +154,8 @@ bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct t
     id = tl_alias_of(records, "debtor link", plain);
     tl_db_few(records->db,
               "SELECT l.case_id, l.debtor, l.message, l.way, l.question, l.ends_s,"
-              " coalesce(t.paused_until_s, 0) FROM debtor_link l LEFT JOIN debtor_try t ON"
+              " coalesce(t.paused_until_s, 0), l.language"
+              " FROM debtor_link l LEFT JOIN debtor_try t ON"
               " t.case_id = l.case_id AND t.debtor = l.debtor AND t.way = l.way WHERE l.id = ?",
               (const struct tl_cell[]){tl_cell_text(id.text)}, 1,
               &(struct tl_db_visitor){take_link, out});

@@ -275,12 +275,14 @@ static void keep_message(struct handing *h, const char *state)
 
 static void keep_link(const struct handing *h)
 {
+    const char *language = tl_work_person_language(h->person);
     struct tl_debtor_link link = {.case_id = h->message.case_id,
                                   .debtor = h->message.debtor,
                                   .way = h->message.way,
                                   .question = tl_debtor_question_of(h->person)};
 
     (void)memcpy(link.message, h->message.id, sizeof link.message);
+    (void)snprintf(link.language, sizeof link.language, "%s", language != NULL ? language : "");
     tl_debtor_link_put(h->p->records, &link, h->secret);
 }
 

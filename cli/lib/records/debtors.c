@@ -7,7 +7,7 @@ static const char *const steps[] = {
     /* `id` is the alias of a secret. */
     "CREATE TABLE debtor_link (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
     " message TEXT NOT NULL, way INTEGER NOT NULL, question INTEGER NOT NULL,"
-    " ends_s INTEGER NOT NULL);"
+    " ends_s INTEGER NOT NULL, language TEXT NOT NULL);"
     "CREATE INDEX debtor_link_case ON debtor_link (case_id);"
     "CREATE TABLE debtor_try (case_id TEXT NOT NULL, debtor INTEGER NOT NULL, way INTEGER NOT NULL,"
     " tries INTEGER NOT NULL, paused_until_s INTEGER NOT NULL, PRIMARY KEY (case_id, debtor, way));"

@@ -28,7 +28,7 @@ static bool language_named(const char *text, unsigned *out)
 void tl_portal_choose_language(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
-    const struct tl_debtor_visitor *who = tl_portal_visitor(page);
+    const struct tl_guest *guest = visit->guest;
     const char *asked = tl_json_chars(tl_json_at(tl_json_get(visit->target.query, "lang"), 0));
     char cookie[3] = "";
 
@@ -38,7 +38,7 @@ void tl_portal_choose_language(struct tl_page *page)
                        LANGUAGE_COOKIE "=%s; Path=/; HttpOnly; SameSite=Lax",
                        tl_portal_languages[visit->language]);
     else if (!language_named(cookie, &visit->language) &&
-             !language_named(who != NULL ? who->language : NULL, &visit->language) &&
+             !language_named(guest != NULL ? guest->language : NULL, &visit->language) &&
              !language_named(page->ask->header(page->ask, "Accept-Language"), &visit->language))
         visit->language = tl_portal_settings(page)->language;
 }

@@ -41,6 +41,7 @@ static enum tl_status find_debtor(struct tl_page *page, struct tl_why *why)
     if (status != TL_OK && status != TL_ERR_NOT_FOUND)
         tl_warning("cannot check a session: %s", why->text);
     visit->signed_in = status == TL_OK;
+    (void)memcpy(guest->language, guest->who.language, sizeof guest->language);
     return status;
 }
 

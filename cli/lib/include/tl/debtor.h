@@ -88,6 +88,7 @@ struct tl_debtor_link {
     char message[TL_MESSAGE_ID_TEXT]; /* empty: staff made it */
     enum tl_way way;
     enum tl_debtor_question question;
+    char language[3]; /* of the message; empty: not known */
     /* Set by tl_debtor_link_find. */
     bool expired;           /* it can still opt out */
     int64_t paused_until_s; /* 0: it takes answers */
