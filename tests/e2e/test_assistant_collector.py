@@ -64,6 +64,7 @@ def assistant_collector(build, rng):
         has(sent[phone(4)], "988", "911")
         expect(not any("321" in text.replace(text.partition("/l/")[2], "") for text in sent.values()), "an answer has a figure")
         expect(not any(word in sent[phone(n)] for n in (3, 4) for word in ("debt", "STOP")), "a bare answer says more")
+        has(sent[phone(5)], "as a written dispute")
         expect(phone(6) not in sent, "the wrong person gets an answer")
         queue = {row["number"]: row for row in ledger.ask(AGENCY, "send", "replies")}
         same({number: row.get("assistant") for number, row in queue.items()},

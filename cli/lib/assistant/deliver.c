@@ -112,6 +112,12 @@ static enum tl_status check_leave(struct delivery *d, struct tl_why *why)
         return TL_OK;
     d->due->marks = tl_answer_marks(d->message.step);
     status = tl_permission_ask_at(&permission, d->o->client, d->due, way, tl_now_s(), why);
+    /* A dispute or a report forbids answers, but not one that only says what was recorded. */
+    if (status == TL_OK && !permission.allowed && d->rank == TL_RANK_PROTECTED && !d->by_staff) {
+        (void)snprintf(d->message.step, sizeof d->message.step, TL_STEP_ACKNOWLEDGMENT);
+        d->due->marks = tl_answer_marks(d->message.step);
+        status = tl_permission_ask_at(&permission, d->o->client, d->due, way, tl_now_s(), why);
+    }
     if (status == TL_OK && !permission.allowed && is_about_hours(permission.reason))
         put_off(d, permission.reason);
     else if (status == TL_OK && !permission.allowed)
@@ -226,6 +232,7 @@ static void add_cases(const struct delivery *d)
 
 static void keep_message(struct delivery *d)
 {
+    const char *language = tl_work_person_language(&d->person);
     struct tl_journal_row *m = &d->message;
     struct tl_json *words = tl_words_sent(d->to, &d->written, d->outbound.secret);
     struct tl_debtor_link link = {.case_id = m->case_id,
@@ -242,6 +249,7 @@ static void keep_message(struct delivery *d)
     tl_journal_add(d->p->records, m, words);
     add_cases(d);
     (void)memcpy(link.message, m->id, sizeof link.message);
+    (void)snprintf(link.language, sizeof link.language, "%s", language != NULL ? language : "");
     if (d->renews)
         tl_debtor_link_replace(d->p->records, &link);
     if (d->outbound.secret != NULL)

@@ -89,20 +89,22 @@ static const char *state_of(const struct telling *t, const struct tl_case *c)
     return tl_case_ended(c) ? "closed" : "open";
 }
 
-/* NULL: nothing forbids a prompt to pay. */
+/* NULL: nothing forbids a prompt to pay.  A manual hold can stand for any protection that the
+ * assistant read of, also for a safety concern. */
 static const char *quiet_of(const struct tl_due *due, uint32_t holds)
 {
     static const struct {
         uint32_t holds;
         const char *word;
-    } causes[] = {{HOLD(BANKRUPTCY_STAY) | HOLD(DISCHARGED), "bankruptcy"},
-                  {HOLD(DECEASED), "death"},
-                  {HOLD(IDTHEFT_BLOCK) | HOLD(TRAFFICKING_BLOCK), "identity_theft"},
-                  {HOLD(ATTORNEY), "attorney"},
-                  {HOLD(CEASE), "cease"},
-                  {HOLD(DISPUTE_VALIDATION), "dispute"},
-                  {HOLD(TIMEBARRED), "time_barred"},
-                  {HOLD(FRAUD_INVESTIGATION) | HOLD(REGULATOR) | HOLD(MORATORIUM_UK), "hold"}};
+    } causes[] = {
+        {HOLD(BANKRUPTCY_STAY) | HOLD(DISCHARGED), "bankruptcy"},
+        {HOLD(DECEASED), "death"},
+        {HOLD(IDTHEFT_BLOCK) | HOLD(TRAFFICKING_BLOCK), "identity_theft"},
+        {HOLD(ATTORNEY), "attorney"},
+        {HOLD(CEASE), "cease"},
+        {HOLD(DISPUTE_VALIDATION), "dispute"},
+        {HOLD(TIMEBARRED), "time_barred"},
+        {HOLD(FRAUD_INVESTIGATION) | HOLD(REGULATOR) | HOLD(MORATORIUM_UK) | HOLD(MANUAL), "hold"}};
 
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++)
         if ((holds & causes[i].holds) != 0)

@@ -123,6 +123,8 @@ uint32_t tl_answer_marks(const char *step)
 {
     if (strcmp(step, TL_STEP_CONFIRMATION) == 0)
         return TL_MARK_CONFIRMS;
+    if (strcmp(step, TL_STEP_ACKNOWLEDGMENT) == 0)
+        return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT | TL_MARKS_ACKNOWLEDGES;
     return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT |
            (strcmp(step, TL_STEP_ANSWER) == 0 ? TL_MARK_REPLY : 0u);
 }

@@ -126,13 +126,14 @@ void tl_letter_files_drop(struct tl_records *records);
 TL_MUST_USE enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *flagged,
                                             struct tl_why *why);
 /* The steps of the journal that answer a reply, and the marks of their entries. */
-#define TL_STEP_ANSWER       "answer"
-#define TL_STEP_CONFIRMATION "confirmation"
-#define TL_STEP_ANSWER_WAITS "answer_waits"
-#define TL_STEP_NEW_LINK     "new_link"
+#define TL_STEP_ANSWER         "answer"
+#define TL_STEP_ACKNOWLEDGMENT "acknowledgment"
+#define TL_STEP_CONFIRMATION   "confirmation"
+#define TL_STEP_ANSWER_WAITS   "answer_waits"
+#define TL_STEP_NEW_LINK       "new_link"
 #define TL_IS_ANSWER                                                                               \
     " step IN ('" TL_STEP_ANSWER "', '" TL_STEP_CONFIRMATION "', '" TL_STEP_ANSWER_WAITS           \
-    "', '" TL_STEP_NEW_LINK "')"
+    "', '" TL_STEP_NEW_LINK "', '" TL_STEP_ACKNOWLEDGMENT "')"
 uint32_t tl_answer_marks(const char *step);
 
 #endif

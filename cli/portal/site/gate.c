@@ -107,6 +107,20 @@ enum tl_status tl_portal_read_debts(struct tl_page *page, struct tl_why *why)
     return debt != NULL || tl_page_value(page, "debt") == NULL ? TL_OK : TL_ERR_NOT_FOUND;
 }
 
+/* The handler says what is wrong with a link. */
+static void speak_as_the_message(struct tl_page *page)
+{
+    struct tl_guest *guest = page->visit->guest;
+    const char *secret = tl_page_value(page, "link");
+    struct tl_debtor_link link;
+
+    if (secret == NULL ||
+        tl_debtor_link_find(page->ws, secret, &link, &(struct tl_why){0}) != TL_OK)
+        return;
+    (void)memcpy(guest->language, link.language, sizeof guest->language);
+    tl_portal_choose_language(page);
+}
+
 /* Strangers' requests have workspaces of their own, so that they cannot hold up a payment. */
 static void run(struct tl_page *page)
 {
@@ -121,6 +135,8 @@ static void run(struct tl_page *page)
         page->ws = lease->ws;
         status = read_letterhead(page, &why);
     }
+    if (status == TL_OK && !visit->signed_in)
+        speak_as_the_message(page);
     if (status == TL_OK && visit->signed_in && (visit->route->flags & TL_PAGE_NO_BOOK) == 0)
         status = tl_portal_read_debts(page, &why);
     if (status == TL_OK)
