@@ -365,6 +365,14 @@ static enum tl_status wrote(struct tl_node *node, const struct tl_author *author
     return is_key_of(node, author->member, &key) ? TL_OK : TL_ERR_DENIED;
 }
 
+enum tl_status tl_leaf_is_own(struct tl_node *node, const struct tl_author *author, uint64_t index)
+{
+    struct seen seen;
+    const enum tl_status st = look(node, index, &seen);
+
+    return st == TL_OK ? wrote(node, author, index, &seen) : st;
+}
+
 /* ---- the answer -------------------------------------------------------- */
 
 /* By the type alone, or by who is named.  TL_ERR_DENIED: unless it wrote it. */

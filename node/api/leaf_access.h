@@ -25,6 +25,10 @@ enum tl_audience tl_audience_of(uint16_t type);
  * TL_ERR_DENIED; others when the ledger cannot be read. */
 enum tl_status tl_leaf_admits(struct tl_node *node, const struct tl_author *author, uint64_t index);
 
+/* tl_leaf_is_own says whether the leaf is an entry that the author's member signed.  Fails
+ * likewise. */
+enum tl_status tl_leaf_is_own(struct tl_node *node, const struct tl_author *author, uint64_t index);
+
 /* tl_leaf_feeds says whether a leaf is in an author's feed: of a case, by who was a party when it
  * was written; of none, as above.  `note`: the leaf's.  TL_ERR_DENIED, as above. */
 enum tl_status tl_leaf_feeds(struct tl_node *node, const struct tl_author *author, uint64_t index,

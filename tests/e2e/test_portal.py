@@ -109,7 +109,7 @@ def things_end(ledger, portal):
 
 
 def after_custody(ledger, portal):
-    """The agency loses the person's data with the debt.  Whoever paid still gets in."""
+    """The agency loses the person's data with the debt.  A debtor who paid still gets in, and the payment can be proven."""
     paid, recalled = portal.link("F-1111"), portal.link("S-3333")
     ledger.enter(AGENCY, "pay", "F-1111", "100.01")
     ledger.enter(CREDITOR, "placement", "recall", "S-3333")
@@ -117,6 +117,10 @@ def after_custody(ledger, portal):
         wait_until(lambda n=number: ledger.run(AGENCY, "vault", "get", n, "--purpose", "test", code=None).returncode != 0, 60,
                    "the end of custody")
     portaling.answer(paging.Visitor(portal).get(paid)).has("Paid in full")
+    for entry in ledger.ask(CREDITOR, "case", "history", "F-1111"):
+        if entry["type"] in ("AGREEMENT", "PAYMENT", "ALLOCATION"):
+            got = ledger.run(AGENCY, "receipt", "get", str(entry["leaf"]), "--out", f"{entry['leaf']}.receipt", code=None)
+            same(got.returncode == 0, entry["type"] == "PAYMENT", f"whether the former agency gets the receipt of {entry['type']}")
     portal.sign_in("F-2222").get("/account").has("Paid in full", "$200.02")
     paging.Visitor(portal).post(recalled, month="9", day="9", year="2004").has("no longer show anything").lacks("300.03")
 
