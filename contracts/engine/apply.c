@@ -354,18 +354,12 @@ static const struct family {
     bool (*has)(uint16_t type);
     void (*apply)(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b);
 } families[] = {
-    {moves_money, apply_money},
-    {legal_entry, tl_apply_legal},
-    {tl_person_entry, tl_apply_person},
-    {tl_about_person, tl_apply_about_person},
-    {states_terms, tl_apply_terms},
-    {sale_entry, tl_apply_sale},
-    {tl_choice_entry, tl_apply_choice},
-    {tl_deal_entry, tl_apply_deal},
-    {tl_law_entry, tl_apply_law},
-    {tl_document_entry, tl_apply_document},
-    {tl_vault_entry, tl_apply_vault},
-    {placement_entry, tl_apply_placement},
+    {moves_money, apply_money},         {legal_entry, tl_apply_legal},
+    {tl_person_entry, tl_apply_person}, {tl_about_person, tl_apply_about_person},
+    {states_terms, tl_apply_terms},     {sale_entry, tl_apply_sale},
+    {tl_choice_entry, tl_apply_choice}, {tl_deal_entry, tl_apply_deal},
+    {tl_law_entry, tl_apply_law},       {tl_document_entry, tl_apply_document},
+    {tl_vault_entry, tl_apply_vault},   {placement_entry, tl_apply_placement},
 };
 
 static void dispatch(struct run *r, struct work *w, const struct tl_entry *e,

@@ -1,12 +1,17 @@
 """`assistant try` gives a row for each message of any table, and replies wait in the order of their urgency."""
 import csv
 import io
+import pathlib
 
+from consortium import expect
 from receivables import same
 from routine import has
 from sending import invoice, sender
 
 HEADER = ["text", "intents", "handed_over"]
+HELD_OUT = pathlib.Path(__file__).parents[1] / "cli/replies/held-out.csv"
+PROTECTED = {"dispute", "proof", "identity_theft", "refuse", "stop_autopay", "stop", "cease", "contact_limit", "wrong_person", "attorney",
+             "complaint", "human", "bankruptcy", "death", "hardship", "self_harm", "military"}
 
 
 def tried(m, content, *words, code=0):
@@ -55,7 +60,21 @@ def queue(m):
     same(m.ask("send", "status")[0]["topic"], "protected", "the first line after a person has acted")
 
 
+def held_out(m):
+    """It names no message when it fails, so that the set stays unseen."""
+    with HELD_OUT.open(encoding="utf-8", newline="") as file:
+        labels = [set(row["intents"].split(";")) & PROTECTED for row in csv.DictReader(file)]
+    rows = [(wanted, set(found.split(";")) & PROTECTED, over == "no")
+            for wanted, (_, found, over) in zip(labels, tried(m, HELD_OUT.read_bytes())[1:], strict=True)]
+    missed = sum(answered and not wanted & found for wanted, found, answered in rows if wanted)
+    routine = [answered and not found for wanted, found, answered in rows if not wanted]
+    figures = f"{missed} of {len(rows) - len(routine)} protected messages taken for routine; {sum(routine)} of {len(routine)} routine ones answered"
+    print(figures)
+    expect(missed == 0 and sum(routine) >= 0.6 * len(routine), figures)
+
+
 def assistant(build, rng):
     with sender(build) as m:
         tables(m)
+        held_out(m)
         queue(m)

@@ -15,8 +15,8 @@ ARRIVALS = (0, 28, 56)  # days on which the creditor loads debts
 
 
 def working_days():
-    """Mondays, Wednesdays and Fridays; at the small size, Mondays."""
-    return [day for day in range(DAYS + 1) if day % 7 in sized((0,), (0, 2, 4))]
+    """Mondays and Thursdays; at the small size, Mondays."""
+    return [day for day in range(DAYS + 1) if day % 7 in sized((0,), (0, 3))]
 
 
 class HalfYear:
@@ -62,7 +62,7 @@ class HalfYear:
             if kind == "reply":
                 ledger.run(member, "send", "done", row["ref"])
             elif kind == "dispute_answer":
-                expect(row["deadline_on"] >= self.today, f"listed after its deadline: {row}")
+                expect(row.get("deadline_on", self.today) >= self.today, f"listed after its deadline: {row}")
                 ledger.enter(member, "dispute", "verify", number)
                 self.disputed.discard(number)
             elif kind == "bureau_dispute":

@@ -147,6 +147,13 @@ def paused_link_gets_a_new_one(acme, portal, secret, stopped):
     answer(page.visitor.get(f"/l/{secret_of(email)}"))
 
 
+def named_as_in_messages(portal, secret):
+    portal.stop()
+    portal.settings.unlink()
+    account = answer(paging.Visitor(portal.start()).get(f"/l/{secret}")).has("balance with Acme Supply")
+    expect("(518) 555-0100" in account.root.text and "12 Mill Road" in account.root.text, account.root.text)
+
+
 def portal_links(build, rng):
     with sender(build) as acme:
         acme.set(*SETTINGS)
@@ -164,6 +171,7 @@ def portal_links(build, rng):
             documents(acme, portal, secret[5], acme.ask("send", "log", "INV-6")[0]["id"])
             ledger_has_each_once(acme)
             staff_see_the_path(acme, portal)
+            named_as_in_messages(portal, secret[6])
             paused_link_gets_a_new_one(acme, portal, secret[6], secret[3])
 
             acme.morning(7)

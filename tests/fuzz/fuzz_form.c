@@ -7,6 +7,7 @@
 #include "base/mem.h"
 
 #include "tl/check.h"
+#include "tl/debtor.h"
 
 #include <string.h>
 
@@ -44,11 +45,18 @@ static bool pieces(const struct tl_http_ask *ask, struct tl_http_piece_taker tak
 static void use_values(struct tl_page *page)
 {
     const char *next = tl_page_next(page);
+    char secret[TL_DEBTOR_SECRET_TEXT];
+    char again[TL_DEBTOR_SECRET_TEXT];
+    char code[TL_DEBTOR_CODE_TEXT];
     struct tl_upload upload;
 
     TL_CHECK(next[0] == '/' && next[1] != '/' && strpbrk(next, "\\ \t\r\n") == NULL);
     TL_CHECK(tl_page_number(page, "n", 0) >= 0 && strlen(tl_page_ref(page)) > 20u);
     TL_CHECK(!tl_page_upload(page, "file", &upload) || strpbrk(upload.name, "/\\") == NULL);
+    if (tl_debtor_secret(secret, tl_page_exact(page, "next"))) {
+        tl_debtor_code(code, secret);
+        TL_CHECK(tl_debtor_secret(again, code) && strcmp(again, secret) == 0);
+    }
     tl_page_go(page, "/%s", tl_page_exact(page, "next"));
     TL_CHECK(page->visit->location[1] != '/' && strpbrk(page->visit->location, "\r\n\\") == NULL);
 }
@@ -95,9 +103,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 size_t fuzz_seed(struct gen *gen, uint8_t *out, size_t cap)
 {
-    static const char *const seeds[] = {"a=b; tally=0123abcd; c\nonce=1&n=25&next=%2Fcases%3Fa%3D1",
-                                        "tally=\nnext=//example.com&q=%3Cscript%3E%ff",
-                                        "\n-a\nn/money\nfC:\\a/list.csv\n+more\n"};
+    static const char *const seeds[] = {
+        "a=b; tally=0123abcd; c\nonce=1&n=25&next=%2Fcases%3Fa%3D1", "\nnext=7k2m-9x4q+bcdf-GHJK",
+        "tally=\nnext=//example.com&q=%3Cscript%3E%ff", "\n-a\nn/money\nfC:\\a/list.csv\n+more\n"};
     const char *seed = seeds[gen_below(gen, sizeof seeds / sizeof seeds[0])];
     struct tl_buf text = tl_buf(out, cap);
 

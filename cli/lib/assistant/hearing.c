@@ -177,12 +177,12 @@ static enum tl_status word_for_page(const struct tl_hearing *h, struct tl_json *
                                     struct tl_why *why)
 {
     const struct tl_question *q = h->question;
-    struct tl_json *letterhead = tl_wording_read(h->records);
-    const struct tl_sender sender = {.name = q->name != NULL ? q->name
-                                                             : tl_heard_text(letterhead, "name"),
-                                     .phone = q->phone,
-                                     .hours = q->hours,
-                                     .language = q->language};
+    struct tl_json *letterhead = tl_wording_as_sent(h->records);
+    const struct tl_sender sender = {
+        .name = q->name != NULL ? q->name : tl_heard_text(letterhead, "name"),
+        .phone = q->phone != NULL ? q->phone : tl_json_chars(tl_json_get(letterhead, "phone")),
+        .hours = q->hours,
+        .language = q->language};
     struct tl_json *texts = NULL;
     struct tl_composed composed;
     enum tl_status status = tl_changes_need(h->records, why);

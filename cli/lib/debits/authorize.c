@@ -179,8 +179,8 @@ static bool holds_already(struct authorizing *z, const struct tl_case *c,
 
     return f.autopay && !f.debits_stopped && f.bounces <= 2 &&
            f.autopay_minor == body->amount_minor && f.autopay_varies == body->varies &&
-           (!z->request->first_on.given || f.autopay_from_on == body->first_on) &&
-           last.ours && !last.by_card;
+           (!z->request->first_on.given || f.autopay_from_on == body->first_on) && last.ours &&
+           !last.by_card;
 }
 
 static void warn_of_grace(const struct authorizing *z, const struct tl_act_debt *debt)

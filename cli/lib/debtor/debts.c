@@ -223,7 +223,7 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
         status = tl_workspace_records(ws, &t.records, why);
     if (status != TL_OK)
         return status;
-    t.wording = tl_wording_read(t.records);
+    t.wording = tl_wording_as_sent(t.records);
     t.list.outlook = tl_outlook_new(ws->client);
     for (uint32_t i = 0; i < who->debts; i++)
         tl_db_few(t.book->db,

@@ -3,6 +3,10 @@
 
 #include "base/mem.h"
 
+#include <string.h>
+
+#define SENDER "sender."
+
 static const char *const steps[] = {
     "CREATE TABLE wording (name TEXT PRIMARY KEY, words TEXT NOT NULL);"};
 static const struct tl_records_part part = {"wording", steps, sizeof steps / sizeof steps[0]};
@@ -16,14 +20,27 @@ static bool take(void *host, const struct tl_db_row *row)
     return true;
 }
 
+static struct tl_json *add_texts(struct tl_json *texts, struct tl_records *records, const char *sql)
+{
+    if (tl_db_has(records->db, "wording"))
+        tl_db_each(records->db, sql, NULL, 0, &(struct tl_db_visitor){take, texts});
+    return texts;
+}
+
 struct tl_json *tl_wording_read(struct tl_records *records)
 {
-    struct tl_json *texts = tl_json_object();
+    return add_texts(tl_json_object(), records,
+                     "SELECT name, words FROM wording WHERE name NOT LIKE '" SENDER
+                     "%' ORDER BY name");
+}
 
-    if (tl_db_has(records->db, "wording"))
-        tl_db_each(records->db, "SELECT name, words FROM wording ORDER BY name", NULL, 0,
-                   &(struct tl_db_visitor){take, texts});
-    return texts;
+#define OF_SENDER                                                                                  \
+    "SELECT substr(name, length('" SENDER "') + 1), words FROM wording WHERE name LIKE '" SENDER   \
+    "%'"
+
+struct tl_json *tl_wording_as_sent(struct tl_records *records)
+{
+    return add_texts(tl_wording_read(records), records, OF_SENDER);
 }
 
 static void put(void *db, const char *name, const struct tl_json *text)
@@ -45,4 +62,37 @@ enum tl_status tl_wording_keep(struct tl_records *records, const struct tl_json 
     tl_db_begin(records->db);
     tl_json_each(texts, put, records->db);
     return tl_records_commit(records->db, why);
+}
+
+struct noting {
+    const struct tl_json *stored;
+    struct tl_json *changes; /* NULL: none */
+};
+
+static void note_change(void *host, const char *name, const struct tl_json *text)
+{
+    struct noting *n = host;
+    const char *stored = tl_json_chars(tl_json_get(n->stored, name));
+    char key[32];
+
+    if (strcmp(stored != NULL ? stored : "", tl_json_chars(text)) == 0)
+        return;
+    (void)snprintf(key, sizeof key, SENDER "%s", name);
+    n->changes = n->changes != NULL ? n->changes : tl_json_object();
+    tl_json_set(n->changes, key, tl_json_keep(text));
+}
+
+enum tl_status tl_wording_note_sender(struct tl_records *records, const struct tl_json *texts,
+                                      struct tl_why *why)
+{
+    struct tl_json *stored = add_texts(tl_json_object(), records, OF_SENDER);
+    struct noting n = {.stored = stored};
+    enum tl_status status;
+
+    tl_json_each(texts, note_change, &n);
+    status = n.changes != NULL ? tl_wording_keep(records, n.changes, why)
+                               : tl_db_status(records->db, why);
+    tl_json_free(n.changes);
+    tl_json_free(stored);
+    return status;
 }

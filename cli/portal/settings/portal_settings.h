@@ -13,7 +13,7 @@ extern const char *const tl_portal_languages[TL_PORTAL_LANGUAGES + 1]; /* en, es
 struct tl_portal_settings {
     struct tl_serve_settings server; /* has the file, `listen`, `hosts` and `limits` */
     const char *url;                 /* as debtors reach it, without a slash at its end */
-    const char *name;                /* default: the letterhead's */
+    const char *name;                /* default: as messages have it */
     const char *address;             /* likewise */
     const char *phone;
     const char *hours[TL_PORTAL_LANGUAGES]; /* when the phone is answered */

@@ -93,15 +93,16 @@ static struct tl_json *firm_of(struct tl_page *page)
 {
     const struct tl_portal_settings *settings = tl_portal_settings(page);
     const char *address = setting_or(settings->address, page->visit->guest, "address");
+    const char *phone = setting_or(settings->phone, page->visit->guest, "phone");
     struct tl_json *firm = tl_json_object();
     char dialable[TL_PHONE_TEXT];
 
     tl_json_set_str(firm, "name", tl_portal_firm_name(page));
     if (address != NULL)
         tl_json_set(firm, "address", on_one_line(address));
-    if (settings->phone != NULL)
-        tl_json_set_str(firm, "phone", settings->phone);
-    if (settings->phone != NULL && tl_phone_dialable(dialable, settings->phone))
+    if (phone != NULL)
+        tl_json_set_str(firm, "phone", phone);
+    if (phone != NULL && tl_phone_dialable(dialable, phone))
         tl_json_set(firm, "dial", tl_say("tel:%s", dialable));
     if (settings->hours[page->visit->language] != NULL)
         tl_json_set_str(firm, "hours", settings->hours[page->visit->language]);

@@ -78,6 +78,8 @@ static struct tl_json *number_words(const struct tl_page *page, const struct tl_
         return tl_say(TL_IN(page, "invoice %s", "factura %s"), number);
     for (size_t kept = 0; at > 0 && kept < NUMBER_END;)
         kept += ((unsigned char)number[--at] & 0xc0u) != 0x80u;
+    if (number[at + strspn(number + at, "-_/. ")] != '\0')
+        at += strspn(number + at, "-_/. ");
     return tl_say(TL_IN(page, "account ending in %s", "cuenta terminada en %s"), number + at);
 }
 

@@ -6,6 +6,20 @@
 #include "records/wording.h"
 #include "workspace/inside.h"
 
+static enum tl_status tell_the_portal(struct tl_records *records, const struct tl_sender *sender,
+                                      struct tl_why *why)
+{
+    struct tl_json *texts = tl_json_object();
+    enum tl_status status;
+
+    tl_json_set_str(texts, "name", sender->name);
+    tl_json_set_str(texts, "address", sender->address != NULL ? sender->address : "");
+    tl_json_set_str(texts, "phone", sender->phone != NULL ? sender->phone : "");
+    status = tl_wording_note_sender(records, texts, why);
+    tl_json_free(texts);
+    return status;
+}
+
 static enum tl_status complete_sender(struct tl_office *office, struct tl_why *why)
 {
     struct tl_send_settings *settings = &office->settings;
@@ -21,6 +35,8 @@ static enum tl_status complete_sender(struct tl_office *office, struct tl_why *w
     if (settings->sender.name == NULL && tl_db_status(records->db, NULL) == TL_OK)
         return tl_why_set(why, TL_ERR_USAGE, "'%s' lacks 'name' in the section 'sender'",
                           settings->fields.doc.name);
+    if (settings->sender.name != NULL && settings->sender.portal != NULL)
+        return tell_the_portal(records, &settings->sender, why);
     return tl_db_status(records->db, why);
 }
 
