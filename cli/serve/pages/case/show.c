@@ -110,6 +110,9 @@ static struct tl_json *placed_of(struct tl_page *page, const struct tl_json *s)
                            ? "Why is this case with %s?"
                            : "Why was this case offered to %s?",
                        tl_page_member(page, tl_row_text(s, "agency"))));
+    tl_json_set(
+        placed, "by_rule",
+        tl_json_bool(strcmp(tl_row_text(tl_json_get(s, "placed"), "kind"), "decision") == 0));
     return placed;
 }
 

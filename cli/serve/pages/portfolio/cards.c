@@ -105,12 +105,13 @@ static struct tl_json *collected_chart(const struct tl_shown *shown, size_t band
                                      .value = value[s],
                                      .count = chart.points};
     }
-    chart.summary = hold(
-        texts,
-        tl_say("A chart of %s in all, of which %s came without staff. It goes from %s to %s.",
-               money(texts, shown->total, "collected_minor"), money(texts, shown->total, keys[2]),
-               money(texts, tl_shown_row(shown, 0), "collected_minor"),
-               money(texts, tl_shown_row(shown, shown->count - 1), "collected_minor")));
+    chart.summary =
+        hold(texts, tl_say("A chart of %s in all, of which %s came without staff. It begins with "
+                           "%s and ends with %s.",
+                           money(texts, shown->total, "collected_minor"),
+                           money(texts, shown->total, keys[2]),
+                           money(texts, tl_shown_row(shown, 0), "collected_minor"),
+                           money(texts, tl_shown_row(shown, shown->count - 1), "collected_minor")));
     tree = tl_chart_bars(&chart);
     tl_json_free(texts);
     return tree;
@@ -314,7 +315,12 @@ static struct tl_json *verdict_of(const struct tl_shown *shown, const struct ran
 
     if (is_tie(r, "recovery_bp"))
         return tl_say("No agency is ahead in this period.");
-    if (early->count < 2 || early->row[0] == r->row[0] || is_tie(early, "recovery_90_bp"))
+    if (early->count < 2)
+        return tl_say(
+            "In this period, %s recovered the largest share. Too few accounts are 90 days "
+            "old for a fair comparison, and one agency may have had harder debts.",
+            leader);
+    if (early->row[0] == r->row[0] || is_tie(early, "recovery_90_bp"))
         return tl_say("In this period, %s recovered the largest share.", leader);
     return tl_say("In this period, %s recovered the largest share, but %s does better in an "
                   "account’s first 90 days.",
