@@ -66,6 +66,11 @@ const struct tl_client_config *tl_client_config(const struct tl_client *client)
     return &client->config;
 }
 
+bool tl_client_is_cut_off(const struct tl_client *client)
+{
+    return atomic_load(&client->redial.lost);
+}
+
 const char *tl_client_member(const struct tl_client *client)
 {
     return client->member;

@@ -55,6 +55,8 @@ const struct tl_client_config *tl_client_config(const struct tl_client *client);
 const struct tl_listener *tl_client_listener(const struct tl_client *client);
 /* tl_client_has_written: it has sent entries, whatever came of them. */
 bool tl_client_has_written(const struct tl_client *client);
+/* tl_client_is_cut_off: the connection has ended, and no new one stands yet. */
+bool tl_client_is_cut_off(const struct tl_client *client);
 /* tl_client_member is the id of the member whose node is asked. */
 const char *tl_client_member(const struct tl_client *client);
 /* Where names.h keeps what it was told; freed with the client. */

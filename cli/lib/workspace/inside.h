@@ -44,6 +44,7 @@ struct tl_workspace {
     bool has_key;
     struct tl_pubkey book_key;
     struct tl_client *client;
+    bool impatient; /* a person waits: an operation that finds the node gone fails at once */
     struct tl_workspace_place place;
     struct tl_records records;
     struct tl_workspace_salts salts;

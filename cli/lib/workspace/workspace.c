@@ -127,13 +127,22 @@ enum tl_status tl_workspace_identity(struct tl_workspace *ws, struct tl_why *why
     return status == TL_OK && !ws->has_key ? key_load(ws, why) : status;
 }
 
+static enum tl_status knock(const struct tl_client *client, struct tl_why *why)
+{
+    struct tl_client *fresh = NULL;
+    const enum tl_status status = tl_client_open(&fresh, tl_client_config(client), why);
+
+    tl_client_close(fresh);
+    return status;
+}
+
 enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
 {
     enum tl_status status;
 
     if (ws->client != NULL) {
         tl_names_expire(ws->client); /* members may have changed since the last operation */
-        return TL_OK;
+        return ws->impatient && tl_client_is_cut_off(ws->client) ? knock(ws->client, why) : TL_OK;
     }
     status = tl_workspace_identity(ws, why);
     return status == TL_OK ? client_open(ws, why) : status;
@@ -141,11 +150,8 @@ enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why)
 
 enum tl_status tl_workspace_reach(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct tl_client *fresh = NULL;
-    const enum tl_status status =
-        ws->client != NULL ? tl_client_open(&fresh, tl_client_config(ws->client), why) : TL_OK;
+    const enum tl_status status = ws->client != NULL ? knock(ws->client, why) : TL_OK;
 
-    tl_client_close(fresh);
     return status == TL_OK ? tl_workspace_connect(ws, why) : status;
 }
 

@@ -73,6 +73,7 @@ struct tl_chores *tl_chores_new(const struct tl_workspace_config *config,
     struct tl_chores *chores = tl_mem_new(1, sizeof *chores);
 
     chores->ws = tl_workspace_new(config);
+    chores->ws->impatient = true; /* the first page waits for it, and so does a stop */
     chores->list = list;
     tl_monitor_init(&chores->monitor);
     chores->thread = tl_thread_start(work, chores);

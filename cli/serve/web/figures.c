@@ -189,6 +189,7 @@ struct tl_figures *tl_figures_new(const struct tl_workspace_config *config)
 
     own.listener = (struct tl_listener){.message = hear, .host = all};
     all->ws = tl_workspace_new(&own);
+    all->ws->impatient = true;
     tl_monitor_init(&all->monitor);
     all->thread = tl_thread_start(work, all);
     return all;

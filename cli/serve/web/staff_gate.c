@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "call/say.h"
+#include "workspace/inside.h"
 
 #include "tl/uploads.h"
 
@@ -143,6 +144,7 @@ static void handle(struct tl_page *page)
         return;
     }
     page->ws = lease->ws;
+    page->ws->impatient = true;
     page->uploads = visit->web->uploads;
     page->seat = tl_pool_config(pool);
     visit->route->handle(page);
