@@ -163,6 +163,7 @@ def papers(ledger, clerk, viewer, paths):
     page = page.follow("Add a document").submit("Add document", file=("deal.html", content), kind="contract")
     file = page.follow("deal.html")
     same((file.raw, file.headers["Content-Disposition"]), (content, 'attachment; filename="deal.html"'), "the document")
+    page.follow("Change").submit("Save details", 422, email="maya").has("Enter one email address")
     page.follow("Change").submit("Save details", phone="512 555 0199").has("512 555 0199")
     same((found(clerk, "5125550199"), found(clerk, "512-555-0177")), (["Maya Ortéga-Muñoz 2 cases"], []), "the hits after a change")
     ledger.run("creditor", "receipt", "verify", save(ledger, page.follow("Proof of record").raw))

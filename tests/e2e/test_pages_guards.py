@@ -25,7 +25,7 @@ MAY_POST = (
     (r"/money|.*/(credit|reversal)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|hold|complaint|report|note|document)$", STAFF),
-    (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address)$", "clerk collector manager admin"))
+    (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
 
 
 def place(ledger):

@@ -60,6 +60,8 @@ def names(ledger, owner, case):
     owner.get("/cases").has("River Collections")
     owner.get("/settings/members").submit("Save agency-b", name="").has("The name is removed")
     owner.get("/cases").has("agency-b")
+    owner.get("/settings/members").submit("Save creditor", name="Hollis Furniture")
+    expect(b'"sender">Hollis Furniture<' in owner.get(f"/cases/{case}/statement").raw, "the statement lacks the member's name")
 
 
 def pages_successor(build, _):

@@ -215,6 +215,7 @@ bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...
     va_start(values, format);
     tl_json_set(page->data, "cause", sentence_of(format, values));
     va_end(values);
+    tl_json_set(page->data, "unavailable", tl_json_bool(code == 503));
     tl_json_free(page->visit->says);
     page->visit->says = tl_json_object();
     page->visit->code = code;

@@ -82,7 +82,8 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
     tl_json_set(tree, looks[field->look], tl_json_bool(true));
     tl_json_set(tree, "decimal", tl_json_bool(field->look == TL_INPUT_AMOUNT));
     tl_json_set(tree, "short",
-                tl_json_bool(field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME));
+                tl_json_bool((field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
+                             field->look == TL_INPUT_SELECT));
     tl_json_set(tree, "required", tl_json_bool(field->required));
     tl_json_set(tree, "invalid", tl_json_bool(invalid));
     tl_json_set(tree, "choices", choices_of(form, field, value));
@@ -119,7 +120,10 @@ enum tl_status tl_form_check(struct tl_page *page, const struct tl_form_field *f
         if (field->required &&
             (field->look == TL_INPUT_FILE ? !tl_page_upload(page, field->name, &upload)
                                           : tl_page_value(page, field->name) == NULL))
-            return tl_why_field(why, TL_ERR_USAGE, field->name, "“%s” is needed", field->label);
+            return tl_why_field(why, TL_ERR_USAGE, field->name,
+                                field->look >= TL_INPUT_RADIO ? "“%s” needs an answer"
+                                                              : "“%s” is needed",
+                                field->label);
     return TL_OK;
 }
 

@@ -205,16 +205,16 @@ static const struct tl_form_field document_fields[] = {
 static const struct tl_form_field code_fields[] = {
     DEBTOR,
     {"revoke", "End all earlier links and codes of this case", .look = TL_INPUT_TICK,
-     .note = "Choose this if somebody else may have one."},
+     .note = "If somebody else may have one."},
     {.name = NULL}};
 
 static const struct tl_form_field address_fields[] = {
     {"name", "Name", .look = TL_INPUT_TEXT},
     {"phone", "Phone", .look = TL_INPUT_SHORT},
-    {"email", "Email", .look = TL_INPUT_TEXT},
+    {"email", "Email", .look = TL_INPUT_SHORT},
     {"street", "Street", .look = TL_INPUT_TEXT},
     {"street2", "Apartment or suite", .look = TL_INPUT_SHORT},
-    {"city", "City", .look = TL_INPUT_TEXT},
+    {"city", "City", .look = TL_INPUT_SHORT},
     {"state", "State", .look = TL_INPUT_SHORT},
     {"zip", "ZIP code", .look = TL_INPUT_SHORT},
     {"moved", "Has the customer moved to another state?", .look = TL_INPUT_RADIO,
@@ -279,8 +279,8 @@ const struct tl_case_form tl_case_forms[] = {
      .fields = dispute_end_fields, .operation = &tl_op_dispute_resolve, .group = TL_FORMS_PROTECT,
      .can = TL_CAN_DECIDE, .is = TL_IS_DISPUTED},
     {"verification", "Record a verification",
-     .about = "You have mailed the customer verification of the debt, so collection may go on (12 "
-              "CFR 1006.38).",
+     .about = "You have mailed the customer verification of the debt, so collection may go on. "
+              "The rule is 12 CFR 1006.38.",
      .button = "Save verification", .done = "The verification is recorded.",
      .fields = verification_fields, .operation = &tl_op_dispute_verify, .group = TL_FORMS_PROTECT,
      .can = TL_CAN_DECIDE, .is = TL_IS_DISPUTED | TL_IS_CONSUMERS},

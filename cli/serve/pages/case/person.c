@@ -1,6 +1,8 @@
 /* Saves a person's contact details, and a document. */
 #include "case.h"
 
+#include "base/email_address.h"
+
 #include "tl/attachments.h"
 #include "tl/consumer.h"
 #include "tl/customers.h"
@@ -87,6 +89,17 @@ static enum tl_status move(const struct tl_open_case *c, bool whole, struct tl_w
 }
 
 /* This case comes last: after a failure it still shows what is to change. */
+static enum tl_status check_email(const struct tl_named_value *changes, size_t count,
+                                  struct tl_why *why)
+{
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(changes[i].name, "email") == 0 && changes[i].value[0] != '\0' &&
+            !tl_email_is_address(changes[i].value))
+            return tl_why_field(why, TL_ERR_USAGE, "email",
+                                "enter one email address, such as name@example.com");
+    return TL_OK;
+}
+
 enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why)
 {
     const bool whole = strcmp(typed(c->page, "scope"), "customer") == 0;
@@ -94,8 +107,10 @@ enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *
     struct tl_named_value changes[NAMES];
     const struct tl_personal_put_request request = {
         .fields = changes, .field_count = changes_of(c, changes), .add = true, .first = true};
-    enum tl_status status = moved ? move(c, whole, why) : TL_OK;
+    enum tl_status status = check_email(changes, request.field_count, why);
 
+    if (status == TL_OK && moved)
+        status = move(c, whole, why);
     if (request.field_count == 0)
         return moved ? status : tl_why_set(why, TL_ERR_USAGE, "you have not changed anything");
     if (status == TL_OK && whole)

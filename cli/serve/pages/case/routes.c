@@ -5,6 +5,7 @@
 
 #include "tl/attachments.h"
 #include "tl/customers.h"
+#include "tl/member_names.h"
 #include "tl/proofs.h"
 #include "tl/search.h"
 #include "tl/settings.h"
@@ -12,6 +13,17 @@
 #include <inttypes.h>
 
 #define INDEX_STEP 1024u
+
+static struct tl_json *own_name(struct tl_page *page)
+{
+    struct tl_json *own = tl_json_object();
+    struct tl_json *name;
+
+    tl_member_describe_own(page->ws, own);
+    name = tl_json_keep(tl_json_get(own, "called"));
+    tl_json_free(own);
+    return name;
+}
 
 /* NULL: the member has not said who it is. */
 static struct tl_json *sender_of(struct tl_page *page)
@@ -27,7 +39,7 @@ static struct tl_json *sender_of(struct tl_page *page)
             sender = tl_say("%s\n%s", name, address != NULL ? address : "");
     }
     tl_json_free(settings);
-    return sender;
+    return sender != NULL ? sender : own_name(page);
 }
 
 static void give_statement(struct tl_page *page)
