@@ -115,8 +115,10 @@ static void what_does_not_decode_is_an_error(void **state)
 static int violations(struct tl_casebook *book, const struct tl_report_request *request)
 {
     struct tl_why why = {0};
-    const struct tl_report_job job = {NULL, request, tl_report_violations.questions, tl_sink_tree(),
-                                      &why};
+    const struct tl_report_job job = {.request = request,
+                                      .question = tl_report_violations.questions,
+                                      .sink = tl_sink_tree(),
+                                      .why = &why};
     size_t rows;
 
     assert_int_equal(tl_report_ask(&job, book), TL_OK);

@@ -92,7 +92,9 @@ class Debtor:
         return payment
 
     def review(self, visitor, debt, pick="all"):
-        return visitor.get("/pay?debt=" + debt.split("/")[2]).submit("Review payment", pick=pick)
+        """The last installment is the whole balance, and is offered as that."""
+        page = visitor.get("/pay?debt=" + debt.split("/")[2])
+        return page.submit("Review payment", pick=pick if any(one.get("value") == pick for one in page.main.all("input")) else "all")
 
     # ---- kinds.  False: not on this message ----
 

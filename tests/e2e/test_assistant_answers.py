@@ -136,6 +136,8 @@ def on_the_page(m, portal):
     m.tally("send", "answer", m.queue()[13]["id"], "Friday is fine. <b>")
     maya.get("/ask").has("A person on our team", "Friday is fine. <b>")
     has(text_of(m.answers()[13]), "has answered your message", "/l/")
+    m.tally("plan", "INV-17", "--installments", "3", "--first", "2070-06-20")
+    m.visit(portal, 17).get("/ask").submit("Send", message="when is my next payment").follow("See your payments").has("June 20, 2070", "$416.00")
     maya.get("/ask").submit("Send", 422, message=" ").has("Write your message")
 
     luis = m.visit(portal, 14, "es")

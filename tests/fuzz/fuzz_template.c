@@ -33,7 +33,9 @@ static void read_markup(const struct tl_template *template, const struct tl_json
 {
     struct tl_markup markup;
 
-    if (tl_markup_render(&markup, &(struct tl_markup_request){template, "t", view, NULL, email},
+    if (tl_markup_render(&markup,
+                         &(struct tl_markup_request){
+                             .template = template, .file = "t", .view = view, .buttons = email},
                          NULL) == TL_OK) {
         char *text = tl_blocks_plain(markup.blocks);
 

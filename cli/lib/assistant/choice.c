@@ -250,6 +250,7 @@ static bool answer_routine(const struct tl_hearing *h, struct tl_json *answer)
                  {BIT(LANGUAGE), "language"},
                  {BIT(HELP) | BIT(OTHER), "help"}};
     const struct tl_intents *intents = &h->reply.intents;
+    bool arranged;
 
     if (!tl_answer_is_routine(h) ||
         (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
@@ -259,6 +260,11 @@ static bool answer_routine(const struct tl_hearing *h, struct tl_json *answer)
         set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
     if (TL_HAS(intents, PROMISE))
         read_back(h, answer);
+    /* "When is my next payment?" is a question about the balance too. */
+    arranged = TL_HAS(intents, BALANCE) && any_debt(h->debts, "deal");
+    set_flag(answer, "arranged", arranged);
+    if (arranged)
+        (void)add_link(h, answer, "arranged");
     add_links(h, answer, intents->found);
     set_flag(answer, "closes", true);
     return true;

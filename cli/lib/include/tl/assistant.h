@@ -40,8 +40,8 @@ TL_MUST_USE enum tl_status tl_assistant_ask(struct tl_workspace *ws,
  *   links       what the assistant offers next: each has `to` and, if one debt is meant, `case`
  *   answer_by   of a debtor's request that still waits for a person
  *
- * `to` is one of pay, plan, promise (with amount_minor, currency and day, if they were named),
- * balance, dispute, pause, contact, lawyer, bankruptcy, death, identity_theft, military and
+ * `to` is one of pay, plan, arranged, promise (with amount_minor, currency and day, if they were
+ * named), balance, dispute, pause, contact, lawyer, bankruptcy, death, identity_theft, military and
  * complain. */
 TL_MUST_USE enum tl_status tl_conversation(struct tl_workspace *ws,
                                            const struct tl_debtor_visitor *who, uint32_t most,

@@ -36,6 +36,7 @@ static const struct next {
 } nexts[] = {
     {"pay", "/pay?debt=", "", true, {"Make a payment", "Hacer un pago"}},
     {"plan", "/debts/", "/plan", true, {"Choose an offer", "Elegir una opción"}},
+    {"arranged", "/debts/", "/plan", true, {"See your payments", "Ver sus pagos"}},
     {"promise", "/debts/", "/promise", true, {"Confirm your promise", "Confirmar su promesa"}},
     {"balance", "/debts/", "/history", false, {"See how it adds up", "Ver el desglose"}},
     {"dispute", "/debts/", "/dispute", false, {"Add details or files", "Agregar datos o archivos"}},
