@@ -7,6 +7,7 @@ import portaling
 from agencies import after, same
 from consortium import expect, wait_until
 from consumers import AGENCY, CREDITOR, NAMES, START, routines
+from routine import has
 
 SCRIPT = "<script>alert(1)</script>"
 HOME = {"street": "1 Elm Street", "city": "Austin", "state": "TX", "zip": "78701", "place": "US-TX", "surname": "Able",
@@ -125,10 +126,17 @@ def after_custody(ledger, portal):
     paging.Visitor(portal).post(recalled, month="9", day="9", year="2004").has("no longer show anything").lacks("300.03")
 
 
+def wrong_settings(ledger):
+    has(ledger.run(AGENCY, "portal", "--listen", "nowhere", code=2).stderr, "nowhere")
+    has(ledger.run(AGENCY, "portal", "--config", ledger.write("bad.yaml", "url: https://example.com/pay\n"), code=2).stderr,
+        "bad.yaml:1", "without a path")
+
+
 def portal(build, rng):
     """A link shows nothing before the second fact, and then only that person's debts.  Guessing is slowed."""
     with routines(build, ["US-TX"]) as ledger:
         place(ledger)
+        wrong_settings(ledger)
         with portaling.Portal(ledger[AGENCY]) as running:
             # To name another debt before its notice would be a first communication about it.
             running.sign_in("F-1111").get("/account").lacks("2222")

@@ -229,7 +229,9 @@ static enum tl_status verdict(const struct tl_reconcile *r)
         tl_warn(listener, "allow_protected", "changes to protected debts that were blocked: %zu",
                 blocked);
     if (unrecorded > 0)
-        tl_warn(listener, NULL, "rows that cannot be recorded: %zu; the note on each says why",
+        tl_warn(listener, NULL,
+                "rows that cannot be recorded: %zu; the note on each says why, also in a dry run "
+                "of the same list",
                 unrecorded);
     if (faults > 0)
         tl_warn(listener, NULL, "changes that the contract denied or flagged: %zu, such as: %s",
