@@ -218,6 +218,10 @@ static void refusals_name_the_cause(void **state)
         {HEAD "Amount,Status\n1,Oak,2026-03-04,5.00,Partially paid\n", "line 2 is partly paid"},
         {HEAD "Balance\n1,Oak,2026-03-04,5.00\n2,Oak,2026-03-04,five\n", "line 3: \"five\""},
         {HEAD "Balance\n1,Oak,2026-03-04,5.00\n2,Oak,2026-02-30,1.00\n", "line 3: \"2026-02-30\""},
+        {HEAD "Balance,Customer "
+              "No,Email\n1,Oak,2026-03-04,5.00,C1,a@example.com\n2,Elm,2026-03-04,1.00,C1,b@"
+              "example.com\n",
+         "line 3 has another name"},
         {HEAD "Balance\n1,Oak,46085,5.00\n", "day number"},
         {HEAD "Balance\n#N/A,Oak,2026-03-04,5.00\n", "spreadsheet's error"},
         {HEAD "Balance\n1.2E+11,Oak,2026-03-04,5.00\n", "rounded"},

@@ -156,7 +156,7 @@ class Debtor:
         self.plan(office, lambda *_: self.installments(office, 1, 30, 61))
 
     def misses_once(self, office, message):
-        self.plan(office, lambda *_: self.installments(office, 1, 61, 91))
+        self.plan(office, lambda *_: self.installments(office, 4, 61, 91))
 
     def breaks_a_plan(self, office, message):
         self.plan(office, lambda *_: self.installments(office, 1))

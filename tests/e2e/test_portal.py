@@ -105,8 +105,12 @@ def things_end(ledger, portal):
     newer = portal.link("X-4444", revoke=True)
     revoked.get("/account").has("You are signed out")
     revoked.get(link).has("expired")
-    ledger.wait(60 * 24 * 60)
-    revoked.post(newer, **portaling.BIRTH).has("expired")
+    unused = portal.link("X-4444")
+    ledger.wait(10 * 24 * 60)
+    portaling.answer(paging.Visitor(portal).get(newer))
+    ledger.wait(50 * 24 * 60)
+    revoked.post(unused, **portaling.BIRTH).has("expired")
+    revoked.get(newer).has("Confirm it’s you")
 
 
 def after_custody(ledger, portal):

@@ -162,6 +162,21 @@ bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct t
     return out->question != TL_QUESTION_UNKNOWN;
 }
 
+void tl_debtor_link_renew(struct tl_records *records, const char *secret)
+{
+    char plain[TL_DEBTOR_SECRET_TEXT];
+    struct tl_alias id;
+
+    if (!tl_debtor_secret(plain, secret))
+        return;
+    id = tl_alias_of(records, "debtor link", plain);
+    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
+              (const struct tl_cell[]){
+                  tl_cell_int(tl_debtor_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
+                  tl_cell_text(id.text)},
+              2);
+}
+
 enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,
                                    struct tl_debtor_link *out, struct tl_why *why)
 {

@@ -23,6 +23,8 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
 /* If the links of that debtor and channel are paused, tl_debtor_link_replace ends them and the
  * pause, so that only a new one works.  The wrong answers still count toward the next pause. */
 void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link);
+/* Its days begin anew. */
+void tl_debtor_link_renew(struct tl_records *records, const char *secret);
 /* False: no message had that secret, which may be as it was typed. */
 bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct tl_debtor_link *out);
 

@@ -71,6 +71,13 @@ static enum tl_status usable(const struct tl_debtor_link *link, struct tl_why *w
     return link->paused_until_s == 0 ? TL_OK : tl_why_set(why, TL_ERR_LIMIT, "the link is paused");
 }
 
+/* A plan runs for longer than a link, and no message comes while it is kept. */
+static void welcome(struct tl_records *records, const struct trying *t, const char *secret)
+{
+    tl_db_put(records->db, "DELETE FROM debtor_try" OF_LINK, t->cell, 3);
+    tl_debtor_link_renew(records, secret);
+}
+
 /* One transaction judges and counts, so guesses in parallel gain nothing. */
 static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
                             const struct tl_known *known, struct tl_why *why)
@@ -90,7 +97,7 @@ static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answ
     if (verdict == TL_OK &&
         ((answer->fact != NULL && tl_known_answers(records, &link, known, answer->fact)) ||
          is_a_letters_code(records, &link, answer->code)))
-        tl_db_put(records->db, "DELETE FROM debtor_try" OF_LINK, t.cell, 3);
+        welcome(records, &t, answer->secret);
     else if (verdict == TL_OK)
         verdict = tl_why_set(why, count_wrong_answer(records, &link) ? TL_ERR_LIMIT : TL_ERR_DENIED,
                              "the answer is wrong");

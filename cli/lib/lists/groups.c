@@ -286,6 +286,33 @@ static bool continues_above(const struct walk *w, size_t row)
                 tl_bytes_str(tl_open_cell(w->r, w->above, TL_LIST_REFERENCE)));
 }
 
+static bool differ(const char *one, const char *other)
+{
+    return one[0] != '\0' && other[0] != '\0' &&
+           !tl_word_same(tl_bytes_str(one), tl_bytes_str(other));
+}
+
+/* A customer has one name and address, so the second person's debt would be told to the first.  A
+ * job, or another spelling at the same address, is no second person. */
+static enum tl_status one_person(const struct tl_open_reader *r, size_t row)
+{
+    const struct tl_open_customer *known = &r->list->customers[r->entries[row].customer];
+    const char *name = tl_open_cell(r, row, TL_LIST_CUSTOMER_NAME);
+
+    if (known->name[0] == '\0' || name[0] == '\0' ||
+        tl_word_same(tl_bytes(known->name, strcspn(known->name, ":")),
+                     tl_bytes(name, strcspn(name, ":"))) ||
+        (!differ(known->email, tl_open_cell(r, row, TL_LIST_EMAIL)) &&
+         !differ(known->postcode, tl_open_cell(r, row, TL_LIST_POSTCODE)) &&
+         (tl_open_cell(r, row, TL_LIST_STREET_2)[0] != '\0' ||
+          !differ(known->street, tl_open_cell(r, row, TL_LIST_STREET)))))
+        return TL_OK;
+    return tl_why_set(r->why, TL_ERR_ENCODING,
+                      "line %u has another name and address than an earlier row with the same "
+                      "customer number; give each customer a number of its own",
+                      r->cells.rows[row].line);
+}
+
 static enum tl_status item_place(struct walk *w, size_t row)
 {
     struct tl_open_reader *r = w->r;
@@ -307,6 +334,8 @@ static enum tl_status item_place(struct walk *w, size_t row)
         r->entries[row].customer = r->entries[w->above].customer;
     else
         status = blank_customer(w, row);
+    if (status == TL_OK)
+        status = one_person(r, row);
     if (status == TL_OK)
         tl_addresses_take(&r->cells, row, &r->list->customers[r->entries[row].customer]);
     w->above = row;
