@@ -24,6 +24,7 @@ MAY_POST = (
     (r"/settings|/setup|/approvals|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|.*/(credit|reversal)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
+    (r"/replies/.*/undo", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|hold|complaint|report|note|document)$", STAFF),
     (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
 
