@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "client/names.h"
 #include "client/person_zones.h"
+#include "records/links.h"
 #include "work/consumer_facts.h"
 
 #include "tl/vault_record.h"
@@ -161,6 +162,10 @@ enum tl_status tl_consumer_report(struct tl_workspace *ws,
     }
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_REFUSED, "on", "the customer has no debt from before the filing");
+    if (r.a.status == TL_OK && r.a.whole && !spreads(request->fact))
+        r.a.status = tl_customer_holds_add(
+            r.a.records, r.a.customer,
+            request->fact == TL_FACT_CEASE ? TL_CARRIES_CEASE : TL_CARRIES_ATTORNEY, why);
     warn_of_others(&r, spreads(request->fact));
     return end(&r, sink);
 }

@@ -157,7 +157,7 @@ enum tl_status tl_customer_unlink(struct tl_workspace *ws, const char *other, st
     if (a.status == TL_OK && link.id == NULL)
         a.status = tl_customer_holds_set(a.records, other, holds, why);
     link_set(&a, link);
-    if (a.status == TL_OK && holds != 0)
+    if (a.status == TL_OK && (holds & ~TL_CARRIES_ANY) != 0)
         tl_warn(tl_workspace_listener(ws), NULL, "both stay on hold until each is released");
     report(&a, other, "unlinked", sink);
     return tl_act_free(&a);

@@ -3,6 +3,7 @@
 
 #include "base/tell.h"
 #include "records/links.h"
+#include "workspace/customer_holds.h"
 
 /* ---- disputes ---- */
 
@@ -162,6 +163,8 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
 {
     const enum tl_hold kind = request->has_kind ? request->kind : TL_HOLD_MANUAL;
     struct tl_acting a;
+    enum tl_status status;
+    struct tl_id id;
     uint32_t held = 0;
 
     if ((unsigned)kind >= TL_HOLDS)
@@ -185,5 +188,12 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
         if (a.status == TL_OK && !request->release)
             tl_inform(tl_workspace_listener(ws), NULL, "the hold also covers later invoices");
     }
-    return tl_act_end(&a, sink);
+    if (a.status != TL_OK || a.whole || !request->release || (held & TL_CARRIES_REPORTS) == 0)
+        return tl_act_end(&a, sink);
+    /* Later debts may have the hold only because this one had it. */
+    id = a.debt[0].c.id;
+    status = tl_act_end(&a, sink);
+    if (status == TL_OK)
+        tl_customer_holds_extend_to(ws, &id);
+    return status;
 }

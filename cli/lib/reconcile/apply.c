@@ -246,6 +246,9 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
     if (status != TL_OK)
         return status;
     status = entries_send(r, batch, why);
+    /* The holds come first: without an address, nothing can be sent in between. */
+    if (status == TL_OK)
+        tl_customer_holds_extend(r->ws);
     if (status == TL_OK)
         status = tl_list_people_send(r, why);
     if (status == TL_OK)
@@ -278,7 +281,6 @@ enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
     if (status != TL_OK)
         return status;
     plan->applied = true;
-    tl_customer_holds_extend(plan->ws);
     *why = (struct tl_why){0};
     tl_inform(tl_workspace_listener(plan->ws), NULL,
               "recorded as run %" PRId64 ": %" PRIu64 " entries, %" PRIu64 " names and addresses",

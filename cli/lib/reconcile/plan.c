@@ -141,6 +141,23 @@ static int32_t run_day(const struct tl_reconcile *r, const char *sql, size_t cel
 
 #define NEWEST " ORDER BY list_on DESC LIMIT 1"
 
+/* When nobody pays, the next list has the same bytes as the last.  A copy of an older one, or the
+ * same file again, must not look new: it would lack the payments since. */
+static bool is_next_list(const struct tl_reconcile *r, int32_t before)
+{
+    const char *slash = strrchr(r->run.path, '/');
+    const struct tl_cell cells[] = {tl_cell_text(r->run.source),
+                                    tl_cell_blob(tl_bytes(r->run.file_hash.b, TL_HASH_BYTES)),
+                                    tl_cell_text(slash != NULL ? slash + 1 : r->run.path)};
+
+    return r->request->uploaded_as == NULL && saved_on(r) > before &&
+           run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash <> ?" NEWEST, 2) <= before &&
+           tl_utf8_ok(cells[2].bytes) &&
+           tl_db_number(r->records->db,
+                        "SELECT count(*)" OF_SOURCE " AND file_hash = ? AND file = ?", cells, 3,
+                        0) == 0;
+}
+
 /* False: nothing tells the day. */
 static bool day_choose(struct tl_reconcile *r)
 {
@@ -152,7 +169,11 @@ static bool day_choose(struct tl_reconcile *r)
     } else if (r->list.as_of != TL_DATE_NONE) {
         r->as_of = r->list.as_of;
         r->as_of_from = "as the list states";
-    } else if (before != TL_DATE_NONE) {
+    } else if (before != TL_DATE_NONE && !is_next_list(r, before)) {
+        if (r->request->uploaded_as == NULL && saved_on(r) > before)
+            tl_warn(tl_workspace_listener(r->ws), "as_of",
+                    "this file was reconciled before and keeps that day; if it is a new list, give "
+                    "its day");
         r->as_of = before;
         r->as_of_from = "as when this file was reconciled before";
     } else {

@@ -144,3 +144,14 @@ enum tl_status tl_customer_holds_set(struct tl_records *records, const char *cus
               cells, 2);
     return tl_records_commit(records->db, why);
 }
+
+enum tl_status tl_customer_holds_add(struct tl_records *records, const char *customer,
+                                     uint32_t holds, struct tl_why *why)
+{
+    const uint32_t held = tl_customer_holds(records, customer);
+    const enum tl_status status = tl_db_status(records->db, why);
+
+    if (status != TL_OK || (holds & ~held) == 0)
+        return status;
+    return tl_customer_holds_set(records, customer, held | holds, why);
+}

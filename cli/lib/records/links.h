@@ -24,10 +24,19 @@ struct tl_link_change {
 TL_MUST_USE enum tl_status tl_link_set(struct tl_records *records,
                                        const struct tl_link_change *link, struct tl_why *why);
 
-/* Holds are bits of enum tl_hold. */
+/* Holds are bits of enum tl_hold.  The bits above them name the protections that were recorded for
+ * all of the customer's debts, and that later ones get too (workspace/carried.h). */
+#define TL_CARRIES_CEASE    (1u << 24)
+#define TL_CARRIES_ATTORNEY (1u << 25)
+#define TL_CARRIES_PAUSE    (1u << 26)
+#define TL_CARRIES_HOURS    (1u << 27)
+#define TL_CARRIES_REPORTS  (1u << 28) /* the holds that wait for staff to check a report */
+#define TL_CARRIES_ANY      (31u << 24)
 bool tl_customer_holds_any(struct tl_records *records);
 uint32_t tl_customer_holds(struct tl_records *records, const char *customer);
 TL_MUST_USE enum tl_status tl_customer_holds_set(struct tl_records *records, const char *customer,
+                                                 uint32_t holds, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_customer_holds_add(struct tl_records *records, const char *customer,
                                                  uint32_t holds, struct tl_why *why);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "messages/journal.h"
+#include "records/links.h"
 
 #include "tl/agency.h"
 #include "tl/asks.h"
@@ -141,6 +142,37 @@ static enum tl_status begin(struct tl_request_run *r, struct tl_workspace *ws, s
     return status;
 }
 
+/* The contract itself brings an opt-out or an identity theft to later debts. */
+static const uint32_t carries[TL_REQUEST_KINDS] = {
+    [TL_REQUEST_PAUSE] = TL_CARRIES_PAUSE,     [TL_REQUEST_HOLD] = TL_CARRIES_REPORTS,
+    [TL_REQUEST_LAWYER] = TL_CARRIES_ATTORNEY, [TL_REQUEST_BANKRUPTCY] = TL_CARRIES_REPORTS,
+    [TL_REQUEST_DEATH] = TL_CARRIES_REPORTS,   [TL_REQUEST_MILITARY] = TL_CARRIES_REPORTS,
+    [TL_REQUEST_CEASE] = TL_CARRIES_CEASE,     [TL_REQUEST_HOURS] = TL_CARRIES_HOURS,
+    [TL_REQUEST_CHANNELS] = TL_CARRIES_HOURS /* not at work */};
+
+static bool take_customer(void *host, const struct tl_db_row *row)
+{
+    struct tl_request_run *r = host;
+
+    r->a.status = tl_customer_holds_add(r->a.records, (const char *)row->cell[0].bytes.ptr,
+                                        carries[r->request->kind], r->a.why);
+    return false;
+}
+
+/* The customer number is the first debtor's. */
+static void cover_later_debts(struct tl_request_run *r)
+{
+    char hex[TL_ACT_HEX];
+
+    if (carries[r->request->kind] == 0 || r->request->debtor != 0)
+        return;
+    for (size_t i = 0; i < r->a.debts && r->a.status == TL_OK; i++)
+        tl_db_few(r->a.book->db,
+                  "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
+                  (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, &r->a.debt[i]))}, 1,
+                  &(struct tl_db_visitor){take_customer, r});
+}
+
 static enum tl_status record(struct tl_request_run *r, struct tl_workspace *ws, struct tl_why *why)
 {
     const enum tl_status status = begin(r, ws, why);
@@ -151,6 +183,7 @@ static enum tl_status record(struct tl_request_run *r, struct tl_workspace *ws, 
         r->a.currency = r->a.debt[r->own].c.currency;
         tl_request_attach(r);
         tl_request_plan(r);
+        cover_later_debts(r);
         tl_act_send(&r->a);
     }
     if (r->a.status == TL_OK && r->request->kind == TL_REQUEST_COMPLAINT)

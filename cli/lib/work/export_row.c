@@ -114,6 +114,12 @@ static bool in_letter(const struct tl_outgoing *o, const struct tl_outgoing_plac
     return false;
 }
 
+/* `permit` lets a creditor past these, because 12 CFR 1006.6 binds only debt collectors. */
+static bool is_left_alone(const struct tl_due *due)
+{
+    return (due->holds & (1u << TL_HOLD_CEASE | 1u << TL_HOLD_ATTORNEY)) != 0;
+}
+
 /* May a debt be named to a person: it is his, and he may be told of it by that way; calls keep to
  * its hours. */
 static enum tl_status may_name(struct tl_outgoing *o, const struct tl_due *due,
@@ -221,7 +227,8 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
     for (size_t i = 0; i < others.count && status == TL_OK; i++) {
         bool may = false;
 
-        if (others.item[i].asked_minor == 0 || tl_outgoing_lacks_words(o, &others.item[i]) ||
+        if (others.item[i].asked_minor == 0 || is_left_alone(&others.item[i]) ||
+            tl_outgoing_lacks_words(o, &others.item[i]) ||
             in_letter(o, place, count, &others.item[i].case_id) ||
             !belongs(o, place, count, &others.item[i]) || is_too_small(o, beside, &others.item[i]))
             continue;

@@ -1,6 +1,7 @@
-/* Sets the holds that open debts lack and their customer has. */
+/* Sets the holds and protections that open debts lack and their customer has. */
 #include "customer_holds.h"
 
+#include "carried.h"
 #include "inside.h"
 
 #include "base/mem.h"
@@ -13,9 +14,11 @@
 
 #define BATCH 256u
 
+_Static_assert((TL_CARRIES_ANY & ((1u << TL_HOLDS) - 1u)) == 0, "a hold needs a bit of its own");
+
 struct lacking {
-    struct tl_id id;
-    uint8_t hold;
+    uint8_t entry[256];
+    size_t len; /* 0: it could not be encoded */
 };
 
 struct extending {
@@ -24,10 +27,21 @@ struct extending {
     struct tl_casebook *book;
     const struct tl_id *of; /* only this case's customer; NULL: all */
     uint32_t holds;         /* of the customer at hand */
+    size_t carried;         /* of the items */
     struct lacking *item;
     size_t count;
     size_t cap;
 };
+
+static void add(void *host, const struct tl_entry *entry, const void *body)
+{
+    struct extending *e = host;
+    struct tl_buf bytes;
+
+    e->item = tl_mem_grow(e->item, &e->cap, e->count + 1u, sizeof *e->item);
+    bytes = tl_buf(e->item[e->count].entry, sizeof e->item->entry);
+    e->item[e->count++].len = tl_entry_encode(&bytes, entry, body) ? tl_buf_bytes(&bytes).len : 0;
+}
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
@@ -41,8 +55,10 @@ static bool take_case(void *host, const struct tl_db_row *row)
     for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
         if (((e->holds & ~c.manual_holds) >> hold & 1u) == 0)
             continue;
-        e->item = tl_mem_grow(e->item, &e->cap, e->count + 1u, sizeof *e->item);
-        e->item[e->count++] = (struct lacking){c.id, hold};
+        add(e,
+            &(struct tl_entry){
+                .type = TL_ENTRY_HOLD_SET, .case_id = c.id, .value_date = tl_today()},
+            &(struct tl_body_hold){hold, tl_bytes_str("the customer is on hold")});
     }
     return true;
 }
@@ -51,9 +67,20 @@ static bool take_customer(void *host, const struct tl_db_row *row)
 {
     struct extending *e = host;
     const struct tl_cell member = tl_cell_text(e->ws->key.member);
+    const char *customer = (const char *)row->cell[0].bytes.ptr;
+    size_t before;
 
-    e->holds = tl_customer_holds(e->records, (const char *)row->cell[0].bytes.ptr);
-    if (e->holds != 0)
+    e->holds = tl_customer_holds(e->records, customer);
+    before = e->count;
+    if ((e->holds & TL_CARRIES_ANY) != 0)
+        tl_carried_plan(&(struct tl_carrying){.book = e->book,
+                                              .member = e->ws->key.member,
+                                              .customer = customer,
+                                              .holds = e->holds,
+                                              .add = add,
+                                              .host = e});
+    e->carried += e->count - before;
+    if ((e->holds & ~TL_CARRIES_ANY) != 0)
         tl_db_few(e->book->db,
                   "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
                   " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)",
@@ -70,15 +97,10 @@ static enum tl_status send_holds(struct extending *e, struct tl_why *why)
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < e->count && status == TL_OK; i++) {
-        const struct tl_entry entry = {
-            .type = TL_ENTRY_HOLD_SET, .case_id = e->item[i].id, .value_date = tl_today()};
-        const struct tl_body_hold body = {e->item[i].hold, tl_bytes_str("the customer is on hold")};
-        uint8_t memory[256];
-        struct tl_buf bytes = tl_buf(memory, sizeof memory);
+        const struct lacking *one = &e->item[i];
 
-        status = tl_entry_encode(&bytes, &entry, &body)
-                     ? tl_submitter_add(submitter, tl_buf_bytes(&bytes), why)
-                     : TL_ERR_LIMIT;
+        status = one->len > 0 ? tl_submitter_add(submitter, tl_bytes(one->entry, one->len), why)
+                              : TL_ERR_LIMIT;
         if (status != TL_OK || ((i + 1u) % BATCH != 0 && i + 1u < e->count))
             continue;
         status = tl_submitter_flush(submitter, why);
@@ -125,13 +147,18 @@ void tl_customer_holds_extend_to(struct tl_workspace *ws, const struct tl_id *id
 {
     struct extending e = {.ws = ws, .of = id};
     struct tl_why why = {0};
+    const bool done = extend(&e, &why) == TL_OK;
 
-    if (extend(&e, &why) != TL_OK)
+    if (!done)
         tl_warn(tl_workspace_listener(ws), NULL,
                 "new debts of customers on hold may lack that hold; set it again: %s", why.text);
-    else if (e.count > 0)
+    if (done && e.carried > 0)
         tl_inform(tl_workspace_listener(ws), NULL,
-                  "holds set because the debt's customer is on hold: %zu", e.count);
+                  "protections set or released to match the customer's other debts: %zu",
+                  e.carried);
+    if (done && e.count > e.carried)
+        tl_inform(tl_workspace_listener(ws), NULL,
+                  "holds set because the debt's customer is on hold: %zu", e.count - e.carried);
     tl_mem_free(e.item);
 }
 
