@@ -258,6 +258,16 @@ static bool is_sound(const char *text, const struct tl_yaml_node *old,
     return sound;
 }
 
+/* YAML counts more characters as line ends than the edit does, which would then miss its line. */
+static bool has_plain_line_ends(const char *text)
+{
+    for (const char *at = strchr(text, '\r'); at != NULL; at = strchr(at + 1, '\r'))
+        if (at[1] != '\n')
+            return false;
+    return strstr(text, "\xc2\x85") == NULL && strstr(text, "\xe2\x80\xa8") == NULL &&
+           strstr(text, "\xe2\x80\xa9") == NULL;
+}
+
 enum tl_status tl_fields_edit(char **text, const struct tl_fields_edit *edit, struct tl_why *why)
 {
     struct editing e = {edit, *text, *text, NULL};
@@ -273,7 +283,7 @@ enum tl_status tl_fields_edit(char **text, const struct tl_fields_edit *edit, st
     e.to = open_memstream(&out, &len);
     if (e.to == NULL)
         tl_mem_out();
-    sound = doc.root != NULL && doc.root->kind == TL_YAML_MAP;
+    sound = doc.root != NULL && doc.root->kind == TL_YAML_MAP && has_plain_line_ends(*text);
     map = sound ? map_of(doc.root, edit) : NULL;
     sound = sound && (map == NULL || map->kind == TL_YAML_MAP);
     if (sound)
