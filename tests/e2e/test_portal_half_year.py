@@ -1,6 +1,5 @@
 """Half a year of consumer debts through the real programs, with scripted debtors.  Staff handle only what their lists show."""
 import collections
-import datetime
 import pathlib
 
 import scripted_debtors
@@ -173,9 +172,8 @@ def portal_half_year(build, rng):
     with members(build, [f"US-{state}" for state in STATES]) as ledger:
         run = HalfYear(ledger, rng)
         for day in working_days():
-            began = datetime.datetime.now(datetime.UTC)
             run.day(day)
-            print(f"{run.today}: {(datetime.datetime.now(datetime.UTC) - began).seconds} s, {dict(run.seen)}", flush=True)
+            print(f"{run.today}: {dict(run.seen)}", flush=True)
         cases, received = run.tie_out()
         ledger.agree()
         same(ledger.violations(), [], "violations")

@@ -344,7 +344,7 @@ static enum tl_status list_sent(const struct delivery *d, struct tl_why *why)
 {
     struct tl_json *row;
 
-    if (d->p->request->unattended || !tl_journal_is(&d->message, TL_SENT))
+    if (d->due == NULL || d->p->request->unattended || !tl_journal_is(&d->message, TL_SENT))
         return TL_OK;
     row = tl_json_object();
     tl_json_set_str(row, "id", d->message.id);
