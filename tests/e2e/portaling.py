@@ -67,14 +67,14 @@ class Lender(Creditor):
         super().__init__(build, "--policy", "us-consumer", "--sender", "Hollis Furniture", "--sender-address",
                          "12 Mill Road, Albany, NY 12207", *options)
 
-    def load(self, rows):
+    def load(self, rows, *options):
         """Rows of (number, customer, name, days past due, amount).  Everybody has the same ZIP code."""
         path = self.home / "list.csv"
         path.write_text("Invoice,Customer No,Customer,Email,Phone,Street,City,State,ZIP,Invoice Date,Due Date,Balance\n" + "".join(
             f"{number},{customer},{name},{customer.lower()}@example.com,512-555-{1000 + sum(map(ord, customer))},"
             f"{sum(map(ord, customer))} Elm Street,Austin,TX,{ZIP},{today(-late - 30)},{today(-late)},{amount}\n"
             for number, customer, name, late, amount in rows))
-        self.node.run("reconcile", str(path), "--yes")
+        self.node.run("reconcile", str(path), "--yes", *options)
 
 
 DEBTS = (("A-0418", "C1", "Maya Able", 45, "1248.00"), ("B-1001", "C2", "Luis Baker", 70, "300.10"),

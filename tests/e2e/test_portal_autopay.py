@@ -25,7 +25,7 @@ def owe(s, *dollars):
 
 
 def portal_autopay(build, rng):
-    with shop(build, [*DEBTS, ("E-1", "KE", "Pat East", 45, "400.00")]) as s:
+    with shop(build, [*DEBTS, ("E-1", "KE", "Pat East", 45, "400.00"), ("F-1", "KF", "Pat Ford", 45, "400.00")]) as s:
         p = s.processor
         maya = s.portal.sign_in("A-1")
         maya.get(maya.debt + "/autopay").has("for a payment plan")
@@ -39,6 +39,11 @@ def portal_autopay(build, rng):
 
         s.node.run("plan", "choose", "E-1", "100", first=str(s.date(1)))
         authorize(s, "E-1")
+        s.node.run("plan", "choose", "F-1", "100", first=str(s.date(1)))
+        flo = s.portal.sign_in("F-1")
+        authorize(s, "F-1")
+        flo.get("/pause").submit("Review", length="short").has("Automatic payments stop during the pause").submit("Send")
+        flo.get(flo.debt + "/autopay").has("we take no automatic payments")
         s.node.run("plan", "move", "E-1", str(s.date(2)))
 
         s.go(1, 3)  # still the day before in America
@@ -86,3 +91,6 @@ def portal_autopay(build, rng):
         owe(s, 300, 300, 300, 300)
         expect([row["state"] for row in s.cards()["payments"]] == ["paid"] * 5 + ["failed"], s.cards())
         expect(len(p.all("payment_intent")) == 6, "a declined card is charged again")
+        s.owes("F-1", 40000)
+        flo = s.portal.sign_in("F-1")
+        flo.get(flo.debt + "/plan").has("we take no automatic payments", "Paused").lacks("Missed", "Late", "Due since")

@@ -8,7 +8,8 @@ from carding import hosted, shop, signature
 from consortium import expect, sized, wait_until
 
 DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
-         ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"))
+         ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"), ("E-1", "C5", "Eve East", 30, "512.34"),
+         ("F-1", "C6", "Flo Ford", 30, "70.00"))
 
 
 def page_for(visitor, amount):
@@ -73,11 +74,13 @@ def waits_for_the_bank(s, maya):
         url = page_for(maya, "50")
         payment = s.processor.pay(url, by_bank=True)
         back(s, maya, url).has("Your bank is sending")
-        maya.get("/pay").has("$50.00 is on its way")
+        for path in ("/pay", "/account", maya.debt):
+            maya.get(path).has("$50.00 is on its way")
         s.owes("A-1", 100000)
         s.processor.clear(payment, paid)
         back(s, maya, url).has("We received" if paid else "did not go through")
         s.owes("A-1", left)
+        maya.get("/account").lacks("on its way")
 
 
 def keeps_another_amount_apart(s, maya):
@@ -103,12 +106,15 @@ def refunds_a_second_payment(s):
     _, second = map(p.pay, urls)
     late.submit("Continue to pay").has("Nothing to pay")
     s.owes("C-1", -8000)
+    ann.get(ann.debt).has("Fees + $0.00", "Payments − $160.00", "Your credit now − $80.00")
     name = p.session(urls[1])["client_reference_id"]
     expect("only 80.00 USD" in s.node.run("card", "refund", name, "80.01", check=False).stderr, "more than the credit is refunded")
     p.faults.append("lost")
     s.node.run("card", "refund", name, "30", book=str(s.lender.home / "b.db"))
     s.chores("C-1")
-    wait_until(lambda: not any("refunding_minor" in row for row in s.cards()["payments"]), 60, "the refund")
+    wait_until(lambda: s.net("C-1") == -5000, 60, "the refund")
+    s.chores("C-1")  # while the portal posts, its list does not tie out
+    expect(not any("refunding_minor" in row for row in s.cards()["payments"]), "the refund is still on its way")
     expect([refund["amount"] for refund in p.all("refund")] == [3000], f"the refunds are {p.all('refund')}")
     s.owes("C-1", -5000)
     p.refund(second)
@@ -130,6 +136,51 @@ def holds_a_disputed_share(s):
     s.chores("B-1")
     s.owes("B-2", 3000)
     expect(not notes(s), notes(s))
+
+
+def pays_the_undisputed_part(s):
+    eve = s.portal.sign_in("E-1")
+    whole = page_for(eve, "112.34")
+    s.node.run("dispute", "E-1", "112.34")
+    eve.get("/account").has("You dispute $112.34", "The other $400.00", "Pay the undisputed part").lacks("Make a payment")
+    form = eve.get("/pay")
+    form.submit("Review payment", 422, amount="400.01").has("no more than the undisputed part")
+    payment = s.processor.pay(hosted(form.submit("Review payment", pick="all"), "Continue to pay"))
+    s.owes("E-1", 11234)
+    eve.get("/pay").has("Nothing to pay")
+    rest = s.processor.pay(whole)
+    eve.get("/account").has("Paid in full", "We are looking into your dispute")
+    return payment, rest
+
+
+def shows_what_went_back(s, payment, rest):
+    """Two days after the payments."""
+    s.processor.refund(payment, 2000)
+    s.processor.refund(rest)
+    s.processor.charge_back(payment, 500)
+    s.owes("E-1", 13734)
+    eve = s.portal.sign_in("E-1")
+    then, now = (f"{day:%B} {day.day}, {day.year}" for day in (s.date(0), s.date(2)))
+    found = [" ".join(cell.text for cell in (*row.all("th"), *row.all("td"))) for row in eve.get(eve.debt + "/history").main.all("tr")][2:]
+    wanted = [("Payment", then, "−$400.00"), ("Payment", then, "−$112.34"), ("Refund to you", now, "$20.00"),
+              ("Refund to you", now, "$112.34"), ("Returned payment", now, "$5.00")]
+    expect(len(found) == len(wanted) and all(part in row for row, parts in zip(found, wanted, strict=True) for part in parts), found)
+
+
+def shows_credit_that_a_list_moved(s):
+    flo, p = s.portal.sign_in("F-1"), s.processor
+    urls = [page_for(flo, "70") for _ in range(2)]
+    for url in urls:
+        p.pay(url)
+    s.lender.load([(*row[:4], f"{s.net(row[0]) / 100:.2f}") for row in DEBTS if row[0] != "C-1"], "--as-of", str(s.date(s.day)))
+    s.owes("F-1", 0)
+    flo.get(flo.debt).has("have a credit of $70.00", "Fees + $0.00", "moved elsewhere + $70.00", "Payments − $140.00")
+    name = p.session(urls[1])["client_reference_id"]
+    expect("a list moved 70.00 USD" in s.node.run("card", "refund", name, check=False).stderr, "the refusal does not name the cause")
+    s.go(s.day + 1)
+    s.node.run("customer", "refund", "C6")
+    flo = s.portal.sign_in("F-1")
+    flo.get(flo.debt).has("Paid in full").lacks("a credit of")
 
 
 def takes_any_order(s, rng):
@@ -200,8 +251,10 @@ def counts_nothing_twice(s):
 def ties_out(s):
     total, = s.cards("--since", str(s.date(0)))["totals"]
     expect(total["ledger_minor"] + total["closed_minor"] == s.processor.held() and total["difference_minor"] == 0, total)
-    expect(not s.cards("--since", str(s.date(3)))["payments"][len(notes(s)):], "--since lists earlier payments")
+    expect(not s.cards("--since", str(s.date(4)))["payments"][len(notes(s)):], "--since lists earlier payments")
     s.node.run("pay", "reverse", "B-1", "--reason", "error")
+    luis = s.portal.sign_in("B-1")
+    luis.get(luis.debt + "/history").lacks("Refund")
     expect(s.node.run("card", "list", check=False).returncode == 8, "a reversal by hand goes unnoticed")
 
 
@@ -211,10 +264,13 @@ def portal_cards(build, rng):
         waits_for_the_bank(s, maya)
         keeps_another_amount_apart(s, maya)
         refunds_a_second_payment(s)
+        paid = pays_the_undisputed_part(s)
         holds_a_disputed_share(s)
         catches_up(s, takes_any_order(s, rng))
+        shows_what_went_back(s, *paid)
         changes_the_secret(s)
         counts_nothing_twice(s)
+        shows_credit_that_a_list_moved(s)
         ties_out(s)
         s.portal.stop()
         s.portal.settings.write_text(portaling.SETTINGS)

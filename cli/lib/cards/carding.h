@@ -98,6 +98,9 @@ enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_ste
 void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry);
 /* Fills in what the shares say of their debts. */
 void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout);
+/* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */
+int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
+                          struct tl_id *holder);
 /* What a person must know, or "". */
 void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout);
 /* Brings the ledger into line with the facts, unless another program is at it.  Only for the

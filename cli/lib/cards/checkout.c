@@ -2,19 +2,21 @@
 #include "mandate.h"
 
 #include "records/labels.h"
+#include "work/due.h"
 
 #include <string.h>
 
 /* ---- opening ---- */
 
-static void check_share(struct tl_acting *a, struct tl_course *c, const struct tl_card_share *share)
+static void check_share(struct tl_acting *a, struct tl_course *c, const struct tl_card_share *share,
+                        bool alone)
 {
     const size_t before = a->debts;
     const size_t at = tl_card_debt(a, &share->case_id);
     const struct tl_act_debt *debt = at != SIZE_MAX ? &a->debt[at] : NULL;
 
     if (debt == NULL || a->debts == before || debt->former || debt->c.holder != a->self ||
-        !tl_act_owes(debt) || debt->c.disputes.count > 0) {
+        !tl_act_owes(debt) || (debt->c.disputes.count > 0 && !alone)) {
         tl_act_fail(a, TL_ERR_REFUSED, "debt", "a debt cannot be paid here now");
         return;
     }
@@ -23,7 +25,7 @@ static void check_share(struct tl_acting *a, struct tl_course *c, const struct t
     if (debt->c.currency != c->currency || !tl_card_takes(c->currency))
         tl_act_fail(a, TL_ERR_REFUSED, "debt", "a debt's currency cannot be paid by card");
     if (share->amount_minor <= 0 ||
-        share->amount_minor > tl_case_owed(&debt->c, a->book->closed_on))
+        share->amount_minor > tl_undisputed(&debt->c, tl_case_owed(&debt->c, a->book->closed_on)))
         tl_act_fail(a, TL_ERR_REFUSED, "amount", "an amount is not between zero and the balance");
     c->share[c->shares++] =
         (struct tl_course_share){.case_id = share->case_id, .amount_minor = share->amount_minor};
@@ -49,7 +51,7 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
                    visit->message != NULL ? visit->message : "");
     tl_card_debts_open(k, &a);
     for (size_t i = 0; i < shares->count && a.status == TL_OK; i++)
-        check_share(&a, &checkout.course, &shares->item[i]);
+        check_share(&a, &checkout.course, &shares->item[i], shares->count == 1);
     tl_card_debts_close(k, &a);
     if (tl_carding_ok(k) && (sum_of(&checkout.course) < TL_CARD_LEAST_MINOR ||
                              sum_of(&checkout.course) > TL_CARD_MOST_MINOR))

@@ -77,6 +77,25 @@ static int64_t refundable(struct tl_carding *k, struct tl_checkout *checkout,
     return room > 0 ? room : 0;
 }
 
+/* The portal's key refunds only money on the debt that was paid. */
+static void refuse_if_moved(struct tl_carding *k, const struct tl_course *c)
+{
+    char money[TL_MONEY_TEXT];
+    struct tl_acting a;
+    int64_t moved = 0;
+
+    tl_card_debts_open(k, &a);
+    for (size_t i = 0; i < c->shares; i++)
+        moved += tl_checkout_moved(&a, c, i, &(struct tl_id){{0}});
+    if (moved > 0)
+        tl_act_fail(
+            &a, TL_ERR_REFUSED, NULL,
+            "a list moved %s of this payment to the customer's credit, which cannot go "
+            "back to the card; pay it out another way, and record that as a customer refund",
+            tl_money_text(money, moved, c->currency, TL_MONEY_FULL));
+    tl_card_debts_close(k, &a);
+}
+
 static void keep_request(struct tl_carding *k, const char *id, int64_t minor)
 {
     const struct tl_cell checkout = tl_cell_text(id);
@@ -107,6 +126,8 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
     tl_carding_open(&k, ws, NULL, why);
     load_quiet(&k, id, &checkout);
     room = refundable(&k, &checkout, amount, &minor);
+    if (tl_carding_ok(&k) && (room == 0 || minor > room))
+        refuse_if_moved(&k, &checkout.course);
     if (tl_carding_ok(&k) && (room == 0 || minor > room))
         k.status = tl_why_field(
             why, TL_ERR_REFUSED, "credit", "only %s of this payment is credit or waits",

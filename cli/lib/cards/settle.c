@@ -4,6 +4,8 @@
  * So after a crash the same entry is sent again, and has no second effect. */
 #include "carding.h"
 
+#include "work/due.h"
+
 #include "tl/asks.h"
 #include "tl/debtor.h"
 #include "tl/listing.h"
@@ -39,6 +41,19 @@ void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout)
         share->credit_minor = a->debt[at].c.unapplied_minor;
         share->listed = a->debt[at].c.list_rows.count > 0;
     }
+}
+
+int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
+                          struct tl_id *holder)
+{
+    const size_t at = tl_card_debt(a, &c->share[share].case_id);
+    const int64_t most = tl_course_posted(c, share) - c->share[share].credit_minor;
+    int64_t moved;
+
+    if (at == SIZE_MAX || most <= 0 || a->debt[at].c.owner != a->self)
+        return 0;
+    moved = tl_due_listed_credit(a->book, &a->debt[at].c, holder);
+    return moved < most ? moved : most;
 }
 
 /* ---- entries ---- */

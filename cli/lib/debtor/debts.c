@@ -35,6 +35,12 @@ static void set_flag(struct tl_json *row, const char *key, bool flag)
         tl_json_set(row, key, tl_json_bool(true));
 }
 
+static void set_amount(struct tl_json *row, const char *key, int64_t minor)
+{
+    if (minor > 0)
+        tl_json_set_int(row, key, minor);
+}
+
 static bool take_creditor(void *host, const struct tl_label *label)
 {
     if (label->creditor.len > 0)
@@ -91,7 +97,7 @@ static const char *state_of(const struct telling *t, const struct tl_case *c)
 
 /* NULL: nothing forbids a prompt to pay.  A manual hold can stand for any protection that the
  * assistant read of, also for a safety concern. */
-static const char *quiet_of(const struct tl_due *due, uint32_t holds)
+static const char *quiet_of(const struct tl_due *due, uint32_t holds, bool disputed)
 {
     static const struct {
         uint32_t holds;
@@ -109,7 +115,7 @@ static const char *quiet_of(const struct tl_due *due, uint32_t holds)
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++)
         if ((holds & causes[i].holds) != 0)
             return causes[i].word;
-    return due->disputed ? "dispute" : due->barred ? "time_barred" : NULL;
+    return disputed ? "dispute" : due->barred ? "time_barred" : NULL;
 }
 
 static void set_sums(const struct telling *t, struct tl_json *row, const struct tl_case *c,
@@ -117,20 +123,27 @@ static void set_sums(const struct telling *t, struct tl_json *row, const struct 
 {
     const int32_t closed_on = t->book->closed_on;
     const bool accrues = tl_case_owed(c, closed_on + 366) != due->sums.owed_minor;
+    /* Unlike a notice, the page has every payment, and a line for what raised the balance. */
+    const int64_t rise = due->sums.owed_minor - due->credit_minor + c->paid_minor -
+                         c->principal_charged_minor - due->sums.interest_minor -
+                         due->sums.fees_minor;
+    struct tl_id holder;
+    const int64_t moved = tl_due_listed_credit(t->book, c, &holder);
 
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
     /* Interest is known only as far as the ledger's calendar has come. */
     tl_report_set_date(row, "owed_on", accrues ? closed_on + 1 : tl_today());
     tl_report_set_date(row, "due_on", c->due_on);
     set_flag(row, "accrues", accrues);
-    if (due->credit_minor > 0)
-        tl_json_set_int(row, "credit_minor", due->credit_minor);
+    set_amount(row, "credit_minor", due->credit_minor);
+    set_amount(row, "moved_credit_minor", moved);
+    set_amount(row, "raised_minor", rise);
     tl_report_set_date(row, "itemized_on", c->opened_on);
-    tl_json_set_int(row, "itemized_minor", due->sums.itemised_minor);
+    tl_json_set_int(row, "itemized_minor", c->principal_charged_minor);
     tl_json_set_int(row, "interest_minor", due->sums.interest_minor);
     tl_json_set_int(row, "fees_minor", due->sums.fees_minor);
-    tl_json_set_int(row, "paid_minor", due->sums.paid_minor);
-    tl_json_set_int(row, "credits_minor", due->sums.credits_minor);
+    tl_json_set_int(row, "paid_minor", c->paid_minor);
+    tl_json_set_int(row, "credits_minor", rise < 0 ? -rise : 0);
 }
 
 static void set_disclosure(const struct telling *t, struct tl_json *row, const struct tl_due *due)
@@ -150,9 +163,18 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
     const struct tl_facets *facets = tl_outlook_of(t->list.outlook, c).facets;
     const uint32_t holds =
         c->holds | (facets != NULL && facets->used ? facets->debtor[t->debtor].d.holds : 0u);
-    const char *quiet = quiet_of(due, holds);
+    const char *quiet = quiet_of(due, holds, due->disputed);
+    const int64_t undisputed = tl_undisputed(c, due->sums.owed_minor);
 
     set_flag(row, "may_prompt", quiet == NULL && due->sums.owed_minor > 0);
+    if (quiet == NULL ||
+        (due->disputed && quiet_of(due, holds & ~HOLD(DISPUTE_VALIDATION), false) == NULL))
+        set_amount(row, "payable_minor", undisputed);
+    if (due->disputed && undisputed > 0) {
+        set_amount(row, "undisputed_minor", undisputed);
+        set_amount(row, "disputed_minor", due->sums.owed_minor - undisputed);
+    }
+    set_flag(row, "disputed", quiet != NULL && strcmp(quiet, "dispute") == 0);
     if (quiet != NULL)
         tl_json_set_str(row, "quiet", quiet);
     set_flag(row, "paused", (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
@@ -188,6 +210,7 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
         return row;
     }
     set_sums(t, row, c, due);
+    set_flag(row, "disputed", due->disputed);
     if (strcmp(state, "open") == 0)
         set_course(t, row, c, due);
     return row;
@@ -263,11 +286,64 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int64_t a
 static bool take_posting(void *host, const struct tl_db_row *row)
 {
     char kind[32];
+    char date[11];
 
     tl_cell_copy(kind, sizeof kind, &row->cell[0]);
-    tl_report_set_date(add_line(host, kind, row->cell[2].number), "date",
-                       (int32_t)row->cell[1].number);
+    tl_cell_copy(date, sizeof date, &row->cell[1]);
+    tl_json_set_str(add_line(host, kind, row->cell[2].number), "date", date);
     return true;
+}
+
+/* What cancels out within a day was a mistake.  When a part of a card payment goes back, the portal
+ * reverses the whole and posts the rest, in one block, and calls a refund an error.  The debtor
+ * sees one line for these, on the day of the reversal `r`.  A payment's name has 25 characters. */
+#define LINES                                                                                      \
+    "SELECT kind, date, CAST(sum(amount_minor) AS BIGINT) FROM (SELECT p.leaf, p.amount_minor,"    \
+    " CASE WHEN r.leaf IS NULL THEN p.kind WHEN r.body LIKE '%\"error\"%' THEN 'refund' ELSE"      \
+    " 'returned_payment' END AS kind, coalesce(r.date, p.date) AS date, coalesce(r.ref, p.ref) AS" \
+    " ref FROM posting p LEFT JOIN leaf r ON r.leaf = (SELECT min(x.leaf) FROM leaf a, leaf e,"    \
+    " leaf x WHERE p.ref LIKE 'card-%' AND a.leaf = p.leaf AND e.leaf = a.cause AND x.case_id ="   \
+    " p.case_id AND x.leaf <= e.leaf AND x.height = e.height AND x.type = 'PAYMENT_REVERSAL' AND"  \
+    " substr(x.ref, 1, 25) = substr(p.ref, 1, 25) AND CAST(? AS TEXT) LIKE"                        \
+    " '% ' || CAST(x.leaf AS TEXT) || ' %') WHERE p.case_id = ?) t"                                \
+    " GROUP BY date, kind, ref HAVING sum(amount_minor) <> 0 ORDER BY date, min(leaf)"
+
+struct leaves {
+    char *text; /* each has a blank before and after it */
+    size_t len;
+    size_t cap;
+};
+
+static bool take_leaf(void *host, const struct tl_db_row *row)
+{
+    struct leaves *l = host;
+
+    l->text = tl_mem_grow(l->text, &l->cap, l->len + 24u, 1);
+    l->len += (size_t)snprintf(l->text + l->len, 24, " %lld ", (long long)row->cell[0].number);
+    return true;
+}
+
+/* Only the member's records tell the portal's reversals from a mistake that staff took back. */
+static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
+                                struct tl_casebook *book, struct tl_cell id, struct tl_why *why)
+{
+    struct leaves reversals = {.text = NULL};
+    struct tl_records *records;
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (tl_db_has(records->db, "card_entry"))
+        tl_db_each(records->db,
+                   "SELECT e.leaf FROM card_share s JOIN card_entry e ON e.checkout = s.checkout"
+                   " AND e.place = s.place WHERE s.case_id = ? AND e.type = ?",
+                   (const struct tl_cell[]){id, tl_cell_int(TL_ENTRY_PAYMENT_REVERSAL)}, 2,
+                   &(struct tl_db_visitor){take_leaf, &reversals});
+    tl_db_each(book->db, LINES,
+               (const struct tl_cell[]){tl_cell_text(reversals.len > 0 ? reversals.text : ""), id},
+               2, &(struct tl_db_visitor){take_posting, s});
+    tl_mem_free(reversals.text);
+    return tl_db_status(records->db, why);
 }
 
 enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json *debt,
@@ -277,22 +353,17 @@ enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json 
     struct tl_casebook *book;
     int64_t owed;
     int64_t credit = 0;
-    const enum tl_status status = tl_workspace_book_as_is(ws, &book, why);
+    enum tl_status status = tl_workspace_book_as_is(ws, &book, why);
 
     *out = s.lines;
     if (status != TL_OK || tl_json_get(debt, "itemized_minor") == NULL ||
         !tl_json_number(tl_json_get(debt, "owed_minor"), &owed))
         return status;
     (void)tl_json_number(tl_json_get(debt, "credit_minor"), &credit);
-    /* What cancels out within a day was a mistake. */
-    tl_db_each(book->db,
-               "SELECT kind, day, CAST(sum(amount_minor) AS BIGINT) FROM posting WHERE case_id = ?"
-               " GROUP BY day, kind, ref HAVING sum(amount_minor) <> 0 ORDER BY day, min(leaf)",
-               (const struct tl_cell[]){tl_cell_text(tl_json_chars(tl_json_get(debt, "case")))}, 1,
-               &(struct tl_db_visitor){take_posting, &s});
+    status = add_lines(&s, ws, book, tl_cell_text(tl_json_chars(tl_json_get(debt, "case"))), why);
     if (s.balance != owed - credit)
         tl_json_set(add_line(&s, tl_json_get(debt, "accrues") != NULL ? "accrual" : "other",
                              owed - credit - s.balance),
                     "date", tl_json_keep(tl_json_get(debt, "owed_on")));
-    return tl_casebook_status(book, why);
+    return status == TL_OK ? tl_casebook_status(book, why) : status;
 }

@@ -3,6 +3,9 @@
 
 #include "autopay/installments.h"
 #include "base/mem.h"
+#include "book/rows.h"
+#include "book/table.h"
+#include "records/labels.h"
 
 #define PROMISE_DAYS 30 /* where the policy has no menu */
 
@@ -34,6 +37,45 @@ static void take_payments(struct tl_arranged *out, const struct tl_installments 
             payment->state = part->due_on < out->today ? TL_PAYMENT_LATE : TL_PAYMENT_COMING;
         }
     }
+}
+
+struct pausing {
+    struct tl_casebook *book;
+    struct tl_arranged *out;
+};
+
+/* The contract judges a payment on its last day of grace. */
+static bool take_pause(void *host, const struct tl_db_row *row)
+{
+    const struct pausing *p = host;
+    struct tl_json *body = tl_book_body(p->book, &row->cell[0], row->cell[1].number);
+    const int32_t from_on = tl_book_date(row->cell[2], TL_DATE_MAX);
+    const int32_t until_on = tl_book_date(tl_book_word(body, "until_on"), TL_DATE_MAX);
+
+    for (uint32_t i = 0; i < p->out->count; i++) {
+        struct tl_arranged_payment *payment = &p->out->payment[i];
+        const int32_t judged_on = payment->due_on + (int32_t)p->out->grace_days;
+
+        if (judged_on >= from_on && judged_on <= until_on &&
+            (payment->state == TL_PAYMENT_DEFERRED ||
+             (payment->state == TL_PAYMENT_LATE && p->out->excused)))
+            payment->paused = true;
+    }
+    tl_json_free(body);
+    return true;
+}
+
+static void find_pauses(struct tl_arranged *out, struct tl_casebook *book, const struct tl_case *c)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    out->excused = c->deal == TL_DEAL_PLAN && c->deal_total_minor != 0 &&
+                   (c->holds & 1u << TL_HOLD_HARDSHIP) != 0;
+    tl_db_each(book->db,
+               "SELECT body, leaf, date FROM leaf WHERE case_id = ? AND type = 'HARDSHIP' AND"
+               " void = 0",
+               (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1,
+               &(struct tl_db_visitor){take_pause, &(struct pausing){book, out}});
 }
 
 static void find_next(struct tl_arranged *out)
@@ -83,6 +125,7 @@ static void take_deal(struct tl_offering *o, struct tl_arranged *out)
         plan && menu->moves > c->deal_moves ? (uint32_t)(menu->moves - c->deal_moves) : 0u;
     take_payments(out, &list, c);
     tl_mem_free(list.item);
+    find_pauses(out, o->a.book, c);
     find_next(out);
     find_move(out, menu, c);
     o->a.status = tl_casebook_status(o->a.book, o->a.why);

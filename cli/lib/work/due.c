@@ -7,6 +7,7 @@
 #include "tl/facets.h"
 #include "tl/policy.h"
 
+#include "base/filed_number.h"
 #include "base/mem.h"
 #include "book/table.h"
 #include "records/labels.h"
@@ -37,38 +38,62 @@ static int64_t feature(const struct tl_case *c, enum tl_feature feature, int32_t
     return tl_case_feature(c, feature, today, &value) ? value : 0;
 }
 
-/* What else made the debt smaller are credits, whatever it was; what made it larger, fees. */
+/* Takes up to `wanted` out of `*left`. */
+static int64_t take(int64_t *left, int64_t wanted)
+{
+    const int64_t part = wanted < 0 ? 0 : wanted < *left ? wanted : *left;
+
+    *left -= part;
+    return part;
+}
+
+/* Whatever else made the debt smaller is a credit.  A rise counts where it was booked: as a fee,
+ * as interest, as a payment that went elsewhere, or else as a correction of the first amount. */
 static struct tl_sums sums_of(const struct tl_case *c, int32_t closed_on)
 {
     struct tl_sums sums = {.itemised_minor = c->principal_charged_minor,
                            .owed_minor = tl_case_owed(c, closed_on),
-                           .paid_minor = c->paid_minor};
+                           .paid_minor = c->paid_minor - c->unapplied_minor};
+    int64_t rise;
 
     sums.interest_minor = c->interest_charged_minor + sums.owed_minor - tl_case_balance(c);
     sums.fees_minor = c->fee_charged_minor + c->cost_charged_minor + c->tax_charged_minor;
-    sums.credits_minor = sums.itemised_minor + sums.interest_minor + sums.fees_minor -
-                         sums.paid_minor - sums.owed_minor;
-    if (sums.credits_minor < 0) {
-        sums.fees_minor -= sums.credits_minor;
-        sums.credits_minor = 0;
+    rise = sums.owed_minor + sums.paid_minor - sums.itemised_minor - sums.interest_minor -
+           sums.fees_minor;
+    if (rise <= 0) {
+        sums.credits_minor = -rise;
+        return sums;
     }
+    sums.fees_minor += take(&rise, c->fee_minor + c->cost_minor + c->tax_minor + c->fee_paid_minor +
+                                       c->cost_paid_minor + c->tax_paid_minor - sums.fees_minor);
+    sums.interest_minor +=
+        take(&rise, c->interest_minor + c->interest_paid_minor - c->interest_charged_minor);
+    if (sums.owed_minor == 0)
+        sums.paid_minor -= take(&rise, c->principal_paid_minor - c->principal_charged_minor);
+    sums.itemised_minor += rise;
     return sums;
+}
+
+int64_t tl_undisputed(const struct tl_case *c, int64_t amount)
+{
+    struct tl_list disputes = c->disputes;
+    struct tl_open_dispute dispute;
+
+    while (amount > 0 && tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
+        amount -= dispute.disputed_minor > 0 ? dispute.disputed_minor : amount;
+    return amount > 0 ? amount : 0;
 }
 
 /* `next_minor` is the installment that a reminder before the due date is about. */
 static int64_t asked_of(const struct tl_due *due, const struct tl_case *c, int64_t next_minor)
 {
-    struct tl_list disputes = c->disputes;
-    struct tl_open_dispute dispute;
     int64_t asked = tl_case_past_due(c) > 0 ? due->sums.owed_minor - c->advance_minor : 0;
 
     if (due->leaf != 0 && due->kind == TL_DUE_NOTICE)
         return due->sums.owed_minor;
     if (asked == 0 && due->kind == TL_DUE_PREDUE_REMINDER)
         asked = next_minor < due->sums.owed_minor ? next_minor : due->sums.owed_minor;
-    while (asked > 0 && tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
-        asked -= dispute.disputed_minor > 0 ? dispute.disputed_minor : asked;
-    return asked > 0 ? asked : 0;
+    return tl_undisputed(c, asked);
 }
 
 static void add_place(struct tl_due *due, int16_t place)
@@ -405,6 +430,28 @@ void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const ch
 {
     load(&(struct loading){.list = list, .book = book, .credits = true},
          OF_CUSTOMER " AND c.owed_minor <= 0", customer, NULL);
+}
+
+int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id)
+{
+    struct tl_due_list list = {.outlook = NULL};
+    const struct tl_due *own = c->adjusted_minor > 0 ? tl_due_add_case(&list, book, &c->id) : NULL;
+    int64_t credit = 0;
+
+    if (own != NULL && own->customer != NULL)
+        tl_due_credits(&list, book, own->customer);
+    for (size_t i = 1; i < list.count && credit == 0; i++) {
+        const struct tl_due *other = &list.item[i];
+        const struct tl_filed_number filed = tl_filed_number(tl_bytes_str(other->number));
+
+        if (filed.kind == NULL || other->owner != c->owner || other->currency != c->currency ||
+            !tl_bytes_eq(filed.number, tl_bytes_str(list.item[0].number)))
+            continue;
+        credit = other->credit_minor < c->adjusted_minor ? other->credit_minor : c->adjusted_minor;
+        *id = other->case_id;
+    }
+    tl_due_free(&list);
+    return credit;
 }
 
 void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,

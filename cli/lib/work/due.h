@@ -6,6 +6,7 @@
 #define TL_WORK_DUE_H
 
 #include "consumer_facts.h"
+#include "tl/case.h"
 #include "ways.h"
 
 #include "tl/entry.h"
@@ -20,7 +21,7 @@ struct tl_sums {
     int64_t itemised_minor;
     int64_t interest_minor;
     int64_t fees_minor;
-    int64_t paid_minor;
+    int64_t paid_minor; /* without what was paid too much */
     int64_t credits_minor;
     int64_t owed_minor;
 };
@@ -117,6 +118,11 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book);
 /* tl_due_credits adds the customer's cases that hold credit. */
 void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
+/* A list that shows an invoice below zero moves its overpayment to a case of its own, `*id`.
+ * tl_due_listed_credit gives how much of it is still there. */
+int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id);
+/* tl_undisputed gives what the open disputes leave of an amount. */
+int64_t tl_undisputed(const struct tl_case *c, int64_t amount);
 /* tl_due_returned adds the customer's cases, paid or not, about which a letter or email came back.
  */
 void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,

@@ -94,12 +94,20 @@ static void set_word_flag(struct tl_json *words, const char *key, const char *wo
 
 struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt)
 {
-    static const char *const same[] = {"creditor", "consumer",   "collector", "accrues",
-                                       "paused",   "may_prompt", "disclosure"};
-    static const char *const amounts[][2] = {
-        {"owed", "owed_minor"},         {"credit", "credit_minor"}, {"itemized", "itemized_minor"},
-        {"interest", "interest_minor"}, {"fees", "fees_minor"},     {"paid", "paid_minor"},
-        {"credits", "credits_minor"}};
+    static const char *const same[] = {"creditor", "consumer",   "collector",  "accrues",
+                                       "paused",   "may_prompt", "disclosure", "disputed"};
+    static const char *const amounts[][2] = {{"owed", "owed_minor"},
+                                             {"credit", "credit_minor"},
+                                             {"itemized", "itemized_minor"},
+                                             {"interest", "interest_minor"},
+                                             {"fees", "fees_minor"},
+                                             {"paid", "paid_minor"},
+                                             {"credits", "credits_minor"},
+                                             {"raised", "raised_minor"},
+                                             {"moved_credit", "moved_credit_minor"},
+                                             {"payable", "payable_minor"},
+                                             {"in_dispute", "disputed_minor"},
+                                             {"undisputed", "undisputed_minor"}};
     static const char *const dates[] = {"owed_on", "due_on", "itemized_on", "dispute_by"};
     static const char *const flagged[] = {"state", "quiet", "deal"};
     struct tl_json *words = tl_json_object();

@@ -60,8 +60,8 @@ struct tl_card_shares {
     struct tl_card_share item[TL_CARD_DEBTS_MAX];
     size_t count;
 };
-/* TL_ERR_REFUSED: a debt is not the member's to collect,
- * is disputed, or is less than its share.  TL_ERR_RANGE: the sum is too small or too large. */
+/* TL_ERR_REFUSED: a debt is not the member's to collect, is disputed and one of several, or has
+ * less undisputed than its share.  TL_ERR_RANGE: the sum is too small or too large. */
 TL_MUST_USE enum tl_status tl_card_checkout(struct tl_workspace *ws,
                                             const struct tl_processor *processor,
                                             const struct tl_card_visit *visit,

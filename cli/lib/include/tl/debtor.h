@@ -38,15 +38,22 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  * vault.  A key without a value is absent; amounts are minor units, and dates YYYY-MM-DD.
  *
  *   case, number, creditor, currency (its ISO 4217 number), consumer
- *   own            the member is the creditor, and `creditor` is only its letterhead's name or its
- * id collector      Regulation F applies state          open, paid, settled, closed, or moved:
- * another member collects it, and the object has nothing below this line owed_minor, owed_on,
- * due_on, accrues (interest is being added) credit_minor   what the member owes the debtor on it
- *   itemized_on, itemized_minor + interest_minor + fees_minor - paid_minor - credits_minor = owed
+ *   own            the member is the creditor, and `creditor` is only its name or id
+ *   collector      Regulation F applies
+ *   state          open, paid, settled, closed, or moved: another member collects it, and the
+ *                  object has nothing below this line
+ *   owed_minor, owed_on, due_on, accrues (interest is being added)
+ *   credit_minor   what the member owes the debtor on it
+ *   moved_credit_minor   and on the case to which a list moved its overpayment
+ *   itemized_on, itemized_minor + interest_minor + fees_minor + raised_minor - paid_minor -
+ *                  credits_minor = owed_minor - credit_minor.  Payments are net of refunds.
  *                  These are absent if a paid debt has left the member.
  *   may_prompt     it is open, and payments and offers may be suggested
  *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
  *                  attorney, cease, dispute, time_barred or hold
+ *   payable_minor  what the debtor may pay: the balance, or unprompted its undisputed part
+ *   disputed       a dispute is open, even if the debt is paid
+ *   disputed_minor, undisputed_minor   if the dispute is about a part of the balance
  *   paused         for hardship, or by staff
  *   deal           plan or settlement, while one runs
  *   dispute_by     the last day of the validation period, until it is over

@@ -71,6 +71,7 @@ struct tl_arranged_payment {
     int64_t amount_minor;
     int64_t open_minor; /* what is still to pay of it */
     enum tl_payment_state state;
+    bool paused; /* it is late or deferred, but a hardship pause excuses that */
 };
 
 struct tl_arranged {
@@ -93,6 +94,7 @@ struct tl_arranged {
     int32_t promise_on;    /* an open promise to pay, or TL_DATE_NONE */
     int64_t promise_minor;
     int32_t promise_until_on; /* the latest day that a debtor may promise; TL_DATE_NONE: none */
+    bool excused;             /* a pause runs, and moves skipped payments to the end */
     uint32_t count;
     struct tl_arranged_payment payment[TL_DEAL_PARTS_MAX];
 };

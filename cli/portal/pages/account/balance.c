@@ -3,6 +3,8 @@
 
 #include "web/words.h"
 
+#include "tl/cards.h"
+
 #include <string.h>
 
 static bool is_open(const struct tl_json *debt)
@@ -31,6 +33,22 @@ static struct tl_json *total_of(const struct tl_json *debts)
     return currency != 0 ? tl_say_money(total, currency) : NULL;
 }
 
+/* With the payments that are on their way. */
+static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt)
+{
+    struct tl_json *words = tl_portal_debt_words(page, debt);
+    int64_t currency;
+    int64_t minor;
+    struct tl_id id;
+
+    if (tl_portal_settings(page)->processor != NULL &&
+        tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) &&
+        tl_json_number(tl_json_get(debt, "currency"), &currency) &&
+        tl_card_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
+        tl_json_set(words, "coming", tl_say_money(minor, currency));
+    return words;
+}
+
 static void add_several(struct tl_page *page, const struct tl_json *debts)
 {
     struct tl_json *open = tl_json_array();
@@ -39,8 +57,9 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
     for (size_t i = 0; i < tl_json_count(debts); i++) {
         const struct tl_json *debt = tl_json_at(debts, i);
 
-        tl_json_add(is_open(debt) ? open : closed, tl_portal_debt_words(page, debt));
-        tl_json_set(page->data, "may_pay", tl_json_keep(tl_json_get(debt, "may_prompt")));
+        tl_json_add(is_open(debt) ? open : closed, words_of(page, debt));
+        if (tl_json_get(debt, "may_prompt") != NULL)
+            tl_json_set(page->data, "may_pay", tl_json_bool(true));
     }
     tl_json_set(page->data, "total", total_of(debts));
     tl_json_set(page->data, "has_open", tl_json_bool(tl_json_count(open) > 0));
@@ -56,7 +75,7 @@ static void show_account(struct tl_page *page)
 
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
     if (tl_json_count(debts) == 1)
-        tl_json_set(page->data, "debt", tl_portal_debt_words(page, tl_json_at(debts, 0)));
+        tl_json_set(page->data, "debt", words_of(page, tl_json_at(debts, 0)));
     else
         add_several(page, debts);
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
@@ -130,6 +149,7 @@ static void show_history(struct tl_page *page)
 
 static void show_debt(struct tl_page *page)
 {
+    tl_json_set(page->data, "debt", words_of(page, tl_portal_debt(page)));
     tl_json_set(page->data, "several", tl_json_bool(tl_json_count(tl_portal_debts(page)) > 1));
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));

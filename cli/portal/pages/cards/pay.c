@@ -51,6 +51,7 @@ static bool begin(struct choice *c, struct tl_page *page)
 {
     const struct tl_json *all = tl_portal_debts(page);
     const struct tl_json *named = tl_portal_debt(page);
+    struct tl_json *apart = tl_json_array();
     bool asked = false;
 
     *c = (struct choice){.page = page};
@@ -58,8 +59,13 @@ static bool begin(struct choice *c, struct tl_page *page)
         const struct tl_json *debt = tl_json_at(all, i);
         const int64_t currency = number_of(debt, "currency");
 
-        if ((named != NULL && debt != named) || tl_json_get(debt, "may_prompt") == NULL)
+        if ((named != NULL && debt != named) || tl_json_get(debt, "payable_minor") == NULL)
             continue;
+        /* A payment on several debts may not go to a disputed one (12 CFR 1006.30(c)). */
+        if (named == NULL && tl_json_count(all) > 1 && tl_json_get(debt, "may_prompt") == NULL) {
+            tl_json_add(apart, tl_portal_debt_words(page, debt));
+            continue;
+        }
         asked = true;
         if (!tl_card_takes((uint16_t)currency) || (c->debts > 0 && currency != c->currency)) {
             c->others = true;
@@ -68,6 +74,7 @@ static bool begin(struct choice *c, struct tl_page *page)
         c->currency = currency;
         c->debt[c->debts++] = debt;
     }
+    tl_json_set(page->data, "apart", apart);
     if (c->debts > 0 && tl_portal_settings(page)->processor != NULL)
         return true;
     tl_json_set(page->data, "asked", tl_json_bool(asked));
@@ -88,7 +95,7 @@ static int64_t next_of(struct choice *c, int32_t *due_on)
 
     if (tl_json_get(c->debt[0], "deal") != NULL &&
         tl_arranged_of(c->page->ws, &id, plan, &(struct tl_why){0}) == TL_OK &&
-        plan->next_minor < number_of(c->debt[0], "owed_minor")) {
+        plan->next_minor < number_of(c->debt[0], "payable_minor")) {
         minor = plan->next_minor;
         *due_on = plan->next_on;
     }
@@ -153,7 +160,7 @@ static void show_several(struct choice *c)
         tl_json_set_str(row, "typed", typed != NULL ? typed : "");
         tl_json_set(row, "wrong", tl_json_bool(c->debt[i] == c->wrong));
         tl_json_add(rows, row);
-        total += number_of(c->debt[i], "owed_minor");
+        total += number_of(c->debt[i], "payable_minor");
     }
     tl_json_set(page->data, "rows", rows);
     tl_json_set(page->data, "others", tl_json_bool(c->others));
@@ -189,10 +196,14 @@ static void add(struct choice *c, const struct tl_json *debt, int64_t minor)
 {
     if (c->failed)
         return;
-    if (minor > number_of(debt, "owed_minor")) {
+    if (minor > number_of(debt, "payable_minor")) {
         c->wrong = debt;
         fail(c, "amount",
-             TL_IN(c->page, "Enter no more than the balance.", "No escriba más que el saldo."));
+             tl_json_get(debt, "undisputed_minor") != NULL
+                 ? TL_IN(c->page, "Enter no more than the undisputed part.",
+                         "No escriba más que la parte no disputada.")
+                 : TL_IN(c->page, "Enter no more than the balance.",
+                         "No escriba más que el saldo."));
     } else if (c->shares.count == TL_CARD_DEBTS_MAX) {
         fail(c, NULL,
              TL_IN(c->page, "One payment can cover up to 32 accounts.",
@@ -234,7 +245,7 @@ static void read_one(struct choice *c, const char *pick)
     else if (typed != NULL)
         add_typed(c, c->debt[0], typed);
     else if (strcmp(pick, "all") == 0)
-        add(c, c->debt[0], number_of(c->debt[0], "owed_minor"));
+        add(c, c->debt[0], number_of(c->debt[0], "payable_minor"));
     else if (strcmp(pick, "next") == 0)
         add(c, c->debt[0], next_of(c, &due_on));
 }
@@ -284,7 +295,7 @@ static void review(struct tl_page *page)
         read_one(&c, pick);
     for (size_t i = 0; c.debts > 1 && i < c.debts; i++) {
         if (strcmp(pick, "all") == 0)
-            add(&c, c.debt[i], number_of(c.debt[i], "owed_minor"));
+            add(&c, c.debt[i], number_of(c.debt[i], "payable_minor"));
         else if (typed_for(&c, c.debt[i]) != NULL)
             add_typed(&c, c.debt[i], typed_for(&c, c.debt[i]));
     }
@@ -304,7 +315,7 @@ static bool add_reviewed(struct choice *c, const char *share)
         if (strncmp(share, hex_of(c->debt[i]), HEX) != 0 || share[HEX] != ':')
             continue;
         minor = strtoll(share + HEX + 1u, &end, 10);
-        if (*end != '\0' || minor <= 0 || minor > number_of(c->debt[i], "owed_minor"))
+        if (*end != '\0' || minor <= 0 || minor > number_of(c->debt[i], "payable_minor"))
             return false;
         add(c, c->debt[i], minor);
         return !c->failed;

@@ -17,6 +17,7 @@ static struct tl_json *payment_words(struct tl_page *page, const struct tl_arran
         tl_json_set(row, "date", tl_portal_day(page, payment->due_on));
         tl_json_set(row, "amount", tl_say_money(payment->amount_minor, plan->currency));
         tl_json_set(row, states[payment->state], tl_json_bool(true));
+        tl_json_set(row, "in_pause", tl_json_bool(payment->paused));
         if (payment->open_minor > 0 && payment->open_minor < payment->amount_minor)
             tl_json_set(row, "open", tl_say_money(payment->open_minor, plan->currency));
         tl_json_add(rows, row);
@@ -34,6 +35,7 @@ static void set_next(struct tl_page *page, const struct tl_arranged *plan)
     tl_json_set(next, "amount", tl_say_money(plan->next_minor, plan->currency));
     tl_json_set(next, "date", tl_portal_day(page, plan->next_on));
     tl_json_set(next, "late", tl_json_bool(plan->next_on < plan->today));
+    tl_json_set(next, "in_pause", tl_json_bool(plan->payment[plan->next].paused));
     tl_json_set(page->data, "next", next);
 }
 
@@ -43,6 +45,7 @@ static void show_running(struct tl_page *page, const struct tl_arranged *plan)
 
     set_next(page, plan);
     tl_json_set(page->data, "settles", tl_json_bool(settles));
+    tl_json_set(page->data, "excused", tl_json_bool(plan->excused));
     tl_json_set(page->data, "payments", payment_words(page, plan));
     tl_json_set(page->data, "paid_so_far", tl_say_money(plan->paid_minor, plan->currency));
     tl_json_set(page->data, "may_move", tl_json_bool(plan->move_until_on != TL_DATE_NONE));
