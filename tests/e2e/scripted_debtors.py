@@ -1,6 +1,7 @@
 """Debtors who answer messages as their kind does, on the portal, by email and through their bank.
 
 Each keeps its own count of what it paid, and says what must no longer reach it."""
+import datetime
 import re
 
 import paging
@@ -47,6 +48,7 @@ class Debtor:
         self.links = {}  # the newest from each member
         self.no_email = set()  # members
         self.quiet_until = {}  # by member
+        self.due_days = []  # of its plan
         self.waiting = []  # what it does once a new link has come
 
     # ---- messages ----
@@ -143,6 +145,7 @@ class Debtor:
             review = visitor.get(debt + "/plan").submit("Review this plan", plan="3", date=after(self.world.today, 3))
             amounts = [cents(row[1].split()[0]) for row in review.rows("Every payment")]
             expect(sum(amounts[:-1]) == amounts[-1] == self.owed[self.first], f"the plan of {self.first} does not add up: {amounts}")
+            self.due_days = [str(datetime.datetime.strptime(f"{row[0]} +0000", "%B %d, %Y %z").date()) for row in review.rows("Every payment")[:-1]]
             review.submit("Agree to this plan").has("Your plan is set up")
             self.world.seen["plan"] += 1
             then(visitor, debt)

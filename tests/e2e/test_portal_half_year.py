@@ -14,8 +14,8 @@ ARRIVALS = (0, 28, 56)  # days on which the creditor loads debts
 
 
 def working_days():
-    """Mondays and Thursdays; at the small size, Mondays."""
-    return [day for day in range(DAYS + 1) if day % 7 in sized((0,), (0, 3))]
+    """Mondays and Thursdays."""
+    return [day for day in range(DAYS + 1) if day % 7 in (0, 3)]
 
 
 class HalfYear:
@@ -109,6 +109,17 @@ class HalfYear:
         self.work(member)
         self.ledger.level(member, *self.offices)
 
+    def charges(self):
+        """From the processors' side, which knows nothing of the ledger."""
+        return [(self.cards[form["customer"]], int(form["amount"])) for office in self.offices.values()
+                for form, _ in list(office.processor.answers.values()) if "payment_method" in form and "amount" in form]
+
+    def await_automatic_payments(self):
+        """The clock has jumped over days on which the portals would have charged, so they get a moment to catch up."""
+        wanted = sum(day <= self.today for person in self.cards.values() for day in person.due_days)
+        wait_until(lambda: len(self.charges()) >= wanted, 300, f"{wanted} automatic payments by {self.today}")
+        same(len(self.charges()), wanted, f"automatic payments by {self.today}")
+
     def day(self, day):
         ledger, month = self.ledger, self.today[:7]
         ledger.go(day, 12)
@@ -117,6 +128,7 @@ class HalfYear:
             ledger.load(debt for person in self.arriving[day] for debt in person.debts)
             for place, person in enumerate(person for person in self.arriving[day] if person.debts[0]["stage"] == "internal"):
                 ledger.enter(CREDITOR, "placement", "offer", person.debts[0]["customer_number"], AGENCIES[place % 2])
+        self.await_automatic_payments()
         due, self.later = [one for one in self.later if one[0] <= self.today], [one for one in self.later if one[0] > self.today]
         for _, happen in due:
             happen()
@@ -129,14 +141,6 @@ class HalfYear:
 
     # ---- the end ----
 
-    def count_automatic_payments(self):
-        """From the processor's side, which knows nothing of the ledger."""
-        for office in self.offices.values():
-            for path, form in {tuple(form.items()): (path, form) for path, form in office.processor.requests}.values():
-                if path == "/v1/payment_intents":
-                    self.cards[form["customer"]].paid += int(form["amount"])
-                    self.seen["automatic payment"] += 1
-
     def tie_out(self):
         ledger = self.ledger
         ledger.go(DAYS + 1, 22)
@@ -145,7 +149,9 @@ class HalfYear:
             ledger.round(member)
             ledger.level(member, CREDITOR)
             same(ledger.ask(member, "bank", "inbox"), [], f"receipts that wait at {member}")
-        self.count_automatic_payments()
+        for person, minor in self.charges():
+            person.paid += minor
+            self.seen["automatic payment"] += 1
         cases = {row["number"]: row for row in ledger.ask(CREDITOR, "query")}
         for person in self.people:
             theirs = [cases[number] for number in person.owed]

@@ -293,7 +293,8 @@ enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_r
     }
     if (t.differs)
         tl_warn(tl_workspace_listener(ws), NULL,
-                "the ledger differs from what was posted; somebody may have reversed a card "
+                "the ledger differs from what was posted; if it still does in a minute, somebody "
+                "may have reversed a card "
                 "payment by hand");
     k.status = tl_emit(sink, &tl_card_list_shape, take, why);
     return k.status == TL_OK && t.differs ? TL_ERR_PARTIAL : k.status;

@@ -2,6 +2,7 @@
 #include "templates.h"
 
 #include "base/mem.h"
+#include "wording/draft.h"
 
 #include "tl/check.h"
 #include "tl/hash.h"
@@ -121,31 +122,36 @@ static void add_layout(struct reading *r, struct tl_json *example)
 /* ---- templates ---- */
 
 /* The line ends of the other language stay, so that errors name the right line. */
+static void put_part(struct tl_draft *text, const char *from, const char *end, bool wanted)
+{
+    for (const char *at = from; at < end; at++)
+        if (wanted || *at == '\n')
+            tl_draft_put(text, at, 1);
+}
+
 static char *in_language(struct reading *r, const struct tl_page_file *file)
 {
-    char *text = tl_mem_copy(file->text, strlen(file->text));
-    size_t len = 0;
-    int part = -1; /* of a pair; -1: outside */
+    struct tl_draft text = {0};
+    const char *at = file->text;
 
-    for (const char *at = file->text; *at != '\0'; at++) {
-        if (strncmp(at, "[[", 2) == 0 || strncmp(at, "]]", 2) == 0) {
-            if (part != (*at == '[' ? -1 : 1))
-                break;
-            part = *at++ == '[' ? 0 : -1;
-        } else if (*at == '|' && part >= 0) {
-            part++;
-        } else if (part < 0 || part == (int)r->language || *at == '\n') {
-            text[len++] = *at;
+    for (const char *open = strstr(at, "[["); open != NULL; open = strstr(at, "[[")) {
+        const char *close = strstr(open, "]]");
+        const char *bar = strchr(open, '|');
+        const char *next = strstr(open + 2, "[[");
+
+        if (close == NULL || bar == NULL || bar > close || (next != NULL && next < close) ||
+            memchr(bar + 1, '|', (size_t)(close - bar - 1)) != NULL) {
+            r->status = tl_why_set(r->why, TL_ERR_ENCODING,
+                                   "%s: write [[English|Spanish]] at \"%.40s\"", file->name, open);
+            break;
         }
-        if (at[1] == '\0' && part < 0) {
-            text[len] = '\0';
-            return text;
-        }
+        put_part(&text, at, open, true);
+        put_part(&text, open + 2, bar, r->language == 0);
+        put_part(&text, bar + 1, close, r->language == 1);
+        at = close + 2;
     }
-    text[len] = '\0';
-    r->status = tl_why_set(r->why, TL_ERR_ENCODING, "%s: write [[English|Spanish]] after \"%s\"",
-                           file->name, text + (len > 40u ? len - 40u : 0));
-    return text;
+    tl_draft_add(&text, at);
+    return tl_draft_take(&text);
 }
 
 static bool find_partial(void *host, const char *name, struct tl_template_source *out)
