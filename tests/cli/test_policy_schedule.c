@@ -201,7 +201,7 @@ static void percentages_are_exact(void **state)
 /* Otherwise a policy would have two hashes, and rules 14 one that their programs cannot read. */
 static void new_fields_are_written_only_when_used(void **state)
 {
-    static const uint8_t unused[] = {0, 0, 0, 0, 0x90};
+    static const uint8_t unused[] = {0, 0, 0, 0, 0x90, 0x90};
     uint8_t bytes[1024];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
 
@@ -211,7 +211,7 @@ static void new_fields_are_written_only_when_used(void **state)
     tl_buf_put(&out, "\xdc\x00", 2);
     assert_true(tl_policy_encode(&policy, &out));
     assert_int_equal(bytes[2], 0x9e);
-    bytes[2] = 19;
+    bytes[2] = 20;
     tl_buf_put(&out, unused, sizeof unused);
     assert_int_equal(tl_policy_decode(&other, tl_buf_bytes(&out)), TL_ERR_RANGE);
     assert_int_equal(condition("paid > 1% of balance"), TL_OK);
