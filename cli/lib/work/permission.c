@@ -133,6 +133,12 @@ static enum tl_status ask(struct tl_permission *out, struct tl_client *client,
         return tl_why_set(why, TL_ERR_RANGE, "the date is out of range");
     query.entry = tl_buf_bytes(&buf);
     status = tl_ask_permit(client, &query, &reply, why);
+    /* An agency gets no word of a case once another has it, so its book can still list the case. */
+    if (status == TL_ERR_DENIED) {
+        (void)snprintf(out->reason, sizeof out->reason, "your member no longer has the debt");
+        *why = (struct tl_why){0};
+        return TL_OK;
+    }
     if (status == TL_OK) {
         out->allowed = reply.allowed;
         out->height = reply.height;
