@@ -262,6 +262,20 @@ static void another_script_or_several_unknown_words_hand_over(void **state)
     }
 }
 
+static void a_request_beside_a_routine_clause_is_handed_over(void **state)
+{
+    static const char *const texts[] = {
+        "We will pay this week. Could you send us your W-9?",
+        "I paid yesterday. Please add our PO number to the invoice.",
+        "Voy a pagar el viernes. ¿Me pueden mandar su número de impuestos?"};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(texts); i++)
+        if (read_text(texts[i]).understood)
+            fail_msg("'%s' was understood", texts[i]);
+    assert_true(read_text("Could you send me the balance?").understood);
+}
+
 /* Whatever the weights say, they take no flag away. */
 static void no_score_clears_a_phrase(void **state)
 {
@@ -458,6 +472,7 @@ int main(void)
         cmocka_unit_test(a_safety_concern_is_found_wherever_it_stands),
         cmocka_unit_test(case_spacing_and_accents_change_nothing),
         cmocka_unit_test(another_script_or_several_unknown_words_hand_over),
+        cmocka_unit_test(a_request_beside_a_routine_clause_is_handed_over),
         cmocka_unit_test(no_score_clears_a_phrase),
         cmocka_unit_test(a_label_without_a_phrase_is_a_guess),
         cmocka_unit_test(threads_share_a_recognizer),

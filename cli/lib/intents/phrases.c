@@ -34,6 +34,7 @@ void tl_phrases_init(struct tl_phrases *phrases)
     phrases->courtesy = tl_grammar_class(&phrases->grammar, "@courtesy");
     phrases->context = tl_grammar_class(&phrases->grammar, "@context");
     phrases->doubtful = tl_grammar_class(&phrases->grammar, "@doubtful");
+    phrases->request = tl_grammar_class(&phrases->grammar, "@request");
     phrases->joint = tl_grammar_class(&phrases->grammar, "@joint");
     phrases->denied = tl_grammar_class(&phrases->grammar, "@denied");
     phrases->sign_off = tl_grammar_class(&phrases->grammar, "@sign_off");
@@ -107,6 +108,7 @@ static void note(struct reader *r, uint64_t places, struct tl_note what)
             clause->found |= what.found;
             clause->hinted |= what.hinted;
             clause->signs_off |= what.signs_off;
+            clause->asks |= what.asks;
             clause->covered |= what.covered;
         }
     }
@@ -188,6 +190,7 @@ static void read_window(struct reader *r)
     note_kinds(r);
     note(r, w->ends & tl_window_match(w, r->phrases->sign_off, TL_EVERYWHERE),
          (struct tl_note){.signs_off = true});
+    note(r, tl_window_match(w, r->phrases->request, TL_EVERYWHERE), (struct tl_note){.asks = true});
     note(r, covered, (struct tl_note){.covered = true});
     out->uncovered |= (w->ends & ~covered) != 0;
     out->polite |= match(w, TL_RULE_SURE, TL_INTENT_OTHER, TL_EVERYWHERE) != 0;

@@ -13,6 +13,7 @@ struct tl_phrases {
     uint32_t courtesy; /* names, sign-offs and small words, which may stand beside small talk */
     uint32_t context;  /* phrases that may be a clause of their own beside a routine one */
     uint32_t doubtful; /* harmless words in an order that is not: "if I could" */
+    uint32_t request;  /* how a clause asks for something: "could you" */
     uint32_t joint;    /* words at which a clause may begin without a comma */
     uint32_t denied;   /* mentions that are no request: "no need for a dispute" */
     uint32_t sign_off; /* what stands before a signature */
@@ -31,6 +32,7 @@ struct tl_note {
     uint32_t found;
     uint32_t hinted;
     bool signs_off; /* it ends with a sign-off */
+    bool asks;      /* it is a question or a request */
     bool covered;   /* harmless and routine phrases leave no word out */
 };
 

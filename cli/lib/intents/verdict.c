@@ -118,6 +118,18 @@ static bool is_small_talk(const struct tl_reading *reading, const struct tl_scor
            (above(scores, SCORE_TALK) & ROUTINE) == 0;
 }
 
+/* An answer to the rest of the message would drop such a clause without a word. */
+static bool asks_for_more(const struct tl_reading *reading, uint32_t routine)
+{
+    for (size_t i = 0; i < reading->lexemes.count; i++) {
+        const struct tl_note *clause = &reading->note[i];
+
+        if (clause->asks && !clause->covered && ((clause->found | clause->hinted) & routine) == 0)
+            return true;
+    }
+    return false;
+}
+
 /* Whether a message that the tables do not cover may be answered as `routine`. */
 static bool is_plain(const struct tl_reading *reading, const struct tl_scores *scores,
                      uint32_t routine)
@@ -129,6 +141,8 @@ static bool is_plain(const struct tl_reading *reading, const struct tl_scores *s
         return false;
     if ((above(scores, SCORE_WARY) & TL_INTENTS_PROTECTED) != 0 ||
         scores->of[TL_INTENT_SELF_HARM] > SCORE_ALARM)
+        return false;
+    if (asks_for_more(reading, routine))
         return false;
     if (routine == 0)
         return is_small_talk(reading, scores);
