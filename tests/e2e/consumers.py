@@ -123,8 +123,8 @@ class Routines(Agencies):
 
     def entries(self, *types):
         """(account number, day, author, type, body) of each, from the creditor's reporting database."""
-        self.run(CREDITOR, "book")
-        path, = pathlib.Path(self[CREDITOR].dir, "records").glob("book-*.db")
+        path = f"{self.base}/entries.db"
+        self.run(CREDITOR, "book", "--book", path)
         with contextlib.closing(sqlite3.connect(path)) as book:
             rows = book.execute("SELECT number, date, author, type, body FROM leaf JOIN name USING (case_id) WHERE NOT void")
             return [(*row[:4], json.loads(row[4])) for row in rows if row[3] in types and row[2]]
