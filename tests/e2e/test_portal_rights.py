@@ -60,6 +60,7 @@ def dispute(portal, build):
     same(len(entries(node, "A-0418", "DOCUMENT_ATTACHED")), 3, "documents")
     same(len(portaling.verified(receipt, build, node.consortium.home)), 4, "proofs")
     same(len(queue(node, "A-0418")), 1, "items in the queue")
+    same([row["number"] for row in node.ask("work", kind="dispute_answer")], ["A-0418"], "disputes on the creditor's work list")
     return maya
 
 

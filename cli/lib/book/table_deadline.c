@@ -60,7 +60,7 @@ static uint8_t furnisher_of(const struct duties *d)
                                                                                      : d->c->holder;
 }
 
-/* A creditor's own disputes about goods and invoices have no term, and stay off the list. */
+/* A creditor's disputes with other businesses have no term, and stay off the list. */
 static void put_dispute(const struct duties *d, const struct tl_open_dispute *dispute)
 {
     enum tl_law rule = TL_LAW_RF_28;
@@ -74,7 +74,8 @@ static void put_dispute(const struct duties *d, const struct tl_open_dispute *di
 
     if (duty.deadline_on == TL_DATE_NONE &&
         (tl_case_ended(d->c) ||
-         (d->c->holder == d->c->owner && dispute->regime != TL_REGIME_FDCPA)))
+         (d->c->holder == d->c->owner && dispute->regime != TL_REGIME_FDCPA &&
+          d->c->debt_class != TL_DEBT_CONSUMER)))
         return;
     if (duty.deadline_on != TL_DATE_NONE || dispute->hold == TL_HOLD_DISPUTE_VALIDATION)
         duty.rule = tl_law_rule(rule)->id;
