@@ -309,6 +309,34 @@ static bool overdue(const struct tl_listing_sums *sums, int32_t complete_on)
     return sums->ahead_on != TL_DATE_NONE && sums->ahead_on <= complete_on;
 }
 
+/* Whether a payment was reversed after `complete_on`, and a smaller one has its day. */
+static bool partly_returned(const struct tl_listing *listing, struct tl_movement paid,
+                            int32_t complete_on)
+{
+    bool reversed = false;
+    bool rest = false;
+
+    for (uint32_t i = 0; i < listing->movements; i++) {
+        const struct tl_movement other = listing->movement[i];
+
+        reversed = reversed || (other.on > complete_on && other.amount_minor == -paid.amount_minor);
+        rest = rest || (other.on == paid.on && other.amount_minor < 0 &&
+                        other.amount_minor > paid.amount_minor);
+    }
+    return reversed && rest;
+}
+
+/* When a part of a payment goes back, the whole is reversed and the rest may be entered under the
+ * payment's day.  A list cannot have that rest before it has the reversal. */
+static int32_t complete_until(const struct tl_listing *listing, int32_t complete_on)
+{
+    for (uint32_t i = 0; i < listing->movements && listing->movement[i].on <= complete_on; i++) {
+        if (partly_returned(listing, listing->movement[i], complete_on))
+            return listing->movement[i].on - 1;
+    }
+    return complete_on;
+}
+
 struct tl_listing_plan tl_listing_plan(const struct tl_case *c, int32_t on,
                                        struct tl_body_listed row)
 {
@@ -322,7 +350,8 @@ struct tl_listing_plan tl_listing_plan(const struct tl_case *c, int32_t on,
     plan.due_moves =
         row.due_on != TL_DATE_NONE && row.due_on != listing.due_on && row.open_minor > 0;
     changed = row.open_minor != plan.after.listed_minor || plan.due_moves;
-    if (!overdue(&plan.after, row.complete_on))
+    plan.body.complete_on = complete_until(&listing, row.complete_on);
+    if (!overdue(&plan.after, plan.body.complete_on))
         plan.body.complete_on = TL_DATE_NONE;
     if (!tl_listing_follows(c)) {
         plan.what = changed && row.open_minor != 0 ? TL_LISTING_ENDED : TL_LISTING_SAME;

@@ -426,7 +426,8 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
     body = tl_allocation_body(back, unapplied, true);
     tl_decide(r, w, TL_DECISION_ALLOCATION, &why, &body);
     tl_commission_back(r, w, &paid, tl_paid_total(&paid), &why);
-    if (b->reason == TL_REVERSAL_ERROR) /* it explains nothing: it was never this debt's */
+    /* A mistake explains nothing: it was never this debt's.  The portal's error is a refund. */
+    if (b->reason == TL_REVERSAL_ERROR && !tl_run_by_portal(r))
         tl_listed_unmove(r, w, later(paid.paid_on, paid.dated_on), -tl_paid_total(&paid));
     else
         tl_listed_move(r, w, e->value_date, tl_paid_total(&paid));

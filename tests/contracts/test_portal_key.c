@@ -256,6 +256,22 @@ static void the_key_takes_back_only_its_own_payments(void **state)
     assert_int_equal(owed(OWN), 88000);
 }
 
+static void a_list_that_lags_does_not_undo_the_keys_reversal(void **state)
+{
+    const struct tl_bytes name = tl_bytes_str("page");
+
+    (void)state;
+    debtor_does(
+        OWN, TL_ENTRY_PAYMENT,
+        &(struct tl_body_payment){.payment = name, .amount_minor = 90000, .method = TL_PAY_CARD});
+    people_morning(&p, p.today + 2);
+    debtor_does(OWN, TL_ENTRY_PAYMENT_REVERSAL,
+                &(struct tl_body_reversal){.payment = name, .reason = TL_REVERSAL_ERROR});
+    people_send(&p, CITY, TL_ENTRY_LISTED, OWN,
+                &(struct tl_body_listed){.due_on = TL_DATE_NONE, .complete_on = TL_DATE_NONE});
+    assert_int_equal(owed(OWN), 90000);
+}
+
 static void the_key_refunds_only_what_is_over(void **state)
 {
     (void)state;
@@ -436,6 +452,7 @@ int main(void)
         TEST(the_key_writes_only_a_debtors_values),
         TEST(a_block_with_another_entry_of_the_key_is_invalid),
         TEST(the_key_takes_back_only_its_own_payments),
+        TEST(a_list_that_lags_does_not_undo_the_keys_reversal),
         TEST(the_key_refunds_only_what_is_over),
         TEST(the_key_never_shortens_a_hardship),
         TEST(a_reported_bankruptcy_or_death_protects_until_it_is_released),

@@ -52,6 +52,24 @@ def memos(node):
     expect("on no list" in b.said, b.said)
 
 
+def refunds(node):
+    """A list shows an overpayment as a row of its own, and lags behind its refund."""
+    b = Books(node, "Rex", R1=300, R2=50, R3=20, R4=900)
+    for line in ("pay R1 400", "pay R2 60", "pay R3 25"):
+        b.enter(line, 29)
+    b.enter("customer refund Rex 115", 27)
+    b.lists(26, R1=0, R2=0, R3=0, PMT3=-100, PMT4=-15)
+    same([net(node, number) for number in ("R1", "R2", "R3")], [0, 0, 0], "what was paid back")
+    b.ties(-115)
+    b.lists(25, PMT4=0)
+    b.ties(-100)
+    same(b.lists(19), {"R1": "refund or reversal on no list"}, "after the lag")
+    expect("do not refund it twice" in b.said, b.said)
+    b.ties()
+    b.lists(18, PMT3=0)
+    b.ties()
+
+
 def elsewhere(node):
     b = Books(node, "Elm", E1=300, E2=1000, E3=2000)
     b.enter("pay E2 900", 29)
@@ -106,6 +124,7 @@ def filtered(node):
 def counted_once(build, rng):
     with creditor(build) as node:
         memos(node)
+        refunds(node)
         elsewhere(node)
         dates(node)
         filtered(node)

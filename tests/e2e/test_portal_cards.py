@@ -9,7 +9,8 @@ from consortium import expect, sized, wait_until
 
 DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
          ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"), ("E-1", "C5", "Eve East", 30, "512.34"),
-         ("F-1", "C6", "Flo Ford", 30, "70.00"))
+         ("F-1", "C6", "Flo Ford", 30, "70.00"), ("G-1", "C7", "Gil Gray", 30, "450.67"), ("H-1", "C8", "Hal Hart", 30, "60.00"),
+         ("I-1", "C9", "Ida Ito", 30, "250.00"), ("I-2", "C9", "Ida Ito", 30, "99.99"))
 
 
 def page_for(visitor, amount):
@@ -131,9 +132,12 @@ def holds_a_disputed_share(s):
     s.owes("B-1", 28000)
     s.owes("B-2", 10000)
     expect(list(notes(s).values()) == ["70.00 USD is not posted: one of its debts is disputed"], notes(s))
+    for path in ("/account", f"/debts/{second}"):
+        luis.get(path).has("holding $70.00 that you paid")
+    luis.get(f"/debts/{first}").lacks("holding")
     s.node.run("dispute", "resolve", "B-2", "withdrawn")
     s.go(1)
-    s.chores("B-1")
+    s.chores("B-1").get("/account").lacks("holding")
     s.owes("B-2", 3000)
     expect(not notes(s), notes(s))
 
@@ -167,20 +171,77 @@ def shows_what_went_back(s, payment, rest):
     expect(len(found) == len(wanted) and all(part in row for row, parts in zip(found, wanted, strict=True) for part in parts), found)
 
 
-def shows_credit_that_a_list_moved(s):
-    flo, p = s.portal.sign_in("F-1"), s.processor
-    urls = [page_for(flo, "70") for _ in range(2)]
+def lists(s, **amounts):
+    """The open debts as the ledger has them, but for `amounts`.  MEMO is a row of Ida's."""
+    rows = [(*row[:4], amounts.get(row[0].replace("-", ""), f"{s.net(row[0]) / 100:.2f}")) for row in DEBTS]
+    rows.append(("M-1", "C9", "Ida Ito", 0, amounts.get("MEMO", "0.00")))
+    s.lender.load([row for row in rows if row[4] != "0.00"], "--as-of", str(s.date(s.day)), "--lag", "1", "--allow-closing")
+
+
+def pays_twice(s, number, amount):
+    """Gives the ids of both payments."""
+    visitor = s.portal.sign_in(number)
+    urls = [hosted(visitor.get(f"/pay?debt={visitor.debt[7:]}").submit("Review payment", amount=amount), "Continue to pay") for _ in range(2)]
     for url in urls:
-        p.pay(url)
-    s.lender.load([(*row[:4], f"{s.net(row[0]) / 100:.2f}") for row in DEBTS if row[0] != "C-1"], "--as-of", str(s.date(s.day)))
-    s.owes("F-1", 0)
-    flo.get(flo.debt).has("have a credit of $70.00", "Fees + $0.00", "moved elsewhere + $70.00", "Payments − $140.00")
-    name = p.session(urls[1])["client_reference_id"]
-    expect("a list moved 70.00 USD" in s.node.run("card", "refund", name, check=False).stderr, "the refusal does not name the cause")
+        s.processor.pay(url)
+    return [s.processor.session(url)["client_reference_id"] for url in urls]
+
+
+def refunds(s, number, name, *amount):
+    before = len(s.processor.all("refund"))
+    s.node.run("card", "refund", name, *amount)
+    s.chores(number)
+    wait_until(lambda: len(s.processor.all("refund")) > before and not any("refunding_minor" in row for row in s.cards()["payments"]),
+               60, "the refund")
+    s.chores(number)
+
+
+def net_of(s, customer):
+    return sum(row["net_minor"] for row in s.node.ask("customer", "list") if row["customer"] == customer)
+
+
+def keeps_refunds_that_a_list_lacks(s):
+    """The lag covers the refunds, and no longer the payments."""
+    p = s.processor
+    part, whole = (p.pay(page_for(s.portal.sign_in(number), amount)) for number, amount in (("G-1", "450.67"), ("H-1", "60")))
+    _, flo = pays_twice(s, "F-1", "70")
     s.go(s.day + 1)
-    s.node.run("customer", "refund", "C6")
-    flo = s.portal.sign_in("F-1")
-    flo.get(flo.debt).has("Paid in full").lacks("a credit of")
+    p.refund(part, 5067)
+    p.refund(whole)
+    refunds(s, "F-1", flo, "30")
+    lists(s, F1="-70.00", G1="0.00", H1="0.00")
+    for number, minor in (("F-1", -4000), ("G-1", 5067), ("H-1", 6000)):
+        s.owes(number, minor)
+    expect(net_of(s, "C6") == -4000, "the list brought back credit that was refunded")
+    refunds(s, "F-1", flo)
+    expect(net_of(s, "C6") == 0, "credit that a list shows cannot be refunded")
+
+
+def refunds_credit_that_a_list_moved(s):
+    """Ida overpaid 250.00, which the list has in one row with 10.00 of other credit."""
+    first, second = pays_twice(s, "I-1", "250")
+    s.go(s.day + 1)
+    lists(s, I1="0.00", MEMO="-260.00")
+    s.owes("I-1", 0)
+    ida = s.portal.sign_in("I-1")
+    ida.get(ida.debt).has("have a credit of $250.00", "Fees + $0.00", "moved elsewhere + $250.00", "Payments − $500.00")
+    ida.get("/account").has("credit of $260.00", "It covers what you owe", "credit on your account").lacks("Make a payment")
+    ida.get("/pay").has("credit of $260.00")
+    expect("refund it tomorrow" in s.node.run("card", "refund", second, check=False).stderr, "the refusal does not name the cause")
+    s.go(s.day + 1)
+    waiting = notes(s)
+    expect("only 250.00 USD" in s.node.run("card", "refund", second, "250.01", check=False).stderr, "more than the credit is refunded")
+    refunds(s, "I-1", second, "100")
+    expect(net_of(s, "C9") == 9999 - 16000, f"Ida's balance is {net_of(s, 'C9')}")
+    refunds(s, "I-1", second)
+    for name in (first, second):
+        expect("only 0.00 USD" in s.node.run("card", "refund", name, check=False).stderr, "the credit is refunded twice")
+    lists(s, MEMO="-260.00")
+    s.owes("I-1", 0)
+    expect(net_of(s, "C9") == 9999 - 1000 and notes(s) == waiting, f"Ida's balance is {net_of(s, 'C9')}; {notes(s)}")
+    ida = s.portal.sign_in("I-1")
+    ida.get(ida.debt).has("Paid in full", "Payments − $250.00").lacks("You paid more")
+    ida.get(ida.debt + "/history").has("Refund to you")
 
 
 def takes_any_order(s, rng):
@@ -251,7 +312,7 @@ def counts_nothing_twice(s):
 def ties_out(s):
     total, = s.cards("--since", str(s.date(0)))["totals"]
     expect(total["ledger_minor"] + total["closed_minor"] == s.processor.held() and total["difference_minor"] == 0, total)
-    expect(not s.cards("--since", str(s.date(4)))["payments"][len(notes(s)):], "--since lists earlier payments")
+    expect(not s.cards("--since", str(s.date(s.day + 2)))["payments"][len(notes(s)):], "--since lists earlier payments")
     s.node.run("pay", "reverse", "B-1", "--reason", "error")
     luis = s.portal.sign_in("B-1")
     luis.get(luis.debt + "/history").lacks("Refund")
@@ -270,7 +331,8 @@ def portal_cards(build, rng):
         shows_what_went_back(s, *paid)
         changes_the_secret(s)
         counts_nothing_twice(s)
-        shows_credit_that_a_list_moved(s)
+        keeps_refunds_that_a_list_lacks(s)
+        refunds_credit_that_a_list_moved(s)
         ties_out(s)
         s.portal.stop()
         s.portal.settings.write_text(portaling.SETTINGS)

@@ -98,6 +98,8 @@ enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_ste
 void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry);
 /* Fills in what the shares say of their debts. */
 void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout);
+/* How much of a share is credit on its debt; after tl_checkout_look. */
+int64_t tl_checkout_credit(const struct tl_course *c, size_t share);
 /* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */
 int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
                           struct tl_id *holder);
@@ -120,6 +122,13 @@ void tl_card_page_ask(struct tl_carding *k, const struct tl_card_order *order,
 /* ---- events.c ---- */
 
 void tl_cards_poll(struct tl_carding *k);
+
+/* ---- moved.c ---- */
+
+/* tl_checkout_bring_back moves so much credit from the cases of a list's rows back to the debts
+ * that were overpaid, if they have that much; 0: all.  Gives what they had.  Not for the portal's
+ * key. */
+int64_t tl_checkout_bring_back(struct tl_carding *k, struct tl_checkout *checkout, int64_t minor);
 
 /* ---- refund.c ---- */
 

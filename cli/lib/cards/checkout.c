@@ -163,3 +163,43 @@ enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_
     *minor = tl_card_coming_of(&k, case_id);
     return tl_carding_end(&k);
 }
+
+/* What waits goes to the shares in their order, as it will be posted. */
+static int64_t held_of(const struct tl_course *c, const struct tl_id *case_id)
+{
+    int64_t waits = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+
+    for (size_t i = 0; i < c->shares && waits > 0; i++) {
+        const int64_t room = c->share[i].amount_minor - tl_course_posted(c, i);
+        const int64_t part = room < waits && i + 1u < c->shares ? room : waits;
+
+        if (memcmp(c->share[i].case_id.b, case_id->b, TL_ID_BYTES) == 0)
+            return part;
+        waits -= part;
+    }
+    return 0;
+}
+
+enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id, int64_t *minor,
+                            struct tl_why *why)
+{
+    char hex[TL_ACT_HEX];
+    struct tl_json *ids;
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    ids = tl_carding_texts(&k,
+                           "SELECT c.id FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
+                           " WHERE s.case_id = ? AND c.again_s > 0",
+                           TL_CELLS(tl_cell_case(hex, case_id)));
+    *minor = 0;
+    for (size_t i = 0; i < tl_json_count(ids); i++) {
+        struct tl_checkout checkout;
+
+        if (tl_checkout_load(&k, tl_json_chars(tl_json_at(ids, i)), &checkout))
+            *minor += held_of(&checkout.course, case_id);
+        tl_checkout_free(&checkout);
+    }
+    tl_json_free(ids);
+    return tl_carding_end(&k);
+}

@@ -238,6 +238,22 @@ static void reverse(struct tl_course *c, size_t share, int64_t amount, enum tl_c
     add(c, entry);
 }
 
+/* With `covered`, only so far as the debts' credit pays what would be owed again.  Gives the rest.
+ */
+static int64_t reverse_some(struct tl_course *c, int64_t amount, enum tl_course_cause cause,
+                            bool covered)
+{
+    for (size_t i = c->shares; i-- > 0;) {
+        const int64_t most = covered ? lesser(amount, c->share[i].spare_minor) : amount;
+        const int64_t part = is_stuck(c, i) ? 0 : lesser(most, tl_course_posted(c, i));
+
+        if (part > 0)
+            reverse(c, i, part, cause);
+        amount -= part;
+    }
+    return amount;
+}
+
 static void take(struct tl_course *c, int64_t amount, enum tl_course_cause cause)
 {
     for (size_t i = c->shares; i-- > 0 && cause == TL_CAUSE_REFUND;) {
@@ -251,13 +267,9 @@ static void take(struct tl_course *c, int64_t amount, enum tl_course_cause cause
                                         .cause = cause});
         amount -= part;
     }
-    for (size_t i = c->shares; i-- > 0;) {
-        const int64_t part = is_stuck(c, i) ? 0 : lesser(amount, tl_course_posted(c, i));
-
-        if (part > 0)
-            reverse(c, i, part, cause);
-        amount -= part;
-    }
+    /* What is left after that waits for the next plan, so that no entry is reversed as it comes. */
+    if (cause != TL_CAUSE_REFUND || reverse_some(c, amount, cause, true) == amount)
+        (void)reverse_some(c, amount, cause, false);
 }
 
 bool tl_course_plan(struct tl_course *c)

@@ -41,7 +41,9 @@ struct tl_course_share {
     /* The debt as it is now: */
     const char *held; /* why it may take no money; or NULL */
     int64_t credit_minor;
-    bool listed; /* lists of open items follow it */
+    int64_t spare_minor; /* credit that is not money received; it pays what a reversal leaves */
+    bool paid;           /* nothing is owed */
+    bool listed;         /* lists of open items follow it */
 };
 
 struct tl_course {

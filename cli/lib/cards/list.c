@@ -81,10 +81,8 @@ static void set_debts(struct tl_json *row, struct tl_acting *a, struct tl_checko
         strcmp(a->debt[first].number, tl_json_chars(tl_json_get(row, "case"))) != 0)
         tl_json_set_str(row, "number", a->debt[first].number);
     for (size_t i = 0; i < c->shares; i++) {
-        const int64_t posted = tl_course_posted(c, i);
-
         asked += c->share[i].amount_minor;
-        credit += posted < c->share[i].credit_minor ? posted : c->share[i].credit_minor;
+        credit += tl_checkout_credit(c, i) + tl_checkout_moved(a, c, i, &(struct tl_id){{0}});
     }
     tl_json_set_int(row, "debts", (int64_t)c->shares);
     tl_json_set_int(row, "amount_minor", c->paid_minor > 0 ? c->paid_minor : asked);

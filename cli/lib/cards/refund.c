@@ -46,7 +46,6 @@ static void load_quiet(struct tl_carding *k, const char *begin, struct tl_checko
         tl_carding_fail(k, TL_ERR_CONFLICT, "portal", "its latest event is not on the ledger yet");
 }
 
-/* In a transaction. */
 static void check_no_refund(struct tl_carding *k, const char *id)
 {
     if (tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ? AND done = 0",
@@ -69,31 +68,9 @@ static int64_t refundable(struct tl_carding *k, struct tl_checkout *checkout,
     if (a.currency != 0 && a.currency != c->currency)
         tl_act_fail(&a, TL_ERR_USAGE, "amount", "the payment was in another currency");
     tl_card_debts_close(k, &a);
-    for (size_t i = 0; i < c->shares; i++) {
-        const int64_t posted = tl_course_posted(c, i);
-
-        room += posted < c->share[i].credit_minor ? posted : c->share[i].credit_minor;
-    }
-    return room > 0 ? room : 0;
-}
-
-/* The portal's key refunds only money on the debt that was paid. */
-static void refuse_if_moved(struct tl_carding *k, const struct tl_course *c)
-{
-    char money[TL_MONEY_TEXT];
-    struct tl_acting a;
-    int64_t moved = 0;
-
-    tl_card_debts_open(k, &a);
     for (size_t i = 0; i < c->shares; i++)
-        moved += tl_checkout_moved(&a, c, i, &(struct tl_id){{0}});
-    if (moved > 0)
-        tl_act_fail(
-            &a, TL_ERR_REFUSED, NULL,
-            "a list moved %s of this payment to the customer's credit, which cannot go "
-            "back to the card; pay it out another way, and record that as a customer refund",
-            tl_money_text(money, moved, c->currency, TL_MONEY_FULL));
-    tl_card_debts_close(k, &a);
+        room += tl_checkout_credit(c, i);
+    return room > 0 ? room : 0;
 }
 
 static void keep_request(struct tl_carding *k, const char *id, int64_t minor)
@@ -126,8 +103,10 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
     tl_carding_open(&k, ws, NULL, why);
     load_quiet(&k, id, &checkout);
     room = refundable(&k, &checkout, amount, &minor);
-    if (tl_carding_ok(&k) && (room == 0 || minor > room))
-        refuse_if_moved(&k, &checkout.course);
+    if (tl_carding_ok(&k))
+        check_no_refund(&k, checkout.id);
+    if (tl_carding_ok(&k) && (minor == 0 || minor > room))
+        room += tl_checkout_bring_back(&k, &checkout, minor != 0 ? minor - room : 0);
     if (tl_carding_ok(&k) && (room == 0 || minor > room))
         k.status = tl_why_field(
             why, TL_ERR_REFUSED, "credit", "only %s of this payment is credit or waits",

@@ -39,15 +39,25 @@ void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout)
         if (at == SIZE_MAX)
             continue;
         share->credit_minor = a->debt[at].c.unapplied_minor;
+        share->spare_minor = a->debt[at].c.credit_minor;
+        share->paid = !a->debt[at].hidden && tl_case_balance(&a->debt[at].c) == 0;
         share->listed = a->debt[at].c.list_rows.count > 0;
     }
+}
+
+int64_t tl_checkout_credit(const struct tl_course *c, size_t share)
+{
+    const int64_t credit = c->share[share].credit_minor + c->share[share].spare_minor;
+    const int64_t posted = tl_course_posted(c, share);
+
+    return posted < credit ? posted : credit;
 }
 
 int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
                           struct tl_id *holder)
 {
     const size_t at = tl_card_debt(a, &c->share[share].case_id);
-    const int64_t most = tl_course_posted(c, share) - c->share[share].credit_minor;
+    const int64_t most = tl_course_posted(c, share) - tl_checkout_credit(c, share);
     int64_t moved;
 
     if (at == SIZE_MAX || most <= 0 || a->debt[at].c.owner != a->self)
@@ -199,11 +209,15 @@ static const char *why_held(const struct tl_course *c)
 static int64_t owed_again(const struct tl_course *c)
 {
     int64_t sum = 0;
+    bool owed = false;
 
-    for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++)
-        if (e->cause == TL_CAUSE_REFUND && e->type != TL_ENTRY_REFUND_PAID)
-            sum += e->type == TL_ENTRY_PAYMENT ? -e->amount_minor : e->amount_minor;
-    return sum;
+    for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
+        if (e->cause != TL_CAUSE_REFUND || e->type == TL_ENTRY_REFUND_PAID)
+            continue;
+        sum += e->type == TL_ENTRY_PAYMENT ? -e->amount_minor : e->amount_minor;
+        owed = owed || !c->share[e->share].paid;
+    }
+    return sum < 0 || owed ? sum : 0; /* or the debt's credit has paid it */
 }
 
 void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout)

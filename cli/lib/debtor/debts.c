@@ -135,6 +135,7 @@ static void set_sums(const struct telling *t, struct tl_json *row, const struct 
     tl_report_set_date(row, "owed_on", accrues ? closed_on + 1 : tl_today());
     tl_report_set_date(row, "due_on", c->due_on);
     set_flag(row, "accrues", accrues);
+    set_flag(row, "credit_only", c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE);
     set_amount(row, "credit_minor", due->credit_minor);
     set_amount(row, "moved_credit_minor", moved);
     set_amount(row, "raised_minor", rise);

@@ -19,7 +19,7 @@ bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
 
 bool tl_list_debt_is_named(const struct tl_list_debt *debt)
 {
-    return debt->item != NULL && debt->difference.kind != TL_CHANGE_UNRECORDED &&
+    return debt->item != NULL && !debt->kept && debt->difference.kind != TL_CHANGE_UNRECORDED &&
            (debt->difference.protection != other_invoice || debt->released);
 }
 
@@ -39,12 +39,12 @@ static bool in_scope(const struct tl_reconcile *r, const struct tl_list_debt *de
 
 static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    return (struct tl_body_listed){.open_minor = debt->item != NULL ? debt->item->open_minor : 0,
-                                   .due_on = debt->item != NULL && debt->item->open_minor > 0
-                                                 ? debt->item->due_on
-                                                 : TL_DATE_NONE,
-                                   .complete_on = r->as_of - (int32_t)r->terms.lag_days,
-                                   .with_credits = r->terms.with_credits};
+    return (struct tl_body_listed){
+        .open_minor = debt->item != NULL ? debt->item->open_minor : debt->kept_minor,
+        .due_on =
+            debt->item != NULL && debt->item->open_minor > 0 ? debt->item->due_on : TL_DATE_NONE,
+        .complete_on = r->as_of - (int32_t)r->terms.lag_days,
+        .with_credits = r->terms.with_credits};
 }
 
 static void as_new(const struct tl_reconcile *r, struct tl_list_debt *debt, uint32_t entries)
@@ -83,7 +83,7 @@ static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
 {
     if (plan->change_minor == 0)
         return plan->due_moves ? TL_CHANGE_DUE_DATE : TL_CHANGE_CAUGHT_UP;
-    if (debt->item != NULL)
+    if (debt->item != NULL || debt->kept_minor != 0)
         return plan->change_minor < 0 ? TL_CHANGE_LOWER : TL_CHANGE_HIGHER;
     if (debt->closed != NULL && debt->closed->reason == TL_SKIP_WRITTEN_OFF)
         return TL_CHANGE_WRITTEN_OFF;
@@ -173,10 +173,20 @@ static void mark(struct tl_reconcile *r, struct tl_list_debt *debt, const struct
     mark_recorded(r, debt, &listing);
     if (kind_of(debt, &plan) != TL_CHANGE_WRITTEN_OFF)
         tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -plan.change_minor});
-    if (debt->is_credit)
+    if (debt->difference.holds_credit)
         tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = plan.change_minor});
     if (plan.after.ahead_minor < 0)
         mark_ahead(r, debt, c, &listing, plan.change_minor);
+}
+
+/* Only the end of the lag makes the row lower the debt so far. */
+static bool forgets(const struct tl_case *c, int32_t on, const struct tl_listing_plan *plan)
+{
+    struct tl_body_listed row = plan->body;
+
+    row.complete_on = TL_DATE_NONE;
+    return plan->change_minor < 0 && plan->body.complete_on != TL_DATE_NONE &&
+           tl_listing_plan(c, on, row).change_minor > plan->change_minor;
 }
 
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
@@ -196,6 +206,9 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     d->reopens = plan.body.complete_on != TL_DATE_NONE && plan.change_minor > 0;
     if (d->reopens)
         d->note = "payment or credit on no list";
+    d->forgets = forgets(c, r->run.list_on + d->later_by, &plan);
+    if (d->forgets)
+        d->note = "refund or reversal on no list";
     d->stray_credit = debt->is_credit && debt->item == NULL && !row.with_credits &&
                       c->opened_on <= row.complete_on && d->net_minor + d->change_minor < 0;
 }
@@ -236,6 +249,15 @@ static bool is_newer(const struct tl_reconcile *r, const struct tl_list_debt *de
     return c->opened_on > r->as_of && (!debt->listed || r->as_of < r->run.list_on);
 }
 
+bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                          const struct tl_case *c)
+{
+    return debt->item == NULL && in_scope(r, debt) && tl_listing_follows(c) &&
+           !is_newer(r, debt, c) &&
+           (debt->closed == NULL ||
+            (debt->closed->reason != TL_SKIP_VOID && debt->closed->reason != TL_SKIP_WRITTEN_OFF));
+}
+
 static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
@@ -264,7 +286,7 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
 
 static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
-    if (!in_scope(r, debt))
+    if (debt->kept || !in_scope(r, debt))
         return;
     if (c->undone && debt->item != NULL) {
         as_new(r, debt, c->entries);
@@ -274,6 +296,8 @@ static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const str
                                               .booked_until = TL_DATE_NONE,
                                               .net_minor = tl_case_net(c),
                                               .entries = c->entries};
+    debt->difference.holds_credit =
+        debt->is_credit || (tl_case_net(c) < 0 && tl_listing_sums(c).listed_minor < 0);
     if (!r->single)
         by_case(r, debt, c);
 }
@@ -290,17 +314,20 @@ static void mark_new(struct tl_reconcile *r, struct tl_list_debt *debt)
 
 enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
 {
-    enum tl_status status;
+    enum tl_status status = tl_list_overpaid_match(r, why);
 
     r->marks = 0;
     for (size_t i = 0; i < r->debts; i++) {
-        if (r->debt[i].item != NULL)
+        if (r->debt[i].kept)
+            r->debt[i].difference = (struct tl_difference){.kind = TL_CHANGE_NONE};
+        else if (r->debt[i].item != NULL)
             as_new(r, &r->debt[i], 0);
         else
             r->debt[i].difference = (struct tl_difference){.kind = TL_CHANGE_OUTSIDE};
     }
     r->book_next = r->book->next;
-    status = tl_list_cases_each(r, compare, why);
+    if (status == TL_OK)
+        status = tl_list_cases_each(r, compare, why);
     for (size_t i = 0; i < r->debts; i++)
         if (r->debt[i].difference.kind == TL_CHANGE_NEW)
             mark_new(r, &r->debt[i]);

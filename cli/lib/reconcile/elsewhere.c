@@ -195,6 +195,7 @@ void tl_list_marks_match(struct tl_reconcile *r)
             g.falls += r->mark[from].side == TL_MARK_FALL;
         match_group(&g);
         for (size_t i = g.falls; i < g.count; i++)
-            g.mark[i].debt->difference.may_be_applied = g.falls > 0 && g.mark[i].debt->is_credit;
+            g.mark[i].debt->difference.may_be_applied =
+                g.falls > 0 && g.mark[i].debt->difference.holds_credit;
     }
 }

@@ -225,6 +225,12 @@ static void warn_of_rows(const struct tl_reconcile *r)
                     "'%s' owes by another amount; if that is the same money, it counts twice "
                     "for up to %u days",
                     r->debt[i].number, r->debt[i].customer, (unsigned)r->terms.lag_days);
+        if (d->forgets)
+            tl_warn(listener, NULL,
+                    "'%s' has a refund or a returned payment that is on no list after %u days, so "
+                    "the list's amount counts again; enter it in the accounting system, and do not "
+                    "refund it twice",
+                    r->debt[i].number, (unsigned)r->terms.lag_days);
         if (d->stray_credit)
             tl_warn(listener, NULL,
                     "credit '%s' of '%s' is on no list after %u days; it stays, because these "
@@ -343,6 +349,7 @@ void tl_reconcile_free(struct tl_reconcile *plan)
     tl_mem_free(plan->map);
     tl_mem_free(plan->customer);
     tl_mem_free(plan->mark);
+    tl_mem_free(plan->credit);
     tl_mem_free(plan->recalled);
     tl_mem_free(plan);
 }

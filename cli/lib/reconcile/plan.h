@@ -46,9 +46,11 @@ struct tl_difference {
     bool in_doubt;       /* the list lacks a movement, and has another decrease for the customer */
     bool may_be_applied; /* a credit that fell, while the customer's other debts did too */
     bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
+    bool holds_credit;   /* it never was a debt, or the last list had its overpayment */
     bool due_moves;
     bool charge_off;
     bool reopens; /* a payment that no list has shown is owed again */
+    bool forgets; /* a refund or reversal that no list has shown no longer counts */
     bool news;    /* of an unrecorded row: it differs from the list before */
 };
 
@@ -84,6 +86,8 @@ struct tl_list_debt {
     const struct tl_open_item *item;     /* its row, or NULL */
     const struct tl_open_closed *closed; /* or the row that shows it as closed */
     bool ambiguous;                      /* another case has its number */
+    bool kept;          /* its row is credit that stays on the debts that were overpaid */
+    int64_t kept_minor; /* of such a debt: its part of that row, below zero */
     struct tl_difference difference;
     bool released;
     char *fault;  /* the contract's reason for not taking its entry */
@@ -105,6 +109,15 @@ struct tl_list_mark {
     const char *customer;
     uint32_t currency;
     bool matched;
+};
+
+/* A new credit row, or a debt that a list may show as one (overpaid.c). */
+struct tl_list_credit {
+    struct tl_list_debt *debt;
+    const char *customer;
+    uint32_t currency;
+    uint32_t amounts; /* that such a row could have; 0: this is a row */
+    int64_t minor[TL_MOVEMENTS_MAX + 1u];
 };
 
 /* A customer of the list. */
@@ -161,6 +174,9 @@ struct tl_reconcile {
     struct tl_list_mark *mark;
     size_t marks;
     size_t mark_cap;
+    struct tl_list_credit *credit;
+    size_t credits;
+    size_t credit_cap;
 
     struct {
         enum tl_reconcile_check check;
@@ -228,6 +244,14 @@ bool tl_list_debt_differs(const struct tl_list_debt *debt);
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
+
+/* The list speaks for it, and shows no open amount. */
+bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                          const struct tl_case *c);
+
+/* overpaid.c */
+/* It sets `kept` and `kept_minor` of every debt. */
+TL_MUST_USE enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct tl_why *why);
 
 /* elsewhere.c */
 /* It fills in the customer and currency, and ignores an amount that is not above zero. */

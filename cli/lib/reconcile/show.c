@@ -240,6 +240,8 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
         (void)snprintf(text, sizeof text, "booked on %s", number_of(d->booked_on));
     else if (d->note != NULL)
         (void)snprintf(text, sizeof text, "%s", d->note);
+    else if (debt->kept_minor != 0)
+        (void)snprintf(text, sizeof text, "overpaid; listed as credit");
     if (d->due_moves)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
                        text[0] != '\0' ? ", " : "", day);
@@ -261,6 +263,8 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
                     customer != NULL && customer->row->name[0] != '\0' ? customer->row->name : key);
     if (debt->difference.kind != TL_CHANGE_NEW)
         tl_json_set_int(row, "ledger_minor", debt->difference.net_minor);
+    if (debt->kept_minor != 0)
+        tl_json_set_int(row, "list_minor", debt->kept_minor);
     if (item != NULL) {
         tl_json_set_str(row, "kind", tl_open_kind_word(item->kind));
         tl_json_set_int(row, "list_minor", item->open_minor);

@@ -52,7 +52,7 @@ static void check_filtered(struct tl_reconcile *r)
 
         kind_count(&undue, debt, net > 0 && debt->due_on > r->as_of,
                    item != NULL && item->open_minor > 0 && item->due_on > r->as_of);
-        kind_count(&credits, debt, net < 0 && debt->listed && debt->is_credit,
+        kind_count(&credits, debt, net < 0 && debt->listed && debt->difference.holds_credit,
                    item != NULL && item->open_minor < 0);
     }
     if (undue.listed == 0 && undue.gone >= CLOSING_LEAST)

@@ -435,19 +435,22 @@ void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const ch
 int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id)
 {
     struct tl_due_list list = {.outlook = NULL};
-    const struct tl_due *own = c->adjusted_minor > 0 ? tl_due_add_case(&list, book, &c->id) : NULL;
+    const int64_t raised =
+        c->unexplained_minor < c->adjusted_minor ? c->unexplained_minor : c->adjusted_minor;
+    const int64_t most = tl_case_balance(c) == 0 ? raised - c->credit_minor : 0;
+    const struct tl_due *own = most > 0 ? tl_due_add_case(&list, book, &c->id) : NULL;
     int64_t credit = 0;
 
     if (own != NULL && own->customer != NULL)
         tl_due_credits(&list, book, own->customer);
-    for (size_t i = 1; i < list.count && credit == 0; i++) {
+    for (size_t i = 1; i < list.count; i++) {
         const struct tl_due *other = &list.item[i];
-        const struct tl_filed_number filed = tl_filed_number(tl_bytes_str(other->number));
+        const int64_t part = other->credit_minor < most ? other->credit_minor : most;
 
-        if (filed.kind == NULL || other->owner != c->owner || other->currency != c->currency ||
-            !tl_bytes_eq(filed.number, tl_bytes_str(list.item[0].number)))
+        if (tl_filed_number(tl_bytes_str(other->number)).kind == NULL || other->owner != c->owner ||
+            other->currency != c->currency || part <= credit)
             continue;
-        credit = other->credit_minor < c->adjusted_minor ? other->credit_minor : c->adjusted_minor;
+        credit = part;
         *id = other->case_id;
     }
     tl_due_free(&list);

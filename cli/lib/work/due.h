@@ -118,7 +118,7 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book);
 /* tl_due_credits adds the customer's cases that hold credit. */
 void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
-/* A list that shows an invoice below zero moves its overpayment to a case of its own, `*id`.
+/* A list can move a debt's overpayment to the case of a credit row, `*id`.
  * tl_due_listed_credit gives how much of it is still there. */
 int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id);
 /* tl_undisputed gives what the open disputes leave of an amount. */

@@ -74,6 +74,8 @@ static struct tl_json *number_words(const struct tl_page *page, const struct tl_
     const char *number = tl_json_chars(tl_json_get(debt, "number"));
     size_t at = strlen(number);
 
+    if (tl_json_get(debt, "credit_only") != NULL)
+        return tl_json_str(TL_IN(page, "credit on your account", "saldo a favor en su cuenta"));
     if (tl_json_get(debt, "consumer") == NULL)
         return tl_say(TL_IN(page, "invoice %s", "factura %s"), number);
     for (size_t kept = 0; at > 0 && kept < NUMBER_END;)
@@ -94,8 +96,9 @@ static void set_word_flag(struct tl_json *words, const char *key, const char *wo
 
 struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt)
 {
-    static const char *const same[] = {"creditor", "consumer",   "collector",  "accrues",
-                                       "paused",   "may_prompt", "disclosure", "disputed"};
+    static const char *const same[] = {"creditor",   "consumer", "collector",
+                                       "accrues",    "paused",   "may_prompt",
+                                       "disclosure", "disputed", "credit_only"};
     static const char *const amounts[][2] = {{"owed", "owed_minor"},
                                              {"credit", "credit_minor"},
                                              {"itemized", "itemized_minor"},
@@ -126,6 +129,43 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
     for (size_t i = 0; i < sizeof flagged / sizeof flagged[0]; i++)
         set_word_flag(words, flagged[i], tl_json_chars(tl_json_get(debt, flagged[i])));
     return words;
+}
+
+static int64_t sum_of(const struct tl_json *debts, const char *key, int64_t currency)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        int64_t its;
+        int64_t minor;
+
+        if (tl_json_number(tl_json_get(tl_json_at(debts, i), "currency"), &its) &&
+            its == currency && tl_json_number(tl_json_get(tl_json_at(debts, i), key), &minor))
+            sum += minor;
+    }
+    return sum;
+}
+
+void tl_portal_credit_show(struct tl_page *page)
+{
+    const struct tl_json *debts = tl_portal_debts(page);
+
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        int64_t currency;
+        int64_t credit;
+        int64_t owed;
+
+        if (tl_json_get(tl_json_at(debts, i), "credit_minor") == NULL ||
+            !tl_json_number(tl_json_get(tl_json_at(debts, i), "currency"), &currency))
+            continue;
+        credit = sum_of(debts, "credit_minor", currency);
+        owed = sum_of(debts, "owed_minor", currency);
+        if (owed == 0)
+            continue;
+        tl_json_set(page->data, "unused", tl_say_money(credit, currency));
+        tl_json_set(page->data, "covers", tl_json_bool(credit >= owed));
+        return;
+    }
 }
 
 /* ---- deeds ---- */

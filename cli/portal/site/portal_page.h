@@ -43,6 +43,9 @@ struct tl_json *tl_portal_date(const struct tl_page *page, const struct tl_json 
 struct tl_json *tl_portal_day(const struct tl_page *page, int32_t day);
 /* A debt of tl_debtor_debts as templates/parts/debt.json has it. */
 struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt);
+/* If the debtor has credit and also owes, it sets what templates/account/parts/unused.html needs.
+ */
+void tl_portal_credit_show(struct tl_page *page);
 
 /* ---- deeds ---- */
 

@@ -76,6 +76,9 @@ TL_MUST_USE enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *
 /* tl_card_coming gives a debt's part of the payments that are on their way to the ledger. */
 TL_MUST_USE enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_id,
                                           int64_t *minor, struct tl_why *why);
+/* tl_card_held gives its part of the money that was received and is not posted. */
+TL_MUST_USE enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id,
+                                        int64_t *minor, struct tl_why *why);
 
 /* ---- events ---- */
 
@@ -154,7 +157,8 @@ TL_MUST_USE enum tl_status tl_card_list(struct tl_workspace *ws,
 /* These give the payment's row.  `id` may be its beginning. */
 extern const struct tl_shape tl_card_shape;
 /* tl_card_refund has tl_cards_follow return money that no debt took: credit, or money that waits.
- * The default is all of it.  TL_ERR_REFUSED: there is less, or another refund is on its way. */
+ * The default is all of it.  Credit that a list moved goes back to its debt first.
+ * TL_ERR_REFUSED: there is less, another refund is on its way, or that list is of today. */
 TL_MUST_USE enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
                                           const struct tl_amount *amount, struct tl_sink *sink,
                                           struct tl_why *why);

@@ -45,6 +45,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   owed_minor, owed_on, due_on, accrues (interest is being added)
  *   credit_minor   what the member owes the debtor on it
  *   moved_credit_minor   and on the case to which a list moved its overpayment
+ *   credit_only    it never was a debt: a credit memo, or money for no invoice
  *   itemized_on, itemized_minor + interest_minor + fees_minor + raised_minor - paid_minor -
  *                  credits_minor = owed_minor - credit_minor.  Payments are net of refunds.
  *                  These are absent if a paid debt has left the member.

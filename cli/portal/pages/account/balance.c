@@ -33,7 +33,7 @@ static struct tl_json *total_of(const struct tl_json *debts)
     return currency != 0 ? tl_say_money(total, currency) : NULL;
 }
 
-/* With the payments that are on their way. */
+/* With the payments that are on their way, and those that wait. */
 static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt)
 {
     struct tl_json *words = tl_portal_debt_words(page, debt);
@@ -41,11 +41,14 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
     int64_t minor;
     struct tl_id id;
 
-    if (tl_portal_settings(page)->processor != NULL &&
-        tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) &&
-        tl_json_number(tl_json_get(debt, "currency"), &currency) &&
-        tl_card_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
+    if (tl_portal_settings(page)->processor == NULL ||
+        !tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) ||
+        !tl_json_number(tl_json_get(debt, "currency"), &currency))
+        return words;
+    if (tl_card_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
         tl_json_set(words, "coming", tl_say_money(minor, currency));
+    if (tl_card_held(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
+        tl_json_set(words, "held", tl_say_money(minor, currency));
     return words;
 }
 
@@ -53,17 +56,23 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
 {
     struct tl_json *open = tl_json_array();
     struct tl_json *closed = tl_json_array();
+    struct tl_json *credits = tl_json_array();
 
     for (size_t i = 0; i < tl_json_count(debts); i++) {
         const struct tl_json *debt = tl_json_at(debts, i);
 
-        tl_json_add(is_open(debt) ? open : closed, words_of(page, debt));
+        if (tl_json_get(debt, "credit_minor") != NULL && !is_open(debt))
+            tl_json_add(credits, words_of(page, debt));
+        else
+            tl_json_add(is_open(debt) ? open : closed, words_of(page, debt));
         if (tl_json_get(debt, "may_prompt") != NULL)
             tl_json_set(page->data, "may_pay", tl_json_bool(true));
     }
     tl_json_set(page->data, "total", total_of(debts));
     tl_json_set(page->data, "has_open", tl_json_bool(tl_json_count(open) > 0));
     tl_json_set(page->data, "has_closed", tl_json_bool(tl_json_count(closed) > 0));
+    tl_json_set(page->data, "has_credits", tl_json_bool(tl_json_count(credits) > 0));
+    tl_json_set(page->data, "in_credit", credits);
     tl_json_set(page->data, "open", open);
     tl_json_set(page->data, "closed", closed);
     tl_json_set(page->data, "has_more", tl_json_bool(tl_portal_visitor(page)->has_more));
@@ -74,6 +83,7 @@ static void show_account(struct tl_page *page)
     const struct tl_json *debts = tl_portal_debts(page);
 
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
+    tl_portal_credit_show(page);
     if (tl_json_count(debts) == 1)
         tl_json_set(page->data, "debt", words_of(page, tl_json_at(debts, 0)));
     else
@@ -150,6 +160,7 @@ static void show_history(struct tl_page *page)
 static void show_debt(struct tl_page *page)
 {
     tl_json_set(page->data, "debt", words_of(page, tl_portal_debt(page)));
+    tl_portal_credit_show(page);
     tl_json_set(page->data, "several", tl_json_bool(tl_json_count(tl_portal_debts(page)) > 1));
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));

@@ -106,6 +106,7 @@ static int64_t next_of(struct choice *c, int32_t *due_on)
 static void warn_of_coming(struct choice *c)
 {
     int64_t sum = 0;
+    int64_t held = 0;
 
     for (size_t i = 0; i < c->debts; i++) {
         const struct tl_id id = id_of(c->debt[i]);
@@ -113,7 +114,12 @@ static void warn_of_coming(struct choice *c)
 
         if (tl_card_coming(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
             sum += minor;
+        if (tl_card_held(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
+            held += minor;
     }
+    tl_portal_credit_show(c->page);
+    if (held > 0)
+        tl_json_set(c->page->data, "held", tl_say_money(held, c->currency));
     if (sum > 0)
         tl_json_set(c->page->data, "coming", tl_say_money(sum, c->currency));
 }

@@ -1,0 +1,86 @@
+/* Brings credit that a list moved to a case of its own back to the debt that was paid.
+ *
+ * The portal's key cannot refund such credit.  It reverses the payment, and the credit then pays
+ * what would be owed again.  If no refund follows, the customer still has the credit, once. */
+#include "carding.h"
+
+#include "base/today.h"
+
+#include "tl/listing.h"
+
+#include <string.h>
+
+struct source {
+    struct tl_id holder;
+    int64_t minor;
+};
+
+/* Several shares may find the same credit. */
+static int64_t find(struct tl_acting *a, const struct tl_course *c, struct source from[],
+                    size_t share)
+{
+    struct source *one = &from[share];
+    size_t at;
+    int64_t left;
+
+    one->minor = tl_checkout_moved(a, c, share, &one->holder);
+    at = one->minor > 0 ? tl_card_debt(a, &one->holder) : SIZE_MAX;
+    left = at != SIZE_MAX ? -tl_case_net(&a->debt[at].c) : 0;
+    for (size_t i = 0; i < share; i++)
+        left -= memcmp(from[i].holder.b, one->holder.b, TL_ID_BYTES) == 0 ? from[i].minor : 0;
+    one->minor = left < one->minor ? left : one->minor;
+    return one->minor;
+}
+
+static void move(struct tl_acting *a, const struct tl_body_credit_moved *body)
+{
+    struct tl_act_step step = {.debt = tl_card_debt(a, &body->from_case),
+                               .type = TL_ENTRY_CREDIT_MOVED,
+                               .amount_minor = body->amount_minor};
+    const size_t taker = tl_card_debt(a, &body->to_case);
+
+    if (a->status != TL_OK)
+        return;
+    /* The contract would take a reversal of that day for the cause of the list's change. */
+    if (tl_listing_sums(&a->debt[taker].c).listed_on >= a->on)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "today's list moved this credit to a case of its own; refund it tomorrow");
+    (void)snprintf(step.ref, sizeof step.ref, "%.40s#%zu", a->ref, a->steps / 2u + 1u);
+    tl_act_add(a, step, body);
+    step.debt = taker;
+    tl_act_add(a, step, body);
+}
+
+int64_t tl_checkout_bring_back(struct tl_carding *k, struct tl_checkout *checkout, int64_t minor)
+{
+    const struct tl_course *c = &checkout->course;
+    struct source from[TL_CARD_DEBTS_MAX] = {{.minor = 0}};
+    struct tl_acting a;
+    int64_t found = 0;
+    int64_t left;
+
+    tl_card_debts_open(k, &a);
+    tl_checkout_look(&a, checkout);
+    for (size_t i = 0; i < c->shares; i++)
+        found += find(&a, c, from, i);
+    left = minor == 0 ? found : minor <= found ? minor : 0;
+    a.on = tl_today();
+    tl_act_name(&a, "back", left);
+    for (size_t i = 0; i < c->shares && left > 0; i++) {
+        const int64_t part = from[i].minor < left ? from[i].minor : left;
+
+        if (part > 0)
+            move(&a, &(struct tl_body_credit_moved){.from_case = from[i].holder,
+                                                    .to_case = c->share[i].case_id,
+                                                    .amount_minor = part});
+        left -= part;
+    }
+    if (a.steps > 0)
+        tl_act_send(&a);
+    for (size_t i = 0; i < a.steps; i++)
+        if (a.step[i].outcome == TL_STEP_DENIED)
+            tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the contract did not move the credit back: %s",
+                        a.step[i].reason != NULL ? a.step[i].reason : "it was denied");
+    tl_card_debts_close(k, &a);
+    return found;
+}

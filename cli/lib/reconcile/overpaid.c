@@ -1,0 +1,161 @@
+/* Finds the new credit rows that are overpayments which the ledger has already.
+ *
+ * Such a row gets no case.  Its amount counts as the row of the debts that were overpaid, so the
+ * money stays where it can be refunded, and a refund that the list lacks stands for the lag. */
+#include "plan.h"
+
+#include "base/mem.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The most combinations of a customer's overpayments that are tried for one row. */
+#define TRIES_MAX 4096u
+
+static bool is_new_credit(const struct tl_list_debt *debt)
+{
+    return debt->item != NULL && debt->item->open_minor < 0 && !debt->exists;
+}
+
+static void keep(struct tl_reconcile *r, struct tl_list_credit credit)
+{
+    r->credit = tl_mem_grow(r->credit, &r->credit_cap, r->credits + 1u, sizeof *r->credit);
+    r->credit[r->credits++] = credit;
+}
+
+static bool explains(const struct tl_reconcile *r, const struct tl_case *c, int64_t open_minor)
+{
+    const struct tl_listing_plan plan = tl_listing_plan(
+        c, r->run.list_on,
+        (struct tl_body_listed){
+            .open_minor = open_minor, .due_on = TL_DATE_NONE, .complete_on = TL_DATE_NONE});
+
+    return plan.what != TL_LISTING_TOO_OLD && plan.change_minor == 0;
+}
+
+/* The list may have the debt's credit as it is now, or as it was before its last movements. */
+static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
+{
+    struct tl_list_credit credit = {
+        .debt = debt, .customer = debt->customer, .currency = debt->currency};
+    struct tl_listing listing;
+    int64_t net = tl_case_net(c);
+
+    if (debt->customer[0] == '\0' || !tl_list_debt_is_gone(r, debt, c))
+        return;
+    tl_listing_read(&listing, c);
+    for (uint32_t i = listing.movements + 1u; i-- > 0;) {
+        /* Credit for no invoice moves to its row, unless some of it was paid out. */
+        if (net < (debt->is_credit ? tl_case_net(c) : 0) && net < 0 && explains(r, c, net))
+            credit.minor[credit.amounts++] = net;
+        net -= i > 0 ? listing.movement[i - 1u].amount_minor : 0;
+    }
+    if (credit.amounts > 0)
+        keep(r, credit);
+}
+
+static int by_customer(const struct tl_list_credit *x, const struct tl_list_credit *y)
+{
+    if (x->currency != y->currency)
+        return x->currency < y->currency ? -1 : 1;
+    return strcmp(x->customer, y->customer);
+}
+
+/* A customer's debts come before the rows. */
+static int in_order(const void *a, const void *b)
+{
+    const struct tl_list_credit *x = a;
+    const struct tl_list_credit *y = b;
+
+    if (by_customer(x, y) != 0)
+        return by_customer(x, y);
+    if ((x->amounts == 0) != (y->amounts == 0))
+        return x->amounts == 0 ? 1 : -1;
+    return (x->debt > y->debt) - (x->debt < y->debt);
+}
+
+struct group {
+    struct tl_list_credit *debt;
+    size_t debts;
+};
+
+static void match_one(const struct group *g, struct tl_list_debt *row, bool by_number)
+{
+    for (struct tl_list_credit *one = g->debt; one < g->debt + g->debts && !row->kept; one++) {
+        if (one->debt->kept_minor != 0 ||
+            (by_number && strcmp(one->debt->number, row->item->number) != 0))
+            continue;
+        for (uint32_t i = 0; i < one->amounts; i++)
+            row->kept = row->kept || one->minor[i] == row->item->open_minor;
+        one->debt->kept_minor = row->kept ? row->item->open_minor : 0;
+    }
+}
+
+/* What the combination `tried` takes of the next debt.  The first takes all credit as it is now. */
+static int64_t part_of(const struct tl_list_credit *one, uint32_t *tried)
+{
+    const uint32_t choice = *tried % (one->amounts + 1u);
+
+    if (one->debt->kept_minor != 0)
+        return 0;
+    *tried /= one->amounts + 1u;
+    return choice < one->amounts ? one->minor[choice] : 0;
+}
+
+/* One payment can be too much for several debts. */
+static void match_sum(const struct group *g, struct tl_list_debt *row)
+{
+    for (uint32_t tried = 0; tried < TRIES_MAX && !row->kept; tried++) {
+        int64_t left = row->item->open_minor;
+        uint32_t rest = tried;
+
+        for (size_t i = 0; i < g->debts && left <= 0; i++)
+            left -= part_of(&g->debt[i], &rest);
+        row->kept = left == 0;
+        rest = tried;
+        for (size_t i = 0; i < g->debts && row->kept; i++)
+            g->debt[i].debt->kept_minor += part_of(&g->debt[i], &rest);
+    }
+}
+
+static void match_customer(struct tl_list_credit *all, size_t count)
+{
+    struct group g = {.debt = all};
+
+    while (g.debts < count && all[g.debts].amounts > 0)
+        g.debts++;
+    for (size_t i = g.debts; i < count; i++)
+        match_one(&g, all[i].debt, true);
+    for (size_t i = g.debts; i < count; i++)
+        match_one(&g, all[i].debt, false);
+    for (size_t i = g.debts; i < count && g.debts > 1; i++)
+        match_sum(&g, all[i].debt);
+}
+
+enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct tl_why *why)
+{
+    enum tl_status status;
+
+    r->credits = 0;
+    for (size_t i = 0; i < r->debts; i++) {
+        struct tl_list_debt *debt = &r->debt[i];
+
+        debt->kept = false;
+        debt->kept_minor = 0;
+        if (is_new_credit(debt))
+            keep(r, (struct tl_list_credit){
+                        .debt = debt,
+                        .customer = tl_list_customer_key(&r->list.customers[debt->item->customer]),
+                        .currency = debt->item->currency});
+    }
+    if (r->credits == 0)
+        return TL_OK;
+    status = tl_list_cases_each(r, take_debt, why);
+    qsort(r->credit, r->credits, sizeof *r->credit, in_order);
+    for (size_t from = 0, to = 0; from < r->credits; from = to) {
+        while (to < r->credits && by_customer(&r->credit[from], &r->credit[to]) == 0)
+            to++;
+        match_customer(&r->credit[from], to - from);
+    }
+    return status;
+}
