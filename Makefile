@@ -119,7 +119,8 @@ mutation: ## break guards of compliance and money one at a time; SAMPLE=200 trie
 	$(call built,release)
 	tests/tools/mutate.py --build build/release --jobs $(JOBS) --sample $(or $(SAMPLE),0) $(FILES)
 
-bench: ## measure the contract, four nodes on an empty ledger and on one of CASES=200000, a large import, distance, a book
+bench: ## measure the contract, four nodes on an empty ledger and on one of CASES=200000, a large import, distance, a book; PEERS=1 compares with etcd instead
+ifeq ($(filter-out 0,$(PEERS)),)
 	$(call built,release)
 	build/release/tests/bench/bench_contracts
 	tests/bench/run.py --build build/release --rounds 3 --full $(or $(CASES),200000)
@@ -130,6 +131,11 @@ bench: ## measure the contract, four nodes on an empty ledger and on one of CASE
 	tests/bench/send.py --build build/release
 	tests/bench/api.py --build build/release
 	tests/bench/pages.py --build build/release --cases $(or $(CASES),200000)
+else
+	$(call built,release,peers,,tally tallyd bench_load)
+	cmake --preset release >/dev/null && cmake --build build/release --target bench_etcd_load
+	tests/bench/peers.py --build build/release
+endif
 
 coverage: ## line and branch coverage of the unit tests, room by room; fails below the floors of contracts/
 	$(call built,coverage,coverage)

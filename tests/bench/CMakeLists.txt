@@ -9,6 +9,12 @@ add_executable(bench_bounds $<TARGET_OBJECTS:tl_panic> bounds.c)
 target_link_libraries(bench_bounds PRIVATE tl_flags tl_ledger tl_host)
 add_executable(bench_smtp_loop smtp_loop.c)
 target_link_libraries(bench_smtp_loop PRIVATE tl_flags PkgConfig::CURL)
+# Only `make bench PEERS=1` needs this, and installs the library.
+pkg_check_modules(NGHTTP2 QUIET IMPORTED_TARGET libnghttp2)
+if(NGHTTP2_FOUND)
+    add_executable(bench_etcd_load EXCLUDE_FROM_ALL $<TARGET_OBJECTS:tl_panic> etcd_load.c)
+    target_link_libraries(bench_etcd_load PRIVATE tl_flags tl_ledger tl_host PkgConfig::NGHTTP2)
+endif()
 add_executable(bench_receipts receipts.c)
 target_link_libraries(bench_receipts PRIVATE tl_flags tl_test_case_world tl_host)
 # A small ledger, so that the benchmark itself does not rot; times are not asserted on.
