@@ -32,7 +32,10 @@ static void amounts_keep_every_digit_and_their_currency(void **state)
     assert_says(tl_say_money(INT64_MIN, 840), "−$92,233,720,368,547,758.08");
     assert_says(tl_say_amount(huge, euro), "1,234,567,890,123,456,789,012.34 EUR");
     assert_null(tl_say_amount(NULL, euro));
-    assert_says(tl_say_rate(1259), "12.5%");
+    assert_says(tl_say_rate(1259), "12.6%");
+    assert_says(tl_say_rate(1254), "12.5%");
+    assert_says(tl_say_rate(-1255), "−12.6%");
+    assert_says(tl_say_rate(-4), "0.0%");
     assert_says(tl_say_rate(-50), "−0.5%");
     assert_says(tl_say_count(1200, "day", "days"), "1,200 days");
     tl_json_free(huge);

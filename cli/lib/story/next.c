@@ -96,7 +96,7 @@ static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl
     const char *member = tl_text_of(next, "member");
 
     if (strcmp(tl_text_of(next, "owner"), "contract") == 0) {
-        tl_line_fill(line, " This happens by itself[ on {due_on}].", next);
+        tl_line_fill(line, " The next step happens by itself[ on {due_on}].", next);
     } else if (member[0] != '\0' && strcmp(member, t->ws->key.member) != 0) {
         tl_line_add(line, " This is up to ");
         tl_line_add(line, tl_telling_member(t, member));

@@ -97,7 +97,7 @@ struct tl_json *tl_say_count(int64_t number, const char *one, const char *many)
 
 struct tl_json *tl_say_rate(int64_t basis_points)
 {
-    const int64_t tenths = basis_points / 10;
+    const int64_t tenths = basis_points / 10 + basis_points % 10 / 5;
     const int64_t size = tenths < 0 ? -tenths : tenths;
     char text[TL_MONEY_TEXT];
 

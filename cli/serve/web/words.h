@@ -17,7 +17,7 @@ struct tl_json *tl_say_label(const char *word);
 struct tl_json *tl_say_number(int64_t number);
 /* 1 day, 1,200 days */
 struct tl_json *tl_say_count(int64_t number, const char *one, const char *many);
-/* 12.5% of basis points, truncated toward zero. */
+/* 12.5% of basis points, rounded half away from zero. */
 struct tl_json *tl_say_rate(int64_t basis_points);
 
 /* $1,248.00, or 1,248.00 EUR.  `currency` is the ISO 4217 number. */

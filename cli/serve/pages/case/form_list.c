@@ -11,11 +11,11 @@
     }
 #define DATE                                                                                       \
     {                                                                                              \
-        "date", "Date", .look = TL_INPUT_DAY, .note = "Leave it empty for today."                  \
+        "date", "Received on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."           \
     }
-#define RARE_DATE                                                                                  \
+#define RARE_DATE(label)                                                                           \
     {                                                                                              \
-        "date", "Date", .look = TL_INPUT_DAY, .rare = true, .note = "Leave it empty for today."    \
+        "date", label, .look = TL_INPUT_DAY, .rare = true, .note = "Leave it empty for today."     \
     }
 #define DEBTOR                                                                                     \
     {                                                                                              \
@@ -54,7 +54,7 @@ static const struct tl_form_field promise_fields[] = {
     {"amount_minor", "Amount", .look = TL_INPUT_AMOUNT, .required = true},
     {"pay_by", "To be paid by", .look = TL_INPUT_DAY, .required = true},
     SCOPE,
-    RARE_DATE,
+    RARE_DATE("Promised on"),
     END};
 
 static const struct tl_form_field plan_fields[] = {
@@ -65,13 +65,13 @@ static const struct tl_form_field plan_fields[] = {
     SCOPE,
     {"grace_days", "Days of grace", .look = TL_INPUT_SHORT, .rare = true,
      .note = "How late an installment may be."},
-    RARE_DATE,
+    RARE_DATE("Agreed on"),
     END};
 
 static const struct tl_form_field settlement_fields[] = {
     {"amount_minor", "Amount to be paid", .look = TL_INPUT_AMOUNT},
     {"pay_by", "To be paid by", .look = TL_INPUT_DAY},
-    RARE_DATE,
+    RARE_DATE("Agreed on"),
     END};
 
 static const struct tl_form_field payment_fields[] = {
@@ -91,19 +91,19 @@ static const struct tl_form_field payment_fields[] = {
 
 static const struct tl_form_field reversal_fields[] = {
     {"payment", "Which payment", .look = TL_INPUT_RADIO, .required = true},
-    {"reason", "Why", .look = TL_INPUT_RADIO, .required = true,
+    {"reason", "Reason", .look = TL_INPUT_RADIO, .required = true,
      TL_CHOICES("bounced", "It bounced", "chargeback", "It was charged back", "unauthorized",
                 "The customer did not authorize it", "error", "It was entered in error")},
-    RARE_DATE,
+    RARE_DATE("Reversed on"),
     END};
 
 static const struct tl_form_field credit_fields[] = {
     {"amount_minor", "Amount", .look = TL_INPUT_AMOUNT, .required = true},
-    {"reason", "Why", .look = TL_INPUT_RADIO, .preset = "goodwill",
+    {"reason", "Reason", .look = TL_INPUT_RADIO, .preset = "goodwill",
      TL_CHOICES("goodwill", "Goodwill", "returned_goods", "Returned goods", "insurance",
                 "Insurance paid")},
     IN_LIST,
-    RARE_DATE,
+    RARE_DATE("Given on"),
     END};
 
 static const struct tl_form_field dispute_fields[] = {
@@ -126,7 +126,7 @@ static const struct tl_form_field dispute_end_fields[] = {
                 "Upheld: the customer is right", "withdrawn", "The customer withdrew it")},
     {"amount_minor", "Amount to take off", .look = TL_INPUT_AMOUNT,
      .note = "Only if it is upheld. Leave it empty for all that was disputed."},
-    RARE_DATE,
+    RARE_DATE("Ended on"),
     END};
 
 static const struct tl_form_field verification_fields[] = {
@@ -135,16 +135,19 @@ static const struct tl_form_field verification_fields[] = {
     END};
 
 static const struct tl_form_field hold_fields[] = {
-    {"kind", "Why", .look = TL_INPUT_RADIO, .preset = "manual",
+    {"kind", "Reason", .look = TL_INPUT_RADIO, .preset = "manual",
      TL_CHOICES("manual", "We need to look into something", "hardship", "Hardship", "litigation",
                 "Litigation", "fraud_investigation", "Fraud investigation", "disaster", "Disaster",
                 "regulator", "A regulator asked for it")},
     SCOPE,
-    RARE_DATE,
+    RARE_DATE("Set on"),
     END};
 
 static const struct tl_form_field release_fields[] = {
-    {"kind", "Which hold", .look = TL_INPUT_RADIO, .required = true}, SCOPE, RARE_DATE, END};
+    {"kind", "Which hold", .look = TL_INPUT_RADIO, .required = true},
+    SCOPE,
+    RARE_DATE("Released on"),
+    END};
 
 static const struct tl_form_field report_fields[] = {
     {"fact", "What have you learned?", .look = TL_INPUT_RADIO, .required = true,
@@ -160,7 +163,7 @@ static const struct tl_form_field report_fields[] = {
      .note = "Leave it empty for chapter 7."},
     {"since", "Day of death, or first day of duty", .look = TL_INPUT_DAY, .rare = true},
     {"until", "Last day of duty", .look = TL_INPUT_DAY, .rare = true},
-    RARE_DATE,
+    RARE_DATE("Learned on"),
     END};
 
 static const struct tl_form_field report_end_fields[] = {
@@ -171,12 +174,12 @@ static const struct tl_form_field report_end_fields[] = {
                 "attorney", "Has an attorney", "bankrupt", "Filed for bankruptcy", "deceased",
                 "Has died", "military", "Is on active military duty", "identity-theft",
                 "Identity theft")},
-    {"reason", "Why", .look = TL_INPUT_RADIO, .required = true,
+    {"reason", "Reason", .look = TL_INPUT_RADIO, .required = true,
      TL_CHOICES("ended", "It has ended, or the customer withdrew it", "disproved",
                 "We checked, and it is not true", "error", "It was entered in error")},
     DEBTOR,
     SCOPE,
-    RARE_DATE,
+    RARE_DATE("Withdrawn on"),
     END};
 
 static const struct tl_form_field complaint_fields[] = {
@@ -233,7 +236,7 @@ static const struct tl_form_field recall_fields[] = {
 static const struct tl_form_field no_fields[] = {END};
 
 static const struct tl_form_field return_fields[] = {
-    {"reason", "Why", .look = TL_INPUT_RADIO, .required = true,
+    {"reason", "Reason", .look = TL_INPUT_RADIO, .required = true,
      TL_CHOICES("uncollectible", "It cannot be collected", "paid", "It is paid", "skip",
                 "The customer cannot be found", "bankruptcy", "Bankruptcy", "deceased",
                 "The customer has died", "cease", "The customer asked to stop all contact",

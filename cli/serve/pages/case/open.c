@@ -102,6 +102,9 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     tl_json_set(head, "tags", tags_of(s));
     tl_json_set(head, "owed",
                 tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency")));
+    tl_json_set(head, "offered",
+                tl_json_bool(!tl_row_is(s, "owned") &&
+                             strcmp(tl_row_text(s, "placement"), "offered") == 0));
     if (!tl_row_is(s, "owned"))
         tl_json_set_str(head, "creditor",
                         tl_json_get(s, "creditor") != NULL

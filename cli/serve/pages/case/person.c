@@ -135,6 +135,8 @@ enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why
     if (status == TL_OK &&
         strcmp(tl_row_text(tl_json_at(tl_sink_tree_value(sink), 0), "outcome"), "attached") != 0)
         tl_page_warn(c->page, "the case already had this document");
+    if ((status == TL_ERR_USAGE || status == TL_ERR_LIMIT) && why->field == NULL)
+        why->field = "file";
     tl_sink_free(sink);
     return status;
 }

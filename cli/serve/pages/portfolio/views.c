@@ -103,7 +103,7 @@ struct tl_json *tl_view_row_name(const struct tl_view *view, const struct tl_jso
     if (view->by == TL_REPORT_BY_STRATEGY && version != NULL)
         return tl_say("%.*s, version %s", (int)(version - value), value, version + 1);
     if (view->by == TL_REPORT_BY_COLLECTOR && strncmp(value, "(key ", 5) == 0)
-        return tl_say("Command line or program, key %.4s", value + 5);
+        return tl_say("Not a staff account (%.4s)", value + 5);
     if (view->by == TL_REPORT_BY_AGENCY || view->by == TL_REPORT_BY_CREDITOR)
         return tl_json_str(tl_member_called(members, value));
     text = tl_json_str(value);

@@ -1,6 +1,8 @@
 /* The schedule: its form, and the effect of a change before it is saved. */
 #include "shared.h"
 
+#include "pages/areas.h"
+
 #include <string.h>
 
 #define HERE          "/settings/schedule"
@@ -106,11 +108,13 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
         tl_json_set_str(form, *key,
                         typed ? tl_page_exact(page, *key)
                               : tl_settings_word(tl_json_get(schedule, "values"), *key));
-    for (size_t i = 0; typed && i < tl_json_count(agencies); i++) {
+    for (size_t i = 0; i < tl_json_count(agencies); i++) {
         struct tl_json *agency = tl_json_keep(tl_json_at(agencies, i));
 
-        tl_json_set(agency, "chosen",
-                    tl_json_bool(is_ticked(page, tl_settings_word(agency, "id"))));
+        tl_json_set_str(agency, "called", tl_page_member(page, tl_settings_word(agency, "id")));
+        if (typed)
+            tl_json_set(agency, "chosen",
+                        tl_json_bool(is_ticked(page, tl_settings_word(agency, "id"))));
         tl_json_free(agency);
     }
     tl_json_set(page->data, "form", form);
