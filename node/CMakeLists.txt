@@ -17,7 +17,7 @@ tl_room(tl_node
             agree/verify.c agree/disk_written.c
             sync/catchup.c sync/snapshot_fetch.c sync/level.c sync/rejoin.c
             vault/vault.c vault/vault_ask.c vault/vault_deliver.c vault/vault_follow.c vault/vault_jobs.c vault/vault_backup.c
-            vault/vault_past.c vault/vault_turn.c
+            vault/vault_past.c vault/vault_reads.c vault/vault_turn.c
             vault/document_asks.c vault/document_case.c vault/document_fetch.c vault/document_serve.c vault/documents.c
             api/access.c api/case_access.c api/erasures.c api/feed.c api/leaf_access.c api/query.c api/records.c api/report.c api/requests.c api/watching.c
             api/statements.c api/submit.c

@@ -399,6 +399,7 @@ struct tl_verify_job {
     uint64_t epoch;       /* whose keys it is held to */
     struct tl_mail *mail; /* owned */
     struct tl_request request;
+    struct tl_list questions;       /* of a BATCH, whose request has their method (api_batch.h) */
     struct tl_author author;        /* of a request that was admitted */
     enum tl_status envelope_status; /* of a request that carries one */
     struct tl_bytes envelope_bytes;

@@ -196,6 +196,7 @@ static bool reads_cases(enum tl_method method)
     case TL_METHOD_EVIDENCE:
     case TL_METHOD_RECORDS:
     case TL_METHOD_VAULTS:
+    case TL_METHOD_BATCH: /* its items are logged */
         return false;
     }
     return false;
@@ -214,13 +215,24 @@ void tl_access_note(struct tl_node *node, const struct tl_request *request,
     tl_vaults_note(node, &access);
 }
 
+static void note_attempt(struct tl_node *node, const struct tl_request *request,
+                         const struct tl_author *author, enum tl_status st)
+{
+    struct tl_id id;
+
+    if (case_asked(node, request, &id) != TL_OK)
+        memset(&id, 0, sizeof id);
+    tl_access_note(node, request, author, &id, st);
+}
+
 /* A key that may not ask at all, or not this.  Whose it is, where that still stands:
  * one that was granted and revoked is nobody's. */
 static void note_turned_away(struct tl_node *node, const struct tl_request *request,
-                             enum tl_status st)
+                             struct tl_list questions, enum tl_status st)
 {
+    struct tl_request one = *request;
+    struct tl_blob question;
     struct tl_author author;
-    struct tl_id id;
 
     if (!reads_cases((enum tl_method)request->method) &&
         !tl_vault_method((enum tl_method)request->method))
@@ -228,9 +240,16 @@ static void note_turned_away(struct tl_node *node, const struct tl_request *requ
     (void)tl_access_watching(node, &request->key, &author);
     if (author.roles == 0)
         author.member = TL_ACCESS_NOBODY;
-    if (case_asked(node, request, &id) != TL_OK)
-        memset(&id, 0, sizeof id);
-    tl_access_note(node, request, &author, &id, st);
+    if (questions.count == 0) {
+        note_attempt(node, request, &author, st);
+        return;
+    }
+    tl_vaults_gather_notes(node, true);
+    while (tl_list_next(&questions, &tl_blob_record, &question)) {
+        one.body = question.bytes;
+        note_attempt(node, &one, &author, st);
+    }
+    tl_vaults_gather_notes(node, false);
 }
 
 enum tl_status tl_access_own(enum tl_method method, bool own, const char **why)
@@ -252,7 +271,7 @@ enum tl_status tl_access_own(enum tl_method method, bool own, const char **why)
 }
 
 enum tl_status tl_access_admit(struct tl_node *node, const struct tl_request *request,
-                               struct tl_author *author, const char **why)
+                               struct tl_list questions, struct tl_author *author, const char **why)
 {
     struct tl_asked asked = {.chain_id = &node->chain_id,
                              .member = tl_bytes_str(node->id),
@@ -264,7 +283,7 @@ enum tl_status tl_access_admit(struct tl_node *node, const struct tl_request *re
     if (st == TL_OK)
         st = tl_access_own((enum tl_method)request->method, author->member == node->self, why);
     if (st == TL_ERR_DENIED || st == TL_ERR_REVOKED || st == TL_ERR_EXPIRED)
-        note_turned_away(node, request, st);
+        note_turned_away(node, request, questions, st);
     return st;
 }
 

@@ -32,9 +32,10 @@
 
 struct tl_node;
 
-/* tl_access_admit answers the first question for a request. */
+/* tl_access_admit answers the first question for a request; `questions` are those of a batch. */
 enum tl_status tl_access_admit(struct tl_node *node, const struct tl_request *request,
-                               struct tl_author *author, const char **why);
+                               struct tl_list questions, struct tl_author *author,
+                               const char **why);
 /* tl_access_own says whether a key may call a method here, by whose it is: `own`, one of
  * this node's member.  TL_ERR_DENIED: the vault's methods and STOP are for those only. */
 enum tl_status tl_access_own(enum tl_method method, bool own, const char **why);

@@ -751,6 +751,7 @@ static enum tl_status ask(struct tl_node *node, const struct tl_asking *asking, 
     case TL_METHOD_DOCUMENT_PUT:
     case TL_METHOD_DOCUMENT_GET:
     case TL_METHOD_DOCUMENTS:
+    case TL_METHOD_BATCH:
         break;
     }
     return TL_ERR_USAGE;

@@ -1,6 +1,8 @@
 /* What clients ask: admitted at once, read in turn. */
 #include "node.h"
 
+#include "tl/api_batch.h"
+#include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/hash.h"
 
@@ -37,10 +39,14 @@ static enum tl_status admit(struct tl_node *node, struct tl_verify_job *check,
 
     *why = "request is malformed or its signature does not verify";
     if (st == TL_OK)
-        st = tl_access_admit(node, &check->request, &check->author, why);
+        st = tl_access_admit(node, &check->request, check->questions, &check->author, why);
     if (st == TL_OK && is_replay(node, &check->request)) {
         *why = "the node already received this request; use a new nonce";
         st = TL_ERR_DUPLICATE;
+    }
+    if (st == TL_OK && check->request.method == TL_METHOD_BATCH) {
+        *why = "a batch needs 1 to 256 questions of CASE, HISTORY, PERMIT, ERASURES or VAULT_GET";
+        st = TL_ERR_USAGE;
     }
     return st;
 }
@@ -66,23 +72,67 @@ void tl_request_later(struct tl_node *node, uint64_t conversation, uint64_t nonc
     tl_answer(node, conversation, &reply);
 }
 
-/* Reads, and answers. */
-static void answer(struct tl_node *node, const struct tl_verify_job *check)
+/* Checks, logs and reads.  The answer borrows `body` or `pruned`. */
+static struct tl_one_answer read_one(struct tl_node *node, const struct tl_asking *asking,
+                                     struct tl_buf body, char pruned[TL_API_REASON_MAX])
 {
-    struct tl_reply reply = {.nonce = check->request.nonce};
-    struct tl_buf body = tl_buf(node->answer, TL_API_BYTES_MAX);
-    char pruned[TL_API_REASON_MAX];
     const char *why = "";
-    enum tl_status st = tl_access_ask(node, &check->request, &check->author, &why);
+    enum tl_status st = tl_access_ask(node, asking->request, asking->author, &why);
 
     if (st == TL_OK)
-        st = tl_query(node, &(struct tl_asking){&check->request, &check->author}, &body, &why);
-    if (st != TL_OK) {
-        refuse(node, check, st, st == TL_ERR_PRUNED ? tl_report_pruned(node, pruned) : why);
-        return;
+        st = tl_query(node, asking, &body, &why);
+    if (st == TL_OK)
+        return (struct tl_one_answer){.body = tl_buf_bytes(&body)};
+    return (struct tl_one_answer){
+        .status = (uint8_t)st,
+        .reason = tl_bytes_str(st == TL_ERR_PRUNED ? tl_report_pruned(node, pruned) : why)};
+}
+
+static void answer(struct tl_node *node, const struct tl_verify_job *check)
+{
+    char pruned[TL_API_REASON_MAX];
+    const struct tl_one_answer one =
+        read_one(node, &(struct tl_asking){&check->request, &check->author},
+                 tl_buf(node->answer, TL_API_BYTES_MAX), pruned);
+
+    tl_answer(node, check->mail->number,
+              &(struct tl_reply){.nonce = check->request.nonce,
+                                 .status = one.status,
+                                 .reason = one.reason,
+                                 .retry_ms = one.status == TL_ERR_FULL ? TL_API_RETRY_MS : 0,
+                                 .body = one.body});
+}
+
+/* The first half of the node's room holds each answer and at last the reply, the second the list.
+ * A batch takes no longer than the questions between two looks at the mail may. */
+static void answer_batch(struct tl_node *node, const struct tl_verify_job *check)
+{
+    const size_t half = TL_API_BYTES_MAX / 2u;
+    const uint64_t began_us = tl_clock_mono_us();
+    struct tl_buf list = tl_buf(node->answer + half, half);
+    struct tl_buf body = tl_buf(node->answer, half);
+    struct tl_list questions = check->questions;
+    struct tl_request request = check->request;
+    struct tl_answers all = {{TL_BYTES_NONE, 0}};
+    struct tl_blob question;
+    char pruned[TL_API_REASON_MAX];
+
+    tl_vaults_gather_notes(node, true);
+    while (tl_list_next(&questions, &tl_blob_record, &question)) {
+        struct tl_one_answer one;
+
+        request.body = question.bytes;
+        one = read_one(node, &(struct tl_asking){&request, &check->author},
+                       tl_buf(node->answer, half - 2u * (size_t)TL_ANSWERS_BYTES), pruned);
+        tl_list_add(&all.answers, &list, &tl_one_answer_record, &one);
+        if (list.len > TL_ANSWERS_BYTES || tl_clock_mono_us() - began_us >= ANSWERS_US)
+            break;
     }
-    reply.body = tl_buf_bytes(&body);
-    tl_answer(node, check->mail->number, &reply);
+    tl_vaults_gather_notes(node, false);
+    tl_record_write(&tl_answers_record, &all, &body);
+    TL_CHECK(!list.full && !body.full);
+    tl_answer(node, check->mail->number,
+              &(struct tl_reply){.nonce = request.nonce, .body = tl_buf_bytes(&body)});
 }
 
 /* What is short, and what an operator or a writer cannot do without, waits for nobody's
@@ -133,6 +183,8 @@ static bool take(struct tl_node *node, struct tl_verify_job *check, enum tl_stat
 
 void tl_request_checked(struct tl_node *node, struct tl_verify_job *check, enum tl_status opened)
 {
+    if (opened == TL_OK)
+        check->questions = tl_request_unbatch(&check->request);
     if (!take(node, check, opened))
         tl_verify_free(check);
 }
@@ -158,6 +210,8 @@ void tl_requests_answer(struct tl_node *node)
             tl_request_later(node, check->mail->number, check->request.nonce);
         else if (check->request.method == TL_METHOD_FEED)
             waits = tl_feed_answer(node, check);
+        else if (check->questions.count != 0)
+            answer_batch(node, check);
         else
             answer(node, check);
         if (!waits)

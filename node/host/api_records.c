@@ -1,5 +1,6 @@
 /* The tables of the API's records, and how a reply that is too long is cut. */
 #include "tl/api.h"
+#include "tl/api_batch.h"
 #include "tl/api_documents.h"
 #include "tl/records_place.h"
 
@@ -11,7 +12,7 @@ static const char *const method_words[] = {
     "VAULT_GET",    "VAULT_LOG",    "VAULT_DESTROYED", "ERASURES", "EPOCHS",
     "MOTIONS",      "EVIDENCE",     "HEADER",          "PROOF",    "PROGRAMS",
     "BACKUP",       "FEED",         "RECORDS",         "VAULTS",   "STATEMENTS",
-    "DOCUMENT_PUT", "DOCUMENT_GET", "DOCUMENTS"};
+    "DOCUMENT_PUT", "DOCUMENT_GET", "DOCUMENTS",       "BATCH"};
 const struct tl_names tl_method_names = {method_words, sizeof method_words / sizeof *method_words};
 _Static_assert(sizeof method_words / sizeof *method_words == TL_METHOD_MAX + 1u,
                "every method has a word");
@@ -23,6 +24,9 @@ TL_DEFINE_RECORD(tl_request, TL_REQUEST_FIELDS)
 TL_DEFINE_RECORD(tl_request_frame, TL_REQUEST_FRAME_FIELDS)
 TL_DEFINE_RECORD(tl_reply, TL_REPLY_FIELDS)
 TL_DEFINE_RECORD(tl_blob, TL_BLOB_FIELDS)
+TL_DEFINE_RECORD(tl_questions, TL_QUESTIONS_FIELDS)
+TL_DEFINE_RECORD(tl_one_answer, TL_ONE_ANSWER_FIELDS)
+TL_DEFINE_RECORD(tl_answers, TL_ANSWERS_FIELDS)
 TL_DEFINE_RECORD(tl_counter, TL_COUNTER_FIELDS)
 TL_DEFINE_RECORD(tl_pair, TL_PAIR_FIELDS)
 TL_DEFINE_RECORD(tl_pair_list, TL_PAIR_LIST_FIELDS)

@@ -1,5 +1,6 @@
 /* How a request is signed, opened and admitted: who may ask what, and when. */
 #include "tl/api.h"
+#include "tl/api_batch.h"
 #include "tl/hash.h"
 #include "tl/watchers.h"
 
@@ -59,6 +60,25 @@ enum tl_status tl_request_open(struct tl_request *request, struct tl_bytes bytes
     return st;
 }
 
+bool tl_method_batches(enum tl_method method)
+{
+    return method == TL_METHOD_CASE || method == TL_METHOD_HISTORY || method == TL_METHOD_PERMIT ||
+           method == TL_METHOD_ERASURES || method == TL_METHOD_VAULT_GET;
+}
+
+struct tl_list tl_request_unbatch(struct tl_request *request)
+{
+    struct tl_questions batch;
+
+    if (request->method != TL_METHOD_BATCH ||
+        tl_record_decode(&tl_questions_record, &batch, request->body) != TL_OK ||
+        batch.questions.count == 0 || !tl_method_batches((enum tl_method)batch.method))
+        return (struct tl_list){TL_BYTES_NONE, 0};
+    request->method = batch.method;
+    request->body = TL_BYTES_NONE;
+    return batch.questions;
+}
+
 uint16_t tl_method_rights(enum tl_method method)
 {
     switch (method) {
@@ -77,6 +97,8 @@ uint16_t tl_method_rights(enum tl_method method)
     case TL_METHOD_DOCUMENT_GET:
     case TL_METHOD_DOCUMENTS:
         return TL_RIGHT_VAULT;
+    case TL_METHOD_BATCH: /* one that is well-formed needs its items' right instead */
+        return TL_RIGHT_READ | TL_RIGHT_AUDIT | TL_RIGHT_VAULT;
     case TL_METHOD_VAULT_LOG:
         return TL_RIGHT_AUDIT | TL_RIGHT_OPERATE | TL_RIGHT_READERS;
     case TL_METHOD_BLOCK: /* all cases of a stretch of time */

@@ -10,8 +10,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-/* Attempts by keys the ledger does not know that go into the read log. */
-#define STRANGERS_A_SECOND 10u
 
 static enum tl_status settle(void *host)
 {
@@ -124,7 +122,6 @@ bool tl_vault_method(enum tl_method method)
 struct ask { /* one request, and where its answer goes */
     struct tl_node *node;
     const struct tl_request *request;
-    const struct tl_author *author;
     uint64_t conversation;
 };
 
@@ -149,28 +146,9 @@ static void give(const struct ask *a, struct tl_vault_job *job)
         refuse(a, TL_ERR_FULL, "the vault is busy; try again shortly");
 }
 
-static struct tl_access access_of(const struct ask *a, const struct tl_id *case_id)
-{
-    return (struct tl_access){.time_ms = tl_clock_wall_ms(),
-                              .key = a->request->key,
-                              .member = (uint8_t)a->author->member,
-                              .method = a->request->method,
-                              .case_id = *case_id};
-}
-
-static bool is_entitled(const struct tl_vault *vault, uint32_t member)
+bool tl_vaults_is_entitled(const struct tl_vault *vault, uint32_t member)
 {
     return vault->stage == TL_VAULT_OPEN && (tl_vault_custodians(vault) >> member & 1u) != 0;
-}
-
-/* A former furnisher reads for credit reporting only. */
-static bool may_read(const struct tl_vault *vault, uint32_t member, struct tl_bytes purpose)
-{
-    const struct tl_bytes word = tl_bytes_str(TL_VAULT_PURPOSE_REPORTING);
-
-    return is_entitled(vault, member) ||
-           ((vault->furnishers >> member & 1u) != 0 && purpose.len >= word.len &&
-            memcmp(purpose.ptr, word.ptr, word.len) == 0);
 }
 
 /* Versions follow from the state; a case that is not there yet begins with 1. */
@@ -191,7 +169,7 @@ static enum tl_status plan_versions(struct tl_node *node, struct tl_vault_job *j
         st = tl_vault_load(&vault, tl_chain_state(node->chain), &item.case_id);
         if (st != TL_OK && st != TL_ERR_NOT_FOUND)
             return st;
-        if (st == TL_OK && !is_entitled(&vault, node->self))
+        if (st == TL_OK && !tl_vaults_is_entitled(&vault, node->self))
             return TL_ERR_DENIED;
         job->versions[i] = st == TL_OK ? vault.version + 1u : 1u;
     }
@@ -214,37 +192,6 @@ static void ask_put(const struct ask *a)
            st == TL_ERR_DENIED
                ? "this member is not entitled to the personal data of one of the cases"
                : tl_status_text(st));
-}
-
-static void ask_get(const struct ask *a)
-{
-    struct tl_vault_query q;
-    struct tl_vault vault;
-    struct tl_vault_job *job;
-    enum tl_status st = tl_record_decode(&tl_vault_query_record, &q, a->request->body);
-
-    if (st != TL_OK || !tl_access_purpose_ok(q.purpose)) {
-        refuse(a, TL_ERR_USAGE,
-               "a read needs a case and a purpose; the purpose is one word of a-z 0-9 - _");
-        return;
-    }
-    job = tl_vault_job_new(a->node->vaults->store, TL_VAULT_TASK_READ);
-    if (job == NULL) {
-        refuse(a, TL_ERR_NO_MEMORY, tl_status_text(TL_ERR_NO_MEMORY));
-        return;
-    }
-    st = tl_vault_load(&vault, tl_chain_state(a->node->chain), &q.case_id);
-    if (st == TL_OK && !may_read(&vault, a->node->self, q.purpose))
-        st = TL_ERR_DENIED;
-    if (st == TL_OK && vault.version == 0) /* it has only documents */
-        st = TL_ERR_NOT_FOUND;
-    job->case_id = q.case_id;
-    job->commitment = vault.commitment;
-    job->verdict = st;
-    job->access = access_of(a, &q.case_id);
-    memcpy(job->purpose, q.purpose.ptr, q.purpose.len);
-    job->access.purpose = tl_bytes(job->purpose, q.purpose.len);
-    give(a, job);
 }
 
 static void ask_log(const struct ask *a)
@@ -300,7 +247,7 @@ static void ask_destroyed(const struct ask *a)
 void tl_vaults_request(struct tl_node *node, const struct tl_verify_job *check,
                        const struct tl_author *author)
 {
-    struct ask a = {node, &check->request, author, check->mail->number};
+    struct ask a = {node, &check->request, check->mail->number};
 
     if (node->vaults == NULL)
         refuse(&a, TL_ERR_REFUSED, "this node has no vault");
@@ -309,7 +256,7 @@ void tl_vaults_request(struct tl_node *node, const struct tl_verify_job *check,
     else if (check->request.method == TL_METHOD_VAULT_PUT)
         ask_put(&a);
     else if (check->request.method == TL_METHOD_VAULT_GET)
-        ask_get(&a);
+        give(&a, tl_vaults_plan_reads(node, check));
     else if (check->request.method == TL_METHOD_VAULT_LOG)
         ask_log(&a);
     else
@@ -318,65 +265,13 @@ void tl_vaults_request(struct tl_node *node, const struct tl_verify_job *check,
     tl_wipe(check->mail->bytes, check->mail->len);
 }
 
-/* Anybody can make keys, so strangers must not be able to fill the disk: of their
- * attempts some are logged each second, and the rest is counted. */
-static bool is_too_many(struct tl_vaults *v, const struct tl_access *access)
-{
-    uint64_t now_s = access->time_ms / 1000u;
-
-    if (access->member != TL_ACCESS_NOBODY)
-        return false;
-    if (v->strangers_s != now_s) {
-        if (v->strangers > STRANGERS_A_SECOND)
-            tl_log(TL_LOG_ODD, "strangers-not-logged", tl_log_uint("attempts", v->untold));
-        v->strangers_s = now_s;
-        v->strangers = 0;
-    }
-    v->untold += v->strangers >= STRANGERS_A_SECOND;
-    return ++v->strangers > STRANGERS_A_SECOND;
-}
-
-void tl_vaults_note(struct tl_node *node, const struct tl_access *access)
-{
-    struct tl_vault_job *job;
-
-    if (node->vaults == NULL || is_too_many(node->vaults, access))
-        return;
-    job = tl_vault_job_new(node->vaults->store, TL_VAULT_TASK_NOTE);
-    if (job != NULL) {
-        job->access = *access;
-        if (access->purpose.len > 0)
-            memcpy(job->purpose, access->purpose.ptr, access->purpose.len);
-    }
-    if (!tl_vaults_give(node->vaults, job))
-        tl_log(TL_LOG_ODD, "read-not-logged", tl_log_uint("method", access->method),
-               tl_log_uint("member", access->member));
-}
-
 /* ---- answers ----------------------------------------------------------- */
 
 static const char *why_of(const struct tl_vault_job *job, enum tl_status st)
 {
-    if (st == TL_ERR_DENIED)
-        return "this member does not have custody of the case; the attempt is logged";
-    if (st == TL_ERR_NOT_FOUND && job->verdict != TL_OK)
-        return "the case has no personal data";
-    if (st == TL_ERR_NOT_FOUND)
-        return "this member does not have the data: it has not been delivered yet, or was lost; if "
-               "it was lost, import it again or run tally vault put without --add";
     if (st == TL_ERR_CONFLICT)
         return "a key of the case has not been destroyed yet; try again";
     return job->job.why.text[0] != '\0' ? job->job.why.text : tl_status_text(st);
-}
-
-/* Only a member that had the data hears of its erasure. */
-static bool is_erased(struct tl_node *node, const struct tl_vault_job *job)
-{
-    struct tl_vault vault;
-
-    return tl_vault_load(&vault, tl_chain_state(node->chain), &job->case_id) == TL_OK &&
-           vault.stage != TL_VAULT_OPEN &&
-           (vault.owner == node->self || (vault.entitled >> node->self & 1u) != 0);
 }
 
 static void answer(struct tl_node *node, const struct tl_vault_job *job, enum tl_status st)
@@ -385,14 +280,9 @@ static void answer(struct tl_node *node, const struct tl_vault_job *job, enum tl
 
     if (st == TL_OK)
         reply.body = tl_buf_bytes(&job->result);
-    else if (st == TL_ERR_DENIED && is_erased(node, job))
-        reply.reason =
-            tl_bytes_str("the personal data of the case is erased; the attempt is logged");
     else
         reply.reason = tl_bytes_str(why_of(job, st));
     tl_answer(node, job->conversation, &reply);
-    if (job->task == TL_VAULT_TASK_READ)
-        tl_wipe(node->scratch, job->result.len + 1024);
 }
 
 static void document_done(struct tl_node *node, struct tl_document_job *job, enum tl_status status)
@@ -402,21 +292,19 @@ static void document_done(struct tl_node *node, struct tl_document_job *job, enu
         tl_vaults_follow_again(node, &job->base.case_id);
 }
 
-void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_status status)
+void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status)
 {
-    struct tl_vault vault;
-
     if (tl_status_fault(status) == TL_FAULT_ENV && status != TL_ERR_FULL)
         tl_log(TL_LOG_BROKEN, "vault-failed", tl_log_uint("task", (uint64_t)job->task),
                tl_log_str("reason", tl_status_text(status)));
-    /* Custody may have ended while the disk was asked. */
-    if (job->task == TL_VAULT_TASK_READ && status == TL_OK &&
-        (tl_vault_load(&vault, tl_chain_state(node->chain), &job->case_id) != TL_OK ||
-         !may_read(&vault, node->self, job->access.purpose)))
-        status = TL_ERR_DENIED;
-    if (job->task == TL_VAULT_TASK_READ && job->verdict == TL_OK && status == TL_ERR_NOT_FOUND)
-        tl_vaults_ask_now(node, &job->case_id);
-    if (job->task == TL_VAULT_TASK_BACKUP)
+}
+
+void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_status status)
+{
+    tl_vaults_log_failure(job, status);
+    if (job->task == TL_VAULT_TASK_READ && status == TL_OK)
+        tl_vaults_answer_reads(node, job);
+    else if (job->task == TL_VAULT_TASK_BACKUP)
         tl_vaults_staged(node, job->staging, status);
     else if (job->task == TL_VAULT_TASK_DOCUMENT)
         document_done(node, (struct tl_document_job *)job, status);

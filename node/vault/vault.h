@@ -1,6 +1,7 @@
 /* vault.h -- a node's vault: who may have personal data, by its own state.
  *
  *   vault.c         opening; what clients ask (VAULT_PUT, VAULT_GET, ...)
+ *   vault_reads.c   VAULT_GET, alone or in a batch; notes for the read log
  *   vault_jobs.c    the vault's thread: everything that touches its disk
  *   vault_follow.c  the ledger's word carried out: delivered, destroyed
  *   vault_deliver.c parcels on their way to others
@@ -45,8 +46,8 @@ struct tl_verify_job;
 
 enum tl_vault_task {
     TL_VAULT_TASK_PUT,       /* input: tl_vault_put, with versions beside it */
-    TL_VAULT_TASK_READ,      /* log, then out: tl_personal */
-    TL_VAULT_TASK_NOTE,      /* log only; nobody waits */
+    TL_VAULT_TASK_READ,      /* `reads`: logs each; out: their tl_personal */
+    TL_VAULT_TASK_NOTE,      /* `reads`: logs only; nobody waits */
     TL_VAULT_TASK_LOG,       /* out: tl_vault_log_page */
     TL_VAULT_TASK_DESTROYED, /* is everything of the case gone? */
     TL_VAULT_TASK_FOLLOW,    /* destroy what the state no longer allows */
@@ -72,6 +73,17 @@ struct tl_staging {
     struct tl_why why;
 };
 
+/* One entry of the read log, and the read that it is about. */
+struct tl_vault_read {
+    struct tl_access access;
+    char purpose[TL_ACCESS_PURPOSE_MAX];
+    bool malformed; /* the question names no case or purpose, so there is nothing to log */
+    struct tl_hash commitment;
+    enum tl_status verdict; /* what the state says */
+    enum tl_status status;  /* and the disk */
+    struct tl_bytes data;   /* in the job's `out` */
+};
+
 struct tl_vault_job {
     struct tl_job job;
     struct tl_vault_store *store;
@@ -94,17 +106,21 @@ struct tl_vault_job {
     uint32_t gone;
     uint32_t member;
     struct tl_pubkey to;
-    enum tl_status verdict; /* READ: what the state says; DESTROYED: what was found */
+    enum tl_status verdict; /* DOCUMENT: what the state says */
     uint64_t from;          /* LOG */
     uint16_t limit;
     struct tl_vault_followed tip; /* FOLLOWED */
     const char *dir;
     struct tl_keyfile key; /* TURN; wiped when freed */
     struct tl_vault_reseal pass;
-    uint64_t turn;              /* RESEAL: the turns before it */
-    struct tl_staging *staging; /* BACKUP; owned */
-    uint32_t *versions;         /* PUT: one for each item; owned */
-    uint8_t *input;             /* owned; wiped when freed */
+    uint64_t turn;               /* RESEAL: the turns before it */
+    struct tl_staging *staging;  /* BACKUP; owned */
+    uint32_t *versions;          /* PUT: one for each item; owned */
+    struct tl_vault_read *reads; /* READ, NOTE; owned */
+    uint32_t read_count;
+    bool batch;         /* READ: the reply is a tl_answers */
+    struct tl_why disk; /* READ: why the last one failed */
+    uint8_t *input;     /* owned; wiped when freed */
     size_t input_len;
     uint8_t *out; /* owned; wiped when freed */
     struct tl_buf result;
@@ -163,6 +179,8 @@ struct tl_vaults {
     uint64_t strangers_s;          /* the second in which so many */
     uint32_t strangers;            /* attempts by keys of nobody came, */
     uint64_t untold;               /* and how many of all are not in the log */
+    struct tl_vault_job *notes;    /* not yet given to the thread, */
+    bool gathers;                  /* while a batch is answered */
     struct tl_vault_asking asking;
     struct tl_node_documents *documents; /* owned */
     bool turn_due;
@@ -183,11 +201,25 @@ bool tl_vault_method(enum tl_method method);
 /* tl_vaults_request answers a request of a vault method, at once or later. */
 void tl_vaults_request(struct tl_node *node, const struct tl_verify_job *check,
                        const struct tl_author *author);
+bool tl_vaults_is_entitled(const struct tl_vault *vault, uint32_t member);
+/* tl_vaults_log_failure tells the operator, if the machine is at fault. */
+void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status);
+/* A job is done; takes it. */
+void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_status status);
+
+/* vault_reads.c */
+/* tl_vaults_plan_reads makes the job for a VAULT_GET or a batch of them; NULL: no memory. */
+struct tl_vault_job *tl_vaults_plan_reads(struct tl_node *node, const struct tl_verify_job *check);
+/* These two run on the vault's thread. */
+enum tl_status tl_vault_job_read(struct tl_vault_job *job);
+enum tl_status tl_vault_job_note(struct tl_vault_job *job);
+/* Only once the job's entries in the read log are durable. */
+void tl_vaults_answer_reads(struct tl_node *node, const struct tl_vault_job *job);
 /* tl_vaults_note logs an attempt to read what is restricted; a node without a vault
  * keeps no log. */
 void tl_vaults_note(struct tl_node *node, const struct tl_access *access);
-/* A job is done; takes it. */
-void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_status status);
+/* Notes between `on` and off are one job for the thread, and so one sync. */
+void tl_vaults_gather_notes(struct tl_node *node, bool on);
 
 /* vault_jobs.c */
 struct tl_vault_job *tl_vault_job_new(struct tl_vault_store *store, enum tl_vault_task task);

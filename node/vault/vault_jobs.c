@@ -40,6 +40,7 @@ void tl_vault_job_free(struct tl_vault_job *job)
     free(job->input);
     free(job->out);
     free(job->versions);
+    free(job->reads);
     free(job->staging);
     free(job);
 }
@@ -77,23 +78,6 @@ static enum tl_status put(struct tl_vault_job *job)
         tl_record_write(&tl_vault_kept_list_record, &reply, &job->result);
     free(memory);
     return st;
-}
-
-/* What the state forbids is not even looked for; every attempt is logged, and no
- * answer leaves before its record is durable. */
-static enum tl_status read_one(struct tl_vault_job *job)
-{
-    enum tl_status st = job->verdict;
-    enum tl_status logged;
-
-    if (st == TL_OK && !room(job, TL_VAULT_RECORD_BYTES + TL_VAULT_OVERHEAD))
-        st = TL_ERR_NO_MEMORY;
-    if (st == TL_OK)
-        st = tl_vault_store_read(job->store, &job->case_id, &job->commitment, &job->result);
-    job->access.status = (uint8_t)st;
-    job->access.purpose.ptr = (const uint8_t *)job->purpose;
-    logged = tl_access_log_add(tl_vault_store_log(job->store), &job->access);
-    return logged == TL_OK ? st : logged;
 }
 
 static bool selects(const struct tl_vault_job *job, const struct tl_access *access)
@@ -247,10 +231,9 @@ static enum tl_status run_job(struct tl_job *base)
     case TL_VAULT_TASK_PUT:
         return put(job);
     case TL_VAULT_TASK_READ:
-        return read_one(job);
+        return tl_vault_job_read(job);
     case TL_VAULT_TASK_NOTE:
-        job->access.purpose.ptr = (const uint8_t *)job->purpose;
-        return tl_access_log_add(tl_vault_store_log(job->store), &job->access);
+        return tl_vault_job_note(job);
     case TL_VAULT_TASK_LOG:
         return log_page(job);
     case TL_VAULT_TASK_DESTROYED:

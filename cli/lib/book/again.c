@@ -9,7 +9,7 @@
 #include "tl/entry.h"
 
 #include "base/mem.h"
-#include "client/requests.h"
+#include "client/asks.h"
 
 /* Records that are read before they are stored in one transaction. */
 #define AT_ONCE 1024u
@@ -33,35 +33,35 @@ static bool take(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static enum tl_status read_one(struct tl_casebook *book, const struct tl_id *id,
-                               struct tl_bytes *record, struct tl_why *why)
+static enum tl_status put_one(struct tl_casebook *book, const struct tl_asks *asks, size_t number,
+                              const struct tl_id *id, struct tl_why *why)
 {
-    struct tl_case_query query = {.case_id = *id};
     struct tl_case_reply reply;
-    enum tl_status status = tl_ask_case(book->client, &query, &reply, why);
+    enum tl_status status;
 
-    if (status == TL_OK)
-        *record = tl_book_keep(reply.value);
-    /* Denied: it went on meanwhile, as the feed is going to say. */
-    return status == TL_ERR_DENIED ? TL_OK : status;
+    /* It went on meanwhile, as the feed is going to say. */
+    if (tl_asks_answer(asks, number).status == TL_ERR_DENIED)
+        return TL_OK;
+    status = tl_asks_take(asks, number, &tl_case_reply_record, &reply, why);
+    if (status == TL_OK && reply.value.len > 0)
+        tl_book_put_case(book, &(struct tl_case_item){*id, reply.value});
+    return status;
 }
 
 static enum tl_status read_some(struct tl_casebook *book, const struct tl_id *id, size_t count,
                                 struct tl_why *why)
 {
-    struct tl_bytes *record = tl_mem_new(count, sizeof *record);
-    enum tl_status status = TL_OK;
+    struct tl_asks asks = {.method = TL_METHOD_CASE};
+    enum tl_status status;
 
-    for (size_t i = 0; i < count && status == TL_OK; i++)
-        status = read_one(book, &id[i], &record[i], why);
+    for (size_t i = 0; i < count; i++)
+        (void)tl_asks_add(&asks, &tl_case_query_record, &(struct tl_case_query){.case_id = id[i]});
+    status = tl_asks_send(&asks, book->client, why);
     if (status == TL_OK)
         status = tl_book_begin(book, why);
-    for (size_t i = 0; i < count; i++) {
-        if (status == TL_OK && record[i].len > 0)
-            tl_book_put_case(book, &(struct tl_case_item){id[i], record[i]});
-        tl_book_drop(record[i]);
-    }
-    tl_mem_free(record);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = put_one(book, &asks, i, &id[i], why);
+    tl_asks_clear(&asks);
     return status == TL_OK ? tl_book_commit(book, why) : status;
 }
 

@@ -604,8 +604,8 @@ static bool worth_repeating(enum tl_status status)
     return status == TL_ERR_FULL || status == TL_ERR_UNREACHABLE;
 }
 
-static enum tl_status ask(struct tl_client *client, enum tl_method method, struct tl_bytes body,
-                          struct tl_answer *answer, struct tl_why *why)
+enum tl_status tl_client_ask(struct tl_client *client, enum tl_method method, struct tl_bytes body,
+                             struct tl_answer *answer, struct tl_why *why)
 {
     uint64_t end_ms = tl_clock_mono_ms() + client->config.timeout_ms;
 
@@ -659,7 +659,7 @@ enum tl_status tl_client_call(struct tl_client *client, const struct tl_exchange
 {
     struct tl_answer answer;
     enum tl_status status =
-        ask(client, exchange->method, question_bytes(client, exchange), &answer, why);
+        tl_client_ask(client, exchange->method, question_bytes(client, exchange), &answer, why);
 
     return status == TL_OK ? answer_decode(exchange, answer.body, why)
                            : too_old(exchange, status, why);

@@ -83,6 +83,11 @@ TL_MUST_USE enum tl_status tl_client_start(struct tl_client *client, uint32_t sl
                                            enum tl_method method, struct tl_bytes body);
 struct tl_answer tl_client_finish(struct tl_client *client, uint32_t slot, struct tl_why *why);
 
+/* tl_client_ask is tl_client_call for a question that is encoded, and an answer that stays so. */
+TL_MUST_USE enum tl_status tl_client_ask(struct tl_client *client, enum tl_method method,
+                                         struct tl_bytes body, struct tl_answer *answer,
+                                         struct tl_why *why);
+
 /* tl_client_call asks and waits: `question` is a struct of `asks` (NULL: no
  * body), `answer` one of `gives` (NULL: no body).  Uses slot 0.  requests.h has a typed function
  * for each request: use those. */

@@ -304,17 +304,33 @@ static enum tl_status see_leaf(struct walk *w, const struct tl_leaf_item *item, 
     return TL_OK;
 }
 
-static enum tl_status walk_history(struct walk *w, struct tl_client *client, struct tl_why *why)
+static struct tl_history_query newest_of(const struct tl_id *case_id)
 {
-    struct tl_history_query query = {
-        .case_id = w->sought[0].entry.entry.case_id, .from = UINT64_MAX, .limit = TL_API_PAGE_MAX};
+    return (struct tl_history_query){
+        .case_id = *case_id, .from = UINT64_MAX, .limit = TL_API_PAGE_MAX};
+}
+
+size_t tl_repeats_ask(struct tl_asks *histories, const struct tl_id *case_id)
+{
+    const struct tl_history_query query = newest_of(case_id);
+
+    return tl_asks_add(histories, &tl_history_query_record, &query);
+}
+
+static enum tl_status walk_history(struct walk *w, struct tl_client *client,
+                                   const struct tl_repeats_asked *asked, struct tl_why *why)
+{
+    struct tl_history_query query = newest_of(&w->sought[0].entry.entry.case_id);
     struct tl_leaf_page page = {.more = true};
     enum tl_status status = TL_OK;
 
     while (page.more && w->settled < w->count && status == TL_OK) {
         struct tl_leaf_item item;
 
-        status = tl_ask_history(client, &query, &page, why);
+        status = asked != NULL ? tl_asks_take(asked->histories, asked->number, &tl_leaf_page_record,
+                                              &page, why)
+                               : tl_ask_history(client, &query, &page, why);
+        asked = NULL;
         while (status == TL_OK && tl_list_next(&page.leaves, &tl_leaf_item_record, &item))
             status = see_leaf(w, &item, why);
         query.from = page.next;
@@ -336,6 +352,14 @@ static void explain_missing(struct tl_repeat *repeat, bool pruned)
 enum tl_status tl_repeats_judge(struct tl_client *client, struct tl_repeat *repeats, size_t count,
                                 enum tl_repeat_rule rule, struct tl_why *why)
 {
+    return tl_repeats_judge_asked(client, NULL, repeats, count, rule, why);
+}
+
+enum tl_status tl_repeats_judge_asked(struct tl_client *client,
+                                      const struct tl_repeats_asked *asked,
+                                      struct tl_repeat *repeats, size_t count,
+                                      enum tl_repeat_rule rule, struct tl_why *why)
+{
     struct walk w = {.repeats = repeats,
                      .sought = tl_mem_new(count + 1u, sizeof *w.sought),
                      .count = count,
@@ -352,7 +376,7 @@ enum tl_status tl_repeats_judge(struct tl_client *client, struct tl_repeat *repe
             status = tl_why_set(why, TL_ERR_ENCODING, "an entry does not decode");
     }
     if (status == TL_OK)
-        status = walk_history(&w, client, why);
+        status = walk_history(&w, client, asked, why);
     for (size_t i = 0; i < count; i++) {
         if (w.sought[i].by_denied) /* rules before 15 keep the reference of a denied entry */
             repeats[i].verdict = TL_REPEAT_NOT_FOUND;

@@ -7,7 +7,7 @@
 #ifndef TL_REPEATS_H
 #define TL_REPEATS_H
 
-#include "client.h"
+#include "asks.h"
 
 #include "tl/entry.h"
 
@@ -47,6 +47,17 @@ bool tl_repeat_differs(struct tl_bytes earlier, struct tl_bytes later, enum tl_r
 TL_MUST_USE enum tl_status tl_repeats_judge(struct tl_client *client, struct tl_repeat *repeats,
                                             size_t count, enum tl_repeat_rule rule,
                                             struct tl_why *why);
+/* For many cases: tl_repeats_ask adds a case to questions of HISTORY, and once those are sent,
+ * tl_repeats_judge_asked begins with the answer of that `number`. */
+size_t tl_repeats_ask(struct tl_asks *histories, const struct tl_id *case_id);
+struct tl_repeats_asked {
+    const struct tl_asks *histories;
+    size_t number;
+};
+TL_MUST_USE enum tl_status tl_repeats_judge_asked(struct tl_client *client,
+                                                  const struct tl_repeats_asked *asked,
+                                                  struct tl_repeat *repeats, size_t count,
+                                                  enum tl_repeat_rule rule, struct tl_why *why);
 /* tl_repeat_status is what a writer gets for an entry that the contract dropped: TL_OK for the
  * same content, else TL_ERR_CONFLICT or TL_ERR_PRUNED. */
 TL_MUST_USE enum tl_status tl_repeat_status(const struct tl_repeat *repeat, struct tl_why *why);

@@ -63,23 +63,18 @@ static enum tl_status state(const struct tl_vault_kept *kept, int32_t date,
 }
 
 /* The zones that a case's data leads to.  An entry of its own, before the commitment. */
-static enum tl_status state_zones(const struct tl_vault_batch *batch, const struct tl_id *id,
-                                  int32_t date, const struct tl_vault_each *each,
-                                  struct tl_why *why)
+static enum tl_status state_zones(const struct tl_vault_item *item, int32_t date,
+                                  const struct tl_vault_each *each, struct tl_why *why)
 {
     const struct tl_entry entry = {
-        .type = TL_ENTRY_ZONES_FOUND, .case_id = *id, .value_date = date};
+        .type = TL_ENTRY_ZONES_FOUND, .case_id = item->case_id, .value_date = date};
     struct tl_body_zones_found body = {0};
-    struct tl_list items = batch->items;
-    struct tl_vault_item item;
     uint8_t zones[2u * TL_BODY_FOUND_MAX];
     uint8_t room[256];
     struct tl_buf found = tl_buf(zones, sizeof zones);
     struct tl_buf out = tl_buf(room, sizeof room);
 
-    while (tl_list_next(&items, &tl_vault_item_record, &item))
-        if (memcmp(item.case_id.b, id->b, TL_ID_BYTES) == 0)
-            tl_person_zones(item.fields, &found);
+    tl_person_zones(item->fields, &found);
     if (found.len == 0)
         return TL_OK;
     body.zones = tl_buf_bytes(&found);
@@ -94,6 +89,7 @@ enum tl_status tl_vault_batch_send(struct tl_vault_batch *batch, struct tl_clien
     struct tl_vault_put question = {batch->items};
     struct tl_vault_kept_list answer;
     struct tl_vault_kept kept;
+    struct tl_vault_item item;
     struct tl_list list;
     uint8_t *copy;
     bool zones;
@@ -109,8 +105,11 @@ enum tl_status tl_vault_batch_send(struct tl_vault_batch *batch, struct tl_clien
     copy = (uint8_t *)tl_mem_copy((const char *)answer.kept.raw.ptr, answer.kept.raw.len);
     list = (struct tl_list){tl_bytes(copy, answer.kept.raw.len), answer.kept.count};
     while (status == TL_OK && tl_list_next(&list, &tl_vault_kept_record, &kept)) {
-        if (zones)
-            status = state_zones(batch, &kept.case_id, date, each, why);
+        if (!tl_list_next(&question.items, &tl_vault_item_record, &item) ||
+            memcmp(item.case_id.b, kept.case_id.b, TL_ID_BYTES) != 0)
+            status = tl_undecodable("VAULT_PUT", why);
+        else if (zones)
+            status = state_zones(&item, date, each, why);
         if (status == TL_OK)
             status = state(&kept, date, each, why);
     }

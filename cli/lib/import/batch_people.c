@@ -7,9 +7,9 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/asks.h"
 #include "client/business_date.h"
 #include "client/faults.h"
-#include "client/requests.h"
 #include "client/vault_send.h"
 #include "holders.h"
 #include "own_data.h"
@@ -102,22 +102,29 @@ static void add_field(struct person *person, struct tl_bytes name, struct tl_byt
         tl_list_add(&person->fields, &person->buf, &tl_vault_text_record, &text);
 }
 
-static size_t gather(const struct tl_people *people, size_t from, struct person *person)
+static size_t case_end(const struct tl_people *people, size_t from)
 {
     size_t to = from;
 
+    while (to < people->count &&
+           memcmp(people->item[to].case_id.b, people->item[from].case_id.b, TL_ID_BYTES) == 0)
+        to++;
+    return to;
+}
+
+static void gather(const struct tl_people *people, size_t from, struct person *person)
+{
+    const size_t to = case_end(people, from);
+
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
-    person->changed = true;
     person->overruled = false;
     person->missing = 0;
-    while (to < people->count &&
-           memcmp(people->item[to].case_id.b, people->item[from].case_id.b, TL_ID_BYTES) == 0) {
-        struct tl_vault_text text = text_at(people, to++);
+    for (size_t i = from; i < to; i++) {
+        struct tl_vault_text text = text_at(people, i);
 
         add_field(person, text.name, text.value);
     }
-    return to;
 }
 
 /* ---- what is there already --------------------------------------------- */
@@ -133,19 +140,60 @@ static bool same_value(struct tl_list kept, const struct tl_vault_text *text)
     return false;
 }
 
-static enum tl_status find_vault(struct tl_client *client, const struct tl_id *id,
-                                 struct tl_vault *vault, struct tl_why *why)
+/* What the ledger and the vault have of a page of cases. */
+struct kept {
+    struct tl_asks vaults;
+    struct tl_asks data;
+    struct kept_case {
+        bool erased;       /* or about to be */
+        bool stored;       /* the ledger names data, */
+        uint32_t entitled; /* for these members, */
+        size_t number;     /* which this question asks for */
+    } of[TL_ASKS_PAGE];
+};
+
+static enum tl_status ask_data(struct kept *kept, size_t i, const struct tl_id *id,
+                               struct tl_why *why)
 {
-    struct tl_erasure_query query = {.case_id = *id};
+    const enum tl_status found = tl_asks_answer(&kept->vaults, i).status;
+    struct kept_case *one = &kept->of[i];
     struct tl_case_page page;
     struct tl_case_item item;
-    const enum tl_status status = tl_ask_erasures(client, &query, &page, why);
+    struct tl_vault vault;
+    enum tl_status status;
 
-    if (status != TL_OK)
+    *one = (struct kept_case){.stored = false};
+    /* A key that only writes cannot look; the node refuses erased cases. */
+    if (found == TL_ERR_NOT_FOUND || found == TL_ERR_DENIED)
+        return TL_OK;
+    status = tl_asks_take(&kept->vaults, i, &tl_case_page_record, &page, why);
+    if (status != TL_OK || !tl_list_next(&page.cases, &tl_case_item_record, &item))
         return status;
-    return tl_list_next(&page.cases, &tl_case_item_record, &item)
-               ? tl_record_decode(&tl_vault_record, vault, item.value)
-               : TL_ERR_NOT_FOUND;
+    if (tl_record_decode(&tl_vault_record, &vault, item.value) != TL_OK)
+        return tl_undecodable("ERASURES", why);
+    one->erased = vault.stage != TL_VAULT_OPEN;
+    one->stored = !one->erased && vault.version != 0; /* else it has only documents */
+    one->entitled = vault.entitled;
+    if (one->stored)
+        one->number = tl_asks_add(&kept->data, &tl_vault_query_record,
+                                  &(struct tl_vault_query){*id, tl_bytes_str("import")});
+    return TL_OK;
+}
+
+/* `first` has each case's first item. */
+static enum tl_status read_kept(struct kept *kept, struct tl_client *client,
+                                const struct tl_people *people, const size_t *first, size_t count,
+                                struct tl_why *why)
+{
+    enum tl_status status;
+
+    for (size_t i = 0; i < count; i++)
+        (void)tl_asks_add(&kept->vaults, &tl_erasure_query_record,
+                          &(struct tl_erasure_query){.case_id = people->item[first[i]].case_id});
+    status = tl_asks_send(&kept->vaults, client, why);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = ask_data(kept, i, &people->item[first[i]].case_id, why);
+    return status == TL_OK ? tl_asks_send(&kept->data, client, why) : status;
 }
 
 static void drop_debtors_own(struct person *person, struct tl_list kept)
@@ -167,31 +215,26 @@ static void drop_debtors_own(struct person *person, struct tl_list kept)
 }
 
 /* Adds what is kept and not named now; nothing changed: nothing is put. */
-static enum tl_status compare(struct person *person, struct tl_client *client,
-                              const struct tl_id *id, struct tl_why *why)
+static enum tl_status compare(struct person *person, const struct kept *kept, size_t i,
+                              struct tl_why *why)
 {
-    struct tl_vault_query query = {*id, tl_bytes_str("import")};
+    const struct kept_case *one = &kept->of[i];
     struct tl_personal now;
     struct tl_list fields;
     struct tl_personal_field field;
     struct tl_vault_text text;
-    struct tl_vault vault;
     enum tl_status status;
 
-    status = find_vault(client, id, &vault, why);
-    if (status != TL_OK) /* a key that only writes cannot look; the node refuses erased cases */
-        return status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED ? TL_OK : status;
-    if (vault.stage == TL_VAULT_OPEN && vault.version == 0) /* it has only documents */
+    person->changed = !one->erased && !one->stored; /* the erased do not come back by a file */
+    if (!one->stored)
         return TL_OK;
-    person->changed = false;
-    if (vault.stage != TL_VAULT_OPEN)
-        return TL_OK; /* erased, or about to be: it does not come back by a file */
-    status = tl_ask_vault_get(client, &query, &now, why);
+    status = tl_asks_answer(&kept->data, one->number).status;
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_CORRUPT) {
         person->changed = true;
-        person->missing = vault.entitled;
+        person->missing = one->entitled;
         return TL_OK;
     }
+    status = tl_asks_take(&kept->data, one->number, &tl_personal_record, &now, why);
     if (status != TL_OK)
         return status;
     if (tl_own_data_any(now.fields))
@@ -247,16 +290,16 @@ static enum tl_status send_one(struct sending *s, const struct tl_id *id,
     return status;
 }
 
-/* Sends the case that begins at *at and moves *at past it.  If its data is missing and one of the
- * members `awaited` may have it, the case joins those that wait. */
-static enum tl_status send_case(struct sending *s, size_t *at, uint32_t awaited, struct tl_why *why)
+/* Sends the case that begins at item `from`, which is case `i` of the page.  If its data is missing
+ * and one of the members `awaited` may have it, the case joins those that wait. */
+static enum tl_status send_case(struct sending *s, size_t from, const struct kept *kept, size_t i,
+                                uint32_t awaited, struct tl_why *why)
 {
-    const size_t from = *at;
     const struct tl_id *id = &s->people->item[from].case_id;
     enum tl_status status;
 
-    *at = gather(s->people, from, &s->person);
-    status = compare(&s->person, s->client, id, why);
+    gather(s->people, from, &s->person);
+    status = compare(&s->person, kept, i, why);
     s->overruled += s->person.overruled;
     if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
         status = tl_holders_look(&s->holders, s->client, why);
@@ -271,18 +314,54 @@ static enum tl_status send_case(struct sending *s, size_t *at, uint32_t awaited,
     return TL_OK;
 }
 
-/* The list is rewritten in place: it only shrinks. */
+static enum tl_status send_page(struct sending *s, const size_t *first, size_t count,
+                                uint32_t awaited, struct tl_why *why)
+{
+    struct kept kept = {.vaults.method = TL_METHOD_ERASURES, .data.method = TL_METHOD_VAULT_GET};
+    enum tl_status status = read_kept(&kept, s->client, s->people, first, count, why);
+
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = send_case(s, first[i], &kept, i, awaited, why);
+    tl_asks_clear(&kept.vaults);
+    tl_asks_clear(&kept.data);
+    return status;
+}
+
 static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
 {
+    size_t *first = s->waiting;
     const size_t count = s->waiting_count;
     enum tl_status status = TL_OK;
 
-    s->waiting_count = 0;
-    for (size_t i = 0; i < count && status == TL_OK; i++) {
-        size_t at = s->waiting[i];
+    s->waiting = NULL;
+    s->waiting_count = s->waiting_cap = 0;
+    for (size_t at = 0; at < count && status == TL_OK; at += TL_ASKS_PAGE)
+        status = send_page(s, first + at, count - at < TL_ASKS_PAGE ? count - at : TL_ASKS_PAGE,
+                           awaited, why);
+    tl_mem_free(first);
+    return status;
+}
 
-        status = send_case(s, &at, awaited, why);
+static enum tl_status send_each(struct sending *s, struct tl_why *why)
+{
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+    size_t cases = 0;
+
+    for (size_t at = 0; at < s->people->count; at = case_end(s->people, at))
+        cases++;
+    tl_progress_start(&progress, tl_client_listener(s->client), "storing personal data", cases);
+    for (size_t at = 0, done = 0; done < cases && status == TL_OK;) {
+        size_t first[TL_ASKS_PAGE];
+        size_t count = 0;
+
+        for (; at < s->people->count && count < TL_ASKS_PAGE; at = case_end(s->people, at))
+            first[count++] = at;
+        status = send_page(s, first, count, UINT32_MAX, why);
+        done += count;
+        tl_progress_step(&progress, done);
     }
+    tl_progress_end(&progress);
     return status;
 }
 
@@ -309,11 +388,10 @@ static enum tl_status await_deliveries(struct sending *s, struct tl_why *why)
 static enum tl_status send_all(struct sending *s, struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
-    enum tl_status status = TL_OK;
+    enum tl_status status;
 
     s->person.buf = tl_buf(memory, TL_VAULT_RECORD_BYTES);
-    for (size_t at = 0; at < s->people->count && status == TL_OK;)
-        status = send_case(s, &at, UINT32_MAX, why);
+    status = send_each(s, why);
     if (status == TL_OK)
         status = await_deliveries(s, why);
     if (status == TL_OK)

@@ -129,9 +129,10 @@ static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
 /* ---- with what content ---- */
 
 static enum tl_status compare_case(struct tl_client *client, struct tl_batch *batch,
-                                   const struct by_case *all, size_t from, size_t to,
-                                   struct tl_why *why)
+                                   const struct by_case *all, size_t from,
+                                   const struct tl_repeats_asked *asked, struct tl_why *why)
 {
+    const size_t to = case_end(all, from);
     struct tl_repeat *repeats = tl_mem_new(to - from, sizeof *repeats);
     size_t count = 0;
     enum tl_status status;
@@ -141,7 +142,7 @@ static enum tl_status compare_case(struct tl_client *client, struct tl_batch *ba
             repeats[count++] =
                 (struct tl_repeat){.entry = tl_batch_entry(batch, all->index[i]),
                                    .other_ref = tl_batch_other_ref(batch, all->index[i])};
-    status = tl_repeats_judge(client, repeats, count, TL_REPEAT_OF_FILE, why);
+    status = tl_repeats_judge_asked(client, asked, repeats, count, TL_REPEAT_OF_FILE, why);
     count = 0;
     for (size_t i = from; i < to && status == TL_OK; i++) {
         const struct tl_batch_item *item = &batch->item[all->index[i]];
@@ -168,6 +169,30 @@ static bool any_known(const struct tl_batch *batch, const struct by_case *all, s
     return false;
 }
 
+/* Compares a page of the cases from *at on, and moves *at past them. */
+static enum tl_status compare_some(struct tl_batch *batch, struct tl_client *client,
+                                   const struct by_case *all, size_t *at, struct tl_why *why)
+{
+    struct tl_asks histories = {.method = TL_METHOD_HISTORY};
+    size_t first[TL_ASKS_PAGE];
+    size_t count = 0;
+    enum tl_status status;
+
+    for (size_t to; *at < batch->count && count < TL_ASKS_PAGE; *at = to) {
+        to = case_end(all, *at);
+        if (!any_known(batch, all, *at, to))
+            continue;
+        first[count++] = *at;
+        (void)tl_repeats_ask(&histories, &batch->item[all->index[*at]].case_id);
+    }
+    status = tl_asks_send(&histories, client, why);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = compare_case(client, batch, all, first[i],
+                              &(struct tl_repeats_asked){&histories, i}, why);
+    tl_asks_clear(&histories);
+    return status;
+}
+
 static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *client,
                                   const struct by_case *all, struct tl_why *why)
 {
@@ -176,11 +201,9 @@ static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *clie
 
     tl_progress_start(&progress, tl_client_listener(client), "comparing with what is recorded",
                       batch->count);
-    for (size_t from = 0, to; from < batch->count && status == TL_OK; from = to) {
-        to = case_end(all, from);
-        if (any_known(batch, all, from, to))
-            status = compare_case(client, batch, all, from, to, why);
-        tl_progress_step(&progress, to);
+    for (size_t at = 0; at < batch->count && status == TL_OK;) {
+        status = compare_some(batch, client, all, &at, why);
+        tl_progress_step(&progress, at);
     }
     tl_progress_end(&progress);
     return status;

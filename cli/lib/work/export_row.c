@@ -122,20 +122,21 @@ static bool is_left_alone(const struct tl_due *due)
 
 /* May a debt be named to a person: it is his, and he may be told of it by that way; calls keep to
  * its hours. */
-static enum tl_status may_name(struct tl_outgoing *o, const struct tl_due *due,
-                               struct tl_outgoing_step *to, bool *may, struct tl_why *why)
+static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *reached,
+                               size_t place, struct tl_outgoing_step *to, bool *may,
+                               struct tl_why *why)
 {
+    const struct tl_permission *permission = &reached->debt[place].permission;
     struct tl_work_person person;
-    struct tl_permission permission;
-    enum tl_status status = tl_outgoing_permission(o, due, &permission, why);
+    enum tl_status status;
 
     *may = false;
-    if (status != TL_OK || !permission.allowed)
-        return status;
-    status = tl_outgoing_person(o, due, &person, why);
+    if (!permission->allowed)
+        return TL_OK;
+    status = tl_reached_person(reached, o, place, &person, why);
     *may = status == TL_OK && tl_hash_eq(&person.called, &to->person.called) &&
            !tl_identities_differ(&person.identity, &to->person.identity) &&
-           tl_permission_join(&to->permission, &permission);
+           tl_permission_join(&to->permission, permission);
     if (*may && to->person.language[0] == '\0')
         (void)memcpy(to->person.language, person.language, sizeof person.language);
     tl_wipe(&person, sizeof person);
@@ -196,49 +197,91 @@ static void keep_named(const struct tl_outgoing *o, struct tl_outgoing_row *row,
 }
 
 /* It is named beside a reminder, but must not turn a note before the due date into one. */
-static bool is_too_small(struct tl_outgoing *o, const struct beside *beside,
+static bool is_too_small(struct tl_outgoing *o, const struct tl_due *first,
                          const struct tl_due *other)
 {
     char hex[2u * TL_ID_BYTES + 1u];
 
-    return o->automatic && is_coming(beside->first) &&
+    return o->automatic && is_coming(first) &&
            tl_db_number(o->book->db,
                         "SELECT 1 FROM next_step WHERE case_id = ? AND waits_for = 'below_minimum'",
                         (const struct tl_cell[]){tl_cell_case(hex, &other->case_id)}, 1, 0) != 0;
 }
 
-/* His debts for which nothing is due today, under each number he has, as far as he may be told of
- * them. */
-static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
-                                  struct tl_outgoing_row *row, struct tl_why *why)
+/* Loads the row's `others`: the person's debts for which nothing is due today, under each of their
+ * customer numbers.  Those that the row could name join `reached`. */
+static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
+                        struct tl_reached *reached)
 {
     const struct tl_outgoing_place *place = row->place;
-    const size_t count = row->count;
-    struct tl_due_list others = {.outlook = o->due.outlook};
-    enum tl_status status;
 
-    for (size_t i = 0; i < count; i++) {
+    row->others = (struct tl_due_list){.outlook = o->due.outlook};
+    row->reached = reached->count;
+    for (size_t i = 0; i < row->count; i++) {
         const char *customer = new_customer(o, place, i);
 
         if (customer != NULL)
-            tl_due_beside(&others, o->book, customer);
+            tl_due_beside(&row->others, o->book, customer);
+    }
+    for (size_t i = 0; i < row->others.count; i++) {
+        const struct tl_due *other = &row->others.item[i];
+
+        if (other->asked_minor != 0 && !is_left_alone(other) &&
+            !tl_outgoing_lacks_words(o, other) &&
+            !in_letter(o, place, row->count, &other->case_id) &&
+            belongs(o, place, row->count, other) &&
+            !is_too_small(o, &o->due.item[place[0].step], other))
+            (void)tl_reached_add(reached, other);
+    }
+    row->reached_end = reached->count;
+}
+
+/* A row that a state's limit may still skip asks for itself, so that nobody is read in vain. */
+enum tl_status tl_outgoing_ask_ahead(struct tl_outgoing *o, size_t from, size_t *to,
+                                     struct tl_why *why)
+{
+    enum tl_status status;
+
+    tl_reached_clear(&o->others);
+    for (*to = from; *to < o->rows && *to - from < TL_ASKS_PAGE && o->others.count < TL_ASKS_PAGE;
+         ++*to) {
+        struct tl_outgoing_row *row = &o->row[*to];
+
+        row->asked_ahead = !tl_outgoing_is_alone(&o->due.item[row->place[0].step]) &&
+                           !tl_outgoing_has_limit(o, row);
+        if (row->asked_ahead)
+            find_others(o, row, &o->others);
     }
     status = tl_db_status(o->book->db, why);
-    for (size_t i = 0; i < others.count && status == TL_OK; i++) {
+    return status == TL_OK ? tl_reached_ask(&o->others, o, why) : status;
+}
+
+/* Names those of them that the person may be told of. */
+static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
+                                  struct tl_outgoing_row *row, struct tl_why *why)
+{
+    struct tl_reached own = {.count = 0};
+    const struct tl_reached *reached = row->asked_ahead ? &o->others : &own;
+    enum tl_status status = TL_OK;
+
+    if (!row->asked_ahead) {
+        find_others(o, row, &own);
+        status = tl_db_status(o->book->db, why);
+        if (status == TL_OK)
+            status = tl_reached_ask(&own, o, why);
+    }
+    for (size_t i = row->reached; i < row->reached_end && status == TL_OK; i++) {
         bool may = false;
 
-        if (others.item[i].asked_minor == 0 || is_left_alone(&others.item[i]) ||
-            tl_outgoing_lacks_words(o, &others.item[i]) ||
-            in_letter(o, place, count, &others.item[i].case_id) ||
-            !belongs(o, place, count, &others.item[i]) || is_too_small(o, beside, &others.item[i]))
-            continue;
-        status = may_name(o, &others.item[i], &o->step[place[0].step], &may, why);
+        status = may_name(o, reached, i, &o->step[row->place[0].step], &may, why);
         if (!may)
             continue;
-        name_beside(beside, &others.item[i]);
-        keep_named(o, row, &others.item[i]);
+        name_beside(beside, reached->debt[i].due);
+        keep_named(o, row, reached->debt[i].due);
     }
-    tl_due_free(&others);
+    row->asked_ahead = false; /* the next time it has other steps */
+    tl_reached_clear(&own);
+    tl_due_free(&row->others);
     return status;
 }
 

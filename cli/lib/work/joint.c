@@ -55,20 +55,13 @@ static void share_with_first(struct tl_work_person *joint, const struct tl_work_
     joint->cut = joint->cut || first->cut;
 }
 
-enum tl_status tl_work_debtor_read(struct tl_work_person *out, struct tl_client *client,
-                                   const struct tl_vault_query *query, uint8_t debtor,
-                                   struct tl_why *why)
+void tl_work_debtor_take(struct tl_work_person *out, const struct tl_personal *data, uint8_t debtor)
 {
     struct tl_work_person all[TL_DEBTORS_MAX];
-    struct tl_personal data;
-    const enum tl_status status = tl_ask_vault_get(client, query, &data, why);
 
-    *out = (struct tl_work_person){.name = ""};
-    if (status != TL_OK)
-        return status;
-    tl_work_person_take(&all[0], &data);
+    tl_work_person_take(&all[0], data);
     for (uint8_t i = 1; i < TL_DEBTORS_MAX; i++)
-        take_debtor(&all[i], &data, i);
+        take_debtor(&all[i], data, i);
     *out = all[debtor];
     if (debtor != 0)
         share_with_first(out, &all[0]);
@@ -80,5 +73,17 @@ enum tl_status tl_work_debtor_read(struct tl_work_person *out, struct tl_client 
                            len > 0 ? "; " : "", all[i].name);
     }
     tl_wipe(all, sizeof all);
-    return TL_OK;
+}
+
+enum tl_status tl_work_debtor_read(struct tl_work_person *out, struct tl_client *client,
+                                   const struct tl_vault_query *query, uint8_t debtor,
+                                   struct tl_why *why)
+{
+    struct tl_personal data;
+    const enum tl_status status = tl_ask_vault_get(client, query, &data, why);
+
+    *out = (struct tl_work_person){.name = ""};
+    if (status == TL_OK)
+        tl_work_debtor_take(out, &data, debtor);
+    return status;
 }

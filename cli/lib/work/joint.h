@@ -13,5 +13,8 @@ const char *tl_work_debtor_prefix(uint8_t debtor);
 TL_MUST_USE enum tl_status tl_work_debtor_read(struct tl_work_person *out, struct tl_client *client,
                                                const struct tl_vault_query *query, uint8_t debtor,
                                                struct tl_why *why);
+/* tl_work_debtor_take does so of what the vault has. */
+void tl_work_debtor_take(struct tl_work_person *out, const struct tl_personal *data,
+                         uint8_t debtor);
 
 #endif

@@ -5,6 +5,7 @@
 #include "restores.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "records/wording.h"
 #include "workspace/inside.h"
 
@@ -54,6 +55,27 @@ static enum tl_status status_of(const struct tl_outgoing *o, struct tl_why *why)
     return status == TL_OK ? tl_outlook_status(o->due.outlook, why) : status;
 }
 
+static enum tl_status fill_rows(struct tl_outgoing *o, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+    struct tl_progress progress;
+    size_t asked = 0;
+
+    tl_progress_start(&progress, o->listener, "making rows", o->rows);
+    for (size_t i = 0; i < o->rows && status == TL_OK; i++) {
+        if (i == asked)
+            status = tl_outgoing_ask_ahead(o, i, &asked, why);
+        if (status == TL_OK && tl_outgoing_within_limit(o, &o->row[i]))
+            status = tl_outgoing_fill(o, &o->row[i], why);
+        if (o->row[i].json != NULL)
+            tl_outgoing_count(o, &o->row[i]);
+        tl_progress_step(&progress, i);
+    }
+    tl_progress_end(&progress);
+    tl_reached_clear(&o->others);
+    return status;
+}
+
 enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why)
 {
     enum tl_status status = status_of(o, why);
@@ -62,12 +84,8 @@ enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why)
         status = tl_outgoing_read(o, why);
     if (status == TL_OK)
         tl_outgoing_group(o);
-    for (size_t i = 0; i < o->rows && status == TL_OK; i++) {
-        if (tl_outgoing_within_limit(o, &o->row[i]))
-            status = tl_outgoing_fill(o, &o->row[i], why);
-        if (o->row[i].json != NULL)
-            tl_outgoing_count(o, &o->row[i]);
-    }
+    if (status == TL_OK)
+        status = fill_rows(o, why);
     return status == TL_OK ? status_of(o, why) : status;
 }
 
@@ -76,6 +94,7 @@ void tl_outgoing_clear(struct tl_outgoing *o)
     for (size_t i = 0; i < o->rows; i++) {
         tl_json_free(o->row[i].json);
         tl_mem_free(o->row[i].named);
+        tl_due_free(&o->row[i].others);
         tl_outgoing_row_untell(&o->row[i]);
         tl_mem_free(o->row[i].told);
     }

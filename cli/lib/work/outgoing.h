@@ -11,6 +11,7 @@
 
 #include "given.h"
 #include "permission.h"
+#include "reached.h"
 #include "same_person.h"
 
 #include "records/messages.h"
@@ -54,6 +55,12 @@ struct tl_outgoing_row {
     int64_t credit_minor;
     int32_t pay_by;
     struct tl_hash said; /* of its content */
+    /* Until it is filled: the customer's other debts, and the places in a tl_reached of those that
+     * it may name.  That is the export's `others` if `asked_ahead`. */
+    struct tl_due_list others;
+    size_t reached;
+    size_t reached_end;
+    bool asked_ahead;
 };
 
 /* Recent contacts by person, read when a row first needs them. */
@@ -88,6 +95,7 @@ struct tl_outgoing {
     struct tl_outgoing_place *place; /* the steps that go out, row by row */
     struct tl_outgoing_row *row;
     size_t rows;
+    struct tl_reached others; /* of a page of rows */
     struct tl_spacing spacing;
     struct tl_outgoing_guard *guard;
     struct tl_json *skipped;
@@ -122,6 +130,7 @@ struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct t
 /* skipped.c.  tl_outgoing_take skips a step that another export has, and returns false then. */
 void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason);
 void tl_outgoing_defer(struct tl_outgoing *o, size_t step, const char *reason, int64_t retry_s);
+bool tl_outgoing_is_free(const struct tl_outgoing *o, const struct tl_given_status *status);
 bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_status *status);
 void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows);
 
@@ -152,6 +161,10 @@ TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why
  * first party's name and mailing address. */
 TL_MUST_USE enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
                                               struct tl_work_person *out, struct tl_why *why);
+/* That second part, for a person who is read already. */
+TL_MUST_USE enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_due *due,
+                                                   struct tl_work_person *out, struct tl_why *why);
+struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o);
 /* Hashes where that way reaches the person. */
 void tl_outgoing_address(struct tl_hash *out, const struct tl_work_person *person, enum tl_way way);
 TL_MUST_USE enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due *due,
@@ -160,6 +173,8 @@ TL_MUST_USE enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const s
 /* spacing.c.  tl_outgoing_within_limit skips a row that would exceed a state's limit for the
  * person, and returns false then.  tl_outgoing_count counts a row that goes out. */
 bool tl_outgoing_within_limit(struct tl_outgoing *o, const struct tl_outgoing_row *row);
+/* The row's debts are under such a limit. */
+bool tl_outgoing_has_limit(const struct tl_outgoing *o, const struct tl_outgoing_row *row);
 void tl_outgoing_count(struct tl_outgoing *o, const struct tl_outgoing_row *row);
 /* None of the rows so far goes out. */
 void tl_outgoing_uncount(struct tl_outgoing *o);
@@ -171,6 +186,10 @@ void tl_spacing_free(struct tl_spacing *spacing);
  * that the customer's credit covers. */
 TL_MUST_USE enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *row,
                                             struct tl_why *why);
+/* tl_outgoing_ask_ahead asks in batches about the other debts that rows may name, from row `from`
+ * on.  *to is behind the last row that it came to; fill those before the next call. */
+TL_MUST_USE enum tl_status tl_outgoing_ask_ahead(struct tl_outgoing *o, size_t from, size_t *to,
+                                                 struct tl_why *why);
 void tl_outgoing_row_untell(struct tl_outgoing_row *row);
 
 /* statements.c.  `disclosure` is that of a time-barred debt in the row, or NULL. */

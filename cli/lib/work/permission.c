@@ -1,18 +1,22 @@
 /* Asks the node for permission to contact a consumer, and finds the hours for calls. */
 #include "permission.h"
 
+#include "tl/check.h"
 #include "tl/law.h"
 
 #include "base/date_read.h"
+#include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "base/zone_names.h"
-#include "client/requests.h"
+#include "client/asks.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define STEP_MIN 30
+/* Of one debt: the middle of the day, and the search for each end. */
+#define QUESTIONS_MAX 24u
 
 static struct tl_body_act plan_of(const struct tl_due *due, enum tl_way way)
 {
@@ -113,39 +117,69 @@ static void take_denial(struct tl_permission *out, const struct tl_due *due, str
     }
 }
 
-static enum tl_status ask(struct tl_permission *out, struct tl_client *client,
-                          const struct tl_due *due, enum tl_way way, const struct tl_moment *moment,
-                          struct tl_why *why)
+/* One debt's questions depend on the answers before them.  So its search runs again from the start
+ * after each batch, on the answers so far, until it comes to a new question or to its end. */
+struct trail {
+    size_t number[QUESTIONS_MAX];
+    size_t count;
+    bool over;
+};
+
+struct asking {
+    struct tl_permission *out;
+    const struct tl_due *due;
+    const struct tl_permission_when *when;
+    struct tl_asks *asks;
+    struct trail *trail;
+    size_t taken; /* answers, in this run */
+    bool waits;   /* for the answer to a new question */
+    struct tl_why *why;
+    enum tl_status status;
+};
+
+static void add_question(struct asking *a, const struct tl_moment *moment)
 {
     uint8_t bytes[1024];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
-    struct tl_body_act plan = plan_of(due, way);
+    struct tl_body_act plan = plan_of(a->due, a->when->way);
     struct tl_entry entry = {.type = TL_ENTRY_PERMIT_REQUEST,
-                             .case_id = due->case_id,
+                             .case_id = a->due->case_id,
                              .value_date = moment->date,
                              .event_time_s = moment->time_s,
                              .tz_offset_min = moment->offset_min};
-    struct tl_permit_query query;
-    struct tl_permit_reply reply;
-    enum tl_status status;
 
-    if (!tl_entry_encode(&buf, &entry, &plan))
-        return tl_why_set(why, TL_ERR_RANGE, "the date is out of range");
-    query.entry = tl_buf_bytes(&buf);
-    status = tl_ask_permit(client, &query, &reply, why);
+    if (!tl_entry_encode(&buf, &entry, &plan)) {
+        a->status = tl_why_set(a->why, TL_ERR_RANGE, "the date is out of range");
+        return;
+    }
+    TL_CHECK(a->trail->count < QUESTIONS_MAX);
+    a->trail->number[a->trail->count++] = tl_asks_add(
+        a->asks, &tl_permit_query_record, &(struct tl_permit_query){tl_buf_bytes(&buf)});
+    a->waits = true;
+}
+
+static void ask(struct asking *a, const struct tl_moment *moment)
+{
+    struct tl_permit_reply reply;
+    size_t number;
+
+    if (a->taken == a->trail->count) {
+        add_question(a, moment);
+        return;
+    }
+    number = a->trail->number[a->taken++];
     /* An agency gets no word of a case once another has it, so its book can still list the case. */
-    if (status == TL_ERR_DENIED) {
-        (void)snprintf(out->reason, sizeof out->reason, "your member no longer has the debt");
-        *why = (struct tl_why){0};
-        return TL_OK;
+    if (tl_asks_answer(a->asks, number).status == TL_ERR_DENIED) {
+        (void)snprintf(a->out->reason, sizeof a->out->reason, "your member no longer has the debt");
+        return;
     }
-    if (status == TL_OK) {
-        out->allowed = reply.allowed;
-        out->height = reply.height;
-        if (!reply.allowed)
-            take_denial(out, due, reply.rules);
-    }
-    return status;
+    a->status = tl_asks_take(a->asks, number, &tl_permit_reply_record, &reply, a->why);
+    if (a->status != TL_OK)
+        return;
+    a->out->allowed = reply.allowed;
+    a->out->height = reply.height;
+    if (!reply.allowed)
+        take_denial(a->out, a->due, reply.rules);
 }
 
 /* Minutes of a day by the first of the debtor's clocks. */
@@ -177,25 +211,16 @@ static struct span awake(const struct tl_due *due)
     return before.to - before.from > after.to - after.from ? before : after;
 }
 
-struct asking {
-    struct tl_permission *out;
-    struct tl_client *client;
-    const struct tl_due *due;
-    enum tl_way way;
-    int32_t day;
-    struct tl_why *why;
-    enum tl_status status;
-};
-
 static bool good_at(struct asking *a, int32_t minute)
 {
     struct tl_clock_time time = {.hour = minute / 60, .minute = minute % 60};
     struct tl_moment moment;
 
     a->out->allowed = false;
-    if (a->status == TL_OK && tl_moment_local(&moment, a->day, &time, a->due->place[0])) {
+    if (a->status == TL_OK && !a->waits &&
+        tl_moment_local(&moment, a->when->day, &time, a->due->place[0])) {
         a->out->offset_min = moment.offset_min;
-        a->status = ask(a->out, a->client, a->due, a->way, &moment, a->why);
+        ask(a, &moment);
     }
     return a->status == TL_OK && a->out->allowed;
 }
@@ -219,7 +244,7 @@ static int32_t reach(struct asking *a, int32_t good, int32_t end)
     return good;
 }
 
-static enum tl_status hours(struct asking *a)
+static void hours(struct asking *a)
 {
     struct span span = awake(a->due);
     int32_t middle = up((span.from + span.to) / 2);
@@ -233,23 +258,79 @@ static enum tl_status hours(struct asking *a)
                        "the consumer refuses calls at all hours");
     }
     a->out->allowed = good;
-    return a->status;
+}
+
+static void search(struct asking *a)
+{
+    const struct tl_permission_when *when = a->when;
+    struct tl_moment moment = {.time_s = (int64_t)when->day * 86400 + 43200, .date = when->day};
+    char zone[TL_ZONE_TEXT];
+
+    *a->out = (struct tl_permission){.allowed = false};
+    if (when->timed)
+        moment = tl_due_moment(a->due, when->time_s);
+    /* Email has hours too, also a creditor's. */
+    if (when->timed || when->way == TL_WAY_LETTERS || a->due->places == 0) {
+        ask(a, &moment);
+        return;
+    }
+    tl_zone_text(zone, a->due->place[0]);
+    (void)snprintf(a->out->zone, sizeof a->out->zone, "%s", zone);
+    a->out->place = a->due->place[0];
+    hours(a);
+}
+
+enum tl_status tl_permission_ask_each(struct tl_permission_of *debts, size_t count,
+                                      struct tl_client *client,
+                                      const struct tl_permission_when *when, struct tl_why *why)
+{
+    struct trail *trail = tl_mem_new(count + 1u, sizeof *trail);
+    struct tl_asks asks = {.method = TL_METHOD_PERMIT};
+    enum tl_status status = TL_OK;
+    size_t open = count;
+
+    while (open > 0 && status == TL_OK) {
+        for (size_t i = 0; i < count && status == TL_OK; i++) {
+            struct asking a = {.out = &debts[i].permission,
+                               .due = debts[i].due,
+                               .when = when,
+                               .asks = &asks,
+                               .trail = &trail[i],
+                               .why = why};
+
+            if (trail[i].over)
+                continue;
+            search(&a);
+            trail[i].over = !a.waits;
+            open -= trail[i].over;
+            status = a.status;
+        }
+        if (status == TL_OK)
+            status = tl_asks_send(&asks, client, why);
+    }
+    for (size_t i = 0; i < count && status != TL_OK; i++)
+        debts[i].permission.allowed = false;
+    tl_asks_clear(&asks);
+    tl_mem_free(trail);
+    return status;
+}
+
+static enum tl_status ask_one(struct tl_permission *out, struct tl_client *client,
+                              const struct tl_due *due, const struct tl_permission_when *when,
+                              struct tl_why *why)
+{
+    struct tl_permission_of debt = {.due = due};
+    const enum tl_status status = tl_permission_ask_each(&debt, 1, client, when, why);
+
+    *out = debt.permission;
+    return status;
 }
 
 enum tl_status tl_permission_ask(struct tl_permission *out, struct tl_client *client,
                                  const struct tl_due *due, enum tl_way way, int32_t day,
                                  struct tl_why *why)
 {
-    const struct tl_moment noon = {.time_s = (int64_t)day * 86400 + 43200, .date = day};
-    char zone[TL_ZONE_TEXT];
-
-    *out = (struct tl_permission){.allowed = false};
-    if (way == TL_WAY_LETTERS || due->places == 0) /* email has hours too, also a creditor's */
-        return ask(out, client, due, way, &noon, why);
-    tl_zone_text(zone, due->place[0]);
-    (void)snprintf(out->zone, sizeof out->zone, "%s", zone);
-    out->place = due->place[0];
-    return hours(&(struct asking){out, client, due, way, day, why, TL_OK});
+    return ask_one(out, client, due, &(struct tl_permission_when){.way = way, .day = day}, why);
 }
 
 struct tl_moment tl_due_moment(const struct tl_due *due, int64_t time_s)
@@ -262,10 +343,8 @@ enum tl_status tl_permission_ask_at(struct tl_permission *out, struct tl_client 
                                     const struct tl_due *due, enum tl_way way, int64_t time_s,
                                     struct tl_why *why)
 {
-    const struct tl_moment moment = tl_due_moment(due, time_s);
-
-    *out = (struct tl_permission){.allowed = false};
-    return ask(out, client, due, way, &moment, why);
+    return ask_one(out, client, due,
+                   &(struct tl_permission_when){.way = way, .timed = true, .time_s = time_s}, why);
 }
 
 bool tl_permission_join(struct tl_permission *permission, const struct tl_permission *other)

@@ -37,6 +37,21 @@ TL_MUST_USE enum tl_status tl_permission_ask(struct tl_permission *out, struct t
 TL_MUST_USE enum tl_status tl_permission_ask_at(struct tl_permission *out, struct tl_client *client,
                                                 const struct tl_due *due, enum tl_way way,
                                                 int64_t time_s, struct tl_why *why);
+/* tl_permission_ask_each does either for many debts, in batches. */
+struct tl_permission_of {
+    const struct tl_due *due;
+    struct tl_permission permission;
+};
+struct tl_permission_when {
+    enum tl_way way;
+    int32_t day;
+    bool timed; /* for `time_s` instead of the day */
+    int64_t time_s;
+};
+TL_MUST_USE enum tl_status tl_permission_ask_each(struct tl_permission_of *debts, size_t count,
+                                                  struct tl_client *client,
+                                                  const struct tl_permission_when *when,
+                                                  struct tl_why *why);
 /* Why a rule (enum tl_law) denies a contact, as static text; or NULL. */
 const char *tl_permission_cause(uint8_t law);
 /* That time on the debtor's first clock, or on the member's if none is known. */

@@ -30,10 +30,18 @@ void tl_outgoing_address(struct tl_hash *out, const struct tl_work_person *perso
         tl_work_person_address(out, person, way == TL_WAY_EMAIL);
 }
 
+struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o)
+{
+    return (struct tl_permission_when){.way = o->request.way,
+                                       .day = o->day,
+                                       .timed = o->now_s != 0 && o->request.way != TL_WAY_LETTERS,
+                                       .time_s = o->now_s};
+}
+
 enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due *due,
                                       struct tl_permission *out, struct tl_why *why)
 {
-    if (o->now_s != 0 && o->request.way != TL_WAY_LETTERS)
+    if (tl_outgoing_when(o).timed)
         return tl_permission_ask_at(out, o->client, due, o->request.way, o->now_s, why);
     return tl_permission_ask(out, o->client, due, o->request.way, o->day, why);
 }
@@ -54,19 +62,16 @@ static enum tl_status read_if_any(struct tl_outgoing *o, const struct tl_id *id,
 }
 
 /* The phone number and email address stay: consent and calling hours are on record for those. */
-enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
-                                  struct tl_work_person *out, struct tl_why *why)
+enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_due *due,
+                                       struct tl_work_person *out, struct tl_why *why)
 {
     struct tl_work_person first;
     struct tl_id id;
-    const struct tl_vault_query query = {due->case_id,
-                                         tl_bytes_str(tl_ways[o->request.way].purpose)};
-    enum tl_status status = tl_work_debtor_read(out, o->client, &query, due->debtor, why);
+    enum tl_status status;
 
-    if (status != TL_OK || due->debtor != 0 ||
-        !tl_is_linked(o->records, &due->case_id, due->customer) ||
+    if (due->debtor != 0 || !tl_is_linked(o->records, &due->case_id, due->customer) ||
         !tl_first_party(o->records, o->book, due->customer, &id))
-        return status;
+        return TL_OK;
     status = read_if_any(o, &id, &first, why);
     if (first.name[0] != '\0' && first.street[0] != '\0') {
         (void)memcpy(first.phone, out->phone, sizeof first.phone);
@@ -84,6 +89,16 @@ enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *du
     }
     tl_wipe(&first, sizeof first);
     return status;
+}
+
+enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
+                                  struct tl_work_person *out, struct tl_why *why)
+{
+    const struct tl_vault_query query = {due->case_id,
+                                         tl_bytes_str(tl_ways[o->request.way].purpose)};
+    const enum tl_status status = tl_work_debtor_read(out, o->client, &query, due->debtor, why);
+
+    return status == TL_OK ? tl_outgoing_first_party(o, due, out, why) : status;
 }
 
 /* Whether mail about any of the customer's debts came back from this step's address.  Whatever else
@@ -139,53 +154,107 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
     return NULL;
 }
 
-/* If another hour of the day is permitted, the step waits for it. */
-static enum tl_status deny(struct tl_outgoing *o, size_t i, struct tl_why *why)
-{
-    struct tl_permission day = {.allowed = false};
-    const struct tl_due *due = &o->due.item[i];
-    enum tl_status status = TL_OK;
+/* Steps that the node is asked about together.  They are skipped or taken only afterwards, in their
+ * order. */
+struct page {
+    struct planned {
+        size_t step;
+        struct tl_given_status before;
+        const char *needless;
+        bool asked;
+        size_t place; /* in `reached` */
+        size_t later; /* in `day`, if it is there */
+    } plan[TL_ASKS_PAGE];
+    size_t count;
+    struct tl_reached reached;
+    struct tl_permission_of day[TL_ASKS_PAGE]; /* of those that are denied at this hour */
+    size_t days;
+};
 
-    if (o->now_s != 0 && o->request.way != TL_WAY_LETTERS && due->places > 0)
-        status = tl_permission_ask(&day, o->client, due, o->request.way, o->day, why);
-    if (day.allowed)
-        tl_outgoing_defer(o, i, "this hour is not permitted",
-                          (int64_t)o->day * 86400 + (int64_t)(day.from_min - day.offset_min) * 60);
-    else
-        tl_outgoing_skip(o, i, o->step[i].permission.reason);
-    return status;
+static void plan_step(struct tl_outgoing *o, struct page *page, size_t i)
+{
+    const struct tl_due *due = &o->due.item[i];
+    struct planned *plan = &page->plan[page->count++];
+
+    *plan = (struct planned){
+        .step = i, .before = tl_given_status(&o->given, due, o->request.way), .later = SIZE_MAX};
+    if (!tl_outgoing_is_free(o, &plan->before))
+        return;
+    plan->needless = needless(o, due);
+    plan->asked = plan->needless == NULL && !tl_outgoing_lacks_words(o, due);
+    if (plan->asked)
+        plan->place = tl_reached_add(&page->reached, due);
 }
 
-static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *why)
+static enum tl_status ask_page(struct tl_outgoing *o, struct page *page, struct tl_why *why)
 {
+    const struct tl_permission_when any_hour = {.way = o->request.way, .day = o->day};
+    const enum tl_status status = tl_reached_ask(&page->reached, o, why);
+
+    if (status != TL_OK || !tl_outgoing_when(o).timed)
+        return status;
+    for (size_t i = 0; i < page->count; i++) {
+        struct planned *plan = &page->plan[i];
+        const struct tl_due *due = &o->due.item[plan->step];
+
+        if (!plan->asked || page->reached.debt[plan->place].permission.allowed || due->places == 0)
+            continue;
+        plan->later = page->days;
+        page->day[page->days++].due = due;
+    }
+    return tl_permission_ask_each(page->day, page->days, o->client, &any_hour, why);
+}
+
+/* If another hour of the day is permitted, the step waits for it. */
+static void deny(struct tl_outgoing *o, const struct page *page, const struct planned *plan)
+{
+    const struct tl_permission *day =
+        plan->later != SIZE_MAX ? &page->day[plan->later].permission : NULL;
+
+    if (day != NULL && day->allowed)
+        tl_outgoing_defer(o, plan->step, "this hour is not permitted",
+                          (int64_t)o->day * 86400 +
+                              (int64_t)(day->from_min - day->offset_min) * 60);
+    else
+        tl_outgoing_skip(o, plan->step, o->step[plan->step].permission.reason);
+}
+
+static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
+{
+    char reason[TL_PERMISSION_REASON];
+
+    if (!tl_outgoing_take(o, plan->step, &plan->before))
+        return;
+    if (plan->needless != NULL) {
+        tl_outgoing_skip(o, plan->step, plan->needless);
+        return;
+    }
+    (void)snprintf(reason, sizeof reason, "time-barred, and %s requires a disclosure",
+                   o->due.item[plan->step].area);
+    o->wordless++;
+    tl_outgoing_skip(o, plan->step, reason);
+}
+
+static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
+                               const struct planned *plan, struct tl_why *why)
+{
+    const size_t i = plan->step;
     struct tl_outgoing_step *one = &o->step[i];
-    const struct tl_given_status before =
-        tl_given_status(&o->given, &o->due.item[i], o->request.way);
     const char *lacks;
     bool old = false;
     char reason[TL_WHY_MAX + 16u];
     enum tl_status status;
 
-    if (!tl_outgoing_take(o, i, &before))
-        return TL_OK;
-    lacks = needless(o, &o->due.item[i]);
-    if (lacks != NULL) {
-        tl_outgoing_skip(o, i, lacks);
+    if (!plan->asked) {
+        skip_unasked(o, plan);
         return TL_OK;
     }
-    if (tl_outgoing_lacks_words(o, &o->due.item[i])) {
-        (void)snprintf(reason, sizeof reason, "time-barred, and %s requires a disclosure",
-                       o->due.item[i].area);
-        o->wordless++;
-        tl_outgoing_skip(o, i, reason);
+    one->permission = page->reached.debt[plan->place].permission;
+    if (!one->permission.allowed) {
+        deny(o, page, plan);
         return TL_OK;
     }
-    status = tl_outgoing_permission(o, &o->due.item[i], &one->permission, why);
-    if (status != TL_OK)
-        return status;
-    if (!one->permission.allowed)
-        return deny(o, i, why);
-    status = tl_outgoing_person(o, &o->due.item[i], &one->person, why);
+    status = tl_reached_person(&page->reached, o, plan->place, &one->person, why);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
         (void)snprintf(reason, sizeof reason, "the vault: %s", why->text);
         *why = (struct tl_why){0};
@@ -209,34 +278,71 @@ static enum tl_status read_one(struct tl_outgoing *o, size_t i, struct tl_why *w
     return status;
 }
 
+/* How far the steps are read, and how many customers get something. */
+struct reading {
+    size_t at;
+    bool *served; /* by a customer's first step */
+    uint64_t count;
+};
+
 /* Nobody's data are read for a letter that is not made: beyond the limit only those of a customer
- * who gets one already. */
-enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
+ * who gets one already.  So a page ends where its steps could reach the limit. */
+static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *page)
 {
-    bool *served = tl_mem_new(o->due.count + 1u, sizeof *served);
-    enum tl_status status = TL_OK;
-    struct tl_progress progress;
-    uint64_t count = 0;
+    uint64_t most = r->count;
 
-    tl_outgoing_persons(o);
-    tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);
-    for (size_t i = 0; i < o->due.count && status == TL_OK; i++) {
-        bool *customer = &served[o->first[i]];
+    page->count = page->days = 0;
+    for (; r->at < o->due.count && page->count < TL_ASKS_PAGE; r->at++) {
+        const bool served = r->served[o->first[r->at]];
 
-        if (o->step[i].out)
+        if (o->step[r->at].out)
             continue;
-        if (!*customer && count >= o->limit) {
-            o->step[i].out = true;
+        if (!served && r->count >= o->limit) {
+            o->step[r->at].out = true;
             o->beyond++;
             continue;
         }
-        status = read_one(o, i, why);
-        tl_progress_step(&progress, i);
-        count += !o->step[i].out && !*customer;
+        if (!served && most++ >= o->limit)
+            return;
+        plan_step(o, page, r->at);
+    }
+}
+
+static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct page *page,
+                                struct tl_why *why)
+{
+    enum tl_status status;
+
+    plan_page(o, r, page);
+    status = ask_page(o, page, why);
+    for (size_t k = 0; k < page->count && status == TL_OK; k++) {
+        const size_t i = page->plan[k].step;
+        bool *customer = &r->served[o->first[i]];
+
+        status = read_one(o, page, &page->plan[k], why);
+        r->count += !o->step[i].out && !*customer;
         *customer = *customer || !o->step[i].out;
     }
+    tl_reached_clear(&page->reached);
+    return status;
+}
+
+enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
+{
+    struct reading r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served)};
+    struct page *page = tl_mem_new(1, sizeof *page);
+    enum tl_status status = TL_OK;
+    struct tl_progress progress;
+
+    tl_outgoing_persons(o);
+    tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);
+    while (r.at < o->due.count && status == TL_OK) {
+        status = read_page(o, &r, page, why);
+        tl_progress_step(&progress, r.at);
+    }
     tl_progress_end(&progress);
-    tl_mem_free(served);
+    tl_mem_free(page);
+    tl_mem_free(r.served);
     o->read = true;
     return status == TL_OK ? tl_outgoing_guard(o, why) : status;
 }

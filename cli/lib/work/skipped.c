@@ -37,11 +37,17 @@ void tl_outgoing_defer(struct tl_outgoing *o, size_t step, const char *reason, i
     o->step[step].retry_s = retry_s;
 }
 
+bool tl_outgoing_is_free(const struct tl_outgoing *o, const struct tl_given_status *status)
+{
+    return status->state < TL_GIVEN_EXPORTED ||
+           (o->request.again && status->state != TL_GIVEN_RACED);
+}
+
 bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_status *status)
 {
     char reason[96];
 
-    if (status->state < TL_GIVEN_EXPORTED || (o->request.again && status->state != TL_GIVEN_RACED))
+    if (tl_outgoing_is_free(o, status))
         return true;
     o->found[status->state]++;
     (void)snprintf(reason, sizeof reason, "already exported for %s, no result yet",

@@ -142,6 +142,14 @@ static bool is_at_limit(struct tl_outgoing *o, const struct tl_due *due)
     return false;
 }
 
+bool tl_outgoing_has_limit(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    for (size_t i = 0; i < row->count; i++)
+        if (counts(o, &o->due.item[row->place[i].step]))
+            return true;
+    return false;
+}
+
 bool tl_outgoing_within_limit(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     char reason[TL_PERMISSION_REASON];
