@@ -78,14 +78,30 @@ int32_t tl_step_free_day(const struct tl_rule *rule, const struct tl_case *c, in
     return later(day, c->outward_on + 1);
 }
 
+/* tl_rule_use_of for each rule, with one pass over the case's list. */
+static void uses_of(struct tl_rule_use use[TL_RULES_MAX], uint32_t count, const struct tl_case *c)
+{
+    struct tl_list list = c->rules;
+    struct tl_rule_use one;
+    bool found[TL_RULES_MAX] = {false};
+
+    for (uint32_t i = 0; i < count; i++)
+        use[i] = (struct tl_rule_use){.rule = (uint8_t)i, .anchor = TL_DATE_NONE};
+    while (tl_list_next(&list, &tl_rule_use_record, &one)) {
+        if (one.rule >= count || found[one.rule])
+            continue;
+        found[one.rule] = true;
+        use[one.rule] = one;
+    }
+}
+
 int32_t tl_rule_due(const struct tl_policy *policy, uint32_t rule, const struct tl_case *c)
 {
     struct tl_rule_use use[TL_RULES_MAX];
     int32_t due;
 
     TL_CHECK(rule < policy->rule_count);
-    for (uint32_t i = 0; i < policy->rule_count; i++)
-        use[i] = tl_rule_use_of(c, i);
+    uses_of(use, policy->rule_count, c);
     due = tl_step_due(policy, rule, c, use);
     return due == TL_DATE_NONE ? due : tl_step_free_day(&policy->rule[rule], c, due);
 }

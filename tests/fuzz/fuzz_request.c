@@ -4,7 +4,7 @@
 #include "fuzz.h"
 
 #include "consortium.h"
-#include "tl/api.h"
+#include "tl/api_batch.h"
 #include "tl/check.h"
 
 #include <string.h>
@@ -28,8 +28,31 @@ static enum tl_status standing(void *host, const struct tl_pubkey *key, struct t
     return TL_OK;
 }
 
-static void admit(const struct tl_request *request)
+/* A batch becomes a request of its questions' method, or stays as it is. */
+static struct tl_request unbatched(const struct tl_request *sent)
 {
+    struct tl_request request = *sent;
+    struct tl_list questions = tl_request_unbatch(&request);
+    const uint32_t count = questions.count;
+    struct tl_blob question;
+    uint32_t seen = 0;
+
+    if (count == 0) {
+        TL_CHECK(request.method == sent->method && tl_bytes_eq(request.body, sent->body));
+        return request;
+    }
+    TL_CHECK(sent->method == TL_METHOD_BATCH && count <= TL_QUESTIONS_MAX);
+    TL_CHECK(tl_method_batches((enum tl_method)request.method));
+    while (tl_list_next(&questions, &tl_blob_record, &question))
+        seen++;
+    TL_CHECK(seen == count);
+    return request;
+}
+
+static void admit(const struct tl_request *sent)
+{
+    const struct tl_request opened = unbatched(sent);
+    const struct tl_request *request = &opened;
     const struct consortium *c = consortium_four();
     struct tl_asked asked = {.chain_id = &c->chain_id, .now_ms = NOW_MS, .standing = standing};
     struct tl_member member;
@@ -83,11 +106,24 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     return 0;
 }
 
+static struct tl_bytes batch_of(struct gen *gen, struct tl_bytes question, struct tl_buf out)
+{
+    uint8_t room[512];
+    struct tl_buf list = tl_buf(room, sizeof room);
+    struct tl_questions batch = {.method = (uint8_t)(1 + gen_below(gen, TL_METHOD_MAX))};
+
+    for (uint64_t left = gen_below(gen, 5); left > 0; left--)
+        tl_list_add(&batch.questions, &list, &tl_blob_record, &(struct tl_blob){question});
+    tl_record_write(&tl_questions_record, &batch, &out);
+    return tl_buf_bytes(&out);
+}
+
 size_t fuzz_seed(struct gen *gen, uint8_t *out, size_t cap)
 {
     const struct consortium *c = consortium_four();
     struct tl_buf buf = tl_buf(out, cap);
     uint8_t body[100];
+    uint8_t batch[600];
     struct tl_member member;
     struct tl_request request = {.chain_id = c->chain_id,
                                  .key = c->author_key[gen_below(gen, 2)],
@@ -100,6 +136,10 @@ size_t fuzz_seed(struct gen *gen, uint8_t *out, size_t cap)
     request.to = member.id;
     request.method = (uint8_t)(1 + gen_below(gen, TL_METHOD_MAX));
     request.body = tl_bytes(body, (size_t)gen_below(gen, sizeof body));
+    if (gen_below(gen, 3) == 0) {
+        request.method = TL_METHOD_BATCH;
+        request.body = batch_of(gen, request.body, tl_buf(batch, sizeof batch));
+    }
     tl_record_write(&tl_request_record, &request, &buf);
     TL_CHECK(!buf.full);
     return buf.len;

@@ -2,9 +2,12 @@
  * killed and comes back to the same ledger. */
 #include "scratch.h"
 
+#include "client/asks.h"
 #include "client/client.h"
 #include "client/genesis_file.h"
+#include "client/requests.h"
 #include "members/genesis_make.h"
+#include "tl/api_batch.h"
 #include "tl/clock.h"
 #include "tl/entry.h"
 #include "tl/envelope.h"
@@ -435,12 +438,155 @@ static void test_a_stop_is_clean(void **state)
     }
 }
 
+/* ---- batches ---- */
+
+static enum tl_status ask_empty_questions(enum tl_method method, uint32_t count)
+{
+    uint8_t room[2048];
+    uint8_t body[2048];
+    struct tl_buf list = tl_buf(room, sizeof room);
+    struct tl_buf out = tl_buf(body, sizeof body);
+    struct tl_questions batch = {.method = (uint8_t)method};
+    struct tl_answer answer;
+
+    for (uint32_t i = 0; i < count; i++)
+        tl_list_add(&batch.questions, &list, &tl_blob_record, &(struct tl_blob){TL_BYTES_NONE});
+    tl_record_write(&tl_questions_record, &batch, &out);
+    assert_false(list.full || out.full);
+    return tl_client_ask(node[0].client, TL_METHOD_BATCH, tl_buf_bytes(&out), &answer, NULL);
+}
+
+static void test_a_bad_batch_is_refused_whole(void **state)
+{
+    struct tl_answer answer;
+    struct tl_why why = {0};
+
+    (void)state;
+    assert_int_equal(ask_empty_questions(TL_METHOD_CASE, TL_QUESTIONS_MAX), TL_OK);
+    assert_int_equal(ask_empty_questions(TL_METHOD_CASE, TL_QUESTIONS_MAX + 1u), TL_ERR_USAGE);
+    assert_int_equal(ask_empty_questions(TL_METHOD_CASE, 0), TL_ERR_USAGE);
+    for (int m = TL_METHOD_STATUS; m <= TL_METHOD_MAX; m++)
+        assert_int_equal(ask_empty_questions((enum tl_method)m, 2),
+                         tl_method_batches((enum tl_method)m) ? TL_OK : TL_ERR_USAGE);
+    assert_false(tl_method_batches(TL_METHOD_BATCH) || tl_method_batches(TL_METHOD_SUBMIT));
+    assert_int_equal(
+        tl_client_ask(node[0].client, TL_METHOD_BATCH, tl_bytes_str("noise"), &answer, &why),
+        TL_ERR_USAGE);
+    assert_non_null(strstr(why.text, "1 to 256 questions"));
+}
+
+static struct tl_id marked_case(uint8_t mark, uint32_t number)
+{
+    struct tl_id id = {{0xba, 0x7c, mark}};
+
+    tl_put_u32be(id.b + 3, number);
+    return id;
+}
+
+/* The first member's read log has `count` entries for cases of that mark: in order, and like
+ * `wanted`. */
+static void expect_logged(uint8_t mark, uint32_t count, const struct tl_access *wanted)
+{
+    struct tl_vault_log_query query = {.limit = 4096};
+    struct tl_vault_log_page page = {.more = true};
+    struct tl_access read;
+    uint32_t seen = 0;
+
+    for (; page.more; query.from = page.next) {
+        assert_int_equal(tl_ask_vault_log(node[0].client, &query, &page, NULL), TL_OK);
+        while (tl_list_next(&page.reads, &tl_access_record, &read)) {
+            const struct tl_id id = marked_case(mark, seen);
+
+            if (memcmp(read.case_id.b, id.b, 3) != 0)
+                continue;
+            assert_memory_equal(read.case_id.b, id.b, sizeof id.b);
+            assert_memory_equal(read.key.b, wanted->key.b, sizeof read.key.b);
+            assert_true(tl_bytes_eq(read.purpose, wanted->purpose));
+            assert_int_equal(read.method, wanted->method);
+            assert_int_equal(read.status, wanted->status);
+            seen++;
+        }
+    }
+    assert_int_equal(seen, count);
+}
+
+static void test_each_question_of_a_batch_has_its_answer_and_its_entry(void **state)
+{
+    enum { COUNT = 2 * TL_QUESTIONS_MAX + 40, BAD = 7 };
+    struct tl_asks people = {.method = TL_METHOD_VAULT_GET};
+    struct tl_asks cases = {.method = TL_METHOD_CASE};
+    struct tl_case_reply reply;
+    struct tl_personal data;
+    struct tl_why why = {0};
+
+    (void)state;
+    for (uint32_t i = 0; i < COUNT; i++) {
+        if (i == BAD)
+            (void)tl_asks_add(
+                &people, &tl_vault_query_record,
+                &(struct tl_vault_query){marked_case(1, i), tl_bytes_str("Not A Word")});
+        (void)tl_asks_add(&people, &tl_vault_query_record,
+                          &(struct tl_vault_query){marked_case(1, i), tl_bytes_str("letters")});
+        (void)tl_asks_add(&cases, &tl_case_query_record,
+                          &(struct tl_case_query){.case_id = marked_case(2, i)});
+    }
+    assert_int_equal(tl_asks_send(&people, node[0].client, NULL), TL_OK);
+    assert_int_equal(tl_asks_send(&cases, node[0].client, NULL), TL_OK);
+    for (size_t i = 0; i < people.count; i++) {
+        assert_int_equal(tl_asks_take(&people, i, &tl_personal_record, &data, &why),
+                         i == BAD ? TL_ERR_USAGE : TL_ERR_NOT_FOUND);
+        assert_non_null(strstr(why.text, i == BAD ? "purpose" : "no personal data"));
+    }
+    for (uint32_t i = 0; i < COUNT; i++) {
+        const struct tl_id id = marked_case(2, i);
+
+        assert_int_equal(tl_asks_take(&cases, i, &tl_case_reply_record, &reply, NULL), TL_OK);
+        assert_memory_equal(reply.key.ptr + reply.key.len - sizeof id.b, id.b, sizeof id.b);
+    }
+    tl_asks_clear(&people);
+    tl_asks_clear(&cases);
+    expect_logged(1, COUNT,
+                  &(struct tl_access){.key = node[0].key.pub,
+                                      .method = TL_METHOD_VAULT_GET,
+                                      .purpose = tl_bytes_str("letters"),
+                                      .status = TL_ERR_NOT_FOUND});
+    expect_logged(2, COUNT, &(struct tl_access){.key = node[0].key.pub, .method = TL_METHOD_CASE});
+}
+
+/* Another member's key has every right, and still gets no personal data from this node. */
+static void test_a_batch_needs_the_right_of_its_questions(void **state)
+{
+    struct tl_client_config config = node[0].config;
+    struct tl_asks people = {.method = TL_METHOD_VAULT_GET};
+    struct tl_client *other;
+
+    (void)state;
+    config.key = &node[1].key;
+    config.member = "creditor";
+    assert_int_equal(tl_client_open(&other, &config, NULL), TL_OK);
+    for (uint32_t i = 0; i < 30; i++)
+        (void)tl_asks_add(&people, &tl_vault_query_record,
+                          &(struct tl_vault_query){marked_case(3, i), tl_bytes_str("letters")});
+    assert_int_equal(tl_asks_send(&people, other, NULL), TL_OK);
+    for (size_t i = 0; i < people.count; i++)
+        assert_int_equal(tl_asks_answer(&people, i).status, TL_ERR_DENIED);
+    tl_asks_clear(&people);
+    tl_client_close(other);
+    expect_logged(3, 30,
+                  &(struct tl_access){.key = node[1].key.pub,
+                                      .method = TL_METHOD_VAULT_GET,
+                                      .status = TL_ERR_DENIED});
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_what_any_member_writes_is_final_everywhere),
         cmocka_unit_test(test_a_sequence_is_recorded_once),
         cmocka_unit_test(test_known_words_under_another_signature_are_refused),
+        cmocka_unit_test(test_a_bad_batch_is_refused_whole),
+        cmocka_unit_test(test_each_question_of_a_batch_has_its_answer_and_its_entry),
+        cmocka_unit_test(test_a_batch_needs_the_right_of_its_questions),
         cmocka_unit_test(test_a_rival_does_not_stop_a_node),
         cmocka_unit_test(test_clients_that_wait_leave_room_for_others),
         cmocka_unit_test(test_who_hangs_up_early_makes_no_node_deaf),

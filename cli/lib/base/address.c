@@ -226,7 +226,8 @@ static bool listed(const char *list, const char *phrase)
     const size_t len = strlen(phrase);
 
     for (; *list != '\0'; list = strchr(list, '|') + 1)
-        if (strncmp(list, phrase, len) == 0 && list[len] == '|')
+        if ((len == 0 || list[0] == phrase[0]) && strncmp(list, phrase, len) == 0 &&
+            list[len] == '|')
             return true;
     return false;
 }

@@ -9,11 +9,14 @@
 #include "schema.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 
 #include <stdio.h>
 
 #define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
 #define PUT_OFF_MAX  1024u
+/* From here on the database gets the memory for a bulk update. */
+#define MANY_CASES 4096u
 /* Of the cases' pasts in memory at a time. */
 #define PAST_BYTES (16u << 20)
 
@@ -27,10 +30,12 @@ struct count {
     struct tl_casebook *book;
     struct tl_cell cells[2]; /* the last case seen, and the last day that is over */
     char last[2 * TL_ID_BYTES + 1];
-    bool seen; /* any */
+    bool seen;    /* any */
+    size_t cases; /* so far */
     struct put_off off[PUT_OFF_MAX];
     size_t offs;
     bool lacks_policy;
+    struct tl_progress progress;
 };
 
 /* Leaves of the case's history that are there.  An entry that came before there was a case, from a
@@ -104,6 +109,7 @@ static bool count_case(void *host, const struct tl_db_row *row)
     struct tl_case c;
 
     count->seen = true;
+    count->cases++;
     (void)snprintf(count->last, sizeof count->last, "%.*s", (int)id->bytes.len,
                    (const char *)id->bytes.ptr);
     if (!decode(count->book, &c, row))
@@ -123,6 +129,9 @@ static void count_some(struct count *count, bool all)
 {
     const struct tl_db_visitor visitor = {count_case, count};
 
+    if (count->cases >= MANY_CASES)
+        tl_book_much(count->book, true);
+    tl_progress_step(&count->progress, count->cases);
     count->seen = false;
     count->cells[0] = tl_cell_text(count->last);
     if (all)
@@ -236,6 +245,7 @@ static enum tl_status finish_upgrade(struct tl_casebook *book, struct tl_why *wh
 
 enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
 {
+    const bool much = book->records != NULL;
     struct count *count;
     enum tl_status status = finish_upgrade(book, why);
     struct tl_cell today[2];
@@ -253,7 +263,12 @@ enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
     count = tl_mem_new(1, sizeof *count);
     count->book = book;
     count->cells[1] = today[0];
+    tl_progress_start(&count->progress,
+                      book->client != NULL ? tl_client_listener(book->client) : NULL,
+                      "updating cases", 0);
     status = count_all(count, all, today, why);
+    tl_progress_end(&count->progress);
+    tl_book_much(book, much);
     tl_mem_free(count);
     return status;
 }

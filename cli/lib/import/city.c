@@ -22,9 +22,11 @@ void tl_city_rows_add(struct tl_city_rows *rows, const struct tl_map_result *res
 {
     bool in_city = false;
 
+    if (!opens_in_state(result))
+        return;
     for (uint32_t i = 0; i < result->texts && !in_city; i++)
         in_city = tl_person_place(&result->text_of[i], "US").new_york_city;
-    if (in_city && opens_in_state(result) && rows->count++ == 0)
+    if (in_city && rows->count++ == 0)
         rows->first_line = line;
 }
 

@@ -45,14 +45,19 @@ bool tl_work_person_has(const char *field)
     return strcmp(field, "first_name") == 0 || strcmp(field, "surname") == 0;
 }
 
-static struct tl_bytes value_of(const struct tl_personal *data, const char *name)
-{
-    struct tl_list list = data->fields;
-    struct tl_personal_field field;
+/* A person's fields, decoded once for the many names that are looked up. */
+struct values {
+    struct tl_personal_field field[TL_VAULT_FIELDS_MAX];
+    size_t count;
+};
 
-    while (tl_list_next(&list, &tl_personal_field_record, &field))
-        if (tl_word_same(field.name, tl_bytes_str(name)))
-            return field.value;
+static struct tl_bytes value_of(const struct values *data, const char *name)
+{
+    const struct tl_bytes wanted = tl_bytes_str(name);
+
+    for (size_t i = 0; i < data->count; i++)
+        if (tl_word_same(data->field[i].name, wanted))
+            return data->field[i].value;
     return TL_BYTES_NONE;
 }
 
@@ -134,7 +139,7 @@ static void hash_name(struct tl_work_person *person)
 }
 
 /* As people in the United States write it.  A system's stand-in for "unknown" is none. */
-static int32_t born_on(const struct tl_personal *data)
+static int32_t born_on(const struct values *data)
 {
     static const char *const names[] = {"born", "date_of_birth", "birth_date", "birthdate", "dob"};
     static const char *const formats[] = {"%Y-%m-%d%*", "%Y%m%d",   "%-m/%-d/%Y%*", "%-m-%-d-%Y",
@@ -200,7 +205,7 @@ static bool is_place(const struct tl_work_person *person)
            (person->postcode[0] != '\0' || person->city[0] != '\0');
 }
 
-static void take_keys(struct tl_work_person *person, const struct tl_personal *data)
+static void take_keys(struct tl_work_person *person, const struct values *data)
 {
     static const char *const numbers[] = {"ssn", "social_security_number", "tax_id"};
     char place[sizeof person->street + sizeof person->city];
@@ -242,7 +247,7 @@ void tl_work_person_address(struct tl_hash *out, const struct tl_work_person *pe
 
 /* ---- reading ---- */
 
-void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)
+static void take_values(struct tl_work_person *person, const struct values *data)
 {
     char first[90];
     char last[90];
@@ -266,6 +271,19 @@ void tl_work_person_take(struct tl_work_person *person, const struct tl_personal
         tl_wipe(last, sizeof last);
     }
     take_keys(person, data);
+}
+
+void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)
+{
+    struct tl_list list = data->fields;
+    struct values values;
+
+    values.count = 0;
+    while (values.count < TL_VAULT_FIELDS_MAX &&
+           tl_list_next(&list, &tl_personal_field_record, &values.field[values.count]))
+        values.count++;
+    take_values(person, &values);
+    tl_wipe(values.field, values.count * sizeof values.field[0]); /* the salts */
 }
 
 enum tl_status tl_work_person_read(struct tl_work_person *out, struct tl_client *client,

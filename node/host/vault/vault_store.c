@@ -1,4 +1,5 @@
 /* Blobs, their keys and the read log together.  See tl/vault_store.h. */
+#define _GNU_SOURCE /* sync_file_range */
 #include "tl/vault_store.h"
 
 #include "vault_inside.h"
@@ -142,6 +143,9 @@ static enum tl_status sync_blobs(struct tl_vault_store *s)
 {
     enum tl_status st = TL_OK;
 
+    /* Only a hint: the disk gets all at once, and not each after the one before. */
+    for (uint32_t i = 0; i < s->unsynced_count; i++)
+        (void)sync_file_range(s->unsynced[i], 0, 0, SYNC_FILE_RANGE_WRITE);
     for (uint32_t i = 0; i < s->unsynced_count; i++) {
         if (fdatasync(s->unsynced[i]) != 0)
             st = tl_fd_failed(s->unsynced[i], "write", NULL);
