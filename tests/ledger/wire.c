@@ -2,6 +2,7 @@
 #include "wire.h"
 
 #include "tl/api.h"
+#include "tl/api_batch.h"
 #include "tl/api_documents.h"
 #include "tl/block.h"
 #include "tl/books.h"
