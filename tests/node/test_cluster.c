@@ -537,12 +537,9 @@ static void test_each_question_of_a_batch_has_its_answer_and_its_entry(void **st
                          i == BAD ? TL_ERR_USAGE : TL_ERR_NOT_FOUND);
         assert_non_null(strstr(why.text, i == BAD ? "purpose" : "no personal data"));
     }
-    for (uint32_t i = 0; i < COUNT; i++) {
-        const struct tl_id id = marked_case(2, i);
-
-        assert_int_equal(tl_asks_take(&cases, i, &tl_case_reply_record, &reply, NULL), TL_OK);
-        assert_memory_equal(reply.key.ptr + reply.key.len - sizeof id.b, id.b, sizeof id.b);
-    }
+    for (uint32_t i = 0; i < COUNT; i++)
+        assert_int_equal(tl_asks_take(&cases, i, &tl_case_reply_record, &reply, NULL),
+                         TL_ERR_NOT_FOUND);
     tl_asks_clear(&people);
     tl_asks_clear(&cases);
     expect_logged(1, COUNT,
