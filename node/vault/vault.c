@@ -146,11 +146,6 @@ static void give(const struct ask *a, struct tl_vault_job *job)
         refuse(a, TL_ERR_FULL, "the vault is busy; try again shortly");
 }
 
-bool tl_vaults_is_entitled(const struct tl_vault *vault, uint32_t member)
-{
-    return vault->stage == TL_VAULT_OPEN && (tl_vault_custodians(vault) >> member & 1u) != 0;
-}
-
 /* Versions follow from the state; a case that is not there yet begins with 1. */
 static enum tl_status plan_versions(struct tl_node *node, struct tl_vault_job *job)
 {
@@ -290,13 +285,6 @@ static void document_done(struct tl_node *node, struct tl_document_job *job, enu
     job->done(node, job, status);
     if (job->follow)
         tl_vaults_follow_again(node, &job->base.case_id);
-}
-
-void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status)
-{
-    if (tl_status_fault(status) == TL_FAULT_ENV && status != TL_ERR_FULL)
-        tl_log(TL_LOG_BROKEN, "vault-failed", tl_log_uint("task", (uint64_t)job->task),
-               tl_log_str("reason", tl_status_text(status)));
 }
 
 void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_status status)

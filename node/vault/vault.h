@@ -201,18 +201,13 @@ bool tl_vault_method(enum tl_method method);
 /* tl_vaults_request answers a request of a vault method, at once or later. */
 void tl_vaults_request(struct tl_node *node, const struct tl_verify_job *check,
                        const struct tl_author *author);
-bool tl_vaults_is_entitled(const struct tl_vault *vault, uint32_t member);
-/* tl_vaults_log_failure tells the operator, if the machine is at fault. */
-void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status);
 /* A job is done; takes it. */
 void tl_vaults_done(struct tl_node *node, struct tl_vault_job *job, enum tl_status status);
 
 /* vault_reads.c */
+bool tl_vaults_is_entitled(const struct tl_vault *vault, uint32_t member);
 /* tl_vaults_plan_reads makes the job for a VAULT_GET or a batch of them; NULL: no memory. */
 struct tl_vault_job *tl_vaults_plan_reads(struct tl_node *node, const struct tl_verify_job *check);
-/* These two run on the vault's thread. */
-enum tl_status tl_vault_job_read(struct tl_vault_job *job);
-enum tl_status tl_vault_job_note(struct tl_vault_job *job);
 /* Only once the job's entries in the read log are durable. */
 void tl_vaults_answer_reads(struct tl_node *node, const struct tl_vault_job *job);
 /* tl_vaults_note logs an attempt to read what is restricted; a node without a vault
@@ -226,6 +221,8 @@ struct tl_vault_job *tl_vault_job_new(struct tl_vault_store *store, enum tl_vaul
 /* tl_vault_job_input copies; false: no memory. */
 bool tl_vault_job_input(struct tl_vault_job *job, struct tl_bytes bytes);
 void tl_vault_job_free(struct tl_vault_job *job);
+/* tl_vaults_log_failure tells the operator, if the machine is at fault. */
+void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status);
 /* tl_staging_prepare and tl_staging_run do it, on threads beside the loop (backup_stage.h). */
 enum tl_status tl_staging_prepare(struct tl_staging *staging);
 enum tl_status tl_staging_run(struct tl_staging *staging);

@@ -5,6 +5,7 @@
 #include "tl/backup_stage.h"
 #include "tl/clock.h"
 #include "tl/config.h"
+#include "tl/logline.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -230,10 +231,6 @@ static enum tl_status run_job(struct tl_job *base)
     switch (job->task) {
     case TL_VAULT_TASK_PUT:
         return put(job);
-    case TL_VAULT_TASK_READ:
-        return tl_vault_job_read(job);
-    case TL_VAULT_TASK_NOTE:
-        return tl_vault_job_note(job);
     case TL_VAULT_TASK_LOG:
         return log_page(job);
     case TL_VAULT_TASK_DESTROYED:
@@ -257,7 +254,9 @@ static enum tl_status run_job(struct tl_job *base)
         return reseal(job);
     case TL_VAULT_TASK_BACKUP:
         return tl_staging_run(job->staging);
-    case TL_VAULT_TASK_DOCUMENT: /* has a function of its own */
+    case TL_VAULT_TASK_READ: /* these have functions of their own */
+    case TL_VAULT_TASK_NOTE:
+    case TL_VAULT_TASK_DOCUMENT:
         break;
     }
     return TL_ERR_USAGE;
@@ -276,6 +275,13 @@ struct tl_vault_job *tl_vault_job_new(struct tl_vault_store *store, enum tl_vaul
     job->store = store;
     job->task = task;
     return job;
+}
+
+void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status)
+{
+    if (tl_status_fault(status) == TL_FAULT_ENV && status != TL_ERR_FULL)
+        tl_log(TL_LOG_BROKEN, "vault-failed", tl_log_uint("task", (uint64_t)job->task),
+               tl_log_str("reason", tl_status_text(status)));
 }
 
 bool tl_vaults_give(struct tl_vaults *v, struct tl_vault_job *job)

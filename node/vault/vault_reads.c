@@ -17,13 +17,70 @@
 static const char no_purpose[] =
     "a read needs a case and a purpose; the purpose is one word of a-z 0-9 - _";
 
+/* ---- on the vault's thread ---- */
+
+/* What the state forbids is not even looked for, and every attempt is logged.  If the log fails,
+ * so does the whole job. */
+static enum tl_status read_one(struct tl_vault_job *job, struct tl_vault_read *read)
+{
+    const size_t from = job->result.len;
+
+    read->status = read->verdict;
+    if (read->malformed)
+        return TL_OK;
+    if (read->status == TL_OK)
+        read->status =
+            tl_vault_store_read(job->store, &read->access.case_id, &read->commitment, &job->result);
+    if (read->status == TL_OK)
+        read->data = tl_bytes(job->out + from, job->result.len - from);
+    read->access.status = (uint8_t)read->status;
+    return tl_access_log_add(tl_vault_store_log(job->store), &read->access);
+}
+
+/* A disk that fails ends the batch, so that the job's sentence is about its last answer. */
+static enum tl_status run_reads(struct tl_job *base)
+{
+    struct tl_vault_job *job = (struct tl_vault_job *)base;
+    const size_t bytes = PERSON_BYTES + (job->batch ? TL_ANSWERS_BYTES : 0);
+    enum tl_status st = TL_OK;
+    uint32_t done = 0;
+
+    job->out = malloc(bytes);
+    job->result = tl_buf(job->out, bytes);
+    if (job->out == NULL)
+        return TL_ERR_NO_MEMORY;
+    while (st == TL_OK && done < job->read_count && job->result.len <= TL_ANSWERS_BYTES) {
+        st = read_one(job, &job->reads[done]);
+        if (job->reads[done++].status == TL_ERR_IO) {
+            job->disk = job->job.why;
+            break;
+        }
+    }
+    job->read_count = done;
+    return st;
+}
+
+static enum tl_status run_notes(struct tl_job *base)
+{
+    struct tl_vault_job *job = (struct tl_vault_job *)base;
+    enum tl_status st = TL_OK;
+
+    for (uint32_t i = 0; i < job->read_count && st == TL_OK; i++)
+        st = tl_access_log_add(tl_vault_store_log(job->store), &job->reads[i].access);
+    return st;
+}
+
+/* ---- jobs ---- */
+
 static struct tl_vault_job *job_for(struct tl_vaults *v, enum tl_vault_task task, uint32_t count)
 {
     struct tl_vault_job *job = tl_vault_job_new(v->store, task);
 
-    if (job != NULL)
-        job->reads = calloc(count, sizeof *job->reads);
-    if (job != NULL && job->reads != NULL)
+    if (job == NULL)
+        return NULL;
+    job->job.run = task == TL_VAULT_TASK_READ ? run_reads : run_notes;
+    job->reads = calloc(count, sizeof *job->reads);
+    if (job->reads != NULL)
         return job;
     tl_vault_job_free(job);
     return NULL;
@@ -37,6 +94,11 @@ static void set_purpose(struct tl_vault_read *read, struct tl_bytes purpose)
 }
 
 /* ---- what the state allows ---- */
+
+bool tl_vaults_is_entitled(const struct tl_vault *vault, uint32_t member)
+{
+    return vault->stage == TL_VAULT_OPEN && (tl_vault_custodians(vault) >> member & 1u) != 0;
+}
 
 /* A former furnisher reads for credit reporting only. */
 static bool may_read(const struct tl_vault *vault, uint32_t member, struct tl_bytes purpose)
@@ -93,57 +155,6 @@ struct tl_vault_job *tl_vaults_plan_reads(struct tl_node *node, const struct tl_
         plan_read(node, read, question.bytes);
     }
     return job;
-}
-
-/* ---- on the vault's thread ---- */
-
-/* What the state forbids is not even looked for, and every attempt is logged.  If the log fails,
- * so does the whole job. */
-static enum tl_status read_one(struct tl_vault_job *job, struct tl_vault_read *read)
-{
-    const size_t from = job->result.len;
-
-    read->status = read->verdict;
-    if (read->malformed)
-        return TL_OK;
-    if (read->status == TL_OK)
-        read->status =
-            tl_vault_store_read(job->store, &read->access.case_id, &read->commitment, &job->result);
-    if (read->status == TL_OK)
-        read->data = tl_bytes(job->out + from, job->result.len - from);
-    read->access.status = (uint8_t)read->status;
-    return tl_access_log_add(tl_vault_store_log(job->store), &read->access);
-}
-
-/* A disk that fails ends the batch, so that the job's sentence is about its last answer. */
-enum tl_status tl_vault_job_read(struct tl_vault_job *job)
-{
-    const size_t bytes = PERSON_BYTES + (job->batch ? TL_ANSWERS_BYTES : 0);
-    enum tl_status st = TL_OK;
-    uint32_t done = 0;
-
-    job->out = malloc(bytes);
-    job->result = tl_buf(job->out, bytes);
-    if (job->out == NULL)
-        return TL_ERR_NO_MEMORY;
-    while (st == TL_OK && done < job->read_count && job->result.len <= TL_ANSWERS_BYTES) {
-        st = read_one(job, &job->reads[done]);
-        if (job->reads[done++].status == TL_ERR_IO) {
-            job->disk = job->job.why;
-            break;
-        }
-    }
-    job->read_count = done;
-    return st;
-}
-
-enum tl_status tl_vault_job_note(struct tl_vault_job *job)
-{
-    enum tl_status st = TL_OK;
-
-    for (uint32_t i = 0; i < job->read_count && st == TL_OK; i++)
-        st = tl_access_log_add(tl_vault_store_log(job->store), &job->reads[i].access);
-    return st;
 }
 
 /* ---- answers ---- */

@@ -155,16 +155,21 @@ void tl_outgoing_guard_free(struct tl_outgoing_guard *guard);
 /* debit_notices.c: adds to `due` the notices that debits wait for. */
 TL_MUST_USE enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o, struct tl_why *why);
 
+/* reached.c.  tl_outgoing_first_party gives a linked customer the first party's name and mailing
+ * address. */
+TL_MUST_USE enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_due *due,
+                                                   struct tl_work_person *out, struct tl_why *why);
+/* A case without data that this key may read gives an empty person. */
+TL_MUST_USE enum tl_status tl_outgoing_read_if_any(struct tl_outgoing *o, const struct tl_id *id,
+                                                   struct tl_work_person *out, struct tl_why *why);
+struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o);
+
 /* recipients.c */
 TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why);
 /* tl_outgoing_person reads a debt's person as tl_work_person_read does.  A linked customer has the
  * first party's name and mailing address. */
 TL_MUST_USE enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
                                               struct tl_work_person *out, struct tl_why *why);
-/* That second part, for a person who is read already. */
-TL_MUST_USE enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_due *due,
-                                                   struct tl_work_person *out, struct tl_why *why);
-struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o);
 /* Hashes where that way reaches the person. */
 void tl_outgoing_address(struct tl_hash *out, const struct tl_work_person *person, enum tl_way way);
 TL_MUST_USE enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due *due,

@@ -1,12 +1,67 @@
 /* Asks for the permissions of a page of debts, and then for their people. */
 #include "reached.h"
 
+#include "first_party.h"
 #include "joint.h"
 #include "outgoing.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
+
+#include <string.h>
+
+struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o)
+{
+    return (struct tl_permission_when){.way = o->request.way,
+                                       .day = o->day,
+                                       .timed = o->now_s != 0 && o->request.way != TL_WAY_LETTERS,
+                                       .time_s = o->now_s};
+}
+
+enum tl_status tl_outgoing_read_if_any(struct tl_outgoing *o, const struct tl_id *id,
+                                       struct tl_work_person *out, struct tl_why *why)
+{
+    enum tl_status status =
+        tl_work_person_read(out, o->client, id, tl_ways[o->request.way].purpose, why);
+
+    if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
+        return status;
+    *why = (struct tl_why){0};
+    return TL_OK;
+}
+
+/* The phone number and email address stay: consent and calling hours are on record for those. */
+enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_due *due,
+                                       struct tl_work_person *out, struct tl_why *why)
+{
+    struct tl_work_person first;
+    struct tl_id id;
+    enum tl_status status;
+
+    if (due->debtor != 0 || !tl_is_linked(o->records, &due->case_id, due->customer) ||
+        !tl_first_party(o->records, o->book, due->customer, &id))
+        return TL_OK;
+    status = tl_outgoing_read_if_any(o, &id, &first, why);
+    if (first.name[0] != '\0' && first.street[0] != '\0') {
+        (void)memcpy(first.phone, out->phone, sizeof first.phone);
+        (void)memcpy(first.email, out->email, sizeof first.email);
+        (void)memcpy(first.language, out->language, sizeof first.language);
+        (void)memcpy(first.joint, out->joint, sizeof first.joint);
+        (void)memcpy(first.original_creditor, out->original_creditor,
+                     sizeof first.original_creditor);
+        first.cut = first.cut || out->cut;
+        *out = first;
+    } else if (first.name[0] != '\0') {
+        (void)memcpy(out->name, first.name, sizeof out->name);
+        out->called = first.called;
+        out->given = first.given;
+    }
+    tl_wipe(&first, sizeof first);
+    return status;
+}
+
+/* ---- a page ---- */
 
 size_t tl_reached_add(struct tl_reached *r, const struct tl_due *due)
 {

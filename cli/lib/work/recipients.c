@@ -30,14 +30,6 @@ void tl_outgoing_address(struct tl_hash *out, const struct tl_work_person *perso
         tl_work_person_address(out, person, way == TL_WAY_EMAIL);
 }
 
-struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o)
-{
-    return (struct tl_permission_when){.way = o->request.way,
-                                       .day = o->day,
-                                       .timed = o->now_s != 0 && o->request.way != TL_WAY_LETTERS,
-                                       .time_s = o->now_s};
-}
-
 enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due *due,
                                       struct tl_permission *out, struct tl_why *why)
 {
@@ -47,49 +39,6 @@ enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due
 }
 
 static const char came_back[] = "the last one was returned: correct the address in the vault";
-
-/* A case without data that this key may read gives an empty person. */
-static enum tl_status read_if_any(struct tl_outgoing *o, const struct tl_id *id,
-                                  struct tl_work_person *out, struct tl_why *why)
-{
-    enum tl_status status =
-        tl_work_person_read(out, o->client, id, tl_ways[o->request.way].purpose, why);
-
-    if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
-        return status;
-    *why = (struct tl_why){0};
-    return TL_OK;
-}
-
-/* The phone number and email address stay: consent and calling hours are on record for those. */
-enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_due *due,
-                                       struct tl_work_person *out, struct tl_why *why)
-{
-    struct tl_work_person first;
-    struct tl_id id;
-    enum tl_status status;
-
-    if (due->debtor != 0 || !tl_is_linked(o->records, &due->case_id, due->customer) ||
-        !tl_first_party(o->records, o->book, due->customer, &id))
-        return TL_OK;
-    status = read_if_any(o, &id, &first, why);
-    if (first.name[0] != '\0' && first.street[0] != '\0') {
-        (void)memcpy(first.phone, out->phone, sizeof first.phone);
-        (void)memcpy(first.email, out->email, sizeof first.email);
-        (void)memcpy(first.language, out->language, sizeof first.language);
-        (void)memcpy(first.joint, out->joint, sizeof first.joint);
-        (void)memcpy(first.original_creditor, out->original_creditor,
-                     sizeof first.original_creditor);
-        first.cut = first.cut || out->cut;
-        *out = first;
-    } else if (first.name[0] != '\0') {
-        (void)memcpy(out->name, first.name, sizeof out->name);
-        out->called = first.called;
-        out->given = first.given;
-    }
-    tl_wipe(&first, sizeof first);
-    return status;
-}
 
 enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
                                   struct tl_work_person *out, struct tl_why *why)
@@ -123,7 +72,7 @@ static enum tl_status is_old_address(struct tl_outgoing *o, size_t i, bool *old,
         *old = tl_given_came_back(&o->given, &back.item[k], &address);
         if (*old || !back.item[k].came_back)
             continue;
-        status = read_if_any(o, &back.item[k].case_id, &person, why);
+        status = tl_outgoing_read_if_any(o, &back.item[k].case_id, &person, why);
         tl_outgoing_address(&its, &person, o->request.way);
         *old = tl_hash_eq(&its, &address);
         tl_wipe(&person, sizeof person);
