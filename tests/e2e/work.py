@@ -99,7 +99,7 @@ def answers(ledger):
     ledger.tally("day", "close", "--until", "2025-06-01")
     says(ledger, [("call", "RE-1001", "K-17"), ("reminder", "RE-1003", "K-18")])
     submit(ledger, "DISPUTE_OPENED", "RE-1003", "2025-06-02", "dispute=d1", "regime=contract", "reason=amount")
-    says(ledger, [("call", "RE-1001", "K-17")])
+    says(ledger, [("call", "RE-1001", "K-17"), ("dispute_answer", "RE-1003", "K-18")])
     submit(ledger, "DISPUTE_RESOLVED", "RE-1003", "2025-06-02", "dispute=d1", "outcome=rejected")
     says(ledger, [("call", "RE-1001", "K-17"), ("reminder", "RE-1003", "K-18")])
     submit(ledger, "PAYMENT", "RE-1003", "2025-06-02", "amount_minor=22000", "method=check")
