@@ -10,7 +10,7 @@ static const struct tl_hint hints[] = {
     {"flagged", "see: tally send log"},
     {"waiting", "see why with: tally send waiting"},
     {"step", "the steps are predue_reminder, reminder, demand, settlement_offer, validation, "
-             "legal_notice, correction, notice, debit_notice and call"},
+             "legal_notice, correction, notice, debit_notice, plan_notice and call"},
     {NULL, NULL}};
 
 static const struct tl_opt send_options[] = {

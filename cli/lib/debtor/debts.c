@@ -181,6 +181,8 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
     set_flag(row, "paused", (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
     if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
         tl_json_set_str(row, "deal", c->deal == TL_DEAL_PLAN ? "plan" : "settlement");
+    else if (c->broken_deal != TL_DEAL_NONE)
+        tl_json_set_str(row, "ended", c->broken_deal == TL_DEAL_PLAN ? "plan" : "settlement");
     if (c->validation_until_on != TL_DATE_NONE && c->validation_until_on >= tl_today())
         tl_report_set_date(row, "dispute_by", c->validation_until_on);
     if (due->barred && due->consumer)

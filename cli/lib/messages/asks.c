@@ -1,7 +1,10 @@
 /* Puts a debtor's request from the portal into the queue of replies, and stores staff's answer. */
 #include "asks.h"
 
+#include "reply_acts.h"
+
 #include "base/mem.h"
+#include "base/tell.h"
 #include "work/outgoing.h"
 #include "workspace/inside.h"
 
@@ -157,6 +160,48 @@ void tl_reply_close(struct tl_records *records, const char *id)
     tl_journal_wake(records, false);
 }
 
+static void warn_if_disputed(struct tl_workspace *ws, struct tl_casebook *book,
+                             const struct tl_id *id)
+{
+    struct tl_due_list list = {.outlook = NULL};
+    const struct tl_due *due = tl_due_add_case(&list, book, id);
+
+    if (due != NULL && due->disputed)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the reply is done, but the dispute of '%s' is still open; resolve it, or undo it "
+                "if the assistant misread the message",
+                due->number);
+    tl_due_free(&list);
+}
+
+void tl_reply_tell_disputes(struct tl_workspace *ws, struct tl_records *records, const char *id)
+{
+    struct tl_why ignored = {0};
+    struct tl_casebook *book;
+    struct tl_ask_row row;
+    const struct tl_json *did;
+    bool own = tl_ask_row_read(records, id, &row) && row.has_case;
+    /* Closing a reply needs no node. */
+    const bool current = own && tl_workspace_reach(ws, &ignored) == TL_OK &&
+                         tl_workspace_book(ws, &book, &ignored) == TL_OK;
+
+    did = tl_json_get(row.notes, "did");
+    for (size_t i = 0; current && i < tl_json_count(did); i++) {
+        const struct tl_id debt = tl_heard_case(tl_json_at(did, i));
+
+        if (!tl_heard_is(tl_json_at(did, i), "act", TL_DID_DISPUTE))
+            continue;
+        own = false;
+        warn_if_disputed(ws, book, &debt);
+    }
+    if (current && own)
+        warn_if_disputed(ws, book, &row.case_id);
+    if (!current && tl_acts_hold(row.notes, TL_DID_DISPUTE))
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the reply is done, but that does not end the dispute that it opened");
+    tl_json_free(row.notes);
+}
+
 static enum tl_status check_answer(struct tl_records *records, const char *id, const char *text,
                                    struct tl_why *why)
 {
@@ -206,5 +251,8 @@ enum tl_status tl_ask_answer(struct tl_workspace *ws, const char *id, const char
     (void)tl_answer_row_add(records, &answer, full, words, true);
     tl_reply_close(records, full);
     tl_json_free(words);
-    return tl_given_end(&given, why);
+    status = tl_given_end(&given, why);
+    if (status == TL_OK)
+        tl_reply_tell_disputes(ws, records, full);
+    return status;
 }

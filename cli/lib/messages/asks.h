@@ -14,5 +14,7 @@ TL_MUST_USE enum tl_status tl_ask_store(struct tl_workspace *ws, const struct tl
                                         bool unread, struct tl_ask_row *out, struct tl_why *why);
 /* In a transaction: nobody need read the reply any more, and reminders go on. */
 void tl_reply_close(struct tl_records *records, const char *id);
+/* After that, warns of each dispute of the reply's debts that is still open. */
+void tl_reply_tell_disputes(struct tl_workspace *ws, struct tl_records *records, const char *id);
 
 #endif

@@ -61,7 +61,10 @@ enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id, struct tl_
                   (const struct tl_cell[]){tl_cell_text(full), tl_cell_int(TL_WAY_PORTAL)}, 2) == 1)
         tl_db_put(records->db, "DELETE FROM ask WHERE id = ?",
                   (const struct tl_cell[]){tl_cell_text(full)}, 1);
-    return tl_given_end(&given, why);
+    status = tl_given_end(&given, why);
+    if (status == TL_OK)
+        tl_reply_tell_disputes(ws, records, full);
+    return status;
 }
 
 /* ---- addresses and the switch ---- */

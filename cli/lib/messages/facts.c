@@ -75,6 +75,8 @@ static const char *step_of(const struct tl_told_debt *first)
                : due->suit       ? "legal_notice"
                : due->correction ? "correction"
                                  : "notice";
+    if (due->news != TL_PLAN_NO_NEWS)
+        return "plan_notice";
     if (due->kind == TL_DUE_CAMPAIGN)
         return "call";
     /* It was not sent in time, or it asks for the customer's other debts. */
@@ -246,6 +248,15 @@ static void set_mandate(struct tl_json *facts, struct tl_outgoing *o, const stru
     tl_mem_free(debt);
 }
 
+static void set_plan(struct tl_json *facts, const struct tl_due *due)
+{
+    static const char *const words[] = {NULL, "coming", "missed", "declined", "ended"};
+
+    set_text(facts, "plan", words[due->news]);
+    if (due->automatic_minor > 0)
+        tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
+}
+
 struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     const struct tl_due *due = &o->due.item[row->place[0].step];
@@ -276,5 +287,6 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     if (o->request.way == TL_WAY_LETTERS)
         set_letter(facts, row, person);
     set_mandate(facts, o, due);
+    set_plan(facts, due);
     return facts;
 }

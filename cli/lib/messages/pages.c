@@ -52,9 +52,9 @@ static void end_with(struct tried *t, struct tl_delay wait)
 static bool is_for(const struct tried *t, enum stage stage)
 {
     const uint8_t kind = t->step->kind;
-    const enum stage own = tl_queue_is_reminder(kind)                       ? REMINDERS
-                           : kind == TL_DUE_CALL || kind == TL_DUE_CAMPAIGN ? CALLS
-                                                                            : FORMAL;
+    const enum stage own = tl_queue_is_reminder(kind) || kind == TL_KIND_PLAN_NOTICE ? REMINDERS
+                           : kind == TL_DUE_CALL || kind == TL_DUE_CAMPAIGN          ? CALLS
+                                                                                     : FORMAL;
 
     return !t->ended && (own == stage || (stage == FORMAL && t->with_demand));
 }
@@ -99,8 +99,11 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
 
         if (!is_for(&g->tried[i], stage) || step->kind == TL_KIND_DEBIT_NOTICE)
             continue;
-        tl_due_load_case(&o->due, o->book, o->request.way, TL_WORK_KIND(step->kind),
-                         &step->case_id);
+        if (step->kind == TL_KIND_PLAN_NOTICE && o->request.way != TL_WAY_LETTERS)
+            tl_outgoing_plan_notices(o, &step->case_id);
+        else if (step->kind != TL_KIND_PLAN_NOTICE)
+            tl_due_load_case(&o->due, o->book, o->request.way, TL_WORK_KIND(step->kind),
+                             &step->case_id);
         own_new(g, o, from, i);
     }
     return status;

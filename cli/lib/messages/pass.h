@@ -18,6 +18,7 @@
 #include "work/outgoing.h"
 
 #define TL_KIND_DEBIT_NOTICE 31u /* beside enum tl_action_kind, in the table message_wait */
+#define TL_KIND_PLAN_NOTICE  30u
 #define TL_REASON_TEXT       400u
 
 struct tl_queued {

@@ -18,7 +18,8 @@ static const struct step steps[] = {
     {"demand", TL_DUE_DEMAND},       {"settlement_offer", TL_DUE_SETTLEMENT_OFFER},
     {"validation", TL_DUE_NOTICE},   {"legal_notice", TL_DUE_NOTICE},
     {"correction", TL_DUE_NOTICE},   {"notice", TL_DUE_NOTICE},
-    {"debit_notice", TL_DUE_NOTICE}, {"call", TL_DUE_CALL}};
+    {"debit_notice", TL_DUE_NOTICE}, {"call", TL_DUE_CALL},
+    {"plan_notice", TL_DUE_REMINDER}};
 
 static enum tl_status find_step(const struct tl_preview_request *request, const struct step **out,
                                 struct tl_why *why)
@@ -35,7 +36,7 @@ static enum tl_status find_step(const struct tl_preview_request *request, const 
         if ((tl_ways[request->way].kinds & TL_WORK_KIND((*out)->kind)) == 0)
             return tl_why_field(why, TL_ERR_USAGE, "way", "the step '%s' does not go out by %s",
                                 name, tl_ways[request->way].word);
-        if (request->level > ((*out)->kind == TL_DUE_REMINDER ? 3u : 0u))
+        if (request->level > (*out == steps ? 3u : 0u))
             return tl_why_field(why, TL_ERR_USAGE, "level", "only a reminder has a level, 1 to 3");
         return TL_OK;
     }
@@ -56,6 +57,10 @@ static enum tl_status pretend(struct tl_outgoing *o, const struct step *step, st
     due->correction = strcmp(step->name, "correction") == 0;
     due->debit = strcmp(step->name, "debit_notice") == 0;
     due->debit_on = o->day + 10;
+    if (strcmp(step->name, "plan_notice") == 0) {
+        due->news = TL_PLAN_COMING;
+        due->due_on = o->day + 5;
+    }
     due->late = due->late && due->kind != TL_DUE_PREDUE_REMINDER;
     due->asked_minor = due->asked_minor > 0 ? due->asked_minor : due->sums.owed_minor;
     due->offer_minor = due->sums.owed_minor / 100 * EXAMPLE_OFFER_PERCENT +
@@ -71,7 +76,9 @@ static enum tl_status load(struct tl_outgoing *o, const struct tl_preview_reques
 
     if (status != TL_OK)
         return status;
-    if (request->step == NULL || step->kind != TL_DUE_NOTICE)
+    if (strcmp(step->name, "plan_notice") == 0)
+        tl_outgoing_plan_notices(o, &id);
+    else if (request->step == NULL || step->kind != TL_DUE_NOTICE)
         tl_due_load_case(&o->due, o->book, request->way,
                          request->step != NULL || request->level > 0 ? TL_WORK_KIND(step->kind)
                                                                      : UINT32_MAX,

@@ -34,6 +34,8 @@ bool tl_queue_is_reminder(uint8_t kind)
 
 const char *tl_queue_lacks_channel(const struct tl_send_rules *rules, uint8_t kind)
 {
+    if (kind == TL_KIND_PLAN_NOTICE) /* it is queued only if there is one */
+        return NULL;
     if (tl_queue_is_reminder(kind))
         return rules->reminder_count > 0 ? NULL : "no channel is set up for reminders";
     if (kind == TL_DUE_CALL || kind == TL_DUE_CAMPAIGN)
@@ -182,6 +184,40 @@ static void forget_gone(struct loading *l)
     tl_db_script(db, "COMMIT");
 }
 
+static void add_notices(struct loading *l, const struct tl_due_list *list, uint8_t kind)
+{
+    struct tl_pass *p = l->p;
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct tl_due *due = &list->item[i];
+
+        if (due->customer != NULL && kind == TL_KIND_PLAN_NOTICE)
+            add_key(l, tl_bytes_str(due->customer));
+        p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);
+        p->queue[p->queued] =
+            (struct tl_queued){.case_id = due->case_id,
+                               .stamp = (int64_t)((due->last_leaf ^ p->request->stamp) & INT64_MAX),
+                               .person = (uint32_t)p->queued,
+                               .kind = kind};
+        p->queued++;
+    }
+}
+
+/* A letter would come too late for them, and they send the debtor to the portal. */
+static void add_plan_notices(struct loading *l)
+{
+    struct tl_pass *p = l->p;
+    struct tl_outgoing o = {.book = l->book, .records = p->records, .given = p->given};
+    bool electronic = false;
+
+    for (uint32_t i = 0; i < p->rules->reminder_count; i++)
+        electronic = electronic || p->rules->reminders[i] != TL_WAY_LETTERS;
+    if (electronic && p->rules->links)
+        tl_outgoing_plan_notices(&o, NULL);
+    add_notices(l, &o.due, TL_KIND_PLAN_NOTICE);
+    tl_due_free(&o.due);
+}
+
 /* Debit notices come from the forecast, and not from the work list. */
 static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
 {
@@ -189,15 +225,7 @@ static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
     struct tl_outgoing o = {.ws = p->ws, .book = l->book};
     const enum tl_status status = tl_outgoing_debit_notices(&o, why);
 
-    for (size_t i = 0; i < o.due.count; i++) {
-        p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);
-        p->queue[p->queued] = (struct tl_queued){
-            .case_id = o.due.item[i].case_id,
-            .stamp = (int64_t)((o.due.item[i].last_leaf ^ p->request->stamp) & INT64_MAX),
-            .person = (uint32_t)p->queued,
-            .kind = TL_KIND_DEBIT_NOTICE};
-        p->queued++;
-    }
+    add_notices(l, &o.due, TL_KIND_DEBIT_NOTICE);
     tl_due_free(&o.due);
     return status;
 }
@@ -231,6 +259,7 @@ enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
     l.gone = tl_json_array();
     /* The law sets the day of a notice, so those come first under the daily cap. */
     status = add_debit_notices(&l, why);
+    add_plan_notices(&l);
     tl_db_each(l.book->db,
                "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
                " ON c.case_id = w.case_id ORDER BY w.kind <> 'notice', w.due_on, w.owed_minor "

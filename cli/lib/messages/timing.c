@@ -78,14 +78,15 @@ static bool is_under_demand(const struct tl_pass *p, const struct tl_outgoing_ro
     return under;
 }
 
-/* The law sets the day of a notice. */
+/* The law sets the day of a notice, and an automatic payment must be announced. */
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message)
 {
     const struct tl_due *due = &row->told[0].due;
+    const bool reminds = tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS;
     int64_t week;
 
-    if (due->kind == TL_DUE_NOTICE)
+    if (due->kind == TL_DUE_NOTICE || due->automatic_minor > 0)
         return (struct tl_delay){.reason = NULL};
     week = messages_since(p, message, p->day - WEEK_DAYS + 1);
     if (tl_json_get(p->served, message->customer.text) != NULL ||
@@ -93,10 +94,9 @@ struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing
         (week > 0 && messages_since(p, message, p->day) > 0))
         return (struct tl_delay){.reason = "the person gets another message today"};
     /* The steps of two debts can be a day apart, and each message asks for both. */
-    if (tl_queue_is_reminder(due->kind) && week > 0 &&
-        messages_since(p, message, p->day - REST_DAYS) > 0)
+    if (reminds && week > 0 && messages_since(p, message, p->day - REST_DAYS) > 0)
         return (struct tl_delay){.reason = "the person had a message in the last 3 days"};
-    if (tl_queue_is_reminder(due->kind) && is_under_demand(p, row, message))
+    if (reminds && is_under_demand(p, row, message))
         return (struct tl_delay){.reason = "the deadline of a demand to the person has not passed"};
     if (p->rules->weekly_cap > 0 && week >= p->rules->weekly_cap)
         return (struct tl_delay){.reason = "the person's weekly cap is reached"};

@@ -23,20 +23,6 @@ bool tl_list_debt_is_named(const struct tl_list_debt *debt)
            (debt->difference.protection != other_invoice || debt->released);
 }
 
-/* An imported debt that no list has named may be a loan or a fine, which lists never show. */
-static bool in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt)
-{
-    bool has_currency = debt->currency == r->terms.currency;
-
-    if (debt->item != NULL)
-        return true;
-    if (!debt->exists || debt->source != NULL || debt->ambiguous)
-        return false;
-    if (r->list.item_count > 0)
-        has_currency = has_currency || debt->currency == r->list.items[0].currency;
-    return debt->listed || debt->closed != NULL || (debt->has_terms && has_currency);
-}
-
 static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
     return (struct tl_body_listed){
@@ -237,27 +223,6 @@ static void as_unrecorded(struct tl_list_debt *debt, const char *note, bool news
     debt->difference.news = news;
 }
 
-/* A postdated invoice that an earlier list had is not new to this one.  A single invoice may have
- * come after the export of that day's list, whatever its own date. */
-static bool is_newer(const struct tl_reconcile *r, const struct tl_list_debt *debt,
-                     const struct tl_case *c)
-{
-    if (debt->item != NULL || debt->closed != NULL)
-        return false;
-    if (debt->single_on != TL_DATE_NONE)
-        return r->as_of <= debt->single_on || r->as_of < c->opened_on;
-    return c->opened_on > r->as_of && (!debt->listed || r->as_of < r->run.list_on);
-}
-
-bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
-                          const struct tl_case *c)
-{
-    return debt->item == NULL && in_scope(r, debt) && tl_listing_follows(c) &&
-           !is_newer(r, debt, c) &&
-           (debt->closed == NULL ||
-            (debt->closed->reason != TL_SKIP_VOID && debt->closed->reason != TL_SKIP_WRITTEN_OFF));
-}
-
 static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
@@ -275,7 +240,7 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
         d->kind = TL_CHANGE_VOID;
         d->change_minor = -tl_case_balance(c);
         d->own_minor = d->net_minor + d->change_minor;
-    } else if (is_newer(r, debt, c)) {
+    } else if (tl_list_debt_is_newer(r, debt, c)) {
         d->kind = TL_CHANGE_NEWER;
     } else {
         by_listing(r, debt, c);
@@ -286,7 +251,7 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
 
 static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
-    if (debt->kept || !in_scope(r, debt))
+    if (debt->kept || !tl_list_debt_in_scope(r, debt))
         return;
     if (c->undone && debt->item != NULL) {
         as_new(r, debt, c->entries);

@@ -245,6 +245,11 @@ bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
 
+/* scope.c */
+bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+/* It came too late for the list. */
+bool tl_list_debt_is_newer(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                           const struct tl_case *c);
 /* The list speaks for it, and shows no open amount. */
 bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                           const struct tl_case *c);

@@ -29,6 +29,8 @@ static const struct listed {
     {"correction", "Correction of an amount", LETTERS, TL_FORM_CORRECTION, ANY},
     {"notice", "Other notices", LETTERS, TL_FORM_NOTICE, ANY},
     {"debit_notice", "Notice of a debit", LETTERS, TL_FORM_DEBIT, ANY},
+    {"plan_notice", "Notice about a plan", WRITTEN, TL_FORM_PLAN, ANY},
+    {"text_plan_notice", "Text about a plan", SHORT, TL_FORM_TEXT_PLAN, ANY},
     {"text_predue_reminder", "Text before the due date", SHORT, TL_FORM_TEXT_PREDUE, ANY},
     {"text_reminder", "Reminder by text", SHORT, TL_FORM_TEXT_REMINDER, ANY},
     {"call_business", "Recorded call to a business", SHORT, TL_FORM_CALL_BUSINESS, ANY},

@@ -25,6 +25,8 @@ const struct tl_form_kind tl_forms[] = {
     [TL_FORM_CORRECTION] = {"correction", "correction", "amount", .media = LETTER},
     [TL_FORM_NOTICE] = {"notice", "notice", "owed", .media = LETTER},
     [TL_FORM_DEBIT] = {"debit_notice", "debit_notice", "amount", LETTER, .deadline = true},
+    [TL_FORM_PLAN] = {"plan_notice", "plan_notice", "total", .media = 1u << TL_BY_EMAIL},
+    [TL_FORM_TEXT_PLAN] = {"text_plan_notice", "plan_notice", "total", .media = TEXT},
     [TL_FORM_TEXT_PREDUE] = {"text_predue_reminder", "predue_reminder", "total", .media = TEXT},
     [TL_FORM_TEXT_REMINDER] = {"text_reminder", "reminder", "total", .media = TEXT},
     [TL_FORM_CALL_BUSINESS] = {"call_business", "call", .media = VOICE},

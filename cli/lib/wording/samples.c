@@ -24,13 +24,18 @@ static unsigned digit(size_t *number, unsigned base)
     return value;
 }
 
+static bool is_plan(const struct tl_sample *s)
+{
+    return s->form == TL_FORM_PLAN || s->form == TL_FORM_TEXT_PLAN;
+}
+
 static bool is_sensible(const struct tl_sample *s)
 {
     const struct tl_form_kind *kind = &tl_forms[s->form];
     const int level = kind->level != 0 ? kind->level : 1;
 
     if ((kind->media & 1u << s->medium) == 0 ||
-        (s->level != level && s->form != TL_FORM_TEXT_REMINDER))
+        (s->level != level && s->form != TL_FORM_TEXT_REMINDER && !is_plan(s)))
         return false;
     if (s->barred && (!s->consumer || s->language != TL_ENGLISH || s->form == TL_FORM_LEGAL))
         return false;
@@ -75,8 +80,10 @@ static struct tl_json *debt(const char *number, const char *due_on, int64_t days
 /* All amounts differ, so that none can stand in for another that is missing. */
 static void set_debts(struct tl_json *facts, const struct tl_sample *s)
 {
-    const bool early = s->form == TL_FORM_PREDUE || s->form == TL_FORM_TEXT_PREDUE;
-    const bool several = s->full && (s->medium != TL_BY_LETTER || s->form <= TL_FORM_DEMAND);
+    const bool early = s->form == TL_FORM_PREDUE || s->form == TL_FORM_TEXT_PREDUE ||
+                       (is_plan(s) && s->level == 1);
+    const bool several =
+        s->full && !is_plan(s) && (s->medium != TL_BY_LETTER || s->form <= TL_FORM_DEMAND);
     struct tl_json *debts = tl_json_array();
 
     tl_json_add(debts, debt("10417", early ? "2026-03-06" : "2026-01-15", early ? 0 : 46, 128450));
@@ -112,6 +119,16 @@ static void set_letter(struct tl_json *facts, const struct tl_sample *s)
         tl_json_set_str(facts, "original_creditor", "Lakeside Bank");
 }
 
+/* The level chooses the news. */
+static void set_plan(struct tl_json *facts, const struct tl_sample *s)
+{
+    const char *missed = s->full ? "declined" : "missed";
+
+    tl_json_set_str(facts, "plan", s->level == 1 ? "coming" : s->level == 2 ? missed : "ended");
+    if (s->level == 1 && s->full)
+        tl_json_set_int(facts, "automatic_minor", 120000);
+}
+
 struct tl_json *tl_sample_facts(const struct tl_sample *s)
 {
     struct tl_json *facts = tl_json_object();
@@ -129,6 +146,8 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
     tl_json_set_int(facts, "currency", 840);
     tl_json_set_str(facts, "payment_reference", "RF18 5390 0754 7034");
     set_debts(facts, s);
+    if (is_plan(s))
+        set_plan(facts, s);
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
     if (s->full && s->consumer)

@@ -311,6 +311,7 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     tl_json_set(view, "nothing_due",
                 tl_json_bool(number_of(tl_json_at(s.debts, 0), "asked_minor") <= 0));
     tl_json_set(view, "offer", money(&s, o->facts, "offer_minor"));
+    tl_json_set(view, "automatic", money(&s, o->facts, "automatic_minor"));
     set_total(&s);
     set_creditors(&s);
     set_barred(&s);

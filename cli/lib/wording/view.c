@@ -53,11 +53,12 @@ struct tl_json *tl_view_shape(bool discreet)
              " name customer joint_debtors reference pay_url link portal code count more_debts"
              " more_coming credit total total_lines pay_by offer itemized_on itemized"
              " interest fees paid credits dispute_by original_creditor creditor_id mandate"
-             " collector_statement time_barred_disclosure time_barred_numbers",
+             " collector_statement time_barred_disclosure time_barred_numbers automatic",
              true);
     set_each(shape,
              "email letter consumer business third_party collector several several_creditors"
-             " past_due partly_past_due has_coming first_is_coming nothing_due",
+             " past_due partly_past_due has_coming first_is_coming nothing_due"
+             " plan_coming plan_missed plan_ended declined partly_automatic",
              false);
     tl_json_set(shape, "debts", list_of(texts(DEBT_NAMES)));
     tl_json_set(shape, "coming", list_of(texts(DEBT_NAMES)));
@@ -200,6 +201,27 @@ static void set_flags(struct tl_json *view, const struct tl_occasion *o)
     tl_json_set(view, "later", tl_json_bool(o->level == 3));
 }
 
+static bool tells(const struct tl_occasion *o, const char *news)
+{
+    const char *plan = tl_fact_text(o->facts, "plan");
+
+    return plan != NULL && strcmp(plan, news) == 0;
+}
+
+static void set_plan(struct tl_json *view, const struct tl_occasion *o)
+{
+    int64_t automatic = 0;
+    int64_t total = 0;
+
+    (void)tl_json_number(tl_json_get(o->facts, "automatic_minor"), &automatic);
+    (void)tl_json_number(tl_json_get(o->facts, "total_minor"), &total);
+    tl_json_set(view, "plan_coming", tl_json_bool(tells(o, "coming")));
+    tl_json_set(view, "plan_missed", tl_json_bool(tells(o, "missed") || tells(o, "declined")));
+    tl_json_set(view, "declined", tl_json_bool(tells(o, "declined")));
+    tl_json_set(view, "plan_ended", tl_json_bool(tells(o, "ended")));
+    tl_json_set(view, "partly_automatic", tl_json_bool(automatic > 0 && automatic < total));
+}
+
 static void set_texts(struct tl_json *view, const struct tl_occasion *o)
 {
     static const char *const keys[] = {
@@ -266,6 +288,7 @@ static enum tl_status set_debts(struct tl_json *view, const struct tl_occasion *
     if (status != TL_OK)
         return status;
     set_texts(view, o);
+    set_plan(view, o);
     if (lacking(view, o) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the message's facts lack \"%s\"", lacking(view, o));
     set_statements(view, o);

@@ -37,6 +37,15 @@ struct tl_contact_cap {
     uint8_t count[TL_CAP_DAYS_MAX][TL_CAP_SORTS]; /* the holder's, by days before the open day */
 };
 
+/* What a reminder tells of a plan or settlement. */
+enum tl_plan_news {
+    TL_PLAN_NO_NEWS,
+    TL_PLAN_COMING,
+    TL_PLAN_MISSED,
+    TL_PLAN_DECLINED,
+    TL_PLAN_ENDED
+};
+
 #define TL_PLACES_MAX 8u
 struct tl_due {
     uint64_t leaf; /* that asks for it; 0: nothing is due, the debt is only named beside others */
@@ -92,6 +101,9 @@ struct tl_due {
     int32_t validation_until_on; /* if that notice is sent today; of an offer, the case's */
     int64_t offer_minor;         /* of a settlement offer */
     uint32_t marks;              /* of an answer, in place of those of its way */
+    enum tl_plan_news
+        news; /* if there is some, `due_on` is the day of that payment, or of the end */
+    int64_t automatic_minor; /* what will be charged or debited of a payment that is coming */
 };
 
 struct tl_due_list {

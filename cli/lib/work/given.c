@@ -146,6 +146,15 @@ bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struc
 
 /* ---- what earlier exports did ---- */
 
+bool tl_given_was_sent(struct tl_given *given, const struct tl_due *due)
+{
+    return tl_db_number(given->db,
+                        "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) JOIN"
+                        " given_claim USING (reference, leaf) WHERE case_id = ? AND step = ?"
+                        " AND result = 'sent'",
+                        (const struct tl_cell[]){case_of(due), step_of(due)}, 2, 0) > 0;
+}
+
 bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         const struct tl_hash *address)
 {

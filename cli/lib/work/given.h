@@ -47,6 +47,8 @@ struct tl_given_status {
 };
 struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_due *due,
                                        enum tl_way way);
+/* Whether the step went out and did not come back.  For steps that no entry completes. */
+bool tl_given_was_sent(struct tl_given *given, const struct tl_due *due);
 /* Whether mail about this debt was returned from this address. */
 bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         const struct tl_hash *address);

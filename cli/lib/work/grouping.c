@@ -10,7 +10,8 @@
 /* What the law wants said of one debt stands alone: others would overshadow it. */
 bool tl_outgoing_is_alone(const struct tl_due *due)
 {
-    return due->kind == TL_DUE_NOTICE || due->kind == TL_DUE_SETTLEMENT_OFFER;
+    return due->kind == TL_DUE_NOTICE || due->kind == TL_DUE_SETTLEMENT_OFFER ||
+           due->news != TL_PLAN_NO_NEWS;
 }
 
 size_t tl_outgoing_marks(const struct tl_outgoing *o, bool notices, struct tl_mark_of *marks,

@@ -98,7 +98,7 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
         return "no consent is on record";
     if (is_uncorrected(o, due))
         return came_back;
-    if (!o->request.again && tl_outgoing_just_told(o, due))
+    if (!o->request.again && due->news == TL_PLAN_NO_NEWS && tl_outgoing_just_told(o, due))
         return "a letter or email asked for this debt in the last 7 days";
     return NULL;
 }

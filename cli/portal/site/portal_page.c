@@ -112,7 +112,7 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
                                              {"in_dispute", "disputed_minor"},
                                              {"undisputed", "undisputed_minor"}};
     static const char *const dates[] = {"owed_on", "due_on", "itemized_on", "dispute_by"};
-    static const char *const flagged[] = {"state", "quiet", "deal"};
+    static const char *const flagged[] = {"state", "quiet", "deal", "ended"};
     struct tl_json *words = tl_json_object();
 
     tl_json_set(words, "id", tl_json_keep(tl_json_get(debt, "case")));

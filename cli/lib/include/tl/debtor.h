@@ -57,6 +57,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   disputed_minor, undisputed_minor   if the dispute is about a part of the balance
  *   paused         for hardship, or by staff
  *   deal           plan or settlement, while one runs
+ *   ended          plan or settlement, if none runs and the last one was broken
  *   dispute_by     the last day of the validation period, until it is over
  *   disclosure     what the state requires to be said of a time-barred debt */
 TL_MUST_USE enum tl_status tl_debtor_debts(struct tl_workspace *ws,

@@ -20,12 +20,10 @@
  *
  *   channel      letter, email, text or voice
  *   step         predue_reminder, reminder, demand, settlement_offer, validation, legal_notice,
- *                correction (of an earlier letter's amount), notice, debit_notice or call
- *   level        of a reminder: 1 for a debt's first, then 2, and 3 for every later one
- *   language     en or es; absent if the person's is not known
- *   date         of the message
- *   consumer     true for a consumer's debt
- *   third_party  true if the sender is an agency, a law firm or a debt buyer
+ *                correction (of an earlier letter's amount), notice, debit_notice, plan_notice or
+ * call level        of a reminder: 1 for a debt's first, then 2, and 3 for every later one language
+ * en or es; absent if the person's is not known date         of the message consumer     true for a
+ * consumer's debt third_party  true if the sender is an agency, a law firm or a debt buyer
  *   collector    true if both hold, so that Regulation F applies
  *   name, customer, joint_debtors; of a letter also street, street2, city, state, postcode, country
  *   creditor     always present
@@ -40,6 +38,8 @@
  *   time_barred_disclosure   must be printed as it is
  *   of a letter: itemized_on, itemized_minor, interest_minor, fees_minor, paid_minor, credits_minor
  *   of the notice of a SEPA debit: creditor_id, mandate
+ *   of a plan notice: plan (coming, missed, declined or ended), with that day as the debt's due_on;
+ *                automatic_minor, which will be charged or debited
  *   of a validation notice: dispute_by, original_creditor
  *
  * An answer to a reply has `form` and other facts instead (wording/answer.h); its step is answer,

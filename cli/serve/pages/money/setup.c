@@ -31,6 +31,8 @@ static const char *const steps_words[] = {"predue_reminder",
                                           "Notice",
                                           "debit_notice",
                                           "Notice of a debit",
+                                          "plan_notice",
+                                          "Notice about a plan",
                                           "call",
                                           "Recorded call",
                                           NULL};
