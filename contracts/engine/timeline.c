@@ -125,7 +125,8 @@ bool tl_timeline_row_of(struct run *r, const struct tl_entry *e, const union tl_
     *row = (struct tl_timeline_row){.on = sooner(e->value_date, r->clock.closed_on + 1),
                                     .member = (uint8_t)r->author.member,
                                     .leaf = r->entry_leaf,
-                                    .entry = tl_buf_bytes(&out)};
+                                    .entry = tl_buf_bytes(&out),
+                                    .by_portal = (r->author.rights & TL_RIGHT_PORTAL) != 0};
     if (e->type == TL_ENTRY_INTEREST_WAIVED && b->waiver.from_on != TL_DATE_NONE)
         row->on = sooner(row->on, b->waiver.from_on);
     return fits;

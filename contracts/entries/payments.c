@@ -24,6 +24,12 @@ static void money_moves(struct run *r, const struct work *w, uint8_t receiver, i
                       (struct side){TL_ACCOUNT_TRUST, receiver}, amount);
 }
 
+/* Also in a rerun, which does not apply the limits of that key again. */
+static bool is_portals(const struct run *r)
+{
+    return (r->author.rights & TL_RIGHT_PORTAL) != 0;
+}
+
 /* ---- entries ----------------------------------------------------------- */
 
 void tl_apply_charge(struct run *r, struct work *w, const struct tl_entry *e,
@@ -192,7 +198,7 @@ static void pay(struct run *r, struct work *w, const struct tl_entry *e,
                             .paid_on = w->on,
                             .dated_on = e->value_date,
                             .not_debit = b->method != TL_PAY_DIRECT_DEBIT,
-                            .by_portal = tl_run_by_portal(r)};
+                            .by_portal = is_portals(r)};
     due = tl_schedule_reached(r, w);
     w->c.payments++;
     w->c.receivers |= 1u << r->author.member;
@@ -427,7 +433,7 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
     tl_decide(r, w, TL_DECISION_ALLOCATION, &why, &body);
     tl_commission_back(r, w, &paid, tl_paid_total(&paid), &why);
     /* A mistake explains nothing: it was never this debt's.  The portal's error is a refund. */
-    if (b->reason == TL_REVERSAL_ERROR && !tl_run_by_portal(r))
+    if (b->reason == TL_REVERSAL_ERROR && !is_portals(r))
         tl_listed_unmove(r, w, later(paid.paid_on, paid.dated_on), -tl_paid_total(&paid));
     else
         tl_listed_move(r, w, e->value_date, tl_paid_total(&paid));

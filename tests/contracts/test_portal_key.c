@@ -2,6 +2,7 @@
  * city's own; debt 2 is with agency-a. */
 #include "people.h"
 
+#include "tl/listing.h"
 #include "tl/portal_key.h"
 
 #include <setjmp.h>
@@ -259,6 +260,9 @@ static void the_key_takes_back_only_its_own_payments(void **state)
 static void a_list_that_lags_does_not_undo_the_keys_reversal(void **state)
 {
     const struct tl_bytes name = tl_bytes_str("page");
+    const struct tl_bytes rest = tl_bytes_str("rest");
+    struct tl_listing_plan plan;
+    struct tl_case c;
 
     (void)state;
     debtor_does(
@@ -267,8 +271,17 @@ static void a_list_that_lags_does_not_undo_the_keys_reversal(void **state)
     people_morning(&p, p.today + 2);
     debtor_does(OWN, TL_ENTRY_PAYMENT_REVERSAL,
                 &(struct tl_body_reversal){.payment = name, .reason = TL_REVERSAL_ERROR});
-    people_send(&p, CITY, TL_ENTRY_LISTED, OWN,
-                &(struct tl_body_listed){.due_on = TL_DATE_NONE, .complete_on = TL_DATE_NONE});
+    keys_swap(CITY); /* the rest keeps its day, so the case is worked out again */
+    rig_send(
+        &p.rig, CITY, TL_ENTRY_PAYMENT, OWN, p.today - 2, NULL,
+        &(struct tl_body_payment){.payment = rest, .amount_minor = 70000, .method = TL_PAY_CARD});
+    keys_swap(CITY);
+    c = rig_case(&p.rig, OWN);
+    plan = tl_listing_plan(
+        &c, p.today, (struct tl_body_listed){.due_on = TL_DATE_NONE, .complete_on = p.today - 1});
+    people_send(&p, CITY, TL_ENTRY_LISTED, OWN, &plan.body);
+    assert_int_equal(owed(OWN), 20000);
+    debtor_does(OWN, TL_ENTRY_PAYMENT_REVERSAL, &(struct tl_body_reversal){.payment = rest});
     assert_int_equal(owed(OWN), 90000);
 }
 
