@@ -17,6 +17,7 @@ import governance
 import join
 import privacy
 import small
+import test_batches
 from consortium import Consortium, Skip, expect, tail, wait_until
 
 # `rules`: the newest it knows; `wire`: whether it tells the others its level of the wire.
@@ -232,6 +233,9 @@ def clients(build, rng):
             with client(consortium, asks):
                 everyday(consortium, "other", rng)
             everyday(consortium, "own", rng)
+            if asks == build:  # the older node knows no batches
+                with client(consortium, asks):
+                    test_batches.compared_once(consortium, 5, rng)
             takes_snapshot(consortium, asks)
 
 

@@ -6,7 +6,8 @@
 #include "tl/file.h"
 
 #include "base/mem.h"
-#include "client/requests.h"
+#include "base/tell.h"
+#include "client/asks.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -96,21 +97,14 @@ static void take_person(struct person *p)
         tl_metro2_leave_out(p->line, "the vault has no %s of this person", p->missing);
 }
 
-static enum tl_status read_person(struct tl_metro2_export *export, struct tl_client *client,
-                                  struct tl_metro2_line *line, struct tl_why *why)
+static enum tl_status read_person(struct tl_metro2_export *export, const struct tl_asks *asks,
+                                  size_t number, struct tl_metro2_line *line, struct tl_why *why)
 {
-    struct tl_civil month = tl_date_to_civil(export->point.closed_on);
-    char purpose[TL_ACCESS_PURPOSE_MAX];
     struct tl_personal data;
-    struct tl_vault_query query = {.case_id = line->case_id};
     struct person person = {.export = export, .line = line, .data = &data};
     struct tl_why said = {0};
-    enum tl_status status;
+    const enum tl_status status = tl_asks_take(asks, number, &tl_personal_record, &data, &said);
 
-    (void)snprintf(purpose, sizeof purpose, TL_METRO2_PURPOSE "-%04d%02d", (int)month.year,
-                   (int)month.month);
-    query.purpose = tl_bytes_str(purpose);
-    status = tl_ask_vault_get(client, &query, &data, &said);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
         tl_metro2_leave_out(line, "the vault: %s", said.text);
         return TL_OK;
@@ -121,16 +115,48 @@ static enum tl_status read_person(struct tl_metro2_export *export, struct tl_cli
     return TL_OK;
 }
 
+/* Reads a page of the people from line *at on, and moves *at past them. */
+static enum tl_status read_page(struct tl_metro2_export *export, struct tl_client *client,
+                                const char *purpose, size_t *at, struct tl_why *why)
+{
+    struct tl_asks asks = {.method = TL_METHOD_VAULT_GET};
+    struct tl_metro2_line *line[TL_ASKS_PAGE];
+    size_t count = 0;
+    enum tl_status status;
+
+    for (; *at < export->lines && count < TL_ASKS_PAGE; ++*at) {
+        if (export->line[*at].left_out != NULL)
+            continue;
+        line[count++] = &export->line[*at];
+        (void)tl_asks_add(
+            &asks, &tl_vault_query_record,
+            &(struct tl_vault_query){export->line[*at].case_id, tl_bytes_str(purpose)});
+    }
+    status = tl_asks_send(&asks, client, why);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = read_person(export, &asks, i, line[i], why);
+    tl_asks_clear(&asks);
+    return status;
+}
+
 enum tl_status tl_metro2_people_read(struct tl_metro2_export *export, struct tl_client *client,
                                      struct tl_why *why)
 {
+    const struct tl_civil month = tl_date_to_civil(export->point.closed_on);
+    char purpose[TL_ACCESS_PURPOSE_MAX];
+    struct tl_progress progress;
     enum tl_status status = TL_OK;
 
+    (void)snprintf(purpose, sizeof purpose, TL_METRO2_PURPOSE "-%04d%02d", (int)month.year,
+                   (int)month.month);
     export->asked_vault = true;
-    for (size_t i = 0; i < export->lines && status == TL_OK; i++) {
-        if (export->line[i].left_out == NULL)
-            status = read_person(export, client, &export->line[i], why);
+    tl_progress_start(&progress, tl_client_listener(client), "reading personal data",
+                      export->lines);
+    for (size_t at = 0; at < export->lines && status == TL_OK;) {
+        status = read_page(export, client, purpose, &at, why);
+        tl_progress_step(&progress, at);
     }
+    tl_progress_end(&progress);
     return status;
 }
 

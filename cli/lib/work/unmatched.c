@@ -110,6 +110,43 @@ static bool take_changed(void *host, const struct tl_db_row *row)
     " ORDER BY leaf LIMIT 1000000000) l) t WHERE EXISTS (SELECT 1 FROM leaf WHERE case_id ="       \
     " t.case_id AND " PROTECTS ")"
 
+static enum tl_status take_person(struct protected_debt *debt, const struct tl_asks *asks,
+                                  size_t number, struct tl_why *why)
+{
+    struct tl_work_person person = {.identity.born_on = TL_DATE_NONE};
+    struct tl_personal data;
+    const enum tl_status status = tl_asks_take(asks, number, &tl_personal_record, &data, why);
+
+    if (status == TL_OK)
+        tl_work_person_take(&person, &data);
+    else if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED)
+        *why = (struct tl_why){0};
+    else
+        return status;
+    debt->identity = person.identity;
+    debt->marks = tl_person_marks(debt->mark, &person, &debt->of);
+    if (debt->wrong_number)
+        debt->phone = person.key[TL_PERSON_KEY_PHONE];
+    tl_wipe(&person, sizeof person);
+    return TL_OK;
+}
+
+static enum tl_status read_people(struct tl_client *client, struct protected_debt *debt,
+                                  size_t count, struct tl_why *why)
+{
+    struct tl_asks asks = {.method = TL_METHOD_VAULT_GET};
+    enum tl_status status;
+
+    for (size_t i = 0; i < count; i++)
+        (void)tl_asks_add(&asks, &tl_vault_query_record,
+                          &(struct tl_vault_query){debt[i].id, tl_bytes_str("person-match")});
+    status = tl_asks_send(&asks, client, why);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        status = take_person(&debt[i], &asks, i, why);
+    tl_asks_clear(&asks);
+    return status;
+}
+
 /* Reads all protected debts, or those that have changed since it last did. */
 static enum tl_status read_protected(struct tl_outgoing_guard *g, struct tl_why *why)
 {
@@ -130,21 +167,9 @@ static enum tl_status read_protected(struct tl_outgoing_guard *g, struct tl_why 
                &since, !all, &(struct tl_db_visitor){take_protected, g});
     tl_mem_free(g->facets);
     status = tl_db_status(db, why);
-    for (size_t i = from; i < g->count && status == TL_OK; i++) {
-        struct protected_debt *debt = &g->debt[i];
-        struct tl_work_person person;
-
-        status = tl_work_person_read(&person, g->o->client, &debt->id, "person-match", why);
-        if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
-            *why = (struct tl_why){0};
-            status = TL_OK;
-        }
-        debt->identity = person.identity;
-        debt->marks = tl_person_marks(debt->mark, &person, &debt->of);
-        if (debt->wrong_number)
-            debt->phone = person.key[TL_PERSON_KEY_PHONE];
-        tl_wipe(&person, sizeof person);
-    }
+    for (size_t at = from; at < g->count && status == TL_OK; at += TL_ASKS_PAGE)
+        status = read_people(g->o->client, g->debt + at,
+                             g->count - at < TL_ASKS_PAGE ? g->count - at : TL_ASKS_PAGE, why);
     return status;
 }
 
