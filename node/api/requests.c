@@ -8,6 +8,8 @@
 
 /* Between two looks at the mail questions are answered for so long, or one is. */
 #define ANSWERS_US 5000u
+/* A batch ends with the answer that passes this time: about that of a page of SCAN or FEED. */
+#define BATCH_US 50000u
 
 /* A nonce seen within the time window is a replay.  The table forgets, but only
  * by overwriting: at 4,096 requests a minute a replay may slip through, and what
@@ -104,7 +106,7 @@ static void answer(struct tl_node *node, const struct tl_verify_job *check)
 }
 
 /* The first half of the node's room holds each answer and at last the reply, the second the list.
- * A batch takes no longer than the questions between two looks at the mail may. */
+ */
 static void answer_batch(struct tl_node *node, const struct tl_verify_job *check)
 {
     const size_t half = TL_API_BYTES_MAX / 2u;
@@ -125,7 +127,7 @@ static void answer_batch(struct tl_node *node, const struct tl_verify_job *check
         one = read_one(node, &(struct tl_asking){&request, &check->author},
                        tl_buf(node->answer, half - 2u * (size_t)TL_ANSWERS_BYTES), pruned);
         tl_list_add(&all.answers, &list, &tl_one_answer_record, &one);
-        if (list.len > TL_ANSWERS_BYTES || tl_clock_mono_us() - began_us >= ANSWERS_US)
+        if (list.len > TL_ANSWERS_BYTES || tl_clock_mono_us() - began_us >= BATCH_US)
             break;
     }
     tl_vaults_gather_notes(node, false);
