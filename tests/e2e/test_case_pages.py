@@ -196,6 +196,7 @@ def placing(ledger, manager, paths):
         boss = sign_in(server, "manager")
         for path in (paths["M1"], paths["M1"] + "/note", paths["M1"] + "/dossier", paths["M1"].replace("cases", "customers")):
             same(boss.get(path, 404).text, boss.get("/cases/" + "0" * 32, 404).text, "the page of another member's case")
+        boss.get(paths["E1"]).has("A case on offer from", "when you accept")
         boss.get(paths["E1"]).follow("Decline").submit("Decline case").has("The case is declined")
         boss.get(paths["A1"]).follow("Accept").submit("Accept case").has(f"Why is this case with {AGENCY}?")
         wait_until(lambda: found(boss, "obrien"), 60, "the person to arrive")

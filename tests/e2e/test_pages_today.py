@@ -119,6 +119,7 @@ def roles(m, server, viewer, collector):
     for path in ("/sending/resume", f"/approvals/{case}", "/approvals"):
         collector.post(path, 403)
     collector.get("/").submit("Pause sending").has("Sending is paused", "A manager").lacks("Resume sending")
+    collector.get("/sending").has("Paused: nothing goes out").lacks("messages go to your customers")
     expect(any(row["topic"] == "stopped" for row in m.ask("send", "status", code=None)), "sending goes on")
     paging.sign_in(server, "compliance").get("/sending").submit("Resume sending").has("Live").lacks("Sending is paused")
 
