@@ -43,6 +43,7 @@ def mistakes(api):
             ("malformed", "POST", "/v1/payments", b'{"case": "INV-1",}', {}),
             ("malformed", "POST", "/v1/payments", b'{"amount_minor": 1, "amount_minor": 2}', {}),
             ("malformed", "POST", "/v1/payments", b'{"case": "M\xfcller"}', {}),
+            ("invalid", "POST", "/v1/payments", b'{"case": "A\\u0000"}', {}),
             ("malformed", "POST", "/v1/payments", b"[" * 100000, {}),
             ("malformed", "POST", "/v1/payments", None, {}),
             ("malformed", "GET", "/v1/cases/%ff", None, {}),

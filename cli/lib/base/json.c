@@ -178,8 +178,11 @@ struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len)
         return NULL;
     }
     if (value == NULL) {
+        const bool nul = json_error_code(&error) == json_error_null_character ||
+                         json_error_code(&error) == json_error_null_byte_in_key;
+
         (void)snprintf(why, why_len, "line %d, column %d: %s", error.line, error.column,
-                       error.text);
+                       nul ? TL_JSON_HAS_NUL : error.text);
         return NULL;
     }
     return ours(value);

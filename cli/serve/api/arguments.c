@@ -87,6 +87,8 @@ static bool read_body(struct tl_api_request *r)
     if (text.len >= strlen(mark) && memcmp(text.ptr, mark, strlen(mark)) == 0)
         text = tl_bytes(text.ptr + strlen(mark), text.len - strlen(mark));
     r->body = tl_json_parse(text, cause, sizeof cause);
+    if (r->body == NULL && strstr(cause, TL_JSON_HAS_NUL) != NULL)
+        return tl_api_refuse(r, TL_PROBLEM_INVALID, "%s", cause);
     if (r->body == NULL)
         return tl_api_refuse(r, TL_PROBLEM_MALFORMED, "the body is not valid JSON in UTF-8: %s",
                              cause);

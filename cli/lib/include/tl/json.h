@@ -46,7 +46,9 @@ const struct tl_json *tl_json_at(const struct tl_json *array, size_t index);
 typedef void tl_json_visit(void *context, const char *key, const struct tl_json *value);
 void tl_json_each(const struct tl_json *object, tl_json_visit *visit, void *context);
 
-/* tl_json_parse reads a text; NULL with a reason in `why` when it is not JSON. */
+/* tl_json_parse reads a text; NULL with a reason in `why` when it is not JSON, or when a
+ * string in it has a NUL.  That reason ends with TL_JSON_HAS_NUL. */
+#define TL_JSON_HAS_NUL "a string has the character U+0000; remove it"
 struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len);
 /* tl_json_print writes indented JSON and a newline. */
 void tl_json_print(const struct tl_json *value, FILE *to);
