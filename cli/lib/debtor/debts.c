@@ -158,6 +158,14 @@ static void set_disclosure(const struct telling *t, struct tl_json *row, const s
                     tl_disclosure_filled(form, name != NULL ? name : t->ws->key.member, creditor));
 }
 
+static void set_deal(struct tl_json *row, const struct tl_case *c)
+{
+    if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
+        tl_json_set_str(row, "deal", c->deal == TL_DEAL_PLAN ? "plan" : "settlement");
+    else if (c->broken_deal != TL_DEAL_NONE)
+        tl_json_set_str(row, "ended", c->broken_deal == TL_DEAL_PLAN ? "plan" : "settlement");
+}
+
 static void set_course(const struct telling *t, struct tl_json *row, const struct tl_case *c,
                        const struct tl_due *due)
 {
@@ -179,10 +187,7 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
     if (quiet != NULL)
         tl_json_set_str(row, "quiet", quiet);
     set_flag(row, "paused", (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
-    if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
-        tl_json_set_str(row, "deal", c->deal == TL_DEAL_PLAN ? "plan" : "settlement");
-    else if (c->broken_deal != TL_DEAL_NONE)
-        tl_json_set_str(row, "ended", c->broken_deal == TL_DEAL_PLAN ? "plan" : "settlement");
+    set_deal(row, c);
     if (c->validation_until_on != TL_DATE_NONE && c->validation_until_on >= tl_today())
         tl_report_set_date(row, "dispute_by", c->validation_until_on);
     if (due->barred && due->consumer)

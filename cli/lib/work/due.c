@@ -438,11 +438,13 @@ int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, 
     const int64_t raised =
         c->unexplained_minor < c->adjusted_minor ? c->unexplained_minor : c->adjusted_minor;
     const int64_t most = tl_case_balance(c) == 0 ? raised - c->credit_minor : 0;
-    const struct tl_due *own = most > 0 ? tl_due_add_case(&list, book, &c->id) : NULL;
     int64_t credit = 0;
 
-    if (own != NULL && own->customer != NULL)
-        tl_due_credits(&list, book, own->customer);
+    if (most <= 0)
+        return 0;
+    (void)tl_due_add_case(&list, book, &c->id);
+    if (list.count > 0 && list.item[0].customer != NULL)
+        tl_due_credits(&list, book, list.item[0].customer);
     for (size_t i = 1; i < list.count; i++) {
         const struct tl_due *other = &list.item[i];
         const int64_t part = other->credit_minor < most ? other->credit_minor : most;
