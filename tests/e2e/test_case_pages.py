@@ -148,6 +148,7 @@ def protecting(collector, manager, paths):
         collector.post(f"{case}/{form}", 403, kind="hardship")
     manager.get(case).follow("Release a hold").submit("Release hold").has("Hold released").lacks("On hold")
     collector.get(case + "/dispute").submit("Save dispute", reason="amount", amount_minor="70").has("Disputed since", "about $70.00")
+    collector.get(case).has("Next: answer the dispute").lacks("charge off", "happens by itself")
     manager.get(case + "/dispute-end").submit("End dispute", outcome="upheld").has("$630.00").lacks("Disputed since")
     collector.get(case + "/complaint?from=next").submit("Save complaint").has("Complaint: answer by")
     manager.get(case + "/complaint-answer").submit("Save answer").lacks("Complaint: answer by")
@@ -214,7 +215,8 @@ def placing(ledger, manager, paths):
 
 
 def messages(m):
-    """One reminder names two invoices, and gets a reply.  Then the person is erased."""
+    """One reminder names two invoices, and gets a reply, which the assistant answers.  Then the person is erased."""
+    m.set("portal: https://pay.example.com")
     m.load([invoice(1, 1), invoice(2, 1)])
     m.morning(1)
     m.reply(m.send()[0], f"We pay on Friday {SCRIPT}")
@@ -224,14 +226,18 @@ def messages(m):
         clerk = sign_in(server, "clerk")
         for path in (*paths, paths[0].replace("cases", "customers")):
             page = clerk.get(path + "?show=messages").has("$200.00", f"We pay on Friday {SCRIPT}")
-            same([one.text for one in page.main.all("h3")][-2:], ["The customer wrote by email", "Email sent to the customer"], "the contacts")
-            same(len(list(page.main.all("blockquote"))), 2, "the messages with words")
+            titles = [one.text for one in page.main.all("h3")]
+            same((titles.count("The customer wrote by email"), titles[-1]), (1, "Email sent to the customer"), "the contacts")
+            same(len(list(page.main.all("blockquote"))), 3, "the messages with words")
+            same((sum(title.startswith("Email sent") for title in titles), page.text.count("automated answer")), (2, 1),
+                 "the reminder and the answer, once each")
         sign_in(server, "viewer").get(paths[0]).has("Email sent").lacks("Friday", "Zebulon")
         same(found(clerk, "zebu"), ["Zebulon Works 1 2 cases"], "the hits before the erasure")
         clerk.get(paths[0] + "/payment").submit("Save payment", amount_minor="200", scope="customer").has("This case is closed")
         for number in ("INV-1", "INV-2"):
             m.tally("erasure", "request", number, "--ground", "not_needed")
-        clerk.get(paths[0]).lacks("Zebulon", "Friday")
+        page = clerk.get(paths[0]).has("An erased case", "Erasure of personal data ordered").lacks("Zebulon", "Friday")
+        expect(not re.search("[0-9a-f]{12}", page.text), f"the erased case shows a hash: {page.text}")
         same(([indexed(m.node, path) for path in paths], found(clerk, "zebu")), ([0, 0], []), "the index after the erasure")
 
 

@@ -116,6 +116,8 @@ def codes(server):
     stored = b"".join(path.read_bytes() for path in pathlib.Path(server.node.dir, "records").glob("records.db*"))
     for secret in (key.encode(), base64.b32decode(key), PASSWORD.encode(), cy.cookie.split("=")[1].encode()):
         expect(secret not in stored, f"the records have {secret}")
+    refused = page.submit("Turn codes off", None, password="not the password")
+    expect([one.get("id") for one in refused.main.all("input") if one.get("aria-invalid")] == ["confirm"], "another form's field is marked")
     page.submit("Turn codes off", password=PASSWORD)
     enter(server, "cy")
 

@@ -212,8 +212,9 @@ static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why
 static enum tl_status sender_need(const struct tl_json *asked, struct tl_why *why)
 {
     if (is_empty(asked, "name") || is_empty(asked, "address"))
-        return tl_why_set(why, TL_ERR_USAGE,
-                          "messages need your business's name and postal address; save them first");
+        return tl_why_field(
+            why, TL_ERR_USAGE, is_empty(asked, "name") ? "name" : "address",
+            "messages need your business's name and postal address; save them first");
     return TL_OK;
 }
 
@@ -272,9 +273,13 @@ static enum tl_status check_against(const struct tl_checking *c, const struct tl
     differences_take(c, asked);
     if (setting == TL_SETTING_MAIL)
         return mail_check(c, why);
-    return is_empty(c->typed, "name")
-               ? tl_why_field(why, TL_ERR_USAGE, "name", "enter your business's name")
-               : TL_OK;
+    if (is_empty(c->typed, "name"))
+        return tl_why_field(why, TL_ERR_USAGE, "name", "enter your business's name");
+    if (changes(c, "address") && is_empty(c->typed, "address") &&
+        strcmp(tl_setting_text(asked, "mode"), "live") == 0)
+        return tl_why_field(why, TL_ERR_USAGE, "address",
+                            "enter your postal address: sending is live, and messages need it");
+    return TL_OK;
 }
 
 enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why)

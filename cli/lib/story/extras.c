@@ -4,6 +4,7 @@
 #include "actions/act.h"
 #include "base/mem.h"
 #include "base/moment.h"
+#include "book/answer_ref.h"
 #include "client/vault_read.h"
 #include "messages/journal.h"
 #include "work/ways.h"
@@ -174,6 +175,9 @@ static bool take_message(void *host, const struct tl_db_row *row)
     tl_line_word(&title, tl_ways[m.way].word);
     tl_line_add(&title, state_words(&m));
     add_message(&l, m.id, (struct tl_moment){m.time_s, m.offset_min, m.day}, &title);
+    /* An answer completes no step, and its record has the message's own reference. */
+    if (strncmp(m.reference, TL_ANSWER_REF, strlen(TL_ANSWER_REF)) == 0)
+        tl_json_set_str(l.by_ref, m.reference, m.id);
     tl_db_few(db, "SELECT leaf, given_on FROM given WHERE reference = ?",
               (const struct tl_cell[]){tl_cell_text(m.reference)}, 1,
               &(struct tl_db_visitor){take_step, &l});

@@ -91,6 +91,17 @@ static const char *coming_step(const struct tl_telling *t, const struct tl_json 
     return tl_text_of(next, "step");
 }
 
+/* The policy's forecast, such as a charge-off, supposes that nobody answers the dispute. */
+static bool dispute_comes_first(const struct tl_telling *t, const struct tl_json *next)
+{
+    struct tl_list disputes = t->c.disputes;
+    struct tl_open_dispute dispute;
+
+    return strcmp(tl_text_of(next, "waits_for"), "dispute") == 0 ||
+           (strcmp(tl_text_of(next, "owner"), "contract") == 0 &&
+            tl_list_next(&disputes, &tl_open_dispute_record, &dispute));
+}
+
 static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl_json *next)
 {
     const char *member = tl_text_of(next, "member");
@@ -132,7 +143,9 @@ void tl_standing_next(struct tl_telling *t, struct tl_json *row)
     struct tl_json *due = due_today(t);
     const struct tl_json *next = tl_json_at(rows, 0);
     const struct tl_json *now = tl_json_at(due, 0);
-    const char *step = now != NULL ? tl_text_of(now, "kind") : coming_step(t, next);
+    const bool disputed = dispute_comes_first(t, next);
+    const char *coming = disputed ? "dispute_answer" : coming_step(t, next);
+    const char *step = now != NULL ? tl_text_of(now, "kind") : coming;
     struct tl_line line = {.currency = t->c.currency};
 
     if (step[0] != '\0') {
@@ -147,9 +160,9 @@ void tl_standing_next(struct tl_telling *t, struct tl_json *row)
     say_wait(t, &line, next);
     if (now != NULL)
         tl_line_fill(&line, "[ Due since {due_on}.][ The deadline is {deadline_on}.]", now);
-    else if (step[0] != '\0')
+    else if (step[0] != '\0' && !disputed)
         say_step(t, &line, next);
-    if (step[0] != '\0' && t->c.placement == TL_PLACEMENT_NONE &&
+    if (step[0] != '\0' && !disputed && t->c.placement == TL_PLACEMENT_NONE &&
         t->c.stage >= TL_STAGE_REMINDING && t->c.stage <= TL_STAGE_INTERNAL)
         tl_line_waiting(&line, tl_outlook_of(t->outlook, &t->c).policy);
     tl_line_set(&line, row, "next_detail");
@@ -222,6 +235,19 @@ static void flag_deals(struct flagging *f, const struct tl_case *c)
     flag(f, plan ? "plan" : "settlement", NULL);
 }
 
+/* An erasure takes the account number with it. */
+static void flag_erasure(struct flagging *f, const struct tl_telling *t)
+{
+    if ((t->number != NULL && t->number[0] != '\0') ||
+        tl_db_number(t->book->db,
+                     "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'ERASURE_ORDERED' AND"
+                     " void = 0",
+                     (const struct tl_cell[]){tl_cell_text(t->hex)}, 1, 0) == 0)
+        return;
+    tl_line_add(&f->line, "Personal data erased");
+    flag(f, "erased", NULL);
+}
+
 struct tl_json *tl_standing_flags(struct tl_telling *t)
 {
     struct flagging f = {.rows = tl_json_array(), .line.currency = t->c.currency};
@@ -229,6 +255,7 @@ struct tl_json *tl_standing_flags(struct tl_telling *t)
     struct tl_list disputes = t->c.disputes;
     struct tl_open_dispute dispute;
 
+    flag_erasure(&f, t);
     flag_holds(&f, &t->c);
     while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
         flag_dated(&f, "dispute", "Disputed since ", dispute.opened_on);

@@ -80,8 +80,11 @@ static const char *message_of(const struct story *s, const struct tl_json *event
 {
     const char *ref = tl_text_of(event, "ref");
     const char *result = strstr(ref, "-r");
+    const char *whole = tl_json_chars(tl_json_get(s->by_ref, ref));
     char start[TL_EXT_REF_MAX + 1u];
 
+    if (whole != NULL)
+        return whole;
     (void)snprintf(start, sizeof start, "%.*s",
                    (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
     return tl_json_chars(tl_json_get(s->by_ref, start));

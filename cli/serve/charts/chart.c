@@ -256,11 +256,26 @@ static bool is_free(const struct labels *labels, struct spot at)
     return at.y >= LINE_OF_TEXT / 2 && at.y <= labels->bottom;
 }
 
-/* Above the line's end, or else at the nearest height that is free.  Three other labels block at
- * most 78 of the plot's 180 pixels, so there is one. */
-static double label_y(struct labels *labels, struct spot end)
+/* Whether another line passes between the two heights at that point. */
+static bool is_crossed(const struct tl_chart *chart, const struct scale *scale, size_t series,
+                       size_t point, double top, double bottom)
 {
-    struct spot at = {end.x, end.y - 9};
+    for (size_t s = 0; s < TL_CHART_SERIES_MAX; s++) {
+        if (s != series && count_of(chart, s) > point) {
+            const double y = y_of(scale, value_of(chart, s, point));
+
+            if (y >= top && y <= bottom)
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Above or below the line's end, or else at the nearest height that is free.  Three other labels
+ * block at most 78 of the plot's 180 pixels, so there is one. */
+static double label_y(struct labels *labels, struct spot end, bool below)
+{
+    struct spot at = {end.x, below ? end.y + 18 : end.y - 9};
 
     for (int tries = 1; !is_free(labels, at); tries++)
         at.y += tries % 2 == 1 ? -tries : tries;
@@ -283,8 +298,12 @@ static struct tl_json *line_of(const struct tl_chart *chart, const struct scale 
     set_number(line, "x", end.x);
     set_number(line, "y", end.y);
     if (chart->series[series].end != NULL) {
+        const bool below = end.y + 18 <= scale->bottom &&
+                           is_crossed(chart, scale, series, count - 1u, end.y - 22, end.y) &&
+                           !is_crossed(chart, scale, series, count - 1u, end.y, end.y + 22);
+
         tl_json_set_str(line, "end", chart->series[series].end);
-        set_number(line, "end_y", label_y(labels, end));
+        set_number(line, "end_y", label_y(labels, end, below));
     }
     tl_mem_free(spot);
     return line;

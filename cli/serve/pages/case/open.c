@@ -84,6 +84,16 @@ static struct tl_json *tags_of(const struct tl_json *standing)
     return tags;
 }
 
+static bool is_erased(const struct tl_json *standing)
+{
+    const struct tl_json *flags = tl_json_get(standing, "flags");
+
+    for (size_t i = 0; i < tl_json_count(flags); i++)
+        if (strcmp(tl_row_text(tl_json_at(flags, i), "kind"), "erased") == 0)
+            return true;
+    return false;
+}
+
 static struct tl_json *head_of(const struct tl_open_case *c)
 {
     const struct tl_json *s = c->standing;
@@ -95,7 +105,8 @@ static struct tl_json *head_of(const struct tl_open_case *c)
         name = tl_row_text(s, "customer");
     if (name[0] != '\0')
         tl_json_set_str(head, "name", name);
-    tl_json_set(head, "number", tl_case_number(s));
+    tl_json_set(head, "erased", tl_json_bool(is_erased(s)));
+    tl_json_set(head, "number", is_erased(s) ? tl_json_str("Erased case") : tl_case_number(s));
     tl_json_set_str(head, "path", c->path);
     tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
     tl_json_set(head, "serving", tl_json_bool(c->from != NULL && strcmp(c->from, "next") == 0));

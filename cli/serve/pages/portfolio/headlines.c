@@ -9,27 +9,35 @@
 
 #define PERIODS_MAX 12u
 
-/* $9,999.00, $440,100 or $4.82M, truncated like the rates.  The link has the exact amount. */
+/* To the nearest; a half goes up. */
+static int64_t rounded(int64_t number, int64_t unit)
+{
+    return number / unit + (number % unit * 2 >= unit);
+}
+
+/* $9,999.00, $440,100 or $4.82M, rounded.  The link has the exact amount. */
 static struct tl_json *say_briefly(int64_t minor, int64_t number)
 {
     const struct tl_currency *currency = tl_currency_numbered(number);
     struct tl_json *digits;
     struct tl_json *text;
-    int64_t whole = minor;
+    int64_t unit = 1;
     bool dollars;
 
     for (uint32_t i = 0; currency != NULL && i < currency->decimals; i++)
-        whole /= 10;
-    if (currency == NULL || whole < 10000)
+        unit *= 10;
+    if (currency == NULL || minor / unit < 10000)
         return tl_say_money(minor, number);
     dollars = strcmp(currency->code, "USD") == 0;
-    if (whole < 1000000)
-        digits = tl_say_number(whole);
-    else if (whole < 1000000000)
-        digits = tl_say("%d.%02dM", (int)(whole / 1000000), (int)(whole / 10000 % 100));
-    else
-        digits =
-            tl_say("%lld.%02dB", (long long)(whole / 1000000000), (int)(whole / 10000000 % 100));
+    if (rounded(minor, unit) < 1000000) {
+        digits = tl_say_number(rounded(minor, unit));
+    } else {
+        const bool millions = rounded(minor, unit * 10000) < 100000;
+        const int64_t hundredths = rounded(minor, unit * (millions ? 10000 : 10000000));
+
+        digits = tl_say("%lld.%02d%s", (long long)(hundredths / 100), (int)(hundredths % 100),
+                        millions ? "M" : "B");
+    }
     text = dollars ? tl_say("$%s", tl_json_chars(digits))
                    : tl_say("%s %s", tl_json_chars(digits), currency->code);
     tl_json_free(digits);

@@ -97,6 +97,8 @@ static void turn_codes_on(struct tl_page *page)
 
 static void turn_codes_off(struct tl_page *page)
 {
+    /* Both forms of the page have a field named password. */
+    tl_json_set(page->data, "turning_off", tl_json_bool(true));
     if (!change(page, &(struct tl_staff_change){.kind = TL_STAFF_CODES_OFF},
                 "Signing in no longer takes a code."))
         show_account(page);
