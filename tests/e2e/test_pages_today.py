@@ -92,6 +92,7 @@ def overview(m, clerk, viewer):
          ["$1,040.25", "1", str(len(sent)), "0"], "the day's figures")
     portfolio = clerk.get("/portfolio").has("$14,699.75")
     same(portfolio.figure("Owed"), "$14,700", "the rounded headline")
+    clerk.get(f"/search?q=INV-{DISPUTES}").has("Next: answer the dispute").lacks("Due since", "charge off", "happens by itself")
     today.has("2 payments", "1 message may or may not have left", "2 letters to print and mail", "Messages about 1 debt are planned")
     needs = today.rows("Needs a person")
     same([row[0].split()[-1] for row in needs[:3]], [f"INV-{n}" for n in (AFRAID, COMPLAINS, WRITES)], "the most urgent")

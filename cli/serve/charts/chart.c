@@ -271,11 +271,11 @@ static bool is_crossed(const struct tl_chart *chart, const struct scale *scale, 
     return false;
 }
 
-/* Above or below the line's end, or else at the nearest height that is free.  Three other labels
+/* Above or beside the line's end, or else at the nearest height that is free.  Three other labels
  * block at most 78 of the plot's 180 pixels, so there is one. */
-static double label_y(struct labels *labels, struct spot end, bool below)
+static double label_y(struct labels *labels, struct spot end, bool beside)
 {
-    struct spot at = {end.x, below ? end.y + 18 : end.y - 9};
+    struct spot at = {end.x, beside ? end.y + 4 : end.y - 9};
 
     for (int tries = 1; !is_free(labels, at); tries++)
         at.y += tries % 2 == 1 ? -tries : tries;
@@ -298,12 +298,13 @@ static struct tl_json *line_of(const struct tl_chart *chart, const struct scale 
     set_number(line, "x", end.x);
     set_number(line, "y", end.y);
     if (chart->series[series].end != NULL) {
-        const bool below = end.y + 18 <= scale->bottom &&
-                           is_crossed(chart, scale, series, count - 1u, end.y - 22, end.y) &&
-                           !is_crossed(chart, scale, series, count - 1u, end.y, end.y + 22);
+        /* Near the origin the lines are too close for a label between them. */
+        const bool beside = end.x < 20 && is_crossed(chart, scale, series, count - 1u, 0, end.y) &&
+                            !is_crossed(chart, scale, series, count, end.y - 10, end.y + 10);
 
+        tl_json_set(line, "beside", tl_json_bool(beside));
         tl_json_set_str(line, "end", chart->series[series].end);
-        set_number(line, "end_y", label_y(labels, end, below));
+        set_number(line, "end_y", label_y(labels, end, beside));
     }
     tl_mem_free(spot);
     return line;
