@@ -184,7 +184,9 @@ def portal_half_year(build, rng):
         ledger.agree()
         same(ledger.violations(), [], "violations")
         same(run.disputed, set(), "disputes that never reached the staff's list")
-        ledger.run("bureau", "audit")
+        bureau = ledger["bureau"]
+        same(bureau.stop(), 0, "the exit status of the bureau's node")
+        ledger.tool("audit", bureau.dir, "--genesis", f"{bureau.dir}/genesis.tally", seconds=600)
         wanted = ("email", "letter", "answer", "card payment", "automatic payment", "plan", "settlement", "promise", "chargeback",
                   "receipt checked", "tradeline")
         same([what for what in wanted if not run.seen[what]], [], "what never happened")
