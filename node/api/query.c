@@ -715,9 +715,8 @@ static enum tl_status ask(struct tl_node *node, const struct tl_asking *asking, 
     case TL_METHOD_CHECKPOINT:
         return checkpoint(node, request->body, out);
     case TL_METHOD_HEADER:
-        return blocks(node, request->body, false, out);
     case TL_METHOD_BLOCK:
-        return blocks(node, request->body, true, out);
+        return blocks(node, request->body, request->method == TL_METHOD_BLOCK, out);
     case TL_METHOD_TOTALS:
         return totals(node, asking->author, out);
     case TL_METHOD_PERMIT:

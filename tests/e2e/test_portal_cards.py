@@ -9,7 +9,7 @@ from consortium import expect, sized, wait_until
 
 DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
          ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"), ("E-1", "C5", "Eve East", 30, "512.34"),
-         ("F-1", "C6", "Flo Ford", 30, "70.00"), ("G-1", "C7", "Gil Gray", 30, "450.67"), ("H-1", "C8", "Hal Hart", 30, "60.00"),
+         ("F-1", "C6", "Flo Ford", 30, "70.00"), ("G-1", "C7", "Gil Gray", 30, "450.67"), ("H-1", "C8", "Hal Holt", 30, "60.00"),
          ("I-1", "C9", "Ida Ito", 30, "250.00"), ("I-2", "C9", "Ida Ito", 30, "99.99"))
 
 

@@ -413,7 +413,7 @@ static const char *take_country(const struct words *w, size_t *end)
 struct tl_address tl_address_read(struct tl_bytes text)
 {
     struct tl_address out = {0};
-    struct words w;
+    struct words w = {.count = 0};
     const char *country;
     size_t end;
     size_t at;
