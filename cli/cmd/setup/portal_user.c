@@ -91,7 +91,7 @@ static bool socket_share(int dir, struct place place)
     bool done = fd >= 0;
 
     if (done && fstatat(dir, "api.sock", &info, AT_SYMLINK_NOFOLLOW) == 0 && S_ISSOCK(info.st_mode))
-        (void)linkat(dir, "api.sock", fd, "api.sock", 0);
+        done = linkat(dir, "api.sock", fd, "api.sock", 0) == 0 || errno == EEXIST;
     if (done && fstatat(fd, "api.sock", &info, AT_SYMLINK_NOFOLLOW) == 0 && S_ISSOCK(info.st_mode))
         done = fchownat(fd, "api.sock", SAME_USER, place.group, AT_SYMLINK_NOFOLLOW) == 0 &&
                fchmodat(fd, "api.sock", 0660, AT_SYMLINK_NOFOLLOW) == 0;
