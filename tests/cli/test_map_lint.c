@@ -156,15 +156,30 @@ static const char split[] = HEAD "ref: \"{id}/{n}\"\n"
                                  "    - entry: PAYMENT\n"
                                  "      body: {payment: {column: pay}, amount_minor: \"1\"}\n";
 
-static bool has_text(const struct tl_people *people, const char *text)
-{
-    size_t len = strlen(text);
+struct search {
+    const char *text;
+    bool found;
+};
 
-    for (size_t i = 0; i + len <= people->used; i++) {
-        if (memcmp(people->bytes + i, text, len) == 0)
-            return true;
-    }
-    return false;
+static void see_text(void *host, const struct tl_vault_text *text)
+{
+    struct search *search = host;
+    char line[256];
+
+    (void)snprintf(line, sizeof line, "%.*s %.*s", (int)text->name.len,
+                   (const char *)text->name.ptr, (int)text->value.len,
+                   (const char *)text->value.ptr);
+    search->found = search->found || strstr(line, search->text) != NULL;
+}
+
+static bool has_text(struct tl_people *people, const char *text)
+{
+    struct search search = {text, false};
+
+    tl_people_order(people);
+    for (size_t at = 0; at < people->count; at = tl_people_case_end(people, at))
+        assert_int_equal(tl_people_each(people, at, see_text, &search, NULL), TL_OK);
+    return search.found;
 }
 
 static bool on_ledger(const struct tl_batch *batch, const char *text)
@@ -201,7 +216,6 @@ static void rows_are_split(void **state)
     assert_int_equal(batch.rows, 3);
     assert_int_equal(batch.rejected, 1); /* a payment's name that is an email address */
     assert_int_equal(batch.count, 4);
-    assert_int_equal(batch.people.count, 4); /* name, phone, said; name */
     assert_true(has_text(&batch.people, "Maria Rossi"));
     assert_true(has_text(&batch.people, "she moved in with Ugo"));
     assert_true(has_text(&batch.people, "RECORD.note"));

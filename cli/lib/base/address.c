@@ -243,6 +243,8 @@ static const struct table abroad = {countries, COUNT(countries), false};
 
 static const struct tl_region *find(const struct table *table, const char *phrase)
 {
+    if (strpbrk(phrase, "0123456789") != NULL)
+        return NULL;
     for (size_t i = 0; i < table->count; i++)
         if (listed(table->row[i].names, phrase) ||
             (table->codes && strcmp(table->row[i].code, phrase) == 0))

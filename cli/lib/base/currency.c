@@ -229,7 +229,9 @@ static const struct tl_currency currencies[] = {
 
 const struct tl_currency *tl_currency_coded(struct tl_bytes code)
 {
-    for (size_t i = 0; code.len == 3 && i < sizeof currencies / sizeof currencies[0]; i++)
+    if (code.len != 3 || code.ptr[0] < 'A') /* every amount is tried for a code */
+        return NULL;
+    for (size_t i = 0; i < sizeof currencies / sizeof currencies[0]; i++)
         if (memcmp(code.ptr, currencies[i].code, 3) == 0)
             return &currencies[i];
     return NULL;

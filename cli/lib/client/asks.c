@@ -81,31 +81,61 @@ static enum tl_status send_one(struct tl_asks *asks, struct tl_client *client, s
     return TL_OK;
 }
 
-/* Sets *too_old, and answers nothing, if the node does not know batches. */
-static enum tl_status send_batch(struct tl_asks *asks, struct tl_client *client, bool *too_old,
-                                 struct tl_why *why)
+static size_t next_count(const struct tl_asks *asks)
 {
     const size_t left = asks->count - asks->answered;
-    const size_t count = left < TL_QUESTIONS_MAX ? left : TL_QUESTIONS_MAX;
-    struct tl_questions batch = {.method = (uint8_t)asks->method};
-    struct tl_why cause = {0};
-    struct tl_one_answer one;
-    struct tl_answers reply;
+
+    return left < TL_QUESTIONS_MAX ? left : TL_QUESTIONS_MAX;
+}
+
+/* Lists the next `count` questions.  The caller frees the memory that it returns. */
+static void *batch_make(struct tl_questions *batch, const struct tl_asks *asks, size_t count)
+{
     struct tl_buf list;
-    enum tl_status status;
     size_t bytes = 0;
 
+    *batch = (struct tl_questions){.method = (uint8_t)asks->method};
     for (size_t i = 0; i < count; i++)
         bytes += asks->item[asks->answered + i].len + 16u;
     list = tl_buf(tl_mem_new(bytes, 1), bytes);
     for (size_t i = 0; i < count; i++)
-        tl_list_add(&batch.questions, &list, &tl_blob_record,
+        tl_list_add(&batch->questions, &list, &tl_blob_record,
                     &(struct tl_blob){bytes_at(asks, asks->answered + i)});
-    status = tl_client_call(client,
-                            &(struct tl_exchange){TL_METHOD_BATCH, &tl_questions_record, &batch,
-                                                  &tl_answers_record, &reply},
-                            &cause);
-    tl_mem_free(list.ptr);
+    return list.ptr;
+}
+
+void tl_asks_start(struct tl_asks *asks, struct tl_client *client)
+{
+    struct tl_questions batch;
+    void *memory;
+
+    if (asks->started > 0 || next_count(asks) < 2)
+        return;
+    asks->started = next_count(asks);
+    memory = batch_make(&batch, asks, asks->started);
+    tl_early_send(&asks->early, client,
+                  &(struct tl_exchange){TL_METHOD_BATCH, &tl_questions_record, &batch, NULL, NULL});
+    tl_mem_free(memory);
+}
+
+/* Sets *too_old, and answers nothing, if the node does not know batches. */
+static enum tl_status send_batch(struct tl_asks *asks, struct tl_client *client, bool *too_old,
+                                 struct tl_why *why)
+{
+    const size_t count = asks->started > 0 ? asks->started : next_count(asks);
+    struct tl_questions batch;
+    struct tl_why cause = {0};
+    struct tl_one_answer one;
+    struct tl_answers reply;
+    void *memory = batch_make(&batch, asks, count);
+    const enum tl_status status =
+        tl_early_take(&asks->early, client,
+                      &(struct tl_exchange){TL_METHOD_BATCH, &tl_questions_record, &batch,
+                                            &tl_answers_record, &reply},
+                      &cause);
+
+    asks->started = 0;
+    tl_mem_free(memory);
     *too_old = status == TL_ERR_ENCODING;
     if (status != TL_OK)
         return *too_old ? TL_OK : keep_refusal(asks, count, status, &cause, why);
@@ -150,6 +180,7 @@ enum tl_status tl_asks_take(const struct tl_asks *asks, size_t number,
 
 void tl_asks_clear(struct tl_asks *asks)
 {
+    tl_early_drop(&asks->early);
     for (size_t i = 0; i < asks->count; i++)
         drop(&asks->item[i]);
     tl_mem_free(asks->item);

@@ -9,7 +9,7 @@
 #ifndef TL_CLIENT_ASKS_H
 #define TL_CLIENT_ASKS_H
 
-#include "client.h"
+#include "early.h"
 
 #define TL_ASKS_PAGE 256u
 
@@ -19,10 +19,15 @@ struct tl_asks {
     size_t count;
     size_t cap;
     size_t answered;
+    struct tl_early early;
+    size_t started; /* questions that `early` has */
 };
 
 /* tl_asks_add copies a struct of `record`, and returns the number of the question, from 0. */
 size_t tl_asks_add(struct tl_asks *asks, const struct tl_record *record, const void *question);
+/* tl_asks_start sends the first batch and does not wait, so that the node works while the caller
+ * does.  It is optional, and tl_asks_send or tl_asks_clear must follow. */
+void tl_asks_start(struct tl_asks *asks, struct tl_client *client);
 /* tl_asks_send asks what was added since the last time.  It fails only if the node does not
  * answer, or stays busy: a refusal is an answer.  It ends the life of the client's last reply. */
 TL_MUST_USE enum tl_status tl_asks_send(struct tl_asks *asks, struct tl_client *client,

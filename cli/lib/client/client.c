@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/url.h"
+#include "early.h"
 #include "epoch_walk.h"
 #include "errand.h"
 #include "nng_start.h"
@@ -17,6 +18,9 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
+
+/* Those of early.h follow the slots that callers name. */
+#define ALL_SLOTS (TL_CLIENT_SLOTS + 6u)
 
 struct slot {
     nng_ctx ctx;
@@ -46,7 +50,7 @@ struct tl_client {
     nng_socket socket;
     bool connected;
     struct redial redial;
-    struct slot slot[TL_CLIENT_SLOTS];
+    struct slot slot[ALL_SLOTS];
     uint8_t *body;    /* what is asked, */
     uint8_t *scratch; /* the request around it */
     uint8_t *frame;   /* and the frame around that */
@@ -274,7 +278,7 @@ static enum tl_status socket_open(struct tl_client *client, struct tl_why *why)
      * not repeat any: asking again means signing again. */
     (void)nng_socket_set_ms(client->socket, NNG_OPT_REQ_RESENDTIME, NNG_DURATION_INFINITE);
     (void)nng_socket_set_size(client->socket, NNG_OPT_RECVMAXSZ, TL_API_BYTES_MAX + 65536u);
-    for (uint32_t i = 0; i < TL_CLIENT_SLOTS && error == 0; i++) {
+    for (uint32_t i = 0; i < ALL_SLOTS && error == 0; i++) {
         error = nng_ctx_open(&client->slot[i].ctx, client->socket);
         client->slot[i].open = error == 0;
         if (error == 0)
@@ -300,7 +304,7 @@ static void abandon(struct slot *slot)
 static void socket_close(struct tl_client *client)
 {
     redial_end(&client->redial);
-    for (uint32_t i = 0; i < TL_CLIENT_SLOTS; i++) {
+    for (uint32_t i = 0; i < ALL_SLOTS; i++) {
         struct slot *slot = &client->slot[i];
 
         abandon(slot);
@@ -689,15 +693,51 @@ void tl_client_ask_ahead(struct tl_client *client, const struct tl_exchange *exc
 }
 
 /* A node that said nothing in time is not waited for twice. */
+static enum tl_status take(struct tl_client *client, uint32_t slot,
+                           const struct tl_exchange *exchange, struct tl_why *why)
+{
+    struct tl_why cause = {0};
+    const struct tl_answer answer = tl_client_finish(client, slot, &cause);
+
+    if (worth_repeating(answer.status))
+        return tl_client_call(client, exchange, why);
+    if (answer.status == TL_OK)
+        return answer_decode(exchange, answer.body, why);
+    return too_old(exchange, tl_why_set(why, answer.status, "%s", cause.text), why);
+}
+
 enum tl_status tl_client_take(struct tl_client *client, const struct tl_exchange *exchange,
                               struct tl_why *why)
 {
-    struct tl_answer answer = tl_client_finish(client, AHEAD_SLOT, why);
+    return take(client, AHEAD_SLOT, exchange, why);
+}
 
-    if (worth_repeating(answer.status)) {
-        (void)tl_why_set(why, TL_OK, "%s", "");
+void tl_early_send(struct tl_early *early, struct tl_client *client,
+                   const struct tl_exchange *exchange)
+{
+    uint32_t slot = TL_CLIENT_SLOTS;
+
+    tl_early_drop(early);
+    while (slot < ALL_SLOTS && client->slot[slot].waiting)
+        slot++;
+    if (slot < ALL_SLOTS &&
+        tl_client_start(client, slot, exchange->method, question_bytes(client, exchange)) == TL_OK)
+        *early = (struct tl_early){client, slot};
+}
+
+enum tl_status tl_early_take(struct tl_early *early, struct tl_client *client,
+                             const struct tl_exchange *exchange, struct tl_why *why)
+{
+    if (early->client == NULL)
         return tl_client_call(client, exchange, why);
-    }
-    return answer.status == TL_OK ? answer_decode(exchange, answer.body, why)
-                                  : too_old(exchange, answer.status, why);
+    TL_CHECK(early->client == client);
+    early->client = NULL;
+    return take(client, early->slot, exchange, why);
+}
+
+void tl_early_drop(struct tl_early *early)
+{
+    if (early->client != NULL)
+        abandon(&early->client->slot[early->slot]);
+    early->client = NULL;
 }

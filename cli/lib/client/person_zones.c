@@ -137,7 +137,8 @@ static bool has(struct tl_bytes name, const char *word)
     size_t len = strlen(word);
 
     for (size_t i = 0; i + len <= name.len; i++)
-        if (tl_word_same(tl_bytes(name.ptr + i, len), tl_bytes_str(word)))
+        if ((name.ptr[i] >= 0x80 || (name.ptr[i] | 0x20) == (word[0] | 0x20)) &&
+            tl_word_same(tl_bytes(name.ptr + i, len), tl_bytes_str(word)))
             return true;
     return false;
 }

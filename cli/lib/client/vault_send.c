@@ -1,6 +1,7 @@
 /* Sends personal data to the member's node in batches, then writes the commitments as entries. */
 #include "vault_send.h"
 
+#include "tl/api_vault.h"
 #include "tl/check.h"
 #include "tl/contract.h"
 #include "tl/file.h"
@@ -8,7 +9,6 @@
 #include "base/mem.h"
 #include "names.h"
 #include "person_zones.h"
-#include "requests.h"
 
 #include <string.h>
 
@@ -16,12 +16,12 @@
 
 void tl_vault_batch_init(struct tl_vault_batch *batch)
 {
-    *batch = (struct tl_vault_batch){{TL_BYTES_NONE, 0},
-                                     tl_buf(tl_mem_new(BATCH_BYTES, 1), BATCH_BYTES)};
+    *batch = (struct tl_vault_batch){.buf = tl_buf(tl_mem_new(BATCH_BYTES, 1), BATCH_BYTES)};
 }
 
 static void clear(struct tl_vault_batch *batch)
 {
+    tl_early_drop(&batch->early);
     tl_wipe(batch->buf.ptr, batch->buf.len);
     batch->buf.len = 0;
     batch->items = (struct tl_list){TL_BYTES_NONE, 0};
@@ -82,6 +82,16 @@ static enum tl_status state_zones(const struct tl_vault_item *item, int32_t date
     return each->take(each->context, tl_buf_bytes(&out), why);
 }
 
+void tl_vault_batch_start(struct tl_vault_batch *batch, struct tl_client *client)
+{
+    const struct tl_vault_put question = {batch->items};
+
+    if (batch->items.count > 0)
+        tl_early_send(&batch->early, client,
+                      &(struct tl_exchange){TL_METHOD_VAULT_PUT, &tl_vault_put_record, &question,
+                                            NULL, NULL});
+}
+
 enum tl_status tl_vault_batch_send(struct tl_vault_batch *batch, struct tl_client *client,
                                    int32_t date, const struct tl_vault_each *each,
                                    struct tl_why *why)
@@ -98,7 +108,10 @@ enum tl_status tl_vault_batch_send(struct tl_vault_batch *batch, struct tl_clien
     if (batch->items.count == 0)
         return TL_OK;
     zones = tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_ZONES_FOUND);
-    status = tl_ask_vault_put(client, &question, &answer, why);
+    status = tl_early_take(&batch->early, client,
+                           &(struct tl_exchange){TL_METHOD_VAULT_PUT, &tl_vault_put_record,
+                                                 &question, &tl_vault_kept_list_record, &answer},
+                           why);
     if (status != TL_OK)
         return status;
     /* The answer lives until the client is asked again. */

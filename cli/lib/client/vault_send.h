@@ -7,6 +7,7 @@
 #ifndef TL_VAULT_SEND_H
 #define TL_VAULT_SEND_H
 
+#include "early.h"
 #include "submit.h"
 
 #include "tl/entry.h"
@@ -15,6 +16,7 @@
 struct tl_vault_batch {
     struct tl_list items;
     struct tl_buf buf; /* owned; personal data: wiped when freed */
+    struct tl_early early;
 };
 
 void tl_vault_batch_init(struct tl_vault_batch *batch);
@@ -23,6 +25,9 @@ void tl_vault_batch_free(struct tl_vault_batch *batch);
  * what is there first. */
 TL_MUST_USE bool tl_vault_batch_add(struct tl_vault_batch *batch, const struct tl_id *case_id,
                                     struct tl_list fields);
+/* tl_vault_batch_start hands the batch to the node and does not wait.  It is optional.  Add nothing
+ * between it and tl_vault_batch_send. */
+void tl_vault_batch_start(struct tl_vault_batch *batch, struct tl_client *client);
 /* tl_vault_batch_send has the node keep the batch and calls `each` with the encoded
  * VAULT_PUT entry of every case, dated `date`.  The batch is empty then. */
 struct tl_vault_each {

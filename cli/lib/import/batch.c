@@ -263,7 +263,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
         tl_people_add(&r->batch->people, &r->result.case_id, &r->result.text_of[i]);
     if (r->result.count > 0)
         tl_batch_names_add(&r->batch->names, &r->result);
-    return TL_OK;
+    return tl_stash_status(&r->batch->people.stash, r->why);
 }
 
 static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const char *reason)
@@ -381,7 +381,8 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     struct reading *r = tl_mem_new(1, sizeof *r);
     enum tl_status status;
 
-    *batch = (struct tl_batch){.quarantine_path = source->quarantine};
+    *batch = (struct tl_batch){.quarantine_path = source->quarantine,
+                               .people.stash.temp_dir = source->temp_dir};
     r->batch = batch;
     r->map = map;
     r->source = source;

@@ -71,7 +71,7 @@ struct tl_batch {
 struct tl_batch_source {
     const char *path;
     const char *quarantine; /* must outlive the batch */
-    const char *temp_dir;   /* for the copy of a pipe; NULL: /tmp */
+    const char *temp_dir;   /* for the copy of a pipe, and much personal data; NULL: /tmp */
     const struct tl_listener *listener;
     struct tl_client *client; /* to look up the currency of a case; may be NULL */
 };

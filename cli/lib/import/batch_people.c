@@ -1,10 +1,11 @@
-/* Gathers what the rows say of each person, and sends to the vault what is new there. */
+/* Compares what the rows say of each person with the vault, and sends what is new there. */
 #include "batch_people.h"
 
 #include "tl/clock.h"
 #include "tl/file.h"
 #include "tl/vault.h"
 
+#include "base/fnv.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/asks.h"
@@ -14,7 +15,6 @@
 #include "holders.h"
 #include "own_data.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 /* Pauses between looks for a delivery.  They double while nothing arrives: 8 seconds in all. */
@@ -25,123 +25,77 @@
 #define NOT_NEXT "the version is not the next one"
 #define ATTEMPTS 4u
 
-void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
-                   const struct tl_vault_text *text)
-{
-    size_t need = text->name.len + text->value.len;
-
-    people->item =
-        tl_mem_grow(people->item, &people->cap, people->count + 1u, sizeof *people->item);
-    if (people->used + need > people->room) {
-        /* By hand: what was there is personal data, and is wiped. */
-        size_t room = 2u * people->room + need + 65536u;
-        uint8_t *bytes = tl_mem_new(room, 1);
-
-        if (people->used > 0)
-            memcpy(bytes, people->bytes, people->used);
-        if (people->bytes != NULL)
-            tl_wipe(people->bytes, people->used);
-        tl_mem_free(people->bytes);
-        people->bytes = bytes;
-        people->room = room;
-    }
-    people->item[people->count] =
-        (struct tl_person_text){*case_id, (uint32_t)people->count, (uint32_t)text->name.len,
-                                (uint32_t)text->value.len, people->used};
-    people->count++;
-    memcpy(people->bytes + people->used, text->name.ptr, text->name.len);
-    memcpy(people->bytes + people->used + text->name.len, text->value.ptr, text->value.len);
-    people->used += need;
-}
-
-void tl_people_free(struct tl_people *people)
-{
-    if (people->bytes != NULL)
-        tl_wipe(people->bytes, people->used);
-    tl_mem_free(people->bytes);
-    tl_mem_free(people->item);
-    *people = (struct tl_people){0};
-}
+#define BATCHES 2u
+#define PAGES   3u
 
 /* ---- by case ----------------------------------------------------------- */
-
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_person_text *x = a;
-    const struct tl_person_text *y = b;
-    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (order != 0)
-        return order;
-    return x->order < y->order ? 1 : -1; /* the last word first */
-}
-
-static struct tl_vault_text text_at(const struct tl_people *people, size_t i)
-{
-    const struct tl_person_text *item = &people->item[i];
-
-    return (struct tl_vault_text){
-        tl_bytes(people->bytes + item->at, item->name_len),
-        tl_bytes(people->bytes + item->at + item->name_len, item->value_len)};
-}
 
 /* Fields of one case while they are put together. */
 struct person {
     struct tl_list fields;
     struct tl_buf buf;
+    uint64_t mark[TL_VAULT_FIELDS_MAX]; /* of each name, which saves decoding the list for it */
     bool changed;
     bool overruled;   /* the file differs from what the debtor gave */
     uint32_t missing; /* the data is not here: the members entitled to it; else 0 */
 };
 
-static void add_field(struct person *person, struct tl_bytes name, struct tl_bytes value)
+static void add_field(void *host, const struct tl_vault_text *text)
 {
-    const struct tl_vault_text text = {name, value};
+    struct person *person = host;
+    const uint64_t mark = tl_fnv(TL_FNV_START, text->name);
 
-    if (!tl_vault_text_has(person->fields, name) && person->fields.count < TL_VAULT_FIELDS_MAX)
-        tl_list_add(&person->fields, &person->buf, &tl_vault_text_record, &text);
+    if (person->fields.count == TL_VAULT_FIELDS_MAX)
+        return;
+    for (uint32_t i = 0; i < person->fields.count; i++)
+        if (person->mark[i] == mark && tl_vault_text_has(person->fields, text->name))
+            return;
+    person->mark[person->fields.count] = mark;
+    tl_list_add(&person->fields, &person->buf, &tl_vault_text_record, text);
 }
 
-static size_t case_end(const struct tl_people *people, size_t from)
+static enum tl_status gather(struct tl_people *people, size_t from, struct person *person,
+                             struct tl_why *why)
 {
-    size_t to = from;
-
-    while (to < people->count &&
-           memcmp(people->item[to].case_id.b, people->item[from].case_id.b, TL_ID_BYTES) == 0)
-        to++;
-    return to;
-}
-
-static void gather(const struct tl_people *people, size_t from, struct person *person)
-{
-    const size_t to = case_end(people, from);
-
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
     person->overruled = false;
     person->missing = 0;
-    for (size_t i = from; i < to; i++) {
-        struct tl_vault_text text = text_at(people, i);
-
-        add_field(person, text.name, text.value);
-    }
+    return tl_people_each(people, from, add_field, person, why);
 }
 
 /* ---- what is there already --------------------------------------------- */
 
-static bool same_value(struct tl_list kept, const struct tl_vault_text *text)
+/* The vault's fields of one case. */
+struct stored {
+    struct tl_list list;
+    struct tl_vault_text text[TL_VAULT_FIELDS_MAX];
+    size_t count;
+};
+
+static void stored_read(struct stored *stored, struct tl_list list)
 {
     struct tl_personal_field field;
 
-    while (tl_list_next(&kept, &tl_personal_field_record, &field)) {
-        if (tl_bytes_eq(field.name, text->name))
-            return tl_bytes_eq(field.value, text->value);
-    }
+    stored->list = list;
+    stored->count = 0;
+    while (stored->count < TL_VAULT_FIELDS_MAX &&
+           tl_list_next(&list, &tl_personal_field_record, &field))
+        stored->text[stored->count++] = (struct tl_vault_text){field.name, field.value};
+}
+
+static bool same_value(const struct stored *stored, const struct tl_vault_text *text)
+{
+    for (size_t i = 0; i < stored->count; i++)
+        if (tl_bytes_eq(stored->text[i].name, text->name))
+            return tl_bytes_eq(stored->text[i].value, text->value);
     return false;
 }
 
 /* What the ledger and the vault have of a page of cases. */
 struct kept {
+    size_t first[TL_ASKS_PAGE]; /* each case's first run */
+    size_t count;
     struct tl_asks vaults;
     struct tl_asks data;
     struct kept_case {
@@ -180,23 +134,38 @@ static enum tl_status ask_data(struct kept *kept, size_t i, const struct tl_id *
     return TL_OK;
 }
 
-/* `first` has each case's first item. */
-static enum tl_status read_kept(struct kept *kept, struct tl_client *client,
-                                const struct tl_people *people, const size_t *first, size_t count,
-                                struct tl_why *why)
+static void start_vaults(struct kept *kept, struct tl_client *client,
+                         const struct tl_people *people)
 {
-    enum tl_status status;
-
-    for (size_t i = 0; i < count; i++)
-        (void)tl_asks_add(&kept->vaults, &tl_erasure_query_record,
-                          &(struct tl_erasure_query){.case_id = people->item[first[i]].case_id});
-    status = tl_asks_send(&kept->vaults, client, why);
-    for (size_t i = 0; i < count && status == TL_OK; i++)
-        status = ask_data(kept, i, &people->item[first[i]].case_id, why);
-    return status == TL_OK ? tl_asks_send(&kept->data, client, why) : status;
+    kept->vaults.method = TL_METHOD_ERASURES;
+    kept->data.method = TL_METHOD_VAULT_GET;
+    for (size_t i = 0; i < kept->count; i++)
+        (void)tl_asks_add(
+            &kept->vaults, &tl_erasure_query_record,
+            &(struct tl_erasure_query){.case_id = people->run[kept->first[i]].case_id});
+    tl_asks_start(&kept->vaults, client);
 }
 
-static void drop_debtors_own(struct person *person, struct tl_list kept)
+static enum tl_status start_data(struct kept *kept, struct tl_client *client,
+                                 const struct tl_people *people, struct tl_why *why)
+{
+    enum tl_status status = tl_asks_send(&kept->vaults, client, why);
+
+    for (size_t i = 0; i < kept->count && status == TL_OK; i++)
+        status = ask_data(kept, i, &people->run[kept->first[i]].case_id, why);
+    if (status == TL_OK)
+        tl_asks_start(&kept->data, client);
+    return status;
+}
+
+static void kept_clear(struct kept *kept)
+{
+    tl_asks_clear(&kept->vaults);
+    tl_asks_clear(&kept->data);
+    kept->count = 0;
+}
+
+static void drop_debtors_own(struct person *person, const struct stored *stored)
 {
     const size_t len = person->buf.len;
     char *copy = tl_mem_copy((const char *)person->buf.ptr, len);
@@ -206,9 +175,9 @@ static void drop_debtors_own(struct person *person, struct tl_list kept)
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
     while (tl_list_next(&fields, &tl_vault_text_record, &text))
-        if (!tl_own_data_has(kept, text.name))
-            add_field(person, text.name, text.value);
-        else if (!same_value(kept, &text))
+        if (!tl_own_data_has(stored->list, text.name))
+            add_field(person, &text);
+        else if (!same_value(stored, &text))
             person->overruled = true;
     tl_wipe(copy, len);
     tl_mem_free(copy);
@@ -221,7 +190,7 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     const struct kept_case *one = &kept->of[i];
     struct tl_personal now;
     struct tl_list fields;
-    struct tl_personal_field field;
+    struct stored stored;
     struct tl_vault_text text;
     enum tl_status status;
 
@@ -237,13 +206,14 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     status = tl_asks_take(&kept->data, one->number, &tl_personal_record, &now, why);
     if (status != TL_OK)
         return status;
+    stored_read(&stored, now.fields);
     if (tl_own_data_any(now.fields))
-        drop_debtors_own(person, now.fields);
+        drop_debtors_own(person, &stored);
     fields = person->fields;
-    while (tl_list_next(&fields, &tl_vault_text_record, &text))
-        person->changed = person->changed || !same_value(now.fields, &text);
-    while (tl_list_next(&now.fields, &tl_personal_field_record, &field))
-        add_field(person, field.name, field.value);
+    while (!person->changed && tl_list_next(&fields, &tl_vault_text_record, &text))
+        person->changed = !same_value(&stored, &text);
+    for (size_t k = 0; person->changed && k < stored.count; k++)
+        add_field(person, &stored.text[k]);
     return TL_OK;
 }
 
@@ -257,24 +227,38 @@ static enum tl_status submit(void *context, struct tl_bytes entry, struct tl_why
 struct sending {
     struct tl_client *client;
     struct tl_submitter *submitter;
-    struct tl_vault_batch batch;
+    struct tl_vault_batch batch[BATCHES]; /* the node stores one while the other is filled */
+    size_t filling;
     int32_t date;
-    const struct tl_people *people;
+    struct tl_people *people;
     struct person person;
     uint64_t put;
     size_t overruled;
     bool overtaken; /* another writer stored a version between our look and our entry */
     struct tl_holders holders;
-    size_t *waiting; /* cases that another member may deliver, by their first item */
+    size_t
+        *waiting; /* cases by their first run: at first all, then those that others may deliver */
     size_t waiting_count;
     size_t waiting_cap;
 };
 
-static enum tl_status flush(struct sending *s, struct tl_why *why)
+/* Starts the batch that was filled, and completes the other, which is filled next. */
+static enum tl_status turn(struct sending *s, struct tl_why *why)
 {
     const struct tl_vault_each each = {submit, s->submitter};
 
-    return tl_vault_batch_send(&s->batch, s->client, s->date, &each, why);
+    tl_vault_batch_start(&s->batch[s->filling], s->client);
+    s->filling = (s->filling + 1u) % BATCHES;
+    return tl_vault_batch_send(&s->batch[s->filling], s->client, s->date, &each, why);
+}
+
+static enum tl_status flush(struct sending *s, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < BATCHES && status == TL_OK; i++)
+        status = turn(s, why);
+    return status;
 }
 
 static enum tl_status send_one(struct sending *s, const struct tl_id *id,
@@ -282,24 +266,31 @@ static enum tl_status send_one(struct sending *s, const struct tl_id *id,
 {
     enum tl_status status = TL_OK;
 
-    if (tl_vault_batch_add(&s->batch, id, person->fields))
+    if (tl_vault_batch_add(&s->batch[s->filling], id, person->fields))
         return TL_OK;
-    status = flush(s, why);
-    if (status == TL_OK && !tl_vault_batch_add(&s->batch, id, person->fields))
+    status = turn(s, why);
+    if (status == TL_OK && !tl_vault_batch_add(&s->batch[s->filling], id, person->fields))
         status = tl_why_set(why, TL_ERR_LIMIT, "the personal data of one case is too long");
     return status;
 }
 
-/* Sends the case that begins at item `from`, which is case `i` of the page.  If its data is missing
- * and one of the members `awaited` may have it, the case joins those that wait. */
-static enum tl_status send_case(struct sending *s, size_t from, const struct kept *kept, size_t i,
+static void add_waiting(struct sending *s, size_t from)
+{
+    s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
+    s->waiting[s->waiting_count++] = from;
+}
+
+/* Sends case `i` of the page.  If its data is missing and one of the members `awaited` may have it,
+ * the case joins those that wait. */
+static enum tl_status send_case(struct sending *s, const struct kept *kept, size_t i,
                                 uint32_t awaited, struct tl_why *why)
 {
-    const struct tl_id *id = &s->people->item[from].case_id;
-    enum tl_status status;
+    const size_t from = kept->first[i];
+    const struct tl_id *id = &s->people->run[from].case_id;
+    enum tl_status status = gather(s->people, from, &s->person, why);
 
-    gather(s->people, from, &s->person);
-    status = compare(&s->person, kept, i, why);
+    if (status == TL_OK)
+        status = compare(&s->person, kept, i, why);
     s->overruled += s->person.overruled;
     if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
         status = tl_holders_look(&s->holders, s->client, why);
@@ -309,60 +300,59 @@ static enum tl_status send_case(struct sending *s, size_t from, const struct kep
         s->put++;
         return send_one(s, id, &s->person, why);
     }
-    s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
-    s->waiting[s->waiting_count++] = from;
+    add_waiting(s, from);
     return TL_OK;
 }
 
-static enum tl_status send_page(struct sending *s, const size_t *first, size_t count,
-                                uint32_t awaited, struct tl_why *why)
+static enum tl_status send_page(struct sending *s, struct kept *kept, uint32_t awaited,
+                                struct tl_why *why)
 {
-    struct kept kept = {.vaults.method = TL_METHOD_ERASURES, .data.method = TL_METHOD_VAULT_GET};
-    enum tl_status status = read_kept(&kept, s->client, s->people, first, count, why);
+    enum tl_status status = tl_asks_send(&kept->data, s->client, why);
 
-    for (size_t i = 0; i < count && status == TL_OK; i++)
-        status = send_case(s, first[i], &kept, i, awaited, why);
-    tl_asks_clear(&kept.vaults);
-    tl_asks_clear(&kept.data);
+    for (size_t i = 0; i < kept->count && status == TL_OK; i++)
+        status = send_case(s, kept, i, awaited, why);
+    kept_clear(kept);
     return status;
 }
 
+/* Sends the cases that wait.  The node looks at two pages while a third is compared. */
 static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
 {
     size_t *first = s->waiting;
     const size_t count = s->waiting_count;
+    struct kept *page = tl_mem_new(PAGES, sizeof *page);
+    struct tl_progress progress;
     enum tl_status status = TL_OK;
 
     s->waiting = NULL;
     s->waiting_count = s->waiting_cap = 0;
-    for (size_t at = 0; at < count && status == TL_OK; at += TL_ASKS_PAGE)
-        status = send_page(s, first + at, count - at < TL_ASKS_PAGE ? count - at : TL_ASKS_PAGE,
-                           awaited, why);
+    tl_progress_start(&progress, tl_client_listener(s->client), "storing personal data", count);
+    for (size_t n = 0, at = 0, done = 0; done < count && status == TL_OK; n++) {
+        struct kept *newest = &page[(n + 2u) % PAGES];
+        struct kept *oldest = &page[n % PAGES];
+
+        while (at < count && newest->count < TL_ASKS_PAGE)
+            newest->first[newest->count++] = first[at++];
+        start_vaults(newest, s->client, s->people);
+        status = start_data(&page[(n + 1u) % PAGES], s->client, s->people, why);
+        done += oldest->count;
+        if (status == TL_OK)
+            status = send_page(s, oldest, awaited, why);
+        tl_progress_step(&progress, done);
+    }
+    tl_progress_end(&progress);
+    for (size_t i = 0; i < PAGES; i++)
+        kept_clear(&page[i]);
+    tl_mem_free(page);
     tl_mem_free(first);
     return status;
 }
 
 static enum tl_status send_each(struct sending *s, struct tl_why *why)
 {
-    struct tl_progress progress;
-    enum tl_status status = TL_OK;
-    size_t cases = 0;
-
-    for (size_t at = 0; at < s->people->count; at = case_end(s->people, at))
-        cases++;
-    tl_progress_start(&progress, tl_client_listener(s->client), "storing personal data", cases);
-    for (size_t at = 0, done = 0; done < cases && status == TL_OK;) {
-        size_t first[TL_ASKS_PAGE];
-        size_t count = 0;
-
-        for (; at < s->people->count && count < TL_ASKS_PAGE; at = case_end(s->people, at))
-            first[count++] = at;
-        status = send_page(s, first, count, UINT32_MAX, why);
-        done += count;
-        tl_progress_step(&progress, done);
-    }
-    tl_progress_end(&progress);
-    return status;
+    for (size_t at = 0; at < s->people->count; at = tl_people_case_end(s->people, at))
+        add_waiting(s, at);
+    return send_waiting(s, UINT32_MAX, why);
 }
 
 /* Each failed read makes the node ask the others.  A reachable member that stays silent has no
@@ -405,7 +395,7 @@ static enum tl_status left_out(const struct sending *s, struct tl_why *why)
 {
     char id[2 * TL_ID_BYTES + 1];
 
-    tl_hex(id, tl_bytes(s->people->item[s->waiting[0]].case_id.b, TL_ID_BYTES));
+    tl_hex(id, tl_bytes(s->people->run[s->waiting[0]].case_id.b, TL_ID_BYTES));
     return tl_why_field(
         why, TL_ERR_NOT_FOUND, "vault",
         "personal data of %zu cases, such as %s, is missing here, and a member that "
@@ -445,7 +435,8 @@ static enum tl_status attempt(struct sending *s, struct tl_why *why)
     if (status != TL_OK)
         return status;
     s->date++;
-    tl_vault_batch_init(&s->batch);
+    for (size_t i = 0; i < BATCHES; i++)
+        tl_vault_batch_init(&s->batch[i]);
     status = send_all(s, why);
     if (status == TL_OK)
         status = tl_submitter_flush(s->submitter, why);
@@ -454,7 +445,8 @@ static enum tl_status attempt(struct sending *s, struct tl_why *why)
     if (status == TL_OK && s->waiting_count > 0)
         status = left_out(s, why);
     tl_mem_free(s->waiting);
-    tl_vault_batch_free(&s->batch);
+    for (size_t i = 0; i < BATCHES; i++)
+        tl_vault_batch_free(&s->batch[i]);
     tl_submitter_close(s->submitter);
     return status;
 }
@@ -467,7 +459,7 @@ enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client
     *put = 0;
     if (people->count == 0)
         return TL_OK;
-    qsort(people->item, people->count, sizeof *people->item, by_case);
+    tl_people_order(people);
     for (uint32_t tried = 1;; tried++) {
         struct sending s = {.client = client, .people = people};
         enum tl_status status = attempt(&s, why);

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/requests.h"
+#include "client/early.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -91,38 +91,84 @@ static size_t case_end(const struct by_case *all, size_t from)
     return to;
 }
 
-/* Asks about up to CASES_PER_QUESTION cases from `from` on; gives where the
- * answered ones end. */
-static enum tl_status ask_refs(struct tl_client *client, struct tl_batch *batch,
-                               const struct by_case *all, size_t *from, struct tl_why *why)
-{
+/* A question about the cases of the items [from, to). */
+struct refs_page {
+    size_t from;
+    size_t to;
     uint8_t memory[CASES_PER_QUESTION * (TL_ID_BYTES + 4u)];
-    struct tl_buf buf = tl_buf(memory, sizeof memory);
-    struct tl_refs_query query = {0};
+    struct tl_refs_query query;
     struct tl_refs_reply reply;
-    struct tl_case_refs refs;
-    uint32_t place = 0;
-    enum tl_status status = tl_client_place(client, &place, why);
+    struct tl_early early;
+};
 
-    if (status != TL_OK)
-        return status;
-    for (size_t at = *from; at < batch->count && query.cases.count < CASES_PER_QUESTION;
-         at = case_end(all, at)) {
-        struct tl_case_id id = {batch->item[all->index[at]].case_id};
+static struct tl_exchange refs_exchange(struct refs_page *page)
+{
+    return (struct tl_exchange){TL_METHOD_REFS, &tl_refs_query_record, &page->query,
+                                &tl_refs_reply_record, &page->reply};
+}
 
-        tl_list_add(&query.cases, &buf, &tl_case_id_record, &id);
+static void refs_start(struct refs_page *page, struct tl_client *client, const struct by_case *all,
+                       size_t from, size_t end)
+{
+    struct tl_buf buf = tl_buf(page->memory, sizeof page->memory);
+    const struct tl_exchange exchange = refs_exchange(page);
+
+    page->query = (struct tl_refs_query){0};
+    page->from = page->to = from;
+    for (; page->to < end && page->query.cases.count < CASES_PER_QUESTION;
+         page->to = case_end(all, page->to))
+        tl_list_add(&page->query.cases, &buf, &tl_case_id_record,
+                    &(struct tl_case_id){all->batch->item[all->index[page->to]].case_id});
+    if (page->from < page->to)
+        tl_early_send(&page->early, client, &exchange);
+}
+
+/* The node may answer only about the first cases. */
+static enum tl_status refs_take(struct refs_page *page, struct tl_client *client,
+                                struct tl_batch *batch, const struct by_case *all, uint32_t member,
+                                struct tl_why *why)
+{
+    const struct tl_exchange exchange = refs_exchange(page);
+
+    while (page->from < page->to) {
+        struct tl_case_refs refs;
+        const enum tl_status status = tl_early_take(&page->early, client, &exchange, why);
+
+        if (status != TL_OK)
+            return status;
+        if (page->reply.cases.count == 0)
+            return tl_why_set(why, TL_ERR_ENCODING, "the node's reply lists no case");
+        while (page->from < page->to &&
+               tl_list_next(&page->reply.cases, &tl_case_refs_record, &refs)) {
+            const size_t to = case_end(all, page->from);
+
+            mark_known(batch, all, page->from, to, refs.refs, member);
+            page->from = to;
+        }
+        refs_start(page, client, all, page->from, page->to);
     }
-    query.cases.raw = tl_buf_bytes(&buf);
-    status = tl_ask_refs(client, &query, &reply, why);
-    if (status == TL_OK && reply.cases.count == 0)
-        status = tl_why_set(why, TL_ERR_ENCODING, "the node's reply lists no case");
-    while (status == TL_OK && *from < batch->count &&
-           tl_list_next(&reply.cases, &tl_case_refs_record, &refs)) {
-        size_t to = case_end(all, *from);
+    return TL_OK;
+}
 
-        mark_known(batch, all, *from, to, refs.refs, place);
-        *from = to;
+static enum tl_status mark_all(struct tl_batch *batch, struct tl_client *client,
+                               const struct by_case *all, struct tl_why *why)
+{
+    struct refs_page *page = tl_mem_new(2, sizeof *page);
+    struct tl_progress progress;
+    uint32_t member = 0;
+    enum tl_status status = batch->count > 0 ? tl_client_place(client, &member, why) : TL_OK;
+
+    tl_progress_start(&progress, tl_client_listener(client), "checking what is recorded",
+                      batch->count);
+    for (size_t n = 0; status == TL_OK && page[n].from < batch->count; n ^= 1u) {
+        refs_start(&page[n ^ 1u], client, all, page[n].to, batch->count);
+        status = refs_take(&page[n], client, batch, all, member, why);
+        tl_progress_step(&progress, page[n].to);
     }
+    tl_progress_end(&progress);
+    tl_early_drop(&page[0].early);
+    tl_early_drop(&page[1].early);
+    tl_mem_free(page);
     return status;
 }
 
@@ -169,43 +215,51 @@ static bool any_known(const struct tl_batch *batch, const struct by_case *all, s
     return false;
 }
 
-/* Compares a page of the cases from *at on, and moves *at past them. */
-static enum tl_status compare_some(struct tl_batch *batch, struct tl_client *client,
-                                   const struct by_case *all, size_t *at, struct tl_why *why)
-{
-    struct tl_asks histories = {.method = TL_METHOD_HISTORY};
+/* The histories of a page of cases, each by its first item. */
+struct history_page {
+    struct tl_asks asks;
     size_t first[TL_ASKS_PAGE];
-    size_t count = 0;
-    enum tl_status status;
+};
 
-    for (size_t to; *at < batch->count && count < TL_ASKS_PAGE; *at = to) {
+/* Asks about the cases from *at on, and moves *at past them. */
+static void histories_start(struct history_page *page, struct tl_client *client,
+                            const struct by_case *all, size_t *at)
+{
+    const struct tl_batch *batch = all->batch;
+
+    page->asks.method = TL_METHOD_HISTORY;
+    for (size_t to; *at < batch->count && page->asks.count < TL_ASKS_PAGE; *at = to) {
         to = case_end(all, *at);
-        if (!any_known(batch, all, *at, to))
-            continue;
-        first[count++] = *at;
-        (void)tl_repeats_ask(&histories, &batch->item[all->index[*at]].case_id);
+        if (any_known(batch, all, *at, to))
+            page->first[tl_repeats_ask(&page->asks, &batch->item[all->index[*at]].case_id)] = *at;
     }
-    status = tl_asks_send(&histories, client, why);
-    for (size_t i = 0; i < count && status == TL_OK; i++)
-        status = compare_case(client, batch, all, first[i],
-                              &(struct tl_repeats_asked){&histories, i}, why);
-    tl_asks_clear(&histories);
-    return status;
+    tl_asks_start(&page->asks, client);
 }
 
 static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *client,
                                   const struct by_case *all, struct tl_why *why)
 {
+    struct history_page *page = tl_mem_new(2, sizeof *page);
     struct tl_progress progress;
     enum tl_status status = TL_OK;
+    size_t at = 0;
 
     tl_progress_start(&progress, tl_client_listener(client), "comparing with what is recorded",
                       batch->count);
-    for (size_t at = 0; at < batch->count && status == TL_OK;) {
-        status = compare_some(batch, client, all, &at, why);
+    histories_start(&page[0], client, all, &at);
+    for (size_t n = 0; status == TL_OK && page[n].asks.count > 0; n ^= 1u) {
+        histories_start(&page[n ^ 1u], client, all, &at);
+        status = tl_asks_send(&page[n].asks, client, why);
+        for (size_t i = 0; i < page[n].asks.count && status == TL_OK; i++)
+            status = compare_case(client, batch, all, page[n].first[i],
+                                  &(struct tl_repeats_asked){&page[n].asks, i}, why);
+        tl_asks_clear(&page[n].asks);
         tl_progress_step(&progress, at);
     }
     tl_progress_end(&progress);
+    tl_asks_clear(&page[0].asks);
+    tl_asks_clear(&page[1].asks);
+    tl_mem_free(page);
     return status;
 }
 
@@ -213,17 +267,10 @@ enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client, b
                              struct tl_why *why)
 {
     struct by_case all = {batch, tl_mem_new(batch->count, sizeof(uint32_t))};
-    struct tl_progress progress;
-    enum tl_status status = TL_OK;
+    enum tl_status status;
 
     sort_by_case(&all);
-    tl_progress_start(&progress, tl_client_listener(client), "checking what is recorded",
-                      batch->count);
-    for (size_t from = 0; from < batch->count && status == TL_OK;) {
-        status = ask_refs(client, batch, &all, &from, why);
-        tl_progress_step(&progress, from);
-    }
-    tl_progress_end(&progress);
+    status = mark_all(batch, client, &all, why);
     if (status == TL_OK && compare && batch->known > 0)
         status = compare_all(batch, client, &all, why);
     tl_mem_free(all.index);

@@ -1,0 +1,120 @@
+/* Keeps what the rows say of each person, and gives it back by case. */
+#include "people_texts.h"
+
+#include "base/mem.h"
+
+#include "tl/file.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define RUN_BYTES 16384u
+
+/* It follows a name and its value, because texts are read from the last to the first. */
+struct lengths {
+    uint32_t name;
+    uint32_t value;
+};
+
+static bool is_same(const struct tl_id *a, const struct tl_id *b)
+{
+    return memcmp(a->b, b->b, TL_ID_BYTES) == 0;
+}
+
+static void close_run(struct tl_people *people)
+{
+    if (people->open.len == 0)
+        return;
+    people->run[people->count - 1u].place =
+        tl_stash_put(&people->stash, tl_buf_bytes(&people->open));
+    tl_wipe(people->open.ptr, people->open.len);
+    people->open.len = 0;
+}
+
+static void open_run(struct tl_people *people, const struct tl_id *case_id, size_t need)
+{
+    close_run(people);
+    if (need > people->open.cap) {
+        tl_mem_free(people->open.ptr);
+        people->open = tl_buf(tl_mem_new(need + RUN_BYTES, 1), need + RUN_BYTES);
+    }
+    people->run = tl_mem_grow(people->run, &people->cap, people->count + 1u, sizeof *people->run);
+    people->run[people->count++] = (struct tl_people_run){.case_id = *case_id};
+}
+
+void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
+                   const struct tl_vault_text *text)
+{
+    const struct lengths lengths = {(uint32_t)text->name.len, (uint32_t)text->value.len};
+    const size_t need = text->name.len + text->value.len + sizeof lengths;
+
+    if (people->open.len == 0 || people->open.cap - people->open.len < need ||
+        !is_same(&people->run[people->count - 1u].case_id, case_id))
+        open_run(people, case_id, need);
+    tl_buf_put(&people->open, text->name.ptr, text->name.len);
+    if (text->value.len > 0)
+        tl_buf_put(&people->open, text->value.ptr, text->value.len);
+    tl_buf_put(&people->open, &lengths, sizeof lengths);
+}
+
+void tl_people_free(struct tl_people *people)
+{
+    if (people->open.ptr != NULL)
+        tl_wipe(people->open.ptr, people->open.len);
+    tl_mem_free(people->open.ptr);
+    tl_mem_free(people->run);
+    tl_stash_free(&people->stash);
+    *people = (struct tl_people){.stash = people->stash};
+}
+
+/* ---- by case ---- */
+
+static int by_case(const void *a, const void *b)
+{
+    const struct tl_people_run *x = a;
+    const struct tl_people_run *y = b;
+    const int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
+
+    if (order != 0)
+        return order;
+    return x->place < y->place ? 1 : -1;
+}
+
+void tl_people_order(struct tl_people *people)
+{
+    close_run(people);
+    if (people->count > 1)
+        qsort(people->run, people->count, sizeof *people->run, by_case);
+}
+
+size_t tl_people_case_end(const struct tl_people *people, size_t from)
+{
+    size_t to = from;
+
+    while (to < people->count && is_same(&people->run[to].case_id, &people->run[from].case_id))
+        to++;
+    return to;
+}
+
+enum tl_status tl_people_each(struct tl_people *people, size_t from, tl_people_take *take,
+                              void *host, struct tl_why *why)
+{
+    const size_t to = tl_people_case_end(people, from);
+
+    for (size_t i = from; i < to; i++) {
+        struct tl_bytes left;
+
+        if (!tl_stash_get(&people->stash, people->run[i].place, &left))
+            return tl_stash_status(&people->stash, why);
+        while (left.len > 0) {
+            struct lengths lengths;
+
+            (void)memcpy(&lengths, left.ptr + left.len - sizeof lengths, sizeof lengths);
+            left.len -= sizeof lengths + lengths.name + lengths.value;
+            take(host, &(struct tl_vault_text){
+                           tl_bytes(left.ptr + left.len, lengths.name),
+                           tl_bytes(left.ptr + left.len + lengths.name, lengths.value)});
+        }
+    }
+    return TL_OK;
+}

@@ -1,0 +1,38 @@
+/* people_texts.h -- the personal data of a batch while it waits for the vault (batch_people.h).
+ *
+ * The texts are in a stash, so memory grows by only 24 bytes for each run of texts of one case.
+ * Begin with a zeroed struct.  One thread. */
+#ifndef TL_PEOPLE_TEXTS_H
+#define TL_PEOPLE_TEXTS_H
+
+#include "base/stash.h"
+
+#include "tl/vault_record.h"
+
+struct tl_people {
+    struct tl_stash stash;
+    struct tl_people_run {
+        struct tl_id case_id;
+        uint64_t place; /* in the stash; 0: it is in `open` */
+    } * run;
+    size_t count;
+    size_t cap;
+    struct tl_buf open; /* the texts of the last run */
+};
+
+/* A failure of the stash's file stays in people->stash. */
+void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
+                   const struct tl_vault_text *text);
+/* tl_people_free wipes them. */
+void tl_people_free(struct tl_people *people);
+
+/* tl_people_order brings the runs of each case together, after the last text.  tl_people_case_end
+ * gives the run behind the case that begins at run `from`. */
+void tl_people_order(struct tl_people *people);
+size_t tl_people_case_end(const struct tl_people *people, size_t from);
+/* tl_people_each shows that case's texts, the newest first.  A text lives until `take` returns. */
+typedef void tl_people_take(void *host, const struct tl_vault_text *text);
+TL_MUST_USE enum tl_status tl_people_each(struct tl_people *people, size_t from,
+                                          tl_people_take *take, void *host, struct tl_why *why);
+
+#endif
