@@ -94,6 +94,20 @@ void tl_db_much(struct tl_db *db, bool much)
         tl_db_script(db, sql);
 }
 
+void tl_db_roomy(struct tl_db *db, bool roomy)
+{
+    if (!roomy)
+        tl_db_much(db, false);
+    else if (!tl_db_is_far(db))
+        tl_db_script(db, "PRAGMA cache_size = -32768");
+}
+
+void tl_db_snapshot(struct tl_db *db)
+{
+    if (!tl_db_is_far(db))
+        tl_db_script(db, "BEGIN");
+}
+
 void tl_db_put(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count)
 {
     if (db->status == TL_OK)
