@@ -61,7 +61,7 @@ static const char *language_in(const struct tl_outgoing *o, const struct tl_outg
     const char *language = NULL;
 
     for (size_t i = 0; i < row->count && language == NULL; i++)
-        language = tl_work_person_language(&o->step[row->place[i].step].person);
+        language = tl_work_person_language(&tl_outgoing_to(o, row->place[i].step)->person);
     return language;
 }
 
@@ -260,7 +260,7 @@ static void set_plan(struct tl_json *facts, const struct tl_due *due)
 struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     const struct tl_due *due = &o->due.item[row->place[0].step];
-    const struct tl_work_person *person = &o->step[row->place[0].step].person;
+    const struct tl_work_person *person = &tl_outgoing_to(o, row->place[0].step)->person;
     const char *step = step_of(&row->told[0]);
     struct tl_json *facts = tl_json_object();
     struct tl_json *debts = debts_of(o, row);

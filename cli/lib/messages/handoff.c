@@ -443,8 +443,11 @@ enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o, struct t
 {
     const size_t first = row->place[0].step;
     const bool sends = p->request->mode != TL_SEND_LIST;
-    struct handing h = {
-        .p = p, .o = o, .row = row, .due = &o->due.item[first], .person = &o->step[first].person};
+    struct handing h = {.p = p,
+                        .o = o,
+                        .row = row,
+                        .due = &o->due.item[first],
+                        .person = &tl_outgoing_to(o, first)->person};
     struct tl_json *facts = NULL;
     enum tl_status status = admit(&h, why);
 

@@ -94,16 +94,17 @@ static enum tl_status load(struct tl_outgoing *o, const struct tl_preview_reques
 
 static enum tl_status make_row(struct tl_outgoing *o, struct tl_why *why)
 {
-    struct tl_outgoing_step *first = &o->step[0];
-    enum tl_status status = tl_outgoing_permission(o, &o->due.item[0], &first->permission, why);
+    const struct tl_outgoing_step *first = &o->step[0];
+    struct tl_addressee *to = tl_outgoing_edit_to(o, 0);
+    enum tl_status status = tl_outgoing_permission(o, &o->due.item[0], &to->permission, why);
 
     if (status == TL_OK)
-        status = tl_outgoing_person(o, &o->due.item[0], &first->person, why);
+        status = tl_outgoing_person(o, &o->due.item[0], &to->person, why);
     if (status != TL_OK)
         return status;
-    if (!first->permission.allowed || !tl_outgoing_may_reach(o, 0))
+    if (!to->permission.allowed || !tl_outgoing_may_reach(o, 0))
         tl_warn(o->listener, NULL, "this message would not go out today: %s",
-                first->out ? first->reason : first->permission.reason);
+                first->out ? first->reason : to->permission.reason);
     for (size_t i = 0; i < o->due.count; i++)
         o->step[i].out = i > 0;
     o->read = true;
@@ -119,7 +120,7 @@ static void take(struct tl_outgoing *o, const struct tl_preview_request *request
 {
     char address[TL_ADDRESS_TEXT];
 
-    if (!tl_message_address(address, &o->step[0].person, &o->due.item[0], request->way))
+    if (!tl_message_address(address, &tl_outgoing_to(o, 0)->person, &o->due.item[0], request->way))
         address[0] = '\0';
     if (request->way != TL_WAY_LETTERS && address[0] == '\0')
         tl_warn(o->listener, NULL, "the vault has no usable address or number for this channel");

@@ -31,10 +31,11 @@ static struct tl_alias alias_of(const struct tl_outgoing *o, const struct tl_has
 
 static size_t aliases_of(const struct tl_outgoing *o, size_t step, struct tl_alias *out)
 {
-    const struct tl_due *due = &o->due.item[step];
+    const struct tl_due *due = tl_outgoing_due(o, step);
     const struct tl_debt_of debt = {step, due->customer, due->owner, !due->business};
     struct tl_mark_of mark[TL_PERSON_MARKS];
-    const size_t marks = o->read ? tl_person_marks(mark, &o->step[step].person, &debt) : 0;
+    const size_t marks =
+        o->read ? tl_person_marks(mark, &tl_outgoing_to(o, step)->person, &debt) : 0;
     size_t count = 0;
 
     out[count++] = tl_outgoing_customer(o, due);

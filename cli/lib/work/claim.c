@@ -2,6 +2,8 @@
 #include "call_claims.h"
 #include "outgoing.h"
 
+#include "base/tell.h"
+
 #include "tl/clock.h"
 
 #include <inttypes.h>
@@ -19,14 +21,14 @@ static bool before_restore(const struct tl_outgoing *o, int32_t day, int32_t mar
 static const struct tl_due *debt_at(const struct tl_outgoing *o, const struct tl_outgoing_row *row,
                                     size_t at)
 {
-    return at < row->count ? &o->due.item[row->place[at].step] : &row->named[at - row->count];
+    return at < row->count ? tl_outgoing_due(o, row->place[at].step) : &row->named[at - row->count];
 }
 
 /* Unlike every one that any of its steps had: their entries are told apart by its number. */
 static void make_reference(struct tl_outgoing *o, const struct tl_outgoing_row *row,
                            char out[TL_GIVEN_REFERENCE])
 {
-    const struct tl_due *first = &o->due.item[row->place[0].step];
+    const struct tl_due *first = tl_outgoing_due(o, row->place[0].step);
     const struct tl_civil date = tl_date_to_civil(o->day);
     const char *tag = tl_ways[o->request.way].tag;
     uint32_t times = 0;
@@ -53,7 +55,7 @@ static void keep_steps(struct tl_outgoing *o, const struct tl_outgoing_row *row,
                        const char *reference)
 {
     const struct tl_outgoing_place *place = row->place;
-    const struct tl_outgoing_step *first = &o->step[place[0].step];
+    const struct tl_addressee *first = tl_outgoing_to(o, place[0].step);
     struct tl_hash address;
 
     tl_outgoing_address(&address, &first->person, o->request.way);
@@ -80,7 +82,7 @@ static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 
     for (size_t i = 0; i < row->count; i++) {
         const struct tl_given_status status =
-            tl_given_status(&o->given, &o->due.item[row->place[i].step], o->request.way);
+            tl_given_status(&o->given, tl_outgoing_due(o, row->place[i].step), o->request.way);
 
         if (!tl_outgoing_take(o, row->place[i].step, &status)) {
             for (size_t k = 0; k < row->count; k++)
@@ -91,7 +93,7 @@ static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
         if (status.state < TL_GIVEN_EXPORTED)
             repeats[status.state]++;
         doubtful += status.state == TL_GIVEN_FREE &&
-                    before_restore(o, o->due.item[row->place[i].step].step_on, 0);
+                    before_restore(o, tl_outgoing_due(o, row->place[i].step)->step_on, 0);
     }
     o->doubtful += doubtful;
     o->found[TL_GIVEN_FAILED] += repeats[TL_GIVEN_FAILED];
@@ -121,9 +123,10 @@ void tl_outgoing_claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
     if (is_with_collector(o, row) || !take_row(o, row)) {
         tl_json_free(row->json);
         row->json = NULL;
+        row->packed = 0;
         return;
     }
-    if (!tl_given_same(&o->given, &o->due.item[row->place[0].step], &row->said, reference)) {
+    if (!tl_given_same(&o->given, tl_outgoing_due(o, row->place[0].step), &row->said, reference)) {
         make_reference(o, row, reference);
         if (!o->preview)
             keep_steps(o, row, reference);
@@ -132,17 +135,34 @@ void tl_outgoing_claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
         tl_given_claim(&o->given, reference);
     if (o->at_once)
         tl_given_confirm(&o->given, reference);
-    tl_json_set_str(row->json, "reference", reference);
+    if (row->json != NULL)
+        tl_json_set_str(row->json, "reference", reference);
+    else
+        tl_json_add(o->references, tl_json_str(reference));
 }
 
 /* After all requests to the node, so that other exports wait only briefly.  Before any output, so
  * that a reference in a partial file keeps its meaning. */
 enum tl_status tl_outgoing_claim(struct tl_outgoing *o, struct tl_why *why)
 {
-    if (!o->preview)
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+
+    if (o->preview)
+        tl_db_snapshot(o->given.db);
+    else
         tl_given_begin(&o->given);
-    for (size_t i = 0; i < o->rows; i++)
-        if (o->row[i].json != NULL)
+    tl_progress_start(&progress, o->listener, "claiming rows", o->rows);
+    for (size_t i = 0; i < o->rows && status == TL_OK; i++) {
+        if (o->row[i].packed != 0)
             tl_outgoing_claim_row(o, &o->row[i]);
-    return o->preview ? tl_db_status(o->given.db, why) : tl_given_end(&o->given, why);
+        tl_outgoing_tidy(o);
+        status = tl_outgoing_packing_status(o, why);
+        tl_progress_step(&progress, i);
+    }
+    tl_progress_end(&progress);
+    if (status == TL_OK && !o->preview)
+        return tl_given_end(&o->given, why);
+    tl_db_rollback(o->given.db);
+    return status == TL_OK ? tl_db_status(o->given.db, why) : status;
 }

@@ -287,6 +287,23 @@ static void hash_step(struct tl_hash *out, const struct tl_db_row *row)
     tl_hasher_done(&hasher, out);
 }
 
+const struct tl_due *tl_due_at(const struct tl_due_list *list, size_t index)
+{
+    static char no_number[] = "";
+    static const struct tl_due lost = {.number = no_number};
+    const struct tl_due *due;
+
+    if (list->shelf == NULL)
+        return &list->item[index];
+    due = tl_shelf_get(list->shelf, index);
+    return due->number != NULL ? due : &lost; /* the shelf has the error */
+}
+
+static struct tl_due *edit(struct tl_due_list *list, size_t index)
+{
+    return list->shelf != NULL ? tl_shelf_edit(list->shelf, index) : &list->item[index];
+}
+
 static void add_due(struct tl_due_list *list, struct tl_due due, const struct tl_db_row *row)
 {
     const struct tl_hash of_case = due.step;
@@ -300,8 +317,11 @@ static void add_due(struct tl_due_list *list, struct tl_due due, const struct tl
     }
     due.number = copy(row->cell[3].kind == TL_CELL_TEXT ? &row->cell[3] : &row->cell[5]);
     due.customer = copy(&row->cell[4]);
-    list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
-    list->item[list->count++] = due;
+    if (list->shelf != NULL)
+        tl_shelf_tidy(list->shelf);
+    else
+        list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof *list->item);
+    *edit(list, list->count++) = due;
 }
 
 /* leaf, kind, rule, number, customer, case_id, record, came_back; of a step also due_on,
@@ -483,15 +503,21 @@ struct tl_due *tl_due_add_case(struct tl_due_list *list, struct tl_casebook *boo
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.case_id = ?",
          hex, NULL);
-    return list->count > at ? &list->item[at] : NULL;
+    return list->count > at ? edit(list, at) : NULL;
 }
 
 void tl_due_free(struct tl_due_list *list)
 {
     for (size_t i = 0; i < list->count; i++) {
-        tl_mem_free(list->item[i].number);
-        tl_mem_free(list->item[i].customer);
+        const struct tl_due *due =
+            list->shelf != NULL ? tl_shelf_get(list->shelf, i) : &list->item[i];
+
+        tl_mem_free(due->number);
+        tl_mem_free(due->customer);
+        if (list->shelf != NULL)
+            tl_shelf_tidy(list->shelf);
     }
+    tl_shelf_free(list->shelf);
     tl_mem_free(list->item);
     *list = (struct tl_due_list){0};
 }

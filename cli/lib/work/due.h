@@ -13,6 +13,7 @@
 #include "tl/hash.h"
 #include "tl/worklist.h"
 
+#include "base/shelf.h"
 #include "book/casebook.h"
 #include "show/outlook.h"
 
@@ -109,10 +110,14 @@ struct tl_due {
 struct tl_due_list {
     struct tl_outlook *outlook; /* borrowed; NULL: nothing is said of time bars, notices, offers */
     struct tl_due *item;
+    struct tl_shelf
+        *shelf; /* optional, owned: it has the items instead, and adding one tidies it */
     size_t count;
     size_t cap;
 };
 
+/* tl_due_at reads an item, also from the shelf. */
+const struct tl_due *tl_due_at(const struct tl_due_list *list, size_t index);
 /* tl_due_load adds what is due for a way, in the order of `tally work`; `wanted` are bits of kinds.
  */
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,

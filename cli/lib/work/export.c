@@ -74,6 +74,9 @@ static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
     enum tl_status status = TL_OK;
 
     kinds = tl_ways[o->request.way].kinds & (kinds != 0 ? kinds : UINT32_MAX);
+    tl_outgoing_pack(o);
+    tl_db_roomy(o->book->db, true);
+    tl_db_roomy(o->records->db, true);
     tl_due_load(&o->due, o->book, o->request.way, kinds);
     if ((kinds & TL_WORK_KIND(TL_DUE_NOTICE)) != 0)
         status = tl_outgoing_debit_notices(o, why);
@@ -82,22 +85,43 @@ static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
         status = tl_outgoing_make(o, why);
     if (status == TL_OK)
         status = tl_outgoing_claim(o, why);
+    tl_db_roomy(o->book->db, false);
+    tl_db_roomy(o->records->db, false);
     return tl_why_wrap(why, status, "cannot make the list");
 }
 
-static enum tl_status emit(const struct tl_outgoing *o, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status emit_rows(struct tl_outgoing *o, struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_json *sections[] = {tl_json_array(), tl_json_keep(o->skipped)};
-    size_t count;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0, count = 0; i < o->rows && status == TL_OK; i++) {
+        struct tl_json *row;
+
+        if (o->row[i].packed == 0)
+            continue;
+        status = tl_outgoing_row_unpack(o, &o->row[i], &row, why);
+        if (status != TL_OK)
+            break;
+        tl_json_set(row, "reference", tl_json_keep(tl_json_at(o->references, count++)));
+        status = tl_emit_row(sink, 0, row, why);
+    }
+    for (size_t i = 0; i < tl_json_count(o->skipped) && status == TL_OK; i++)
+        status = tl_emit_row(sink, 1, tl_json_keep(tl_json_at(o->skipped, i)), why);
+    return status;
+}
+
+static enum tl_status emit(struct tl_outgoing *o, struct tl_sink *sink, struct tl_why *why)
+{
+    const size_t count = tl_json_count(o->references);
     enum tl_status status;
 
-    for (size_t i = 0; i < o->rows; i++)
-        if (o->row[i].json != NULL)
-            tl_json_add(sections[0], tl_json_keep(o->row[i].json));
-    count = tl_json_count(sections[0]);
     tl_outgoing_tell(o, count);
     tl_outgoing_tell_statements(o);
-    status = tl_emit(sink, &tl_export_shapes[o->request.way], sections, why);
+    status = tl_emit_begin(sink, &tl_export_shapes[o->request.way], why);
+    if (status == TL_OK)
+        status = emit_rows(o, sink, why);
+    if (status == TL_OK)
+        status = tl_emit_end(sink, why);
     if (status != TL_OK)
         return status;
     if (o->preview && count > 0)
@@ -143,10 +167,7 @@ static struct tl_export *export_of(struct tl_workspace *ws, const struct tl_outg
 {
     struct tl_export *export = tl_mem_new(1, sizeof *export);
 
-    *export = (struct tl_export){ws, o->given.taker, o->given.tick, tl_json_array()};
-    for (size_t i = 0; i < o->rows; i++)
-        if (o->row[i].json != NULL)
-            tl_json_add(export->references, tl_json_keep(tl_json_get(o->row[i].json, "reference")));
+    *export = (struct tl_export){ws, o->given.taker, o->given.tick, tl_json_keep(o->references)};
     return export;
 }
 

@@ -109,7 +109,7 @@ static bool in_letter(const struct tl_outgoing *o, const struct tl_outgoing_plac
                       size_t count, const struct tl_id *case_id)
 {
     for (size_t i = 0; i < count; i++)
-        if (memcmp(o->due.item[place[i].step].case_id.b, case_id->b, TL_ID_BYTES) == 0)
+        if (memcmp(tl_outgoing_due(o, place[i].step)->case_id.b, case_id->b, TL_ID_BYTES) == 0)
             return true;
     return false;
 }
@@ -123,10 +123,11 @@ static bool is_left_alone(const struct tl_due *due)
 /* May a debt be named to a person: it is his, and he may be told of it by that way; calls keep to
  * its hours. */
 static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *reached,
-                               size_t place, struct tl_outgoing_step *to, bool *may,
-                               struct tl_why *why)
+                               size_t place, size_t step, bool *may, struct tl_why *why)
 {
     const struct tl_permission *permission = &reached->debt[place].permission;
+    const struct tl_addressee *to = tl_outgoing_to(o, step);
+    struct tl_permission joined = to->permission;
     struct tl_work_person person;
     enum tl_status status;
 
@@ -136,9 +137,12 @@ static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *r
     status = tl_reached_person(reached, o, place, &person, why);
     *may = status == TL_OK && tl_hash_eq(&person.called, &to->person.called) &&
            !tl_identities_differ(&person.identity, &to->person.identity) &&
-           tl_permission_join(&to->permission, permission);
-    if (*may && to->person.language[0] == '\0')
-        (void)memcpy(to->person.language, person.language, sizeof person.language);
+           tl_permission_join(&joined, permission);
+    if (*may && permission->zone[0] != '\0')
+        tl_outgoing_edit_to(o, step)->permission = joined;
+    if (*may && to->person.language[0] == '\0' && person.language[0] != '\0')
+        (void)memcpy(tl_outgoing_edit_to(o, step)->person.language, person.language,
+                     sizeof person.language);
     tl_wipe(&person, sizeof person);
     if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
         return status;
@@ -150,10 +154,10 @@ static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *r
 static const char *new_customer(const struct tl_outgoing *o, const struct tl_outgoing_place *place,
                                 size_t at)
 {
-    const char *customer = o->due.item[place[at].step].customer;
+    const char *customer = tl_outgoing_due(o, place[at].step)->customer;
 
     for (size_t i = 0; i < at && customer != NULL; i++) {
-        const char *earlier = o->due.item[place[i].step].customer;
+        const char *earlier = tl_outgoing_due(o, place[i].step)->customer;
 
         if (earlier != NULL && strcmp(earlier, customer) == 0)
             return NULL;
@@ -169,7 +173,7 @@ static bool belongs(const struct tl_outgoing *o, const struct tl_outgoing_place 
     const bool counted = tl_way_is_spoken(o->request.way) && other->agency && !other->business;
 
     for (size_t i = 0; i < count; i++) {
-        const struct tl_due *due = &o->due.item[place[i].step];
+        const struct tl_due *due = tl_outgoing_due(o, place[i].step);
 
         if (due->owner == other->owner && due->customer != NULL && other->customer != NULL &&
             strcmp(due->customer, other->customer) == 0 &&
@@ -230,30 +234,30 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
             !tl_outgoing_lacks_words(o, other) &&
             !in_letter(o, place, row->count, &other->case_id) &&
             belongs(o, place, row->count, other) &&
-            !is_too_small(o, &o->due.item[place[0].step], other))
+            !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
             (void)tl_reached_add(reached, other);
     }
     row->reached_end = reached->count;
 }
 
 /* A row that a state's limit may still skip asks for itself, so that nobody is read in vain. */
-enum tl_status tl_outgoing_ask_ahead(struct tl_outgoing *o, size_t from, size_t *to,
-                                     struct tl_why *why)
+enum tl_status tl_outgoing_ask_ahead(struct tl_outgoing *o, struct tl_reached *others, size_t from,
+                                     size_t *to, struct tl_why *why)
 {
     enum tl_status status;
 
-    tl_reached_clear(&o->others);
-    for (*to = from; *to < o->rows && *to - from < TL_ASKS_PAGE && o->others.count < TL_ASKS_PAGE;
+    for (*to = from; *to < o->rows && *to - from < TL_ASKS_PAGE && others->count < TL_ASKS_PAGE;
          ++*to) {
         struct tl_outgoing_row *row = &o->row[*to];
 
-        row->asked_ahead = !tl_outgoing_is_alone(&o->due.item[row->place[0].step]) &&
-                           !tl_outgoing_has_limit(o, row);
-        if (row->asked_ahead)
-            find_others(o, row, &o->others);
+        if (tl_outgoing_is_alone(tl_outgoing_due(o, row->place[0].step)) ||
+            tl_outgoing_has_limit(o, row))
+            continue;
+        row->asked_ahead = others;
+        find_others(o, row, others);
     }
     status = tl_db_status(o->book->db, why);
-    return status == TL_OK ? tl_reached_ask(&o->others, o, why) : status;
+    return status == TL_OK ? tl_reached_start(others, o, why) : status;
 }
 
 /* Names those of them that the person may be told of. */
@@ -261,25 +265,27 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
                                   struct tl_outgoing_row *row, struct tl_why *why)
 {
     struct tl_reached own = {.count = 0};
-    const struct tl_reached *reached = row->asked_ahead ? &o->others : &own;
+    const struct tl_reached *reached = row->asked_ahead != NULL ? row->asked_ahead : &own;
     enum tl_status status = TL_OK;
 
-    if (!row->asked_ahead) {
+    if (row->asked_ahead == NULL) {
         find_others(o, row, &own);
         status = tl_db_status(o->book->db, why);
         if (status == TL_OK)
-            status = tl_reached_ask(&own, o, why);
+            status = tl_reached_start(&own, o, why);
+        if (status == TL_OK)
+            status = tl_reached_wait(&own, o, why);
     }
     for (size_t i = row->reached; i < row->reached_end && status == TL_OK; i++) {
         bool may = false;
 
-        status = may_name(o, reached, i, &o->step[row->place[0].step], &may, why);
+        status = may_name(o, reached, i, row->place[0].step, &may, why);
         if (!may)
             continue;
         name_beside(beside, reached->debt[i].due);
         keep_named(o, row, reached->debt[i].due);
     }
-    row->asked_ahead = false; /* the next time it has other steps */
+    row->asked_ahead = NULL; /* the next time it has other steps */
     tl_reached_clear(&own);
     tl_due_free(&row->others);
     return status;
@@ -287,7 +293,7 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
 
 /* The customer number says whose credit it is, unless the vault has another name for it. */
 static enum tl_status is_theirs(struct tl_outgoing *o, const struct tl_due *credit,
-                                const struct tl_outgoing_step *to, bool *theirs, struct tl_why *why)
+                                const struct tl_addressee *to, bool *theirs, struct tl_why *why)
 {
     struct tl_work_person person;
     enum tl_status status = tl_outgoing_person(o, credit, &person, why);
@@ -321,7 +327,7 @@ static enum tl_status sum_credit(struct tl_outgoing *o, struct beside *beside,
         bool theirs = false;
 
         if (credit->currency == beside->first->currency && credit->owner == beside->first->owner)
-            status = is_theirs(o, credit, &o->step[place[0].step], &theirs, why);
+            status = is_theirs(o, credit, tl_outgoing_to(o, place[0].step), &theirs, why);
         beside->credit_minor += theirs ? credit->credit_minor : 0;
     }
     tl_due_free(&credits);
@@ -425,12 +431,12 @@ static bool has_deadline(const struct tl_due *due)
 /* One letter has one deadline: the longest that a policy of its demands gives. */
 static int32_t pay_by_of(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
-    const struct tl_due *first = &o->due.item[row->place[0].step];
+    const struct tl_due *first = tl_outgoing_due(o, row->place[0].step);
     uint32_t days = o->request.deadline_days;
     int32_t pay_by;
 
     for (size_t i = 0; i < row->count && o->request.deadline_days == 0; i++) {
-        const struct tl_due *due = &o->due.item[row->place[i].step];
+        const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
         uint32_t its = due->demand_days != 0 ? due->demand_days : DEADLINE_DAYS;
 
         if (due->kind == TL_DUE_DEMAND && its > days)
@@ -461,9 +467,9 @@ static void hash_row(struct tl_outgoing *o, const struct tl_outgoing_place *plac
             tl_hasher_put(&hasher, tl_bytes(text, strlen(text) + 1u));
     }
     for (size_t i = 0; i < count; i++) {
-        tl_hasher_put(&hasher, tl_bytes(o->due.item[place[i].step].case_id.b, TL_ID_BYTES));
-        tl_hasher_put(&hasher, tl_bytes(o->due.item[place[i].step].step.b, TL_HASH_BYTES));
-        tl_hasher_u64(&hasher, (uint64_t)o->due.item[place[i].step].asked_minor);
+        tl_hasher_put(&hasher, tl_bytes(tl_outgoing_due(o, place[i].step)->case_id.b, TL_ID_BYTES));
+        tl_hasher_put(&hasher, tl_bytes(tl_outgoing_due(o, place[i].step)->step.b, TL_HASH_BYTES));
+        tl_hasher_u64(&hasher, (uint64_t)tl_outgoing_due(o, place[i].step)->asked_minor);
     }
     tl_hasher_done(&hasher, said);
 }
@@ -484,8 +490,8 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     else
         name_debt(&beside->coming, beside->first);
     for (size_t i = 1; i < row->count; i++) /* two steps of one debt are one debt */
-        if (!in_letter(o, row->place, i, &o->due.item[row->place[i].step].case_id))
-            name_beside(beside, &o->due.item[row->place[i].step]);
+        if (!in_letter(o, row->place, i, &tl_outgoing_due(o, row->place[i].step)->case_id))
+            name_beside(beside, tl_outgoing_due(o, row->place[i].step));
     if (tl_outgoing_is_alone(beside->first))
         return TL_OK;
     status = name_others(o, beside, row, why);
@@ -499,7 +505,7 @@ static bool skip_covered(struct tl_outgoing *o, const struct tl_outgoing_row *ro
     if (beside->credit_minor == 0 || beside->credit_minor < beside->asked_minor)
         return false;
     for (size_t i = 0; i < row->count; i++)
-        if (o->due.item[row->place[i].step].currency == beside->first->currency)
+        if (tl_outgoing_due(o, row->place[i].step)->currency == beside->first->currency)
             tl_outgoing_skip(o, row->place[i].step, "the customer's credit covers what is due");
     return true;
 }
@@ -507,7 +513,7 @@ static bool skip_covered(struct tl_outgoing *o, const struct tl_outgoing_row *ro
 static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct beside *beside)
 {
     const struct tl_due *first = beside->first;
-    const struct tl_outgoing_step *one = &o->step[out->place[0].step];
+    const struct tl_addressee *one = tl_outgoing_to(o, out->place[0].step);
     const int64_t together = beside->asked_minor - beside->credit_minor;
     struct tl_json *row = tl_json_object();
 
@@ -549,7 +555,7 @@ enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *o
                                 struct tl_why *why)
 {
     while (out->count > 0) {
-        const struct tl_due *first = &o->due.item[out->place[0].step];
+        const struct tl_due *first = tl_outgoing_due(o, out->place[0].step);
         struct beside beside = {.first = first};
         enum tl_status status = gather_beside(o, out, &beside, why);
 

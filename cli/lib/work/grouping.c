@@ -21,13 +21,14 @@ size_t tl_outgoing_marks(const struct tl_outgoing *o, bool notices, struct tl_ma
     size_t count = 0;
 
     for (size_t i = 0; i < o->due.count; i++) {
-        const struct tl_due *due = &o->due.item[i];
-        const struct tl_work_person *person = o->read ? &o->step[i].person : &unread;
+        const struct tl_due *due = tl_outgoing_due(o, i);
+        const struct tl_work_person *person = o->read ? &tl_outgoing_to(o, i)->person : &unread;
         const struct tl_debt_of debt = {i, due->customer, due->owner, !due->business};
 
         identity[i] = person->identity;
         if (!o->step[i].out && (notices || !tl_outgoing_is_alone(due)))
             count += tl_person_marks(marks + count, person, &debt);
+        tl_outgoing_tidy(o);
     }
     return count;
 }
@@ -62,6 +63,14 @@ static int by_group(const void *a, const void *b)
     return x->step < y->step ? -1 : x->step > y->step;
 }
 
+static bool join_step(struct tl_outgoing *o, size_t first, size_t step)
+{
+    const struct tl_permission *other = &tl_outgoing_to(o, step)->permission;
+
+    return other->zone[0] == '\0' ||
+           tl_permission_join(&tl_outgoing_edit_to(o, first)->permission, other);
+}
+
 /* One call is about all debts of a person, in hours that suit each: what none suits waits. */
 static size_t join_hours(struct tl_outgoing *o, struct tl_outgoing_place *place, size_t count)
 {
@@ -69,10 +78,10 @@ static size_t join_hours(struct tl_outgoing *o, struct tl_outgoing_place *place,
     size_t first = 0; /* of the person */
 
     for (size_t i = 0; i < count; i++) {
-        if (kept == 0 || place[i].group != place[first].group)
+        if (kept == 0 || place[i].group != place[first].group) {
             first = kept;
-        else if (!tl_permission_join(&o->step[place[first].step].permission,
-                                     &o->step[place[i].step].permission)) {
+            tl_outgoing_tidy(o);
+        } else if (!join_step(o, place[first].step, place[i].step)) {
             tl_outgoing_skip(o, place[i].step,
                              "no calling hours in common with the consumer's other debt");
             continue;
@@ -99,9 +108,12 @@ void tl_outgoing_group(struct tl_outgoing *o)
     tl_outgoing_persons(o);
     o->place = tl_mem_new(o->due.count + 1u, sizeof *o->place);
     o->row = tl_mem_new(o->due.count + 1u, sizeof *o->row);
-    for (size_t i = 0; i < o->due.count; i++)
+    for (size_t i = 0; i < o->due.count; i++) {
         if (!o->step[i].out)
-            o->place[count++] = (struct tl_outgoing_place){o->first[i], rank(&o->due.item[i]), i};
+            o->place[count++] =
+                (struct tl_outgoing_place){o->first[i], rank(tl_outgoing_due(o, i)), i};
+        tl_outgoing_tidy(o);
+    }
     if (count > 1)
         qsort(o->place, count, sizeof *o->place, by_group);
     count = join_hours(o, o->place, count);

@@ -55,10 +55,25 @@ static void share_with_first(struct tl_work_person *joint, const struct tl_work_
     joint->cut = joint->cut || first->cut;
 }
 
+static bool has_joint(struct tl_list fields)
+{
+    const struct tl_bytes stem = tl_bytes_str("joint");
+    struct tl_personal_field field;
+
+    while (tl_list_next(&fields, &tl_personal_field_record, &field))
+        if (field.name.len > stem.len && tl_word_same(tl_bytes(field.name.ptr, stem.len), stem))
+            return true;
+    return false;
+}
+
 void tl_work_debtor_take(struct tl_work_person *out, const struct tl_personal *data, uint8_t debtor)
 {
     struct tl_work_person all[TL_DEBTORS_MAX];
 
+    if (debtor == 0 && !has_joint(data->fields)) {
+        tl_work_person_take(out, data);
+        return;
+    }
     tl_work_person_take(&all[0], data);
     for (uint8_t i = 1; i < TL_DEBTORS_MAX; i++)
         take_debtor(&all[i], data, i);

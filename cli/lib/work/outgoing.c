@@ -45,34 +45,74 @@ void tl_outgoing_begin(struct tl_outgoing *o)
 {
     o->step = tl_mem_new(o->due.count + 1u, sizeof *o->step);
     o->first = tl_mem_new(o->due.count + 1u, sizeof *o->first);
+    o->recipients = tl_shelf_new(sizeof(struct tl_addressee), o->packed.temp_dir, 0);
     o->skipped = tl_json_array();
+}
+
+void tl_outgoing_hold(struct tl_outgoing *o)
+{
+    if (!o->packs)
+        return;
+    tl_db_snapshot(o->book->db);
+    tl_db_snapshot(o->records->db);
+}
+
+void tl_outgoing_release(struct tl_outgoing *o)
+{
+    if (!o->packs)
+        return;
+    tl_db_rollback(o->book->db);
+    tl_db_rollback(o->records->db);
 }
 
 static enum tl_status status_of(const struct tl_outgoing *o, struct tl_why *why)
 {
-    const enum tl_status status = tl_db_status(o->book->db, why);
+    enum tl_status status = tl_db_status(o->book->db, why);
 
+    if (status == TL_OK)
+        status = tl_outgoing_packing_status(o, why);
     return status == TL_OK ? tl_outlook_status(o->due.outlook, why) : status;
 }
 
-static enum tl_status fill_rows(struct tl_outgoing *o, struct tl_why *why)
+static enum tl_status fill_page(struct tl_outgoing *o, size_t from, size_t to, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
-    struct tl_progress progress;
-    size_t asked = 0;
 
-    tl_progress_start(&progress, o->listener, "making rows", o->rows);
-    for (size_t i = 0; i < o->rows && status == TL_OK; i++) {
-        if (i == asked)
-            status = tl_outgoing_ask_ahead(o, i, &asked, why);
-        if (status == TL_OK && tl_outgoing_within_limit(o, &o->row[i]))
+    for (size_t i = from; i < to && status == TL_OK; i++) {
+        if (tl_outgoing_within_limit(o, &o->row[i]))
             status = tl_outgoing_fill(o, &o->row[i], why);
         if (o->row[i].json != NULL)
             tl_outgoing_count(o, &o->row[i]);
-        tl_progress_step(&progress, i);
+        tl_outgoing_row_pack(o, &o->row[i]);
+    }
+    tl_outgoing_tidy(o);
+    return status == TL_OK ? tl_outgoing_packing_status(o, why) : status;
+}
+
+/* The node reads the people of one page while the page before is filled. */
+static enum tl_status fill_rows(struct tl_outgoing *o, struct tl_why *why)
+{
+    struct tl_reached others[2] = {{.count = 0}, {.count = 0}};
+    enum tl_status status = TL_OK;
+    struct tl_progress progress;
+
+    tl_progress_start(&progress, o->listener, "making rows", o->rows);
+    for (size_t n = 0, from = 0, to = 0, next = 0; from < o->rows && status == TL_OK; n ^= 1u) {
+        tl_outgoing_hold(o);
+        status = tl_outgoing_ask_ahead(o, &others[n ^ 1u], to, &next, why);
+        if (status == TL_OK)
+            status = tl_reached_wait(&others[n], o, why);
+        if (status == TL_OK)
+            status = fill_page(o, from, to, why);
+        tl_outgoing_release(o);
+        tl_reached_clear(&others[n]);
+        from = to;
+        to = next;
+        tl_progress_step(&progress, from);
     }
     tl_progress_end(&progress);
-    tl_reached_clear(&o->others);
+    tl_reached_clear(&others[0]);
+    tl_reached_clear(&others[1]);
     return status;
 }
 
@@ -98,8 +138,9 @@ void tl_outgoing_clear(struct tl_outgoing *o)
         tl_outgoing_row_untell(&o->row[i]);
         tl_mem_free(o->row[i].told);
     }
-    if (o->step != NULL)
-        tl_wipe(o->step, o->due.count * sizeof *o->step);
+    tl_shelf_free(o->recipients);
+    tl_stash_free(&o->packed);
+    tl_json_free(o->references);
     tl_mem_free(o->step);
     tl_mem_free(o->first);
     tl_mem_free(o->place);
@@ -107,13 +148,15 @@ void tl_outgoing_clear(struct tl_outgoing *o)
     tl_outlook_free(o->due.outlook);
     tl_due_free(&o->due);
     tl_json_free(o->skipped);
+    o->recipients = NULL;
+    o->references = NULL;
     o->step = NULL;
     o->first = NULL;
     o->place = NULL;
     o->row = NULL;
     o->skipped = NULL;
     o->rows = 0;
-    o->read = false;
+    o->read = o->packs = false;
 }
 
 void tl_outgoing_free(struct tl_outgoing *o)

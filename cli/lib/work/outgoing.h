@@ -18,12 +18,16 @@
 
 #include "tl/json.h"
 
-/* What is known of a due step. */
-struct tl_outgoing_step {
+/* Whom a due step reaches, and when it may. */
+struct tl_addressee {
     struct tl_work_person person;
     struct tl_permission permission;
-    bool out;           /* skipped, or beyond the limit */
+};
+
+/* What becomes of a due step. */
+struct tl_outgoing_step {
     const char *reason; /* why it is skipped */
+    bool out;           /* skipped, or beyond the limit */
     bool taken;         /* by another export */
     bool waits;         /* the reason passes, so another channel should not take the step */
     int64_t retry_s;    /* then; 0: not today */
@@ -45,7 +49,8 @@ struct tl_told_debt {
 struct tl_outgoing_row {
     struct tl_outgoing_place *place;
     size_t count;
-    struct tl_json *json; /* NULL: skipped */
+    struct tl_json *json; /* NULL: skipped, or packed */
+    uint64_t packed;      /* its place in the export's `packed`; 0: skipped, or not packed */
     struct tl_due *named; /* other debts that it names, and is recorded on; without their texts */
     size_t names;
     size_t names_cap;
@@ -56,11 +61,11 @@ struct tl_outgoing_row {
     int32_t pay_by;
     struct tl_hash said; /* of its content */
     /* Until it is filled: the customer's other debts, and the places in a tl_reached of those that
-     * it may name.  That is the export's `others` if `asked_ahead`. */
+     * it may name.  That is `asked_ahead`, if there is one. */
     struct tl_due_list others;
     size_t reached;
     size_t reached_end;
-    bool asked_ahead;
+    const struct tl_reached *asked_ahead;
 };
 
 /* Recent contacts by person, read when a row first needs them. */
@@ -79,6 +84,7 @@ struct tl_outgoing {
     int64_t now_s;  /* permission is for this Unix time; 0: for any hour of the day */
     bool has_stops; /* the records have a stop list */
     bool read;      /* the steps have their people */
+    bool packs;     /* see packing.c below */
     uint64_t limit;
     int32_t day;        /* the first open business day */
     int64_t restored_s; /* see restores.h */
@@ -95,7 +101,9 @@ struct tl_outgoing {
     struct tl_outgoing_place *place; /* the steps that go out, row by row */
     struct tl_outgoing_row *row;
     size_t rows;
-    struct tl_reached others; /* of a page of rows */
+    struct tl_shelf *recipients; /* the tl_addressee of each step */
+    struct tl_stash packed;      /* rows */
+    struct tl_json *references;  /* of the packed rows that are claimed, in order */
     struct tl_spacing spacing;
     struct tl_outgoing_guard *guard;
     struct tl_json *skipped;
@@ -116,8 +124,29 @@ TL_MUST_USE enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_wor
                                             struct tl_why *why);
 void tl_outgoing_begin(struct tl_outgoing *o);
 TL_MUST_USE enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why);
+/* Between these two, a list reads each database under one lock, and writes to neither. */
+void tl_outgoing_hold(struct tl_outgoing *o);
+void tl_outgoing_release(struct tl_outgoing *o);
 void tl_outgoing_clear(struct tl_outgoing *o);
 void tl_outgoing_free(struct tl_outgoing *o);
+
+/* packing.c.  A list may have a million steps, so it calls tl_outgoing_pack before it adds any.
+ * Then a step's debt and addressee keep their addresses only until tl_outgoing_tidy, which the
+ * stages call, and `due.item` is NULL.  Check tl_outgoing_packing_status before storing or showing
+ * any. */
+void tl_outgoing_pack(struct tl_outgoing *o);
+const struct tl_due *tl_outgoing_due(const struct tl_outgoing *o, size_t step);
+const struct tl_addressee *tl_outgoing_to(const struct tl_outgoing *o, size_t step);
+struct tl_addressee *tl_outgoing_edit_to(struct tl_outgoing *o, size_t step);
+void tl_outgoing_tidy(const struct tl_outgoing *o);
+TL_MUST_USE enum tl_status tl_outgoing_packing_status(const struct tl_outgoing *o,
+                                                      struct tl_why *why);
+/* tl_outgoing_row_pack moves the `json` of such a list's row to `packed`.  tl_outgoing_row_unpack
+ * gives the caller a copy. */
+void tl_outgoing_row_pack(struct tl_outgoing *o, struct tl_outgoing_row *row);
+TL_MUST_USE enum tl_status tl_outgoing_row_unpack(struct tl_outgoing *o,
+                                                  const struct tl_outgoing_row *row,
+                                                  struct tl_json **out, struct tl_why *why);
 
 /* stops.c: what came back from automatic messages.  tl_outgoing_may_reach skips a step whose
  * address is on the stop list or whose person waits for an answer, and returns false then. */
@@ -195,10 +224,10 @@ void tl_spacing_free(struct tl_spacing *spacing);
  * that the customer's credit covers. */
 TL_MUST_USE enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *row,
                                             struct tl_why *why);
-/* tl_outgoing_ask_ahead asks in batches about the other debts that rows may name, from row `from`
- * on.  *to is behind the last row that it came to; fill those before the next call. */
-TL_MUST_USE enum tl_status tl_outgoing_ask_ahead(struct tl_outgoing *o, size_t from, size_t *to,
-                                                 struct tl_why *why);
+/* tl_outgoing_ask_ahead starts to ask about the other debts that rows may name, from row `from` on.
+ * *to is behind the last row that it came to.  Fill those after tl_reached_wait for `others`. */
+TL_MUST_USE enum tl_status tl_outgoing_ask_ahead(struct tl_outgoing *o, struct tl_reached *others,
+                                                 size_t from, size_t *to, struct tl_why *why);
 void tl_outgoing_row_untell(struct tl_outgoing_row *row);
 
 /* statements.c.  `disclosure` is that of a time-barred debt in the row, or NULL. */
@@ -208,7 +237,8 @@ void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
 bool tl_outgoing_lacks_words(const struct tl_outgoing *o, const struct tl_due *due);
 void tl_outgoing_tell_statements(const struct tl_outgoing *o);
 
-/* claim.c: one transaction.  A preview gets its references and writes nothing. */
+/* claim.c: the packed rows, in one transaction.  A preview gets its references and writes nothing.
+ */
 TL_MUST_USE enum tl_status tl_outgoing_claim(struct tl_outgoing *o, struct tl_why *why);
 /* For one row, in the caller's transaction.  If another export has it, its `json` is NULL. */
 void tl_outgoing_claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row);

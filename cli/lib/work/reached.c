@@ -70,7 +70,7 @@ size_t tl_reached_add(struct tl_reached *r, const struct tl_due *due)
     return r->count++;
 }
 
-enum tl_status tl_reached_ask(struct tl_reached *r, struct tl_outgoing *o, struct tl_why *why)
+enum tl_status tl_reached_start(struct tl_reached *r, struct tl_outgoing *o, struct tl_why *why)
 {
     const struct tl_bytes purpose = tl_bytes_str(tl_ways[o->request.way].purpose);
     const struct tl_permission_when when = tl_outgoing_when(o);
@@ -84,6 +84,12 @@ enum tl_status tl_reached_ask(struct tl_reached *r, struct tl_outgoing *o, struc
         if (r->debt[i].permission.allowed)
             r->number[i] = tl_asks_add(&r->data, &tl_vault_query_record,
                                        &(struct tl_vault_query){r->debt[i].due->case_id, purpose});
+    tl_asks_start(&r->data, o->client);
+    return TL_OK;
+}
+
+enum tl_status tl_reached_wait(struct tl_reached *r, struct tl_outgoing *o, struct tl_why *why)
+{
     return tl_asks_send(&r->data, o->client, why);
 }
 

@@ -22,9 +22,12 @@ struct tl_reached {
 
 /* tl_reached_add borrows `due` until tl_reached_clear, and returns its place in `debt`. */
 size_t tl_reached_add(struct tl_reached *reached, const struct tl_due *due);
-/* tl_reached_ask sets each debt's permission, for the export's way and time.  Once a page. */
-TL_MUST_USE enum tl_status tl_reached_ask(struct tl_reached *reached, struct tl_outgoing *o,
-                                          struct tl_why *why);
+/* tl_reached_start sets each debt's permission, for the export's way and time, and starts to read
+ * the people.  tl_reached_wait completes that.  Once a page. */
+TL_MUST_USE enum tl_status tl_reached_start(struct tl_reached *reached, struct tl_outgoing *o,
+                                            struct tl_why *why);
+TL_MUST_USE enum tl_status tl_reached_wait(struct tl_reached *reached, struct tl_outgoing *o,
+                                           struct tl_why *why);
 /* tl_reached_person is tl_outgoing_person for a debt that is permitted. */
 TL_MUST_USE enum tl_status tl_reached_person(const struct tl_reached *reached,
                                              struct tl_outgoing *o, size_t place,

@@ -54,14 +54,14 @@ enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *du
  * was put into the vault since is no correction. */
 static enum tl_status is_old_address(struct tl_outgoing *o, size_t i, bool *old, struct tl_why *why)
 {
-    const struct tl_due *due = &o->due.item[i];
+    const struct tl_due *due = tl_outgoing_due(o, i);
     struct tl_due_list back = {0};
     struct tl_hash address;
     enum tl_status status = TL_OK;
 
     if (!tl_outgoing_heeds_returns(o, due))
         return TL_OK;
-    tl_outgoing_address(&address, &o->step[i].person, o->request.way);
+    tl_outgoing_address(&address, &tl_outgoing_to(o, i)->person, o->request.way);
     *old = tl_given_came_back(&o->given, due, &address);
     if (!*old && due->customer != NULL)
         tl_due_returned(&back, o->book, o->request.way, due->customer);
@@ -108,6 +108,7 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
 struct page {
     struct planned {
         size_t step;
+        struct tl_due due; /* a copy, which outlives tl_outgoing_tidy */
         struct tl_given_status before;
         const char *needless;
         bool asked;
@@ -122,11 +123,11 @@ struct page {
 
 static void plan_step(struct tl_outgoing *o, struct page *page, size_t i)
 {
-    const struct tl_due *due = &o->due.item[i];
     struct planned *plan = &page->plan[page->count++];
+    const struct tl_due *due = &plan->due;
 
-    *plan = (struct planned){
-        .step = i, .before = tl_given_status(&o->given, due, o->request.way), .later = SIZE_MAX};
+    *plan = (struct planned){.step = i, .due = *tl_outgoing_due(o, i), .later = SIZE_MAX};
+    plan->before = tl_given_status(&o->given, due, o->request.way);
     if (!tl_outgoing_is_free(o, &plan->before))
         return;
     plan->needless = needless(o, due);
@@ -138,13 +139,13 @@ static void plan_step(struct tl_outgoing *o, struct page *page, size_t i)
 static enum tl_status ask_page(struct tl_outgoing *o, struct page *page, struct tl_why *why)
 {
     const struct tl_permission_when any_hour = {.way = o->request.way, .day = o->day};
-    const enum tl_status status = tl_reached_ask(&page->reached, o, why);
+    const enum tl_status status = tl_reached_start(&page->reached, o, why);
 
     if (status != TL_OK || !tl_outgoing_when(o).timed)
         return status;
     for (size_t i = 0; i < page->count; i++) {
         struct planned *plan = &page->plan[i];
-        const struct tl_due *due = &o->due.item[plan->step];
+        const struct tl_due *due = &plan->due;
 
         if (!plan->asked || page->reached.debt[plan->place].permission.allowed || due->places == 0)
             continue;
@@ -165,7 +166,7 @@ static void deny(struct tl_outgoing *o, const struct page *page, const struct pl
                           (int64_t)o->day * 86400 +
                               (int64_t)(day->from_min - day->offset_min) * 60);
     else
-        tl_outgoing_skip(o, plan->step, o->step[plan->step].permission.reason);
+        tl_outgoing_skip(o, plan->step, page->reached.debt[plan->place].permission.reason);
 }
 
 static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
@@ -179,7 +180,7 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
         return;
     }
     (void)snprintf(reason, sizeof reason, "time-barred, and %s requires a disclosure",
-                   o->due.item[plan->step].area);
+                   tl_outgoing_due(o, plan->step)->area);
     o->wordless++;
     tl_outgoing_skip(o, plan->step, reason);
 }
@@ -188,7 +189,7 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
                                const struct planned *plan, struct tl_why *why)
 {
     const size_t i = plan->step;
-    struct tl_outgoing_step *one = &o->step[i];
+    struct tl_addressee *one;
     const char *lacks;
     bool old = false;
     char reason[TL_WHY_MAX + 16u];
@@ -198,6 +199,7 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
         skip_unasked(o, plan);
         return TL_OK;
     }
+    one = tl_outgoing_edit_to(o, i);
     one->permission = page->reached.debt[plan->place].permission;
     if (!one->permission.allowed) {
         deny(o, page, plan);
@@ -212,7 +214,7 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
         return TL_OK;
     }
     lacks = status == TL_OK ? missing(o->request.way, &one->person) : NULL;
-    if (lacks != NULL && o->due.item[i].debtor != 0)
+    if (lacks != NULL && tl_outgoing_due(o, i)->debtor != 0)
         lacks = tl_ways[o->request.way].by_phone ? "no phone number of a joint debtor in the vault"
                 : o->request.way == TL_WAY_EMAIL
                     ? "no email address of a joint debtor in the vault"
@@ -257,13 +259,18 @@ static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *pag
     }
 }
 
+static enum tl_status start_page(struct tl_outgoing *o, struct reading *r, struct page *page,
+                                 struct tl_why *why)
+{
+    plan_page(o, r, page);
+    return ask_page(o, page, why);
+}
+
 static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct page *page,
                                 struct tl_why *why)
 {
-    enum tl_status status;
+    enum tl_status status = tl_reached_wait(&page->reached, o, why);
 
-    plan_page(o, r, page);
-    status = ask_page(o, page, why);
     for (size_t k = 0; k < page->count && status == TL_OK; k++) {
         const size_t i = page->plan[k].step;
         bool *customer = &r->served[o->first[i]];
@@ -273,23 +280,35 @@ static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct
         *customer = *customer || !o->step[i].out;
     }
     tl_reached_clear(&page->reached);
-    return status;
+    page->count = 0;
+    tl_outgoing_tidy(o);
+    return status == TL_OK ? tl_outgoing_packing_status(o, why) : status;
 }
 
+/* The node reads the people of one page while the page before is taken.  Under a limit, though,
+ * the next page depends on what this one gives. */
 enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
 {
     struct reading r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served)};
-    struct page *page = tl_mem_new(1, sizeof *page);
+    const size_t ahead = o->limit == UINT64_MAX && o->due.count > TL_ASKS_PAGE ? 1u : 0u;
+    struct page *page = tl_mem_new(ahead + 1u, sizeof *page);
     enum tl_status status = TL_OK;
     struct tl_progress progress;
 
-    tl_outgoing_persons(o);
+    if (o->limit != UINT64_MAX)
+        tl_outgoing_persons(o);
     tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);
-    while (r.at < o->due.count && status == TL_OK) {
-        status = read_page(o, &r, page, why);
+    for (size_t n = 0; (r.at < o->due.count || page[n].count > 0) && status == TL_OK; n ^= ahead) {
+        tl_outgoing_hold(o);
+        status = start_page(o, &r, &page[n ^ ahead], why);
+        if (status == TL_OK)
+            status = read_page(o, &r, &page[n], why);
+        tl_outgoing_release(o);
         tl_progress_step(&progress, r.at);
     }
     tl_progress_end(&progress);
+    for (size_t n = 0; n <= ahead; n++)
+        tl_reached_clear(&page[n].reached);
     tl_mem_free(page);
     tl_mem_free(r.served);
     o->read = true;

@@ -482,9 +482,7 @@ struct reading *tl_results_begin(struct tl_results *results, struct tl_why *why)
     r->attempts = tl_json_object();
     r->sent_on = tl_json_object();
     results->rejects = tl_json_array();
-    /* One snapshot for all rows: else each query locks and unlocks the file. */
-    if (!tl_db_is_far(results->given.db))
-        tl_db_script(results->given.db, "BEGIN");
+    tl_db_snapshot(results->given.db);
     return r;
 }
 

@@ -25,7 +25,7 @@ void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason)
     }
     o->step[step].reason = tl_json_chars(tl_json_get(row, "reason"));
     numbers = tl_json_keep(tl_json_get(row, "numbers"));
-    tl_json_add(numbers, tl_json_str(o->due.item[step].number));
+    tl_json_add(numbers, tl_json_str(tl_outgoing_due(o, step)->number));
     tl_json_free(numbers);
     tl_json_free(row);
 }

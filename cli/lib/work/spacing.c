@@ -145,7 +145,7 @@ static bool is_at_limit(struct tl_outgoing *o, const struct tl_due *due)
 bool tl_outgoing_has_limit(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     for (size_t i = 0; i < row->count; i++)
-        if (counts(o, &o->due.item[row->place[i].step]))
+        if (counts(o, tl_outgoing_due(o, row->place[i].step)))
             return true;
     return false;
 }
@@ -155,7 +155,7 @@ bool tl_outgoing_within_limit(struct tl_outgoing *o, const struct tl_outgoing_ro
     char reason[TL_PERMISSION_REASON];
 
     for (size_t i = 0; i < row->count; i++) {
-        const struct tl_due *due = &o->due.item[row->place[i].step];
+        const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
 
         if (!is_at_limit(o, due))
             continue;
@@ -171,7 +171,7 @@ bool tl_outgoing_within_limit(struct tl_outgoing *o, const struct tl_outgoing_ro
 
 void tl_outgoing_count(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
-    const struct tl_due *due = &o->due.item[row->place[0].step];
+    const struct tl_due *due = tl_outgoing_due(o, row->place[0].step);
     char key[KEY_TEXT];
 
     if (!counts(o, due))

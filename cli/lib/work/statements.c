@@ -128,7 +128,7 @@ static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct 
 void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
                             const struct tl_outgoing_place *first, const char *disclosure)
 {
-    const struct tl_due *due = &o->due.item[first->step];
+    const struct tl_due *due = tl_outgoing_due(o, first->step);
     char ids[2][TL_MEMBER_ID_MAX + 1];
     char date[32] = "";
     const struct blanks blanks = {
@@ -144,7 +144,7 @@ void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
     if (disclosure != NULL)
         set_filled(row, "time_barred_disclosure", disclosure, &blanks);
     if (o->request.way == TL_WAY_LETTERS)
-        set_letter(o, row, due, &o->step[first->step].person, &blanks);
+        set_letter(o, row, due, &tl_outgoing_to(o, first->step)->person, &blanks);
     if (due->collector && tl_json_get(row, "creditor") == NULL)
         tl_json_set_str(row, "creditor", blanks.value[1]);
 }

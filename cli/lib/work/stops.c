@@ -27,11 +27,11 @@ bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)
 
     if (!o->has_stops)
         return true;
-    alias[0] = tl_address_alias(o->records, o->step[step].person.email);
-    alias[1] = tl_address_alias(o->records, o->step[step].person.phone);
-    alias[2] = tl_outgoing_customer(o, &o->due.item[step]);
+    alias[0] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.email);
+    alias[1] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.phone);
+    alias[2] = tl_outgoing_customer(o, tl_outgoing_due(o, step));
     /* The law sets the day of a notice. */
-    for (size_t i = 0; i < 3 && o->due.item[step].kind != TL_DUE_NOTICE; i++)
+    for (size_t i = 0; i < 3 && tl_outgoing_due(o, step)->kind != TL_DUE_NOTICE; i++)
         if (tl_reply_waits(o->records, &alias[i])) {
             tl_outgoing_defer(o, step, "the customer's reply waits for a person", 0);
             return false;

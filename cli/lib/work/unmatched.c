@@ -196,8 +196,8 @@ static void find_people(struct tl_outgoing_guard *g, size_t *first)
 
 static bool is_protected(const struct tl_outgoing_guard *g, size_t step, size_t from)
 {
-    const struct tl_due *due = &g->o->due.item[step];
-    const struct tl_hash *phone = &g->o->step[step].person.key[TL_PERSON_KEY_PHONE];
+    const struct tl_due *due = tl_outgoing_due(g->o, step);
+    const struct tl_hash *phone = &tl_outgoing_to(g->o, step)->person.key[TL_PERSON_KEY_PHONE];
 
     for (size_t i = from; i != SIZE_MAX; i = g->debt[i].next) {
         const struct protected_debt *debt = &g->debt[i];
@@ -224,7 +224,8 @@ static void skip_protected(struct tl_outgoing_guard *g, const size_t *first)
         head[first[o->due.count + i]] = i;
     }
     for (size_t i = 0; i < o->due.count; i++) {
-        if (o->step[i].out || !is_protected(g, i, head[first[i]]))
+        tl_outgoing_tidy(o);
+        if (o->step[i].out || head[first[i]] == SIZE_MAX || !is_protected(g, i, head[first[i]]))
             continue;
         tl_outgoing_skip(o, i, "the consumer is protected on another debt");
         skipped++;
