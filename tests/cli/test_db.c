@@ -275,6 +275,77 @@ static void a_writer_that_gets_on_is_waited_for(void **state)
     tl_db_close(db);
 }
 
+static void put_number(struct tl_db *db, const char *sql, int64_t number)
+{
+    const struct tl_cell cell = tl_cell_int(number);
+
+    tl_db_put(db, sql, &cell, 1);
+}
+
+static bool copy_number(void *host, const struct tl_db_row *row)
+{
+    put_number(host, "INSERT INTO copies VALUES (?)", row->cell[0].number);
+    return true;
+}
+
+/* More bytes than the queue holds, more texts than it knows, and a value larger than a chunk. */
+static void queued_statements_keep_their_order_and_values(void **state)
+{
+    static char text[200000];
+    struct tl_db *db;
+    char sql[96];
+
+    (void)state;
+    assert_int_equal(tl_db_open(&db, NULL, NULL), TL_OK);
+    tl_db_script(db, "CREATE TABLE rows (n, text); CREATE TABLE copies (n)");
+    tl_db_much(db, true);
+    tl_db_begin(db);
+    for (int i = 0; i < 3000; i++) {
+        const size_t len = i == 2700 ? sizeof text : 4000u;
+
+        (void)snprintf(sql, sizeof sql, "INSERT INTO rows VALUES (%d + ?, ?)", i < 2800 ? 0 : i);
+        memset(text, 'a' + i % 26, len);
+        tl_db_put(db, sql,
+                  (const struct tl_cell[]){tl_cell_int(i < 2800 ? i : 0),
+                                           tl_cell_bytes(tl_bytes(text, len))},
+                  2);
+    }
+    tl_db_each(db,
+               "SELECT n FROM rows WHERE n = rowid - 1 AND length(text) >= 4000 AND"
+               " trim(text, char(97 + n % 26)) = ''",
+               NULL, 0, &(struct tl_db_visitor){copy_number, db});
+    tl_db_script(db, "COMMIT");
+    assert_int_equal(tl_db_number(db, "SELECT count(*) FROM copies", NULL, 0, 0), 3000);
+    tl_db_close(db);
+}
+
+static void a_queued_failure_prevents_the_commit(void **state)
+{
+    static const char insert[] = "INSERT INTO once VALUES (?)";
+    struct tl_why why = {0};
+    struct tl_db *db;
+
+    (void)state;
+    assert_int_equal(tl_db_open(&db, NULL, NULL), TL_OK);
+    tl_db_script(db, "CREATE TABLE once (n UNIQUE)");
+    tl_db_much(db, true);
+    tl_db_begin(db);
+    for (int64_t i = 0; i < 9000; i++)
+        put_number(db, insert, i == 10 ? 9 : i);
+    tl_db_script(db, "COMMIT");
+    assert_int_equal(tl_db_status(db, &why), TL_ERR_STORE);
+    assert_non_null(strstr(why.text, "UNIQUE"));
+    tl_db_reset(db);
+    tl_db_begin(db);
+    put_number(db, insert, 1);
+    tl_db_rollback(db);
+    put_number(db, insert, 2);
+    assert_int_equal(tl_db_number(db, "SELECT sum(n) FROM once", NULL, 0, 0), 2);
+    put_number(db, insert, 2); /* outside a transaction it fails at once */
+    assert_int_equal(tl_db_status(db, &why), TL_ERR_STORE);
+    tl_db_close(db);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -285,6 +356,8 @@ int main(void)
         cmocka_unit_test(a_statement_is_known_by_its_text),
         cmocka_unit_test(a_failure_ends_with_its_operation),
         cmocka_unit_test(statements_give_way),
+        cmocka_unit_test(queued_statements_keep_their_order_and_values),
+        cmocka_unit_test(a_queued_failure_prevents_the_commit),
         cmocka_unit_test(a_schema_is_read_from_the_options),
         cmocka_unit_test_setup_teardown(a_writer_that_is_stuck_is_told, make_file, remove_file),
         cmocka_unit_test_setup_teardown(a_writer_that_gets_on_is_waited_for, make_file,

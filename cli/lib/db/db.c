@@ -88,10 +88,8 @@ void tl_db_begin(struct tl_db *db)
 
 void tl_db_much(struct tl_db *db, bool much)
 {
-    const char *sql = much ? db->library->much : db->library->little;
-
-    if (sql != NULL)
-        tl_db_script(db, sql);
+    if (db->library->much != NULL)
+        db->library->much(db, much);
 }
 
 void tl_db_roomy(struct tl_db *db, bool roomy)

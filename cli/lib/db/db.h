@@ -63,14 +63,16 @@ void tl_db_script(struct tl_db *db, const char *sql);
 /* tl_db_begin begins a transaction; who else would write waits for its end.  A script ends it:
  * COMMIT or ROLLBACK.  TL_ERR_FULL: another writer has committed nothing for a minute. */
 void tl_db_begin(struct tl_db *db);
-/* tl_db_much: until it is called again with false, writing may take 300 MiB of memory. */
+/* tl_db_much: until it is called again with false, writing may take 300 MiB of memory and a
+ * second thread. */
 void tl_db_much(struct tl_db *db, bool much);
-/* tl_db_roomy is tl_db_much with 32 MiB: for a while of many lookups. */
+/* tl_db_roomy: until it is called again with false, many lookups may take 32 MiB of memory. */
 void tl_db_roomy(struct tl_db *db, bool roomy);
-/* tl_db_snapshot saves locking the file for each of many queries, until tl_db_rollback.  They do not
- * see what others write meanwhile, except on a server.  Not in a transaction, and no writes. */
+/* tl_db_snapshot saves locking the file for each of many queries, until tl_db_rollback.  They do
+ * not see what others write meanwhile, except on a server.  Not in a transaction, and no writes. */
 void tl_db_snapshot(struct tl_db *db);
-/* tl_db_put runs one statement that gives nothing back.  For many rows: nobody waits for each. */
+/* tl_db_put runs one statement that gives nothing back.  For many rows: nobody waits for each,
+ * so in a transaction its failure may show only after the next call of another kind. */
 void tl_db_put(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count);
 /* tl_db_run runs one statement; gives how many rows it changed. */
 int64_t tl_db_run(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count);

@@ -1,5 +1,6 @@
 /* SQLite behind db.h. */
 #include "db_inside.h"
+#include "db_queue.h"
 
 #include "base/mem.h"
 
@@ -10,6 +11,9 @@
 #include <sqlite3.h>
 #include <string.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 /* For another program that is writing, to end its transaction. */
 #define BUSY_MS 60000
@@ -28,6 +32,10 @@ struct sqlite {
     sqlite3 *handle;
     struct statement statement[STATEMENTS_MAX];
     uint64_t uses;
+    struct tl_db_queue *queue; /* while much is written */
+    bool queuing;              /* the queue has the handle and the statements */
+    struct tl_db queued;       /* takes its failures meanwhile */
+    unsigned walks;            /* visitors at work */
 };
 
 /* ---- failing ---- */
@@ -52,12 +60,26 @@ static enum tl_status status_of(int code)
 
 static bool failed(struct sqlite *lite, int code)
 {
+    struct tl_db *db = lite->queuing ? &lite->queued : &lite->db;
+
     if (code == SQLITE_OK || code == SQLITE_DONE || code == SQLITE_ROW)
         return false;
-    if (lite->db.status == TL_OK)
-        lite->db.status =
-            tl_why_set(&lite->db.why, status_of(code), "%s", sqlite3_errmsg(lite->handle));
+    if (db->status == TL_OK)
+        db->status = tl_why_set(&db->why, status_of(code), "%s", sqlite3_errmsg(lite->handle));
     return true;
+}
+
+/* Takes the handle back from the queue.  False: the operation has failed. */
+static bool catch_up(struct sqlite *lite)
+{
+    if (lite->queuing) {
+        tl_db_queue_drain(lite->queue);
+        if (lite->queued.status != TL_OK)
+            tl_db_fail(&lite->db, lite->queued.status, "%s", lite->queued.why.text);
+        lite->queued.status = TL_OK;
+        lite->queuing = false;
+    }
+    return lite->db.status == TL_OK;
 }
 
 /* ---- statements ---- */
@@ -66,7 +88,8 @@ static void script(struct tl_db *db, const char *sql)
 {
     struct sqlite *lite = (struct sqlite *)db;
 
-    (void)failed(lite, sqlite3_exec(lite->handle, sql, NULL, NULL, NULL));
+    if (catch_up(lite))
+        (void)failed(lite, sqlite3_exec(lite->handle, sql, NULL, NULL, NULL));
 }
 
 /* A statement whose rows a visitor is reading is neither given out again nor evicted. */
@@ -135,7 +158,7 @@ static void end(struct sqlite *lite, sqlite3_stmt *statement, int code)
 static int64_t run(struct tl_db *db, const struct tl_db_question *question)
 {
     struct sqlite *lite = (struct sqlite *)db;
-    sqlite3_stmt *statement = begin(lite, question);
+    sqlite3_stmt *statement = catch_up(lite) ? begin(lite, question) : NULL;
 
     if (statement == NULL)
         return 0;
@@ -143,9 +166,28 @@ static int64_t run(struct tl_db *db, const struct tl_db_question *question)
     return db->status == TL_OK ? sqlite3_changes(lite->handle) : 0;
 }
 
+static void run_queued(void *host, const struct tl_db_question *question)
+{
+    struct sqlite *lite = host;
+    sqlite3_stmt *statement = lite->queued.status == TL_OK ? begin(lite, question) : NULL;
+
+    if (statement != NULL)
+        end(lite, statement, sqlite3_step(statement));
+}
+
+/* A visitor's walk needs the handle for its next row.  Outside a transaction, no COMMIT would wait
+ * for the statement. */
 static void put(struct tl_db *db, const struct tl_db_question *question)
 {
-    (void)run(db, question);
+    struct sqlite *lite = (struct sqlite *)db;
+
+    if (!lite->queuing && lite->queue != NULL && lite->walks == 0 &&
+        sqlite3_get_autocommit(lite->handle) == 0)
+        lite->queuing = true;
+    if (lite->queuing)
+        tl_db_queue_add(lite->queue, question);
+    else
+        (void)run(db, question);
 }
 
 /* ---- rows ---- */
@@ -184,14 +226,16 @@ static void each(struct tl_db *db, const struct tl_db_question *question,
                  const struct tl_db_visitor *visitor)
 {
     struct sqlite *lite = (struct sqlite *)db;
-    sqlite3_stmt *statement = begin(lite, question);
+    sqlite3_stmt *statement = catch_up(lite) ? begin(lite, question) : NULL;
     int code = SQLITE_DONE;
 
     if (statement == NULL)
         return;
+    lite->walks++;
     while ((code = sqlite3_step(statement)) == SQLITE_ROW && show(statement, visitor) &&
            db->status == TL_OK)
         ;
+    lite->walks--;
     end(lite, statement, code);
 }
 
@@ -208,7 +252,7 @@ static int64_t commits_of_others(struct tl_db *db)
 static void begin_writing(struct tl_db *db)
 {
     struct sqlite *lite = (struct sqlite *)db;
-    int64_t seen = commits_of_others(db);
+    int64_t seen = commits_of_others(db); /* catches up with the queue */
     int code;
 
     while ((code = sqlite3_exec(lite->handle, "BEGIN IMMEDIATE", NULL, NULL, NULL)) ==
@@ -230,8 +274,37 @@ static void rollback(struct tl_db *db)
 {
     struct sqlite *lite = (struct sqlite *)db;
 
+    (void)catch_up(lite);
     if (sqlite3_get_autocommit(lite->handle) == 0)
-        script(db, "ROLLBACK");
+        (void)failed(lite, sqlite3_exec(lite->handle, "ROLLBACK", NULL, NULL, NULL));
+}
+
+/* ---- writing much ---- */
+
+/* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
+ * read and written again and again. */
+#define MUCH   "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 8192"
+#define LITTLE "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000; PRAGMA shrink_memory"
+
+/* Each thread has a heap of its own, where the other cannot use what was freed. */
+static void give_memory_back(void)
+{
+#ifdef __GLIBC__
+    (void)malloc_trim(0);
+#endif
+}
+
+static void set_much(struct tl_db *db, bool much)
+{
+    struct sqlite *lite = (struct sqlite *)db;
+    const bool had_thread = lite->queue != NULL;
+
+    (void)catch_up(lite);
+    tl_db_queue_free(lite->queue);
+    lite->queue = much ? tl_db_queue_new(run_queued, lite) : NULL;
+    (void)failed(lite, sqlite3_exec(lite->handle, much ? MUCH : LITTLE, NULL, NULL, NULL));
+    if (had_thread)
+        give_memory_back();
 }
 
 /* ---- opening ---- */
@@ -240,6 +313,7 @@ static void close_file(struct tl_db *db)
 {
     struct sqlite *lite = (struct sqlite *)db;
 
+    tl_db_queue_free(lite->queue);
     for (size_t i = 0; i < STATEMENTS_MAX; i++)
         (void)sqlite3_finalize(lite->statement[i].compiled);
     (void)sqlite3_close(lite->handle);
@@ -260,10 +334,7 @@ static const struct tl_db_library library = {
     .begin = begin_writing,
     .rollback = rollback,
     .make = make,
-    /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
-     * read and written again and again. */
-    .much = "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 16384",
-    .little = "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000; PRAGMA shrink_memory",
+    .much = set_much,
     .how_many = "SELECT count(*) FROM sqlite_master",
     .is_there = "SELECT count(*) FROM sqlite_master WHERE name = ?",
     .views = "SELECT name FROM sqlite_master WHERE type = 'view' ORDER BY name",
