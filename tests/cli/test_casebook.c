@@ -3,6 +3,7 @@
 #include "book/policies.h"
 #include "book/rows.h"
 #include "book/schema.h"
+#include "book/stop.h"
 #include "report/report.h"
 
 #include <setjmp.h>
@@ -14,6 +15,7 @@
 #include <cmocka.h>
 
 static const struct tl_id id = {{0xca, 0x5e}};
+static const struct tl_genesis nobody;
 
 static struct tl_db *tables(void)
 {
@@ -34,8 +36,9 @@ static void page(struct tl_casebook *book, uint64_t height, uint32_t leaves)
 
     if (leaves != 0)
         tl_record_write(&tl_case_record, &c, &out);
+    book->names = &nobody;
     book->height = height;
-    tl_book_put_case(book, &(struct tl_case_item){id, tl_buf_bytes(&out)});
+    (void)tl_book_put_case(book, &(struct tl_case_item){id, tl_buf_bytes(&out)});
 }
 
 static void holds(struct tl_db *db, int64_t party, int64_t leaves)
@@ -55,7 +58,7 @@ static void a_node_that_is_behind_takes_nothing_back(void **state)
     struct tl_casebook late = {.db = db};
 
     (void)state;
-    tl_book_much(&quick, true); /* it knows what it has written, and does not write that again */
+    tl_book_much(&quick, 1); /* it knows what it has written, and does not write that again */
     page(&quick, 10, 5);
     page(&late, 8, 3);
     holds(db, 1, 5);
@@ -65,7 +68,7 @@ static void a_node_that_is_behind_takes_nothing_back(void **state)
     holds(db, 0, 0);
     page(&late, 13, 7);
     holds(db, 1, 7);
-    tl_book_much(&quick, false);
+    tl_book_much(&quick, 0);
     tl_db_close(db);
 }
 
@@ -90,7 +93,7 @@ static void what_does_not_decode_is_an_error(void **state)
 
     (void)state;
     page(&book, 1, 5);
-    tl_book_put_case(&book, &(struct tl_case_item){id, junk});
+    (void)tl_book_put_case(&book, &(struct tl_case_item){id, junk});
     failed_with(book.db, TL_ERR_ENCODING, "case ca5e");
     holds(book.db, 1, 5);
     tl_list_add(&leaves, &buf, &tl_feed_leaf_record,
@@ -109,6 +112,49 @@ static void what_does_not_decode_is_an_error(void **state)
     assert_int_equal(tl_book_count(&book, NULL), TL_ERR_CORRUPT);
     failed_with(book.db, TL_ERR_CORRUPT, "case ca5e");
     tl_casebook_close(&book);
+}
+
+/* Leaves `first` and on, one for each digit, which is its block; the ledger has 100. */
+static struct tl_feed_page page_of(uint64_t first, const char *heights)
+{
+    static uint8_t bytes[512];
+    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
+    struct tl_feed_page out = {.next = first, .log_size = 100};
+
+    for (; *heights != '\0'; heights++)
+        tl_list_add(
+            &out.leaves, &buf, &tl_feed_leaf_record,
+            &(struct tl_feed_leaf){.index = out.next++, .height = (uint64_t)(*heights - '0')});
+    return out;
+}
+
+static void an_update_stops_where_no_record_is_ahead(void **state)
+{
+    struct tl_book_stop stop = {.needed = 4};
+    struct tl_feed_page fed = page_of(0, "11222");
+    uint32_t leaves = 99;
+
+    (void)state;
+    assert_false(tl_book_stop_find(&stop, &fed, &leaves)); /* its only block ends too early */
+    assert_int_equal(tl_book_stop_after(&stop, &fed), 0);
+    fed = page_of(5, "23344");
+    assert_true(tl_book_stop_find(&stop, &fed, &leaves));
+    assert_int_equal(leaves, 3);
+    fed = page_of(5, "233");
+    tl_book_stop_need(&stop, &fed, 9); /* a record includes the first leaf of block 4 */
+    assert_int_equal(tl_book_stop_after(&stop, &fed), 0);
+    fed = page_of(8, "444");
+    assert_false(tl_book_stop_find(&stop, &fed, &leaves));
+    assert_int_equal(tl_book_stop_after(&stop, &fed), 0);
+    fed = page_of(11, "777"); /* the block ended with the page before, and two are empty */
+    assert_true(tl_book_stop_find(&stop, &fed, &leaves));
+    assert_int_equal(leaves, 0);
+    fed = page_of(11, "");
+    assert_int_equal(tl_book_stop_after(&stop, &fed), 6);
+    fed = page_of(11, "778");
+    tl_book_stop_need(&stop, &fed, UINT64_MAX); /* a case has left, at any time until now */
+    assert_false(tl_book_stop_find(&stop, &fed, &leaves));
+    assert_int_equal(stop.needed, 100);
 }
 
 /* How many rows the report of violations prints for these days. */
@@ -153,6 +199,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_node_that_is_behind_takes_nothing_back),
         cmocka_unit_test(what_does_not_decode_is_an_error),
+        cmocka_unit_test(an_update_stops_where_no_record_is_ahead),
         cmocka_unit_test(a_date_range_is_for_one_report),
     };
 

@@ -9,6 +9,7 @@
 #include "tl/entry.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "client/asks.h"
 
 /* Records that are read before they are stored in one transaction. */
@@ -19,6 +20,7 @@ struct old {
     struct tl_id *id;
     size_t count;
     size_t cap;
+    uint64_t needed;
 };
 
 static bool take(void *host, const struct tl_db_row *row)
@@ -33,24 +35,29 @@ static bool take(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static enum tl_status put_one(struct tl_casebook *book, const struct tl_asks *asks, size_t number,
+static enum tl_status put_one(struct old *old, const struct tl_asks *asks, size_t number,
                               const struct tl_id *id, struct tl_why *why)
 {
     struct tl_case_reply reply;
     enum tl_status status;
+    uint64_t needed;
 
     /* It went on meanwhile, as the feed is going to say. */
     if (tl_asks_answer(asks, number).status == TL_ERR_DENIED)
         return TL_OK;
     status = tl_asks_take(asks, number, &tl_case_reply_record, &reply, why);
-    if (status == TL_OK && reply.value.len > 0)
-        tl_book_put_case(book, &(struct tl_case_item){*id, reply.value});
-    return status;
+    if (status != TL_OK || reply.value.len == 0)
+        return status;
+    needed = tl_book_put_case(old->book, &(struct tl_case_item){*id, reply.value});
+    if (needed > old->needed)
+        old->needed = needed;
+    return TL_OK;
 }
 
-static enum tl_status read_some(struct tl_casebook *book, const struct tl_id *id, size_t count,
+static enum tl_status read_some(struct old *old, const struct tl_id *id, size_t count,
                                 struct tl_why *why)
 {
+    struct tl_casebook *book = old->book;
     struct tl_asks asks = {.method = TL_METHOD_CASE};
     enum tl_status status;
 
@@ -60,14 +67,15 @@ static enum tl_status read_some(struct tl_casebook *book, const struct tl_id *id
     if (status == TL_OK)
         status = tl_book_begin(book, why);
     for (size_t i = 0; i < count && status == TL_OK; i++)
-        status = put_one(book, &asks, i, &id[i], why);
+        status = put_one(old, &asks, i, &id[i], why);
     tl_asks_clear(&asks);
     return status == TL_OK ? tl_book_commit(book, why) : status;
 }
 
-enum tl_status tl_book_look_again(struct tl_casebook *book, struct tl_why *why)
+enum tl_status tl_book_look_again(struct tl_casebook *book, uint64_t *needed, struct tl_why *why)
 {
-    struct old old = {.book = book};
+    struct old old = {.book = book, .needed = *needed};
+    struct tl_progress progress;
     char closed[11];
     struct tl_cell day;
     enum tl_status status;
@@ -77,9 +85,14 @@ enum tl_status tl_book_look_again(struct tl_casebook *book, struct tl_why *why)
     tl_db_each(book->db, "SELECT case_id FROM case_now WHERE party <> 0 AND next_on <= ?", &day, 1,
                &(struct tl_db_visitor){take, &old});
     status = tl_db_status(book->db, why);
-    for (size_t at = 0; at < old.count && status == TL_OK; at += AT_ONCE)
+    tl_progress_start(&progress, tl_client_listener(book->client), "reading cases", old.count);
+    for (size_t at = 0; at < old.count && status == TL_OK; at += AT_ONCE) {
+        tl_progress_step(&progress, at);
         status =
-            read_some(book, old.id + at, old.count - at < AT_ONCE ? old.count - at : AT_ONCE, why);
+            read_some(&old, old.id + at, old.count - at < AT_ONCE ? old.count - at : AT_ONCE, why);
+    }
+    tl_progress_end(&progress);
+    *needed = old.needed;
     tl_mem_free(old.id);
     return status;
 }

@@ -25,7 +25,7 @@ struct tl_book_last {
 };
 
 struct tl_book_policy;  /* policies.c */
-struct tl_book_records; /* table_case.c */
+struct tl_book_records; /* much.c */
 
 struct tl_casebook {
     struct tl_pubkey owner; /* the client's key, or one that sees the same */
@@ -35,7 +35,7 @@ struct tl_casebook {
     /* Ids that were found there, by place; "": not yet. */
     char member[TL_MEMBERS_MAX][TL_MEMBER_ID_MAX + 1];
     uint64_t next;         /* leaf to go on with */
-    uint64_t height;       /* that the last page was of */
+    uint64_t height;       /* of the last page; after an update, of the book */
     uint64_t began_ms;     /* the transaction */
     uint64_t signers_next; /* signers.h */
     struct tl_book_last last;
@@ -58,9 +58,10 @@ TL_MUST_USE enum tl_status tl_casebook_open(struct tl_casebook *book, const char
                                             struct tl_client *client, const struct tl_pubkey *owner,
                                             struct tl_why *why);
 void tl_casebook_close(struct tl_casebook *book);
-/* tl_casebook_update follows to the end of the ledger.  A node that is behind changes nothing.
- * TL_ERR_PRUNED: the node lacks leaves that are needed.  TL_ERR_STALE: it is behind a book that is
- * not complete.  TL_ERR_FORK: programs write the book from nodes with different histories. */
+/* tl_casebook_update follows at least to the ledger's present end, and stops after a whole block
+ * (stop.h).  A node that is behind changes nothing.  TL_ERR_PRUNED: the node lacks leaves that are
+ * needed.  TL_ERR_STALE: it is behind a book that is not complete.  TL_ERR_FORK: programs write the
+ * book from nodes with different histories. */
 TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why);
 
 /* The days from the last closed day, to which the book counts, to today; at least 0. */

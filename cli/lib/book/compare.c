@@ -61,7 +61,7 @@ static bool is_complete(struct tl_casebook *book)
 {
     return tl_db_number(book->db,
                         "SELECT 1 FROM progress WHERE closed_on IS NOT NULL AND NOT EXISTS (SELECT"
-                        " 1 FROM case_now WHERE party <> 0 AND counted_on IS NULL)",
+                        " 1 FROM case_pending)",
                         NULL, 0, 0) == 1;
 }
 

@@ -1,182 +1,159 @@
 /* What follows from the records of cases, once the book is level with the ledger: a case that many
- * pages touched is as it is only once.
+ * pages touched is counted only once.
  *
  * A case whose past or policy the book lacks is put off until the transaction is over and the node
  * has been asked. */
+#include "batch.h"
 #include "lineage.h"
+#include "pending.h"
 #include "policies.h"
-#include "rows.h"
 #include "schema.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 
-#include <stdio.h>
+#include <string.h>
 
-#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
-#define PUT_OFF_MAX  1024u
 /* From here on the database gets the memory for a bulk update. */
 #define MANY_CASES 4096u
 /* Of the cases' pasts in memory at a time. */
 #define PAST_BYTES (16u << 20)
 
-struct put_off {
-    struct tl_id id;
-    bool gap;
-    struct tl_book_past past;
-};
-
 struct count {
     struct tl_casebook *book;
-    struct tl_cell cells[2]; /* the last case seen, and the last day that is over */
-    char last[2 * TL_ID_BYTES + 1];
-    bool seen;    /* any */
-    size_t cases; /* so far */
-    struct put_off off[PUT_OFF_MAX];
-    size_t offs;
-    bool lacks_policy;
+    struct tl_book_batch batch;
+    char day[11];                    /* the last that is over */
+    bool new_day;                    /* there are cases as of another one */
+    char dated[2 * TL_ID_BYTES + 1]; /* the last case that was brought to it */
+    uint64_t dates;                  /* how many were */
     struct tl_progress progress;
 };
 
-/* Leaves of the case's history that are there.  An entry that came before there was a case, from a
- * key that was gone, or as one too many names the case and is not in it. */
-static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, uint64_t opened)
+static const struct tl_listener *listener_of(const struct tl_casebook *book)
 {
-    const struct tl_cell from = tl_cell_int((int64_t)opened);
-    const struct tl_cell cells[] = {*id, from, *id, from};
-
-    /* Two counts, each from an index: the rows of a case lie all over the table. */
-    return tl_db_number(book->db,
-                        "SELECT (SELECT count(*) FROM leaf WHERE case_id = ? AND leaf >= ?) -"
-                        " (SELECT count(*) FROM leaf l WHERE l.case_id = ? AND l.leaf >= ? AND"
-                        " l.void = 1 AND EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = l.leaf + 1"
-                        " AND d.cause = l.leaf AND d.case_id IS NULL))",
-                        cells, COUNT(cells), 0);
+    return book->client != NULL ? tl_client_listener(book->client) : NULL;
 }
 
-static bool decode(struct tl_casebook *book, struct tl_case *c, const struct tl_db_row *row)
+/* ---- indexes ---- */
+
+/* One in each transaction, as others wait.  Sorting takes as much memory again as the cache has, so
+ * that is small meanwhile. */
+enum tl_status tl_book_index(struct tl_casebook *book, struct tl_why *why)
 {
-    if (tl_case_decode(c, row->cell[1].bytes) == TL_OK)
-        return true;
-    tl_book_damaged(book, "case", row->cell[0].bytes);
+    const size_t missing = tl_book_indexes_missing(book->db);
+    struct tl_progress progress;
+    enum tl_status status = tl_db_status(book->db, why);
+
+    if (missing == 0 || status != TL_OK)
+        return status;
+    tl_db_much(book->db, false);
+    tl_progress_start(&progress, listener_of(book), "building indexes", missing);
+    for (size_t i = 0; i < missing && status == TL_OK; i++) {
+        status = tl_book_begin(book, why);
+        if (status != TL_OK)
+            break;
+        tl_book_index_next(book->db);
+        status = tl_book_commit(book, why);
+        tl_progress_step(&progress, i + 1u);
+    }
+    tl_progress_end(&progress);
+    tl_db_much(book->db, book->records != NULL);
+    return status;
+}
+
+/* ---- steps in a transaction; false: nothing was left to do ---- */
+
+static bool take_id(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, 2 * TL_ID_BYTES + 1, &row->cell[0]);
     return false;
 }
 
-static void stand(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
+static bool make_anew(struct tl_casebook *book)
 {
-    for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
-        if ((*table)->stand != NULL)
-            (*table)->stand(book, id, c);
-}
+    char hex[2 * TL_ID_BYTES + 1] = "";
+    struct tl_cell cell;
+    struct tl_id id;
 
-/* The history of a case that was undone and opened again begins with its first AGREEMENT. */
-static bool has_gap(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
-{
-    int64_t first;
-
-    if (count_leaves(book, id, c->opened_leaf) >= c->leaves)
+    tl_db_few(book->db, "SELECT case_id FROM case_pending WHERE task = 1 ORDER BY case_id LIMIT 1",
+              NULL, 0, &(struct tl_db_visitor){take_id, hex});
+    if (hex[0] == '\0')
         return false;
-    first = tl_db_number(book->db,
-                         "SELECT min(leaf) FROM leaf WHERE case_id = ? AND type = 'AGREEMENT' AND"
-                         " void = 0",
-                         id, 1, (int64_t)c->opened_leaf);
-    return (uint64_t)first >= c->opened_leaf || count_leaves(book, id, (uint64_t)first) < c->leaves;
+    cell = tl_cell_text(hex);
+    if (!tl_unhex(id.b, sizeof id.b, hex)) {
+        tl_book_damaged(book, "case", cell.bytes);
+        return false;
+    }
+    tl_book_make_anew(book, &id);
+    tl_book_unpend(book, TL_BOOK_ANEW, &cell);
+    tl_book_pend(book, TL_BOOK_COUNT, &id);
+    return true;
 }
 
-/* What was written before a case came to the member, or while it was away, the feed has not. */
-static void count_changed(struct count *count, const struct tl_cell *id, const struct tl_case *c)
-{
-    struct tl_casebook *book = count->book;
-    bool gap = book->client != NULL && has_gap(book, id, c);
-    bool lacks_policy = book->client != NULL && !tl_book_policy_known(book, &c->policy);
-
-    count->lacks_policy = count->lacks_policy || lacks_policy;
-    if (gap || lacks_policy)
-        count->off[count->offs++] = (struct put_off){.id = c->id, .gap = gap};
-    else
-        stand(book, id, c);
-}
-
-static bool must_end(const struct count *count)
-{
-    return count->offs == PUT_OFF_MAX || count->lacks_policy || tl_book_long(count->book);
-}
-
-static bool count_case(void *host, const struct tl_db_row *row)
+static bool date_case(void *host, const struct tl_db_row *row)
 {
     struct count *count = host;
-    const struct tl_cell *id = &row->cell[0];
     struct tl_case c;
 
-    count->seen = true;
-    count->cases++;
-    (void)snprintf(count->last, sizeof count->last, "%.*s", (int)id->bytes.len,
-                   (const char *)id->bytes.ptr);
-    if (!decode(count->book, &c, row))
+    count->dates++;
+    tl_cell_copy(count->dated, sizeof count->dated, &row->cell[0]);
+    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
+        tl_book_damaged(count->book, "case", row->cell[0].bytes);
         return false;
-    if (row->cell[2].kind != TL_CELL_NONE)
-        tl_book_put_count(count->book, id, &c);
-    else
-        count_changed(count, id, &c);
-    return !must_end(count);
+    }
+    tl_book_put_count(count->book, &row->cell[0], &c);
+    return !tl_book_long(count->book);
 }
 
-#define CASES "SELECT case_id, record, counted_on FROM case_now WHERE party <> 0 AND case_id > ?"
-#define SOME  " ORDER BY case_id LIMIT 4096"
+#define OF_OTHER_DAY " FROM case_now WHERE party <> 0 AND counted_on <> ?"
 
-/* Those that have changed; when a day is over, all. */
-static void count_some(struct count *count, bool all)
+/* When a day is over, cases that have not changed are a day older. */
+static bool date_some(struct count *count)
 {
-    const struct tl_db_visitor visitor = {count_case, count};
+    const uint64_t dates = count->dates;
+    char after[sizeof count->dated];
 
-    if (count->cases >= MANY_CASES)
-        tl_book_much(count->book, true);
-    tl_progress_step(&count->progress, count->cases);
-    count->seen = false;
-    count->cells[0] = tl_cell_text(count->last);
-    if (all)
-        tl_db_each(count->book->db, CASES " AND counted_on IS DISTINCT FROM ?" SOME, count->cells,
-                   2, &visitor);
-    else
-        tl_db_each(count->book->db, CASES " AND counted_on IS NULL" SOME, count->cells, 1,
-                   &visitor);
+    if (!count->new_day)
+        return false;
+    memcpy(after, count->dated, sizeof after);
+    tl_db_each(count->book->db,
+               "SELECT case_id, record" OF_OTHER_DAY " AND case_id > ? ORDER BY case_id LIMIT 4096",
+               (const struct tl_cell[]){tl_cell_text(count->day), tl_cell_text(after)}, 2,
+               &(struct tl_db_visitor){date_case, count});
+    return count->dates != dates;
+}
+
+static bool step(struct count *count)
+{
+    const uint64_t cases = count->batch.cases + count->dates;
+
+    if (cases >= MANY_CASES)
+        tl_book_much(count->book, cases);
+    tl_progress_step(&count->progress, cases);
+    return make_anew(count->book) || tl_book_batch_next(&count->batch) || date_some(count);
 }
 
 /* ---- cases that were put off ---- */
 
-static bool stand_row(void *host, const struct tl_db_row *row)
+static void count_late(struct count *count, const struct tl_book_put_off *off)
 {
-    struct tl_case c;
-
-    if (decode(host, &c, row))
-        stand(host, &row->cell[0], &c);
-    return false;
-}
-
-static void count_late(struct tl_casebook *book, const struct put_off *off)
-{
-    char hex[2 * TL_ID_BYTES + 1];
-    struct tl_cell id;
-
-    tl_hex(hex, tl_bytes(off->id.b, TL_ID_BYTES));
-    id = tl_cell_text(hex);
     if (off->gap)
-        tl_book_past_put(book, &off->id, &off->past);
-    tl_db_few(book->db, "SELECT case_id, record FROM case_now WHERE party <> 0 AND case_id = ?",
-              &id, 1, &(struct tl_db_visitor){stand_row, book});
+        tl_book_past_put(count->book, &off->id, &off->past);
+    tl_book_batch_late(&count->batch, &off->id);
 }
 
 /* Takes cases off the end of the list. */
 static enum tl_status count_put_off(struct count *count, struct tl_why *why)
 {
     struct tl_casebook *book = count->book;
-    size_t end = count->offs;
+    struct tl_book_batch *batch = &count->batch;
+    size_t end = batch->offs;
     size_t bytes = 0;
-    enum tl_status status = count->lacks_policy ? tl_book_policies_read(book, why) : TL_OK;
+    enum tl_status status = batch->lacks_policy ? tl_book_policies_read(book, why) : TL_OK;
 
-    count->lacks_policy = false;
-    while (status == TL_OK && count->offs > 0 && bytes < PAST_BYTES) {
-        struct put_off *off = &count->off[--count->offs];
+    batch->lacks_policy = false;
+    while (status == TL_OK && batch->offs > 0 && bytes < PAST_BYTES) {
+        struct tl_book_put_off *off = &batch->off[--batch->offs];
 
         if (off->gap)
             status = tl_book_past_read(book, &off->id, &off->past, why);
@@ -184,10 +161,10 @@ static enum tl_status count_put_off(struct count *count, struct tl_why *why)
     }
     if (status == TL_OK)
         status = tl_book_begin(book, why);
-    for (size_t i = count->offs; i < end; i++) {
+    for (size_t i = batch->offs; i < end; i++) {
         if (status == TL_OK)
-            count_late(book, &count->off[i]);
-        tl_book_past_free(&count->off[i].past);
+            count_late(count, &batch->off[i]);
+        tl_book_past_free(&batch->off[i].past);
     }
     return status == TL_OK ? tl_book_commit(book, why) : status;
 }
@@ -195,37 +172,45 @@ static enum tl_status count_put_off(struct count *count, struct tl_why *why)
 /* ---- all of them ---- */
 
 /* The day is stored with the last transaction. */
-static enum tl_status count_all(struct count *count, bool all, const struct tl_cell today[2],
-                                struct tl_why *why)
+static enum tl_status count_some(struct count *count, bool *done, struct tl_why *why)
 {
     struct tl_casebook *book = count->book;
-    enum tl_status status = TL_OK;
-    bool done = false;
+    const struct tl_cell today[] = {tl_cell_text(count->day), tl_cell_int(book->closed_on)};
+    enum tl_status status = tl_book_index(book, why); /* another program may rebuild the book */
+    bool more;
 
-    while (status == TL_OK && !done) {
+    if (status == TL_OK)
         status = tl_book_begin(book, why);
-        if (status != TL_OK)
-            return status;
-        do
-            count_some(count, all);
-        while (count->seen && !must_end(count));
-        done = !count->seen && count->offs == 0;
-        if (done)
-            tl_db_put(book->db, "UPDATE progress SET closed_on = ?, closed_day = ?", today, 2);
-        status = tl_book_commit(book, why);
-        while (status == TL_OK && count->offs > 0)
-            status = count_put_off(count, why);
-    }
+    if (status != TL_OK)
+        return status;
+    do
+        more = step(count);
+    while (more && !tl_book_batch_waits(&count->batch) && !tl_book_long(book));
+    *done = !more && count->batch.offs == 0;
+    if (*done)
+        TL_BOOK_RUN(book, "UPDATE progress SET closed_on = ?, closed_day = ?", today);
+    status = tl_book_commit(book, why);
+    while (status == TL_OK && count->batch.offs > 0)
+        status = count_put_off(count, why);
     return status;
 }
 
-/* Most calls find nothing to do: they are to find it at once, and wait for nobody who writes. */
-static bool is_counted(struct tl_casebook *book, bool all)
+static enum tl_status count_all(struct count *count, bool new_day, struct tl_why *why)
 {
-    return !all && tl_db_number(book->db,
-                                "SELECT 1 FROM case_now WHERE party <> 0 AND counted_on IS NULL"
-                                " LIMIT 1",
-                                NULL, 0, 0) == 0;
+    struct tl_db *db = count->book->db;
+    const struct tl_cell day = tl_cell_text(count->day);
+    const int64_t pending = tl_db_number(db, "SELECT count(*) FROM case_pending", NULL, 0, 0);
+    enum tl_status status = TL_OK;
+
+    /* A first build has none, and this reads the table in its own order. */
+    count->new_day =
+        new_day && tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1", &day, 1, 0) == 1;
+    tl_progress_start(&count->progress, listener_of(count->book), "updating cases",
+                      count->new_day ? 0 : (uint64_t)pending);
+    for (bool done = false; status == TL_OK && !done;)
+        status = count_some(count, &done, why);
+    tl_progress_end(&count->progress);
+    return status;
 }
 
 /* upgrade.c leaves this row in a table that it cannot fill. */
@@ -240,6 +225,7 @@ static enum tl_status finish_upgrade(struct tl_casebook *book, struct tl_why *wh
         return status;
     tl_db_script(book->db, "UPDATE case_now SET counted_on = NULL;"
                            "DELETE FROM next_step WHERE case_id = ''");
+    tl_book_pend_uncounted(book);
     return tl_book_commit(book, why);
 }
 
@@ -248,27 +234,27 @@ enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why)
     const bool much = book->records != NULL;
     struct count *count;
     enum tl_status status = finish_upgrade(book, why);
-    struct tl_cell today[2];
-    char day[11];
-    bool all;
+    struct tl_cell today;
+    char day[sizeof count->day];
+    bool new_day;
 
     if (status != TL_OK)
         return status;
     tl_date_text(day, book->closed_on);
-    today[0] = tl_cell_text(day);
-    today[1] = tl_cell_int(book->closed_on);
-    all = tl_db_number(book->db, "SELECT 1 FROM progress WHERE closed_on = ?", today, 1, 0) == 0;
-    if (is_counted(book, all))
+    today = tl_cell_text(day);
+    new_day =
+        tl_db_number(book->db, "SELECT 1 FROM progress WHERE closed_on = ?", &today, 1, 0) == 0;
+    /* Most calls find nothing to do: they are to find it at once, and wait for nobody who writes.
+     */
+    if (!new_day && tl_db_number(book->db, "SELECT 1 FROM case_pending LIMIT 1", NULL, 0, 0) == 0)
         return tl_db_status(book->db, why);
     count = tl_mem_new(1, sizeof *count);
-    count->book = book;
-    count->cells[1] = today[0];
-    tl_progress_start(&count->progress,
-                      book->client != NULL ? tl_client_listener(book->client) : NULL,
-                      "updating cases", 0);
-    status = count_all(count, all, today, why);
-    tl_progress_end(&count->progress);
-    tl_book_much(book, much);
+    count->book = count->batch.book = book;
+    memcpy(count->day, day, sizeof day);
+    status = count_all(count, new_day, why);
+    if (!much)
+        tl_book_much(book, 0);
+    tl_book_batch_fini(&count->batch);
     tl_mem_free(count);
     return status;
 }

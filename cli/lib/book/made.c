@@ -122,7 +122,7 @@ static bool take_case(void *host, struct tl_bytes key, struct tl_bytes value)
     struct tl_case_item item = {.value = value};
 
     memcpy(item.case_id.b, key.ptr + 1, TL_ID_BYTES);
-    tl_book_put_case(made->book, &item);
+    (void)tl_book_put_case(made->book, &item);
     return true;
 }
 

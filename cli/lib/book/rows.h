@@ -24,24 +24,34 @@ void tl_book_fill(struct tl_casebook *book, const struct tl_table *const *tables
 /* tl_book_has_leaf: the book has this leaf, from the same block. */
 bool tl_book_has_leaf(struct tl_casebook *book, const struct tl_feed_leaf *fed);
 
-/* follow.c: tl_book_follow goes to the end of the ledger, after tl_book_compare. */
+/* follow.c: tl_book_follow brings the book up to date, after tl_book_compare. */
 TL_MUST_USE enum tl_status tl_book_follow(struct tl_casebook *book, struct tl_why *why);
 
 /* values.c: tl_book_keep copies a part of the node's answer; tl_book_drop frees the copy. */
 struct tl_bytes tl_book_keep(struct tl_bytes bytes);
 void tl_book_drop(struct tl_bytes kept);
 
-/* table_case.c: a case's record, of which nothing is read yet. */
-void tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item);
+/* table_case.c: a case's record as of book->height.  It gives the number after the last leaf that
+ * the record includes; 0: the book just got the same record; UINT64_MAX: it is the member's no
+ * more, and nothing says since when. */
+uint64_t tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *item);
+/* The whole row of a case whose policy the book has. */
+void tl_book_put_row(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c,
+                     struct tl_bytes record, uint64_t height);
+/* The columns that change with the day. */
+void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c);
 /* Of a case that went on before the book had its record, money needs this much. */
 void tl_book_put_currency(struct tl_casebook *book, const struct tl_cell *id, uint16_t currency);
-/* tl_book_much: while it is true many pages bring the same records. */
-void tl_book_much(struct tl_casebook *book, bool much);
-/* The columns that format 14 added. */
-void tl_book_put_credit(struct tl_casebook *book, const struct tl_cell *id,
-                        const struct tl_case *c);
-void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c);
-/* count.c: tl_book_count works out what follows from the records of cases that changed, and what is
+
+/* much.c: tl_book_much prepares for a large update with about so many records of cases; 0 ends it.
+ * Meanwhile the other two say whether they were asked the same before, and may forget. */
+void tl_book_much(struct tl_casebook *book, uint64_t records);
+bool tl_book_had_record(struct tl_casebook *book, const struct tl_case_item *item);
+bool tl_book_had_currency(struct tl_casebook *book, const struct tl_id *id);
+
+/* count.c: tl_book_index makes the indexes that a first build has put off (schema.h). */
+TL_MUST_USE enum tl_status tl_book_index(struct tl_casebook *book, struct tl_why *why);
+/* tl_book_count works out what follows from the records of cases that changed, and what is
  * owed as of the last day that is over. */
 TL_MUST_USE enum tl_status tl_book_count(struct tl_casebook *book, struct tl_why *why);
 
@@ -54,8 +64,10 @@ TL_MUST_USE enum tl_status tl_book_accounts(struct tl_casebook *book, bool *leve
 bool tl_book_put_account(struct tl_casebook *book, const struct tl_account *account);
 void tl_book_end_accounts(struct tl_casebook *book, bool whole);
 
-/* again.c: tl_book_look_again asks for the records of cases that changed without a leaf. */
-TL_MUST_USE enum tl_status tl_book_look_again(struct tl_casebook *book, struct tl_why *why);
+/* again.c: tl_book_look_again asks for the records of cases that changed without a leaf.  It raises
+ * *needed to the number after the last leaf that they include. */
+TL_MUST_USE enum tl_status tl_book_look_again(struct tl_casebook *book, uint64_t *needed,
+                                              struct tl_why *why);
 
 /* past.c: what happened to a case before it came to the member.  It is read into one that is
  * zeroed, outside a transaction, and put in one. */

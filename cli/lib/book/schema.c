@@ -12,7 +12,7 @@ static const struct tl_table progress = {
         " NOT NULL, closed_on TEXT, closed_day INTEGER, accounts_next INTEGER,"
         " accounts_height INTEGER, block_height INTEGER, block_hash BLOB);"};
 
-static const struct tl_table figures = {.tables = TL_BOOK_NUMBER_INDEX TL_BOOK_LIST_INDEXES,
+static const struct tl_table figures = {.tables = TL_BOOK_NUMBER_INDEX TL_BOOK_PLACED_INDEX,
                                         .views = tl_book_figures};
 
 /* clang-format off */
@@ -20,6 +20,7 @@ const struct tl_table *const tl_book_tables[] = {
     &progress,
     &tl_table_leaf,
     &tl_table_case,
+    &tl_table_pending,
     &tl_table_placement,
     &tl_table_payment, /* after placement: says who had the case */
     &tl_table_promise, /* after payment: says whether a debt was paid as promised */
@@ -54,6 +55,7 @@ void tl_book_tables_make(struct tl_db *db)
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
         if ((*table)->tables != NULL)
             tl_db_script(db, (*table)->tables);
+    tl_book_indexes_make(db);
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
         if ((*table)->views != NULL)
             tl_db_script(db, (*table)->views);

@@ -37,7 +37,7 @@ struct tl_book_leaf {
 };
 
 struct tl_table {
-    const char *tables; /* CREATE TABLE, CREATE INDEX; NULL: only views */
+    const char *tables; /* CREATE TABLE, and the indexes that are not in indexes.c */
     const char *views;  /* made when all tables are there; NULL: none */
     /* Each new leaf.  Where `forget` is set, those of a case come in order, and what they lead to
      * can lean on what is there.  Else the past of a case that came later comes last, newest first.
@@ -47,12 +47,22 @@ struct tl_table {
     const char *forget;
     /* Its rows are about the debt, so they are forgotten when the AGREEMENT is undone. */
     bool of_debt;
-    /* A case that has changed, once the book is level with the ledger. */
+    /* Cases that have changed go through these three in batches, once the book is level with the
+     * ledger (batch.c).  `settle` may read.  `renew` runs statements for the whole batch, which
+     * TL_BOOK_IN_BATCH names.  `stand` should only write, as a read waits for all writes before. */
+    void (*settle)(struct tl_casebook *book, const struct tl_cell *case_id,
+                   const struct tl_case *c);
+    void (*renew)(struct tl_casebook *book, const struct tl_cell batch[2]);
     void (*stand)(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c);
 };
 
+/* A condition with the two values of a batch. */
+#define TL_BOOK_IN_BATCH                                                                           \
+    "case_id IN (SELECT case_id FROM case_pending WHERE task = 0 AND case_id BETWEEN ? AND ?)"
+
 extern const struct tl_table tl_table_leaf;
 extern const struct tl_table tl_table_case;
+extern const struct tl_table tl_table_pending;
 extern const struct tl_table tl_table_placement;
 extern const struct tl_table tl_table_payment;
 extern const struct tl_table tl_table_posting;

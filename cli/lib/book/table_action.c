@@ -224,7 +224,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     " FROM answer t WHERE t.case_id = action.case_id AND t.date >= action.date AND t.kind ="       \
     " CASE WHEN action.rule = 'engine.correction' THEN '" LETTER "' ELSE action.kind END"          \
     " AND (action.next_leaf IS NULL OR t.leaf < action.next_leaf)"                                 \
-    " AND NOT EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = t.leaf AND d.void <> 0)"                 \
+    " AND t.leaf NOT IN (SELECT d.leaf FROM leaf d WHERE d.case_id = t.case_id AND d.void = 1)"    \
     " AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id AND b.leaf > t.leaf"    \
     " AND (action.next_leaf IS NULL OR b.leaf < action.next_leaf)"                                 \
     " AND b.way = t.way AND (b.ref IS NULL OR b.ref = t.ref))"
@@ -240,10 +240,7 @@ static bool may_be_debited(const struct tl_case *c)
            (f.bounces <= 2 || f.debited_on != TL_DATE_NONE);
 }
 
-/* Of one kind on one case the newest counts: nobody sends two reminders because the first was
- * forgotten.  A policy's steps belong to the stage in which their day ended, and a debit that
- * cannot be made belongs to none. */
-static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
+static void settle(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
     if (c->contacts > 0) /* a DELIVERY_RESULT does not say that it is about an email or a text */
         tl_db_put(book->db,
@@ -251,20 +248,36 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
                   " t.case_id = returned.case_id AND t.ref = returned.ref AND t.way IN ('email',"
                   " 'sms')), way) WHERE case_id = ? AND way = 'letter'",
                   case_id, 1);
+}
+
+#define NEXT_LEAF                                                                                  \
+    "(SELECT min(b.leaf) FROM action b WHERE b.case_id = action.case_id AND b.kind = action.kind"  \
+    " AND b.leaf > action.leaf)"
+
+/* Of one kind on one case the newest counts: nobody sends two reminders because the first was
+ * forgotten.  A policy's steps belong to the stage in which their day ended, and a debit belongs to
+ * none unless `stand` finds that it can be made. */
+static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
+{
     tl_db_put(book->db,
-              "UPDATE action SET next_leaf = (SELECT min(b.leaf) FROM action b WHERE b.case_id ="
-              " action.case_id AND b.kind = action.kind AND b.leaf > action.leaf)"
-              " WHERE case_id = ?",
-              case_id, 1);
+              "UPDATE action SET next_leaf = " NEXT_LEAF " WHERE " TL_BOOK_IN_BATCH
+              " AND next_leaf IS DISTINCT FROM " NEXT_LEAF,
+              batch, 2);
     tl_db_put(book->db,
               "UPDATE action SET stage = CASE WHEN kind IN ('reminder', 'predue_reminder', 'call',"
               " 'campaign', 'demand') THEN coalesce((SELECT s.stage FROM stage s WHERE s.case_id ="
               " action.case_id AND s.date <= action.date ORDER BY s.leaf DESC LIMIT 1), 'current')"
-              " WHEN kind = 'debit' AND ? = 0 THEN 'none' END,"
-              " tried_on = (SELECT max(t.date)" ANSWERED " AND t.again <> 0),"
-              " done_leaf = (SELECT min(t.leaf)" ANSWERED " AND t.again = 0)"
-              " WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_int(may_be_debited(c)), *case_id}, 2);
+              " WHEN kind = 'debit' THEN 'none' END,"
+              " (tried_on, done_leaf) = (SELECT max(CASE WHEN t.again <> 0 THEN t.date END),"
+              " min(CASE WHEN t.again = 0 THEN t.leaf END)" ANSWERED ") WHERE " TL_BOOK_IN_BATCH,
+              batch, 2);
+}
+
+static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
+{
+    if (may_be_debited(c))
+        tl_db_put(book->db, "UPDATE action SET stage = NULL WHERE case_id = ? AND kind = 'debit'",
+                  case_id, 1);
 }
 
 const struct tl_table tl_table_action = {
@@ -272,17 +285,14 @@ const struct tl_table tl_table_action = {
         "CREATE TABLE action (leaf INTEGER PRIMARY KEY, case_id TEXT NOT NULL, date TEXT NOT NULL,"
         " kind TEXT NOT NULL, rule TEXT, balance_minor INTEGER, stage TEXT, next_leaf INTEGER,"
         " tried_on TEXT, done_leaf INTEGER);"
-        "CREATE INDEX action_of_case ON action (case_id, kind);"
-        "CREATE INDEX action_open ON action (case_id) WHERE next_leaf IS NULL AND done_leaf IS "
-        "NULL;"
         "CREATE TABLE answer (leaf INTEGER NOT NULL, kind TEXT NOT NULL, case_id TEXT NOT NULL,"
         " date TEXT NOT NULL, again INTEGER NOT NULL, way TEXT, ref TEXT);"
-        "CREATE INDEX answer_of_case ON answer (case_id, kind);"
         "CREATE TABLE returned (leaf INTEGER PRIMARY KEY, case_id TEXT NOT NULL, date TEXT NOT"
         " NULL, way TEXT NOT NULL, ref TEXT);"
         "CREATE INDEX returned_of_case ON returned (case_id);"
         "CREATE TABLE stage (leaf INTEGER PRIMARY KEY, case_id TEXT NOT NULL, date TEXT NOT NULL,"
-        " stage TEXT NOT NULL);"
-        "CREATE INDEX stage_of_case ON stage (case_id);",
+        " stage TEXT NOT NULL);",
     .put = put,
+    .settle = settle,
+    .renew = renew,
     .stand = stand};

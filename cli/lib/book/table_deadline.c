@@ -143,12 +143,16 @@ static void put_duties(const struct duties *d)
         put_term(d, TL_LAW_FC_02, (struct duty){.kind = "bureau_update", .member = f->furnisher});
 }
 
+static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
+{
+    tl_db_put(book->db, "DELETE FROM deadline WHERE " TL_BOOK_IN_BATCH, batch, 2);
+}
+
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
     const struct tl_policy *policy = tl_book_policy(book, &c->policy);
     struct duties *d;
 
-    tl_db_put(book->db, "DELETE FROM deadline WHERE case_id = ?", case_id, 1);
     if (policy == NULL || (c->disputes.count == 0 && c->facets.count == 0))
         return;
     d = tl_mem_new(1, sizeof *d);
@@ -168,4 +172,5 @@ const struct tl_table tl_table_deadline = {
     .tables = "CREATE TABLE deadline (case_id TEXT NOT NULL, kind TEXT NOT NULL, leaf INTEGER NOT"
               " NULL, rule TEXT NOT NULL, member TEXT, due_on TEXT, deadline_on TEXT, listed"
               " INTEGER NOT NULL, ref TEXT, PRIMARY KEY (case_id, kind, leaf));",
+    .renew = renew,
     .stand = stand};

@@ -76,5 +76,4 @@ const struct tl_table tl_table_leaf = {
     .tables = "CREATE TABLE leaf (leaf INTEGER PRIMARY KEY, case_id TEXT, date TEXT, kind TEXT NOT"
               " NULL, type TEXT NOT NULL, ref TEXT, rule TEXT, cause INTEGER, also INTEGER, void"
               " INTEGER NOT NULL, author TEXT, height INTEGER, recorded TEXT, body TEXT);"
-              "CREATE INDEX leaf_of_case ON leaf (case_id, leaf);"
               "CREATE INDEX leaf_void ON leaf (case_id, void, leaf) WHERE void = 1;"};

@@ -56,17 +56,14 @@ static struct tl_cell untracked(char room[UNTRACKED_TEXT], const struct tl_polic
     " ('reminder', 'call', 'demand', 'notice', 'campaign', 'settlement_offer')))"
 
 /* On its day of arrival a task has no ACTION_DUE, and goes by the record that opened the case. */
-static int64_t task_leaf(struct tl_casebook *book, const struct tl_cell *case_id, const char *kind,
-                         const struct tl_case *c)
-{
-    const struct tl_cell cells[] = {*case_id, tl_cell_text(kind),
-                                    tl_cell_int((int64_t)c->opened_leaf)};
+#define TASK_LEAF                                                                                  \
+    "coalesce((SELECT a.leaf FROM action a WHERE a.case_id = ? AND a.kind = ? AND a.leaf > ? AND"  \
+    " " ASKS_TASK " ORDER BY a.leaf DESC LIMIT 1), ?)"
 
-    return tl_db_number(book->db,
-                        "SELECT a.leaf FROM action a WHERE a.case_id = ? AND a.kind = ? AND a.leaf"
-                        " > ? AND " ASKS_TASK " ORDER BY a.leaf DESC LIMIT 1",
-                        cells, 3, (int64_t)c->opened_leaf);
-}
+#define INSERT(ready_leaf)                                                                         \
+    "INSERT INTO next_step (case_id, waiting, untracked, demand_days, step, due_on, rule, owner,"  \
+    " member, waits_for, detail, until_on, ready_leaf)"                                            \
+    " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, " ready_leaf ")"
 
 static void put_step(struct tl_casebook *book, const struct tl_cell *case_id,
                      const struct tl_case *c, const struct tl_policy *policy,
@@ -87,17 +84,18 @@ static void put_step(struct tl_casebook *book, const struct tl_cell *case_id,
         tl_cell_text(words->rule == NULL && is_task(next, policy) ? rule : words->rule),
         tl_cell_text(words->owner),
         tl_book_member(book, next->member),
-        ready ? tl_cell_int(task_leaf(book, case_id, words->step, c)) : tl_cell_text(NULL),
         tl_cell_text(words->wait),
         tl_cell_text(words->detail[0] != '\0' ? words->detail : NULL),
-        day(until, next->until_on)};
+        day(until, next->until_on),
+        *case_id,
+        tl_cell_text(words->step),
+        tl_cell_int((int64_t)c->opened_leaf),
+        tl_cell_int((int64_t)c->opened_leaf)};
 
-    TL_BOOK_RUN(book,
-                "INSERT INTO next_step (case_id, waiting, untracked, demand_days, step, due_on, "
-                "rule, owner,"
-                " member, ready_leaf, waits_for, detail, until_on)"
-                " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                cells);
+    if (ready)
+        TL_BOOK_RUN(book, INSERT(TASK_LEAF), cells);
+    else
+        tl_db_put(book->db, INSERT("NULL"), cells, 12);
 }
 
 #define STANDS "NOT EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = t.leaf AND d.void <> 0)"
@@ -121,13 +119,17 @@ static void put_says_paid(struct tl_casebook *book, const struct tl_cell *case_i
         case_id, 1);
 }
 
+static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
+{
+    tl_db_put(book->db, "DELETE FROM next_step WHERE " TL_BOOK_IN_BATCH, batch, 2);
+}
+
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
     const struct tl_policy *policy = tl_book_policy(book, &c->policy);
     struct tl_next_words words;
     struct tl_next_step next;
 
-    tl_db_put(book->db, "DELETE FROM next_step WHERE case_id = ?", case_id, 1);
     if (policy == NULL || tl_case_ended(c))
         return;
     next = tl_next_step(policy, c, book->closed_on + 1);
@@ -215,4 +217,5 @@ const struct tl_table tl_table_next_step = {
     /* The member's own work: an agency that has the case has it on its own list. */
     .views = "CREATE VIEW work_today AS " WORK(
         "", "", "", TL_BOOK_MONEY_WAITS("w.case_id", "n.customer")) " ORDER BY 1, 2, 9 DESC;",
+    .renew = renew,
     .stand = stand};

@@ -206,4 +206,4 @@ const struct tl_table tl_table_posting = {
     .forget = "DELETE FROM posting WHERE case_id = ?",
     .of_debt = true,
     .put = put,
-    .stand = tl_book_postings_settle};
+    .settle = tl_book_postings_settle};

@@ -122,12 +122,16 @@ static void put_all_held(const struct timers *t)
         put_held(t, &held);
 }
 
+static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
+{
+    tl_db_put(book->db, "DELETE FROM timer WHERE " TL_BOOK_IN_BATCH, batch, 2);
+    tl_db_put(book->db, "DELETE FROM held_back WHERE " TL_BOOK_IN_BATCH, batch, 2);
+}
+
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
     const struct timers t = {book, case_id, c, tl_book_policy(book, &c->policy)};
 
-    tl_db_put(book->db, "DELETE FROM timer WHERE case_id = ?", case_id, 1);
-    tl_db_put(book->db, "DELETE FROM held_back WHERE case_id = ?", case_id, 1);
     put_timers(&t);
     put_all_held(&t);
 }
@@ -140,4 +144,5 @@ const struct tl_table tl_table_timer = {
               "CREATE TABLE held_back (case_id TEXT NOT NULL, since TEXT, place TEXT, what TEXT NOT"
               " NULL, law TEXT, why TEXT, tried TEXT, waits INTEGER);"
               "CREATE INDEX held_back_of_case ON held_back (case_id);",
+    .renew = renew,
     .stand = stand};

@@ -1,5 +1,7 @@
 /* Takes a book of an older format to this one, from the leaves and records that it has. */
 #include "money_waits.h"
+#include "pending.h"
+#include "posting.h"
 #include "rows.h"
 #include "schema.h"
 
@@ -29,6 +31,19 @@ static void replace_views(struct tl_db *db, const char *views)
     }
 }
 
+static void put_credit(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)
+{
+    const struct tl_cell cells[] = {c->due_on == TL_DATE_NONE ? tl_cell_text(NULL)
+                                                              : tl_cell_int(c->due_on),
+                                    tl_cell_int(c->credit_minor + c->unapplied_minor),
+                                    tl_cell_int(c->unexplained_minor), tl_cell_int(c->undone), *id};
+
+    TL_BOOK_RUN(book,
+                "UPDATE case_now SET due_day = ?, credit_minor = ?, unexplained_minor = ?, undone ="
+                " ? WHERE case_id = ?",
+                cells);
+}
+
 static bool stand_again(void *host, const struct tl_db_row *row)
 {
     struct tl_case c;
@@ -37,8 +52,8 @@ static bool stand_again(void *host, const struct tl_db_row *row)
         tl_book_damaged(host, "case", row->cell[0].bytes);
         return false;
     }
-    tl_book_put_credit(host, &row->cell[0], &c);
-    tl_table_posting.stand(host, &row->cell[0], &c);
+    put_credit(host, &row->cell[0], &c);
+    tl_book_postings_settle(host, &row->cell[0], &c);
     return true;
 }
 
@@ -95,7 +110,10 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     tl_db_script(book->db, tl_table_signer.tables);
     if (from < 16)
         add_deadlines(book);
-    tl_db_script(book->db, TL_BOOK_LIST_INDEXES);
+    tl_db_script(book->db, TL_BOOK_PLACED_INDEX "DROP INDEX IF EXISTS case_changed");
+    tl_book_indexes_make(book->db);
+    tl_db_script(book->db, tl_table_pending.tables);
+    tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);
     replace_views(book->db, tl_table_next_step.views);
     tl_db_put(book->db, "UPDATE progress SET format = ?", &format, 1);

@@ -1,0 +1,72 @@
+/* The large indexes that storing a page does not need.
+ *
+ * Case ids are random, so each new row goes to another page of such an index.  Once the indexes
+ * outgrow the cache, that is a read and a write for each row; sorting them afterward is neither. */
+#include "schema.h"
+
+#include <stdio.h>
+
+/* For tl/case_list.h.  Each order has the columns of the filters, so that a rare match costs no
+ * visit to the table.  Only that list says `party = 1`, so no other query's plan changes.
+ * table_case.c names these columns too. */
+#define LIST_FILTERS "case_id, undone, ended, stage, holder, currency, strategy"
+
+static const struct index {
+    const char *name;
+    const char *on;
+} indexes[] = {
+    {"leaf_of_case", "leaf (case_id, leaf)"},
+    {"action_of_case", "action (case_id, kind)"},
+    {"action_open", "action (case_id) WHERE next_leaf IS NULL AND done_leaf IS NULL"},
+    {"answer_of_case", "answer (case_id, kind)"},
+    {"stage_of_case", "stage (case_id)"},
+    {"case_next", "case_now (next_on) WHERE party <> 0"},
+    {"case_by_owed", "case_now (owed_minor, " LIST_FILTERS ", days_past_due) WHERE party = 1"},
+    {"case_by_days", "case_now (days_past_due, " LIST_FILTERS ") WHERE party = 1"},
+    {"case_by_stage", "case_now (stage, owed_minor, case_id) WHERE party = 1"},
+};
+#define INDEXES (sizeof indexes / sizeof indexes[0])
+
+static void make(struct tl_db *db, const struct index *index)
+{
+    char sql[256];
+
+    (void)snprintf(sql, sizeof sql, "CREATE INDEX IF NOT EXISTS %s ON %s", index->name, index->on);
+    tl_db_script(db, sql);
+}
+
+void tl_book_indexes_make(struct tl_db *db)
+{
+    for (size_t i = 0; i < INDEXES; i++)
+        make(db, &indexes[i]);
+}
+
+/* A server's first rows come from a file (update.c), so it keeps its indexes. */
+void tl_book_indexes_drop(struct tl_db *db)
+{
+    char sql[64];
+
+    for (size_t i = 0; i < INDEXES && !tl_db_is_far(db); i++) {
+        (void)snprintf(sql, sizeof sql, "DROP INDEX IF EXISTS %s", indexes[i].name);
+        tl_db_script(db, sql);
+    }
+}
+
+size_t tl_book_indexes_missing(struct tl_db *db)
+{
+    size_t missing = 0;
+
+    for (size_t i = 0; i < INDEXES && !tl_db_is_far(db); i++)
+        missing += !tl_db_has(db, indexes[i].name);
+    return missing;
+}
+
+void tl_book_index_next(struct tl_db *db)
+{
+    size_t i = 0;
+
+    while (i < INDEXES && tl_db_has(db, indexes[i].name))
+        i++;
+    if (i < INDEXES)
+        make(db, &indexes[i]);
+}
