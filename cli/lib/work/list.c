@@ -197,16 +197,19 @@ static void tell_next(struct listing *l)
                NULL, 0, &(struct tl_db_visitor){tell_step, l});
 }
 
-/* Exports skip these, so they would stay on the list without a word. */
+/* Exports skip these, so they would stay on the list without a word.  Few customers have credit,
+ * and without one the list is not made again. */
 static void tell_covered(const struct listing *l)
 {
     int64_t covered = tl_db_number(
         l->book->db,
-        "SELECT count(DISTINCT customer) FROM (SELECT n.customer FROM name n JOIN case_now c ON"
-        " c.case_id = n.case_id WHERE c.party <> 0 AND c.undone = 0 AND n.customer IN (SELECT"
-        " customer FROM work_today) GROUP BY n.customer, c.currency HAVING sum(c.credit_minor) > 0"
+        "SELECT count(DISTINCT customer) FROM (SELECT n.customer FROM name n CROSS JOIN case_now c"
+        " WHERE c.case_id = n.case_id AND c.party <> 0 AND c.undone = 0 AND n.customer IN (SELECT"
+        " m.customer FROM case_now k CROSS JOIN name m WHERE m.case_id = k.case_id AND"
+        " k.credit_minor > 0) GROUP BY n.customer, c.currency HAVING sum(c.credit_minor) > 0"
         " AND sum(c.credit_minor) >= sum(CASE WHEN c.days_past_due > 0 THEN c.owed_minor ELSE 0"
-        " END) AND max(c.days_past_due) > 0) t",
+        " END) AND max(c.days_past_due) > 0 AND max(n.customer) IN (SELECT customer FROM"
+        " work_today)) t",
         NULL, 0, 0);
 
     if (covered > 0)
@@ -470,11 +473,13 @@ enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter
         return status;
     l.outlook = tl_outlook_new(l.book->client);
     read_records(&l, ws);
+    tl_db_roomy(l.book->db, true);
     status = tl_why_wrap(why, summarize(&l, why), "cannot read the reporting database");
     if (status == TL_OK)
         status = emit_all(&l, ws);
     if (status == TL_OK && l.shown < (uint64_t)l.count)
         tl_inform(l.listener, NULL, "%" PRIu64 " of %" PRId64 " shown", l.shown, l.count);
+    tl_db_roomy(l.book->db, false);
     tl_outlook_free(l.outlook);
     tl_mem_free(l.complaints.item);
     tl_mem_free(l.replies.item);
