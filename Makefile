@@ -79,7 +79,7 @@ asan: ## build all with the second compiler, clang; unit tests under AddressSani
 	cd build/asan && LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
 	  $(CTEST) --label-exclude 'slow|long' --tests-regex '$(SANITIZED)'
 
-THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store host_tls host_yaml)
+THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml)
 tsan: ## the threaded tests under ThreadSanitizer
 	$(call built,tsan,,,$(THREADED) library_user queue_user tally tallyd)
 	cd build/tsan && TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/tsan.supp atexit_sleep_ms=0" \

@@ -1,20 +1,18 @@
 /* Opening a node in the order things depend on each other, and closing it in the
  * other. */
-#define _DEFAULT_SOURCE /* MAP_ANONYMOUS, MAP_NORESERVE, madvise */
 #include "node.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/logline.h"
 #include "tl/memberdir.h"
+#include "tl/pages.h"
 #include "tl/records_place.h"
 #include "tl/store_rocksdb.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <time.h>
-#include <unistd.h>
 
 #define MAIL_SHARE_BYTES  (8u << 20)
 #define SCRATCH_BYTES     (32u << 20)
@@ -23,7 +21,7 @@
 #define MEMPOOL_AHEAD     4096u
 #define ANSWER_LEAVES_MS  50u
 /* What RocksDB keeps (store_rocksdb.h). */
-#define STORE_BYTES (212u << 20)
+#define STORE_BYTES (400u << 20)
 
 static enum tl_status open_genesis(struct tl_node *node, struct tl_why *why)
 {
@@ -56,24 +54,9 @@ static void *take_memory(size_t bytes, enum tl_status *st)
  * machines have less memory than all places full would take. */
 static enum tl_status reserve_chain(struct tl_node *node, size_t bytes)
 {
-    void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE,
-                        MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-
-    if (memory == MAP_FAILED)
-        return TL_ERR_NO_MEMORY;
-    node->chain_memory = memory;
+    node->chain_memory = tl_pages_new(bytes);
     node->chain_bytes = bytes;
-    return TL_OK;
-}
-
-/* Whole pages; what shares one with its neighbours stays. */
-static void give_back(void *memory, size_t len)
-{
-    const size_t page = (size_t)sysconf(_SC_PAGESIZE);
-    const size_t before = (page - (uintptr_t)memory % page) % page;
-
-    if (len >= before + page)
-        (void)madvise((uint8_t *)memory + before, (len - before) / page * page, MADV_DONTNEED);
+    return node->chain_memory != NULL ? TL_OK : TL_ERR_NO_MEMORY;
 }
 
 static bool is_proven(void *host, const struct tl_hash *mark)
@@ -123,7 +106,7 @@ static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
                                     .store = node->store,
                                     .slots = TL_CHAIN_SLOTS_MAX,
                                     .slot_bytes = TL_BLOCK_ROOM_BYTES,
-                                    .give_back = give_back};
+                                    .give_back = tl_pages_give_back};
     enum tl_status st;
 
     node->contract = tl_contract_init(node->contract_memory, &contract);
@@ -156,7 +139,7 @@ static enum tl_status open_store(struct tl_node *node, struct tl_why *why)
     if (st == TL_OK)
         st = tl_notes_past_clean(node, why);
     if (st == TL_OK)
-        st = tl_store_rocksdb_open(&node->store, node->config.data.text, TL_STORE_CREATE, why);
+        st = tl_store_rocksdb_open(&node->store, node->config.data.text, TL_STORE_BEHIND, why);
     return st == TL_OK ? open_chain(node, why) : st;
 }
 
@@ -247,6 +230,9 @@ static void finish_writes(struct tl_node *node)
         tl_workers_stop(node->disk);
     if (node->failed == TL_OK && node->chain != NULL && tl_store_commit(node->store, true) != TL_OK)
         tl_log_event(TL_LOG_BROKEN, "last-batch-not-written");
+    if (node->chain != NULL && tl_store_rocksdb_finish(node->store) != TL_OK)
+        tl_log(TL_LOG_ODD, "state-not-written",
+               tl_log_str("reason", "the next start derives it from the blocks"));
 }
 
 static void free_mail(struct tl_mailbox *box)
@@ -307,8 +293,7 @@ void tl_node_close(struct tl_node *node)
     tl_file_bytes_free(&node->peers_file);
     tl_file_bytes_free(&node->genesis_file);
     free(node->core_memory);
-    if (node->chain_memory != NULL)
-        (void)munmap(node->chain_memory, node->chain_bytes);
+    tl_pages_free(node->chain_memory, node->chain_bytes);
     free(node->contract_memory);
     free(node->place_head);
     free(node->place);

@@ -109,6 +109,72 @@ static enum tl_status load_all(struct tl_chain *chain)
     return TL_OK;
 }
 
+/* ---- final blocks whose derived keys the store has lost ---- */
+
+struct recovery {
+    struct tl_chain *chain;
+    struct tl_hash hash;
+    enum tl_status status;
+};
+
+/* Within a scan, because a value from tl_store_get would not outlive the execution's reads. */
+static bool execute_stored(void *context, struct tl_bytes key, struct tl_bytes block)
+{
+    struct recovery *r = context;
+    struct tl_block_parts parts;
+    const char *why;
+
+    (void)key;
+    r->status = tl_block_decode(&parts, block);
+    if (r->status == TL_OK) {
+        r->hash = parts.hash;
+        r->status = parts.header.height == r->chain->tip.height + 1
+                        ? tl_chain_check(r->chain, block, &why)
+                        : TL_ERR_CORRUPT;
+    }
+    if (r->status != TL_OK && r->status != TL_ERR_STORE && r->status != TL_ERR_NO_MEMORY)
+        r->status = TL_ERR_CORRUPT;
+    return false;
+}
+
+/* All other keys of the block were stored with it. */
+static enum tl_status put_derived(void *store, struct tl_bytes key, struct tl_bytes value)
+{
+    return tl_key_is_derived(key) ? tl_store_put(store, key, value) : TL_OK;
+}
+
+static enum tl_status del_derived(void *store, struct tl_bytes key)
+{
+    return tl_key_is_derived(key) ? tl_store_del(store, key) : TL_OK;
+}
+
+static enum tl_status recover(struct tl_chain *chain)
+{
+    struct tl_store *store = chain->config.store;
+    const struct tl_store_sink sink = {put_derived, del_derived, store};
+
+    for (;;) {
+        const struct tl_key from = tl_key_number(TL_KEY_BLOCK, chain->tip.height + 1);
+        const struct tl_key to = tl_key_single(TL_KEY_BLOCK + 1u);
+        struct recovery r = {.chain = chain, .status = TL_ERR_NOT_FOUND};
+        enum tl_status status =
+            tl_store_scan(store, tl_key_bytes(&from), tl_key_bytes(&to), execute_stored, &r);
+
+        if (status != TL_OK || r.status == TL_ERR_NOT_FOUND)
+            return status;
+        status = r.status;
+        if (status == TL_OK)
+            status = tl_chain_finalize(chain, &r.hash, TL_BYTES_NONE, &sink);
+        if (status == TL_OK)
+            status = tl_store_commit(store, false);
+        if (status != TL_OK)
+            return status;
+        tl_chain_durable(chain, chain->tip.height);
+    }
+}
+
+/* ---- opening ---- */
+
 static void lay_out(struct tl_chain *chain, struct tl_arena *all)
 {
     const struct tl_chain_config *config = &chain->config;
@@ -145,6 +211,8 @@ enum tl_status tl_chain_open(struct tl_chain **out, void *memory,
     chain->view = tl_overlay_new(&chain->view_arena, NULL, config->store);
     TL_CHECK(chain->view != NULL);
     status = load_all(chain);
+    if (status == TL_OK)
+        status = recover(chain);
     if (status == TL_OK)
         *out = chain;
     return status;

@@ -3,10 +3,11 @@
 tl_room(tl_host
     SOURCES
             address.c api_records.c api_request.c authors.c clock.c clock_mark.c config.c file.c file_stream.c keyfile.c logline.c
-            member_rotate.c memberdir.c memberfile.c packing.c records_place.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
-            store/store_gathered.c store/store_rocksdb.c store/store_tail.c store/store_warm.c
+            member_rotate.c memberdir.c memberfile.c packing.c pages.c records_place.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
+            store/rocksdb_library.c store/store_behind.c store/store_cache.c store/store_gathered.c store/store_land.c
+            store/store_open.c store/store_rocksdb.c store/store_seen.c store/store_tail.c
             backup/backup_box.c backup/backup_read.c backup/backup_stage.c backup/backup_write.c
-            vault/access_log.c vault/vault_keys.c vault/vault_parts.c vault/vault_record.c vault/vault_store.c
+            vault/access_log.c vault/blob_sync.c vault/vault_keys.c vault/vault_parts.c vault/vault_record.c vault/vault_store.c
             vault/document_box.c vault/document_store.c
     HEADERS include/tl/why.h include/tl/file.h include/tl/keyfile.h include/tl/memberdir.h include/tl/address.h include/tl/config.h
             include/tl/tlscert.h include/tl/tls_pin.h include/tl/yaml.h include/tl/packing.h include/tl/store_rocksdb.h include/tl/logline.h
@@ -15,7 +16,7 @@ tl_room(tl_host
             include/tl/backup_file.h include/tl/backup_stage.h include/tl/input_limits.h
             include/tl/file_stream.h include/tl/why_catch.h
             include/tl/api_batch.h include/tl/api_documents.h include/tl/document_box.h include/tl/document_store.h
-            include/tl/shared_library.h
+            include/tl/pages.h include/tl/shared_library.h
     LINK tl_ledger
     PRIVATE_LINK tl_rocksdb PkgConfig::YAML PkgConfig::CRYPTO PkgConfig::LZ4 nng::nng Threads::Threads)
 

@@ -1,5 +1,5 @@
-/* Snapshots for others.  Every SNAPSHOT_EVERY blocks the store as it is then is held
- * on to (a view: nothing is copied, nothing waits), so that all members can give the
+/* Snapshots for others.  Every SNAPSHOT_EVERY blocks, but once in APART_MS at most, the store is
+ * held on to (a view: the loop does not wait), so that all members can give the
  * same one.  When somebody asks, a thread beside the loop sorts its state into
  * chunks; from then on answering is reading a file.
  *
@@ -16,7 +16,10 @@
 #include <string.h>
 
 #define SNAPSHOT_EVERY 128u
-#define IN_USE_MS      60000u
+/* Each makes the store write its state, which costs less the more blocks it covers.  By block time,
+ * so that members agree. */
+#define APART_MS  10000u
+#define IN_USE_MS 60000u
 /* What one answer carries, unless its first chunk alone is longer. */
 #define ANSWER_BYTES (1u << 20)
 
@@ -39,6 +42,7 @@ struct tl_serving {
     bool building;
     uint32_t waiting;  /* members that are told when it is built, one bit each */
     uint64_t looked;   /* height at which we last took hold by ourselves */
+    uint64_t period;   /* and its block time, in APART_MS */
     uint64_t asked_ms; /* monotonic, of the last question about it */
 };
 
@@ -123,12 +127,16 @@ void tl_serve_final(struct tl_node *node)
 {
     struct tl_serving *s = serving_of(node);
     uint64_t height = tl_chain_tip(node->chain)->height;
+    uint64_t period = tl_chain_tip(node->chain)->time_ms / APART_MS;
     struct moment *moment;
 
     if (s == NULL || tl_join_active(node) ||
         height / SNAPSHOT_EVERY == s->looked / SNAPSHOT_EVERY || !has_certificate(node, height))
         return;
     s->looked = height;
+    if (period == s->period)
+        return;
+    s->period = period;
     moment = moment_now(node);
     if (moment == NULL)
         return;

@@ -106,6 +106,18 @@ static struct tl_bytes batch_key(uint32_t batch, uint32_t i, uint8_t out[9])
     return tl_bytes(out, 9);
 }
 
+#define BEHIND_BATCHES 3u
+
+/* In each of the files that a batch lands as. */
+static struct tl_bytes behind_key(uint32_t batch, uint32_t i, uint8_t out[9])
+{
+    static const uint8_t classes[] = {0x10, TL_KEY_LEAF, TL_KEY_BUCKET};
+    const struct tl_bytes key = batch_key(batch, i, out);
+
+    out[0] = classes[i % sizeof classes];
+    return key;
+}
+
 static int commit_batches(void **state)
 {
     struct tl_store *store;
@@ -155,6 +167,70 @@ static void the_store(void **state)
 {
     (void)state;
     fail_each(commit_batches, batches_are_whole, 20);
+}
+
+/* Batch n has a block's key and derived keys.  Every other one is large enough to land as files. */
+static int commit_behind(void **state)
+{
+    static uint8_t value[(5u << 20) / BATCH_PAIRS];
+    struct tl_store *store;
+    struct tl_store *view;
+    uint8_t key[9];
+    bool failed = false;
+
+    if (tl_store_rocksdb_open(&store, scratch_path(state, "db"), TL_STORE_BEHIND, NULL) != TL_OK)
+        return 1;
+    for (uint32_t batch = 1; batch <= BEHIND_BATCHES && !failed; batch++) {
+        const struct tl_key block = tl_key_number(TL_KEY_BLOCK, batch);
+        const struct tl_bytes each = tl_bytes(value, batch % 2u == 0 ? sizeof value : 1u);
+
+        for (uint32_t i = 0; i < BATCH_PAIRS; i++)
+            must(tl_store_put(store, behind_key(batch, i, key), each) == TL_OK, "gathering fails");
+        must(tl_store_put(store, tl_key_bytes(&block), tl_bytes(value, 1)) == TL_OK, "the same");
+        failed = tl_store_commit(store, true) != TL_OK;
+        if (!failed)
+            promise((char)batch);
+        failed = failed || tl_store_rocksdb_view(&view, store) != TL_OK;
+        if (!failed)
+            tl_store_rocksdb_view_close(view);
+    }
+    failed = tl_store_rocksdb_finish(store) != TL_OK || failed;
+    if (!failed)
+        promise('f');
+    tl_store_rocksdb_close(store);
+    return failed;
+}
+
+static void derived_keys_are_whole_and_never_ahead(void **state, const char *promised, size_t count)
+{
+    const bool finished = count > 0 && promised[count - 1] == 'f';
+    struct tl_store *store = NULL;
+    struct tl_bytes value;
+    uint8_t key[9];
+    bool before = true;
+
+    must(tl_store_rocksdb_open(&store, scratch_path(state, "db"), TL_STORE_BEHIND, NULL) == TL_OK,
+         "the store does not open on a sound disk");
+    for (uint32_t batch = 1; batch <= BEHIND_BATCHES; batch++) {
+        const struct tl_key block = tl_key_number(TL_KEY_BLOCK, batch);
+        const bool has_block = tl_store_get(store, tl_key_bytes(&block), &value) == TL_OK;
+        uint32_t found = 0;
+
+        for (uint32_t i = 0; i < BATCH_PAIRS; i++)
+            found += tl_store_get(store, behind_key(batch, i, key), &value) == TL_OK;
+        must(has_block || batch > count, "a durable block is gone");
+        must(found == 0 || found == BATCH_PAIRS, "a part of a batch");
+        must(found == 0 || (has_block && before), "a batch is ahead of its block, or of another");
+        must(found != 0 || !finished, "a finished store lacks a batch");
+        before = found != 0;
+    }
+    tl_store_rocksdb_close(store);
+}
+
+static void the_store_that_writes_behind(void **state)
+{
+    (void)state;
+    fail_each(commit_behind, derived_keys_are_whole_and_never_ahead, 20);
 }
 
 /* ---- files and keys ---- */
@@ -389,8 +465,14 @@ static void pruning(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_journal),        cmocka_unit_test(the_store), cmocka_unit_test(a_file),
-        cmocka_unit_test(a_member_directory), cmocka_unit_test(pruning),
+        cmocka_unit_test(the_journal),
+        cmocka_unit_test(the_store),
+        cmocka_unit_test(a_file),
+        cmocka_unit_test(the_journal),
+        cmocka_unit_test(the_store_that_writes_behind),
+        cmocka_unit_test(a_file),
+        cmocka_unit_test(a_member_directory),
+        cmocka_unit_test(pruning),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -61,7 +61,7 @@ static void a_batch_is_seen_when_committed(void **state)
     tl_store_rocksdb_close(store);
 }
 
-/* That there is no such key is remembered for keys of two bytes. */
+/* That there is no such key is remembered. */
 static void what_was_not_there_is_seen_when_it_comes(void **state)
 {
     struct tl_store *store = open_store(state, TL_STORE_CREATE);
@@ -193,7 +193,7 @@ static void what_was_committed_last_is_read(void **state)
     tl_store_rocksdb_close(store);
 }
 
-/* 48 MiB of state: more than is held in memory. */
+/* More than is held in memory. */
 static void what_has_left_memory_is_read_from_disk(void **state)
 {
     struct tl_store *store = open_store(state, TL_STORE_CREATE);
@@ -201,7 +201,7 @@ static void what_has_left_memory_is_read_from_disk(void **state)
     uint8_t key[5] = {0x20};
     struct tl_bytes found;
 
-    for (uint32_t i = 0; i < 20000; i++) {
+    for (uint32_t i = 0; i < 36000; i++) {
         tl_put_u32be(key + 1, i);
         memset(bytes, (int)(i & 0xffu), sizeof bytes);
         assert_int_equal(tl_store_put(store, tl_bytes(key, 5), tl_bytes(bytes, sizeof bytes)),
@@ -209,7 +209,7 @@ static void what_has_left_memory_is_read_from_disk(void **state)
         if (i % 1000 == 999)
             assert_int_equal(tl_store_commit(store, false), TL_OK);
     }
-    for (uint32_t i = 0; i < 20000; i++) {
+    for (uint32_t i = 0; i < 36000; i++) {
         tl_put_u32be(key + 1, i);
         assert_int_equal(tl_store_get(store, tl_bytes(key, 5), &found), TL_OK);
         assert_true(found.len == sizeof bytes && found.ptr[0] == (i & 0xffu));
@@ -343,7 +343,7 @@ static void a_store_bears_its_format(void **state)
                                                (enum tl_store_mode)mode, &why),
                          TL_ERR_STORE);
         assert_null(store);
-        assert_non_null(strstr(why.text, "has format 2, from a later release"));
+        assert_non_null(strstr(why.text, "has format 3, from a later release"));
     }
 }
 

@@ -1,11 +1,12 @@
 /* A machine's disk: a store with a page cache, and the journal's two files.
  *
  * The store keeps RocksDB's promise (store_rocksdb.h): a crash loses a suffix of
- * whole batches, never more than what was not synced.  Files keep POSIX's: what
- * was written since the last sync survives as any prefix. */
+ * whole batches, never more than what was not synced, and the derived keys of some more.  Files
+ * keep POSIX's: what was written since the last sync survives as any prefix. */
 #include "sim.h"
 
 #include "tl/check.h"
+#include "tl/keys.h"
 #include "tl/store_mem.h"
 #include "tl/store_rocksdb.h"
 
@@ -17,8 +18,10 @@
 #include <unistd.h>
 
 #define STORE_BYTES ((size_t)48 << 20)
-#define FD_BASE     1000
-#define SECTOR      ((size_t)512)
+/* Batches with derived keys that land together. */
+#define BEHIND  12u
+#define FD_BASE 1000
+#define SECTOR  ((size_t)512)
 
 static struct sim_disk *disk_of(struct tl_store *store)
 {
@@ -189,22 +192,50 @@ static void abandon(struct tl_store *store)
     tl_store_abandon(disk->live);
 }
 
+static void apply(struct sim_disk *disk, struct sim_op *op)
+{
+    struct tl_bytes key = tl_bytes(op->bytes, op->key_len);
+    struct tl_bytes value = tl_bytes(op->bytes + op->key_len, op->value_len);
+
+    TL_CHECK((op->del ? tl_store_del(disk->safe, key) : tl_store_put(disk->safe, key, value)) ==
+             TL_OK);
+}
+
+static void forget_behind(struct sim_disk *disk)
+{
+    free_ops(disk->behind);
+    disk->behind = NULL;
+    disk->behind_last = &disk->behind;
+    disk->behind_batches = 0;
+}
+
 static void apply_first(struct sim_disk *disk)
 {
     struct sim_batch *batch = disk->unsynced;
+    struct sim_op **before = disk->behind_last;
 
-    for (const struct sim_op *op = batch->first; op != NULL; op = op->next) {
-        struct tl_bytes key = tl_bytes(op->bytes, op->key_len);
-        struct tl_bytes value = tl_bytes(op->bytes + op->key_len, op->value_len);
+    while (batch->first != NULL) {
+        struct sim_op *op = batch->first;
 
-        TL_CHECK((op->del ? tl_store_del(disk->safe, key) : tl_store_put(disk->safe, key, value)) ==
-                 TL_OK);
+        batch->first = op->next;
+        op->next = NULL;
+        if (tl_key_is_derived(tl_bytes(op->bytes, op->key_len))) {
+            *disk->behind_last = op;
+            disk->behind_last = &op->next;
+        } else {
+            apply(disk, op);
+            free(op);
+        }
+    }
+    if (disk->behind_last != before && ++disk->behind_batches == BEHIND) {
+        for (struct sim_op *op = disk->behind; op != NULL; op = op->next)
+            apply(disk, op);
+        forget_behind(disk);
     }
     TL_CHECK(tl_store_commit(disk->safe, true) == TL_OK);
     disk->unsynced = batch->next;
     if (disk->unsynced == NULL)
         disk->unsynced_last = &disk->unsynced;
-    free_ops(batch->first);
     free(batch);
 }
 
@@ -250,6 +281,13 @@ enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
     (void)path;
     (void)why;
     *out = mode == TL_STORE_FILL ? beside_open(&machine()->disk) : &machine()->disk.door;
+    return TL_OK;
+}
+
+/* A stop that leaves derived keys behind is the harder case, so nothing lands here. */
+enum tl_status tl_store_rocksdb_finish(struct tl_store *store)
+{
+    abandon(store);
     return TL_OK;
 }
 
@@ -608,6 +646,7 @@ static void forget_unsynced(struct sim_disk *disk)
         free(batch);
     }
     disk->unsynced_last = &disk->unsynced;
+    forget_behind(disk);
 }
 
 void disk_crash(struct sim_disk *disk)
@@ -679,6 +718,7 @@ void disk_init(struct sim_disk *disk, struct host *host)
     disk->left = UINT32_MAX;
     disk->gathered_last = &disk->gathered;
     disk->unsynced_last = &disk->unsynced;
+    disk->behind_last = &disk->behind;
     disk->live_memory = malloc(STORE_BYTES);
     disk->safe_memory = malloc(STORE_BYTES);
     TL_CHECK(disk->live_memory != NULL && disk->safe_memory != NULL);
@@ -691,8 +731,7 @@ void disk_fini(struct sim_disk *disk)
 {
     beside_drop(disk);
     forget_gathered(disk);
-    while (disk->unsynced != NULL)
-        apply_first(disk);
+    forget_unsynced(disk);
     for (uint32_t i = 0; i < FILES; i++) {
         free(disk->file[i].live);
         free(disk->file[i].safe);

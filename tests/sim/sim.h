@@ -151,6 +151,9 @@ struct sim_disk {
     struct sim_op **gathered_last;
     struct sim_batch *unsynced;
     struct sim_batch **unsynced_last;
+    struct sim_op *behind; /* derived keys of synced batches, which a crash still takes */
+    struct sim_op **behind_last;
+    uint32_t behind_batches;
     struct sim_file file[FILES];
     struct tl_store *backup; /* kept elsewhere; NULL: none was made */
     void *backup_memory;

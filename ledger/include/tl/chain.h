@@ -94,7 +94,8 @@ struct tl_chain_config {
 
 size_t tl_chain_bytes(const struct tl_chain_config *config);
 /* tl_chain_open loads the tip and the state tree from the store into `memory`
- * (tl_chain_bytes, aligned like malloc's).  An empty store is a ledger at
+ * (tl_chain_bytes, aligned like malloc's).  It executes the final blocks that are stored
+ * past that tip, and commits their derived keys (keys.h).  An empty store is a ledger at
  * genesis.  TL_ERR_WRONG_CHAIN: the store belongs to another genesis.
  * TL_ERR_CORRUPT: stored roots and stored data differ. */
 TL_MUST_USE enum tl_status tl_chain_open(struct tl_chain **chain, void *memory,

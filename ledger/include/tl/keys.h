@@ -34,6 +34,9 @@
  *   e0 .. fe  the host's own (bodies waiting for a vote, certificates)
  *   ff                                  -> u32be: the store's format
  *
+ * Derived keys (00 .. bf, c2 .. c8) follow from the blocks.  A store may hold them as of an older
+ * tip than its last block; tl_chain_open then executes the blocks in between.
+ *
  * Whatever grows with every entry is numbered, not hashed: sequential keys are
  * four times as fast in an LSM tree as random ones.  Pure. */
 #ifndef TL_KEYS_H
@@ -60,6 +63,12 @@
 #define TL_KEY_STOOD     0xd0u
 #define TL_KEY_HOST      0xe0u
 #define TL_KEY_FORMAT    0xffu
+
+static inline bool tl_key_is_derived(struct tl_bytes key)
+{
+    return key.len != 0 &&
+           (key.ptr[0] < TL_KEY_BLOCK || (key.ptr[0] >= TL_KEY_LEAF && key.ptr[0] <= TL_KEY_SPAN));
+}
 
 /* A key of the ledger's own classes, by value. */
 struct tl_key {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 /* What is kept between batches. */
-#define KEPT_BYTES ((size_t)8 << 20)
+#define KEPT_BYTES ((size_t)32 << 20)
 
 /* Makes room for `more` items of `unit` bytes behind the first `used`. */
 static bool grow(void **memory, size_t *room, size_t used, size_t more, size_t unit)
@@ -37,29 +37,34 @@ static uint64_t prefix_of(struct tl_bytes key)
     return tl_get_u64be(first);
 }
 
+enum tl_status tl_gathered_borrow(struct tl_gathered *all, struct tl_bytes key,
+                                  struct tl_bytes value, bool deletes)
+{
+    void *writes = all->write;
+
+    if (!grow(&writes, &all->room, all->count, 1, sizeof *all->write))
+        return TL_ERR_NO_MEMORY;
+    all->write = writes;
+    all->write[all->count++] =
+        (struct tl_gathered_write){prefix_of(key), all->used, key, value, deletes};
+    all->used += key.len + value.len;
+    return TL_OK;
+}
+
 enum tl_status tl_gathered_add(struct tl_gathered *all, struct tl_bytes key, struct tl_bytes value,
                                bool deletes)
 {
-    struct tl_gathered_write *write;
+    const size_t at = all->used;
     void *bytes = all->bytes;
-    void *writes = all->write;
-    bool fits = grow(&bytes, &all->size, all->used, key.len + value.len, 1) &&
-                grow(&writes, &all->room, all->count, 1, sizeof *all->write);
 
-    all->bytes = bytes;
-    if (!fits)
+    if (!grow(&bytes, &all->size, at, key.len + value.len, 1))
         return TL_ERR_NO_MEMORY;
-    all->write = writes;
-    write = &all->write[all->count];
-    *write = (struct tl_gathered_write){
-        prefix_of(key), all->used, {NULL, key.len}, {NULL, value.len}, deletes};
+    all->bytes = bytes;
     if (key.len != 0)
-        memcpy(all->bytes + all->used, key.ptr, key.len);
+        memcpy(all->bytes + at, key.ptr, key.len);
     if (value.len != 0)
-        memcpy(all->bytes + all->used + key.len, value.ptr, value.len);
-    all->used += key.len + value.len;
-    all->count++;
-    return TL_OK;
+        memcpy(all->bytes + at + key.len, value.ptr, value.len);
+    return tl_gathered_borrow(all, key, value, deletes);
 }
 
 /* By key, then by age. */
@@ -78,9 +83,9 @@ static int compare(const void *left, const void *right)
 }
 
 /* The bytes may have moved while they were gathered. */
-static void point_at_bytes(struct tl_gathered *all)
+void tl_gathered_end(struct tl_gathered *all)
 {
-    for (size_t i = 0; i < all->count; i++) {
+    for (size_t i = 0; i < all->count && all->bytes != NULL; i++) {
         struct tl_gathered_write *write = &all->write[i];
 
         write->key.ptr = all->bytes + write->at;
@@ -94,7 +99,7 @@ void tl_gathered_sort(struct tl_gathered *all)
 
     if (all->count == 0)
         return;
-    point_at_bytes(all);
+    tl_gathered_end(all);
     qsort(all->write, all->count, sizeof all->write[0], compare);
     for (size_t i = 0; i < all->count; i++) {
         if (i + 1 < all->count && tl_bytes_eq(all->write[i].key, all->write[i + 1].key))

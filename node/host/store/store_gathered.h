@@ -37,8 +37,12 @@ struct tl_gathered {
 /* tl_gathered_add copies a write.  TL_ERR_NO_MEMORY: it is not in the batch. */
 TL_MUST_USE enum tl_status tl_gathered_add(struct tl_gathered *all, struct tl_bytes key,
                                            struct tl_bytes value, bool deletes);
-/* tl_gathered_sort orders what was gathered by key, and keeps the last write of each;
- * `write` may be read from then until something is added. */
+/* The same without a copy.  A batch has only writes of one kind. */
+TL_MUST_USE enum tl_status tl_gathered_borrow(struct tl_gathered *all, struct tl_bytes key,
+                                              struct tl_bytes value, bool deletes);
+/* After tl_gathered_end, `write` may be read until something is added.  tl_gathered_sort also
+ * orders it by key, and keeps the last write of each. */
+void tl_gathered_end(struct tl_gathered *all);
 void tl_gathered_sort(struct tl_gathered *all);
 void tl_gathered_clear(struct tl_gathered *all);
 void tl_gathered_free(struct tl_gathered *all);

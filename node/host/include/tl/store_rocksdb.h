@@ -1,11 +1,12 @@
 /* tl/store_rocksdb.h -- the store door (store.h) over RocksDB.
  *
- * One column family, write-ahead log on, bounded memory: a block cache of
- * 64 MiB that also holds index and filter blocks, write buffers of at most
- * 64 MiB together, and 96 MiB of the newest values of state and buckets, which
- * execution reads again and again; some 240 MiB with everything.  Keys with a
- * sequential prefix (leaves, blocks, log nodes) are what the options are tuned
- * for, and a batch is written in the order of its keys.
+ * One column family, write-ahead log on, bounded memory: a block cache of 64 MiB that also holds
+ * index and filter blocks, write buffers of 48 MiB together, and 256 MiB of the newest values of
+ * derived keys (keys.h).
+ *
+ * A node's store writes derived keys behind (ADR 74).  A commit makes them readable at once, but
+ * a crash takes them back to an earlier commit, synced or not.  They are never ahead of the other
+ * keys, and tl_chain_open derives them again.
  *
  * Threads: the store belongs to one thread, as store.h says, with one exception
  * for group commit: the owner commits with sync=false, which is visible to its
@@ -26,16 +27,19 @@
 #include "tl/why.h"
 
 /* How a store's keys and values are written; raised when a program of the release before could not
- * go on with what this one leaves behind.  A store of a newer format is refused. */
-#define TL_STORE_FORMAT 1u
+ * go on with what this one leaves behind.  A store of a newer format is refused.  Format 2 may have
+ * blocks past its tip; tl_store_rocksdb_finish leaves format 1. */
+#define TL_STORE_FORMAT 2u
 
 enum tl_store_mode {
     TL_STORE_CREATE,   /* open, or create when there is none */
+    TL_STORE_BEHIND,   /* the same, and write derived keys behind */
     TL_STORE_OPEN,     /* open what is there */
     TL_STORE_FILL,     /* create, to write a great many keys and read none: no log ahead, so
                           that only a synced commit, which makes files of all that was
                           written, is durable */
-    TL_STORE_READ_ONLY /* look at a stopped node's store; every put fails */
+    TL_STORE_READ_ONLY /* look at a stopped node's store; every put fails, except that a store
+                          of format 2 takes derived keys, and keeps them in memory */
 };
 
 /* tl_store_rocksdb_open opens the store in directory `path`; *out is owned by
@@ -47,14 +51,18 @@ TL_MUST_USE enum tl_status tl_store_rocksdb_open(struct tl_store **out, const ch
  * left to do: what was synced is safe, and the next start reads it. */
 void tl_store_rocksdb_close(struct tl_store *store);
 
+/* tl_store_rocksdb_finish ends the writing to a store opened with TL_STORE_BEHIND, whose chain was
+ * opened: it abandons what was gathered, and makes all that was committed durable. */
+TL_MUST_USE enum tl_status tl_store_rocksdb_finish(struct tl_store *store);
+
 /* tl_store_rocksdb_sync waits until every batch committed before this call is on
  * the disk.  May run on another thread than the store's own. */
 TL_MUST_USE enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why);
 
 /* tl_store_rocksdb_drop forgets every key of each range, from <= key < to, all of
- * them at once and durably; nothing may be gathered.  What they take on the disk is
- * given back by tl_store_rocksdb_shrink, which rewrites what is left between two
- * keys and may be left out or done again. */
+ * them at once and durably; nothing may be gathered or written behind.  What they take on the disk
+ * is given back by tl_store_rocksdb_shrink, which rewrites what is left between two keys and may be
+ * left out or done again. */
 struct tl_store_range {
     struct tl_bytes from;
     struct tl_bytes to;
@@ -67,7 +75,8 @@ TL_MUST_USE enum tl_status tl_store_rocksdb_shrink(struct tl_store *store,
                                                    struct tl_why *why);
 
 /* tl_store_rocksdb_view is the store as it is now, whatever is committed later: to
- * get and to scan, on one other thread, without the owner's waiting for it.  It keeps
+ * get and to scan, on one other thread, without the owner's waiting for it.  In a store that
+ * writes behind, only derived keys are of this moment, and others may be newer.  It keeps
  * old values on the disk as long as it lives; *out is owned by the caller until
  * tl_store_rocksdb_view_close, before the store is closed. */
 TL_MUST_USE enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *store);

@@ -1,0 +1,18 @@
+/* tl/pages.h -- address space for large tables that are read at random.
+ *
+ * It reads as zeros and takes memory only where it is touched.  It has huge pages where the system
+ * offers them, because finding a small page often takes longer than reading from it.  Thread
+ * safe. */
+#ifndef TL_PAGES_H
+#define TL_PAGES_H
+
+#include <stddef.h>
+
+/* NULL: no address space.  The caller owns it until tl_pages_free, with the same size. */
+void *tl_pages_new(size_t bytes);
+/* NULL is fine. */
+void tl_pages_free(void *pages, size_t bytes);
+/* tl_pages_give_back returns the memory of the whole pages in a range. */
+void tl_pages_give_back(void *memory, size_t len);
+
+#endif

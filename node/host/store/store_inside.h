@@ -1,0 +1,88 @@
+/* store_inside.h -- a RocksDB store, as the files of the adapter share it.
+ *
+ *   store_open.c     options, opening and closing, the format
+ *   store_rocksdb.c  reads and commits, views, copies
+ *   store_behind.c   the thread that writes derived keys in large batches
+ *   store_land.c     how one such batch gets into RocksDB */
+#ifndef TL_STORE_INSIDE_H
+#define TL_STORE_INSIDE_H
+
+#include "rocksdb_library.h"
+#include "store_cache.h"
+#include "store_gathered.h"
+#include "store_seen.h"
+
+#include "tl/file.h"
+#include "tl/store_rocksdb.h"
+
+#include <stdatomic.h>
+
+#define TL_MIB ((size_t)1 << 20)
+
+enum { TL_STORE_FAULT_MAX = 256 };
+
+struct tl_behind;
+
+struct rocks {
+    struct tl_store store; /* first: the door */
+    rocksdb_t *db;
+    rocksdb_options_t *options;
+    rocksdb_cache_t *blocks;
+    rocksdb_readoptions_t *read;
+    rocksdb_writeoptions_t *write_sync;
+    rocksdb_writeoptions_t *write_fast;
+    struct tl_gathered gathered;
+    struct tl_cache *cache; /* of derived keys */
+    struct tl_seen *seen;   /* state, indexes and buckets that RocksDB has; or NULL */
+    rocksdb_writebatch_t *batch;
+    rocksdb_pinnableslice_t *pinned; /* what the last get lent out */
+    struct tl_behind *behind;        /* a view borrows it */
+    const rocksdb_snapshot_t *at;    /* of a view, */
+    uint64_t after;                  /* which is taken once this batch has landed */
+    bool read_only;
+    bool defers; /* a commit leaves derived keys in the cache */
+    bool filling;
+    /* A write or a sync failed.  RocksDB is asked nothing more that touches its log:
+     * it would stop the process. */
+    atomic_bool wounded;
+    char fault[TL_STORE_FAULT_MAX];
+    char path[TL_PATH_MAX];
+};
+
+/* store_rocksdb.c */
+extern const struct tl_store_ops tl_rocks_ops;
+void tl_rocks_unpin(struct rocks *r);
+void tl_rocks_note_seen(const struct rocks *r, const struct tl_gathered *written);
+/* False: the iterator has ended, or failed. */
+TL_MUST_USE bool tl_rocks_at(const rocksdb_iterator_t *it, struct tl_cached *out);
+TL_MUST_USE bool tl_rocks_has_failed(const rocksdb_iterator_t *it);
+/* Sets *error as RocksDB does. */
+void tl_rocks_make_files(const struct rocks *r, char **error);
+void tl_rocks_fill(rocksdb_writebatch_t *batch, const struct tl_gathered_write *write);
+
+/* store_behind.c; called by the store's owner, except the last three */
+TL_MUST_USE bool tl_behind_start(struct rocks *r);
+/* Waits for the batches that were cut.  The open one is lost. */
+void tl_behind_stop(struct rocks *r);
+/* tl_behind_cut hands the open batch to the thread, which then takes the snapshot of `view`, if
+ * given.  It waits while the queue is full. */
+TL_MUST_USE enum tl_status tl_behind_cut(struct rocks *r, struct rocks *view);
+/* Cuts, and waits until nothing is unwritten. */
+TL_MUST_USE enum tl_status tl_behind_drain(struct rocks *r);
+/* After a commit of derived keys: cuts if the open batch is large or old. */
+TL_MUST_USE enum tl_status tl_behind_committed(struct rocks *r);
+/* False: the batch will never land.  `fault` then has the reason. */
+TL_MUST_USE bool tl_behind_await(struct tl_behind *behind, uint64_t batch,
+                                 char fault[TL_STORE_FAULT_MAX]);
+/* No batch lands between these two; NULL is fine. */
+void tl_behind_pause(struct tl_behind *behind);
+void tl_behind_resume(struct tl_behind *behind);
+
+/* store_land.c */
+/* tl_land sorts a batch and writes all of it or nothing.  It never reaches the disk before what was
+ * committed earlier.  Sets *error as RocksDB does; a wounded store writes nothing. */
+void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error);
+/* Removes the files of a batch that a crash interrupted. */
+void tl_land_clean(const struct rocks *r);
+
+#endif

@@ -1,0 +1,131 @@
+/* A small batch goes through RocksDB's log like any commit.  A large one is written as finished
+ * files, which RocksDB adopts at once: that spares the log and the skip list.  Leaves get a file of
+ * their own, which overlaps no other, so it goes to the last level without a merge. */
+#include "store_inside.h"
+
+#include "tl/keys.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#define LARGE_BYTES (4u * TL_MIB)
+/* What the kernel reads ahead for one request. */
+#define AHEAD_BYTES ((off_t)128 << 10)
+
+/* The first class of each file.  No file spans a class that is committed directly: RocksDB would
+ * have to empty its memory first. */
+static const uint8_t part_from[] = {0, TL_KEY_LEAF, TL_KEY_TILE};
+#define PARTS (sizeof part_from)
+
+struct files {
+    char path[PARTS][TL_PATH_MAX + 16];
+    const char *name[PARTS];
+    size_t count;
+};
+
+static void part_path(const struct rocks *r, size_t part, char out[TL_PATH_MAX + 16])
+{
+    (void)snprintf(out, TL_PATH_MAX + 16, "%s/landing-%u", r->path, (unsigned)part);
+}
+
+void tl_land_clean(const struct rocks *r)
+{
+    char path[TL_PATH_MAX + 16];
+
+    for (size_t part = 0; part < PARTS; part++) {
+        part_path(r, part, path);
+        (void)unlink(path);
+    }
+}
+
+static void through_log(const struct rocks *r, const struct tl_gathered *all, char **error)
+{
+    rocksdb_writebatch_t *batch = tl_rocksdb.writebatch_create();
+
+    for (size_t i = 0; i < all->count; i++)
+        tl_rocks_fill(batch, &all->write[i]);
+    tl_rocksdb.write(r->db, r->write_fast, batch, error);
+    tl_rocksdb.writebatch_destroy(batch);
+}
+
+/* Finishing syncs the file. */
+static void write_file(const struct rocks *r, const char *path, const struct tl_gathered_write *w,
+                       size_t count, char **error)
+{
+    rocksdb_envoptions_t *env = tl_rocksdb.envoptions_create();
+    rocksdb_sstfilewriter_t *file = tl_rocksdb.sstfilewriter_create(env, r->options);
+
+    tl_rocksdb.sstfilewriter_open(file, path, error);
+    for (; count > 0 && *error == NULL; count--, w++) {
+        if (w->deletes)
+            tl_rocksdb.sstfilewriter_delete(file, (const char *)w->key.ptr, w->key.len, error);
+        else
+            tl_rocksdb.sstfilewriter_put(file, (const char *)w->key.ptr, w->key.len,
+                                         (const char *)w->value.ptr, w->value.len, error);
+    }
+    if (*error == NULL)
+        tl_rocksdb.sstfilewriter_finish(file, error);
+    tl_rocksdb.sstfilewriter_destroy(file);
+    tl_rocksdb.envoptions_destroy(env);
+}
+
+/* RocksDB drops such a file from the page cache, and the loop would then wait for each block. */
+static void read_ahead(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const off_t size = fd < 0 ? 0 : lseek(fd, 0, SEEK_END);
+
+    for (off_t at = 0; at < size; at += AHEAD_BYTES)
+        (void)posix_fadvise(fd, at, AHEAD_BYTES, POSIX_FADV_WILLNEED);
+    if (fd >= 0)
+        (void)close(fd);
+}
+
+static void write_files(const struct rocks *r, const struct tl_gathered *all, struct files *files,
+                        char **error)
+{
+    size_t from = 0;
+
+    for (size_t part = 0; part < PARTS && *error == NULL; part++) {
+        size_t to = from;
+
+        while (to < all->count &&
+               (part + 1u == PARTS || all->write[to].key.ptr[0] < part_from[part + 1u]))
+            to++;
+        if (to == from)
+            continue;
+        part_path(r, part, files->path[part]);
+        files->name[files->count++] = files->path[part];
+        write_file(r, files->path[part], all->write + from, to - from, error);
+        read_ahead(files->path[part]);
+        from = to;
+    }
+}
+
+static void as_files(const struct rocks *r, const struct tl_gathered *all, char **error)
+{
+    rocksdb_ingestexternalfileoptions_t *options = tl_rocksdb.ingestexternalfileoptions_create();
+    struct files files = {.count = 0};
+
+    tl_rocksdb.ingestexternalfileoptions_set_move_files(options, 1);
+    write_files(r, all, &files, error);
+    /* Adopted files are durable at once, and must not outlive the blocks that they come from. */
+    if (*error == NULL && !atomic_load(&r->wounded))
+        tl_rocksdb.flush_wal(r->db, 1, error);
+    if (*error == NULL && !atomic_load(&r->wounded))
+        tl_rocksdb.ingest_external_file(r->db, files.name, files.count, options, error);
+    tl_rocksdb.ingestexternalfileoptions_destroy(options);
+    tl_land_clean(r);
+}
+
+void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error)
+{
+    if (atomic_load(&r->wounded))
+        return;
+    tl_gathered_sort(batch);
+    if (batch->used >= LARGE_BYTES)
+        as_files(r, batch, error);
+    else if (batch->count > 0)
+        through_log(r, batch, error);
+}

@@ -1,0 +1,352 @@
+/* Tunes, opens and closes a RocksDB store, and keeps its format. */
+#include "store_inside.h"
+#include "store_tail.h"
+
+#include "tl/keys.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+/* Three batches that wait or land (store_behind.c), and the commit that ends one. */
+#define CACHE_BYTES (256 * TL_MIB)
+/* For a store that writes at once. */
+#define SMALL_CACHE_BYTES (128 * TL_MIB)
+/* Address space for all that a node may have left unwritten, which a reader derives in memory. */
+#define READER_CACHE_BYTES (1024 * TL_MIB)
+/* A store whose derived keys are all written, as in every store of the first releases. */
+#define FORMAT_WHOLE 1u
+
+/* ---- options ---- */
+
+/* One piece: RocksDB would cut the cache into many, and a full ledger's filters, one a
+ * file and up to a megabyte, fit into none: each was read from the disk and checked
+ * again for every key that is not there.  One lock is enough for the one thread that
+ * asks most. */
+static rocksdb_cache_t *cache_in_one_piece(size_t bytes)
+{
+    rocksdb_lru_cache_options_t *options = tl_rocksdb.lru_cache_options_create();
+    rocksdb_cache_t *cache;
+
+    tl_rocksdb.lru_cache_options_set_capacity(options, bytes);
+    tl_rocksdb.lru_cache_options_set_num_shard_bits(options, 0);
+    cache = tl_rocksdb.cache_create_lru_opts(options);
+    tl_rocksdb.lru_cache_options_destroy(options);
+    return cache;
+}
+
+/* 64 MiB of cache holds blocks, indexes and filters; three write buffers of
+ * 16 MiB gather what is new.  A bloom filter makes the many reads of keys that
+ * are not there (a new case, a new author) cheap. */
+static void tune_table(struct rocks *r)
+{
+    rocksdb_block_based_table_options_t *table = tl_rocksdb.block_based_options_create();
+
+    r->blocks = cache_in_one_piece(64 * TL_MIB);
+    tl_rocksdb.block_based_options_set_block_cache(table, r->blocks);
+    tl_rocksdb.block_based_options_set_cache_index_and_filter_blocks(table, 1);
+    tl_rocksdb.block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1);
+    tl_rocksdb.block_based_options_set_filter_policy(table,
+                                                     tl_rocksdb.filterpolicy_create_bloom(10));
+    tl_rocksdb.block_based_options_set_block_size(table, (size_t)16 << 10);
+    tl_rocksdb.options_set_block_based_table_factory(r->options, table);
+    tl_rocksdb.block_based_options_destroy(table);
+}
+
+/* What is written lies in memory as it came and is sorted when it becomes a file. */
+static void tune_to_fill(struct rocks *r)
+{
+    tl_rocksdb.options_set_memtable_vector_rep(r->options);
+    tl_rocksdb.options_set_allow_concurrent_memtable_write(r->options, 0);
+    tl_rocksdb.options_set_memtable_prefix_bloom_size_ratio(r->options, 0);
+    tl_rocksdb.options_set_disable_auto_compactions(r->options, 1);
+    tl_rocksdb.options_set_write_buffer_size(r->options, 32 * TL_MIB);
+    tl_rocksdb.options_set_db_write_buffer_size(r->options, 96 * TL_MIB);
+    tl_rocksdb.options_set_level0_slowdown_writes_trigger(r->options, 1 << 20);
+    tl_rocksdb.options_set_level0_stop_writes_trigger(r->options, 1 << 20);
+    tl_rocksdb.writeoptions_disable_WAL(r->write_fast, 1);
+    tl_rocksdb.writeoptions_set_sync(r->write_sync, 0);
+    tl_rocksdb.writeoptions_disable_WAL(r->write_sync, 1);
+}
+
+static bool creates(enum tl_store_mode mode)
+{
+    return mode != TL_STORE_OPEN && mode != TL_STORE_READ_ONLY;
+}
+
+static void tune(struct rocks *r, enum tl_store_mode mode)
+{
+    r->options = tl_rocksdb.options_create();
+    tl_rocksdb.options_set_create_if_missing(r->options, creates(mode));
+    tl_rocksdb.options_set_write_buffer_size(r->options, 16 * TL_MIB);
+    tl_rocksdb.options_set_max_write_buffer_number(r->options, 3);
+    tl_rocksdb.options_set_db_write_buffer_size(r->options, 48 * TL_MIB);
+    /* Three tables of memory are asked for every key that is not there. */
+    tl_rocksdb.options_set_memtable_prefix_bloom_size_ratio(r->options, 0.05);
+    tl_rocksdb.options_set_memtable_whole_key_filtering(r->options, 1);
+    tl_rocksdb.options_set_max_total_wal_size(r->options, 128 * TL_MIB);
+    tl_rocksdb.options_set_max_open_files(r->options, 256);
+    tl_rocksdb.options_set_max_background_jobs(r->options, 2);
+    tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
+    tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 1);
+    /* A merge of new files writes anew all the state of the level it comes to.  Hence a dozen
+     * batches at a time, each of up to three files, and a first level with room for them: what does
+     * not fit is written once more at once. */
+    tl_rocksdb.options_set_max_bytes_for_level_base(r->options, 1024 * TL_MIB);
+    tl_rocksdb.options_set_level0_file_num_compaction_trigger(r->options, 32);
+    tl_rocksdb.options_set_level0_slowdown_writes_trigger(r->options, 80);
+    tl_rocksdb.options_set_level0_stop_writes_trigger(r->options, 112);
+    tl_rocksdb.options_set_target_file_size_base(r->options, 8 * TL_MIB);
+    tl_rocksdb.options_set_target_file_size_multiplier(r->options, 4);
+    /* Cases and leaves shrink to a third, and what is smaller is sooner written and read. */
+    tl_rocksdb.options_set_compression(r->options, rocksdb_lz4_compression);
+    tl_rocksdb.options_set_keep_log_file_num(r->options, 4);
+    /* Nothing: what fails is told to us anyway, and with a full disk Debian's RocksDB
+     * stops the process over its own log of it. */
+    tl_rocksdb.options_set_info_log_level(r->options, 4);
+    tl_rocksdb.options_set_wal_recovery_mode(r->options,
+                                             rocksdb_tolerate_corrupted_tail_records_recovery);
+    tune_table(r);
+    r->read = tl_rocksdb.readoptions_create();
+    r->write_fast = tl_rocksdb.writeoptions_create();
+    r->write_sync = tl_rocksdb.writeoptions_create();
+    tl_rocksdb.writeoptions_set_sync(r->write_sync, 1);
+    r->batch = tl_rocksdb.writebatch_create();
+    if (mode == TL_STORE_FILL)
+        tune_to_fill(r);
+}
+
+void tl_store_rocksdb_close(struct tl_store *store)
+{
+    struct rocks *r = (struct rocks *)store;
+
+    if (r == NULL)
+        return;
+    tl_rocks_unpin(r);
+    tl_behind_stop(r);
+    if (atomic_load(&r->wounded))
+        return;
+    if (r->db != NULL)
+        tl_rocksdb.close(r->db);
+    tl_rocksdb.writebatch_destroy(r->batch);
+    tl_rocksdb.writeoptions_destroy(r->write_sync);
+    tl_rocksdb.writeoptions_destroy(r->write_fast);
+    tl_rocksdb.readoptions_destroy(r->read);
+    tl_rocksdb.options_destroy(r->options);
+    tl_rocksdb.cache_destroy(r->blocks);
+    tl_gathered_free(&r->gathered);
+    tl_cache_free(r->cache);
+    tl_seen_free(r->seen);
+    free(r);
+}
+
+static enum tl_status in_use(const char *path, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_CONFLICT,
+                      "store \"%s\" is in use by a running node; stop it first", path);
+}
+
+/* Opening to read takes no lock, so ask whether a node holds the one RocksDB
+ * puts on LOCK: a moving store must not be audited. */
+static bool is_locked(const char *path)
+{
+    struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
+    char name[TL_PATH_MAX];
+    bool locked;
+    int fd;
+
+    if (!tl_path_join(name, sizeof name, path, "LOCK"))
+        return false;
+    fd = open(name, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+    locked = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+    (void)close(fd);
+    return locked;
+}
+
+static enum tl_status check_place(const char *path, enum tl_store_mode mode, struct tl_why *why)
+{
+    char current[TL_PATH_MAX];
+
+    if (!tl_path_join(current, sizeof current, path, "CURRENT"))
+        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
+    if (creates(mode))
+        return tl_dir_make(path, TL_FILE_SECRET, why);
+    if (!tl_file_exists(current))
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no ledger store in \"%s\"", path);
+    return mode == TL_STORE_READ_ONLY && is_locked(path) ? in_use(path, why) : TL_OK;
+}
+
+static bool is_corruption(const char *error)
+{
+    return strncmp(error, "Corruption", 10) == 0;
+}
+
+static enum tl_status open_failed(char *error, const char *path, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (strstr(error, "lock file") != NULL || strstr(error, "lock hold") != NULL)
+        status = in_use(path, why);
+    else if (is_corruption(error))
+        status = tl_why_set(
+            why, TL_ERR_CORRUPT,
+            "store \"%s\" is damaged: %s; restore this member from the other members", path, error);
+    else
+        status = tl_why_set(why, TL_ERR_STORE, "cannot open store \"%s\": %s", path, error);
+    tl_rocksdb.free(error);
+    return status;
+}
+
+/* ---- the format ---- */
+
+/* A store without the mark is of format 1: the first release wrote none.  It also reads a store
+ * with one, since the key is of the host's own that it does not know and leaves alone. */
+static enum tl_status format_of(struct rocks *r, uint32_t *format)
+{
+    static const uint8_t key = TL_KEY_FORMAT;
+    struct tl_bytes value;
+    enum tl_status status = tl_store_get(&r->store, tl_bytes(&key, 1), &value);
+
+    *format = 0;
+    if (status != TL_OK)
+        return status;
+    if (value.len != 4)
+        return TL_ERR_CORRUPT;
+    *format = tl_get_u32be(value.ptr);
+    return TL_OK;
+}
+
+static enum tl_status mark_format(struct rocks *r, uint32_t format, bool sync)
+{
+    static const uint8_t key = TL_KEY_FORMAT;
+    uint8_t value[4];
+    enum tl_status status;
+
+    tl_put_u32be(value, format);
+    status = tl_store_put(&r->store, tl_bytes(&key, 1), tl_bytes(value, sizeof value));
+    return status == TL_OK ? tl_store_commit(&r->store, sync) : status;
+}
+
+static enum tl_status format_failed(const struct rocks *r, enum tl_status status, const char *what,
+                                    const char *path, struct tl_why *why)
+{
+    return tl_why_set(why, status, "cannot %s the format of store \"%s\": %s", what, path,
+                      r->fault[0] != '\0' ? r->fault : tl_status_text(status));
+}
+
+static enum tl_status check_format(struct rocks *r, const char *path, enum tl_store_mode mode,
+                                   struct tl_why *why)
+{
+    uint32_t format;
+    enum tl_status status = format_of(r, &format);
+
+    if (status == TL_ERR_NOT_FOUND) {
+        status = creates(mode) ? mark_format(r, FORMAT_WHOLE, false) : TL_OK;
+        return status == TL_OK ? TL_OK : format_failed(r, status, "write", path, why);
+    }
+    if (status != TL_OK)
+        return format_failed(r, status, "read", path, why);
+    if (format > TL_STORE_FORMAT)
+        return tl_why_set(why, TL_ERR_STORE,
+                          "store \"%s\" has format %u, from a later release, and this program "
+                          "supports format %u: run the later release, or move the store away and "
+                          "let the node fetch the ledger from the other members",
+                          path, (unsigned)format, TL_STORE_FORMAT);
+    r->defers = r->read_only && format != FORMAT_WHOLE;
+    return TL_OK;
+}
+
+static enum tl_status no_memory(const char *path, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to open store \"%s\"", path);
+}
+
+/* The mark is in the log before any block whose state may be missing. */
+static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
+{
+    const enum tl_status status = mark_format(r, TL_STORE_FORMAT, false);
+
+    if (status != TL_OK)
+        return format_failed(r, status, "write", r->path, why);
+    r->cache = tl_cache_new(CACHE_BYTES);
+    r->seen = tl_seen_new();
+    r->defers = r->cache != NULL && r->seen != NULL && tl_behind_start(r);
+    return r->defers ? TL_OK : no_memory(r->path, why);
+}
+
+enum tl_status tl_store_rocksdb_finish(struct tl_store *store)
+{
+    struct rocks *r = (struct rocks *)store;
+
+    tl_store_abandon(store);
+    if (atomic_load(&r->wounded) || tl_behind_drain(r) != TL_OK)
+        return TL_ERR_STORE;
+    return mark_format(r, FORMAT_WHOLE, true);
+}
+
+/* ---- opening ---- */
+
+static enum tl_status open_cache(struct rocks *r, enum tl_store_mode mode, struct tl_why *why)
+{
+    if (mode == TL_STORE_BEHIND)
+        return begin_behind(r, why);
+    if (mode == TL_STORE_FILL)
+        return TL_OK;
+    r->cache = tl_cache_new(r->defers ? READER_CACHE_BYTES : SMALL_CACHE_BYTES);
+    return r->cache != NULL ? TL_OK : no_memory(r->path, why);
+}
+
+/* NULL, or RocksDB's words. */
+static char *open_db(struct rocks *r, const char *path)
+{
+    char *error = NULL;
+
+    r->db = r->read_only ? tl_rocksdb.open_for_read_only(r->options, path, 0, &error)
+                         : tl_rocksdb.open(r->options, path, &error);
+    return error;
+}
+
+enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
+                                     enum tl_store_mode mode, struct tl_why *why)
+{
+    enum tl_status status = tl_rocksdb_load(why);
+    struct rocks *r;
+    char *error;
+    bool cut = false;
+
+    *out = NULL;
+    if (status == TL_OK)
+        status = check_place(path, mode, why);
+    if (status != TL_OK)
+        return status;
+    r = calloc(1, sizeof *r);
+    if (r == NULL)
+        return no_memory(path, why);
+    r->store.ops = &tl_rocks_ops;
+    (void)snprintf(r->path, sizeof r->path, "%s", path);
+    r->read_only = mode == TL_STORE_READ_ONLY;
+    r->filling = mode == TL_STORE_FILL;
+    tune(r, mode);
+    error = open_db(r, path);
+    if (error != NULL && !r->read_only && is_corruption(error) &&
+        tl_store_tail_mend(path, &cut, why) == TL_OK && cut) {
+        tl_rocksdb.free(error);
+        error = open_db(r, path);
+    }
+    if (error != NULL) {
+        tl_store_rocksdb_close(&r->store);
+        return open_failed(error, path, why);
+    }
+    status = check_format(r, path, mode, why);
+    if (status == TL_OK)
+        status = open_cache(r, mode, why);
+    if (status == TL_OK)
+        *out = &r->store;
+    else
+        tl_store_rocksdb_close(&r->store);
+    return status;
+}

@@ -1,0 +1,276 @@
+/* A store that writes derived keys behind: what is read, what a crash leaves, and who recovers. */
+#include "chain_world.h"
+#include "scratch.h"
+
+#include "tl/file.h"
+#include "tl/keys.h"
+#include "tl/store_rocksdb.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define KEYS  600u
+#define SMALL 100u
+#define LARGE 16000u /* so that a round lands as files */
+
+static const uint8_t classes[] = {0x00, 0x7f, 0x80, TL_KEY_LEAF, TL_KEY_BUCKET, TL_KEY_SPAN};
+
+static struct tl_store *open_store(void **state, const char *name, enum tl_store_mode mode)
+{
+    struct tl_store *store;
+    struct tl_why why = {0};
+
+    if (tl_store_rocksdb_open(&store, scratch_path(state, name), mode, &why) != TL_OK)
+        fail_msg("%s", why.text);
+    return store;
+}
+
+/* Keys ascend with their numbers. */
+static struct tl_key key_of(uint32_t number)
+{
+    return tl_key_number(classes[number * sizeof classes / KEYS], number);
+}
+
+/* A round deletes a third of the keys, writes a third and leaves a third alone. */
+static uint32_t round_of(uint32_t number, uint32_t rounds)
+{
+    while (rounds > 0 && (number + rounds) % 3u == 2u)
+        rounds--;
+    return (number + rounds) % 3u == 0 ? rounds : 0;
+}
+
+static void write_round(struct tl_store *store, uint32_t round, size_t len)
+{
+    const struct tl_key block = tl_key_number(TL_KEY_BLOCK, round);
+    uint8_t *value = malloc(len);
+
+    assert_non_null(value);
+    memset(value, (int)round, len);
+    for (uint32_t i = 0; i < KEYS; i++) {
+        const struct tl_key key = key_of(i);
+
+        if ((i + round) % 3u == 0)
+            assert_int_equal(tl_store_put(store, tl_key_bytes(&key), tl_bytes(value, len)), TL_OK);
+        else if ((i + round) % 3u == 1)
+            assert_int_equal(tl_store_del(store, tl_key_bytes(&key)), TL_OK);
+    }
+    assert_int_equal(tl_store_put(store, tl_key_bytes(&block), tl_bytes(value, 1)), TL_OK);
+    assert_int_equal(tl_store_commit(store, true), TL_OK);
+    free(value);
+}
+
+struct walk {
+    uint32_t rounds;
+    uint32_t next;
+};
+
+static bool visit(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    struct walk *w = context;
+
+    if (!tl_key_is_derived(key))
+        return true;
+    while (w->next < KEYS && round_of(w->next, w->rounds) == 0)
+        w->next++;
+    assert_int_equal(tl_get_u64be(key.ptr + 1), w->next);
+    assert_int_equal(value.ptr[value.len - 1u], round_of(w->next++, w->rounds));
+    return true;
+}
+
+static void assert_after(struct tl_store *store, uint32_t rounds)
+{
+    struct walk w = {rounds, 0};
+
+    assert_int_equal(tl_store_scan(store, TL_BYTES_NONE, TL_BYTES_NONE, visit, &w), TL_OK);
+    for (uint32_t i = 0; i < KEYS; i++) {
+        const struct tl_key key = key_of(i);
+        struct tl_bytes value;
+        const enum tl_status st = tl_store_get(store, tl_key_bytes(&key), &value);
+
+        assert_int_equal(st, round_of(i, rounds) != 0 ? TL_OK : TL_ERR_NOT_FOUND);
+        assert_true(st != TL_OK || (value.ptr[0] == round_of(i, rounds) && i < w.next));
+    }
+}
+
+static uint32_t format_of(struct tl_store *store)
+{
+    const struct tl_key key = tl_key_single(TL_KEY_FORMAT);
+    struct tl_bytes value;
+
+    assert_int_equal(tl_store_get(store, tl_key_bytes(&key), &value), TL_OK);
+    return tl_get_u32be(value.ptr);
+}
+
+static void a_view_has_its_moment_and_the_store_the_newest(void **state)
+{
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+    struct tl_store *view[6];
+
+    for (uint32_t i = 0; i < 6; i++) {
+        write_round(store, 2 * i + 1, i % 3u == 0 ? SMALL : LARGE);
+        assert_after(store, 2 * i + 1);
+        write_round(store, 2 * i + 2, i % 3u == 0 ? SMALL : LARGE);
+        assert_int_equal(tl_store_rocksdb_view(&view[i], store), TL_OK);
+        assert_after(store, 2 * i + 2);
+    }
+    for (uint32_t i = 0; i < 6; i++) {
+        assert_after(view[i], 2 * i + 2);
+        tl_store_rocksdb_view_close(view[i]);
+    }
+    write_round(store, 13, SMALL);
+    assert_int_equal(format_of(store), 2);
+    assert_int_equal(tl_store_rocksdb_finish(store), TL_OK);
+    tl_store_rocksdb_close(store);
+    store = open_store(state, "db", TL_STORE_READ_ONLY);
+    assert_int_equal(format_of(store), 1);
+    assert_after(store, 13);
+    tl_store_rocksdb_close(store);
+}
+
+/* Closing without finishing leaves what a crash leaves.  A view that is read has made the thread
+ * run, and so the filter knows the stored keys when they are asked for. */
+static void a_crash_takes_derived_keys_back_to_one_commit(void **state)
+{
+    const struct tl_key block = tl_key_number(TL_KEY_BLOCK, 3);
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+    struct tl_store *view;
+    struct tl_bytes value;
+
+    write_round(store, 1, LARGE);
+    write_round(store, 2, LARGE);
+    for (uint32_t life = 0; life < 2; life++) {
+        assert_int_equal(tl_store_rocksdb_view(&view, store), TL_OK);
+        assert_after(view, 2);
+        tl_store_rocksdb_view_close(view);
+        assert_after(store, 2);
+        write_round(store, 3, SMALL);
+        tl_store_rocksdb_close(store);
+        store = open_store(state, "db", TL_STORE_BEHIND);
+        assert_int_equal(tl_store_get(store, tl_key_bytes(&block), &value), TL_OK);
+    }
+    tl_store_rocksdb_close(store);
+}
+
+static void a_commit_too_large_for_the_cache_is_written_at_once(void **state)
+{
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+
+    write_round(store, 1, SMALL);
+    write_round(store, 2, 450000);
+    assert_after(store, 2);
+    write_round(store, 3, SMALL);
+    assert_after(store, 3);
+    tl_store_rocksdb_close(store);
+    store = open_store(state, "db", TL_STORE_READ_ONLY);
+    assert_after(store, 2);
+    tl_store_rocksdb_close(store);
+}
+
+/* ---- under a chain ---- */
+
+static enum tl_status open_chain(struct node *node, struct tl_store *store)
+{
+    struct tl_chain_config config = {.genesis = &node->world->genesis,
+                                     .chain_id = node->world->chain_id,
+                                     .store = store,
+                                     .executor = node->world->executor,
+                                     .slots = 4,
+                                     .slot_bytes = (size_t)1 << 20};
+
+    free(node->chain_memory);
+    node->chain_memory = malloc(tl_chain_bytes(&config));
+    node->store = store;
+    return tl_chain_open(&node->chain, node->chain_memory, &config);
+}
+
+static struct tl_tip grow(struct node *node, uint64_t to)
+{
+    struct tl_hash hash;
+
+    for (uint64_t i = tl_chain_tip(node->chain)->height + 1; i <= to; i++) {
+        (void)next_block(node, i, "abc Big xray", &hash);
+        block_final(node, &hash);
+        tl_chain_durable(node->chain, i);
+    }
+    return *tl_chain_tip(node->chain);
+}
+
+static void assert_opens_at(struct node *node, struct tl_store *store, const struct tl_tip *tip)
+{
+    struct tl_bytes bytes;
+    uint64_t at;
+
+    assert_int_equal(open_chain(node, store), TL_OK);
+    assert_true(tl_hash_eq(&tl_chain_tip(node->chain)->hash, &tip->hash));
+    assert_int_equal(tl_chain_durable_height(node->chain), tip->height);
+    assert_int_equal(tl_chain_leaf(node->chain, tip->log_size - 1u, &bytes), TL_OK);
+    assert_int_equal(tl_chain_cert(node->chain, tip->height, &at, &bytes), TL_OK);
+}
+
+static void whoever_opens_the_chain_has_all_final_blocks(void **state)
+{
+    static const enum tl_store_mode modes[] = {TL_STORE_READ_ONLY, TL_STORE_BEHIND, TL_STORE_OPEN,
+                                               TL_STORE_READ_ONLY};
+    static struct world world;
+    struct node node = {.world = &world};
+    struct tl_store *view;
+    struct tl_tip tip;
+
+    world_init(&world);
+    assert_int_equal(open_chain(&node, open_store(state, "db", TL_STORE_BEHIND)), TL_OK);
+    (void)grow(&node, 5);
+    assert_int_equal(tl_store_rocksdb_view(&view, node.store), TL_OK);
+    tl_store_rocksdb_view_close(view);
+    tip = grow(&node, 12);
+    assert_int_equal(tl_store_rocksdb_copy(node.store, scratch_path(state, "copy"), NULL), TL_OK);
+    for (size_t i = 0; i < sizeof modes / sizeof *modes; i++) {
+        tl_store_rocksdb_close(node.store);
+        assert_opens_at(&node, open_store(state, "db", modes[i]), &tip);
+    }
+    tl_store_rocksdb_close(node.store);
+    assert_opens_at(&node, open_store(state, "copy", TL_STORE_BEHIND), &tip);
+    assert_int_equal(grow(&node, 14).height, 14);
+    tl_store_rocksdb_close(node.store);
+    free(node.chain_memory);
+}
+
+static void a_damaged_block_past_the_tip_is_not_passed_over(void **state)
+{
+    const struct tl_key key = tl_key_number(TL_KEY_BLOCK, 2);
+    static struct world world;
+    struct node node = {.world = &world};
+
+    world_init(&world);
+    assert_int_equal(open_chain(&node, open_store(state, "db", TL_STORE_BEHIND)), TL_OK);
+    (void)grow(&node, 3);
+    for (uint32_t gone = 0; gone < 2; gone++) {
+        assert_int_equal(gone ? tl_store_del(node.store, tl_key_bytes(&key))
+                              : tl_store_put(node.store, tl_key_bytes(&key), tl_bytes_str("x")),
+                         TL_OK);
+        assert_int_equal(tl_store_commit(node.store, true), TL_OK);
+        tl_store_rocksdb_close(node.store);
+        assert_int_equal(open_chain(&node, open_store(state, "db", TL_STORE_BEHIND)),
+                         TL_ERR_CORRUPT);
+    }
+    tl_store_rocksdb_close(node.store);
+    free(node.chain_memory);
+}
+
+#define IN_SCRATCH(test) cmocka_unit_test_setup_teardown(test, scratch_setup, scratch_teardown)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        IN_SCRATCH(a_view_has_its_moment_and_the_store_the_newest),
+        IN_SCRATCH(a_crash_takes_derived_keys_back_to_one_commit),
+        IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
+        IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),
+        IN_SCRATCH(a_damaged_block_past_the_tip_is_not_passed_over),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
