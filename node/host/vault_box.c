@@ -6,6 +6,8 @@
 
 #include <sodium/crypto_aead_xchacha20poly1305.h>
 #include <sodium/crypto_box.h>
+#include <sodium/crypto_generichash.h>
+#include <sodium/utils.h>
 #include <string.h>
 
 _Static_assert(TL_VAULT_SEALED_BYTES == TL_VAULT_KEY_BYTES + crypto_box_SEALBYTES, "a sealed key");
@@ -14,6 +16,8 @@ _Static_assert(TL_VAULT_NONCE_BYTES == crypto_aead_xchacha20poly1305_ietf_NPUBBY
 _Static_assert(TL_VAULT_TAG_BYTES == crypto_aead_xchacha20poly1305_ietf_ABYTES, "a tag");
 _Static_assert(TL_SECKEY_BYTES == TL_SEED_BYTES + crypto_box_SECRETKEYBYTES, "seed and secret");
 _Static_assert(TL_SEED_BYTES == crypto_box_SEEDBYTES, "a seed makes a key");
+
+_Static_assert(sizeof(struct tl_vault_shortcut) == crypto_box_BEFORENMBYTES, "a shared key");
 
 void tl_vault_keypair(struct tl_pubkey *pub, struct tl_seckey *sec,
                       const uint8_t seed[TL_SEED_BYTES])
@@ -34,6 +38,63 @@ enum tl_status tl_vault_unseal(struct tl_vault_data_key *key, struct tl_bytes se
     if (sealed.len == TL_VAULT_SEALED_BYTES &&
         crypto_box_seal_open(key->b, sealed.ptr, sealed.len, pub->b, sec->b + TL_SEED_BYTES) == 0)
         return TL_OK;
+    tl_wipe(key, sizeof *key);
+    return TL_ERR_SIGNATURE;
+}
+
+/* A sealed box as libsodium documents it: the ephemeral public key, then a box whose nonce is the
+ * BLAKE2b of that key and the receiver's. */
+static void nonce_of(uint8_t nonce[crypto_box_NONCEBYTES], const uint8_t *sealed,
+                     const struct tl_pubkey *to)
+{
+    uint8_t both[2 * crypto_box_PUBLICKEYBYTES];
+
+    memcpy(both, sealed, crypto_box_PUBLICKEYBYTES);
+    memcpy(both + crypto_box_PUBLICKEYBYTES, to->b, crypto_box_PUBLICKEYBYTES);
+    TL_CHECK(crypto_generichash(nonce, crypto_box_NONCEBYTES, both, sizeof both, NULL, 0) == 0);
+}
+
+enum tl_status tl_vault_seal_short(uint8_t out[TL_VAULT_SEALED_BYTES],
+                                   struct tl_vault_shortcut *shortcut,
+                                   const struct tl_vault_data_key *key, const struct tl_pubkey *to)
+{
+    uint8_t ephemeral[crypto_box_SECRETKEYBYTES];
+    uint8_t nonce[crypto_box_NONCEBYTES];
+    bool shared;
+
+    TL_CHECK(crypto_box_keypair(out, ephemeral) == 0);
+    shared = crypto_box_beforenm(shortcut->b, to->b, ephemeral) == 0;
+    tl_wipe(ephemeral, sizeof ephemeral);
+    if (!shared)
+        return TL_ERR_RANGE;
+    nonce_of(nonce, out, to);
+    TL_CHECK(crypto_box_easy_afternm(out + crypto_box_PUBLICKEYBYTES, key->b, sizeof key->b, nonce,
+                                     shortcut->b) == 0);
+    return TL_OK;
+}
+
+static bool opens(struct tl_vault_data_key *key, const uint8_t *sealed, const uint8_t *nonce,
+                  const struct tl_vault_shortcut *shortcut)
+{
+    return crypto_box_open_easy_afternm(key->b, sealed + crypto_box_PUBLICKEYBYTES,
+                                        TL_VAULT_SEALED_BYTES - crypto_box_PUBLICKEYBYTES, nonce,
+                                        shortcut->b) == 0;
+}
+
+enum tl_status tl_vault_unseal_short(struct tl_vault_data_key *key,
+                                     struct tl_vault_shortcut *shortcut,
+                                     const uint8_t sealed[TL_VAULT_SEALED_BYTES],
+                                     const struct tl_pubkey *pub, const struct tl_seckey *sec)
+{
+    uint8_t nonce[crypto_box_NONCEBYTES];
+
+    nonce_of(nonce, sealed, pub);
+    if (sodium_is_zero(shortcut->b, sizeof shortcut->b) == 0 && opens(key, sealed, nonce, shortcut))
+        return TL_OK;
+    if (crypto_box_beforenm(shortcut->b, sealed, sec->b + TL_SEED_BYTES) == 0 &&
+        opens(key, sealed, nonce, shortcut))
+        return TL_OK;
+    tl_wipe(shortcut, sizeof *shortcut);
     tl_wipe(key, sizeof *key);
     return TL_ERR_SIGNATURE;
 }

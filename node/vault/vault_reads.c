@@ -49,6 +49,12 @@ static enum tl_status run_reads(struct tl_job *base)
     job->result = tl_buf(job->out, bytes);
     if (job->out == NULL)
         return TL_ERR_NO_MEMORY;
+    for (uint32_t i = 1; i < job->read_count; i++) {
+        const struct tl_vault_read *read = &job->reads[i];
+
+        if (read->verdict == TL_OK)
+            tl_vault_store_expect(job->store, &read->access.case_id, &read->commitment);
+    }
     while (st == TL_OK && done < job->read_count && job->result.len <= TL_ANSWERS_BYTES) {
         st = read_one(job, &job->reads[done]);
         if (job->reads[done++].status == TL_ERR_IO) {

@@ -535,9 +535,64 @@ static void zeros_for_the_last_read_are_a_crash(void **state)
     tl_file_bytes_free(&file);
 }
 
+/* What one way seals the other opens, so stored keys and older members are not concerned. */
+static void a_shortcut_changes_no_sealed_key(void **state)
+{
+    const struct tl_vault_data_key key = {{1, 2, 3}};
+    struct tl_vault_data_key opened;
+    struct tl_vault_shortcut shortcut;
+    struct tl_vault_shortcut first;
+    uint8_t sealed[TL_VAULT_SEALED_BYTES];
+
+    (void)state;
+    assert_int_equal(tl_vault_seal_short(sealed, &shortcut, &key, &owner.pub), TL_OK);
+    assert_int_equal(
+        tl_vault_unseal(&opened, tl_bytes(sealed, sizeof sealed), &owner.pub, &owner.sec), TL_OK);
+    assert_memory_equal(opened.b, key.b, sizeof key.b);
+    /* With the right shortcut, the secret key is not even looked at. */
+    assert_int_equal(tl_vault_unseal_short(&opened, &shortcut, sealed, &owner.pub, &agency.sec),
+                     TL_OK);
+    first = shortcut;
+    assert_int_equal(tl_vault_seal(sealed, &key, &owner.pub), TL_OK);
+    assert_int_equal(tl_vault_unseal_short(&opened, &shortcut, sealed, &owner.pub, &owner.sec),
+                     TL_OK);
+    assert_memory_equal(opened.b, key.b, sizeof key.b);
+    assert_memory_not_equal(shortcut.b, first.b, sizeof first.b);
+    sealed[50] ^= 1;
+    assert_int_equal(tl_vault_unseal_short(&opened, &shortcut, sealed, &owner.pub, &owner.sec),
+                     TL_ERR_SIGNATURE);
+}
+
+static void many_people_settle_at_once(void **state)
+{
+    struct tl_vault_store *store = open_store(state, "many", &owner);
+    const struct tl_vault_text text = {tl_bytes_str("name"), tl_bytes_str(PLANTED)};
+    struct tl_list fields = {TL_BYTES_NONE, 0};
+    struct tl_hash commitment[200];
+    uint8_t room[64];
+    struct tl_buf buf = tl_buf(room, sizeof room);
+
+    tl_list_add(&fields, &buf, &tl_vault_text_record, &text);
+    for (uint8_t i = 0; i < 200; i++) {
+        const struct tl_id id = id_of(i);
+
+        assert_int_equal(tl_vault_store_put(store, &id, 1, fields, &commitment[i]), TL_OK);
+    }
+    assert_int_equal(tl_vault_store_settle(store), TL_OK);
+    for (uint32_t life = 0; life < 2; life++) {
+        for (uint8_t i = 0; i < 200; i++)
+            assert_int_equal(read_back(store, id_of(i), &commitment[i]), TL_OK);
+        tl_vault_store_close(store);
+        store = life == 0 ? open_store(state, "many", &owner) : NULL;
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_shortcut_changes_no_sealed_key),
+        cmocka_unit_test_setup_teardown(many_people_settle_at_once, scratch_setup,
+                                        scratch_teardown),
         cmocka_unit_test_setup_teardown(what_is_put_comes_back_sealed, scratch_setup,
                                         scratch_teardown),
         cmocka_unit_test_setup_teardown(a_parcel_is_held_to_its_commitment, scratch_setup,

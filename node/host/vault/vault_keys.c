@@ -35,6 +35,7 @@ struct entry {
 
 struct tl_vault_keys {
     int fd[COPIES];
+    bool synced;
     pthread_mutex_t lock; /* of all that follows */
     struct entry *entry;
     uint32_t *bucket;
@@ -101,6 +102,7 @@ static bool write_slot(int fd, uint32_t at, const uint8_t bytes[SLOT_BYTES])
 static enum tl_status write_both(struct tl_vault_keys *k, uint32_t at,
                                  const uint8_t bytes[SLOT_BYTES])
 {
+    k->synced = false;
     for (uint32_t i = 0; i < COPIES; i++) {
         if (!write_slot(k->fd[i], at, bytes))
             return TL_ERR_IO;
@@ -354,6 +356,12 @@ enum tl_status tl_vault_keys_get(struct tl_vault_keys *k, const struct tl_id *id
     return TL_ERR_CORRUPT;
 }
 
+uint32_t tl_vault_keys_number(struct tl_vault_keys *k, const struct tl_id *id,
+                              const uint8_t mark[TL_VAULT_MARK_BYTES])
+{
+    return find(k, id, mark);
+}
+
 enum tl_status tl_vault_keys_ack(struct tl_vault_keys *k, const struct tl_id *id,
                                  const uint8_t mark[TL_VAULT_MARK_BYTES], uint32_t keep,
                                  uint32_t add)
@@ -420,10 +428,11 @@ enum tl_status tl_vault_keys_destroy(struct tl_vault_keys *k, const struct tl_id
 
 enum tl_status tl_vault_keys_sync(struct tl_vault_keys *k)
 {
-    for (uint32_t i = 0; i < COPIES; i++) {
+    for (uint32_t i = 0; i < COPIES && !k->synced; i++) {
         if (fdatasync(k->fd[i]) != 0)
             return tl_fd_failed(k->fd[i], "write", NULL);
     }
+    k->synced = true;
     return TL_OK;
 }
 

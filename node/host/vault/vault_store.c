@@ -1,11 +1,12 @@
 /* Blobs, their keys and the read log together.  See tl/vault_store.h. */
-#define _GNU_SOURCE /* sync_file_range */
 #include "tl/vault_store.h"
 
+#include "blob_sync.h"
 #include "vault_inside.h"
 
 #include "tl/check.h"
 #include "tl/file_stream.h"
+#include "tl/pages.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -18,8 +19,10 @@
 TL_DEFINE_RECORD(tl_vault_blob, TL_VAULT_BLOB_FIELDS)
 TL_DEFINE_RECORD(tl_vault_parcel, TL_VAULT_PARCEL_FIELDS)
 
-#define UNSYNCED_MAX 64u
-#define BOUND_BYTES  (24u + TL_ID_BYTES + 4u + TL_HASH_BYTES)
+/* Keys that are that many slots apart share one. */
+#define SHORTCUTS      ((size_t)1 << 21)
+#define SHORTCUT_BYTES (SHORTCUTS * sizeof(struct tl_vault_shortcut))
+#define BOUND_BYTES    (24u + TL_ID_BYTES + 4u + TL_HASH_BYTES)
 
 struct tl_vault_store {
     char blobs[TL_PATH_MAX];
@@ -28,10 +31,10 @@ struct tl_vault_store {
     uint32_t former_count; /* open */
     struct tl_vault_keys *keys;
     struct tl_access_log *log;
-    int unsynced[UNSYNCED_MAX]; /* blobs written, still open */
-    uint32_t unsynced_count;
-    bool dir_dirty[256];
+    struct tl_blob_sync unsynced;
+    struct tl_vault_shortcut *shortcut; /* to keys that `key` sealed, by their slots */
     uint8_t plain[TL_VAULT_RECORD_BYTES];
+    uint8_t box[TL_VAULT_RECORD_BYTES + TL_VAULT_OVERHEAD];
     uint8_t blob[TL_VAULT_BLOB_BYTES];
 };
 
@@ -87,6 +90,8 @@ static enum tl_status open_parts(struct tl_vault_store *s, const struct tl_vault
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", plan->dir);
     st = tl_dir_make(s->blobs, TL_FILE_SECRET, why);
     if (st == TL_OK)
+        tl_blob_sync_open(&s->unsynced, s->blobs);
+    if (st == TL_OK)
         st = tl_access_log_open(&s->log, path, TL_ACCESS_LOG_BYTES, why);
     return st == TL_OK ? tl_vault_keys_open(&s->keys, plan->keys_a, plan->keys_b, why) : st;
 }
@@ -104,7 +109,9 @@ enum tl_status tl_vault_store_open(struct tl_vault_store **out,
     s->former_count = plan->former_count;
     if (s->former_count != 0)
         memcpy(s->former, plan->former, s->former_count * sizeof s->former[0]);
-    st = open_parts(s, plan, why);
+    s->shortcut = tl_pages_new(SHORTCUT_BYTES);
+    st = s->shortcut != NULL ? open_parts(s, plan, why)
+                             : tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault");
     if (st != TL_OK) {
         tl_vault_store_close(s);
         return st;
@@ -117,8 +124,8 @@ void tl_vault_store_close(struct tl_vault_store *s)
 {
     if (s == NULL)
         return;
-    for (uint32_t i = 0; i < s->unsynced_count; i++)
-        (void)close(s->unsynced[i]);
+    tl_blob_sync_close(&s->unsynced);
+    tl_pages_free(s->shortcut, SHORTCUT_BYTES);
     tl_vault_keys_close(s->keys);
     tl_access_log_close(s->log);
     tl_wipe(s->plain, sizeof s->plain);
@@ -139,47 +146,22 @@ struct tl_access_log *tl_vault_store_log(struct tl_vault_store *s)
 
 /* ---- blobs ---- */
 
-static enum tl_status sync_blobs(struct tl_vault_store *s)
-{
-    enum tl_status st = TL_OK;
-
-    /* Only a hint: the disk gets all at once, and not each after the one before. */
-    for (uint32_t i = 0; i < s->unsynced_count; i++)
-        (void)sync_file_range(s->unsynced[i], 0, 0, SYNC_FILE_RANGE_WRITE);
-    for (uint32_t i = 0; i < s->unsynced_count; i++) {
-        if (fdatasync(s->unsynced[i]) != 0)
-            st = tl_fd_failed(s->unsynced[i], "write", NULL);
-        (void)close(s->unsynced[i]);
-    }
-    s->unsynced_count = 0;
-    return st;
-}
-
-static enum tl_status sync_dirs(struct tl_vault_store *s)
-{
-    char path[TL_PATH_MAX];
-
-    for (uint32_t i = 0; i < 256; i++) {
-        if (!s->dir_dirty[i])
-            continue;
-        if (!dir_of(s, (uint8_t)i, path, sizeof path) || tl_dir_sync(path, NULL) != TL_OK)
-            return TL_ERR_IO;
-        s->dir_dirty[i] = false;
-    }
-    return TL_OK;
-}
-
 static int blob_create(struct tl_vault_store *s, const struct tl_vault_blob *blob)
 {
+    const int flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW;
     char dir[TL_PATH_MAX];
     char path[TL_PATH_MAX];
     int fd;
 
-    if (!dir_of(s, blob->case_id.b[0], dir, sizeof dir) ||
-        !tl_vault_blob_path(s, &blob->case_id, blob->commitment.b, path, sizeof path) ||
-        tl_dir_make(dir, TL_FILE_SECRET, NULL) != TL_OK)
+    if (!tl_vault_blob_path(s, &blob->case_id, blob->commitment.b, path, sizeof path))
         return -1;
-    fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+    fd = open(path, flags, 0600);
+    if (fd < 0 && errno == ENOENT) {
+        if (!dir_of(s, blob->case_id.b[0], dir, sizeof dir) ||
+            tl_dir_make(dir, TL_FILE_SECRET, NULL) != TL_OK)
+            return -1;
+        fd = open(path, flags, 0600);
+    }
     if (fd < 0)
         (void)tl_why_errno(NULL, TL_ERR_IO, "cannot create \"%s\"", path);
     return fd;
@@ -188,18 +170,19 @@ static int blob_create(struct tl_vault_store *s, const struct tl_vault_blob *blo
 static enum tl_status blob_write(struct tl_vault_store *s, const struct tl_vault_blob *blob)
 {
     struct tl_buf out = tl_buf(s->blob, sizeof s->blob);
+    enum tl_status st;
     int fd;
 
     tl_record_write(&tl_vault_blob_record, blob, &out);
     TL_CHECK(!out.full);
-    if (s->unsynced_count == UNSYNCED_MAX && sync_blobs(s) != TL_OK)
-        return TL_ERR_IO;
     fd = blob_create(s, blob);
     if (fd < 0)
         return TL_ERR_IO;
-    s->unsynced[s->unsynced_count++] = fd;
-    s->dir_dirty[blob->case_id.b[0]] = true;
-    return tl_fd_write_at(fd, 0, tl_buf_bytes(&out), NULL);
+    st = tl_fd_write_at(fd, 0, tl_buf_bytes(&out), NULL);
+    if (st == TL_OK)
+        return tl_blob_sync_add(&s->unsynced, fd, blob->case_id.b[0]);
+    (void)close(fd);
+    return st;
 }
 
 /* The blob as it lies on the disk; it borrows *file. */
@@ -225,16 +208,28 @@ static enum tl_status blob_read(struct tl_vault_store *s, const struct tl_id *id
 
 /* ---- keys of blobs ---- */
 
+static struct tl_vault_shortcut *shortcut_of(struct tl_vault_store *s, const struct tl_id *id,
+                                             const uint8_t *mark)
+{
+    return &s->shortcut[tl_vault_keys_number(s->keys, id, mark) % SHORTCUTS];
+}
+
 enum tl_status tl_vault_key_keep(struct tl_vault_store *s, const struct tl_id *id,
                                  const struct tl_hash *commitment, bool document,
                                  const struct tl_vault_data_key *key)
 {
     struct tl_vault_slot slot = {.case_id = *id, .document = document};
     uint8_t sealed[TL_VAULT_SEALED_BYTES];
-    enum tl_status st = tl_vault_seal(sealed, key, &s->key.pub);
+    struct tl_vault_shortcut shortcut;
+    enum tl_status st = tl_vault_seal_short(sealed, &shortcut, key, &s->key.pub);
 
     memcpy(slot.mark, commitment->b, sizeof slot.mark);
-    return st == TL_OK ? tl_vault_keys_put(s->keys, &slot, sealed) : st;
+    if (st == TL_OK)
+        st = tl_vault_keys_put(s->keys, &slot, sealed);
+    if (st == TL_OK)
+        *shortcut_of(s, id, slot.mark) = shortcut;
+    tl_wipe(&shortcut, sizeof shortcut);
+    return st;
 }
 
 enum tl_status tl_vault_key_unseal(const struct tl_vault_store *s, struct tl_bytes sealed,
@@ -259,7 +254,10 @@ enum tl_status tl_vault_key_of(struct tl_vault_store *s, const struct tl_id *id,
 
     if (st != TL_OK)
         return st;
-    st = tl_vault_key_unseal(s, tl_bytes(sealed, sizeof sealed), key, &former);
+    st = tl_vault_unseal_short(key, shortcut_of(s, id, commitment->b), sealed, &s->key.pub,
+                               &s->key.sec);
+    if (st != TL_OK)
+        st = tl_vault_key_unseal(s, tl_bytes(sealed, sizeof sealed), key, &former);
     return st == TL_OK ? st : TL_ERR_CORRUPT;
 }
 
@@ -292,16 +290,12 @@ enum tl_status tl_vault_store_put(struct tl_vault_store *s, const struct tl_id *
                                   struct tl_hash *commitment)
 {
     struct tl_vault_blob blob = {.case_id = *case_id, .version = version};
-    static const size_t box_max = TL_VAULT_RECORD_BYTES + TL_VAULT_OVERHEAD;
     struct tl_buf plain = tl_buf(s->plain, sizeof s->plain);
-    uint8_t *room = malloc(box_max);
-    struct tl_buf box = tl_buf(room, box_max);
+    struct tl_buf box = tl_buf(s->box, sizeof s->box);
     struct tl_vault_data_key key;
     uint8_t ad[BOUND_BYTES];
-    enum tl_status st = room == NULL ? TL_ERR_NO_MEMORY : TL_OK;
+    enum tl_status st = tl_vault_record_make(&plain, &blob.commitment, case_id, version, fields);
 
-    if (st == TL_OK)
-        st = tl_vault_record_make(&plain, &blob.commitment, case_id, version, fields);
     if (st == TL_OK) {
         tl_random(key.b, sizeof key.b);
         tl_vault_encrypt(&box, &key, bound(ad, &blob), tl_buf_bytes(&plain));
@@ -313,7 +307,6 @@ enum tl_status tl_vault_store_put(struct tl_vault_store *s, const struct tl_id *
         *commitment = blob.commitment;
     }
     tl_wipe(s->plain, plain.len);
-    free(room);
     return st;
 }
 
@@ -372,6 +365,20 @@ bool tl_vault_store_has(struct tl_vault_store *s, const struct tl_id *case_id,
     return has;
 }
 
+void tl_vault_store_expect(struct tl_vault_store *s, const struct tl_id *case_id,
+                           const struct tl_hash *commitment)
+{
+    char path[TL_PATH_MAX];
+    const int fd = tl_vault_blob_path(s, case_id, commitment->b, path, sizeof path)
+                       ? open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
+                       : -1;
+
+    if (fd < 0)
+        return;
+    (void)posix_fadvise(fd, 0, TL_VAULT_BLOB_BYTES, POSIX_FADV_WILLNEED);
+    (void)close(fd);
+}
+
 enum tl_status tl_vault_store_read(struct tl_vault_store *s, const struct tl_id *case_id,
                                    const struct tl_hash *commitment, struct tl_buf *out)
 {
@@ -419,13 +426,15 @@ enum tl_status tl_vault_store_wrap(struct tl_vault_store *s, const struct tl_id 
 enum tl_status tl_vault_blob_destroy(struct tl_vault_store *s, const struct tl_vault_slot *slot)
 {
     char path[TL_PATH_MAX];
-    enum tl_status st = tl_vault_keys_destroy(s->keys, &slot->case_id, slot->mark);
+    enum tl_status st;
 
+    tl_wipe(shortcut_of(s, &slot->case_id, slot->mark), sizeof *s->shortcut);
+    st = tl_vault_keys_destroy(s->keys, &slot->case_id, slot->mark);
     if (st != TL_OK || !tl_vault_blob_path(s, &slot->case_id, slot->mark, path, sizeof path))
         return st;
     if (unlink(path) != 0 && errno != ENOENT)
         return tl_why_errno(NULL, TL_ERR_IO, "cannot remove \"%s\"", path);
-    s->dir_dirty[slot->case_id.b[0]] = true;
+    tl_blob_sync_folder(&s->unsynced, slot->case_id.b[0]);
     return TL_OK;
 }
 
@@ -507,10 +516,8 @@ enum tl_status tl_vault_store_expire(struct tl_vault_store *s, const struct tl_i
 /* Blobs before keys: a key that is there has its blob. */
 enum tl_status tl_vault_store_settle(struct tl_vault_store *s)
 {
-    enum tl_status st = sync_blobs(s);
+    enum tl_status st = tl_blob_sync_all(&s->unsynced);
 
-    if (st == TL_OK)
-        st = sync_dirs(s);
     if (st == TL_OK)
         st = tl_vault_keys_sync(s->keys);
     return st == TL_OK ? tl_access_log_sync(s->log) : st;
@@ -527,6 +534,7 @@ enum tl_status tl_vault_store_turn(struct tl_vault_store *s, const struct tl_key
         return TL_ERR_LIMIT;
     s->former[s->former_count++] = s->key;
     s->key = *key;
+    tl_pages_give_back(s->shortcut, SHORTCUT_BYTES);
     return TL_OK;
 }
 

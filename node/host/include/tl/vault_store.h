@@ -77,6 +77,9 @@ TL_MUST_USE enum tl_status tl_vault_store_take(struct tl_vault_store *store,
  * takes one for whole that a crash has torn. */
 TL_MUST_USE bool tl_vault_store_has(struct tl_vault_store *store, const struct tl_id *case_id,
                                     const struct tl_hash *commitment, bool briefly);
+/* tl_vault_store_expect has the disk fetch a blob meanwhile, so that many are fetched at once. */
+void tl_vault_store_expect(struct tl_vault_store *store, const struct tl_id *case_id,
+                           const struct tl_hash *commitment);
 /* tl_vault_store_read writes the record (tl_personal) in the clear. */
 TL_MUST_USE enum tl_status tl_vault_store_read(struct tl_vault_store *store,
                                                const struct tl_id *case_id,
