@@ -54,7 +54,8 @@ static enum tl_status check_envelope(struct tl_verify_job *check, struct tl_byte
 
 static enum tl_status check_request(struct tl_verify_job *check)
 {
-    enum tl_status st = tl_request_open(&check->request, mail_bytes(check));
+    enum tl_status st =
+        tl_authors_open_request(check->node->authors, &check->request, mail_bytes(check));
 
     if (st != TL_OK || check->request.method != TL_METHOD_SUBMIT)
         return st;

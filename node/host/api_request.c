@@ -1,6 +1,7 @@
 /* How a request is signed, opened and admitted: who may ask what, and when. */
 #include "tl/api.h"
 #include "tl/api_batch.h"
+#include "tl/authors.h"
 #include "tl/hash.h"
 #include "tl/watchers.h"
 
@@ -36,8 +37,10 @@ enum tl_status tl_request_seal(struct tl_buf *out, struct tl_buf *scratch,
     return out->full ? TL_ERR_LIMIT : TL_OK;
 }
 
-enum tl_status tl_request_open(struct tl_request *request, struct tl_bytes bytes)
+enum tl_status tl_authors_open_request(const struct tl_authors *authors, struct tl_request *request,
+                                       struct tl_bytes bytes)
 {
+    struct tl_author author;
     struct tl_request_frame frame;
     uint8_t message[SIGNING_BYTES];
     enum tl_status st;
@@ -51,13 +54,19 @@ enum tl_status tl_request_open(struct tl_request *request, struct tl_bytes bytes
     signing_bytes(message, frame.request);
     /* A stranger's key has not been registered anywhere, so its point is
      * checked here before the signature under it. */
-    if (tl_pubkey_valid(&request->key))
+    if ((authors != NULL && tl_authors_find(authors, &request->key, &author)) ||
+        tl_pubkey_valid(&request->key))
         st = tl_sig_verify(&frame.sig, tl_bytes(message, sizeof message), &request->key);
     else
         st = TL_ERR_SIGNATURE;
     if (st != TL_OK)
         memset(request, 0, sizeof *request);
     return st;
+}
+
+enum tl_status tl_request_open(struct tl_request *request, struct tl_bytes bytes)
+{
+    return tl_authors_open_request(NULL, request, bytes);
 }
 
 bool tl_method_batches(enum tl_method method)

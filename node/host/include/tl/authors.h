@@ -19,4 +19,11 @@ void tl_authors_free(struct tl_authors *authors);
 TL_MUST_USE bool tl_authors_find(const struct tl_authors *authors, const struct tl_pubkey *key,
                                  struct tl_author *out);
 
+struct tl_request;
+/* tl_authors_open_request is tl_request_open (api.h), but does not check again the point of a key
+ * that is among `authors`, which may be NULL. */
+TL_MUST_USE enum tl_status tl_authors_open_request(const struct tl_authors *authors,
+                                                   struct tl_request *request,
+                                                   struct tl_bytes frame);
+
 #endif
