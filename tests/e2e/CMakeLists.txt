@@ -82,7 +82,7 @@ add_executable(provider_user provider_user.c $<TARGET_OBJECTS:tl_panic>)
 target_link_libraries(provider_user PRIVATE tl_flags tl_send)
 
 # A clock and a disk that go wrong, preloaded into nodes (chaos.py).
-add_library(tally_faults SHARED faults.c)
+add_library(tally_faults SHARED faults.c faults_sectors.c)
 target_compile_definitions(tally_faults PRIVATE _GNU_SOURCE)
 target_link_libraries(tally_faults PRIVATE tl_flags ${CMAKE_DL_LIBS})
 add_library(tally_killer SHARED killer.c)

@@ -124,7 +124,7 @@ class World:
         machines = [machine for machine in self.machines if machine.node in victims and machine.node.running()]
         self.rng.shuffle(machines)
         for machine in machines:
-            machine.halt_while_writing()
+            machine.halt_while_writing(inside=self.rng_for_files.random() < 0.5)
         harmed = {machine.node.member: machine.cut_power(self.rng_for_files) for machine in machines}
         self.harmed += sum(map(len, harmed.values()))
         return f"power cut: {harmed}"

@@ -148,7 +148,9 @@ def powercuts(build, rng):
 
         def cut():
             """Cuts count from the first one that met a store while it wrote."""
-            rng.choice(machines).halt_while_writing()
+            first, second = rng.sample(machines, 2)
+            first.halt_while_writing(inside=True)
+            second.halt_while_writing()
             consortium.kill_all()
             harmed.extend(file for machine in machines for file in machine.cut_power(rng))
             consortium.start()

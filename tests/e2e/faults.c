@@ -5,6 +5,8 @@
  * test says there what the wall clock is wrong by, and whether the disk is full.  Only writes to
  * regular files fail, and never those to standard output or error.  The node says how much of each
  * file it wrote to is on the disk: the rest is what a power cut may take (machine.py). */
+#include "faults_sectors.h"
+
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -55,6 +57,7 @@ __attribute__((constructor)) static void find_page(void)
     if (map == MAP_FAILED)
         return;
     page = map;
+    sectors_open(path);
     /* Since the last start others may have put new files under these numbers. */
     for (size_t i = 0; i < FILES; i++)
         page->file[i].inode = 0;
@@ -84,6 +87,7 @@ static void note_written(int fd)
 
         if (file->inode != about.st_ino || file->synced_bytes > about.st_size) {
             file->inode = 0;
+            sectors_forget(about.st_ino);
             file->synced_bytes = about.st_size;
             file->inode = about.st_ino;
         }
@@ -98,10 +102,12 @@ static void note_synced(const struct stat *about)
     (void)pthread_mutex_lock(&files_lock);
     if (file->inode == about->st_ino && file->synced_bytes < about->st_size)
         file->synced_bytes = about->st_size;
+    sectors_forget(about->st_ino);
     (void)pthread_mutex_unlock(&files_lock);
 }
 
-static bool may_write(int fd)
+/* `at` is negative for a write at the file's position, which our programs only use to append. */
+static bool may_write(int fd, off_t at, size_t len)
 {
     struct stat about;
 
@@ -112,6 +118,11 @@ static bool may_write(int fd)
         return false;
     }
     note_written(fd);
+    if (at >= 0) {
+        (void)pthread_mutex_lock(&files_lock);
+        sectors_save(fd, &about, at, len);
+        (void)pthread_mutex_unlock(&files_lock);
+    }
     return true;
 }
 
@@ -130,18 +141,18 @@ static ssize_t unless_too_large(ssize_t written)
     if (real == NULL)                                                                              \
     real = __extension__(__typeof__(name) *) dlsym(RTLD_NEXT, #name)
 
-#define REFUSED(name, declared, passed)                                                            \
+#define REFUSED(name, declared, passed, at, len)                                                   \
     EXPORTED ssize_t name declared;                                                                \
     ssize_t name declared                                                                          \
     {                                                                                              \
         FIND_REAL(name);                                                                           \
-        return may_write(fd) ? unless_too_large(real passed) : -1;                                 \
+        return may_write(fd, at, len) ? unless_too_large(real passed) : -1;                        \
     }
 
-REFUSED(write, (int fd, const void *bytes, size_t len), (fd, bytes, len))
-REFUSED(pwrite, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
-REFUSED(pwrite64, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at))
-REFUSED(writev, (int fd, const struct iovec *parts, int count), (fd, parts, count))
+REFUSED(write, (int fd, const void *bytes, size_t len), (fd, bytes, len), -1, 0)
+REFUSED(pwrite, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at), at, len)
+REFUSED(pwrite64, (int fd, const void *bytes, size_t len, off_t at), (fd, bytes, len, at), at, len)
+REFUSED(writev, (int fd, const struct iovec *parts, int count), (fd, parts, count), -1, 0)
 
 /* A peer that is gone before it was greeted: the next send fails, once. */
 EXPORTED ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
@@ -192,6 +203,22 @@ EXPORTED int fflush(FILE *file)
 
 SYNCED(fsync)
 SYNCED(fdatasync)
+
+EXPORTED int syncfs(int fd)
+{
+    int result;
+    FIND_REAL(syncfs);
+
+    step();
+    result = real(fd);
+    (void)pthread_mutex_lock(&files_lock);
+    for (size_t i = 0; i < FILES && result == 0 && page != NULL; i++)
+        page->file[i].inode = 0;
+    if (result == 0)
+        sectors_forget(SECTORS_OF_ALL);
+    (void)pthread_mutex_unlock(&files_lock);
+    return result;
+}
 
 EXPORTED int rename(const char *from, const char *to)
 {
