@@ -18,7 +18,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 import fines  # noqa: E402  (the path is set just above)
 import small  # noqa: E402
 from consortium import Consortium, Skip  # noqa: E402
-from gauges import audit_rate, disk_bytes, memory_mib, settle  # noqa: E402
+from gauges import audit_rate, disk_bytes, memory_mib, processor_seconds, settle  # noqa: E402
 
 
 def log(consortium, copies):
@@ -45,9 +45,11 @@ def main():
         small.prepare(consortium)
         creditor, export = consortium["creditor"], os.path.join(consortium.base, "events.export")
         path, name = log(consortium, range(args.copies))
+        before = sum(map(processor_seconds, consortium.nodes))
         said = json.loads(small.import_log(consortium, path, json=True, seconds=3600).stdout)
         leaves = consortium.agree(120)["log_size"]
         settle(consortium)
+        node_us = (sum(map(processor_seconds, consortium.nodes)) - before) / len(consortium.nodes) * 1e6 / said["sent"]
         print(f"{name}, {args.copies} times: {said['sent']} entries, {leaves} leaves")
         print(f"imported in {said['time_ms'] / 1e3:.1f} s, {said['sent'] * 1e3 / said['time_ms']:.0f} entries/s")
         print(f"a node has {max(memory_mib(n.process.pid)[1] for n in consortium.nodes)} MiB of memory at most, "
@@ -57,6 +59,8 @@ def main():
         rates = [(audit_rate(consortium, export), audit_rate(consortium, creditor.dir)) for _ in range(3)]
         for what, each in zip(("the export", "a directory"), zip(*rates)):
             print(f"audit of {what}: {statistics.median(each):.0f} leaves for each second of processor time")
+        audit_us = leaves / statistics.median(rate for rate, _ in rates) * 1e6 / said["sent"]
+        print(f"processor time for an entry: a node {node_us:.1f} us, the export's audit {audit_us:.1f} us, ratio {node_us / audit_us:.2f}")
 
 
 if __name__ == "__main__":

@@ -32,6 +32,10 @@ def ticks(node):
         return sum(map(int, f.read().rsplit(")", 1)[1].split()[11:13]))
 
 
+def processor_seconds(node):
+    return ticks(node) / os.sysconf("SC_CLK_TCK")
+
+
 def settle(consortium):
     """Waits until the stores have merged what earlier work left: the nodes take less than a tenth of a core."""
     for _ in range(300):
