@@ -1,5 +1,6 @@
 /* Records of cases in a book that several programs follow, each by a node of its own; records
  * that do not decode; one handle for many reports. */
+#include "base/mem.h"
 #include "book/policies.h"
 #include "book/rows.h"
 #include "book/schema.h"
@@ -114,6 +115,41 @@ static void what_does_not_decode_is_an_error(void **state)
     tl_casebook_close(&book);
 }
 
+/* Plain objects are written without jansson.  In an array, the same object is written by it. */
+static void bodies_are_stored_as_jansson_writes_them(void **state)
+{
+    static const char *const texts[] = {
+        "{}",
+        "{\"b\":-9223372036854775808,\"a\":true,\"\":false,\"d\":\"\"}",
+        "{\"a\":\"M\\u00fcller/\\u2028\\u007f\"}",
+        "{\"a\":\"\\\"\"}",
+        "{\"\\\\\":1}",
+        "{\"a\":\"\\u001f\"}",
+        "{\"a\":1,\"b\":null}",
+        "{\"a\":[1],\"b\":{\"c\":1.5}}",
+        NULL};
+    char longer[1100];
+
+    (void)state;
+    (void)snprintf(longer, sizeof longer, "{\"a\":\"%01017d\"}", 0);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        struct tl_json *body = tl_json_parse(tl_bytes_str(texts[i] ? texts[i] : longer), NULL, 0);
+        struct tl_json *array = tl_json_array();
+        char *alone;
+        char *inside;
+
+        assert_non_null(body);
+        alone = tl_json_dump(body);
+        tl_json_add(array, body);
+        inside = tl_json_dump(array);
+        assert_int_equal(strlen(alone) + 2u, strlen(inside));
+        assert_memory_equal(alone, inside + 1, strlen(alone));
+        tl_mem_free(alone);
+        tl_mem_free(inside);
+        tl_json_free(array);
+    }
+}
+
 /* Leaves `first` and on, one for each digit, which is its block; the ledger has 100. */
 static struct tl_feed_page page_of(uint64_t first, const char *heights)
 {
@@ -200,6 +236,7 @@ int main(void)
         cmocka_unit_test(a_node_that_is_behind_takes_nothing_back),
         cmocka_unit_test(what_does_not_decode_is_an_error),
         cmocka_unit_test(an_update_stops_where_no_record_is_ahead),
+        cmocka_unit_test(bodies_are_stored_as_jansson_writes_them),
         cmocka_unit_test(a_date_range_is_for_one_report),
     };
 

@@ -212,9 +212,61 @@ static char *dump(const struct tl_json *value, size_t flags)
     return text;
 }
 
+/* False: it needs an escape. */
+static bool put_plain_text(struct tl_buf *out, const char *text, size_t len)
+{
+    for (size_t i = 0; i < len; i++)
+        if ((unsigned char)text[i] < ' ' || text[i] == '"' || text[i] == '\\')
+            return false;
+    tl_buf_put(out, "\"", 1);
+    tl_buf_put(out, text, len);
+    tl_buf_put(out, "\"", 1);
+    return true;
+}
+
+static bool put_plain_value(struct tl_buf *out, const json_t *value)
+{
+    char number[24];
+
+    if (json_is_string(value))
+        return put_plain_text(out, json_string_value(value), json_string_length(value));
+    if (json_is_integer(value))
+        tl_buf_put(out, number,
+                   (size_t)snprintf(number, sizeof number, "%" JSON_INTEGER_FORMAT,
+                                    json_integer_value(value)));
+    else if (json_is_boolean(value))
+        tl_buf_put(out, json_is_true(value) ? "true" : "false", json_is_true(value) ? 4 : 5);
+    return json_is_integer(value) || json_is_boolean(value);
+}
+
+/* The body of nearly every record is a short object of plain values.  This gives jansson's text
+ * for one several times faster, as it need not look for cycles; NULL: it is something else. */
+static char *dump_plain(json_t *object)
+{
+    uint8_t room[1024];
+    struct tl_buf out = tl_buf(room, sizeof room);
+
+    if (json_object_size(object) == 0)
+        return NULL;
+    for (void *at = json_object_iter(object); at != NULL; at = json_object_iter_next(object, at)) {
+        const char *key = json_object_iter_key(at);
+
+        tl_buf_put(&out, out.len == 0 ? "{" : ",", 1);
+        if (!put_plain_text(&out, key, strlen(key)))
+            return NULL;
+        tl_buf_put(&out, ":", 1);
+        if (!put_plain_value(&out, json_object_iter_value(at)))
+            return NULL;
+    }
+    tl_buf_put(&out, "}", 1);
+    return out.full ? NULL : tl_mem_copy((const char *)room, out.len);
+}
+
 char *tl_json_dump(const struct tl_json *value)
 {
-    return dump(value, 0);
+    char *text = dump_plain((json_t *)peek(value));
+
+    return text != NULL ? text : dump(value, 0);
 }
 
 char *tl_json_dump_sorted(const struct tl_json *value)
