@@ -69,7 +69,13 @@ void tl_db_spool_show(struct tl_db_spool *spool, const struct tl_db_visitor *vis
         tl_db_each(spool->file, "SELECT * FROM spool ORDER BY rowid", NULL, 0,
                    &(struct tl_db_visitor){show, &showing});
     (void)is_good(spool);
+    tl_db_spool_free(spool);
+}
+
+void tl_db_spool_free(struct tl_db_spool *spool)
+{
     tl_db_close(spool->file);
     for (size_t i = 0; i < TL_DB_COLUMNS_MAX; i++)
         tl_mem_free(spool->name[i]);
+    *spool = (struct tl_db_spool){.owner = spool->owner};
 }

@@ -17,5 +17,7 @@ struct tl_db_spool {
 bool tl_db_spool_add(void *host, const struct tl_db_row *row);
 /* tl_db_spool_show shows the rows in their order, unless the owner has failed, and frees them. */
 void tl_db_spool_show(struct tl_db_spool *spool, const struct tl_db_visitor *visitor);
+/* tl_db_spool_free frees rows that were not shown, if any. */
+void tl_db_spool_free(struct tl_db_spool *spool);
 
 #endif

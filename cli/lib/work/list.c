@@ -8,6 +8,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "book/table.h"
+#include "db/db_spool.h"
 #include "records/complaints.h"
 #include "records/messages.h"
 #include "records/register.h"
@@ -52,6 +53,11 @@ struct listing {
     int64_t older; /* of those, due before the last closed day */
     char oldest[TL_DATE_TEXT];
     char kinds[480]; /* "12 calls, 3 demand letters" */
+    char kind[32];   /* that is being counted */
+    size_t of_kind;
+    char closed_on[TL_DATE_TEXT];
+    struct tl_db_spool spool; /* the rows, as the summary comes before them */
+    uint64_t spooled;
     uint64_t shown;
     struct tl_sink *sink;
     struct tl_why *why;
@@ -100,25 +106,15 @@ static bool is_wanted(const struct listing *l, struct tl_bytes kind)
 
 /* ---- the summary ---- */
 
-static bool count_kind(void *host, const struct tl_db_row *row)
+/* `day` is empty if the item has none. */
+static void count_item(struct listing *l, const char *day)
 {
-    struct listing *l = host;
-    size_t len = strlen(l->kinds);
-    char kind[32];
-    char oldest[TL_DATE_TEXT];
-    char words[64];
-
-    if (!is_wanted(l, row->cell[0].bytes))
-        return true;
-    l->count += row->cell[1].number;
-    l->older += row->cell[2].number;
-    tl_cell_copy(oldest, sizeof oldest, &row->cell[3]);
-    if (l->oldest[0] == '\0' || strcmp(oldest, l->oldest) < 0)
-        (void)memcpy(l->oldest, oldest, sizeof oldest);
-    tl_cell_copy(kind, sizeof kind, &row->cell[0]);
-    tl_work_count_text(words, row->cell[1].number, kind);
-    (void)snprintf(l->kinds + len, sizeof l->kinds - len, "%s%s", len > 0 ? ", " : "", words);
-    return true;
+    l->count++;
+    if (day[0] == '\0')
+        return;
+    l->older += strcmp(day, l->closed_on) < 0;
+    if (l->oldest[0] == '\0' || strcmp(day, l->oldest) < 0)
+        (void)snprintf(l->oldest, sizeof l->oldest, "%s", day);
 }
 
 /* For work that the member's records have, and the reporting database does not. */
@@ -127,13 +123,10 @@ static void count_own(struct listing *l, int32_t on)
     char day[TL_DATE_TEXT];
 
     tl_date_text(day, on);
-    l->count++;
-    l->older += on < l->book->closed_on;
-    if (l->oldest[0] == '\0' || strcmp(day, l->oldest) < 0)
-        (void)memcpy(l->oldest, day, sizeof day);
+    count_item(l, day);
 }
 
-static void name_own(struct listing *l, size_t count, const char *kind)
+static void name_kind(struct listing *l, size_t count, const char *kind)
 {
     const size_t len = strlen(l->kinds);
     char words[64];
@@ -149,8 +142,48 @@ static void count_records(struct listing *l)
         count_own(l, l->complaints.item[i].received_on);
     for (size_t i = 0; i < l->replies.count; i++)
         count_own(l, l->replies.item[i].received_on);
-    name_own(l, l->complaints.count, "complaint");
-    name_own(l, l->replies.count, "reply");
+    name_kind(l, l->complaints.count, "complaint");
+    name_kind(l, l->replies.count, "reply");
+}
+
+#define ITEMS(from)                                                                                \
+    "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency, w.owed_minor,"          \
+    " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, c.record FROM " from         \
+    " w JOIN case_now c ON c.case_id = w.case_id"
+
+/* The rows come kind by kind. */
+static bool take_row(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+    char day[TL_DATE_TEXT];
+
+    if (!is_wanted(l, row->cell[0].bytes))
+        return true;
+    if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(l->kind))) {
+        if (l->of_kind > 0)
+            name_kind(l, l->of_kind, l->kind);
+        tl_cell_copy(l->kind, sizeof l->kind, &row->cell[0]);
+        l->of_kind = 0;
+    }
+    l->of_kind++;
+    tl_cell_copy(day, sizeof day, &row->cell[1]);
+    count_item(l, day);
+    if (l->filter->limited && l->spooled == l->filter->limit)
+        return true;
+    l->spooled++;
+    return tl_db_spool_add(&l->spool, row);
+}
+
+/* The list is made once, for its summary and its rows. */
+static void read_list(struct listing *l)
+{
+    tl_date_text(l->closed_on, l->book->closed_on);
+    count_records(l);
+    tl_db_each(l->book->db,
+               ITEMS("work_today") " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf", NULL, 0,
+               &(struct tl_db_visitor){take_row, l});
+    if (l->of_kind > 0)
+        name_kind(l, l->of_kind, l->kind);
 }
 
 /* A list of hundreds of calls must not hide the three answers that are about to be late. */
@@ -250,17 +283,7 @@ void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebo
 
 static enum tl_status summarize(struct listing *l, struct tl_why *why)
 {
-    char closed_on[TL_DATE_TEXT];
-    struct tl_cell cell;
-
-    tl_date_text(closed_on, l->book->closed_on);
-    cell = tl_cell_text(closed_on);
-    count_records(l);
-    tl_db_each(l->book->db,
-               "SELECT kind, count(*) AS things, CAST(sum(CASE WHEN due_on < ? THEN 1 ELSE 0 END)"
-               " AS INTEGER) AS before, min(due_on) AS oldest"
-               " FROM work_today GROUP BY kind ORDER BY kind",
-               &cell, 1, &(struct tl_db_visitor){count_kind, l});
+    read_list(l);
     if (tl_db_status(l->book->db, NULL) != TL_OK)
         return tl_db_status(l->book->db, why);
     if (l->count == 0)
@@ -272,7 +295,7 @@ static enum tl_status summarize(struct listing *l, struct tl_why *why)
         tl_inform(l->listener, NULL,
                   "%" PRId64 " to do: %" PRId64 " new on %s, %" PRId64
                   " older, the oldest from %s:",
-                  l->count, l->count - l->older, closed_on, l->older, l->oldest);
+                  l->count, l->count - l->older, l->closed_on, l->older, l->oldest);
     if (l->count > 0)
         tl_inform(l->listener, NULL, "%s", l->kinds);
     else if (l->filter->kinds == 0)
@@ -321,11 +344,6 @@ struct tl_json *tl_work_case_row(struct tl_casebook *book, struct tl_outlook *ou
     return object;
 }
 
-#define ITEMS(from)                                                                                \
-    "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency, w.owed_minor,"          \
-    " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, c.record FROM " from         \
-    " w JOIN case_now c ON c.case_id = w.case_id"
-
 struct finding {
     struct tl_casebook *book;
     struct tl_outlook *outlook;
@@ -366,8 +384,6 @@ static bool emit_row(void *host, const struct tl_db_row *row)
 {
     struct listing *l = host;
 
-    if (!is_wanted(l, row->cell[0].bytes))
-        return true;
     if (!has_room(l))
         return false;
     l->shown++;
@@ -422,10 +438,7 @@ static enum tl_status emit_all(struct listing *l, struct tl_workspace *ws)
         l->status = tl_emit_row(l->sink, 0, tl_work_complaint(ws, &l->complaints.item[i]), l->why);
     for (size_t i = 0; i < l->replies.count && has_room(l); i++)
         emit_reply(l, ws, &l->replies.item[i]);
-    if (has_room(l))
-        tl_db_each(l->book->db,
-                   ITEMS("work_today") " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
-                   NULL, 0, &(struct tl_db_visitor){emit_row, l});
+    tl_db_spool_show(&l->spool, &(struct tl_db_visitor){emit_row, l});
     if (l->status != TL_OK)
         return l->status;
     status = tl_why_wrap(l->why, tl_db_status(l->book->db, l->why),
@@ -472,6 +485,7 @@ enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter
     if (status != TL_OK)
         return status;
     l.outlook = tl_outlook_new(l.book->client);
+    l.spool.owner = l.book->db;
     read_records(&l, ws);
     tl_db_roomy(l.book->db, true);
     status = tl_why_wrap(why, summarize(&l, why), "cannot read the reporting database");
@@ -479,6 +493,7 @@ enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter
         status = emit_all(&l, ws);
     if (status == TL_OK && l.shown < (uint64_t)l.count)
         tl_inform(l.listener, NULL, "%" PRIu64 " of %" PRId64 " shown", l.shown, l.count);
+    tl_db_spool_free(&l.spool);
     tl_db_roomy(l.book->db, false);
     tl_outlook_free(l.outlook);
     tl_mem_free(l.complaints.item);
