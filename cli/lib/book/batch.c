@@ -118,6 +118,9 @@ static bool take_case(void *host, const struct tl_db_row *row)
     struct tl_cell cell;
 
     tl_cell_copy(id, sizeof id, &row->cell[ID]);
+    if (strcmp(id, batch->last) == 0)
+        return true;
+    memcpy(batch->last, id, sizeof id);
     cell = tl_cell_text(id);
     if (!batch->late) {
         memcpy(batch->after, id, sizeof id);
@@ -174,6 +177,7 @@ static void run(struct tl_book_batch *batch, const char *sql, const char *id)
     const struct tl_cell cells[] = {tl_book_date_cell(day, batch->book->closed_on),
                                     tl_cell_text(id)};
 
+    batch->last[0] = '\0';
     tl_db_each(batch->book->db, sql, cells, 2, &(struct tl_db_visitor){take_case, batch});
     if (batch->count > 0)
         write_all(batch);

@@ -28,6 +28,7 @@ struct tl_book_batch {
     uint64_t cases; /* so far */
     /* The rest is batch.c's. */
     char after[2 * TL_ID_BYTES + 1]; /* where the next batch begins */
+    char last[2 * TL_ID_BYTES + 1];  /* the case before, in this batch */
     bool late;
     struct tl_book_batched *item;
     size_t count;

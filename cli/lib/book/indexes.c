@@ -16,6 +16,7 @@ static const struct index {
     const char *on;
 } indexes[] = {
     {"leaf_of_case", "leaf (case_id, leaf)"},
+    {"case_pending_task", "case_pending (task, case_id)"},
     {"action_of_case", "action (case_id, kind)"},
     {"action_open", "action (case_id) WHERE next_leaf IS NULL AND done_leaf IS NULL"},
     {"answer_of_case", "answer (case_id, kind)"},

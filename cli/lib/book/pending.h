@@ -2,7 +2,8 @@
  *
  * A task is stored in the transaction that causes it and deleted in the one that does it, so any
  * program finishes what another one began.  The table is empty after an update, but for cases whose
- * record is ahead of the leaves.  Failures stay in the book's database (db.h). */
+ * record is ahead of the leaves.  A task may be there several times.  Failures stay in the book's
+ * database (db.h). */
 #ifndef TL_BOOK_PENDING_H
 #define TL_BOOK_PENDING_H
 

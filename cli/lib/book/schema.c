@@ -60,6 +60,7 @@ void tl_book_tables_make(struct tl_db *db)
         if ((*table)->views != NULL)
             tl_db_script(db, (*table)->views);
     tl_book_declare_keyless(db);
+    tl_db_keyless(db, "case_pending");
 }
 
 void tl_book_restart(struct tl_db *db)

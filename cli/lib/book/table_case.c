@@ -58,11 +58,12 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
 
 #define OTHERS(EACH)                                                                               \
     EACH(leaves)                                                                                   \
-    EACH(record) EACH(debt_class) EACH(product) EACH(jurisdiction) EACH(owner) EACH(placement)     \
-        EACH(opened_on) EACH(due_on) EACH(charged_off) EACH(principal_minor) EACH(paid_minor)      \
-            EACH(deal) EACH(promise_on) EACH(next_on) EACH(segment) EACH(disputes)                 \
-                EACH(violations) EACH(charged_minor) EACH(counted_on) EACH(due_day)                \
-                    EACH(credit_minor) EACH(unexplained_minor)
+    EACH(record)                                                                                   \
+    EACH(debt_class) EACH(product) EACH(jurisdiction) EACH(owner) EACH(placement) EACH(opened_on)  \
+        EACH(due_on) EACH(charged_off) EACH(principal_minor) EACH(paid_minor) EACH(deal)           \
+            EACH(promise_on) EACH(next_on) EACH(segment) EACH(disputes) EACH(violations)           \
+                EACH(charged_minor) EACH(counted_on) EACH(due_day) EACH(credit_minor)              \
+                    EACH(unexplained_minor)
 #define NAME(column)  ", " #column
 #define VALUE(column) ", ?"
 #define SET(column)   ", " #column " = excluded." #column
@@ -190,10 +191,13 @@ uint64_t tl_book_put_case(struct tl_casebook *book, const struct tl_case_item *i
         tl_book_unreadable(book, "case", hex);
         return 0;
     }
-    if (tl_book_policy_known(book, &c.policy))
+    if (tl_book_policy_known(book, &c.policy)) {
         tl_book_put_row(book, &id, &c, item->value, book->height);
-    else
+        if (book->height >= book->stored.height) /* no stored row is newer, so this one is in */
+            (void)tl_book_had_currency(book, &item->case_id);
+    } else {
         put_record(book, &id, &c, item->value);
+    }
     tl_book_pend(book, TL_BOOK_COUNT, &item->case_id);
     return c.last_leaf + 1u;
 }

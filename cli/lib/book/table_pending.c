@@ -9,16 +9,14 @@ void tl_book_pend(struct tl_casebook *book, enum tl_book_task task, const struct
 
     tl_hex(hex, tl_bytes(id->b, sizeof id->b));
     cells[1] = tl_cell_text(hex);
-    TL_BOOK_RUN(book,
-                "INSERT INTO case_pending (task, case_id) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                cells);
+    TL_BOOK_RUN(book, "INSERT INTO case_pending (task, case_id) VALUES (?, ?)", cells);
 }
 
 void tl_book_pend_uncounted(struct tl_casebook *book)
 {
     tl_db_script(book->db,
                  "INSERT INTO case_pending (task, case_id) SELECT 0, case_id FROM case_now"
-                 " WHERE party <> 0 AND counted_on IS NULL ON CONFLICT DO NOTHING");
+                 " WHERE party <> 0 AND counted_on IS NULL");
 }
 
 void tl_book_unpend(struct tl_casebook *book, enum tl_book_task task, const struct tl_cell *id)
@@ -29,5 +27,6 @@ void tl_book_unpend(struct tl_casebook *book, enum tl_book_task task, const stru
 }
 
 const struct tl_table tl_table_pending = {
+    /* It has no key, so that its index can wait (indexes.c). */
     .tables = "CREATE TABLE IF NOT EXISTS case_pending (task INTEGER NOT NULL, case_id TEXT NOT"
-              " NULL, PRIMARY KEY (task, case_id));"};
+              " NULL);"};

@@ -111,8 +111,9 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     if (from < 16)
         add_deadlines(book);
     tl_db_script(book->db, TL_BOOK_PLACED_INDEX "DROP INDEX IF EXISTS case_changed");
-    tl_book_indexes_make(book->db);
     tl_db_script(book->db, tl_table_pending.tables);
+    tl_db_keyless(book->db, "case_pending");
+    tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);
     replace_views(book->db, tl_table_next_step.views);

@@ -162,10 +162,10 @@ static enum tl_status update(struct tl_workspace *ws, struct tl_why *why)
         return status;
     tl_workspace_book_warn(ws);
     if (many)
-        tl_db_roomy(ws->book.db, true);
+        tl_db_much(ws->book.db, true);
     tl_workspace_book_name(ws, &ws->book);
     if (many)
-        tl_db_roomy(ws->book.db, false);
+        tl_db_much(ws->book.db, false);
     return TL_OK;
 }
 
