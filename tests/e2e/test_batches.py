@@ -1,18 +1,20 @@
 """An import reads people in batches: each gets their own data compared, and one entry in the read log."""
 import collections
+import contextlib
 import os
+import sqlite3
 
 from consortium import MEMBERS, Consortium, expect
 from privacy import person_at, prepare
 from test_lost_people import MAP
 
-PEOPLE = 300  # more than one batch
+PEOPLE = 1100  # more pages than are under way at once, and more than one request stores
 
 
-def write_rows(path, names):
+def write_rows(path, names, first_amount="250.00"):
     with open(path, "w") as file:
         file.write("invoice,name,date,amount\n")
-        file.writelines(f"n{i},{name},2000-01-02,250.00\n" for i, name in enumerate(names))
+        file.writelines(f"n{i},{name},2000-01-02,{'250.00' if i else first_amount}\n" for i, name in enumerate(names))
 
 
 def compared_once(consortium, people, rng):
@@ -39,8 +41,6 @@ def compared_once(consortium, people, rng):
     times = collections.Counter(row["case"] for row in reads)
     expect(len(times) == people and set(times.values()) == {1}, f"{len(reads)} reads of {len(times)} people")
     expect(all(row["member"] == "creditor" and not row["refused"] for row in reads), f"a read is {reads[0]}")
-    histories = {row["case"] for row in log if row["method"] == "HISTORY"}
-    expect(histories >= set(times), f"only {len(histories)} reads of a history are logged")
     expect(all(row["method"] != "BATCH" for row in log), "the log names a batch instead of its questions")
     for i in changed:
         person = person_at(node, f"n{i}", map=mapping)
@@ -48,9 +48,37 @@ def compared_once(consortium, people, rng):
     return reads
 
 
+def noted(consortium, people):
+    """An entry that was seen to take effect is compared again only if the node lacks the block of its note."""
+    node = consortium["creditor"]
+    rows, mapping = (os.path.join(consortium.base, name) for name in ("rows.csv", "map.yaml"))
+
+    def histories():
+        return sum(row["method"] == "HISTORY" for row in node.ask("vault", "log"))
+
+    def compared(code=0):
+        before = histories()
+        done = node.run("import", rows, map=mapping, check=False)
+        expect(done.returncode == code, f"the import ends with {done.returncode}: {done.stderr}")
+        return histories() - before
+
+    expect(compared() == 0, "entries that took effect were compared")
+    with contextlib.closing(sqlite3.connect(os.path.join(node.dir, "records", "records.db"))) as records, records:
+        records.execute("UPDATE entry_note SET block_hash = zeroblob(32)")
+    expect(compared() == people, "notes of another history were believed")
+    expect(compared() == 0, "a comparison left no note")
+    write_rows(rows, ["Pat 0", "Pat 1"], first_amount="251.00")
+    for _ in range(2):
+        expect(compared(code=8) == 1, "a changed amount was not compared")
+
+
 def batches(build, rng):
     with Consortium(build, members=MEMBERS[:1]) as consortium:
         consortium.start()
         reads = compared_once(consortium, PEOPLE, rng)
         # The reads of one request have one time.
-        expect(len({row["time_ms"] for row in reads}) <= 2, "people were read one by one")
+        expect(len({row["time_ms"] for row in reads}) <= 5, "people were read one by one")
+    with Consortium(build, members=MEMBERS[:1]) as consortium:
+        consortium.start()
+        compared_once(consortium, 5, rng)
+        noted(consortium, 5)

@@ -214,6 +214,18 @@ def catch_up(build):
             expect("before it is over" in said, f"today is closed without a warning: {said}")
 
 
+def many_pages(build):
+    """The node reads one page of people while another is taken, and each letter still has its own."""
+    people = range(600)
+    rows = (invoice(f"M-{i}", f"C{i}", LATE_6, f"{100 + i}.00", street=f"{i + 1} Example St" if i % 100 else "") for i in people)
+    with creditor(build, *rows) as ledger:
+        close(ledger, FIRST)
+        letters, skipped = export(ledger)
+        same({name: (row["number"], row["street"], row["owed"]) for name, row in letters.items()},
+             {f"C{i}": (f"M-{i}", f"{i + 1} Example St", f"{100 + i}.00") for i in people if i % 100}, "the letters")
+        same(skipped, {f"M-{i}": "no address in the vault" for i in people if i % 100 == 0}, "the debts without a letter")
+
+
 def next_steps(build, _rng):
-    for part in (arrival, amounts, bounced, customers, replies, catch_up):
+    for part in (arrival, amounts, bounced, customers, replies, catch_up, many_pages):
         part(build)

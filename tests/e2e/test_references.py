@@ -1,5 +1,7 @@
 """A known reference with other content is an error on every path and names what differs; a repeat is harmless."""
+import contextlib
 import json
+import sqlite3
 
 from consortium import expect
 from one_member import (
@@ -101,6 +103,8 @@ def after_pruning(node):
     ends(pay(node, "bank/17", "17", 9900), 9, "pruned the earlier entry")
     path = written(node, "payments.csv", f"case,day,ref,payment,amount\n7,{DAY},r1,p1,100\n7,{DAY},r9,p9,5\n")
     mapping = written(node, "payments.yaml", PAYMENTS)
+    with contextlib.closing(sqlite3.connect(f"{node.dir}/records/records.db")) as records, records:
+        records.execute("DELETE FROM entry_note")  # as if another program had recorded the payment
     ends(node.run("import", path, map=mapping, check=False), 8, "line 2", "pruned the earlier entry")
     expect(paid(node, "7", map=mapping) == 305, "the new row is recorded all the same")
 

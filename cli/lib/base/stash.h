@@ -11,7 +11,7 @@
 #include "tl/bytes.h"
 #include "tl/why.h"
 
-#define TL_STASH_MEMORY_BYTES ((size_t)48 << 20)
+#define TL_STASH_MEMORY_BYTES ((size_t)32 << 20)
 
 struct tl_stash {
     const char *temp_dir; /* borrowed; NULL: /tmp */

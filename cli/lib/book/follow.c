@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/business_date.h"
+#include "client/early.h"
 #include "client/names.h"
 
 /* So many leaves to read make an update a large one. */
@@ -122,11 +123,12 @@ static enum tl_status turn_page(struct following *f, struct tl_why *why)
     const struct tl_feed_query query = {.from = f->page.next};
     struct tl_feed_page answer;
     const struct tl_exchange exchange = feed_exchange(&query, &answer);
+    struct tl_early early = {0};
     enum tl_status status;
 
-    tl_client_ask_ahead(book->client, &exchange);
+    tl_early_send(&early, book->client, &exchange);
     put_page(f);
-    status = tl_client_take(book->client, &exchange, why);
+    status = tl_early_take(&early, book->client, &exchange, why);
     if (status != TL_OK || f->height != 0)
         return status;
     keep_page(&f->page, &answer);

@@ -682,36 +682,6 @@ enum tl_status tl_client_call_aside(struct tl_client *client, const struct tl_ex
     return status;
 }
 
-#define AHEAD_SLOT (TL_CLIENT_SLOTS - 1u)
-
-void tl_client_ask_ahead(struct tl_client *client, const struct tl_exchange *exchange)
-{
-    struct tl_bytes body = question_bytes(client, exchange);
-
-    if (tl_client_start(client, AHEAD_SLOT, exchange->method, body) != TL_OK)
-        return; /* tl_client_take finds nothing under way, and asks itself */
-}
-
-/* A node that said nothing in time is not waited for twice. */
-static enum tl_status take(struct tl_client *client, uint32_t slot,
-                           const struct tl_exchange *exchange, struct tl_why *why)
-{
-    struct tl_why cause = {0};
-    const struct tl_answer answer = tl_client_finish(client, slot, &cause);
-
-    if (worth_repeating(answer.status))
-        return tl_client_call(client, exchange, why);
-    if (answer.status == TL_OK)
-        return answer_decode(exchange, answer.body, why);
-    return too_old(exchange, tl_why_set(why, answer.status, "%s", cause.text), why);
-}
-
-enum tl_status tl_client_take(struct tl_client *client, const struct tl_exchange *exchange,
-                              struct tl_why *why)
-{
-    return take(client, AHEAD_SLOT, exchange, why);
-}
-
 void tl_early_send(struct tl_early *early, struct tl_client *client,
                    const struct tl_exchange *exchange)
 {
@@ -725,14 +695,21 @@ void tl_early_send(struct tl_early *early, struct tl_client *client,
         *early = (struct tl_early){client, slot};
 }
 
+/* A node that said nothing in time is not waited for twice. */
 enum tl_status tl_early_take(struct tl_early *early, struct tl_client *client,
                              const struct tl_exchange *exchange, struct tl_why *why)
 {
-    if (early->client == NULL)
-        return tl_client_call(client, exchange, why);
-    TL_CHECK(early->client == client);
+    struct tl_why cause = {0};
+    struct tl_answer answer = {.status = TL_ERR_UNREACHABLE};
+
+    if (early->client != NULL)
+        answer = tl_client_finish(early->client, early->slot, &cause);
     early->client = NULL;
-    return take(client, early->slot, exchange, why);
+    if (worth_repeating(answer.status))
+        return tl_client_call(client, exchange, why);
+    if (answer.status == TL_OK)
+        return answer_decode(exchange, answer.body, why);
+    return too_old(exchange, tl_why_set(why, answer.status, "%s", cause.text), why);
 }
 
 void tl_early_drop(struct tl_early *early)

@@ -106,12 +106,5 @@ TL_MUST_USE enum tl_status tl_client_call_aside(struct tl_client *client,
                                                 struct tl_why *why);
 /* tl_undecodable is TL_ERR_ENCODING with its sentence.  `request`, such as "CASE", may be NULL. */
 enum tl_status tl_undecodable(const char *request, struct tl_why *why);
-/* A call in two halves, so that the node works while the caller does: tl_client_ask_ahead sends the
- * question, and tl_client_take, with the same exchange, ends as tl_client_call would.  The question
- * may be asked twice, so it must change nothing.  One at a time, on the last slot; the answer lives
- * until the next tl_client_take or tl_client_call. */
-void tl_client_ask_ahead(struct tl_client *client, const struct tl_exchange *exchange);
-TL_MUST_USE enum tl_status tl_client_take(struct tl_client *client,
-                                          const struct tl_exchange *exchange, struct tl_why *why);
 
 #endif

@@ -215,11 +215,13 @@ enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitte
 
     *faults = (struct tl_faults){0};
     search.span = tl_submitter_spans(submitter, &search.spans);
+    faults->complete = search.spans == 0;
     if (search.spans == 0)
         return TL_OK;
     status = tl_decisions_between(
         client, &(struct tl_heights){search.span[0].height, search.span[search.spans - 1u].height},
         visit, &search, why);
+    faults->complete = status == TL_OK;
     if (status == TL_ERR_DENIED) {
         why->text[0] = '\0';
         status = by_feed(&search, client, why);

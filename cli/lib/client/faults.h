@@ -27,6 +27,7 @@ struct tl_faults {
     size_t count;
     size_t cap;
     uint64_t repeats; /* entries that were dropped as harmless repeats */
+    bool complete;    /* the key could read every decision, so the other entries took effect */
 };
 
 /* tl_faults_find asks about all envelopes that are final so far. */

@@ -173,15 +173,6 @@ enum tl_status tl_ask_case_receipt(struct tl_client *client,
                           why);
 }
 
-enum tl_status tl_ask_vault_put(struct tl_client *client, const struct tl_vault_put *query,
-                                struct tl_vault_kept_list *reply, struct tl_why *why)
-{
-    return tl_client_call(client,
-                          &(struct tl_exchange){TL_METHOD_VAULT_PUT, &tl_vault_put_record, query,
-                                                &tl_vault_kept_list_record, reply},
-                          why);
-}
-
 enum tl_status tl_ask_vault_get(struct tl_client *client, const struct tl_vault_query *query,
                                 struct tl_personal *reply, struct tl_why *why)
 {

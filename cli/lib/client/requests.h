@@ -58,9 +58,6 @@ TL_MUST_USE enum tl_status tl_ask_motions(struct tl_client *client, struct tl_pa
 TL_MUST_USE enum tl_status tl_ask_case_receipt(struct tl_client *client,
                                                const struct tl_case_claim_query *query,
                                                struct tl_blob *reply, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_ask_vault_put(struct tl_client *client,
-                                            const struct tl_vault_put *query,
-                                            struct tl_vault_kept_list *reply, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_ask_vault_get(struct tl_client *client,
                                             const struct tl_vault_query *query,
                                             struct tl_personal *reply, struct tl_why *why);

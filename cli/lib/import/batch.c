@@ -29,6 +29,7 @@ struct reading {
     struct tl_why *why;
     struct tl_progress progress;
     struct tl_file_writer quarantine;
+    struct tl_opened opened;
     struct tl_row_currency currency;
     struct tl_row_payment payment;
 };
@@ -108,7 +109,7 @@ static int by_wanted_ref(const void *a, const void *b)
     const struct tl_batch_wanted *x = a;
     const struct tl_batch_wanted *y = b;
 
-    return memcmp(x->ref.b, y->ref.b, TL_HASH_BYTES);
+    return memcmp(x->ref.b, y->ref.b, TL_BATCH_REF_BYTES);
 }
 
 void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted, size_t count)
@@ -117,9 +118,11 @@ void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted
         return;
     qsort(wanted, count, sizeof *wanted, by_wanted_ref);
     for (size_t i = 0; i < batch->count; i++) {
-        const struct tl_batch_wanted key = {.ref = batch->item[i].ref};
-        struct tl_batch_wanted *found = bsearch(&key, wanted, count, sizeof *wanted, by_wanted_ref);
+        struct tl_batch_wanted key = {.line = 0};
+        struct tl_batch_wanted *found;
 
+        (void)memcpy(key.ref.b, batch->item[i].ref, TL_BATCH_REF_BYTES);
+        found = bsearch(&key, wanted, count, sizeof *wanted, by_wanted_ref);
         if (found != NULL && batch->item[i].known == 0)
             found->line = batch->item[i].line;
     }
@@ -128,6 +131,7 @@ void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted
 void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t line)
 {
     struct tl_batch_item *item;
+    struct tl_hash ref;
 
     batch->item = tl_mem_grow(batch->item, &batch->cap, batch->count + 1u, sizeof *batch->item);
     batch->bytes = tl_mem_grow(batch->bytes, &batch->room, batch->used + made->bytes.len, 1);
@@ -139,7 +143,8 @@ void tl_batch_add(struct tl_batch *batch, const struct tl_map_made *made, size_t
                                    .line = (uint32_t)line,
                                    .len = (uint32_t)made->bytes.len,
                                    .at = batch->used};
-    tl_batch_ref(&item->ref, made->type->code, &made->case_id, made->ref);
+    tl_batch_ref(&ref, made->type->code, &made->case_id, made->ref);
+    (void)memcpy(item->ref, ref.b, sizeof item->ref);
     (void)memcpy(batch->bytes + batch->used, made->bytes.ptr, made->bytes.len);
     batch->used += made->bytes.len;
     batch->count++;
@@ -202,8 +207,7 @@ static enum tl_status look_row(void *context, const struct tl_csv_row *row)
     /* What a row is refused for is told when it is read. */
     if (tl_map_row(r->map, row, &r->result) != TL_OK)
         r->result.count = 0;
-    tl_row_currency_look(&r->currency, &r->result);
-    tl_row_payment_look(&r->payment, &r->result);
+    tl_opened_look(&r->opened, &r->result);
     r->result.columns = NULL;
     return TL_OK;
 }
@@ -313,7 +317,7 @@ static int by_ref(const void *a, const void *b)
 {
     const struct tl_batch_item *x = a;
     const struct tl_batch_item *y = b;
-    int order = memcmp(x->ref.b, y->ref.b, TL_HASH_BYTES);
+    int order = memcmp(x->ref, y->ref, sizeof x->ref);
 
     if (order != 0)
         return order;
@@ -342,7 +346,7 @@ void tl_batch_order(struct tl_batch *batch)
         return;
     qsort(batch->item, batch->count, sizeof *batch->item, by_ref);
     for (size_t i = 1; i < batch->count; i++)
-        if (tl_hash_eq(&batch->item[i].ref, &batch->item[i - 1u].ref)) {
+        if (memcmp(batch->item[i].ref, batch->item[i - 1u].ref, TL_BATCH_REF_BYTES) == 0) {
             batch->item[i].known = TL_BATCH_IN_FILE;
             if (tl_repeat_differs(tl_batch_entry(batch, first), tl_batch_entry(batch, i),
                                   TL_REPEAT_OF_FILE, what))
@@ -353,6 +357,37 @@ void tl_batch_order(struct tl_batch *batch)
             first = i;
         }
     qsort(batch->item, batch->count, sizeof *batch->item, by_date);
+}
+
+/* What is sorted: small, so that the items themselves need not be looked at. */
+struct sorted {
+    struct tl_id case_id;
+    uint32_t item;
+};
+
+static int by_case_and_item(const void *left, const void *right)
+{
+    const struct sorted *a = left;
+    const struct sorted *b = right;
+    int order = memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
+
+    return order != 0 ? order : (a->item > b->item) - (a->item < b->item);
+}
+
+uint32_t *tl_batch_by_case(const struct tl_batch *batch)
+{
+    size_t count = batch->count;
+    struct sorted *sorted = tl_mem_new(count, sizeof *sorted);
+    uint32_t *index;
+
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = (struct sorted){batch->item[i].case_id, (uint32_t)i};
+    qsort(sorted, count, sizeof *sorted, by_case_and_item);
+    index = tl_mem_new(count, sizeof *index);
+    for (size_t i = 0; i < count; i++)
+        index[i] = sorted[i].item;
+    tl_mem_free(sorted);
+    return index;
 }
 
 static enum tl_status read_all(struct reading *r)
@@ -390,6 +425,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     r->currency.client = source->client;
     r->payment =
         (struct tl_row_payment){.map = map, .client = source->client, .listener = source->listener};
+    r->currency.opened = r->payment.opened = &r->opened;
     r->why = why;
     r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);
     r->result.text = tl_buf(r->text, TL_MAP_TEXT_BYTES);
@@ -402,6 +438,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     if (status == TL_OK)
         tl_row_payment_report(&r->payment);
     tl_row_payment_free(&r->payment);
+    tl_opened_free(&r->opened);
     tl_mem_free(r->text);
     tl_mem_free(r);
     if (status == TL_OK && batch->rejected == 0)

@@ -20,6 +20,11 @@
 
 enum tl_batch_known { TL_BATCH_NEW, TL_BATCH_IN_FILE, TL_BATCH_ON_LEDGER };
 
+/* Whether the entry is known to have taken effect with this content (entry_notes.h). */
+enum tl_batch_effect { TL_BATCH_UNSURE, TL_BATCH_SEEN, TL_BATCH_NOTED };
+
+#define TL_BATCH_REF_BYTES 16u
+
 struct tl_batch_item {
     struct tl_id case_id;
     int32_t date;
@@ -29,8 +34,9 @@ struct tl_batch_item {
     uint32_t order;
     uint32_t line; /* of the file */
     uint32_t len;
+    uint8_t effect; /* enum tl_batch_effect */
     size_t at;
-    struct tl_hash ref; /* of (type, case, reference) */
+    uint8_t ref[TL_BATCH_REF_BYTES]; /* the beginning of tl_batch_ref */
 };
 
 /* An entry that is not recorded: its reference is known, and it is no true repeat. */
@@ -90,6 +96,9 @@ void tl_batch_order(struct tl_batch *batch);
 TL_MUST_USE bool tl_batch_add_entry(struct tl_batch *batch, const struct tl_entry *entry,
                                     const void *body, size_t line);
 TL_MUST_USE bool tl_batch_add_encoded(struct tl_batch *batch, struct tl_bytes bytes, size_t line);
+
+/* tl_batch_by_case gives the caller the items' indexes, by case and then by index. */
+uint32_t *tl_batch_by_case(const struct tl_batch *batch);
 
 /* tl_batch_changed notes an entry that is not recorded, and what differs. */
 void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,

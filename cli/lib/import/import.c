@@ -82,24 +82,20 @@ static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *ba
     return status;
 }
 
-/* One pass: what the ledger does not have yet.  *again: some of it was deferred. */
+/* One pass: what the ledger does not have yet. */
 static enum tl_status pass(struct tl_submitter *s, struct tl_batch *batch,
                            const struct tl_import_plan *plan, struct tl_import_result *result,
-                           bool *again, struct tl_why *why)
+                           struct tl_entry_notes *notes, struct tl_why *why)
 {
-    uint64_t before = tl_submitter_counts(s)->deferred;
-    uint64_t deferred;
     enum tl_status status = tl_business_date(plan->client, &result->closed_on, why);
 
     if (status == TL_OK)
-        status = tl_known_mark(batch, plan->client, result->deferred == 0, why);
+        status = tl_known_mark(batch, plan->client, result->deferred == 0 ? notes : NULL, why);
     if (status == TL_OK && plan->run != NULL && result->deferred == 0)
         status = tl_run_note(plan->run, batch, why);
     if (status == TL_OK)
         status = send_all(s, batch, plan, result, why);
-    deferred = tl_submitter_counts(s)->deferred - before;
-    *again = status == TL_OK && deferred > 0;
-    result->deferred += deferred;
+    result->deferred = tl_submitter_counts(s)->deferred;
     return status;
 }
 
@@ -197,6 +193,33 @@ static void move_duplicates(struct tl_faults *faults, struct tl_batch *batch)
     faults->count = kept;
 }
 
+static int by_line(const void *a, const void *b)
+{
+    const uint32_t x = *(const uint32_t *)a;
+    const uint32_t y = *(const uint32_t *)b;
+
+    return (x > y) - (x < y);
+}
+
+/* What was sent took effect, unless its line has a fault.  One without a line could be anywhere. */
+static void mark_seen(struct tl_batch *batch, const struct tl_import_result *result)
+{
+    const struct tl_faults *faults = &result->faults;
+    uint32_t *line = tl_mem_new(faults->count + 1u, sizeof *line);
+    bool sure = faults->complete && result->deferred == 0;
+
+    for (size_t i = 0; i < faults->count; i++) {
+        line[i] = faults->item[i].line;
+        sure = sure && line[i] != 0;
+    }
+    qsort(line, faults->count, sizeof *line, by_line);
+    for (size_t i = 0; sure && i < batch->count; i++)
+        if (batch->item[i].known == TL_BATCH_NEW &&
+            bsearch(&batch->item[i].line, line, faults->count, sizeof *line, by_line) == NULL)
+            batch->item[i].effect = TL_BATCH_SEEN;
+    tl_mem_free(line);
+}
+
 static enum tl_status judge(struct tl_import_result *result, const struct tl_submitter *s,
                             struct tl_batch *batch, struct tl_why *why)
 {
@@ -205,13 +228,16 @@ static enum tl_status judge(struct tl_import_result *result, const struct tl_sub
 
     batch->known += result->faults.repeats;
     result->sent -= result->faults.repeats < result->sent ? result->faults.repeats : result->sent;
-    if (status != TL_OK || result->faults.count == 0)
+    if (status != TL_OK)
         return status;
+    if (result->faults.count > 0)
+        status = tl_business_date(client, &result->closed_on, why);
     drop_days(result);
     result->sent -= result->faults.count < result->sent ? result->faults.count : result->sent;
-    status = tl_business_date(client, &result->closed_on, why);
     if (status == TL_OK)
         status = find_lines(&result->faults, batch, client, why);
+    if (status == TL_OK)
+        mark_seen(batch, result);
     move_duplicates(&result->faults, batch);
     return status;
 }
@@ -252,6 +278,7 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
 {
     struct tl_submitter *s = NULL;
     uint64_t start_ms = tl_clock_mono_ms();
+    struct tl_entry_notes notes = {0};
     uint64_t known = 0;
     bool again = true;
     enum tl_status status;
@@ -261,8 +288,13 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
     status = tl_submitter_open(&s, plan->client, plan->batch, why);
     if (status == TL_OK)
         status = tl_submitter_promises(s, plan->promises, why);
+    if (status == TL_OK && plan->run != NULL && strcmp(plan->run->kind, TL_RUN_IMPORT) == 0)
+        status = tl_entry_notes_open(&notes, plan->run->records, plan->client, why);
     for (uint32_t i = 0; again && status == TL_OK; i++) {
-        status = pass(s, batch, plan, result, &again, why);
+        const uint64_t before = result->deferred;
+
+        status = pass(s, batch, plan, result, &notes, why);
+        again = result->deferred > before;
         /* A later pass also finds what an earlier one has sent. */
         known = i == 0 ? batch->known : known;
     }
@@ -274,6 +306,9 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
         status = days_finish(s, why);
     if (status == TL_OK)
         status = people_send(result, batch, plan, why);
+    if (status == TL_OK)
+        status = tl_entry_notes_keep(&notes, batch, tl_submitter_counts(s)->height, why);
+    tl_entry_notes_free(&notes);
     if (s != NULL)
         result->submitted = *tl_submitter_counts(s);
     result->time_ms = tl_clock_mono_ms() - start_ms;

@@ -118,8 +118,14 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
         return tl_why_field(why, TL_ERR_USAGE, "file", "the path is too long");
     status = job->mode == SEND || job->connected ? tl_workspace_client(job->ws, &source.client, why)
                                                  : TL_OK;
-    if (status == TL_OK)
-        status = tl_batch_read(&job->batch, &job->map, &source, why);
+    if (status != TL_OK)
+        return status;
+    /* Each row's number is looked up.  The claim finds those that others add meanwhile. */
+    if (source.client != NULL)
+        tl_db_snapshot(job->ws->records.db);
+    status = tl_batch_read(&job->batch, &job->map, &source, why);
+    if (source.client != NULL)
+        tl_db_rollback(job->ws->records.db);
     if (status == TL_OK && request->sheet != NULL && job->batch.found.sheet[0] == '\0')
         return tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
     if (status == TL_OK && job->mode == SEND && job->batch.damaged != 0)
@@ -278,6 +284,8 @@ static enum tl_status run_mapped(struct job *job, struct tl_sink *sink, struct t
     }
     map_adjust(&job->map, job->request);
     status = map_prepare(job, why);
+    if (status == TL_OK && (job->mode == SEND || job->connected))
+        tl_db_roomy(job->ws->records.db, true);
     if (status == TL_OK)
         status = tl_why_wrap(why, read_rows(job, why), "cannot import '%s'", job->request->file);
     if (status == TL_OK && job->map.takes_over && job->mode != CHECK && job->batch.damaged == 0)
@@ -302,6 +310,8 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_import_reques
     status = tl_why_wrap(why, tl_map_load(&job->map, request->map, why), "cannot use the mapping");
     if (status == TL_OK) {
         status = run_mapped(job, sink, why);
+        if (ws->records.db != NULL)
+            tl_db_roomy(ws->records.db, false);
         tl_json_free(job->next);
         tl_mem_free(job->source);
         tl_batch_free(&job->batch);

@@ -7,7 +7,6 @@
 #include "base/tell.h"
 #include "client/early.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define CASES_PER_QUESTION 512u
@@ -20,34 +19,6 @@ struct by_case {
 static int compare_cases(const struct tl_batch *batch, uint32_t a, uint32_t b)
 {
     return memcmp(batch->item[a].case_id.b, batch->item[b].case_id.b, TL_ID_BYTES);
-}
-
-/* What is sorted: small, so that the items themselves need not be looked at. */
-struct sorted {
-    struct tl_id case_id;
-    uint32_t item;
-};
-
-static int by_case_and_item(const void *left, const void *right)
-{
-    const struct sorted *a = left;
-    const struct sorted *b = right;
-    int order = memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
-
-    return order != 0 ? order : (a->item > b->item) - (a->item < b->item);
-}
-
-static void sort_by_case(const struct by_case *all)
-{
-    size_t count = all->batch->count;
-    struct sorted *sorted = tl_mem_new(count, sizeof *sorted);
-
-    for (size_t i = 0; i < count; i++)
-        sorted[i] = (struct sorted){all->batch->item[i].case_id, (uint32_t)i};
-    qsort(sorted, count, sizeof *sorted, by_case_and_item);
-    for (size_t i = 0; i < count; i++)
-        all->index[i] = sorted[i].item;
-    tl_mem_free(sorted);
 }
 
 static bool holds_ref(struct tl_bytes refs, const uint8_t ref[TL_CASE_REF_BYTES])
@@ -174,6 +145,11 @@ static enum tl_status mark_all(struct tl_batch *batch, struct tl_client *client,
 
 /* ---- with what content ---- */
 
+static bool is_to_compare(const struct tl_batch_item *item)
+{
+    return item->known == TL_BATCH_ON_LEDGER && item->effect != TL_BATCH_NOTED;
+}
+
 static enum tl_status compare_case(struct tl_client *client, struct tl_batch *batch,
                                    const struct by_case *all, size_t from,
                                    const struct tl_repeats_asked *asked, struct tl_why *why)
@@ -184,18 +160,20 @@ static enum tl_status compare_case(struct tl_client *client, struct tl_batch *ba
     enum tl_status status;
 
     for (size_t i = from; i < to; i++)
-        if (batch->item[all->index[i]].known == TL_BATCH_ON_LEDGER)
+        if (is_to_compare(&batch->item[all->index[i]]))
             repeats[count++] =
                 (struct tl_repeat){.entry = tl_batch_entry(batch, all->index[i]),
                                    .other_ref = tl_batch_other_ref(batch, all->index[i])};
     status = tl_repeats_judge_asked(client, asked, repeats, count, TL_REPEAT_OF_FILE, why);
     count = 0;
     for (size_t i = from; i < to && status == TL_OK; i++) {
-        const struct tl_batch_item *item = &batch->item[all->index[i]];
+        struct tl_batch_item *item = &batch->item[all->index[i]];
 
-        if (item->known != TL_BATCH_ON_LEDGER)
+        if (!is_to_compare(item))
             continue;
-        if (repeats[count].verdict != TL_REPEAT_SAME) {
+        if (repeats[count].verdict == TL_REPEAT_SAME) {
+            item->effect = TL_BATCH_SEEN;
+        } else {
             tl_batch_changed(batch, item->line, item->type, TL_BATCH_ON_LEDGER,
                              repeats[count].what);
             batch->change[batch->changes - 1u].case_id = item->case_id;
@@ -206,11 +184,11 @@ static enum tl_status compare_case(struct tl_client *client, struct tl_batch *ba
     return status;
 }
 
-static bool any_known(const struct tl_batch *batch, const struct by_case *all, size_t from,
-                      size_t to)
+static bool any_to_compare(const struct tl_batch *batch, const struct by_case *all, size_t from,
+                           size_t to)
 {
     for (size_t i = from; i < to; i++)
-        if (batch->item[all->index[i]].known == TL_BATCH_ON_LEDGER)
+        if (is_to_compare(&batch->item[all->index[i]]))
             return true;
     return false;
 }
@@ -230,7 +208,7 @@ static void histories_start(struct history_page *page, struct tl_client *client,
     page->asks.method = TL_METHOD_HISTORY;
     for (size_t to; *at < batch->count && page->asks.count < TL_ASKS_PAGE; *at = to) {
         to = case_end(all, *at);
-        if (any_known(batch, all, *at, to))
+        if (any_to_compare(batch, all, *at, to))
             page->first[tl_repeats_ask(&page->asks, &batch->item[all->index[*at]].case_id)] = *at;
     }
     tl_asks_start(&page->asks, client);
@@ -263,16 +241,17 @@ static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *clie
     return status;
 }
 
-enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client, bool compare,
-                             struct tl_why *why)
+enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client,
+                             struct tl_entry_notes *notes, struct tl_why *why)
 {
-    struct by_case all = {batch, tl_mem_new(batch->count, sizeof(uint32_t))};
-    enum tl_status status;
+    struct by_case all = {batch, tl_batch_by_case(batch)};
+    enum tl_status status = mark_all(batch, client, &all, why);
 
-    sort_by_case(&all);
-    status = mark_all(batch, client, &all, why);
-    if (status == TL_OK && compare && batch->known > 0)
-        status = compare_all(batch, client, &all, why);
+    if (status == TL_OK && notes != NULL && batch->known > 0) {
+        status = tl_entry_notes_find(notes, batch, all.index, why);
+        if (status == TL_OK)
+            status = compare_all(batch, client, &all, why);
+    }
     tl_mem_free(all.index);
     return status;
 }

@@ -8,9 +8,11 @@
 
 #include "batch.h"
 #include "client/client.h"
+#include "entry_notes.h"
 
-/* tl_known_mark marks what is there, and counts it; with `compare` also what it says. */
+/* tl_known_mark marks what is there, and counts it.  Unless `notes` is NULL, it also compares the
+ * content of what has no note. */
 TL_MUST_USE enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client,
-                                         bool compare, struct tl_why *why);
+                                         struct tl_entry_notes *notes, struct tl_why *why);
 
 #endif

@@ -20,20 +20,6 @@ void tl_row_currency_bind(struct tl_row_currency *check, const struct tl_csv_row
             check->column = found++ == 0 ? (int)i : -1;
 }
 
-/* The currency of the debt that the row opens, or 0. */
-static uint32_t opened_in(const struct tl_map_result *result)
-{
-    for (uint32_t i = 0; i < result->count; i++) {
-        struct tl_entry entry;
-        union tl_body body;
-
-        if (result->made[i].type->code == TL_ENTRY_AGREEMENT &&
-            tl_entry_decode(&entry, &body, NULL, result->made[i].bytes) == TL_OK)
-            return body.agreement.currency;
-    }
-    return 0;
-}
-
 /* The row has an amount beside those that open its debt. */
 static bool posts(const struct tl_map_result *result, bool opens)
 {
@@ -55,16 +41,11 @@ static size_t *currency_at(struct tl_index *cases, const struct tl_id *id)
                        (struct tl_digest){tl_get_u64be(id->b), tl_get_u64be(id->b + 8) | 1u});
 }
 
-void tl_row_currency_look(struct tl_row_currency *check, const struct tl_map_result *result)
+static struct tl_opened_debt opened_debt(struct tl_row_currency *check, const struct tl_id *id)
 {
-    const uint32_t opened = opened_in(result);
-    size_t *known = opened != 0 ? currency_at(&check->opened, &result->case_id) : NULL;
+    const struct tl_opened_debt *debt = tl_opened_find(check->opened, id);
 
-    if (known == NULL || *known != 0)
-        return;
-    *known = opened;
-    if (result->currency != NULL && result->currency->number != opened)
-        *currency_at(&check->signs, &result->case_id) = result->currency->number;
+    return debt != NULL ? *debt : (struct tl_opened_debt){.currency = 0};
 }
 
 static enum tl_status ledger_currency(struct tl_row_currency *check, const struct tl_id *case_id,
@@ -146,7 +127,7 @@ static enum tl_status check_posting(struct tl_row_currency *check, struct tl_map
             return status;
     }
     if (*known == 0)
-        *known = *currency_at(&check->opened, &result->case_id);
+        *known = opened_debt(check, &result->case_id).currency;
     if (*known == 0)
         *known = stated;
     if (stated != 0 && !allows(result, *known))
@@ -171,14 +152,15 @@ enum tl_status tl_row_currency_check(struct tl_row_currency *check, const struct
     if (result->currency == NULL && result->decimals == 0)
         return TL_OK;
     stated = result->currency != NULL ? result->currency->number : 0;
-    opened = opened_in(result);
+    opened = tl_opened_in(result);
     if (opened != 0 && !allows(result, opened)) {
         if (in_column != NULL)
             return refuse(result, opened);
         warn_once(check, row, result);
         stated = 0;
     }
-    if (in_column == NULL && stated != 0 && stated == *currency_at(&check->signs, &result->case_id))
+    if (in_column == NULL && stated != 0 && check->opened->any_sign &&
+        stated == opened_debt(check, &result->case_id).sign)
         stated = 0; /* the sign is the file's format: it stands beside the debt too */
     if (check_decimals(result, opened) != TL_OK)
         return TL_ERR_REFUSED;
@@ -188,6 +170,4 @@ enum tl_status tl_row_currency_check(struct tl_row_currency *check, const struct
 void tl_row_currency_free(struct tl_row_currency *check)
 {
     tl_index_free(&check->cases);
-    tl_index_free(&check->opened);
-    tl_index_free(&check->signs);
 }

@@ -7,23 +7,20 @@
 
 #include "client/client.h"
 #include "lists/texts.h"
-#include "mapping/map.h"
+#include "opened.h"
 
 struct tl_row_currency {
     struct tl_client *client; /* NULL: only the cases of this file are known */
     const struct tl_listener *listener;
     bool warned;
-    bool blind;             /* the key may not read cases */
-    int column;             /* of currencies; -1: none */
-    struct tl_index cases;  /* the currency of each that was seen */
-    struct tl_index opened; /* and of each that the file opens, in whichever row */
-    struct tl_index signs;  /* the foreign sign beside the amount that opens a case */
+    bool blind;               /* the key may not read cases */
+    int column;               /* of currencies; -1: none */
+    struct tl_index cases;    /* the currency of each that was seen */
+    struct tl_opened *opened; /* borrowed */
 };
 
 /* `header` is NULL where the file has none. */
 void tl_row_currency_bind(struct tl_row_currency *check, const struct tl_csv_row *header);
-/* Takes each row of the first look. */
-void tl_row_currency_look(struct tl_row_currency *check, const struct tl_map_result *result);
 /* Sets result->currency to what the row states.  TL_ERR_REFUSED: the row does not fit the currency
  * of its debt, and result->why says so.  Other errors are the node's, in `why`. */
 TL_MUST_USE enum tl_status tl_row_currency_check(struct tl_row_currency *check,

@@ -24,14 +24,6 @@ static size_t kept(int32_t day)
     return (size_t)(day - NEVER) + 1u;
 }
 
-/* A file that tells a debt from its beginning has every payment once. */
-void tl_row_payment_look(struct tl_row_payment *check, const struct tl_map_result *result)
-{
-    for (uint32_t i = 0; i < result->count; i++)
-        if (result->made[i].type->code == TL_ENTRY_AGREEMENT)
-            *day_at(check, &result->case_id) = kept(NEVER);
-}
-
 /* The history runs backward, and only the first such entry can have taken effect. */
 static enum tl_status history_day(struct tl_client *client, const struct tl_id *id, int32_t *day,
                                   struct tl_why *why)
@@ -95,6 +87,9 @@ static enum tl_status day_check(struct tl_row_payment *check, int32_t paid_on,
     size_t *known = day_at(check, &result->case_id);
     char day[11];
 
+    /* A file that tells a debt from its beginning has every payment once. */
+    if (*known == 0 && tl_opened_find(check->opened, &result->case_id) != NULL)
+        *known = kept(NEVER);
     if (*known == 0) {
         int32_t taken_on;
         const enum tl_status status = take_over_day(check, &result->case_id, &taken_on, why);

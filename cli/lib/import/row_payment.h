@@ -7,19 +7,18 @@
 
 #include "client/client.h"
 #include "lists/texts.h"
-#include "mapping/map.h"
+#include "opened.h"
 
 struct tl_row_payment {
     const struct tl_map *map;
     struct tl_client *client; /* NULL: no debt is known to be taken over */
     const struct tl_listener *listener;
-    struct tl_index cases; /* each that was seen, with its take-over day */
+    struct tl_index cases;    /* each that was seen, with its take-over day */
+    struct tl_opened *opened; /* borrowed */
     size_t returns;
     bool blind; /* the key may not read cases */
 };
 
-/* Takes each row of the first look. */
-void tl_row_payment_look(struct tl_row_payment *check, const struct tl_map_result *result);
 /* TL_ERR_REFUSED: the row must wait for a person, and result->why says why.  Other errors are the
  * node's, in `why`. */
 TL_MUST_USE enum tl_status tl_row_payment_check(struct tl_row_payment *check,

@@ -1,6 +1,7 @@
 /* Stores runs and the hashes of their entries. */
 #include "runs.h"
 
+#include "base/mem.h"
 #include "records/labels.h"
 
 #include "tl/clock.h"
@@ -116,14 +117,19 @@ static void note_entry(const struct tl_import_run *run, const struct tl_batch_it
 enum tl_status tl_run_note(struct tl_import_run *run, const struct tl_batch *batch,
                            struct tl_why *why)
 {
+    uint32_t *by_case = tl_batch_by_case(batch); /* the order of an index */
+
     tl_db_begin(run->records->db);
-    for (size_t i = 0; i < batch->count; i++) {
+    for (size_t k = 0; k < batch->count; k++) {
+        const size_t i = by_case[k];
+
         if (batch->item[i].known != 0)
             continue;
         if (run->number == 0)
             tl_run_begin(run);
         note_entry(run, &batch->item[i], tl_batch_entry(batch, i));
     }
+    tl_mem_free(by_case);
     return tl_why_wrap(why, tl_records_commit(run->records->db, why),
                        "cannot note the run in the member's records");
 }

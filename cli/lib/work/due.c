@@ -479,6 +479,7 @@ int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, 
     return credit;
 }
 
+/* CROSS JOIN fixes the order for SQLite, which would read each case first. */
 void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                      const char *customer)
 {
@@ -486,8 +487,8 @@ void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, n.case_id, c.record,"
          " CASE WHEN EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id AND v.leaf > r.leaf"
          " AND v.type = 'VAULT_PUT') THEN 0 ELSE 1 END AS came_back FROM name n"
-         " JOIN returned r ON r.case_id = n.case_id JOIN case_now c ON c.case_id = n.case_id"
-         " WHERE n.customer = ? AND c.party <> 0 AND r.way = ?",
+         " CROSS JOIN returned r CROSS JOIN case_now c WHERE r.case_id = n.case_id"
+         " AND c.case_id = n.case_id AND n.customer = ? AND c.party <> 0 AND r.way = ?",
          customer, tl_ways[way].in_book);
 }
 

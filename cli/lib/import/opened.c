@@ -1,0 +1,82 @@
+/* Lists the agreements of a file, and finds them by case. */
+#include "opened.h"
+
+#include "base/mem.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+uint32_t tl_opened_in(const struct tl_map_result *row)
+{
+    for (uint32_t i = 0; i < row->count; i++) {
+        struct tl_entry entry;
+        union tl_body body;
+
+        if (row->made[i].type->code == TL_ENTRY_AGREEMENT &&
+            tl_entry_decode(&entry, &body, NULL, row->made[i].bytes) == TL_OK)
+            return body.agreement.currency;
+    }
+    return 0;
+}
+
+void tl_opened_look(struct tl_opened *opened, const struct tl_map_result *row)
+{
+    struct tl_opened_debt debt = {.case_id = row->case_id, .order = (uint32_t)opened->count};
+    bool opens = false;
+
+    for (uint32_t i = 0; i < row->count; i++)
+        opens = opens || row->made[i].type->code == TL_ENTRY_AGREEMENT;
+    if (!opens)
+        return;
+    debt.currency = (uint16_t)tl_opened_in(row);
+    if (debt.currency != 0 && row->currency != NULL && row->currency->number != debt.currency)
+        debt.sign = (uint16_t)row->currency->number;
+    opened->debt = tl_mem_grow(opened->debt, &opened->cap, opened->count + 1u, sizeof debt);
+    opened->debt[opened->count++] = debt;
+    opened->ordered = false;
+    opened->any_sign = opened->any_sign || debt.sign != 0;
+}
+
+static int by_case(const void *a, const void *b)
+{
+    const struct tl_opened_debt *x = a;
+    const struct tl_opened_debt *y = b;
+
+    return memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
+}
+
+/* An agreement with a currency comes before one without. */
+static int by_case_and_order(const void *a, const void *b)
+{
+    const struct tl_opened_debt *x = a;
+    const struct tl_opened_debt *y = b;
+    const int order = by_case(a, b);
+
+    if (order != 0)
+        return order;
+    if ((x->currency == 0) != (y->currency == 0))
+        return x->currency == 0 ? 1 : -1;
+    return x->order < y->order ? -1 : 1;
+}
+
+const struct tl_opened_debt *tl_opened_find(struct tl_opened *opened, const struct tl_id *id)
+{
+    const struct tl_opened_debt key = {.case_id = *id};
+    const struct tl_opened_debt *found;
+
+    if (opened->count == 0)
+        return NULL;
+    if (!opened->ordered)
+        qsort(opened->debt, opened->count, sizeof key, by_case_and_order);
+    opened->ordered = true;
+    found = bsearch(&key, opened->debt, opened->count, sizeof key, by_case);
+    while (found != NULL && found > opened->debt && by_case(found - 1, &key) == 0)
+        found--;
+    return found;
+}
+
+void tl_opened_free(struct tl_opened *opened)
+{
+    tl_mem_free(opened->debt);
+    *opened = (struct tl_opened){0};
+}
