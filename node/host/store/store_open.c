@@ -37,20 +37,22 @@ static rocksdb_cache_t *cache_in_one_piece(size_t bytes)
     return cache;
 }
 
-/* 64 MiB of cache holds blocks, indexes and filters; three write buffers of
+/* 96 MiB of cache holds blocks, indexes and filters; three write buffers of
  * 16 MiB gather what is new.  A bloom filter makes the many reads of keys that
  * are not there (a new case, a new author) cheap. */
 static void tune_table(struct rocks *r)
 {
     rocksdb_block_based_table_options_t *table = tl_rocksdb.block_based_options_create();
 
-    r->blocks = cache_in_one_piece(64 * TL_MIB);
+    r->blocks = cache_in_one_piece(96 * TL_MIB);
     tl_rocksdb.block_based_options_set_block_cache(table, r->blocks);
     tl_rocksdb.block_based_options_set_cache_index_and_filter_blocks(table, 1);
     tl_rocksdb.block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1);
     tl_rocksdb.block_based_options_set_filter_policy(table,
                                                      tl_rocksdb.filterpolicy_create_bloom(10));
-    tl_rocksdb.block_based_options_set_block_size(table, (size_t)16 << 10);
+    tl_rocksdb.block_based_options_set_block_size(table, (size_t)8 << 10);
+    tl_rocksdb.block_based_options_set_data_block_index_type(
+        table, rocksdb_block_based_table_data_block_index_type_binary_search_and_hash);
     tl_rocksdb.options_set_block_based_table_factory(r->options, table);
     tl_rocksdb.block_based_options_destroy(table);
 }

@@ -1,6 +1,6 @@
 /* tl/store_rocksdb.h -- the store door (store.h) over RocksDB.
  *
- * One column family, write-ahead log on, bounded memory: a block cache of 64 MiB that also holds
+ * One column family, write-ahead log on, bounded memory: a block cache of 96 MiB that also holds
  * index and filter blocks, write buffers of 48 MiB together, and 256 MiB of the newest values of
  * derived keys (keys.h).
  *
