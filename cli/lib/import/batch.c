@@ -203,6 +203,7 @@ static enum tl_status look_row(void *context, const struct tl_csv_row *row)
     }
     if (status != TL_OK || header)
         return status;
+    tl_progress_step(&r->progress, row->line);
     r->result.columns = &r->columns;
     /* What a row is refused for is told when it is read. */
     if (tl_map_row(r->map, row, &r->result) != TL_OK)
@@ -296,7 +297,10 @@ static enum tl_status read_rows(struct reading *r, const char *path, const struc
     enum tl_status status;
 
     r->bound = false;
+    tl_progress_start(&r->progress, r->source->listener,
+                      quiet ? "checking columns" : "reading rows", 0);
     status = tl_table_read(path, &wants, sink, &r->batch->found, r->why);
+    tl_progress_end(&r->progress);
     return status == TL_OK && !r->bound ? tl_why_set(r->why, TL_ERR_ENCODING, "the file is empty")
                                         : status;
 }
@@ -429,9 +433,7 @@ enum tl_status tl_batch_read(struct tl_batch *batch, struct tl_map *map,
     r->why = why;
     r->text = tl_mem_new(TL_MAP_TEXT_BYTES, 1);
     r->result.text = tl_buf(r->text, TL_MAP_TEXT_BYTES);
-    tl_progress_start(&r->progress, source->listener, "reading rows", 0);
     status = read_all(r);
-    tl_progress_end(&r->progress);
     status = tl_file_writer_end(&r->quarantine, status, why);
     tl_wipe(r->text, TL_MAP_TEXT_BYTES);
     tl_row_currency_free(&r->currency);

@@ -2,6 +2,7 @@
 #include "batch_names.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "records/on_ledger.h"
 #include "workspace/map.h"
 
@@ -229,14 +230,18 @@ enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
 {
     struct claiming c = {.claim = claim};
     struct tl_labeling labeling;
+    struct tl_progress progress;
     struct one one;
 
+    tl_progress_start(&progress, claim->listener, "noting account numbers", names->count);
     tl_labels_begin(&labeling, claim->records);
     names->claim = (int64_t)tl_clock_wall_ms();
     for (size_t at = 0; next(names, &at, &one);) {
         one.label.claim = one.opens ? names->claim : 0;
         claim_one(&c, &labeling, &one);
+        tl_progress_step(&progress, at);
     }
+    tl_progress_end(&progress);
     names->fresh = labeling.changed;
     return tl_records_commit(claim->records->db, why);
 }

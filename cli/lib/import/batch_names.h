@@ -50,6 +50,7 @@ struct tl_batch_claim {
     const struct tl_map *map;
     const char *member;
     struct tl_people *people;
+    const struct tl_listener *listener; /* hears the progress; may be NULL */
 };
 TL_MUST_USE enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
                                                 const struct tl_batch_claim *claim,

@@ -168,8 +168,10 @@ static enum tl_status map_prepare(struct job *job, struct tl_why *why)
 
 static enum tl_status claim_names(struct job *job, struct tl_why *why)
 {
-    struct tl_batch_claim claim = {
-        .map = &job->map, .member = job->ws->key.member, .people = &job->batch.people};
+    struct tl_batch_claim claim = {.map = &job->map,
+                                   .member = job->ws->key.member,
+                                   .people = &job->batch.people,
+                                   .listener = tl_workspace_listener(job->ws)};
     const enum tl_status status = tl_workspace_records(job->ws, &claim.records, why);
 
     if (status != TL_OK)

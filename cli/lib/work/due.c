@@ -217,7 +217,8 @@ static void take_parties(const struct loading *l, struct tl_due *due, const stru
     due->holder = c->holder;
     due->consumer = c->debt_class == TL_DEBT_CONSUMER;
     due->collector = has_role(l, c->holder, TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM | TL_ROLE_DEBT_BUYER);
-    due->bought = has_role(l, c->owner, TL_ROLE_DEBT_BUYER);
+    due->bought =
+        (due->collector || c->owner != c->holder) && has_role(l, c->owner, TL_ROLE_DEBT_BUYER);
     due->validation = due->leaf != 0 && due->kind == TL_DUE_NOTICE &&
                       (due->agency || (due->collector && due->consumer)) &&
                       (!of_engine || rule_is(rule, "engine.task"));

@@ -212,6 +212,33 @@ static bool is_too_small(struct tl_outgoing *o, const struct tl_due *first,
                         (const struct tl_cell[]){tl_cell_case(hex, &other->case_id)}, 1, 0) != 0;
 }
 
+struct looking {
+    const struct tl_outgoing *o;
+    const struct tl_outgoing_row *row;
+    bool found;
+};
+
+static bool see_case(void *host, const struct tl_db_row *one)
+{
+    struct looking *l = host;
+    struct tl_id id;
+
+    l->found =
+        !tl_cell_to_case(&id, &one->cell[0]) || !in_letter(l->o, l->row->place, l->row->count, &id);
+    return !l->found;
+}
+
+/* Most customers have no debt beside those in the row, and this finds out without reading any. */
+static bool has_more(struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *customer)
+{
+    const struct tl_cell cell = tl_cell_text(customer);
+    struct looking looking = {o, row, false};
+
+    tl_db_few(o->book->db, "SELECT case_id FROM name WHERE customer = ?", &cell, 1,
+              &(struct tl_db_visitor){see_case, &looking});
+    return looking.found;
+}
+
 /* Loads the row's `others`: the person's debts for which nothing is due today, under each of their
  * customer numbers.  Those that the row could name join `reached`. */
 static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
@@ -221,11 +248,15 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
 
     row->others = (struct tl_due_list){.outlook = o->due.outlook};
     row->reached = reached->count;
+    row->has_more = false;
     for (size_t i = 0; i < row->count; i++) {
         const char *customer = new_customer(o, place, i);
 
-        if (customer != NULL)
-            tl_due_beside(&row->others, o->book, customer);
+        row->has_more = row->has_more || tl_outgoing_due(o, place[i].step)->credit_minor > 0;
+        if (customer == NULL || !has_more(o, row, customer))
+            continue;
+        row->has_more = true;
+        tl_due_beside(&row->others, o->book, customer);
     }
     for (size_t i = 0; i < row->others.count; i++) {
         const struct tl_due *other = &row->others.item[i];
@@ -495,7 +526,8 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     if (tl_outgoing_is_alone(beside->first))
         return TL_OK;
     status = name_others(o, beside, row, why);
-    return status == TL_OK ? sum_credit(o, beside, row->place, row->count, why) : status;
+    return status == TL_OK && row->has_more ? sum_credit(o, beside, row->place, row->count, why)
+                                            : status;
 }
 
 /* The row goes on with the steps in other currencies, if it has any. */

@@ -66,6 +66,7 @@ struct tl_outgoing_row {
     size_t reached;
     size_t reached_end;
     const struct tl_reached *asked_ahead;
+    bool has_more; /* the customer has cases that are not in the row, or credit */
 };
 
 /* Recent contacts by person, read when a row first needs them. */

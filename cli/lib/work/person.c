@@ -48,15 +48,24 @@ bool tl_work_person_has(const char *field)
 /* A person's fields, decoded once for the many names that are looked up. */
 struct values {
     struct tl_personal_field field[TL_VAULT_FIELDS_MAX];
+    uint8_t initial[TL_VAULT_FIELDS_MAX]; /* of its name, small; 0: that is no plain letter */
     size_t count;
 };
+
+static uint8_t initial_of(struct tl_bytes name)
+{
+    const uint8_t small = name.len > 0 ? name.ptr[0] | 0x20 : 0;
+
+    return small >= 'a' && small <= 'z' ? small : 0;
+}
 
 static struct tl_bytes value_of(const struct values *data, const char *name)
 {
     const struct tl_bytes wanted = tl_bytes_str(name);
 
     for (size_t i = 0; i < data->count; i++)
-        if (tl_word_same(data->field[i].name, wanted))
+        if ((data->initial[i] == 0 || data->initial[i] == wanted.ptr[0]) &&
+            tl_word_same(data->field[i].name, wanted))
             return data->field[i].value;
     return TL_BYTES_NONE;
 }
@@ -64,7 +73,9 @@ static struct tl_bytes value_of(const struct values *data, const char *name)
 /* False: there is no room for all of it. */
 static bool take(char *out, size_t cap, struct tl_bytes value)
 {
-    (void)snprintf(out, cap, "%.*s", (int)value.len, value.len > 0 ? (const char *)value.ptr : "");
+    out[0] = '\0';
+    if (value.len > 0)
+        (void)snprintf(out, cap, "%.*s", (int)value.len, (const char *)value.ptr);
     return value.len < cap;
 }
 
@@ -280,8 +291,10 @@ void tl_work_person_take(struct tl_work_person *person, const struct tl_personal
 
     values.count = 0;
     while (values.count < TL_VAULT_FIELDS_MAX &&
-           tl_list_next(&list, &tl_personal_field_record, &values.field[values.count]))
+           tl_list_next(&list, &tl_personal_field_record, &values.field[values.count])) {
+        values.initial[values.count] = initial_of(values.field[values.count].name);
         values.count++;
+    }
     take_values(person, &values);
     tl_wipe(values.field, values.count * sizeof values.field[0]); /* the salts */
 }

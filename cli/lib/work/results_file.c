@@ -154,7 +154,7 @@ static enum tl_status take_row(void *context, const struct tl_csv_row *row)
 
     if (!r->headed)
         return take_headings(r, row);
-    r->results->rows++;
+    tl_progress_step(&r->progress, ++r->results->rows);
     r->reason = (struct tl_why){0};
     r->said = (struct said){.line = row->line, .when.date = TL_DATE_NONE, .sent_on = TL_DATE_NONE};
     read_reference(r, row);
@@ -195,6 +195,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
     struct tl_table_found found = {0};
     enum tl_status status;
 
+    tl_progress_start(&r->progress, results->listener, "reading results", 0);
     status = tl_table_read(path, &wants, &sink, &found, why);
     if (status == TL_OK && results->sheet != NULL && found.sheet[0] == '\0')
         status = tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
@@ -204,6 +205,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
         r->said = r->back[i];
         status = tl_results_take(r);
     }
+    tl_progress_end(&r->progress);
     tl_results_end(r);
     return status;
 }

@@ -5,6 +5,8 @@
 #include "reply.h"
 #include "results.h"
 
+#include "base/tell.h"
+
 #define SENT     TL_RESULT_SENT
 #define RETURNED TL_RESULT_RETURNED
 
@@ -33,6 +35,7 @@ struct reading {
     struct tl_results *results;
     struct tl_result_columns columns;
     bool headed;
+    struct tl_progress progress;
     struct tl_why *why;
     struct tl_json *attempts; /* how many calls without a time had an entry's reference */
     struct tl_json *sent_on;  /* the first day that the file has for a reference */
