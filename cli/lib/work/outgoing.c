@@ -49,22 +49,6 @@ void tl_outgoing_begin(struct tl_outgoing *o)
     o->skipped = tl_json_array();
 }
 
-void tl_outgoing_hold(struct tl_outgoing *o)
-{
-    if (!o->packs)
-        return;
-    tl_db_snapshot(o->book->db);
-    tl_db_snapshot(o->records->db);
-}
-
-void tl_outgoing_release(struct tl_outgoing *o)
-{
-    if (!o->packs)
-        return;
-    tl_db_rollback(o->book->db);
-    tl_db_rollback(o->records->db);
-}
-
 static enum tl_status status_of(const struct tl_outgoing *o, struct tl_why *why)
 {
     enum tl_status status = tl_db_status(o->book->db, why);

@@ -125,9 +125,6 @@ TL_MUST_USE enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_wor
                                             struct tl_why *why);
 void tl_outgoing_begin(struct tl_outgoing *o);
 TL_MUST_USE enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why);
-/* Between these two, a list reads each database under one lock, and writes to neither. */
-void tl_outgoing_hold(struct tl_outgoing *o);
-void tl_outgoing_release(struct tl_outgoing *o);
 void tl_outgoing_clear(struct tl_outgoing *o);
 void tl_outgoing_free(struct tl_outgoing *o);
 
@@ -142,6 +139,9 @@ struct tl_addressee *tl_outgoing_edit_to(struct tl_outgoing *o, size_t step);
 void tl_outgoing_tidy(const struct tl_outgoing *o);
 TL_MUST_USE enum tl_status tl_outgoing_packing_status(const struct tl_outgoing *o,
                                                       struct tl_why *why);
+/* Between these two, a list reads each database under one lock, and writes to neither. */
+void tl_outgoing_hold(struct tl_outgoing *o);
+void tl_outgoing_release(struct tl_outgoing *o);
 /* tl_outgoing_row_pack moves the `json` of such a list's row to `packed`.  tl_outgoing_row_unpack
  * gives the caller a copy. */
 void tl_outgoing_row_pack(struct tl_outgoing *o, struct tl_outgoing_row *row);

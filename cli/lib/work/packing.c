@@ -1,4 +1,5 @@
-/* Keeps the steps, people and rows of a list out of memory while they are not in use. */
+/* Lets a list work page by page: its steps, people and rows stay packed while they are not in use.
+ */
 #include "outgoing.h"
 
 #include "base/mem.h"
@@ -51,6 +52,24 @@ enum tl_status tl_outgoing_packing_status(const struct tl_outgoing *o, struct tl
     if (status == TL_OK && o->packs)
         status = tl_stash_status(&o->due.shelf->stash, why);
     return status == TL_OK ? tl_stash_status(&o->recipients->stash, why) : status;
+}
+
+/* ---- pages ---- */
+
+void tl_outgoing_hold(struct tl_outgoing *o)
+{
+    if (!o->packs)
+        return;
+    tl_db_snapshot(o->book->db);
+    tl_db_snapshot(o->records->db);
+}
+
+void tl_outgoing_release(struct tl_outgoing *o)
+{
+    if (!o->packs)
+        return;
+    tl_db_rollback(o->book->db);
+    tl_db_rollback(o->records->db);
 }
 
 /* ---- rows ---- */
