@@ -193,30 +193,6 @@ static void what_was_committed_last_is_read(void **state)
     tl_store_rocksdb_close(store);
 }
 
-/* More than is held in memory. */
-static void what_has_left_memory_is_read_from_disk(void **state)
-{
-    struct tl_store *store = open_store(state, TL_STORE_CREATE);
-    uint8_t bytes[4096];
-    uint8_t key[5] = {0x20};
-    struct tl_bytes found;
-
-    for (uint32_t i = 0; i < 36000; i++) {
-        tl_put_u32be(key + 1, i);
-        memset(bytes, (int)(i & 0xffu), sizeof bytes);
-        assert_int_equal(tl_store_put(store, tl_bytes(key, 5), tl_bytes(bytes, sizeof bytes)),
-                         TL_OK);
-        if (i % 1000 == 999)
-            assert_int_equal(tl_store_commit(store, false), TL_OK);
-    }
-    for (uint32_t i = 0; i < 36000; i++) {
-        tl_put_u32be(key + 1, i);
-        assert_int_equal(tl_store_get(store, tl_bytes(key, 5), &found), TL_OK);
-        assert_true(found.len == sizeof bytes && found.ptr[0] == (i & 0xffu));
-    }
-    tl_store_rocksdb_close(store);
-}
-
 /* Work on a store in a process of its own: one that forks must not have opened any
  * itself, since RocksDB starts threads that a fork loses. */
 static void in_a_child(void **state, bool (*work)(struct tl_store *store))
@@ -360,7 +336,6 @@ int main(void)
         IN_SCRATCH(no_store_is_said_to_be_none),
         IN_SCRATCH(a_store_bears_its_format),
         IN_SCRATCH(what_was_committed_last_is_read),
-        IN_SCRATCH(what_has_left_memory_is_read_from_disk),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -157,8 +157,12 @@ static void a_crash_takes_derived_keys_back_to_one_commit(void **state)
 
 static void a_commit_too_large_for_the_cache_is_written_at_once(void **state)
 {
-    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+    struct tl_store *store;
 
+#ifdef __SANITIZE_THREAD__
+    skip(); /* 90 MB take long there */
+#endif
+    store = open_store(state, "db", TL_STORE_BEHIND);
     write_round(store, 1, SMALL);
     write_round(store, 2, 450000);
     assert_after(store, 2);
