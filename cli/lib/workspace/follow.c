@@ -194,7 +194,8 @@ static enum tl_status follow_vaults(struct following *f, struct tl_why *why)
     if (status != TL_OK || followed.behind || followed.from == followed.now.log_size)
         return status;
     query = (struct tl_vaults_query){.from = followed.from};
-    while (status == TL_OK && page.more) {
+    /* Later changes are for the next command, or this one would follow an import to its end. */
+    while (status == TL_OK && page.more && query.from < followed.now.log_size) {
         status = tl_client_call(f->ws->client, &exchange, why);
         if (status == TL_OK)
             status = take_page(f, page.cases, why);
