@@ -37,7 +37,7 @@ void tl_book_indexes_make(struct tl_db *db);
 void tl_book_indexes_drop(struct tl_db *db);
 /* How many are missing; this needs no transaction. */
 size_t tl_book_indexes_missing(struct tl_db *db);
-/* tl_book_index_next makes the first one that is missing. */
+/* tl_book_index_next makes the first one that a file lacks. */
 void tl_book_index_next(struct tl_db *db);
 
 #endif
