@@ -56,19 +56,18 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
 #define LISTED_VALUES "?, ?, ?, ?, ?, ?, ?, ?, ?"
 #define LISTED_COUNT  9u
 
+/* In the order of the cells of tl_book_put_row. */
+/* clang-format off */
 #define OTHERS(EACH)                                                                               \
-    EACH(leaves)                                                                                   \
-    EACH(record)                                                                                   \
-    EACH(debt_class) EACH(product) EACH(jurisdiction) EACH(owner) EACH(placement) EACH(opened_on)  \
-        EACH(due_on) EACH(charged_off) EACH(principal_minor) EACH(paid_minor) EACH(deal)           \
-            EACH(promise_on) EACH(next_on) EACH(segment) EACH(disputes) EACH(violations)           \
-                EACH(charged_minor) EACH(counted_on) EACH(due_day) EACH(credit_minor)              \
-                    EACH(unexplained_minor)
+    EACH(leaves) EACH(record) EACH(debt_class) EACH(product) EACH(jurisdiction) EACH(owner)        \
+    EACH(placement) EACH(opened_on) EACH(due_on) EACH(charged_off) EACH(principal_minor)           \
+    EACH(paid_minor) EACH(deal) EACH(promise_on) EACH(next_on) EACH(segment) EACH(disputes)        \
+    EACH(violations) EACH(charged_minor) EACH(counted_on) EACH(due_day) EACH(credit_minor)         \
+    EACH(unexplained_minor)
 #define NAME(column)  ", " #column
 #define VALUE(column) ", ?"
 #define SET(column)   ", " #column " = excluded." #column
 
-/* clang-format off */
 static const char insert_row[] =
     "INSERT INTO case_now (" LISTED ", case_id, height" OTHERS(NAME) ")"
     " VALUES (" LISTED_VALUES ", ?, ?" OTHERS(VALUE) ")"
