@@ -421,6 +421,8 @@ static enum tl_status taken(struct sending *s, struct tl_why *why)
         status = tl_why_set(why, TL_ERR_REFUSED,
                             "personal data of %zu cases was not stored in the vault: %s", refused,
                             faults.item[first].why);
+    if (status == TL_OK && tl_submitter_counts(s->submitter)->deferred > 0)
+        status = tl_why_set(why, TL_ERR_FULL, "the ledger deferred some of the personal data");
     s->put -= refused < s->put ? refused : s->put;
     tl_faults_free(&faults);
     return status;
