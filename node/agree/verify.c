@@ -57,6 +57,8 @@ static enum tl_status check_request(struct tl_verify_job *check)
     enum tl_status st =
         tl_authors_open_request(check->node->authors, &check->request, mail_bytes(check));
 
+    if (st == TL_ERR_NOT_FOUND)
+        st = tl_request_open(&check->request, mail_bytes(check));
     if (st != TL_OK || check->request.method != TL_METHOD_SUBMIT)
         return st;
     /* A bad envelope is told to who sent it, under the request's own nonce. */

@@ -37,11 +37,11 @@ enum tl_status tl_request_seal(struct tl_buf *out, struct tl_buf *scratch,
     return out->full ? TL_ERR_LIMIT : TL_OK;
 }
 
-enum tl_status tl_authors_open_request(const struct tl_authors *authors, struct tl_request *request,
-                                       struct tl_bytes bytes)
+static enum tl_status open_request(const struct tl_authors *authors, struct tl_request *request,
+                                   struct tl_bytes bytes)
 {
-    struct tl_author author;
     struct tl_request_frame frame;
+    struct tl_author author;
     uint8_t message[SIGNING_BYTES];
     enum tl_status st;
 
@@ -51,22 +51,30 @@ enum tl_status tl_authors_open_request(const struct tl_authors *authors, struct 
         st = tl_record_decode(&tl_request_record, request, frame.request);
     if (st != TL_OK)
         return st;
-    signing_bytes(message, frame.request);
     /* A stranger's key has not been registered anywhere, so its point is
      * checked here before the signature under it. */
-    if ((authors != NULL && tl_authors_find(authors, &request->key, &author)) ||
-        tl_pubkey_valid(&request->key))
-        st = tl_sig_verify(&frame.sig, tl_bytes(message, sizeof message), &request->key);
+    if (authors != NULL)
+        st = tl_authors_find(authors, &request->key, &author) ? TL_OK : TL_ERR_NOT_FOUND;
     else
-        st = TL_ERR_SIGNATURE;
+        st = tl_pubkey_valid(&request->key) ? TL_OK : TL_ERR_SIGNATURE;
+    if (st == TL_OK) {
+        signing_bytes(message, frame.request);
+        st = tl_sig_verify(&frame.sig, tl_bytes(message, sizeof message), &request->key);
+    }
     if (st != TL_OK)
         memset(request, 0, sizeof *request);
     return st;
 }
 
+enum tl_status tl_authors_open_request(const struct tl_authors *authors, struct tl_request *request,
+                                       struct tl_bytes bytes)
+{
+    return open_request(authors, request, bytes);
+}
+
 enum tl_status tl_request_open(struct tl_request *request, struct tl_bytes bytes)
 {
-    return tl_authors_open_request(NULL, request, bytes);
+    return open_request(NULL, request, bytes);
 }
 
 bool tl_method_batches(enum tl_method method)

@@ -1,5 +1,8 @@
 /* Signed requests: what opens, what is admitted, who may call which method. */
+#include "consortium.h"
+
 #include "tl/api.h"
+#include "tl/authors.h"
 #include "tl/watchers.h"
 
 #include <setjmp.h>
@@ -56,6 +59,30 @@ static void test_refuses_every_flipped_byte(void **state)
         assert_int_not_equal(tl_request_open(&out, frame), TL_OK);
         frame_bytes[i] ^= 1;
     }
+}
+
+static void test_a_members_key_still_has_to_sign(void **state)
+{
+    const struct consortium *four = consortium_four();
+    struct tl_request in = sample();
+    struct tl_request out;
+    struct tl_epoch first;
+    struct tl_authors *authors;
+
+    (void)state;
+    tl_epoch_first(&first, &four->genesis);
+    authors = tl_authors_new(&first);
+    assert_int_equal(tl_authors_open_request(authors, &out, seal(&in, 200)), TL_ERR_NOT_FOUND);
+    in.key = four->author_key[0];
+    for (uint32_t signer = 0; signer < 2; signer++) {
+        struct tl_buf scratch = tl_buf(scratch_bytes, sizeof scratch_bytes);
+        struct tl_buf frame = tl_buf(frame_bytes, sizeof frame_bytes);
+
+        assert_int_equal(tl_request_seal(&frame, &scratch, &in, &four->author[signer]), TL_OK);
+        assert_int_equal(tl_authors_open_request(authors, &out, tl_buf_bytes(&frame)),
+                         signer == 0 ? TL_OK : TL_ERR_SIGNATURE);
+    }
+    tl_authors_free(authors);
 }
 
 /* ---- who may ask what ---- */
@@ -251,6 +278,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_opens_what_was_sealed),
         cmocka_unit_test(test_refuses_every_flipped_byte),
+        cmocka_unit_test(test_a_members_key_still_has_to_sign),
         cmocka_unit_test(test_every_call_by_every_right),
         cmocka_unit_test(test_a_missing_right_is_named),
         cmocka_unit_test(test_every_call_by_a_key_that_is_gone),

@@ -39,7 +39,7 @@ MAY_INCLUDE = {
 # A foreign library is entered through one door, so replacing it is one file's
 # work.  Where the doors are more than one, each is named with its reason.
 DOORS = {
-    "rocksdb/": {"node/host/store/store_rocksdb.c"},
+    "rocksdb/": {"node/host/store/rocksdb_library.h"},
     "sodium": {"ledger/bytes/sign.c", "node/host/vault_box.c", "node/host/backup/backup_box.c", "cli/verify/tally-verify.c",
                "cli/verify/tally-verify-tiles.c", "cli/lib/events/signature.c", "cli/lib/cards/stripe_events.c",
                "cli/lib/staff/password.c"},

@@ -3,7 +3,8 @@
  *   store_open.c     options, opening and closing, the format
  *   store_rocksdb.c  reads and commits, views, copies
  *   store_behind.c   the thread that writes derived keys in large batches
- *   store_land.c     how one such batch gets into RocksDB */
+ *   store_land.c     how one such batch gets into RocksDB
+ *   store_pairs.c    what the last three share */
 #ifndef TL_STORE_INSIDE_H
 #define TL_STORE_INSIDE_H
 
@@ -52,13 +53,17 @@ struct rocks {
 /* store_rocksdb.c */
 extern const struct tl_store_ops tl_rocks_ops;
 void tl_rocks_unpin(struct rocks *r);
-void tl_rocks_note_seen(const struct rocks *r, const struct tl_gathered *written);
+/* Sets *error as RocksDB does. */
+void tl_rocks_make_files(const struct rocks *r, char **error);
+
+/* store_pairs.c; any thread */
 /* False: the iterator has ended, or failed. */
 TL_MUST_USE bool tl_rocks_at(const rocksdb_iterator_t *it, struct tl_cached *out);
 TL_MUST_USE bool tl_rocks_has_failed(const rocksdb_iterator_t *it);
-/* Sets *error as RocksDB does. */
-void tl_rocks_make_files(const struct rocks *r, char **error);
 void tl_rocks_fill(rocksdb_writebatch_t *batch, const struct tl_gathered_write *write);
+/* Whether `seen` answers for this key. */
+TL_MUST_USE bool tl_rocks_is_filtered(const struct rocks *r, struct tl_bytes key);
+void tl_rocks_note_seen(const struct rocks *r, const struct tl_gathered *written);
 
 /* store_behind.c; called by the store's owner, except the last three */
 TL_MUST_USE bool tl_behind_start(struct rocks *r);

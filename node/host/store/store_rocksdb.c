@@ -57,19 +57,13 @@ static bool is_worth_keeping(const struct rocks *r, struct tl_bytes key)
            key.ptr[0] != TL_KEY_LEAF;
 }
 
-static bool is_filtered(const struct rocks *r, struct tl_bytes key)
-{
-    return r->seen != NULL && key.len != 0 &&
-           (key.ptr[0] < TL_KEY_BLOCK || key.ptr[0] == TL_KEY_BUCKET);
-}
-
 static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
 {
     const struct tl_bytes key = found->key;
     char *error = NULL;
 
     found->absent = true;
-    if (is_filtered(r, key) && tl_seen_never(r->seen, key))
+    if (tl_rocks_is_filtered(r, key) && tl_seen_never(r->seen, key))
         return TL_OK;
     if (!is_ready(r))
         return TL_ERR_STORE;
@@ -96,24 +90,6 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
         status = get_stored(r, &found);
     *value = found.value;
     return status == TL_OK && found.absent ? TL_ERR_NOT_FOUND : status;
-}
-
-bool tl_rocks_at(const rocksdb_iterator_t *it, struct tl_cached *out)
-{
-    if (!tl_rocksdb.iter_valid(it))
-        return false;
-    out->key.ptr = (const uint8_t *)tl_rocksdb.iter_key(it, &out->key.len);
-    out->value.ptr = (const uint8_t *)tl_rocksdb.iter_value(it, &out->value.len);
-    return true;
-}
-
-bool tl_rocks_has_failed(const rocksdb_iterator_t *it)
-{
-    char *error = NULL;
-
-    tl_rocksdb.iter_get_error(it, &error);
-    tl_rocksdb.free(error);
-    return error != NULL;
 }
 
 /* An unwritten value hides the stored one of its key.  An iterator that fails looks as if it had
@@ -196,15 +172,6 @@ static enum tl_status rocks_del(struct tl_store *store, struct tl_bytes key)
     return gather(rocks_of(store), key, TL_BYTES_NONE, true);
 }
 
-void tl_rocks_fill(rocksdb_writebatch_t *batch, const struct tl_gathered_write *w)
-{
-    if (w->deletes)
-        tl_rocksdb.writebatch_delete(batch, (const char *)w->key.ptr, w->key.len);
-    else
-        tl_rocksdb.writebatch_put(batch, (const char *)w->key.ptr, w->key.len,
-                                  (const char *)w->value.ptr, w->value.len);
-}
-
 void tl_rocks_make_files(const struct rocks *r, char **error)
 {
     rocksdb_flushoptions_t *options = tl_rocksdb.flushoptions_create();
@@ -212,14 +179,6 @@ void tl_rocks_make_files(const struct rocks *r, char **error)
     tl_rocksdb.flushoptions_set_wait(options, 1);
     tl_rocksdb.flush(r->db, options, error);
     tl_rocksdb.flushoptions_destroy(options);
-}
-
-void tl_rocks_note_seen(const struct rocks *r, const struct tl_gathered *written)
-{
-    for (size_t i = 0; i < written->count; i++) {
-        if (is_filtered(r, written->write[i].key) && !written->write[i].deletes)
-            tl_seen_add(r->seen, written->write[i].key);
-    }
 }
 
 static enum tl_status write_now(struct rocks *r, bool derived_too, bool sync)

@@ -20,8 +20,8 @@ TL_MUST_USE bool tl_authors_find(const struct tl_authors *authors, const struct 
                                  struct tl_author *out);
 
 struct tl_request;
-/* tl_authors_open_request is tl_request_open (api.h), but does not check again the point of a key
- * that is among `authors`, which may be NULL. */
+/* tl_authors_open_request is tl_request_open (api.h) for these keys, whose points were checked when
+ * they were registered.  TL_ERR_NOT_FOUND: the request names another key. */
 TL_MUST_USE enum tl_status tl_authors_open_request(const struct tl_authors *authors,
                                                    struct tl_request *request,
                                                    struct tl_bytes frame);
