@@ -87,13 +87,20 @@ def own_money(history, rows, member):
             or (leaf["type"] in ("PAYMENT", "PAYMENT_SHARE") and leaf["author"] == member)}
 
 
+def taken_back(history, rows, member):
+    """The rows that reverse a payment which the member recorded.  It sees them even if it never was a party."""
+    own = {leaf["body"]["payment"] for leaf in history if leaf["type"] == "PAYMENT" and leaf["author"] == member}
+    return {rows[leaf["leaf"]] for leaf in history if leaf["type"] == "PAYMENT_REVERSAL" and leaf["body"]["payment"] in own}
+
+
 def is_its_own(member, seen, histories):
     """All of the times it was a party, and beside them only what came with them."""
     recalls = 0
     for case, history in histories.items():
         times, rows = times_as_party(history, member), together(history)
         mine = {leaf["leaf"] for leaf in seen.get(case, [])}
-        expect(times or not mine, f"{member} sees leaves {sorted(mine)[:3]} of {case}, which it had no part in")
+        strange = sorted(leaf for leaf in mine if rows[leaf] not in taken_back(history, rows, member))
+        expect(times or not strange, f"{member} sees leaves {strange[:3]} of {case}, which it had no part in")
         due = {leaf["leaf"] for leaf in history if any(a <= leaf["leaf"] <= b for a, b in times)}
         expect(due <= mine, f"{member} does not see leaves {sorted(due - mine)[:3]} of {case}: {times}")
         beside = {rows[a] for a, _ in times} | {rows[b] for _, b in times} | own_money(history, rows, member)
