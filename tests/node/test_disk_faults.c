@@ -207,10 +207,11 @@ static void derived_keys_are_whole_and_never_ahead(void **state, const char *pro
     struct tl_store *store = NULL;
     struct tl_bytes value;
     uint8_t key[9];
+    struct tl_why why = {0};
     bool before = true;
 
-    must(tl_store_rocksdb_open(&store, scratch_path(state, "db"), TL_STORE_BEHIND, NULL) == TL_OK,
-         "the store does not open on a sound disk");
+    must(tl_store_rocksdb_open(&store, scratch_path(state, "db"), TL_STORE_BEHIND, &why) == TL_OK,
+         why.text);
     for (uint32_t batch = 1; batch <= BEHIND_BATCHES; batch++) {
         const struct tl_key block = tl_key_number(TL_KEY_BLOCK, batch);
         const bool has_block = tl_store_get(store, tl_key_bytes(&block), &value) == TL_OK;
@@ -467,8 +468,6 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_journal),
         cmocka_unit_test(the_store),
-        cmocka_unit_test(a_file),
-        cmocka_unit_test(the_journal),
         cmocka_unit_test(the_store_that_writes_behind),
         cmocka_unit_test(a_file),
         cmocka_unit_test(a_member_directory),

@@ -87,7 +87,10 @@ void tl_behind_resume(struct tl_behind *behind);
 /* tl_land sorts a batch and writes all of it or nothing.  It never reaches the disk before what was
  * committed earlier.  Sets *error as RocksDB does; a wounded store writes nothing. */
 void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error);
-/* Removes the files of a batch that a crash interrupted. */
+/* If RocksDB cannot sync its list of files after adopting some, it deletes them, though the list
+ * may name them.  `error` is why it then does not open.  True: they are back, and r->db is open. */
+TL_MUST_USE bool tl_land_mend(struct rocks *r, const char *error);
+/* Removes the files of a batch that was interrupted.  Only once the store is open. */
 void tl_land_clean(const struct rocks *r);
 
 #endif

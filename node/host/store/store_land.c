@@ -5,8 +5,12 @@
 
 #include "tl/keys.h"
 
+#include <ctype.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #define LARGE_BYTES (4u * TL_MIB)
@@ -116,7 +120,8 @@ static void as_files(const struct rocks *r, const struct tl_gathered *all, char 
     if (*error == NULL && !atomic_load(&r->wounded))
         tl_rocksdb.ingest_external_file(r->db, files.name, files.count, options, error);
     tl_rocksdb.ingestexternalfileoptions_destroy(options);
-    tl_land_clean(r);
+    if (*error == NULL) /* else tl_land_mend may need them */
+        tl_land_clean(r);
 }
 
 void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error)
@@ -128,4 +133,61 @@ void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error)
         as_files(r, batch, error);
     else if (batch->count > 0)
         through_log(r, batch, error);
+}
+
+/* ---- after an adoption that failed ---- */
+
+/* 0: the words name no table file. */
+static uint64_t number_in(const char *error)
+{
+    const char *at = strstr(error, ".sst");
+
+    at = at != NULL ? at : strstr(error, ".ldb");
+    while (at != NULL && at > error && isdigit((unsigned char)at[-1]))
+        at--;
+    return at != NULL ? strtoull(at, NULL, 10) : 0;
+}
+
+static void table_path(const struct rocks *r, uint64_t number, char out[TL_PATH_MAX + 32])
+{
+    (void)snprintf(out, TL_PATH_MAX + 32, "%s/%06" PRIu64 ".sst", r->path, number);
+}
+
+static bool opens_with(struct rocks *r, const struct files *files, uint64_t first)
+{
+    char path[TL_PATH_MAX + 32];
+    char *error = NULL;
+    size_t linked = 0;
+
+    for (; linked < files->count; linked++) {
+        table_path(r, first + linked, path);
+        if (link(files->name[linked], path) != 0)
+            break;
+    }
+    if (linked == files->count && tl_dir_sync(r->path, NULL) == TL_OK)
+        r->db = tl_rocksdb.open(r->options, r->path, &error);
+    tl_rocksdb.free(error);
+    while (r->db == NULL && linked > 0) {
+        table_path(r, first + --linked, path);
+        (void)unlink(path);
+    }
+    return r->db != NULL;
+}
+
+/* The files had consecutive numbers, and only the right first one leaves none missing. */
+bool tl_land_mend(struct rocks *r, const char *error)
+{
+    const uint64_t missing = number_in(error);
+    struct files files = {.count = 0};
+
+    for (size_t part = 0; part < PARTS; part++) {
+        part_path(r, part, files.path[part]);
+        if (tl_file_exists(files.path[part]))
+            files.name[files.count++] = files.path[part];
+    }
+    for (size_t before = 0; before < files.count && before < missing; before++) {
+        if (opens_with(r, &files, missing - before))
+            return true;
+    }
+    return false;
 }

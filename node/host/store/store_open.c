@@ -339,6 +339,10 @@ enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
         tl_rocksdb.free(error);
         error = open_db(r, path);
     }
+    if (error != NULL && !r->read_only && tl_land_mend(r, error)) {
+        tl_rocksdb.free(error);
+        error = NULL;
+    }
     if (error != NULL) {
         tl_store_rocksdb_close(&r->store);
         return open_failed(error, path, why);
