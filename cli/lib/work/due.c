@@ -290,8 +290,8 @@ static void hash_step(struct tl_hash *out, const struct tl_db_row *row)
 
 const struct tl_due *tl_due_at(const struct tl_due_list *list, size_t index)
 {
-    static char no_number[] = "";
-    static const struct tl_due lost = {.number = no_number};
+    static const char no_number[] = "";
+    static const struct tl_due lost = {.number = (char *)no_number}; /* only lent as const */
     const struct tl_due *due;
 
     if (list->shelf == NULL)
