@@ -33,8 +33,10 @@ def entries(acme, number, kind):
 
 def everything(acme):
     with contextlib.closing(sqlite3.connect(f"file:{acme.dir}/records/records.db?mode=ro", uri=True)) as records:
-        # The table 'followed' says how far the portal's background work has read the ledger.
-        stored = {line for line in records.iterdump() if 'INTO "followed"' not in line}
+        # The portal's background work creates empty tables when it first runs ('step' lists them), and notes in
+        # 'followed' how far it has read the ledger.
+        stored = {line for line in records.iterdump()
+                  if not line.startswith(("CREATE ", 'INSERT INTO "step"', 'INSERT INTO "followed"'))}
     return stored | {f"ledger of {acme.ask('status')['log_size']}", *map(str, acme.ask("vault", "log"))}
 
 
