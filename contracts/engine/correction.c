@@ -262,7 +262,7 @@ static void fees_take(struct run *r, struct work *w, const struct work *to,
         tl_traces_move(r, w, place);
 }
 
-void tl_pace_take(const struct run *r, struct work *w)
+void tl_pace_take(const struct run *r, struct work *w, uint64_t idle)
 {
     const struct work *to = &r->k->rerun.work;
 
@@ -270,7 +270,7 @@ void tl_pace_take(const struct run *r, struct work *w)
         enum tl_action action = (enum tl_action)w->policy->rule[i].action;
 
         if ((action == TL_ACTION_SET_STAGE || action == TL_ACTION_CHARGE_OFF) &&
-            w->use[i].fires == to->use[i].fires)
+            (idle >> i & 1u) == 0 && w->use[i].fires == to->use[i].fires)
             w->use[i] = to->use[i];
     }
 }

@@ -94,8 +94,10 @@ void tl_case_keep(struct run *r, struct work *w);
 
 /* correction.c */
 /* After a correction, a stage that a rule reaches counts as reached when the rerun reached it,
- * since fees keep their distance to it.  Letters keep their real dates. */
-void tl_pace_take(const struct run *r, struct work *w);
+ * since fees keep their distance to it.  Letters keep their real dates.  `idle` has a bit for
+ * each rule that was just reviewed and did nothing: the rerun's pace would make it due forever. */
+_Static_assert(TL_RULES_MAX <= 64, "a rule has a bit in `idle`");
+void tl_pace_take(const struct run *r, struct work *w, uint64_t idle);
 
 /* held.c */
 /* No longer than that many days pass between two tries. */

@@ -244,6 +244,17 @@ static void rule_review(struct run *r, struct work *w, uint32_t index, int32_t d
         use->fired_on = why.date; /* judged: a payment it counted on may come back */
 }
 
+/* Returns `idle` with the rule's bit set if it did nothing, and cleared if it acted. */
+static uint64_t review_noting_idle(struct run *r, struct work *w, uint32_t index, int32_t due,
+                                   uint64_t idle)
+{
+    uint64_t bit = (uint64_t)1 << index;
+    uint16_t fires = w->use[index].fires;
+
+    rule_review(r, w, index, due);
+    return w->use[index].fires == fires ? idle | bit : idle & ~bit;
+}
+
 /* Asked before anything is booked for it: most tries are in vain. */
 static bool leave_comes(struct run *r, const struct work *w, const struct tl_rule *rule, int32_t on)
 {
@@ -286,6 +297,7 @@ static bool held_tried(struct run *r, struct work *w, int32_t before)
 void tl_timers_run(struct run *r, struct work *w)
 {
     int32_t closed_on = r->clock.closed_on;
+    uint64_t idle = 0;
 
     TL_INVARIANT(tl_work_ok(w));
     while (r->status == TL_OK) {
@@ -296,7 +308,7 @@ void tl_timers_run(struct run *r, struct work *w)
         bool found;
 
         tl_task_keep(r, w);
-        tl_pace_take(r, w);
+        tl_pace_take(r, w, idle);
         found = first_due(w, closed_on, &index, &due);
         r->unreviewed[0] = r->unreviewed[1] = 0; /* what comes next rests on its own rows */
         if (held_tried(r, w, sooner(sooner(found ? due : TL_DATE_NONE, deal), term)))
@@ -311,7 +323,7 @@ void tl_timers_run(struct run *r, struct work *w)
             tl_deals_judge(r, w, deal);
             steps_from(r, w, deal);
         } else if (found) {
-            rule_review(r, w, index, due);
+            idle = review_noting_idle(r, w, index, due, idle);
         } else if (tl_person_follow(r, w)) {
             tl_task_keep(r, w);
             tl_timers_on_fact(r, w);

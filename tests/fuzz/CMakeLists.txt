@@ -77,6 +77,9 @@ tl_fuzz(step tl_bft)
 # A whole history each, so the replay tries fewer.
 tl_fuzz(contract tl_test_rig tl_policy_yaml PkgConfig::CMOCKA)
 target_compile_definitions(replay_contract PRIVATE SEEDS=40u MUTATIONS=10u)
+# After a correction, a rule that does nothing must not become due again and again.
+add_test(NAME replay_contract_pace COMMAND replay_contract ${CMAKE_CURRENT_SOURCE_DIR}/corpus/contract_pace.pack)
+set_tests_properties(replay_contract_pace PROPERTIES TIMEOUT 300 LABELS "ledger;fuzz")
 foreach(kind IN ITEMS fuzz replay)
     if(TARGET ${kind}_contract)
         target_compile_definitions(${kind}_contract PRIVATE

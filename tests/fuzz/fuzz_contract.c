@@ -326,9 +326,13 @@ static void guard_make(struct feed *feed, struct tl_rule *rule)
 
     if (take(feed, 2) == 0)
         feature = TL_FEATURE_BALANCE;
-    if (tl_feature_kind(feature) == TL_FEATURE_IS_MONEY)
-        rig_clause(rule, feature, (enum tl_op)take(feed, TL_OP_GT + 1), TL_FEATURE_NONE,
+    if (tl_feature_kind(feature) == TL_FEATURE_IS_MONEY) {
+        /* Not an argument: compilers take those in different orders. */
+        enum tl_op op = (enum tl_op)take(feed, TL_OP_GT + 1);
+
+        rig_clause(rule, feature, op, TL_FEATURE_NONE,
                    amounts[take(feed, sizeof amounts / sizeof amounts[0])]);
+    }
 }
 
 static void rule_make(struct feed *feed, struct tl_policy *policy, uint32_t number)

@@ -41,8 +41,6 @@ one='
     mkdir -p "$fresh" "$kept"
     "$build/tests/fuzz/replay_${name#fuzz_}" --write "$fresh"
     [ ! -f "$pack" ] || python3 tests/tools/fuzz_corpus.py unpack "$pack" "$kept"
-    # This history reruns daily rules up to the limits of the contract, for minutes when instrumented.  replay_contract runs it.
-    [ "$name" != fuzz_contract ] || rm -f "$fresh/seed-45"
     if "$fuzzer" -seed="$seed" -max_total_time="$seconds" -timeout=10 -rss_limit_mb=2048 \
         -artifact_prefix="$build/findings/$name-" "$fresh" "$kept" >"$log" 2>&1; then
         printf "%-20s %s\n" "$name" "$(grep -a DONE "$log" | tail -n 1 | cut -c 1-100)"
