@@ -17,7 +17,7 @@
 
 struct following {
     struct tl_casebook *book;
-    struct tl_feed_page page; /* at hand; its lists are owned */
+    struct tl_feed_page page; /* current; its lists are owned */
     struct tl_book_stop stop;
     uint64_t next;   /* where this program left the book; UINT64_MAX: it has not begun */
     uint64_t height; /* where it stopped before the ledger's end; 0: it did not */

@@ -13,7 +13,7 @@
 struct tl_book_stop {
     uint64_t needed;      /* the book must have the leaves before this one */
     uint64_t last_height; /* of the last leaf stored; 0: not known */
-    /* The first leaf of a block, which follows the page at hand.  Height 0: there is none. */
+    /* The first leaf of a block, which follows the current page.  Height 0 means none. */
     uint64_t leaf;
     uint64_t height;
 };

@@ -21,7 +21,7 @@ struct tl_db_library {
     void (*close)(struct tl_db *db); /* frees it too */
     void (*begin)(struct tl_db *db); /* a transaction that no other one writes beside */
     void (*rollback)(struct tl_db *db);
-    void (*reconnect)(struct tl_db *db);       /* if the connection is lost; NULL: there is none */
+    void (*reconnect)(struct tl_db *db);       /* if the connection is lost; may be NULL */
     void (*make)(struct tl_db *db);            /* before the first table is there */
     void (*much)(struct tl_db *db, bool much); /* NULL: nothing to do */
     /* Questions about what is there, tables and views: how many, a certain one, which views. */

@@ -47,8 +47,8 @@ struct tl_cache {
     uint64_t head;   /* where the next item goes */
     uint64_t floor;  /* what is below was cleared */
     uint64_t closed; /* the end of the last closed batch */
-    uint64_t pinned; /* no unwritten item is below; 0: there is none */
-    uint64_t open;   /* the first write of the open batch; 0: there is none */
+    uint64_t pinned; /* no unwritten item is below; 0 if none */
+    uint64_t open;   /* the first write of the open batch; 0 if none */
     struct list unwritten[CLASSES];
 };
 
@@ -101,7 +101,7 @@ struct place {
     uint64_t *bucket;
     uint64_t mark;
     uint64_t newest; /* of the chain; 0: it is empty */
-    uint64_t at;     /* of the key's newest item; 0: there is none */
+    uint64_t at;     /* of the key's newest item; 0 if none */
 };
 
 static struct place find(const struct tl_cache *cache, struct tl_bytes key)

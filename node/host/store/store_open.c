@@ -93,7 +93,7 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_max_background_jobs(r->options, 2);
     tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
     tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 1);
-    /* A merge of new files writes anew all the state of the level it comes to.  Hence a dozen
+    /* A merge of new files rewrites all the state of the level it comes to.  Hence a dozen
      * batches at a time, each of up to three files, and a first level with room for them: what does
      * not fit is written once more at once. */
     tl_rocksdb.options_set_max_bytes_for_level_base(r->options, 1024 * TL_MIB);

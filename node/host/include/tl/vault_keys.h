@@ -52,7 +52,7 @@ TL_MUST_USE enum tl_status tl_vault_keys_put(struct tl_vault_keys *keys,
 TL_MUST_USE enum tl_status tl_vault_keys_get(struct tl_vault_keys *keys, const struct tl_id *id,
                                              const uint8_t mark[TL_VAULT_MARK_BYTES],
                                              uint8_t sealed[TL_VAULT_SEALED_BYTES]);
-/* tl_vault_keys_number gives a key's place in the file, from 0; UINT32_MAX: there is none. */
+/* tl_vault_keys_number gives a key's place in the file, from 0, or UINT32_MAX if absent. */
 uint32_t tl_vault_keys_number(struct tl_vault_keys *keys, const struct tl_id *id,
                               const uint8_t mark[TL_VAULT_MARK_BYTES]);
 /* tl_vault_keys_ack notes which members have the blob, one bit each: of those that were
