@@ -42,7 +42,9 @@ static bool all_zero(const uint8_t *ptr, size_t len)
 
 bool tl_hash_is_zero(const struct tl_hash *hash)
 {
-    return all_zero(hash->b, sizeof hash->b);
+    static const struct tl_hash zero;
+
+    return tl_hash_eq(hash, &zero);
 }
 
 bool tl_id_is_zero(const struct tl_id *id)

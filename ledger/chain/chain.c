@@ -1,6 +1,7 @@
 /* A chain is opened: its memory laid out, its tip read from the store and proved. */
 #include "tl/chain.h"
 
+#include "bytes/arena_room.h"
 #include "chain_private.h"
 #include "tl/check.h"
 #include "tl/keys.h"
@@ -178,7 +179,7 @@ static enum tl_status recover(struct tl_chain *chain)
 static void lay_out(struct tl_chain *chain, struct tl_arena *all)
 {
     const struct tl_chain_config *config = &chain->config;
-    void *map = tl_arena_take(all, tl_statemap_bytes(config->genesis->state_bits));
+    void *map = tl_arena_room(all, tl_statemap_bytes(config->genesis->state_bits));
     void *view = tl_arena_take(all, VIEW_BYTES_MIN);
 
     TL_CHECK(map != NULL && view != NULL);

@@ -21,7 +21,7 @@ void tl_genesis_plan_init(struct tl_genesis_plan *plan)
     *plan = (struct tl_genesis_plan){.name = "ledger",
                                      .time_source = TL_TIME_CALENDAR,
                                      .first_date = (int32_t)(tl_clock_wall_ms() / 86400000u),
-                                     .state_bits = 18,
+                                     .state_bits = 20,
                                      .block_bytes = TL_BLOCK_BYTES_MAX,
                                      .delta_ms = 500,
                                      .heartbeat_ms = 60000,

@@ -4,7 +4,7 @@
  * are; below them the ledger's own classes and the host's follow:
  *
  *   00 .. 7f  authenticated state (statemap.h)
- *   80 .. bf  the contract's indexes, derivable from state and log
+ *   80 .. bf  the contract's indexes, derivable from state and log; 81 is numbered by leaf
  *   c0        height u64be              -> block bytes
  *   c1        height u64be              -> FINALIZE certificate of that block,
  *                                          where it has one of its own
@@ -44,6 +44,8 @@
 
 #include "tl/bytes.h"
 
+#define TL_KEY_INDEX     0x80u
+#define TL_KEY_BY_LEAF   0x81u
 #define TL_KEY_BLOCK     0xc0u
 #define TL_KEY_CERT      0xc1u
 #define TL_KEY_LEAF      0xc2u

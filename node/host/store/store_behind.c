@@ -11,7 +11,7 @@
 
 /* Both bound what a start after a crash has to execute again.  The larger a batch, the more writes
  * of one key count as one. */
-#define BATCH_BYTES   (48u * TL_MIB)
+#define BATCH_BYTES   (96u * TL_MIB)
 #define BATCH_COMMITS 4096u
 /* Batches that may be cut and not landed. */
 #define QUEUE 2u
@@ -110,12 +110,13 @@ static void see_more(struct tl_behind *b)
             stop_seeing(b);
             return;
         }
-        if (stored.key.len != 0 && stored.key.ptr[0] >= TL_KEY_BLOCK &&
+        if (stored.key.len != 0 && stored.key.ptr[0] >= TL_KEY_INDEX &&
             stored.key.ptr[0] < buckets) {
             tl_rocksdb.iter_seek(b->unseen, (const char *)&buckets, 1);
             continue;
         }
-        tl_seen_add(b->r->seen, stored.key);
+        if (stored.key.len != 0)
+            tl_seen_add(b->r->seen, stored.key);
         tl_rocksdb.iter_next(b->unseen);
     }
 }
@@ -136,6 +137,7 @@ static void land_next(struct tl_behind *b)
     }
     (void)pthread_mutex_unlock(&b->lock);
     (void)pthread_cond_broadcast(&b->changed);
+    tl_land_lift(b->r, &b->writes);
 }
 
 static void *work(void *arg)

@@ -50,6 +50,7 @@ struct tl_cache {
     uint64_t pinned; /* no unwritten item is below; 0 if none */
     uint64_t open;   /* the first write of the open batch; 0 if none */
     struct list unwritten[CLASSES];
+    bool used[CLASSES]; /* by any item, ever */
 };
 
 /* ---- the ring ---- */
@@ -157,6 +158,7 @@ static struct item *append(struct tl_cache *cache, const struct place *p, struct
     memcpy(item->bytes, key.ptr, key.len);
     *p->bucket = at / GRAIN << MARK_BITS | marks | p->mark;
     cache->head = at + bytes;
+    cache->used[key.ptr[0]] = true;
     return item;
 }
 
@@ -211,7 +213,7 @@ void tl_cache_clear(struct tl_cache *cache)
 
 bool tl_cache_get(struct tl_cache *cache, struct tl_bytes key, struct tl_cached *out)
 {
-    const uint64_t at = find(cache, key).at;
+    const uint64_t at = cache->used[key.ptr[0]] ? find(cache, key).at : 0;
 
     if (at != 0)
         *out = cached_of(item_at(cache, at));

@@ -6,6 +6,7 @@
 
 /* What is kept between batches. */
 #define KEPT_BYTES ((size_t)32 << 20)
+#define CLASSES    256u
 
 /* Makes room for `more` items of `unit` bytes behind the first `used`. */
 static bool grow(void **memory, size_t *room, size_t used, size_t more, size_t unit)
@@ -93,6 +94,43 @@ void tl_gathered_end(struct tl_gathered *all)
     }
 }
 
+static uint32_t class_of(const struct tl_gathered_write *write)
+{
+    return (uint32_t)(write->prefix >> 56);
+}
+
+static void sort_run(struct tl_gathered_write *write, size_t count)
+{
+    size_t ordered = 1;
+
+    while (ordered < count && compare(&write[ordered - 1], &write[ordered]) < 0)
+        ordered++;
+    if (ordered < count)
+        qsort(write, count, sizeof *write, compare);
+}
+
+/* Most keys are numbered, and come in order within their class.  False: no memory. */
+static bool sort_by_class(struct tl_gathered *all)
+{
+    struct tl_gathered_write *sorted = malloc(all->count * sizeof *sorted);
+    size_t next[CLASSES + 1] = {0};
+
+    if (sorted == NULL)
+        return false;
+    for (size_t i = 0; i < all->count; i++)
+        next[class_of(&all->write[i]) + 1u]++;
+    for (size_t c = 1; c < CLASSES; c++)
+        next[c] += next[c - 1];
+    for (size_t i = 0; i < all->count; i++)
+        sorted[next[class_of(&all->write[i])]++] = all->write[i];
+    for (size_t c = 0, from = 0; c < CLASSES; from = next[c++])
+        sort_run(sorted + from, next[c] - from);
+    free(all->write);
+    all->write = sorted;
+    all->room = all->count;
+    return true;
+}
+
 void tl_gathered_sort(struct tl_gathered *all)
 {
     size_t kept = 0;
@@ -100,9 +138,11 @@ void tl_gathered_sort(struct tl_gathered *all)
     if (all->count == 0)
         return;
     tl_gathered_end(all);
-    qsort(all->write, all->count, sizeof all->write[0], compare);
+    if (all->count < CLASSES || !sort_by_class(all))
+        sort_run(all->write, all->count);
     for (size_t i = 0; i < all->count; i++) {
-        if (i + 1 < all->count && tl_bytes_eq(all->write[i].key, all->write[i + 1].key))
+        if (i + 1 < all->count && all->write[i].prefix == all->write[i + 1].prefix &&
+            tl_bytes_eq(all->write[i].key, all->write[i + 1].key))
             continue;
         all->write[kept++] = all->write[i];
     }

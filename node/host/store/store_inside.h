@@ -28,13 +28,15 @@ struct rocks {
     struct tl_store store; /* first: the door */
     rocksdb_t *db;
     rocksdb_options_t *options;
+    rocksdb_options_t *uncompressed; /* otherwise the same */
     rocksdb_cache_t *blocks;
     rocksdb_readoptions_t *read;
+    rocksdb_readoptions_t *read_once; /* for what `cache` keeps */
     rocksdb_writeoptions_t *write_sync;
     rocksdb_writeoptions_t *write_fast;
     struct tl_gathered gathered;
     struct tl_cache *cache; /* of derived keys */
-    struct tl_seen *seen;   /* state, indexes and buckets that RocksDB has; or NULL */
+    struct tl_seen *seen;   /* state and buckets that RocksDB has; or NULL */
     rocksdb_writebatch_t *batch;
     rocksdb_pinnableslice_t *pinned; /* what the last get lent out */
     struct tl_behind *behind;        /* a view borrows it */
@@ -87,6 +89,8 @@ void tl_behind_resume(struct tl_behind *behind);
 /* tl_land sorts a batch and writes all of it or nothing.  It never reaches the disk before what was
  * committed earlier.  Sets *error as RocksDB does; a wounded store writes nothing. */
 void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error);
+/* After a store's first large batch, moves all files one level up, out of the history's way. */
+void tl_land_lift(const struct rocks *r, const struct tl_gathered *landed);
 /* If RocksDB cannot sync its list of files after adopting some, it deletes them, though the list
  * may name them.  `error` is why it then does not open.  True: they are back, and r->db is open. */
 TL_MUST_USE bool tl_land_mend(struct rocks *r, const char *error);

@@ -1,6 +1,7 @@
 /* A small batch goes through RocksDB's log like any commit.  A large one is written as finished
- * files, which RocksDB adopts at once: that spares the log and the skip list.  Leaves get a file of
- * their own, which overlaps no other, so it goes to the last level without a merge. */
+ * files, which RocksDB adopts at once: that spares the log and the skip list.  What is numbered by
+ * leaf gets files of its own, which overlap no other and so go straight to the last level.  The
+ * state is merged in the level above, and leaves them alone. */
 #include "store_inside.h"
 
 #include "tl/keys.h"
@@ -17,10 +18,21 @@
 /* What the kernel reads ahead for one request. */
 #define AHEAD_BYTES ((off_t)128 << 10)
 
-/* The first class of each file.  No file spans a class that is committed directly: RocksDB would
- * have to empty its memory first. */
-static const uint8_t part_from[] = {0, TL_KEY_LEAF, TL_KEY_TILE};
-#define PARTS (sizeof part_from)
+/* The level above the last, and the largest store that is worth a wait to be moved there. */
+#define STATE_LEVEL     5
+#define LIFT_BYTES_MOST (256u * TL_MIB)
+
+/* The files of a batch.  None spans a class that is committed directly: RocksDB would have to empty
+ * its memory first. */
+static const struct {
+    uint8_t from;
+    bool hashes; /* which do not compress */
+} parts[] = {{0, false},
+             {TL_KEY_BY_LEAF, false},
+             {TL_KEY_BY_LEAF + 1u, false},
+             {TL_KEY_LEAF, false},
+             {TL_KEY_TILE, true}};
+#define PARTS (sizeof parts / sizeof parts[0])
 
 struct files {
     char path[PARTS][TL_PATH_MAX + 16];
@@ -54,11 +66,11 @@ static void through_log(const struct rocks *r, const struct tl_gathered *all, ch
 }
 
 /* Finishing syncs the file. */
-static void write_file(const struct rocks *r, const char *path, const struct tl_gathered_write *w,
-                       size_t count, char **error)
+static void write_file(const rocksdb_options_t *options, const char *path,
+                       const struct tl_gathered_write *w, size_t count, char **error)
 {
     rocksdb_envoptions_t *env = tl_rocksdb.envoptions_create();
-    rocksdb_sstfilewriter_t *file = tl_rocksdb.sstfilewriter_create(env, r->options);
+    rocksdb_sstfilewriter_t *file = tl_rocksdb.sstfilewriter_create(env, options);
 
     tl_rocksdb.sstfilewriter_open(file, path, error);
     for (; count > 0 && *error == NULL; count--, w++) {
@@ -95,13 +107,14 @@ static void write_files(const struct rocks *r, const struct tl_gathered *all, st
         size_t to = from;
 
         while (to < all->count &&
-               (part + 1u == PARTS || all->write[to].key.ptr[0] < part_from[part + 1u]))
+               (part + 1u == PARTS || all->write[to].key.ptr[0] < parts[part + 1u].from))
             to++;
         if (to == from)
             continue;
         part_path(r, part, files->path[part]);
         files->name[files->count++] = files->path[part];
-        write_file(r, files->path[part], all->write + from, to - from, error);
+        write_file(parts[part].hashes ? r->uncompressed : r->options, files->path[part],
+                   all->write + from, to - from, error);
         read_ahead(files->path[part]);
         from = to;
     }
@@ -122,6 +135,37 @@ static void as_files(const struct rocks *r, const struct tl_gathered *all, char 
     tl_rocksdb.ingestexternalfileoptions_destroy(options);
     if (*error == NULL) /* else tl_land_mend may need them */
         tl_land_clean(r);
+}
+
+static bool is_worth_lifting(const struct rocks *r)
+{
+    const rocksdb_livefiles_t *files = tl_rocksdb.livefiles(r->db);
+    bool lifted = false;
+    size_t bytes = 0;
+
+    for (int i = 0; i < tl_rocksdb.livefiles_count(files); i++) {
+        const int level = tl_rocksdb.livefiles_level(files, i);
+
+        lifted = lifted || (level > 0 && level <= STATE_LEVEL);
+        bytes += tl_rocksdb.livefiles_size(files, i);
+    }
+    tl_rocksdb.livefiles_destroy(files);
+    return !lifted && bytes <= LIFT_BYTES_MOST;
+}
+
+/* RocksDB merges new files into the highest level that has any.  Until a store has a gigabyte, that
+ * would be the last.  If the disk fails here, the next write says so. */
+void tl_land_lift(const struct rocks *r, const struct tl_gathered *landed)
+{
+    rocksdb_compactoptions_t *options;
+
+    if (landed->used < LARGE_BYTES || atomic_load(&r->wounded) || !is_worth_lifting(r))
+        return;
+    options = tl_rocksdb.compactoptions_create();
+    tl_rocksdb.compactoptions_set_change_level(options, 1);
+    tl_rocksdb.compactoptions_set_target_level(options, STATE_LEVEL);
+    tl_rocksdb.compact_range_opt(r->db, options, NULL, 0, NULL, 0);
+    tl_rocksdb.compactoptions_destroy(options);
 }
 
 void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error)

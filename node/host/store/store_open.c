@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Three batches that wait or land (store_behind.c), and the commit that ends one. */
+/* Two batches that wait or land (store_behind.c), and the commit that ends one. */
 #define CACHE_BYTES (256 * TL_MIB)
 /* For a store that writes at once. */
 #define SMALL_CACHE_BYTES (128 * TL_MIB)
@@ -21,33 +21,14 @@
 
 /* ---- options ---- */
 
-/* One piece: RocksDB would cut the cache into many, and a full ledger's filters, one a
- * file and up to a megabyte, fit into none: each was read from the disk and checked
- * again for every key that is not there.  One lock is enough for the one thread that
- * asks most. */
-static rocksdb_cache_t *cache_in_one_piece(size_t bytes)
-{
-    rocksdb_lru_cache_options_t *options = tl_rocksdb.lru_cache_options_create();
-    rocksdb_cache_t *cache;
-
-    tl_rocksdb.lru_cache_options_set_capacity(options, bytes);
-    tl_rocksdb.lru_cache_options_set_num_shard_bits(options, 0);
-    cache = tl_rocksdb.cache_create_lru_opts(options);
-    tl_rocksdb.lru_cache_options_destroy(options);
-    return cache;
-}
-
-/* 96 MiB of cache holds blocks, indexes and filters; three write buffers of
- * 16 MiB gather what is new.  A bloom filter makes the many reads of keys that
- * are not there (a new case, a new author) cheap. */
+/* Each open file holds its index and its Bloom filter, which spares a read of a key that is not
+ * there.  The cache is for the leaves and blocks that are read again. */
 static void tune_table(struct rocks *r)
 {
     rocksdb_block_based_table_options_t *table = tl_rocksdb.block_based_options_create();
 
-    r->blocks = cache_in_one_piece(96 * TL_MIB);
+    r->blocks = tl_rocksdb.cache_create_lru(32 * TL_MIB);
     tl_rocksdb.block_based_options_set_block_cache(table, r->blocks);
-    tl_rocksdb.block_based_options_set_cache_index_and_filter_blocks(table, 1);
-    tl_rocksdb.block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1);
     tl_rocksdb.block_based_options_set_filter_policy(table,
                                                      tl_rocksdb.filterpolicy_create_bloom(10));
     tl_rocksdb.block_based_options_set_block_size(table, (size_t)8 << 10);
@@ -78,9 +59,24 @@ static bool creates(enum tl_store_mode mode)
     return mode != TL_STORE_OPEN && mode != TL_STORE_READ_ONLY;
 }
 
+/* State and buckets are merged apart.  By default RocksDB would choose the same of the two again
+ * and again, each time with fewer new files.  The C API has no setter for this. */
+static rocksdb_options_t *oldest_files_first(void)
+{
+    rocksdb_options_t *plain = tl_rocksdb.options_create();
+    rocksdb_options_t *options = tl_rocksdb.options_create();
+    char *error = NULL;
+
+    tl_rocksdb.get_options_from_string(plain, "compaction_pri=kOldestSmallestSeqFirst", options,
+                                       &error);
+    tl_rocksdb.free(error); /* without it the store is only slower */
+    tl_rocksdb.options_destroy(plain);
+    return options;
+}
+
 static void tune(struct rocks *r, enum tl_store_mode mode)
 {
-    r->options = tl_rocksdb.options_create();
+    r->options = oldest_files_first();
     tl_rocksdb.options_set_create_if_missing(r->options, creates(mode));
     tl_rocksdb.options_set_write_buffer_size(r->options, 16 * TL_MIB);
     tl_rocksdb.options_set_max_write_buffer_number(r->options, 3);
@@ -89,19 +85,19 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_memtable_prefix_bloom_size_ratio(r->options, 0.05);
     tl_rocksdb.options_set_memtable_whole_key_filtering(r->options, 1);
     tl_rocksdb.options_set_max_total_wal_size(r->options, 128 * TL_MIB);
-    tl_rocksdb.options_set_max_open_files(r->options, 256);
+    tl_rocksdb.options_set_max_open_files(r->options, 512);
     tl_rocksdb.options_set_max_background_jobs(r->options, 2);
     tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
     tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 1);
     /* A merge of new files rewrites all the state of the level it comes to.  Hence a dozen
-     * batches at a time, each of up to three files, and a first level with room for them: what does
+     * batches at a time, each with two such files, and a first level with room for them: what does
      * not fit is written once more at once. */
     tl_rocksdb.options_set_max_bytes_for_level_base(r->options, 1024 * TL_MIB);
     tl_rocksdb.options_set_level0_file_num_compaction_trigger(r->options, 32);
     tl_rocksdb.options_set_level0_slowdown_writes_trigger(r->options, 80);
     tl_rocksdb.options_set_level0_stop_writes_trigger(r->options, 112);
-    tl_rocksdb.options_set_target_file_size_base(r->options, 8 * TL_MIB);
-    tl_rocksdb.options_set_target_file_size_multiplier(r->options, 4);
+    tl_rocksdb.options_set_target_file_size_base(r->options, 16 * TL_MIB);
+    tl_rocksdb.options_set_target_file_size_multiplier(r->options, 2);
     /* Cases and leaves shrink to a third, and what is smaller is sooner written and read. */
     tl_rocksdb.options_set_compression(r->options, rocksdb_lz4_compression);
     tl_rocksdb.options_set_keep_log_file_num(r->options, 4);
@@ -111,7 +107,11 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_wal_recovery_mode(r->options,
                                              rocksdb_tolerate_corrupted_tail_records_recovery);
     tune_table(r);
+    r->uncompressed = tl_rocksdb.options_create_copy(r->options);
+    tl_rocksdb.options_set_compression(r->uncompressed, rocksdb_no_compression);
     r->read = tl_rocksdb.readoptions_create();
+    r->read_once = tl_rocksdb.readoptions_create();
+    tl_rocksdb.readoptions_set_fill_cache(r->read_once, 0);
     r->write_fast = tl_rocksdb.writeoptions_create();
     r->write_sync = tl_rocksdb.writeoptions_create();
     tl_rocksdb.writeoptions_set_sync(r->write_sync, 1);
@@ -135,7 +135,9 @@ void tl_store_rocksdb_close(struct tl_store *store)
     tl_rocksdb.writebatch_destroy(r->batch);
     tl_rocksdb.writeoptions_destroy(r->write_sync);
     tl_rocksdb.writeoptions_destroy(r->write_fast);
+    tl_rocksdb.readoptions_destroy(r->read_once);
     tl_rocksdb.readoptions_destroy(r->read);
+    tl_rocksdb.options_destroy(r->uncompressed);
     tl_rocksdb.options_destroy(r->options);
     tl_rocksdb.cache_destroy(r->blocks);
     tl_gathered_free(&r->gathered);

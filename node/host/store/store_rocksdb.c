@@ -49,17 +49,18 @@ static bool is_ready(struct rocks *r)
     return r->read != NULL;
 }
 
-/* Nobody reads a leaf often enough to keep it.  A store that is only read needs all its cache for
- * what it derives. */
+/* Nobody reads a leaf or its place in a case's history often enough to keep it.  A store that is
+ * only read needs all its cache for what it derives. */
 static bool is_worth_keeping(const struct rocks *r, struct tl_bytes key)
 {
     return r->cache != NULL && !(r->read_only && r->defers) && tl_key_is_derived(key) &&
-           key.ptr[0] != TL_KEY_LEAF;
+           key.ptr[0] != TL_KEY_LEAF && key.ptr[0] != TL_KEY_BY_LEAF;
 }
 
 static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
 {
     const struct tl_bytes key = found->key;
+    const bool keeps = is_worth_keeping(r, key);
     char *error = NULL;
 
     found->absent = true;
@@ -67,14 +68,15 @@ static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
         return TL_OK;
     if (!is_ready(r))
         return TL_ERR_STORE;
-    r->pinned = tl_rocksdb.get_pinned(r->db, r->read, (const char *)key.ptr, key.len, &error);
+    r->pinned = tl_rocksdb.get_pinned(r->db, keeps ? r->read_once : r->read, (const char *)key.ptr,
+                                      key.len, &error);
     if (error != NULL)
         return store_fault(r, error);
     found->absent = r->pinned == NULL;
     if (!found->absent)
         found->value.ptr =
             (const uint8_t *)tl_rocksdb.pinnableslice_value(r->pinned, &found->value.len);
-    if (is_worth_keeping(r, key))
+    if (keeps)
         (void)tl_cache_keep(r->cache, found);
     return TL_OK;
 }

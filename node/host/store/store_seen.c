@@ -12,6 +12,8 @@
 struct tl_seen {
     uint64_t seed;
     atomic_bool complete;
+    atomic_bool
+        class_used[256]; /* the contract often asks about classes that a ledger never uses */
     _Atomic uint64_t word[WORDS];
 };
 
@@ -42,6 +44,7 @@ void tl_seen_add(struct tl_seen *seen, struct tl_bytes key)
 {
     const uint64_t mixed = tl_store_mix(seen->seed, key);
 
+    atomic_store_explicit(&seen->class_used[key.ptr[0]], true, memory_order_relaxed);
     atomic_fetch_or_explicit(&seen->word[mixed % WORDS], bits_of(mixed), memory_order_relaxed);
 }
 
@@ -52,9 +55,14 @@ void tl_seen_complete(struct tl_seen *seen)
 
 bool tl_seen_never(struct tl_seen *seen, struct tl_bytes key)
 {
-    const uint64_t mixed = tl_store_mix(seen->seed, key);
-    const uint64_t bits = bits_of(mixed);
+    uint64_t mixed;
+    uint64_t bits;
 
-    return atomic_load(&seen->complete) &&
-           (atomic_load_explicit(&seen->word[mixed % WORDS], memory_order_relaxed) & bits) != bits;
+    if (!atomic_load(&seen->complete))
+        return false;
+    if (!atomic_load_explicit(&seen->class_used[key.ptr[0]], memory_order_relaxed))
+        return true;
+    mixed = tl_store_mix(seen->seed, key);
+    bits = bits_of(mixed);
+    return (atomic_load_explicit(&seen->word[mixed % WORDS], memory_order_relaxed) & bits) != bits;
 }

@@ -1,8 +1,8 @@
 /* store_seen.h -- a Bloom filter of a store's keys.
  *
  * Most entries ask for keys that are new, and RocksDB asks each of its files before it says so.
- * The filter has a fixed size; past 20 million keys it spares fewer of those reads.  Any thread.
- * Private to this room. */
+ * The filter has a fixed size; past 20 million keys it spares fewer of those reads.  Keys are not
+ * empty.  Any thread.  Private to this room. */
 #ifndef TL_STORE_SEEN_H
 #define TL_STORE_SEEN_H
 
