@@ -132,7 +132,7 @@ ifeq ($(filter-out 0,$(PEERS)),)
 	tests/bench/api.py --build build/release
 	tests/bench/pages.py --build build/release --cases $(or $(CASES),200000)
 else
-	$(call built,release,peers,,tally tallyd bench_load)
+	$(call built,release,peers,,tally tallyd bench_load bench_bare_round)
 	cmake --preset release >/dev/null && cmake --build build/release --target bench_etcd_load
 	tests/bench/peers.py --build build/release
 endif

@@ -7,6 +7,8 @@ add_executable(bench_api_load $<TARGET_OBJECTS:tl_panic> api_load.c)
 target_link_libraries(bench_api_load PRIVATE tl_flags tl_ledger tl_host)
 add_executable(bench_bounds $<TARGET_OBJECTS:tl_panic> bounds.c)
 target_link_libraries(bench_bounds PRIVATE tl_flags tl_ledger tl_host)
+add_executable(bench_bare_round $<TARGET_OBJECTS:tl_panic> bare_round.c)
+target_link_libraries(bench_bare_round PRIVATE tl_flags tl_node tl_commands)
 add_executable(bench_smtp_loop smtp_loop.c)
 target_link_libraries(bench_smtp_loop PRIVATE tl_flags PkgConfig::CURL)
 # Only `make bench PEERS=1` needs this, and installs the library.
