@@ -4,8 +4,9 @@
 
 #include "tl/logline.h"
 
-/* Mail that may be checked here and now. */
-#define SHORT_BYTES 4096u
+/* Mail that may be checked here and now, and how much of it between two looks at the mailbox. */
+#define SHORT_BYTES  4096u
+#define SHORT_CHECKS 8u
 
 /* ---- what the pool found ---- */
 
@@ -73,14 +74,12 @@ void tl_checked(struct tl_node *node, struct tl_verify_job *check, enum tl_statu
 
 /* ---- to the pool ---- */
 
-/* A short piece of mail with nothing behind it and nothing under way: handing it
- * to another thread and back would cost more than the signature. */
+/* Handing a short piece of mail to another thread and back costs more than its signature.  And
+ * votes that are checked in turn stop at the quorum, where the pool would check them all. */
 static bool is_worth_no_thread(const struct tl_verify_job *check)
 {
-    const struct tl_node *node = check->node;
-
-    return node->mail_is_last && check->kind != TL_VERIFY_PAGE && check->mail->len <= SHORT_BYTES &&
-           tl_workers_busy(node->pool) == 0;
+    return check->kind != TL_VERIFY_PAGE && check->mail->len <= SHORT_BYTES &&
+           check->node->checked_here < SHORT_CHECKS;
 }
 
 /* Clients are bounded by their conversations, pages by there being one at a time. */
@@ -111,6 +110,7 @@ void tl_verify_give(struct tl_node *node, enum tl_verify_kind kind, struct tl_ma
     }
     st = tl_verify_prepare(check);
     if (st == TL_OK && is_worth_no_thread(check)) {
+        node->checked_here++;
         tl_checked(node, check, check->job.run(&check->job));
         return;
     }

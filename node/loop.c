@@ -382,10 +382,10 @@ enum tl_status tl_node_run(struct tl_node *node)
     while (!node->stopping) {
         struct tl_mail *next;
 
+        node->checked_here = 0;
         for (struct tl_mail *mail = tl_mailbox_take(node->mailbox, wait_ms(node)); mail != NULL;
              mail = next) {
             next = mail->next;
-            node->mail_is_last = next == NULL;
             if (node->failed == TL_OK)
                 on_mail(node, mail);
             else

@@ -374,9 +374,9 @@ struct tl_node {
 
     struct tl_node_counters count;
     uint64_t started_ms;
-    uint64_t answered_ms; /* monotonic: the last answer to a client */
-    uint64_t final_ms;    /* monotonic time of the last final block */
-    bool mail_is_last;    /* nothing waits behind the mail at hand */
+    uint64_t answered_ms;  /* monotonic: the last answer to a client */
+    uint64_t final_ms;     /* monotonic time of the last final block */
+    uint32_t checked_here; /* on the loop's thread, of the mail at hand */
     bool stopping;
     bool again; /* stopped to be opened anew, on another ledger of ours */
     enum tl_status failed;

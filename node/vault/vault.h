@@ -162,6 +162,7 @@ struct tl_vaults {
     struct tl_workers *thread;
     struct tl_delivery *deliveries[TL_DELIVERY_BUCKETS]; /* by case */
     uint32_t bucket;                                     /* looked at next */
+    uint64_t burst_ms;                                   /* no parcel is made before */
     uint64_t followed; /* leaves up to here have been carried out */
     uint32_t swept;    /* keys looked at since start */
     bool sweeping;

@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WRAPS_A_TICK  32u
+/* A backlog goes out in bursts, because a receiver syncs once for all that comes together. */
+#define BURST_WRAPS   256u
+#define BURST_MS      200u
 #define WAIT_FIRST_MS 500u
 #define WAIT_MOST_MS  60000u
 
@@ -129,10 +131,13 @@ void tl_vaults_send_due(struct tl_node *node, uint64_t now_ms)
     struct tl_vaults *v = node->vaults;
     uint32_t wraps = 0;
 
-    for (uint32_t i = 0; i < TL_DELIVERY_BUCKETS && wraps < WRAPS_A_TICK; i++) {
+    if (now_ms < v->burst_ms)
+        return;
+    for (uint32_t i = 0; i < TL_DELIVERY_BUCKETS && wraps < BURST_WRAPS; i++) {
         wraps += send_bucket(node, &v->deliveries[v->bucket], now_ms);
         v->bucket = (v->bucket + 1) % TL_DELIVERY_BUCKETS;
     }
+    v->burst_ms = now_ms + (uint64_t)wraps * BURST_MS / BURST_WRAPS;
 }
 
 void tl_vaults_send_parcel(struct tl_node *node, const struct tl_vault_job *job,
