@@ -108,7 +108,7 @@ def drive(consortium, build, seconds):
     for name, clients, per_envelope, batch in CASES:
         load = watched(consortium, lambda c=clients, p=per_envelope: tool(
             build, "bench_load", "ipc://" + creditor.socket, consortium.genesis, prefix, c, p, seconds, POLICY))
-        raw = raw_rate(build, load["entry_bytes"], batch, max(1, seconds // 3))
+        raw = raw_rate(build, load["entry_bytes"], batch, min(2, max(1, seconds // 3)))
         rows.append({"name": name, **load, "raw_batch": batch, "raw_rate": raw, "ratio": load["rate"] / raw})
     return rows
 

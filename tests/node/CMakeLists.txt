@@ -11,7 +11,7 @@ tl_test(test_host_store SOURCES test_host_store.c LINK tl_host tl_test_scratch L
 tl_test(test_store_cache SOURCES test_store_cache.c LINK tl_host LABELS node)
 target_include_directories(test_store_cache PRIVATE ${CMAKE_SOURCE_DIR}/node/host)
 tl_test(test_store_behind SOURCES test_store_behind.c ../ledger/chain_world.c LINK tl_host tl_test_scratch LABELS node)
-target_include_directories(test_store_behind PRIVATE ${CMAKE_SOURCE_DIR}/tests/ledger)
+target_include_directories(test_store_behind PRIVATE ${CMAKE_SOURCE_DIR}/tests/ledger ${CMAKE_SOURCE_DIR}/node/host)
 tl_test(test_store_tail SOURCES test_store_tail.c LINK tl_host tl_test_scratch LABELS node)
 tl_test(test_vault_store SOURCES test_vault_store.c LINK tl_host tl_test_scratch LABELS node)
 tl_test(test_vault_parts SOURCES test_vault_parts.c LINK tl_host tl_test_scratch LABELS node)

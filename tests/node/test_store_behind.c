@@ -1,6 +1,7 @@
 /* A store that writes derived keys behind: what is read, what a crash leaves, and who recovers. */
 #include "chain_world.h"
 #include "scratch.h"
+#include "store/store_inside.h"
 
 #include "tl/file.h"
 #include "tl/keys.h"
@@ -174,6 +175,50 @@ static void a_commit_too_large_for_the_cache_is_written_at_once(void **state)
     tl_store_rocksdb_close(store);
 }
 
+static uint32_t files_at(struct tl_store *store, int level)
+{
+    const rocksdb_livefiles_t *files = tl_rocksdb.livefiles(((struct rocks *)store)->db);
+    uint32_t count = 0;
+
+    for (int i = 0; i < tl_rocksdb.livefiles_count(files); i++)
+        count += tl_rocksdb.livefiles_level(files, i) == level;
+    tl_rocksdb.livefiles_destroy(files);
+    return count;
+}
+
+/* New leaves and their index, and new values for the same state and buckets. */
+static void land_batch(struct tl_store *store, uint32_t batch)
+{
+    static const uint8_t of_class[] = {'c', TL_KEY_BY_LEAF, TL_KEY_LEAF, TL_KEY_BUCKET};
+    static const uint8_t value[LARGE];
+    struct tl_store *view;
+
+    for (uint32_t i = 0; i < 400; i++) {
+        const uint8_t class_byte = of_class[i % sizeof of_class];
+        const bool grows = class_byte == TL_KEY_BY_LEAF || class_byte == TL_KEY_LEAF;
+        const struct tl_key key = tl_key_number(class_byte, grows ? batch * 400u + i : i);
+
+        assert_int_equal(tl_store_put(store, tl_key_bytes(&key), tl_bytes(value, LARGE)), TL_OK);
+    }
+    assert_int_equal(tl_store_commit(store, false), TL_OK);
+    assert_int_equal(tl_store_rocksdb_view(&view, store), TL_OK);
+    tl_store_rocksdb_view_close(view);
+}
+
+static void history_goes_below_the_level_where_state_is_merged(void **state)
+{
+    for (uint32_t life = 0; life < 2; life++) {
+        struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+        const uint32_t later = 2u * life + 1u; /* batches after the first */
+
+        land_batch(store, 2u * life);
+        land_batch(store, later);
+        assert_true(files_at(store, 5) > 0);
+        assert_int_equal(files_at(store, 6), 2u * later);
+        tl_store_rocksdb_close(store);
+    }
+}
+
 /* ---- under a chain ---- */
 
 static enum tl_status open_chain(struct node *node, struct tl_store *store)
@@ -272,6 +317,7 @@ int main(void)
         IN_SCRATCH(a_view_has_its_moment_and_the_store_the_newest),
         IN_SCRATCH(a_crash_takes_derived_keys_back_to_one_commit),
         IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
+        IN_SCRATCH(history_goes_below_the_level_where_state_is_merged),
         IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),
         IN_SCRATCH(a_damaged_block_past_the_tip_is_not_passed_over),
     };

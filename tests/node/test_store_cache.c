@@ -199,11 +199,47 @@ static void an_unwritten_value_is_never_overwritten(void **state)
     tl_cache_free(cache);
 }
 
+/* Both below and above the count at which it sorts class by class; the last class comes in order.
+ */
+static void a_sorted_batch_has_the_last_write_of_each_key(void **state)
+{
+    struct gen gen = gen_seed(1u + tl_turns(1u << 20).first);
+    struct tl_gathered all = {0};
+    uint8_t key[2];
+    uint8_t value[VALUE_MAX];
+
+    (void)state;
+    for (uint32_t count = 1; count < 3000; count += 1u + count / 2u) {
+        uint32_t newest[KEYS] = {0};
+        size_t at = 0;
+
+        for (uint32_t i = 0; i < count; i++) {
+            const uint32_t drawn = (uint32_t)gen_below(&gen, KEYS);
+            const uint32_t number = drawn < KEYS - 16u ? drawn : KEYS - 16u + i * 16u / count;
+
+            newest[number] = i + 1u;
+            assert_int_equal(
+                tl_gathered_add(&all, key_of(number, key), value_of(i + 1u, value), false), TL_OK);
+        }
+        tl_gathered_sort(&all);
+        for (uint32_t number = 0; number < KEYS; number++) {
+            if (newest[number] == 0)
+                continue;
+            assert_true(at < all.count && tl_bytes_eq(all.write[at].key, key_of(number, key)));
+            assert_true(tl_bytes_eq(all.write[at++].value, value_of(newest[number], value)));
+        }
+        assert_int_equal(at, all.count);
+        tl_gathered_clear(&all);
+    }
+    tl_gathered_free(&all);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_scans_and_batches_have_the_newest_values),
         cmocka_unit_test(an_unwritten_value_is_never_overwritten),
+        cmocka_unit_test(a_sorted_batch_has_the_last_write_of_each_key),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
