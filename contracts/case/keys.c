@@ -1,10 +1,14 @@
 /* Where the contract keeps what in the state. */
+#include "tl/keys.h"
 #include "tl/case.h"
 #include "tl/check.h"
 #include "tl/hash.h"
 #include "tl/vault.h"
 
 #include <string.h>
+
+_Static_assert(TL_STATE_DUE == TL_KEY_INDEX && TL_STATE_HISTORY == TL_KEY_BY_LEAF,
+               "the store tunes its files to these classes");
 
 struct tl_bytes tl_state_key_bytes(const struct tl_state_key *key)
 {

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """One large import on four nodes, and audits of what it leaves.
 
-Usage: events.py --build DIR [--copies N]
+Usage: events.py --build DIR [--copies N] [--audits N]
 
-The fines sample, N times (15) with other case numbers, is imported by one command.  Audits are medians of three.
+The fines sample, N times (15) with other case numbers, is imported by one command.  An audit's rate is the median of
+N (3).
 """
 import argparse
 import gzip
@@ -39,28 +40,31 @@ def main():
     parser = argparse.ArgumentParser(description="one large import, and audits of it")
     parser.add_argument("--build", required=True)
     parser.add_argument("--copies", type=int, default=15)
+    parser.add_argument("--audits", type=int, default=3)
     args = parser.parse_args()
     with Consortium(args.build) as consortium:
         consortium.start()
         small.prepare(consortium)
         creditor, export = consortium["creditor"], os.path.join(consortium.base, "events.export")
         path, name = log(consortium, range(args.copies))
-        before = sum(map(processor_seconds, consortium.nodes))
+        before = {node: processor_seconds(node) for node in consortium.nodes}
         said = json.loads(small.import_log(consortium, path, json=True, seconds=3600).stdout)
         leaves = consortium.agree(120)["log_size"]
         settle(consortium)
-        node_us = (sum(map(processor_seconds, consortium.nodes)) - before) / len(consortium.nodes) * 1e6 / said["sent"]
+        each_us = {node.member: (processor_seconds(node) - spent) * 1e6 / said["sent"] for node, spent in before.items()}
+        node_us = statistics.mean(each_us.values())
         print(f"{name}, {args.copies} times: {said['sent']} entries, {leaves} leaves")
         print(f"imported in {said['time_ms'] / 1e3:.1f} s, {said['sent'] * 1e3 / said['time_ms']:.0f} entries/s")
         print(f"a node has {max(memory_mib(n.process.pid)[1] for n in consortium.nodes)} MiB of memory at most, "
               f"{disk_bytes(creditor) / said['sent']:.0f} bytes of disk for an entry")
         small.export(consortium, export)
         consortium.stop()
-        rates = [(audit_rate(consortium, export), audit_rate(consortium, creditor.dir)) for _ in range(3)]
+        rates = [(audit_rate(consortium, export), audit_rate(consortium, creditor.dir)) for _ in range(args.audits)]
         for what, each in zip(("the export", "a directory"), zip(*rates)):
             print(f"audit of {what}: {statistics.median(each):.0f} leaves for each second of processor time")
         audit_us = leaves / statistics.median(rate for rate, _ in rates) * 1e6 / said["sent"]
         print(f"processor time for an entry: a node {node_us:.1f} us, the export's audit {audit_us:.1f} us, ratio {node_us / audit_us:.2f}")
+        print("ratio of each node:", ", ".join(f"{member} {us / audit_us:.2f}" for member, us in each_us.items()))
 
 
 if __name__ == "__main__":

@@ -186,35 +186,36 @@ static uint32_t files_at(struct tl_store *store, int level)
     return count;
 }
 
-/* New leaves and their index, and new values for the same state and buckets. */
-static void land_batch(struct tl_store *store, uint32_t batch)
+/* New leaves and their indexes, and new values for the same state and buckets. */
+static void land_batch(struct tl_store *store, uint32_t batch, size_t leaf_len)
 {
-    static const uint8_t of_class[] = {'c', TL_KEY_BY_LEAF, TL_KEY_LEAF, TL_KEY_BUCKET};
-    static const uint8_t value[LARGE];
+    static const uint8_t of_class[] = {'c', TL_KEY_BY_LEAF, 0x84, TL_KEY_LEAF, TL_KEY_BUCKET};
+    static const uint8_t value[3 * LARGE];
     struct tl_store *view;
 
-    for (uint32_t i = 0; i < 400; i++) {
+    for (uint32_t i = 0; i < 500; i++) {
         const uint8_t class_byte = of_class[i % sizeof of_class];
-        const bool grows = class_byte == TL_KEY_BY_LEAF || class_byte == TL_KEY_LEAF;
-        const struct tl_key key = tl_key_number(class_byte, grows ? batch * 400u + i : i);
+        const bool grows = class_byte != 'c' && class_byte != TL_KEY_BUCKET;
+        const struct tl_key key = tl_key_number(class_byte, grows ? batch * 500u + i : i);
+        const size_t len = class_byte == TL_KEY_LEAF ? leaf_len : grows ? SMALL : 2u * LARGE;
 
-        assert_int_equal(tl_store_put(store, tl_key_bytes(&key), tl_bytes(value, LARGE)), TL_OK);
+        assert_int_equal(tl_store_put(store, tl_key_bytes(&key), tl_bytes(value, len)), TL_OK);
     }
     assert_int_equal(tl_store_commit(store, false), TL_OK);
     assert_int_equal(tl_store_rocksdb_view(&view, store), TL_OK);
     tl_store_rocksdb_view_close(view);
 }
 
-static void history_goes_below_the_level_where_state_is_merged(void **state)
+static void many_leaves_go_below_the_level_where_state_is_merged(void **state)
 {
     for (uint32_t life = 0; life < 2; life++) {
         struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
-        const uint32_t later = 2u * life + 1u; /* batches after the first */
 
-        land_batch(store, 2u * life);
-        land_batch(store, later);
+        land_batch(store, 3u * life, SMALL);
+        land_batch(store, 3u * life + 1u, 3 * (size_t)LARGE);
+        land_batch(store, 3u * life + 2u, SMALL);
         assert_true(files_at(store, 5) > 0);
-        assert_int_equal(files_at(store, 6), 2u * later);
+        assert_int_equal(files_at(store, 6), life + 1u);
         tl_store_rocksdb_close(store);
     }
 }
@@ -317,7 +318,7 @@ int main(void)
         IN_SCRATCH(a_view_has_its_moment_and_the_store_the_newest),
         IN_SCRATCH(a_crash_takes_derived_keys_back_to_one_commit),
         IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
-        IN_SCRATCH(history_goes_below_the_level_where_state_is_merged),
+        IN_SCRATCH(many_leaves_go_below_the_level_where_state_is_merged),
         IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),
         IN_SCRATCH(a_damaged_block_past_the_tip_is_not_passed_over),
     };

@@ -1,7 +1,7 @@
 /* A small batch goes through RocksDB's log like any commit.  A large one is written as finished
- * files, which RocksDB adopts at once: that spares the log and the skip list.  What is numbered by
- * leaf gets files of its own, which overlap no other and so go straight to the last level.  The
- * state is merged in the level above, and leaves them alone. */
+ * files, which RocksDB adopts at once: that spares the log and the skip list.  Leaves get a file of
+ * their own, which overlaps no other and so goes straight to the last level.  Everything else is
+ * merged in the level above, and leaves them alone. */
 #include "store_inside.h"
 
 #include "tl/keys.h"
@@ -22,16 +22,16 @@
 #define STATE_LEVEL     5
 #define LIFT_BYTES_MOST (256u * TL_MIB)
 
-/* The files of a batch.  None spans a class that is committed directly: RocksDB would have to empty
- * its memory first. */
+/* The files of a batch; each kind is merged apart.  None spans a class that is committed directly:
+ * RocksDB would have to empty its memory first. */
 static const struct {
     uint8_t from;
-    bool hashes; /* which do not compress */
-} parts[] = {{0, false},
-             {TL_KEY_BY_LEAF, false},
-             {TL_KEY_BY_LEAF + 1u, false},
-             {TL_KEY_LEAF, false},
-             {TL_KEY_TILE, true}};
+    bool hashes;        /* which do not compress */
+    size_t bytes_least; /* less joins the next part: files that are never merged must be few */
+} parts[] = {{0, false, 0},
+             {TL_KEY_BY_LEAF, false, 0},
+             {TL_KEY_LEAF, false, 4u * TL_MIB},
+             {TL_KEY_TILE, true, 0}};
 #define PARTS (sizeof parts / sizeof parts[0])
 
 struct files {
@@ -98,6 +98,11 @@ static void read_ahead(const char *path)
         (void)close(fd);
 }
 
+static bool is_past(size_t part, struct tl_bytes key)
+{
+    return part + 1u < PARTS && key.ptr[0] >= parts[part + 1u].from;
+}
+
 static void write_files(const struct rocks *r, const struct tl_gathered *all, struct files *files,
                         char **error)
 {
@@ -105,11 +110,11 @@ static void write_files(const struct rocks *r, const struct tl_gathered *all, st
 
     for (size_t part = 0; part < PARTS && *error == NULL; part++) {
         size_t to = from;
+        size_t bytes = 0;
 
-        while (to < all->count &&
-               (part + 1u == PARTS || all->write[to].key.ptr[0] < parts[part + 1u].from))
-            to++;
-        if (to == from)
+        for (; to < all->count && !is_past(part, all->write[to].key); to++)
+            bytes += all->write[to].key.len + all->write[to].value.len;
+        if (to == from || bytes < parts[part].bytes_least)
             continue;
         part_path(r, part, files->path[part]);
         files->name[files->count++] = files->path[part];

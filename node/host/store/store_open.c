@@ -90,10 +90,10 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
     tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 1);
     /* A merge of new files rewrites all the state of the level it comes to.  Hence a dozen
-     * batches at a time, each with two such files, and a first level with room for them: what does
-     * not fit is written once more at once. */
+     * batches at a time, each with three such files, and a first level with room for them: what
+     * does not fit is written once more at once. */
     tl_rocksdb.options_set_max_bytes_for_level_base(r->options, 1024 * TL_MIB);
-    tl_rocksdb.options_set_level0_file_num_compaction_trigger(r->options, 32);
+    tl_rocksdb.options_set_level0_file_num_compaction_trigger(r->options, 42);
     tl_rocksdb.options_set_level0_slowdown_writes_trigger(r->options, 80);
     tl_rocksdb.options_set_level0_stop_writes_trigger(r->options, 112);
     tl_rocksdb.options_set_target_file_size_base(r->options, 16 * TL_MIB);
