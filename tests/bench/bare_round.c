@@ -4,8 +4,8 @@
  *
  * The members exchange an entry, a block and two rounds of votes over the node's own network, and
  * check only the signatures that a quorum needs.  Before each vote a member overwrites and syncs
- * three files at once.  There is no client, ledger or store, so no node can be faster.
- * Member 0 prints the rate as JSON, and ends. */
+ * three files at once.  There is no client, ledger or store, so the rate bounds that of nodes on
+ * the same network code.  Member 0 prints the rate as JSON, and ends. */
 #include "client/genesis_file.h"
 #include "tl/clock.h"
 #include "tl/keyfile.h"
