@@ -262,8 +262,10 @@ static enum tl_status run_job(struct tl_job *base)
     return TL_ERR_USAGE;
 }
 
-/* Jobs that may wait for the vault's thread: more is back-pressure. */
-#define JOBS_MAX 4096u
+/* Jobs that may wait for the vault's thread: more is back-pressure.  What an import causes by the
+ * thousand comes again, and leaves half of the room to clients and to the read log. */
+#define JOBS_MAX      4096u
+#define BULK_JOBS_MAX (JOBS_MAX / 2u)
 
 struct tl_vault_job *tl_vault_job_new(struct tl_vault_store *store, enum tl_vault_task task)
 {
@@ -284,9 +286,17 @@ void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status
                tl_log_str("reason", tl_status_text(status)));
 }
 
+static size_t room_for(const struct tl_vault_job *job)
+{
+    const bool in_bulk = job->task == TL_VAULT_TASK_FOLLOW || job->task == TL_VAULT_TASK_WRAP ||
+                         job->task == TL_VAULT_TASK_TAKE;
+
+    return in_bulk ? BULK_JOBS_MAX : JOBS_MAX;
+}
+
 bool tl_vaults_give(struct tl_vaults *v, struct tl_vault_job *job)
 {
-    if (job != NULL && tl_workers_busy(v->thread) < JOBS_MAX &&
+    if (job != NULL && tl_workers_busy(v->thread) < room_for(job) &&
         tl_workers_give(v->thread, &job->job))
         return true;
     tl_vault_job_free(job);

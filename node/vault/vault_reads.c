@@ -262,7 +262,7 @@ static bool is_too_many(struct tl_vaults *v, const struct tl_access *access)
 static void not_logged(const struct tl_access *access)
 {
     tl_log(TL_LOG_ODD, "read-not-logged", tl_log_uint("method", access->method),
-           tl_log_uint("member", access->member));
+           tl_log_uint("reader", access->member));
 }
 
 static void give_notes(struct tl_vaults *v)

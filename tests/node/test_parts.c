@@ -7,6 +7,7 @@
 #include "tl/hash.h"
 #include "tl/store_mem.h"
 
+#include <pthread.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -625,6 +626,47 @@ static void disks_are_looked_at_beside_the_loop(void **state)
     tl_mailbox_free(node.mailbox);
 }
 
+static pthread_mutex_t vault_disk = PTHREAD_MUTEX_INITIALIZER;
+
+static enum tl_status wait_for_the_disk(struct tl_job *job)
+{
+    (void)job;
+    (void)pthread_mutex_lock(&vault_disk);
+    (void)pthread_mutex_unlock(&vault_disk);
+    return TL_OK;
+}
+
+static uint32_t give_until_full(struct tl_vaults *vaults, enum tl_vault_task task)
+{
+    for (uint32_t given = 0;; given++) {
+        struct tl_vault_job *job = tl_vault_job_new(NULL, task);
+
+        job->job.run = wait_for_the_disk;
+        if (!tl_vaults_give(vaults, job))
+            return given;
+    }
+}
+
+static void following_the_ledger_leaves_room_for_the_read_log(void **state)
+{
+    static struct tl_vaults vaults;
+    struct tl_mailbox *done = tl_mailbox_new(1u << 20);
+    struct tl_mail *next;
+
+    (void)state;
+    vaults.thread = tl_workers_new(&(struct tl_workers_plan){1, done, TL_MAIL_VAULT, NULL, NULL});
+    (void)pthread_mutex_lock(&vault_disk);
+    assert_int_equal(give_until_full(&vaults, TL_VAULT_TASK_FOLLOW), 2048);
+    assert_int_equal(give_until_full(&vaults, TL_VAULT_TASK_NOTE), 2048);
+    (void)pthread_mutex_unlock(&vault_disk);
+    tl_workers_free(vaults.thread);
+    for (struct tl_mail *mail = tl_mailbox_take(done, 0); mail != NULL; mail = next) {
+        next = mail->next;
+        tl_node_drop_mail(mail);
+    }
+    tl_mailbox_free(done);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -642,6 +684,7 @@ int main(void)
         cmocka_unit_test_setup(an_old_snapshot_is_not_waited_for, fresh),
         cmocka_unit_test_setup(pruning_begins_where_certificates_do, fresh),
         cmocka_unit_test_setup(who_rejoins_forgets_the_views_of_the_last_epoch, fresh),
+        cmocka_unit_test(following_the_ledger_leaves_room_for_the_read_log),
         cmocka_unit_test(members_open_themselves_anew_one_after_another),
         cmocka_unit_test(a_disk_that_fills_is_said_once_for_each_degree),
         cmocka_unit_test(a_disk_is_judged_by_its_last_days),
