@@ -1,6 +1,7 @@
 /* Asks for a quiet copy, then reads it file by file.  See whole_make.h. */
 #include "whole_make.h"
 
+#include "whole_books.h"
 #include "whole_settings.h"
 
 #include "base/moment.h"
@@ -81,6 +82,13 @@ static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, stru
     }
     tl_keyfile_wipe(&key);
     return status;
+}
+
+static enum tl_status stage_running(struct making *m, struct tl_why *why)
+{
+    memcpy(m->request.to.b, m->plan->to.b, sizeof m->request.to.b);
+    tl_random(&m->request.id, sizeof m->request.id);
+    return ask_node(m, m->plan->timeout_ms, why);
 }
 
 /* A disk that is not mounted looks like an empty directory.  A backup of that would verify, and
@@ -178,6 +186,7 @@ static enum tl_status add_about(struct making *m, struct tl_why *why)
 
     (void)snprintf(text, sizeof text, "tallystick backup v1\nmember %s\nmade %s\n", m->member,
                    m->when);
+    m->made->files++;
     return tl_backup_put(m->writer, "about", tl_bytes_str(text), why);
 }
 
@@ -207,13 +216,21 @@ static enum tl_status add_small(struct making *m, struct tl_why *why)
     return status == TL_OK ? add_keys(m, why) : status;
 }
 
+/* A reporting database must not be ahead of the ledger beside it, so a running node puts the ledger
+ * aside again after one was copied. */
 static enum tl_status add_ledger(struct making *m, struct tl_why *why)
 {
+    const uint64_t files = m->made->files;
     char stage[TL_PATH_MAX];
+    const char *data = m->made->running ? stage : m->places.data;
+    enum tl_status status;
 
     if (!tl_path_join(stage, sizeof stage, m->places.data, TL_BACKUP_STAGE))
         return too_long(m->places.data, why);
-    return add_all(m, "data", m->made->running ? stage : m->places.data, why);
+    status = tl_whole_books_add(m->writer, m->config.dir, data, &m->made->files, why);
+    if (status == TL_OK && m->made->running && m->made->files != files)
+        status = stage_running(m, why);
+    return status == TL_OK ? add_all(m, "data", data, why) : status;
 }
 
 static enum tl_status add_people(struct making *m, const char *stage, struct tl_why *why)
@@ -366,9 +383,7 @@ static enum tl_status quiet_copy(struct making *m, struct tl_dirlock *ledger, st
     m->made->running = status == TL_ERR_CONFLICT;
     if (!m->made->running)
         return status == TL_OK ? stage_stopped(m, why) : status;
-    memcpy(m->request.to.b, m->plan->to.b, sizeof m->request.to.b);
-    tl_random(&m->request.id, sizeof m->request.id);
-    return ask_node(m, m->plan->timeout_ms, why);
+    return stage_running(m, why);
 }
 
 /* For the node to tell, and whoever watches it. */

@@ -2,6 +2,7 @@
  *
  *   about             text: whose it is, and of when
  *   tallyd.conf, member.txt, tls.crt, tls.next.crt, peers.tally, keys/NAME
+ *   records/NAME      the member's records; of a pruned ledger also its reporting databases
  *   data/NAME         the ledger's store
  *   vault/blobs/HH/NAME, vault/reads.log...
  *   vault-keys        a backup file of its own, to the same key (tl/backup_stage.h)

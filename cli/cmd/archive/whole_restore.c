@@ -7,6 +7,7 @@
 #include "copy.h"
 #include "records/copy.h"
 #include "replay/stopped.h"
+#include "whole_books.h"
 #include "whole_settings.h"
 #include "work/restores.h"
 
@@ -82,7 +83,7 @@ static const char *file_place(const struct restoring *r, const char *name, char 
     if (strcmp(name, "member.txt") == 0)
         return tl_memberdir_path(room, TL_PATH_MAX, r->config.dir, TL_MEMBERDIR_PUBLIC) ? room
                                                                                         : NULL;
-    if (is_records(name))
+    if (is_records(name) || tl_whole_is_book(name))
         return tl_path_join(room, TL_PATH_MAX, r->config.dir, name) ? room : NULL;
     if (strcmp(name, "tls.crt") == 0)
         return r->config.tls_cert.text;
