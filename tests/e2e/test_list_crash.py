@@ -40,6 +40,10 @@ def kill_after(node, words, records):
         process.kill()
 
 
+def export_warns(node):
+    return "is unfinished" in node.run("work", "--for", "letters", "--csv").stderr
+
+
 def list_crash(build, rng):
     weeks = sized(1, 6)
     with creditor(build) as node:
@@ -47,8 +51,11 @@ def list_crash(build, rng):
             words, owed = week(node, number)
             for records in (0, 1, rng.randrange(1, ROWS), 1):
                 kill_after(node, words, records)
+            states = [run["state"] for run in node.ask("import", "list")]
+            same(export_warns(node), "unfinished" in states, "the export's warning")
             tally(node, *words)
             check(node, number, owed, rng)
+            expect(not export_warns(node), "an export warns of a finished run")
         words, owed = week(node, weeks)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(lambda _: tally(node, *words), range(3)))

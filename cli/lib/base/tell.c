@@ -66,6 +66,8 @@ void tl_progress_step(struct tl_progress *progress, uint64_t done)
     if (now - progress->start_ms < SILENT_MS || now - progress->shown_ms < EVERY_MS)
         return;
     progress->shown_ms = now;
+    if (progress->total != 0 && done > progress->total)
+        done = progress->total;
     listener->progress(listener->host, progress->label, done, progress->total);
 }
 

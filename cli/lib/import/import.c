@@ -103,17 +103,22 @@ static enum tl_status pass(struct tl_submitter *s, struct tl_batch *batch,
  * closed again. */
 static enum tl_status days_finish(struct tl_submitter *s, struct tl_why *why)
 {
+    struct tl_progress progress;
     bool left = true;
     int32_t closed_on;
     enum tl_status status = TL_OK;
 
-    while (left && status == TL_OK) {
+    tl_progress_start(&progress, tl_client_listener(tl_submitter_client(s)), "closing days, step",
+                      0);
+    for (uint64_t step = 1; left && status == TL_OK; step++) {
+        tl_progress_step(&progress, step);
         status = tl_business_work(tl_submitter_client(s), &closed_on, &left, why);
         if (status == TL_OK && left)
             status = day_close(s, closed_on, why);
         if (status == TL_OK && left)
             status = tl_submitter_flush(s, why);
     }
+    tl_progress_end(&progress);
     if (status != TL_ERR_REFUSED && status != TL_ERR_DENIED)
         return status;
     tl_warn(tl_client_listener(tl_submitter_client(s)), NULL,

@@ -146,6 +146,17 @@ enum tl_status tl_run_end(const struct tl_import_run *run, struct tl_why *why)
     return tl_db_status(run->records->db, why);
 }
 
+int64_t tl_runs_unfinished(struct tl_records *records)
+{
+    if (!tl_db_has(records->db, "run"))
+        return 0;
+    return tl_db_number(records->db,
+                        "SELECT coalesce(max(number), 0) FROM run WHERE state = '" TL_RUN_UNFINISHED
+                        "' AND number IN"
+                        " (SELECT max(number) FROM run GROUP BY kind, source)",
+                        NULL, 0, 0);
+}
+
 enum tl_status tl_run_mark(struct tl_records *records, int64_t number, const char *state,
                            struct tl_why *why)
 {

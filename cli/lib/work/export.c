@@ -4,9 +4,11 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "import/runs.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define DEADLINE_DAYS_MAX 365u
@@ -68,12 +70,25 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
     return TL_OK;
 }
 
+static void warn_of_unfinished_import(const struct tl_outgoing *o)
+{
+    const int64_t run = tl_runs_unfinished(o->records);
+
+    if (run != 0)
+        tl_warn(
+            o->listener, NULL,
+            "import run %" PRId64 " is unfinished, so debts, totals and addresses may be "
+            "missing; let it end, or give its file to the same command again (tally import list)",
+            run);
+}
+
 static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
 {
     uint32_t kinds = o->request.filter.kinds;
     enum tl_status status = TL_OK;
 
     kinds = tl_ways[o->request.way].kinds & (kinds != 0 ? kinds : UINT32_MAX);
+    warn_of_unfinished_import(o);
     tl_outgoing_pack(o);
     tl_db_roomy(o->book->db, true);
     tl_db_roomy(o->records->db, true);
