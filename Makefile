@@ -15,7 +15,7 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 RELEASES = 7a17442 bba9788
 # All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
 # CI passed when lint grows slow.
-TIDY_PASSED = b6a458d9
+TIDY_PASSED = 18fc1c71
 
 # What people use, without the tests.
 PROGRAMS = tally tally-send tally-serve tally-portal tallyd tally-verify tally-verify-tiles
