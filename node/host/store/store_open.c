@@ -59,8 +59,8 @@ static bool creates(enum tl_store_mode mode)
     return mode != TL_STORE_OPEN && mode != TL_STORE_READ_ONLY;
 }
 
-/* State and buckets are merged apart.  By default RocksDB would choose the same of the two again
- * and again, each time with fewer new files.  The C API has no setter for this. */
+/* State, indexes and buckets are merged apart.  By default RocksDB would choose the same of them
+ * again and again, each time with fewer new files.  The C API has no setter for this. */
 static rocksdb_options_t *oldest_files_first(void)
 {
     rocksdb_options_t *plain = tl_rocksdb.options_create();

@@ -12,8 +12,8 @@
 struct tl_seen {
     uint64_t seed;
     atomic_bool complete;
-    atomic_bool
-        class_used[256]; /* the contract often asks about classes that a ledger never uses */
+    /* The contract often asks about classes that a ledger never uses. */
+    atomic_bool class_used[256];
     _Atomic uint64_t word[WORDS];
 };
 
