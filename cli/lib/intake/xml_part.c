@@ -19,7 +19,11 @@ struct parsing {
 
 static size_t line_of(const struct parsing *p)
 {
+#if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209 /* which deprecates the other */
+    return p->skipped + (size_t)XML_GetCurrentLineNumber64(p->parser);
+#else
     return p->skipped + (size_t)XML_GetCurrentLineNumber(p->parser);
+#endif
 }
 
 static const char *subject(const struct parsing *p)
