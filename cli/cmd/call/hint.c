@@ -10,6 +10,7 @@ static const struct tl_hint shared[] = {
     {"context_owner", "only root can use this machine's member: put sudo before the command"},
     {"data_dir", "set HOME or XDG_DATA_HOME"},
     {"genesis", "give --genesis FILE or set TALLY_GENESIS, or save it with: tally context add"},
+    {"import_run", "see: tally import list"},
     {"key", "give --key FILE or set TALLY_KEY, or save it with: tally context add"},
     {"map", "give the mapping with --map FILE"},
     {"member", "try another member's node with --to MEMBER"},

@@ -75,11 +75,10 @@ static void warn_of_unfinished_import(const struct tl_outgoing *o)
     const int64_t run = tl_runs_unfinished(o->records);
 
     if (run != 0)
-        tl_warn(
-            o->listener, NULL,
-            "import run %" PRId64 " is unfinished, so debts, totals and addresses may be "
-            "missing; let it end, or give its file to the same command again (tally import list)",
-            run);
+        tl_warn(o->listener, "import_run",
+                "import run %" PRId64 " is unfinished, so debts, totals and addresses may be "
+                "missing; let it end, or import its file again",
+                run);
 }
 
 static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
