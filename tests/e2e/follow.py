@@ -224,6 +224,7 @@ def followepochs(build, rng):
         consortium.replica = "third"
         expect_none(follow_once(consortium))
         payments(consortium, 1, 200)
+        consortium.agree()
         expect_alarm(follow_once(consortium), "divergence")
 
 
@@ -279,6 +280,7 @@ def diverging(build):
             node.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_diverge")
         consortium.start()
         payments(consortium, 1, 1)
+        consortium.agree()
         done = follow_once(consortium)
         expect_alarm(done, "divergence")
         expect("block 1" in done.stdout, f"the block is not named: {done.stdout}")

@@ -149,6 +149,8 @@ class Block:
         # A difference proves nothing if the result changes by itself.
         for words, seen in self.compared.items():
             again = self.run(bench, list(words))
+            if again != seen:  # an empty block may have come between the two
+                seen, again = again, self.run(bench, list(words))
             if again != seen:
                 lines = sorted(set(again.text.splitlines()) ^ set(seen.text.splitlines()))
                 yield f"needs '=> TEXT' in its rows, because two runs of '{self.line}' differ in {lines[:2]}"

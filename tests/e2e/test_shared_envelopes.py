@@ -178,6 +178,9 @@ def killed(build, node, rng, paid):
     node.consortium.start(node.member)
     with Program(build, node) as program:
         after = program.run(plan)
+        # The other node may still hold an envelope of the first program, which then takes a sequence number.
+        if any(result["status"] == "ERR_SEQUENCE" for results in after for result in results):
+            after = program.run(plan)
     for calls, firsts, seconds in zip(plan, before, after, strict=True):
         for (entry,), first, second in zip(calls, firsts, seconds, strict=True):
             expect(second["status"] == "OK", f"{entry} fails the second time: {second}")
