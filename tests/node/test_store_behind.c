@@ -187,13 +187,13 @@ static uint32_t files_at(struct tl_store *store, int level)
 }
 
 /* New leaves and their indexes, and new values for the same state and buckets. */
-static void land_batch(struct tl_store *store, uint32_t batch, size_t leaf_len)
+static void land_batch(struct tl_store *store, uint32_t batch, uint32_t keys, size_t leaf_len)
 {
     static const uint8_t of_class[] = {'c', TL_KEY_BY_LEAF, 0x84, TL_KEY_LEAF, TL_KEY_BUCKET};
     static const uint8_t value[3 * LARGE];
     struct tl_store *view;
 
-    for (uint32_t i = 0; i < 500; i++) {
+    for (uint32_t i = 0; i < keys; i++) {
         const uint8_t class_byte = of_class[i % sizeof of_class];
         const bool grows = class_byte != 'c' && class_byte != TL_KEY_BUCKET;
         const struct tl_key key = tl_key_number(class_byte, grows ? batch * 500u + i : i);
@@ -211,10 +211,11 @@ static void many_leaves_go_below_the_level_where_state_is_merged(void **state)
     for (uint32_t life = 0; life < 2; life++) {
         struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
 
-        land_batch(store, 3u * life, SMALL);
-        land_batch(store, 3u * life + 1u, 3 * (size_t)LARGE);
-        land_batch(store, 3u * life + 2u, SMALL);
-        assert_true(files_at(store, 5) > 0);
+        land_batch(store, 4u * life, 5, SMALL); /* through the log, as a ledger's first keys */
+        land_batch(store, 4u * life + 1u, 500, SMALL);
+        land_batch(store, 4u * life + 2u, 500, 3 * (size_t)LARGE);
+        land_batch(store, 4u * life + 3u, 500, SMALL);
+        assert_true(files_at(store, 0) > 0);
         assert_int_equal(files_at(store, 6), life + 1u);
         tl_store_rocksdb_close(store);
     }

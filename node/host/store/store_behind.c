@@ -137,7 +137,6 @@ static void land_next(struct tl_behind *b)
     }
     (void)pthread_mutex_unlock(&b->lock);
     (void)pthread_cond_broadcast(&b->changed);
-    tl_land_lift(b->r, &b->writes);
 }
 
 static void *work(void *arg)

@@ -89,8 +89,6 @@ void tl_behind_resume(struct tl_behind *behind);
 /* tl_land sorts a batch and writes all of it or nothing.  It never reaches the disk before what was
  * committed earlier.  Sets *error as RocksDB does; a wounded store writes nothing. */
 void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error);
-/* After a store's first large batch, moves all files one level up, out of the history's way. */
-void tl_land_lift(const struct rocks *r, const struct tl_gathered *landed);
 /* If RocksDB cannot sync its list of files after adopting some, it deletes them, though the list
  * may name them.  `error` is why it then does not open.  True: they are back, and r->db is open. */
 TL_MUST_USE bool tl_land_mend(struct rocks *r, const char *error);

@@ -1,7 +1,7 @@
 /* A small batch goes through RocksDB's log like any commit.  A large one is written as finished
  * files, which RocksDB adopts at once: that spares the log and the skip list.  Leaves get a file of
  * their own, which overlaps no other and so goes straight to the last level.  Everything else is
- * merged in the level above, and leaves them alone. */
+ * merged in the first levels, and leaves them alone. */
 #include "store_inside.h"
 
 #include "tl/keys.h"
@@ -17,10 +17,6 @@
 #define LARGE_BYTES (4u * TL_MIB)
 /* What the kernel reads ahead for one request. */
 #define AHEAD_BYTES ((off_t)128 << 10)
-
-/* The level above the last, and the largest store that is worth a wait to be moved there. */
-#define STATE_LEVEL     5
-#define LIFT_BYTES_MOST (256u * TL_MIB)
 
 /* The files of a batch; each kind is merged apart.  None spans a class that is committed directly:
  * RocksDB would have to empty its memory first. */
@@ -140,37 +136,6 @@ static void as_files(const struct rocks *r, const struct tl_gathered *all, char 
     tl_rocksdb.ingestexternalfileoptions_destroy(options);
     if (*error == NULL) /* else tl_land_mend may need them */
         tl_land_clean(r);
-}
-
-static bool is_worth_lifting(const struct rocks *r)
-{
-    const rocksdb_livefiles_t *files = tl_rocksdb.livefiles(r->db);
-    bool lifted = false;
-    size_t bytes = 0;
-
-    for (int i = 0; i < tl_rocksdb.livefiles_count(files); i++) {
-        const int level = tl_rocksdb.livefiles_level(files, i);
-
-        lifted = lifted || (level > 0 && level <= STATE_LEVEL);
-        bytes += tl_rocksdb.livefiles_size(files, i);
-    }
-    tl_rocksdb.livefiles_destroy(files);
-    return !lifted && bytes <= LIFT_BYTES_MOST;
-}
-
-/* RocksDB merges new files into the highest level that has any.  Until a store has a gigabyte, that
- * would be the last.  If the disk fails here, the next write says so. */
-void tl_land_lift(const struct rocks *r, const struct tl_gathered *landed)
-{
-    rocksdb_compactoptions_t *options;
-
-    if (landed->used < LARGE_BYTES || atomic_load(&r->wounded) || !is_worth_lifting(r))
-        return;
-    options = tl_rocksdb.compactoptions_create();
-    tl_rocksdb.compactoptions_set_change_level(options, 1);
-    tl_rocksdb.compactoptions_set_target_level(options, STATE_LEVEL);
-    tl_rocksdb.compact_range_opt(r->db, options, NULL, 0, NULL, 0);
-    tl_rocksdb.compactoptions_destroy(options);
 }
 
 void tl_land(const struct rocks *r, struct tl_gathered *batch, char **error)

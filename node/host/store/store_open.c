@@ -88,7 +88,8 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_max_open_files(r->options, 512);
     tl_rocksdb.options_set_max_background_jobs(r->options, 2);
     tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
-    tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 1);
+    /* With dynamic sizes RocksDB merges new state into the last level, where the leaves are. */
+    tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 0);
     /* A merge of new files rewrites all the state of the level it comes to.  Hence a dozen
      * batches at a time, each with three such files, and a first level with room for them: what
      * does not fit is written once more at once. */
