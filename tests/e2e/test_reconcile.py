@@ -70,6 +70,7 @@ def differences(node):
     expect(result["remembered"], "the layout was not remembered")
     same([net(node, number) for number in ("A1", "A2", "A3")], [0, 15000, 35000], "balances")
     same((case(node, "A1")["paid_minor"], case(node, "A4")["due_on"]), (0, "2020-03-01"), "collected, and the due date")
+    expect("Due on Mar 1, 2020." in node.run("case", "timeline", "A4").stdout, "the timeline lacks the new due date")
     before, reads = leaves(node), requests(node)
     same(run(node, rows, 22)["changes"], [], "an unchanged list")
     same((leaves(node), requests(node)), (before, reads), "what an unchanged list cost")
