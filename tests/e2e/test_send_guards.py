@@ -115,7 +115,11 @@ def own_settings(m):
     (m.dir / "person.key").write_text("a secret of ours\n")
     (m.home / "elsewhere.yaml").write_text("")
     m.set("templates: ./my/words", f"run: {{person_key: {m.dir}/person.key, imports: {{a: ../elsewhere.yaml, b: person.key}}}}")
-    return {path: path.read_bytes() for path in (m.settings, m.dir / "person.key", *m.dir.glob("my/**/*.*"))}
+    others = [m.dir / name for name in ("person.key", "serve.yaml", "webhooks/billing.secret", "policies/ours.yaml")]
+    for path in others[1:]:
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(f"# {path.name}\n")
+    return {path: path.read_bytes() for path in (m.settings, *others, *m.dir.glob("my/**/*.*"))}
 
 
 def restore(m):

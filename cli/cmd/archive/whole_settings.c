@@ -1,4 +1,4 @@
-/* Finds the files that send.yaml names, and adds them to a backup. */
+/* Adds the settings to a backup, with the files that send.yaml names. */
 #define _DEFAULT_SOURCE /* realpath */
 #include "whole_settings.h"
 
@@ -30,6 +30,9 @@ static const char *const naming[][KEYS_DEEP] = {{"templates"},
                                                 {"run", "metro2", "profile"},
                                                 {"run", "metro2", "map"},
                                                 {"run", "backup", "key"}};
+
+/* What else people write in the member's directory. */
+static const char *const fixed[] = {"serve.yaml", "webhooks", "policies"};
 
 struct adding {
     struct tl_backup_writer *writer;
@@ -160,13 +163,25 @@ static void add_all_named(struct adding *a, const struct tl_yaml_node *root)
         add_named(a, map);
 }
 
+static void add_senders(struct adding *a, const char *path)
+{
+    struct tl_why fault = {0};
+    struct tl_yaml doc;
+
+    add_path(a, path, FOLDER_DEEP);
+    if (tl_yaml_file(&doc, path, &fault) != TL_OK) {
+        tl_warning("the backup lacks the files that the settings name: %s", fault.text);
+        return;
+    }
+    add_all_named(a, doc.root);
+    tl_yaml_free(&doc);
+}
+
 enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer, const char *genesis,
                                      uint64_t *files, struct tl_why *why)
 {
     struct adding a = {.writer = writer, .why = why};
-    struct tl_why fault = {0};
     char path[TL_PATH_MAX];
-    struct tl_yaml doc;
     char *real;
 
     folder_of(path, genesis);
@@ -175,15 +190,11 @@ enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer, const char
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
     (void)snprintf(a.folder, sizeof a.folder, "%s", real);
     free(real);
-    if (!tl_path_join(path, sizeof path, a.folder, TL_ROUTINE_SETTINGS) || !tl_file_exists(path))
-        return TL_OK;
-    add_path(&a, path, FOLDER_DEEP);
-    if (tl_yaml_file(&doc, path, &fault) == TL_OK) {
-        add_all_named(&a, doc.root);
-        tl_yaml_free(&doc);
-    } else {
-        tl_warning("the backup lacks the files that the settings name: %s", fault.text);
-    }
+    if (tl_path_join(path, sizeof path, a.folder, TL_ROUTINE_SETTINGS) && tl_file_exists(path))
+        add_senders(&a, path);
+    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0] && a.status == TL_OK; i++)
+        if (tl_path_join(path, sizeof path, a.folder, fixed[i]) && tl_file_exists(path))
+            add_path(&a, path, 0);
     *files += a.files;
     return a.status;
 }
