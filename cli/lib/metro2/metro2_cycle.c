@@ -71,6 +71,39 @@ static enum tl_status previous_read(struct cycle *cycle, struct tl_why *why)
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
 
+static void note_first(void *host, const struct tl_metro2_finding *finding)
+{
+    struct tl_metro2_finding *first = host;
+
+    if (first->number == 0)
+        *first = (struct tl_metro2_finding){.number = finding->number, .rule = finding->rule};
+}
+
+/* True facts can break a rule of the format, and then a bureau rejects the record. */
+static enum tl_status warn_of_findings(struct cycle *cycle, struct tl_why *why)
+{
+    struct tl_metro2_finding first = {.number = 0};
+    struct tl_metro2_record *record;
+    struct tl_metro2_check check;
+    struct tl_metro2_file file;
+    enum tl_status status = tl_metro2_file_open(&file, cycle->request->file, NULL, why);
+
+    if (status != TL_OK)
+        return status;
+    record = tl_mem_new(1, sizeof *record);
+    tl_metro2_check_init(&check, note_first, &first);
+    while ((status = tl_metro2_file_next(&file, record, why)) == TL_OK)
+        tl_metro2_check_record(&check, record);
+    tl_metro2_file_close(&file);
+    tl_wipe(record, sizeof *record);
+    tl_mem_free(record);
+    if (check.findings > 0)
+        tl_warn(tl_workspace_listener(cycle->ws), "metro2_findings",
+                "findings that a bureau may reject: %" PRIu64 ", such as %s in record %" PRIu64,
+                check.findings, tl_metro2_rule_id(first.rule), first.number);
+    return status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
 static enum tl_status blame(struct tl_why *why, const char *field, enum tl_status status)
 {
     if (status != TL_OK && why->field == NULL)
@@ -353,6 +386,8 @@ static enum tl_status run(struct cycle *cycle, struct tl_sink *sink, struct tl_w
         return status;
     tl_metro2_people_fill(&cycle->export);
     status = tl_metro2_save(&cycle->export, cycle->request->file, why);
+    if (status == TL_OK)
+        status = warn_of_findings(cycle, why);
     if (status != TL_OK)
         return status;
     *why = (struct tl_why){0}; /* the result explains what was skipped */
