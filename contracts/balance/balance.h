@@ -101,11 +101,12 @@ bool tl_before_loss(const struct run *r, const struct work *w);
 void tl_loss_post(struct run *r, const struct work *w);
 
 /* credit.c */
-/* tl_net_change moves the net balance from w->on on, without money, and records it.  A rise uses
- * up credit and is principal beyond that; a fall lowers principal first, and what exceeds the debt
- * is credit.  Gives the change in the debt.  The caller settles the case. */
-int64_t tl_net_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against,
-                      const struct why *why);
+/* tl_net_move moves the net balance from w->on on, without money.  A rise uses up credit and is
+ * principal beyond that; a fall lowers principal first, and what exceeds the debt is credit.  Gives
+ * the change in the debt.  tl_net_change also records it.  The caller settles the case. */
+int64_t tl_net_move(struct run *r, struct work *w, int64_t amount, enum tl_account_no against);
+void tl_net_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against,
+                   const struct why *why);
 /* The customer's credit rises or falls against an account of the owner. */
 void tl_credit_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against);
 /* The customer's credit pays what is owed now. */

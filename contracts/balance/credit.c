@@ -52,8 +52,7 @@ static int64_t debt_lower(struct run *r, struct work *w, int64_t amount, enum tl
     return amount;
 }
 
-int64_t tl_net_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against,
-                      const struct why *why)
+int64_t tl_net_move(struct run *r, struct work *w, int64_t amount, enum tl_account_no against)
 {
     int64_t credit;
 
@@ -64,8 +63,15 @@ int64_t tl_net_change(struct run *r, struct work *w, int64_t amount, enum tl_acc
         principal_change(r, w, amount + credit, against);
     }
     tl_credit_change(r, w, credit, against);
-    tl_adjusted_note(r, w, amount + credit, credit, why);
     return amount + credit;
+}
+
+void tl_net_change(struct run *r, struct work *w, int64_t amount, enum tl_account_no against,
+                   const struct why *why)
+{
+    const int64_t owed = tl_net_move(r, w, amount, against);
+
+    tl_adjusted_note(r, w, owed, owed - amount, why);
 }
 
 void tl_credit_use(struct run *r, struct work *w, const struct why *why)

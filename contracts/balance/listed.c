@@ -42,10 +42,12 @@ static void post(struct run *r, struct work *w, int32_t on, int64_t amount, cons
     int64_t owed;
 
     w->on = sooner(on, r->clock.closed_on + 1);
-    owed = tl_net_change(r, w, amount, TL_ACCOUNT_UNEXPLAINED, &why);
+    owed = tl_net_move(r, w, amount, TL_ACCOUNT_UNEXPLAINED);
     w->c.unexplained_minor += amount;
     TL_CHECK(w->relisted_count <= TL_LIST_ROWS_MAX);
     w->relisted[w->relisted_count++] = (struct tl_movement){w->on, owed};
+    w->on = on; /* reports date it so, also while earlier days are still open */
+    tl_adjusted_note(r, w, owed, owed - amount, &why);
     w->on = now;
     if (w->c.due_on == TL_DATE_NONE && tl_case_net(&w->c) > 0)
         w->c.due_on = on; /* a credit that became a debt */

@@ -180,7 +180,7 @@ static void transit_change(struct run *r, struct work *w, const struct tl_id *to
         tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), TL_BYTES_NONE));
     tl_books_post(r, w->c.currency, (struct side){TL_ACCOUNT_ADJUSTMENT, w->c.owner},
                   (struct side){TL_ACCOUNT_CREDIT_IN_TRANSIT, w->c.owner}, amount);
-    (void)tl_net_change(r, w, amount, TL_ACCOUNT_ADJUSTMENT, &why);
+    tl_net_change(r, w, amount, TL_ACCOUNT_ADJUSTMENT, &why);
     tl_case_settle(r, w, &why);
 }
 

@@ -111,7 +111,7 @@ static void bucket_back(struct run *r, struct work *w, const struct tl_body_undo
         tl_schedule_besides(r, w, left);
     }
     tl_adjusted_note(r, w, tl_case_balance(&w->c) - before, 0, &why);
-    (void)tl_net_change(r, w, left, TL_ACCOUNT_ADJUSTMENT, &why);
+    tl_net_change(r, w, left, TL_ACCOUNT_ADJUSTMENT, &why);
 }
 
 static const char *undo_amount(struct run *r, struct work *w, const struct tl_body_undo *b)
