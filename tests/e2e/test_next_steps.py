@@ -226,6 +226,29 @@ def many_pages(build):
         same(skipped, {f"M-{i}": "no address in the vault" for i in people if i % 100 == 0}, "the debts without a letter")
 
 
+def moved_due_date(build):
+    """A reminder before the due date is for that date alone, whether or not the debt was late in between."""
+    debts = [("A1", "Alder", "2025-09-09"), ("B1", "Birch", "2025-09-14"), ("C1", "Cedar", "2025-09-14")]
+    with creditor(build, *(invoice(*debt, "100.00") for debt in debts)) as ledger:
+        close(ledger, "2025-09-11")
+        same(listed(ledger), [("B1", "predue_reminder"), ("C1", "predue_reminder")], "before the move")
+        for number in ("A1", "B1"):
+            ledger.tally("due", number, "2025-11-10", "--date", "2025-09-12")
+        same(listed(ledger), [("C1", "predue_reminder")], "after the move")
+
+
+def list_ahead(build):
+    """A list's differences count from its day, also while earlier days are still open."""
+    with creditor(build, invoice("A1", "Alder", "2025-09-30", "100.00")) as ledger:
+        write(ledger, "open.csv", "Invoice No,Customer No,Invoice Date,Due Date,Open Balance\n"
+                                  "A1,Alder,2025-05-01,2025-09-30,90.00\nCM1,Alder,2025-09-15,,-5.00\n")
+        ledger.tally("reconcile", "open.csv", "--as-of", "2025-09-20", "--yes")
+        close(ledger, "2025-09-21")
+        for day, owed in (("2025-09-10", 10000), ("2025-09-20", 8500)):
+            rows = ledger.tally("report", "aging", "--by", "invoice", "--as-of", day, "--json")
+            same([row["net_minor"] for row in rows if row["total"]], [owed], f"owed on {day}")
+
+
 def next_steps(build, _rng):
-    for part in (arrival, amounts, bounced, customers, replies, catch_up, many_pages):
+    for part in (arrival, amounts, bounced, customers, replies, catch_up, many_pages, moved_due_date, list_ahead):
         part(build)

@@ -12,6 +12,7 @@
  *
  * RECORD with the kind as its act says of any of them that somebody has seen to it otherwise. */
 #include "answer_ref.h"
+#include "policies.h"
 #include "says_paid.h"
 #include "table.h"
 
@@ -273,8 +274,43 @@ static void renew(struct tl_casebook *book, const struct tl_cell batch[2])
               batch, 2);
 }
 
+/* The first day on which the policy reminds of the present due date, or none. */
+static int32_t predue_from(const struct tl_policy *policy, const struct tl_case *c)
+{
+    int32_t lead = 0;
+
+    for (uint32_t i = 0; policy != NULL && i < policy->rule_count; i++) {
+        const struct tl_rule *rule = &policy->rule[i];
+
+        if (rule->action != TL_ACTION_ACTION_DUE || rule->kind != TL_DUE_PREDUE_REMINDER)
+            continue;
+        if (rule->trigger == TL_TRIGGER_FACTS || rule->anchor != TL_FEATURE_DUE_ON)
+            return TL_DATE_NONE;
+        lead = rule->days < lead ? rule->days : lead;
+    }
+    return lead == 0 || c->due_on == TL_DATE_NONE || c->due_on + lead < TL_DATE_MIN
+               ? TL_DATE_NONE
+               : c->due_on + lead;
+}
+
+/* A reminder of a due date that has moved away since belongs to no stage. */
+static void drop_old_predue(struct tl_casebook *book, const struct tl_cell *case_id,
+                            const struct tl_case *c)
+{
+    const int32_t from = predue_from(tl_book_policy(book, &c->policy), c);
+    char day[11];
+
+    if (from != TL_DATE_NONE)
+        tl_db_put(book->db,
+                  "UPDATE action SET stage = 'none' WHERE case_id = ? AND kind = 'predue_reminder'"
+                  " AND date < ?",
+                  (const struct tl_cell[]){*case_id, tl_book_date_cell(day, from)}, 2);
+}
+
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
+    if (c->stage == TL_STAGE_CURRENT || c->stage == TL_STAGE_PREDUE)
+        drop_old_predue(book, case_id, c);
     if (may_be_debited(c))
         tl_db_put(book->db, "UPDATE action SET stage = NULL WHERE case_id = ? AND kind = 'debit'",
                   case_id, 1);
