@@ -3,6 +3,7 @@
 #include "balance/balance.h"
 #include "engine.h"
 #include "lifecycle/lifecycle.h"
+#include "policy/rules.h"
 #include "timeline.h"
 
 #include "tl/check.h"
@@ -336,6 +337,18 @@ static void holds_take(struct run *r, struct work *w, const struct tl_case *to)
     tl_holds_gather(w);
 }
 
+/* A corrected due date of an invoice is no new one, so the letters that were sent stay sent. */
+static void letters_follow(struct work *w, int32_t due_on)
+{
+    for (uint32_t i = 0; w->c.instalments == 0 && i < w->policy->rule_count; i++) {
+        const struct tl_rule *rule = &w->policy->rule[i];
+
+        if (tl_rule_is_outward(rule) && rule->anchor == TL_FEATURE_DUE_ON &&
+            w->use[i].reviews != 0 && w->use[i].anchor == w->c.due_on)
+            w->use[i].anchor = due_on;
+    }
+}
+
 static void dates_take(struct work *w, const struct work *to, uint32_t dates)
 {
     const struct tl_case *c = &to->c;
@@ -346,6 +359,7 @@ static void dates_take(struct work *w, const struct work *to, uint32_t dates)
         w->c.commenced_on = c->commenced_on;
     if ((dates & CORRECT_DUE) == 0)
         return;
+    letters_follow(w, c->due_on);
     w->c.due_on = c->due_on;
     if (w->facets.f.returned_to_on != to->facets.f.returned_to_on)
         tl_work_facets(w)->f.returned_to_on = to->facets.f.returned_to_on;

@@ -44,13 +44,19 @@ static bool skips_a_step(const struct work *w, const struct work *to, enum tl_st
     return false;
 }
 
+/* The rerun may have made no placement, and a recalled debt does not start its reminders over. */
+static bool is_back_from_agency(const struct work *w, const struct work *to, uint8_t goal)
+{
+    return w->c.recalls > to->c.recalls && goal >= TL_STAGE_OVERDUE;
+}
+
 static uint8_t course_wanted(struct work *w, struct work *to)
 {
     const uint8_t goal = *course_of(&to->c);
     uint8_t stage = *course_of(&w->c);
 
     if (stage < TL_STAGE_PLACED && goal < stage)
-        return goal;
+        return is_back_from_agency(w, to, goal) ? stage : goal;
     for (uint32_t i = 0; i < w->policy->rule_count; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];
 

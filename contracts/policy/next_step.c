@@ -122,10 +122,12 @@ static void review(struct forecast *f, uint32_t index, int32_t on, struct tl_nex
         found(next, step, index, on);
 }
 
-/* What is paid ahead moves the due date on that day. */
+/* What is paid ahead moves the due date on that day, also while a charge is past due. */
 static int32_t next_installment(const struct tl_case *c)
 {
-    return tl_case_past_due(c) == 0 ? c->instalment_on : TL_DATE_NONE;
+    bool on_time = tl_case_past_due(c) == 0 || c->due_on == c->instalment_on;
+
+    return on_time ? c->instalment_on : TL_DATE_NONE;
 }
 
 /* The first day on which something other than a rule changes what the rules see. */
