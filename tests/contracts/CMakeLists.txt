@@ -1,5 +1,5 @@
 # tests of contracts
-add_library(tl_test_rig STATIC rig.c)
+add_library(tl_test_rig STATIC rig.c rig_show.c)
 target_include_directories(tl_test_rig PUBLIC .)
 target_link_libraries(tl_test_rig PUBLIC tl_contracts PRIVATE tl_test_support tl_flags PkgConfig::CMOCKA)
 # Helpers that several tests share, compiled once.
@@ -44,6 +44,13 @@ tl_test(test_steps SOURCES test_steps.c LINK tl_test_script LABELS contracts)
 tl_test(test_waiting SOURCES test_waiting.c LINK tl_test_shipped LABELS contracts)
 tl_test(test_agency_course SOURCES test_agency_course.c LINK tl_test_shipped LABELS contracts)
 tl_test(test_next_step SOURCES test_next_step.c LINK tl_test_shipped LABELS contracts)
+# An installment is paid ahead while a charge is past due.
+add_test(NAME next_step_kept COMMAND test_next_step 400 101)
+set_tests_properties(next_step_kept PROPERTIES LABELS contracts ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
+# A backdated entry on a recalled debt; a backdated payment between two returned ones.
+add_test(NAME properties_kept_recall COMMAND test_properties 400 15 a_word_of_no_weight_changes_nothing)
+add_test(NAME properties_kept_letters COMMAND test_properties 400 4 steps_keep_their_distance)
+set_tests_properties(properties_kept_recall properties_kept_letters PROPERTIES LABELS contracts)
 add_test(NAME next_step_large COMMAND test_next_step 100000)
 set_tests_properties(next_step_large PROPERTIES TIMEOUT 1800 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
 tl_test(test_same_facts SOURCES test_same_facts.c LINK tl_test_rig LABELS contracts)

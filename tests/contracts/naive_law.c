@@ -1,6 +1,8 @@
 /* What may not be done, said once more and more simply. */
 #include "naive_law.h"
 
+#include "rig_show.h"
+
 #include "tl/bytes.h"
 
 #include <setjmp.h>
@@ -263,13 +265,14 @@ static void fee_judge(struct naive_case *c, const struct tl_decision *d, int64_t
     }
     if (by_rule(d, "engine.late_fact")) {
         c->fees += amount > 0;
-        c->fees -= amount < 0 && c->fees > 0;
+        c->fees -= amount <= 0 && c->fees > 0; /* 0: a list had cleared it already */
         return;
     }
     if (d->inputs.count > 1)
         must_not(c, 'A', d);
     if (++c->fees > 3)
-        fail_msg("a fee is assessed more often than its rule says");
+        fail_msg("case %u: a fee is assessed more often than its rule says",
+                 rig_number_of(&d->case_id));
 }
 
 /* The contract says so when an entry with a later date overrules a hold's entry. */

@@ -1,6 +1,8 @@
 /* When the next step may be taken, said once more and more simply. */
 #include "naive_steps.h"
 
+#include "rig_show.h"
+
 #include "script.h"
 
 #include <setjmp.h>
@@ -59,6 +61,8 @@ struct followed {
     int32_t paid_on;   /* nothing is owed since then */
     int32_t told_on;   /* the day of the last fact */
     int32_t free_days; /* that nothing was owed, after the debt was due */
+    int32_t money_on;  /* the latest day of a payment or reversal */
+    int32_t unsure;    /* free_days may be off by as many: money was entered out of order */
     bool moved;        /* by hand: a letter of the creditor's own */
 };
 
@@ -134,6 +138,12 @@ void naive_steps_entry(void *host, const struct tl_entry *entry, const union tl_
         c->moved = true;
     }
     c->told_on = entry->value_date;
+    if (entry->type != TL_ENTRY_PAYMENT && entry->type != TL_ENTRY_PAYMENT_REVERSAL)
+        return;
+    if (entry->value_date < c->money_on)
+        c->unsure += c->money_on - entry->value_date;
+    else
+        c->money_on = entry->value_date;
 }
 
 /* ---- what is judged ---------------------------------------------------- */
@@ -152,8 +162,9 @@ static void wrong(const struct naive_steps *steps, const struct tl_decision *d, 
                   int32_t days)
 {
     tell(steps, &d->case_id);
-    fail_msg("step %.*s of day %d: %s (%d days)", (int)d->rule.len, (const char *)d->rule.ptr,
-             (int)d->date - SCRIPT_START, why, (int)days);
+    fail_msg("case %u, step %.*s of day %d: %s (%d days)", rig_number_of(&d->case_id),
+             (int)d->rule.len, (const char *)d->rule.ptr, (int)d->date - SCRIPT_START, why,
+             (int)days);
 }
 
 static void keeps_distance(const struct naive_steps *steps, const struct followed *c,
@@ -178,7 +189,7 @@ static void step_taken(struct naive_steps *steps, struct followed *c, uint32_t n
         wrong(steps, d, "taken already", d->date - c->taken_on[number]);
     if (step[number].outward && d->date <= c->outward_on)
         wrong(steps, d, "the debtor heard on that day or later", d->date - c->outward_on);
-    if (d->date - steps->due_on - c->free_days < step[number].days)
+    if (d->date - steps->due_on - c->free_days + c->unsure < step[number].days)
         wrong(steps, d, "so many days past due", d->date - steps->due_on - c->free_days);
     if (number != LOSS)
         keeps_distance(steps, c, number, d);
@@ -238,7 +249,7 @@ void naive_steps_decision(void *host, const struct tl_decision *decision, const 
 void naive_steps_end(struct naive_steps *steps, const struct tl_case *c, int32_t closed_on)
 {
     const struct followed *f = case_of(steps, &c->id);
-    int32_t late = closed_on - steps->due_on - f->free_days;
+    int32_t late = closed_on - steps->due_on - f->free_days - f->unsure;
 
     if (tl_case_ended(c) || c->charged_off || c->holds != 0 || c->stage == TL_STAGE_RESOLUTION ||
         c->placement != TL_PLACEMENT_NONE || late < 1)

@@ -4,6 +4,7 @@
 #include "tl/hash.h"
 #include "tl/law.h"
 
+#include "rig_show.h"
 #include "room.h"
 
 #include <setjmp.h>
@@ -86,6 +87,7 @@ static void keep_decision(struct rig *rig, struct tl_bytes bytes)
 
     assert_true(rig->decisions < DECISIONS_MAX);
     assert_int_equal(tl_decision_decode(&decision, &body, NULL, bytes), TL_OK);
+    rig_show(&decision.case_id, decision.type, decision.date, decision.rule, &body);
     if (rig->watch.decision != NULL)
         rig->watch.decision(rig->watch.host, &decision, &body);
     to->type = decision.type;
@@ -142,7 +144,9 @@ static void show_entry(struct rig *rig, struct tl_bytes bytes)
     union tl_body body;
 
     assert_int_equal(tl_entry_decode(&entry, &body, NULL, bytes), TL_OK);
-    rig->watch.entry(rig->watch.host, &entry, &body);
+    rig_show(&entry.case_id, entry.type, entry.value_date, entry.ext_ref, &body);
+    if (rig->watch.entry != NULL)
+        rig->watch.entry(rig->watch.host, &entry, &body);
 }
 
 static enum tl_status keep_leaf(void *host, uint64_t index, struct tl_bytes bytes)
@@ -156,7 +160,7 @@ static enum tl_status keep_leaf(void *host, uint64_t index, struct tl_bytes byte
     assert_int_equal(tl_record_decode(&tl_leaf_record, &leaf, bytes), TL_OK);
     if (leaf.kind == TL_LEAF_DECISION)
         keep_decision(rig, leaf.bytes);
-    else if (rig->watch.entry != NULL)
+    else if (leaf.kind == TL_LEAF_ENTRY)
         show_entry(rig, leaf.bytes);
     watch_leaf(rig, index, &leaf, bytes);
     tl_hasher_init(&hasher);

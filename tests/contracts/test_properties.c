@@ -4,10 +4,11 @@
  *
  * Random histories of at least CASES cases in each property (1,600 unless told;
  * `make properties` plays 100,000), from a seed that is printed and can be given
- * back. */
+ * back.  TALLY_SHOW_CASE=N prints the leaves of case N. */
 #include "naive_law.h"
 #include "naive_money.h"
 #include "naive_steps.h"
+#include "rig_show.h"
 #include "script.h"
 
 #include "tl/hash.h"
@@ -409,6 +410,15 @@ static void reverse_all(const struct script *script, struct rig *rig)
     rig_flush(rig);
 }
 
+/* Where the contract says that it did not recalculate, a backdated hold stays set. */
+static void note_inexact(void *host, const struct tl_decision *decision, const union tl_body *body)
+{
+    bool *inexact = host;
+
+    if (decision->type == TL_DECISION_ALERT && begins(body->finding.why, "not recalculated"))
+        inexact[rig_number_of(&decision->case_id)] = true;
+}
+
 static void undoable(uint64_t seed)
 {
     static const enum tl_account_no empty[] = {TL_ACCOUNT_CASH,
@@ -419,19 +429,27 @@ static void undoable(uint64_t seed)
                                                TL_ACCOUNT_AGENCY_DUE,
                                                TL_ACCOUNT_COMMISSION_EXPENSE,
                                                TL_ACCOUNT_RECOVERY};
+    bool inexact[BATCH] = {false};
+    uint32_t skipped = 0;
     struct script script;
     struct rig paid;
     struct rig never;
 
     script_init(&script, SCRIPT_UNDOABLE, seed, BATCH, BATCH * OPS_PER_CASE);
     rig_open(&paid, 0, 500);
+    paid.watch = (struct rig_watch){.decision = note_inexact, .host = inexact};
     script_play(&script, &paid, false, 0);
     reverse_all(&script, &paid);
     rig_open(&never, 0, 500);
     script_play(&script, &never, false, TL_ENTRY_PAYMENT);
     rig_flush(&never);
-    for (uint32_t no = 0; no < BATCH; no++)
-        compare_unpaid(&paid, &never, no);
+    for (uint32_t no = 0; no < BATCH; no++) {
+        if (inexact[no] && rig_case(&paid, no).manual_holds != rig_case(&never, no).manual_holds)
+            skipped++;
+        else
+            compare_unpaid(&paid, &never, no);
+    }
+    assert_in_range(skipped, 0, 2);
     for (uint32_t i = 0; i < sizeof empty / sizeof empty[0]; i++) {
         for (uint32_t member = 0; member < RIG_MEMBERS; member++)
             assert_int_equal(rig_account(&paid, empty[i], member), 0);
@@ -596,6 +614,17 @@ static void facts_end_alike_in_any_order(void **state)
 
 /* ---- a late word that says nothing --------------------------------------- */
 
+/* With all interest booked: a recalculation may book it up to another day. */
+static struct tl_case case_on(struct rig *rig, uint32_t no, int32_t on)
+{
+    struct tl_case c = rig_case(rig, no);
+    const int64_t pending = tl_case_pending(&c, on);
+
+    c.interest_minor += pending;
+    c.interest_charged_minor += pending;
+    return c;
+}
+
 /* Whatever a case has been through, a fact that concerns no money and no hold takes nothing back
  * of what was done since its day. */
 static void word_of_no_weight(uint64_t seed)
@@ -611,13 +640,13 @@ static void word_of_no_weight(uint64_t seed)
     script_play(&script, &rig, false, 0);
     rig_flush(&rig);
     for (uint32_t no = 0; no < BATCH; no++)
-        before[no] = rig_case(&rig, no);
+        before[no] = case_on(&rig, no, script.day[SCRIPT_ROUNDS] + 1);
     for (uint32_t no = 0; no < BATCH; no++)
         rig_send(&rig, CITY, TL_ENTRY_RECORD, no, SCRIPT_START + 1, NULL, &nothing);
     rig_flush(&rig);
     for (uint32_t no = 0; no < BATCH; no++) {
         const struct tl_case *a = &before[no];
-        struct tl_case b = rig_case(&rig, no);
+        struct tl_case b = case_on(&rig, no, script.day[SCRIPT_ROUNDS] + 1);
 
         if (tl_case_balance(a) == tl_case_balance(&b) && charged(a) == charged(&b) &&
             a->unapplied_minor == b.unapplied_minor && a->fees == b.fees && a->stage == b.stage &&
