@@ -11,7 +11,7 @@
 
 static const char *cell(const struct tl_cells *cells, size_t row, enum tl_list_role role)
 {
-    const char *text = tl_cell(&cells->rows[row], cells->of[role]);
+    const char *text = tl_role_cell(cells, row, role);
 
     return tl_cell_error(tl_bytes_str(text)) == NULL ? text : ""; /* a lookup that found nothing */
 }

@@ -32,7 +32,7 @@ bool tl_columns_unused(const struct tl_cells *cells, size_t column)
     for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
         if (cells->of[role] == column)
             return false;
-    return true;
+    return !tl_name_columns_have(&cells->name, column);
 }
 
 static bool is_day(struct tl_bytes text)
@@ -163,6 +163,7 @@ static void columns_begin(struct tl_cells *cells, const struct tl_cells_row *hea
     }
     for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
         cells->of[role] = TL_NO_COLUMN;
+    cells->name.whole = TL_NO_COLUMN;
 }
 
 enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,

@@ -192,6 +192,7 @@ void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLE
         cells->of[best % TL_LIST_ALL_ROLES] = best / TL_LIST_ALL_ROLES;
     }
     tl_mem_free(score);
+    tl_names_find(cells, fixed[TL_LIST_CUSTOMER_NAME]);
 }
 
 bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b)

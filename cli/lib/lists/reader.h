@@ -13,6 +13,7 @@
 
 #include "base/currency.h"
 #include "mapping/column_values.h"
+#include "mapping/name_columns.h"
 
 #define TL_NO_COLUMN SIZE_MAX
 
@@ -47,6 +48,7 @@ struct tl_cells {
     struct tl_cells_column *column;
     size_t columns;
     size_t of[TL_LIST_ALL_ROLES]; /* the column of a role, or TL_NO_COLUMN */
+    struct tl_name_columns name;  /* all columns of the customer's name */
 };
 
 TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
@@ -55,6 +57,19 @@ void tl_cells_free(struct tl_cells *cells);
 bool tl_columns_unused(const struct tl_cells *cells, size_t column);
 /* Trimmed and on one line; "" for TL_NO_COLUMN and past the end of the row. */
 const char *tl_cell(const struct tl_cells_row *row, size_t column);
+
+/* ---- names.c ---- */
+
+/* Finds the columns that go with the one of the customer's name. */
+void tl_names_find(struct tl_cells *cells, bool fixed);
+const char *tl_names_cell(const struct tl_cells *cells, size_t row);
+
+static inline const char *tl_role_cell(const struct tl_cells *cells, size_t row,
+                                       enum tl_list_role role)
+{
+    return role == TL_LIST_CUSTOMER_NAME ? tl_names_cell(cells, row)
+                                         : tl_cell(&cells->rows[row], cells->of[role]);
+}
 
 /* ---- vocabulary.c ---- */
 
@@ -146,7 +161,7 @@ static inline bool tl_open_has(const struct tl_open_reader *r, enum tl_list_role
 static inline const char *tl_open_cell(const struct tl_open_reader *r, size_t row,
                                        enum tl_list_role role)
 {
-    return tl_cell(&r->cells.rows[row], r->cells.of[role]);
+    return tl_role_cell(&r->cells, row, role);
 }
 
 /* True: the amounts already allow for payments. */

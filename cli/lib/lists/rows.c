@@ -74,6 +74,30 @@ static bool is_rounded(const char *number)
     return len > 0 && (number[len] == 'E' || number[len] == 'e') && number[len + 1u] == '+';
 }
 
+static enum tl_status cell_check(struct tl_open_reader *r, const struct tl_cells_row *row,
+                                 size_t column)
+{
+    const char *fault = tl_cell_error(tl_bytes_str(tl_cell(row, column)));
+
+    return fault == NULL ? TL_OK
+                         : tl_why_set(r->why, TL_ERR_ENCODING, "line %u, column \"%s\": %s",
+                                      row->line, r->cells.column[column].name, fault);
+}
+
+static enum tl_status errors_check(struct tl_open_reader *r, const struct tl_cells_row *row)
+{
+    const struct tl_name_columns *name = &r->cells.name;
+    enum tl_status status = TL_OK;
+
+    for (size_t role = 0; role < TL_LIST_ALL_ROLES && status == TL_OK; role++)
+        if (role < TL_LIST_EMAIL || role > TL_LIST_STATE)
+            status = cell_check(r, row, r->cells.of[role]);
+    if (tl_cell(row, name->whole)[0] == '\0')
+        for (size_t i = 0; i < name->parts && status == TL_OK; i++)
+            status = cell_check(r, row, name->part[i]);
+    return status;
+}
+
 static enum tl_status item_read(struct tl_open_reader *r, size_t row)
 {
     const struct tl_cells_row *cells = &r->cells.rows[row];
@@ -84,13 +108,9 @@ static enum tl_status item_read(struct tl_open_reader *r, size_t row)
                           "line %u has %u cells, but there are %zu columns; put quotes around text "
                           "that has a separator in it",
                           cells->line, cells->count, r->cells.columns);
-    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++) {
-        const char *fault = tl_cell_error(tl_bytes_str(tl_cell(cells, r->cells.of[role])));
-
-        if (fault != NULL && (role < TL_LIST_EMAIL || role > TL_LIST_STATE))
-            return tl_why_set(r->why, TL_ERR_ENCODING, "line %u, column \"%s\": %s", cells->line,
-                              r->cells.column[r->cells.of[role]].name, fault);
-    }
+    status = errors_check(r, cells);
+    if (status != TL_OK)
+        return status;
     if (is_rounded(tl_open_cell(r, row, TL_LIST_REFERENCE)) ||
         is_rounded(tl_open_cell(r, row, TL_LIST_CUSTOMER_NUMBER)))
         return tl_why_set(r->why, TL_ERR_ENCODING,

@@ -128,10 +128,11 @@ static const struct {
           "name|company|"
           "company name|business name|account name|bill to|payer|payer name|full name|name|"
           "customer full name|partner|partner display "
-          "name|organization|~contact|~payee|~counterparty|~last name",
+          "name|customer display name|organization|organization name|organisation|organisation "
+          "name|~contact|~payee|~counterparty",
           "kunde|kundenname|name kunde|debitor|debitorname|schuldner|firma|firmenname|auftraggeber|"
           "zahlungspflichtig*|beguenstigt* zahlungspflichtig*|name zahlungsbeteiligt*|name|"
-          "~beschriftung|~nachname|~rechnungsempfanger|~empfanger",
+          "~beschriftung|~rechnungsempfanger|~empfanger",
           "client|nom client|nom|raison sociale|intitule|debiteur|societe|tiers|donneur ordre|"
           "~intitule compte|~emetteur",
           "cliente|nombre cliente|nombre|razon social|nombre empresa|empresa|deudor|ordenante|"
@@ -397,11 +398,119 @@ static uint32_t phrase_score(const struct words *w, const char *phrase, size_t l
     return best;
 }
 
+/* ---- parts of a name ---- */
+
+/* The first phrase that fits counts.  "~": only by itself, or of the customer. */
+static const struct {
+    enum tl_name_part part;
+    enum tl_language language;
+    const char *phrases;
+} name_parts[] = {
+    {TL_NAME_MIDDLE, TL_ENGLISH,
+     "middle name*|middle initial*|middle init|middle nm|middlename|middleinitial|name middle|m "
+     "name|mname|~middle|~mi|~m i"},
+    {TL_NAME_MIDDLE, TL_GERMAN, "zweiter vorname|zweitname"},
+    {TL_NAME_MIDDLE, TL_FRENCH, "deuxieme prenom"},
+    {TL_NAME_MIDDLE, TL_SPANISH, "segundo nombre"},
+    {TL_NAME_SUFFIX, TL_ENGLISH, "name suffix|~suffix"},
+    {TL_NAME_SUFFIX, TL_SPANISH, "segundo apellido|apellido materno|apellido 2"},
+    {TL_NAME_FIRST, TL_ENGLISH,
+     "first name*|first nm|firstname|name first|given name*|givenname|forename*|f "
+     "name|fname|~first"},
+    {TL_NAME_FIRST, TL_GERMAN, "vorname*"},
+    {TL_NAME_FIRST, TL_FRENCH, "prenom*"},
+    {TL_NAME_FIRST, TL_SPANISH, "primer nombre|nombre de pila"},
+    {TL_NAME_LAST, TL_ENGLISH,
+     "last name|last nm|lastname|name last|family name|familyname|surname|l name|lname|~last"},
+    {TL_NAME_LAST, TL_GERMAN, "nachname|familienname|zuname"},
+    {TL_NAME_LAST, TL_FRENCH, "nom de famille|nom famille"},
+    {TL_NAME_LAST, TL_SPANISH, "primer apellido|apellido paterno|apellido 1|apellido*"},
+    {TL_NAME_PLAIN, TL_ENGLISH, "name|nom|nombre|nombres"}};
+
+/* False: the other words name a part too, as in "Last Name, First Name". */
+static bool whose_read(struct tl_name_heading *out, const struct words *w, size_t at, size_t words)
+{
+    static const char customer[] =
+        "customer|cust|client|debtor|patient|guarantor|responsible|party|borrower|tenant|member|"
+        "payer|account|holder|billing|bill|primary|legal|s|1|kunde*|schuldner|debitor|du|debiteur|"
+        "cliente|deudor";
+
+    out->of_customer = true;
+    out->whose[0] = '\0';
+    for (size_t i = 0; i < w->count; i++) {
+        const size_t len = strlen(out->whose);
+
+        if ((i >= at && i < at + words) || is_filler(w->word[i]))
+            continue;
+        if (is_among(w->word[i], "*name|nom|nombre*|prenom*|apellido*|first|last"))
+            return false;
+        out->of_customer = out->of_customer && is_among(w->word[i], customer);
+        (void)snprintf(out->whose + len, sizeof out->whose - len, "%s%s", len > 0 ? " " : "",
+                       w->word[i]);
+    }
+    return true;
+}
+
+static bool part_is_said(struct tl_name_heading *out, const struct words *w, const char *phrases)
+{
+    for (const char *phrase = phrases; phrase != NULL;) {
+        const size_t weak = phrase[0] == '~' ? 1u : 0u;
+        const size_t len = strcspn(phrase, "|");
+
+        for (size_t at = 0; at < w->count; at++) {
+            const size_t words = phrase_at(w, at, phrase + weak, len - weak);
+
+            if (words > 0 && whose_read(out, w, at, words) && (weak == 0 || out->of_customer))
+                return true;
+        }
+        phrase = phrase[len] == '|' ? phrase + len + 1u : NULL;
+    }
+    return false;
+}
+
+static struct tl_name_heading heading_read(struct tl_bytes name, enum tl_language *language)
+{
+    struct tl_name_heading heading;
+    struct words w = {.all = true};
+
+    words_of(&w, name);
+    for (size_t i = 0; i < sizeof name_parts / sizeof name_parts[0]; i++) {
+        heading.part = name_parts[i].part;
+        *language = name_parts[i].language;
+        if (part_is_said(&heading, &w, name_parts[i].phrases))
+            return heading;
+    }
+    return (struct tl_name_heading){.part = TL_NAME_NONE};
+}
+
+struct tl_name_heading tl_name_heading_of(struct tl_bytes name)
+{
+    enum tl_language language;
+
+    return heading_read(name, &language);
+}
+
+/* The last name stands for all parts.  The customer's is less than a whole name, and more than a
+ * heading that only has "name" in it, such as "Plan Name". */
+static uint32_t part_score(const struct tl_name_heading *heading)
+{
+    if (heading->part == TL_NAME_LAST)
+        return heading->of_customer ? 80u : 40u;
+    return heading->part == TL_NAME_FIRST ? 25u : 0u;
+}
+
+/* ---- a heading's role ---- */
+
 struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes name)
 {
     struct tl_role_score best = {0, TL_ENGLISH};
     struct words w = {.all = false};
+    enum tl_language said;
+    const struct tl_name_heading heading = heading_read(name, &said);
 
+    if (heading.part < TL_NAME_PARTS)
+        return (struct tl_role_score){role == TL_LIST_CUSTOMER_NAME ? part_score(&heading) : 0u,
+                                      said};
     words_of(&w, name);
     for (size_t language = 0; language < TL_LANGUAGES; language++) {
         const char *at = roles[role].names[language];

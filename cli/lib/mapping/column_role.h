@@ -57,6 +57,25 @@ struct tl_role_score {
 };
 struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes name);
 
+/* In the order in which a letter has them. */
+enum tl_name_part {
+    TL_NAME_FIRST,
+    TL_NAME_MIDDLE,
+    TL_NAME_LAST,
+    TL_NAME_SUFFIX, /* Jr., or a second surname */
+    TL_NAME_PARTS,
+    TL_NAME_PLAIN = TL_NAME_PARTS, /* just "Name" */
+    TL_NAME_NONE
+};
+
+/* What a heading such as "Patient Last Name" says. */
+struct tl_name_heading {
+    enum tl_name_part part;
+    char whose[64];   /* its other words: "patient" */
+    bool of_customer; /* they mean the one who owes, or there are none */
+};
+struct tl_name_heading tl_name_heading_of(struct tl_bytes name);
+
 /* tl_role_key is its name for programs: "due_on". */
 const char *tl_role_key(enum tl_list_role role);
 

@@ -372,6 +372,11 @@ static bool is_constant(const struct tl_column_values *v, size_t rows)
     return rows >= 3 && v->kinds == 1 && v->filled >= 3;
 }
 
+bool tl_values_may_be_name_part(const struct tl_column_values *v)
+{
+    return (v->numbers + v->day.count + v->emails) * 2u <= v->filled;
+}
+
 bool tl_values_fit(const struct tl_column_values *v, enum tl_list_role role, size_t rows)
 {
     bool text = !most(v->day.count, v->filled) && v->letters * 2u >= v->filled && v->filled > 0;

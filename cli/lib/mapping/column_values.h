@@ -53,6 +53,9 @@ void tl_values_add(struct tl_column_values *values, struct tl_bytes text);
 
 /* tl_values_fit says whether a column of `rows` rows can be what its name says. */
 bool tl_values_fit(const struct tl_column_values *values, enum tl_list_role role, size_t rows);
+/* tl_values_may_be_name_part: unlike a whole name, it may be empty, an initial, or always the same.
+ */
+bool tl_values_may_be_name_part(const struct tl_column_values *values);
 /* tl_value_plain: a day or a number, which no column is called. */
 bool tl_value_plain(struct tl_bytes text);
 /* tl_value_day reads a day in any usual form, both ways.  A reading that is no day is TL_DATE_NONE;

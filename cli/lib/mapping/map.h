@@ -40,7 +40,8 @@ struct tl_map_part {
 struct tl_map_value {
     struct tl_map_part part[TL_MAP_PARTS_MAX];
     uint32_t parts;
-    bool has_empty; /* what an empty text stands for */
+    uint32_t joined; /* the last so many are of `join`; they count where the others give nothing */
+    bool has_empty;  /* what an empty text stands for */
     struct tl_bytes empty;
     const struct tl_yaml_node *words; /* text -> text, or NULL */
     bool has_otherwise;               /* what a text not in `words` stands for */

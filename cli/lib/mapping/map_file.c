@@ -132,30 +132,58 @@ static enum tl_status words_find(const struct tl_map *map, const struct tl_yaml_
     return TL_OK;
 }
 
+static enum tl_status join_read(const struct tl_map *map, const struct tl_yaml_node *node,
+                                struct tl_map_value *value, struct tl_why *why)
+{
+    if (node->kind != TL_YAML_LIST || node->first == NULL)
+        return tl_yaml_fail(&map->doc, node, TL_ERR_ENCODING, why, "\"join\" is a list of columns");
+    for (const struct tl_yaml_node *at = node->first; at != NULL; at = at->next) {
+        if (at->kind != TL_YAML_SCALAR)
+            return tl_yaml_kind_is(&map->doc, at, TL_YAML_SCALAR, why);
+        if (value->parts == TL_MAP_PARTS_MAX)
+            return tl_yaml_fail(&map->doc, node, TL_ERR_LIMIT, why,
+                                "a value has at most %u columns", TL_MAP_PARTS_MAX);
+        value->part[value->parts++] = (struct tl_map_part){.name = at->text, .column = -1};
+        value->joined++;
+    }
+    return TL_OK;
+}
+
+/* Where a value of the long form comes from. */
+static enum tl_status source_read(struct tl_map *map, const struct tl_yaml_node *node,
+                                  struct tl_map_value *value, struct tl_why *why)
+{
+    const struct tl_yaml_node *column = tl_yaml_get(node, "column");
+    const struct tl_yaml_node *text = tl_yaml_get(node, "text");
+    const struct tl_yaml_node *join = tl_yaml_get(node, "join");
+
+    if ((column == NULL && join == NULL) == (text == NULL))
+        return tl_yaml_fail(&map->doc, node, TL_ERR_ENCODING, why,
+                            join != NULL ? "a value has either \"join\" or \"text\""
+                                         : "a value has either \"column\" or \"text\"");
+    if (text != NULL)
+        return parts_read(map, text, value, why);
+    if (column != NULL && column->kind != TL_YAML_SCALAR)
+        return tl_yaml_kind_is(&map->doc, column, TL_YAML_SCALAR, why);
+    if (column != NULL)
+        value->part[value->parts++] = (struct tl_map_part){.name = column->text, .column = -1};
+    return join != NULL ? join_read(map, join, value, why) : TL_OK;
+}
+
 /* The long form of a value: where from, and how it is to be read. */
 static enum tl_status value_read_map(struct tl_map *map, const struct tl_yaml_node *node,
                                      struct tl_map_value *value, struct tl_why *why)
 {
     static const char *const keys[] = {"column",    "text",   "empty", "map",
                                        "otherwise", "money",  "date",  "format",
-                                       "plus_days", "hashed", NULL};
-    const struct tl_yaml_node *column = tl_yaml_get(node, "column");
-    const struct tl_yaml_node *text = tl_yaml_get(node, "text");
+                                       "plus_days", "hashed", "join",  NULL};
     const struct tl_yaml_node *more;
     int64_t days = 0;
 
     if (tl_yaml_only(&map->doc, node, keys, why) != TL_OK)
         return TL_ERR_ENCODING;
-    if ((column == NULL) == (text == NULL))
-        return tl_yaml_fail(&map->doc, node, TL_ERR_ENCODING, why,
-                            "a value has either \"column\" or \"text\"");
-    if (column != NULL) {
-        if (column->kind != TL_YAML_SCALAR)
-            return tl_yaml_kind_is(&map->doc, column, TL_YAML_SCALAR, why);
-        value->part[value->parts++] = (struct tl_map_part){.name = column->text, .column = -1};
-    } else if (parts_read(map, text, value, why) != TL_OK) {
+    if (source_read(map, node, value, why) != TL_OK)
         return TL_ERR_ENCODING;
-    }
     more = tl_yaml_get(node, "empty");
     value->has_empty = more != NULL;
     value->empty = more != NULL ? more->text : TL_BYTES_NONE;

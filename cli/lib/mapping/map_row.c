@@ -55,6 +55,48 @@ static const struct tl_yaml_node *word_find(const struct tl_yaml_node *words, st
     return NULL;
 }
 
+static enum tl_status part_put(struct work *w, const struct tl_map_value *value,
+                               const struct tl_map_part *part)
+{
+    struct tl_buf *buf = &w->result->text;
+    struct tl_bytes cell;
+
+    if (part->column < 0) {
+        if (part->literal.len > 0)
+            tl_buf_put(buf, part->literal.ptr, part->literal.len);
+        return TL_OK;
+    }
+    w->constant = false;
+    cell = w->row->field[part->column];
+    if (value->words == NULL && tl_cell_error(cell) != NULL)
+        return refuse(w, value, TL_ERR_ENCODING, tl_cell_error(cell), cell);
+    if (!tl_cell_is_cut(tl_word_clean(buf, cell)) || w->number)
+        return TL_OK;
+    w->result->damaged = true;
+    return refuse(w, value, TL_ERR_ENCODING,
+                  "a spreadsheet has cut this number: save the file again with the column as text",
+                  cell);
+}
+
+/* One blank stands between two cells, and none for a cell that is empty. */
+static enum tl_status joined_put(struct work *w, const struct tl_map_value *value)
+{
+    struct tl_buf *buf = &w->result->text;
+    const size_t start = buf->len;
+    enum tl_status status = TL_OK;
+
+    for (uint32_t i = value->parts - value->joined; i < value->parts && status == TL_OK; i++) {
+        const size_t before = buf->len;
+
+        if (before > start)
+            tl_buf_byte(buf, ' ');
+        status = part_put(w, value, &value->part[i]);
+        if (before > start && buf->len == before + 1u)
+            buf->len = before;
+    }
+    return status;
+}
+
 /* The text of a value: columns filled in, empty and words applied. */
 static enum tl_status text_of(struct work *w, const struct tl_map_value *value,
                               struct tl_bytes *out)
@@ -62,26 +104,15 @@ static enum tl_status text_of(struct work *w, const struct tl_map_value *value,
     struct tl_buf *buf = &w->result->text;
     size_t start = buf->len;
     const struct tl_yaml_node *word;
+    enum tl_status status = TL_OK;
 
     w->constant = true;
-    for (uint32_t i = 0; i < value->parts; i++) {
-        const struct tl_map_part *part = &value->part[i];
-
-        w->constant = w->constant && part->column < 0;
-        if (part->column < 0) {
-            if (part->literal.len > 0)
-                tl_buf_put(buf, part->literal.ptr, part->literal.len);
-        } else if (value->words == NULL && tl_cell_error(w->row->field[part->column]) != NULL) {
-            return refuse(w, value, TL_ERR_ENCODING, tl_cell_error(w->row->field[part->column]),
-                          w->row->field[part->column]);
-        } else if (tl_cell_is_cut(tl_word_clean(buf, w->row->field[part->column])) && !w->number) {
-            w->result->damaged = true;
-            return refuse(w, value, TL_ERR_ENCODING,
-                          "a spreadsheet has cut this number: save the file again with the column "
-                          "as text",
-                          w->row->field[part->column]);
-        }
-    }
+    for (uint32_t i = 0; i < value->parts - value->joined && status == TL_OK; i++)
+        status = part_put(w, value, &value->part[i]);
+    if (status == TL_OK && buf->len == start)
+        status = joined_put(w, value);
+    if (status != TL_OK)
+        return status;
     *out = tl_bytes(buf->ptr + start, buf->len - start);
     if (buf->full)
         return refuse(w, value, TL_ERR_LIMIT, "value is too long", TL_BYTES_NONE);

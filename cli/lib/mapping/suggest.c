@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
+#include "base/words.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -55,9 +56,26 @@ static void columns_begin(struct tl_suggest *s, const struct tl_csv_row *row)
         column->name = s->headless
                            ? tl_mem_copy(number, strlen(number))
                            : tl_mem_copy((const char *)row->field[i].ptr, row->field[i].len);
+        column->half = tl_name_is_half(column->name);
     }
     for (size_t i = 0; i < row->count; i++)
         s->column[i].named = s->column[i].name[0] != '\0' && !is_taken(s, i, s->column[i].name);
+}
+
+static void sample_keep(struct tl_suggest *s, const struct tl_csv_row *row)
+{
+    const size_t count = row->count < s->columns ? row->count : s->columns;
+    bool person = false;
+
+    for (size_t i = 0; i < count && s->column[0].sample == NULL; i++)
+        person = person || (s->column[i].half && row->field[i].len > 0);
+    for (size_t i = 0; i < count && person; i++) {
+        uint8_t text[256];
+        struct tl_buf buf = tl_buf(text, sizeof text);
+        const struct tl_bytes cell = tl_word_clean(&buf, row->field[i]);
+
+        s->column[i].sample = tl_mem_copy(cell.len > 0 ? (const char *)cell.ptr : "", cell.len);
+    }
 }
 
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
@@ -72,6 +90,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
             return TL_OK;
     }
     s->rows++;
+    sample_keep(s, row);
     for (size_t i = 0; i < row->count && i < s->columns; i++)
         tl_values_add(&s->column[i].values, row->field[i]);
     return TL_OK;
@@ -93,7 +112,7 @@ static bool is_free(const struct tl_suggest *s, size_t column)
     for (size_t role = 0; role < TL_LIST_ROLES; role++)
         if (s->of[role] == (int)column)
             return false;
-    return s->column[column].named;
+    return s->column[column].named && !tl_name_columns_have(&s->name, column);
 }
 
 /* The strongest pair of a role and a column that are both free. */
@@ -136,6 +155,31 @@ static void by_names(struct tl_suggest *s)
     for (size_t i = 1; i < TL_LANGUAGES; i++)
         if (languages[i] > languages[s->language])
             s->language = (enum tl_language)i;
+}
+
+/* A company that is the same in every row is the creditor. */
+static bool may_be_name(const struct tl_suggest *s, const struct tl_list_column *column)
+{
+    if (column->values.filled < s->rows ||
+        tl_name_heading_of(tl_bytes_str(column->name)).part != TL_NAME_NONE)
+        return tl_values_may_be_name_part(&column->values);
+    return tl_values_fit(&column->values, TL_LIST_CUSTOMER_NAME, s->rows);
+}
+
+static void name_find(struct tl_suggest *s)
+{
+    struct tl_name_candidate *columns = tl_mem_new(s->columns + 1u, sizeof *columns);
+    int *chosen = &s->of[TL_LIST_CUSTOMER_NAME];
+
+    for (size_t c = 0; c < s->columns; c++)
+        columns[c] = (struct tl_name_candidate){
+            s->column[c].name, s->column[c].sample != NULL ? s->column[c].sample : "",
+            (int)c == *chosen || (is_free(s, c) && may_be_name(s, &s->column[c]))};
+    s->name = tl_name_columns_find(columns, s->columns,
+                                   *chosen >= 0 ? (size_t)*chosen : TL_NAME_NO_COLUMN, false);
+    if (s->name.whole != TL_NAME_NO_COLUMN)
+        *chosen = (int)s->name.whole;
+    tl_mem_free(columns);
 }
 
 static bool is_known(const struct tl_suggest *s, enum tl_list_role role)
@@ -378,7 +422,8 @@ bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column)
     for (size_t role = 0; role < TL_LIST_ROLES; role++)
         if (suggest->of[role] == (int)column)
             return false;
-    return suggest->column[column].values.filled > 0 && suggest->event_column != (int)column;
+    return suggest->column[column].values.filled > 0 && suggest->event_column != (int)column &&
+           !tl_name_columns_have(&suggest->name, column);
 }
 
 static enum tl_status look(struct tl_suggest *suggest, const char *path, const char *sheet,
@@ -393,6 +438,7 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, const c
     if (status != TL_OK)
         return status;
     by_names(suggest);
+    name_find(suggest);
     if (suggest->of[TL_LIST_OPEN_AMOUNT] < 0 && suggest->of[TL_LIST_CREDIT] < 0)
         by_values(suggest, TL_LIST_AMOUNT, are_money);
     by_kind(suggest);
@@ -423,8 +469,10 @@ enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, con
 
 void tl_suggest_free(struct tl_suggest *suggest)
 {
-    for (size_t i = 0; i < suggest->columns; i++)
+    for (size_t i = 0; i < suggest->columns; i++) {
         tl_mem_free(suggest->column[i].name);
+        tl_mem_free(suggest->column[i].sample);
+    }
     for (size_t i = 0; i < suggest->events; i++)
         tl_mem_free(suggest->event[i]);
     tl_mem_free(suggest->column);

@@ -14,10 +14,13 @@
 #include "base/currency.h"
 #include "column_values.h"
 #include "intake/table.h"
+#include "name_columns.h"
 
 struct tl_list_column {
     char *name;
-    bool named; /* a mapping can name it: it has a name, and no other column has the same */
+    bool named;   /* a mapping can name it: it has a name, and no other column has the same */
+    bool half;    /* a first or last name */
+    char *sample; /* its cell in the first row that has one of those; or NULL */
     struct tl_column_values values;
 };
 
@@ -30,9 +33,10 @@ struct tl_suggest {
     struct tl_list_column *column;
     size_t columns;
     size_t rows;
-    bool headless;         /* no row names the columns: they are called column_1 and so on */
-    bool bank;             /* movements of an account; else debts */
-    int of[TL_LIST_ROLES]; /* the column of a role, or -1 */
+    bool headless;               /* no row names the columns: they are called column_1 and so on */
+    bool bank;                   /* movements of an account; else debts */
+    int of[TL_LIST_ROLES];       /* the column of a role, or -1 */
+    struct tl_name_columns name; /* all columns of the customer's name */
     enum tl_language language;
     enum tl_day_order order;
     char point;                         /* of decimals; 0: not known */

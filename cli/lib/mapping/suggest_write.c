@@ -67,7 +67,51 @@ static const struct tl_list_column *of(const struct writing *w, enum tl_list_rol
     return tl_suggest_column(w->s, role);
 }
 
+static bool is_joined(const struct writing *w, enum tl_list_role role)
+{
+    return role == TL_LIST_CUSTOMER_NAME &&
+           w->s->name.parts > (w->s->name.whole == TL_NAME_NO_COLUMN ? 1u : 0u);
+}
+
+static void name_parts(const struct writing *w)
+{
+    for (size_t i = 0; i < w->s->name.parts; i++) {
+        (void)fputs(i > 0 ? ", " : "", w->to);
+        quoted(w, w->s->column[w->s->name.part[i]].name);
+    }
+}
+
+/* The value of a role that has a column. */
+static void value(const struct writing *w, enum tl_list_role role)
+{
+    if (!is_joined(w, role)) {
+        column(w, of(w, role));
+        return;
+    }
+    (void)fputc('{', w->to);
+    if (w->s->name.whole != TL_NAME_NO_COLUMN) {
+        (void)fputs("column: ", w->to);
+        quoted(w, of(w, role)->name);
+        (void)fputs(", ", w->to);
+    }
+    (void)fputs("join: [", w->to);
+    name_parts(w);
+    (void)fputs("]}", w->to);
+}
+
 /* ---- what was found ---- */
+
+static void found(const struct writing *w, enum tl_list_role role)
+{
+    const bool joined = is_joined(w, role);
+
+    if (!joined || w->s->name.whole != TL_NAME_NO_COLUMN) {
+        quoted(w, of(w, role)->name);
+        (void)fputs(joined ? ", or else " : "", w->to);
+    }
+    if (joined)
+        name_parts(w);
+}
 
 static const char *role_words(const struct writing *w, enum tl_list_role role)
 {
@@ -129,7 +173,7 @@ static void head(struct writing *w)
         if (c == NULL)
             continue;
         (void)fprintf(w->to, "#   %-24s", role_words(w, (enum tl_list_role)role));
-        quoted(w, c->name);
+        found(w, (enum tl_list_role)role);
         (void)fputc('\n', w->to);
     }
     left_out(w);
@@ -244,7 +288,7 @@ static void person(const struct writing *w, const char *field, enum tl_list_role
         (void)fputs("\n# Kept in your node's vault; the ledger gets none of it.\nvault:\n", w->to);
     *begun = true;
     (void)fprintf(w->to, "  %s: ", field);
-    column(w, c);
+    value(w, role);
     (void)fputc('\n', w->to);
 }
 
@@ -395,13 +439,13 @@ static void due_line(struct writing *w, const struct tl_list_column *first)
 
 static void subject_line(const struct writing *w)
 {
-    const struct tl_list_column *who = of(w, TL_LIST_CUSTOMER_NUMBER);
+    const enum tl_list_role who =
+        of(w, TL_LIST_CUSTOMER_NUMBER) != NULL ? TL_LIST_CUSTOMER_NUMBER : TL_LIST_CUSTOMER_NAME;
 
-    who = who != NULL ? who : of(w, TL_LIST_CUSTOMER_NAME);
-    if (who == NULL)
+    if (of(w, who) == NULL)
         return;
     (void)fputs("        subject: ", w->to);
-    column(w, who);
+    value(w, who);
     (void)fputs(" # a salted hash: the same for all debts of one customer\n", w->to);
 }
 
