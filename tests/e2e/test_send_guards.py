@@ -66,6 +66,19 @@ def old_bank_file(m):
     m.bank(800)
 
 
+def dropped_files(m):
+    """A pass by hand keeps the rule of the routine.  The files that are left hold none of the later parts."""
+    inbox = m.dir / "in"
+    for name, reason in (("bank/a.csv", "waits"), (".taking/bank/a.csv", "waits"), ("failed/bank/a.csv", "has failed")):
+        (inbox / name).parent.mkdir(parents=True, exist_ok=True)
+        (inbox / name).write_text("junk")
+        m.held(f"a dropped file {reason}")
+        (inbox / name).unlink()
+    for name in ("failed/bank/a.csv.why.txt", "customers/c.csv", "bank/next.csv.part"):
+        (inbox / name).parent.mkdir(exist_ok=True)
+        (inbox / name).write_text("no payments")
+
+
 def unreadable_mailbox(m):
     (m.dir / "replies").rename(m.dir / "away")
     m.held("replies")
@@ -165,5 +178,5 @@ def send_guards(build, _rng):
         policy.write_text(ERASABLE + REMINDER)
         with Guarded(build, server, ("--policy", str(policy))) as m:
             m.morning(0)
-            for part in (daily_cap, weekend, old_bank_file, unreadable_mailbox, invoices, erasure, restore, volume):
+            for part in (daily_cap, weekend, old_bank_file, dropped_files, unreadable_mailbox, invoices, erasure, restore, volume):
                 part(m)

@@ -79,14 +79,6 @@ static void tell(const struct taking *t, const struct tl_inbox_file *file, enum 
 
 /* ---- files that failed ---- */
 
-static bool is_note(const struct tl_inbox_file *file)
-{
-    const size_t len = strlen(file->name);
-
-    return len > strlen(TL_INBOX_NOTE) &&
-           strcmp(file->name + len - strlen(TL_INBOX_NOTE), TL_INBOX_NOTE) == 0;
-}
-
 /* A name that was taken got a number in front. */
 static bool same_name(const char *failed, const char *name)
 {
@@ -99,7 +91,7 @@ static bool same_name(const char *failed, const char *name)
 /* A list says all that an earlier one said.  Of other files, only the name tells. */
 static bool replaces(const struct tl_inbox_file *file, const struct tl_inbox_file *failed)
 {
-    return !is_note(failed) && file->kind == failed->kind && same_group(file, failed) &&
+    return !tl_inbox_is_note(failed) && file->kind == failed->kind && same_group(file, failed) &&
            (same_name(failed->name, file->name) ||
             (file->kind == TL_INBOX_LIST && file->saved_ns >= failed->saved_ns));
 }
@@ -144,7 +136,7 @@ static enum tl_status failed_report(struct taking *t)
     for (size_t i = 0; i < t->files.count && status == TL_OK; i++) {
         const struct tl_inbox_file *file = &t->files.file[i];
 
-        if (is_note(file))
+        if (tl_inbox_is_note(file))
             note_remove_if_alone(t, file);
         else if (file->name[0] != '.' && count++ == 0)
             first = file;
@@ -421,12 +413,7 @@ bool tl_job_files(const struct tl_round *round)
 
 bool tl_job_files_are_new(const struct tl_round *round)
 {
-    struct tl_inbox_files files = {0};
     struct tl_why ignored = {0}; /* tl_job_files reports it */
-    bool found = tl_inbox_list(&files, round->plan->in, "", &ignored) != TL_OK;
 
-    for (size_t i = 0; i < files.count; i++)
-        found |= files.file[i].kind != TL_INBOX_CUSTOMERS;
-    tl_mem_free(files.file);
-    return found;
+    return tl_inbox_holds(round->plan->in, &ignored);
 }

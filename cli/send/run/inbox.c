@@ -171,6 +171,45 @@ void tl_inbox_sort(struct tl_inbox_files *files)
         qsort(files->file, files->count, sizeof *files->file, compare);
 }
 
+/* ---- whether anything may go out ---- */
+
+bool tl_inbox_is_note(const struct tl_inbox_file *file)
+{
+    const size_t len = strlen(file->name);
+
+    return len > strlen(TL_INBOX_NOTE) &&
+           strcmp(file->name + len - strlen(TL_INBOX_NOTE), TL_INBOX_NOTE) == 0;
+}
+
+static bool counts(const struct tl_inbox_file *file, const char *tree)
+{
+    if (strcmp(tree, TL_INBOX_FAILED) == 0)
+        return !tl_inbox_is_note(file) && file->name[0] != '.';
+    return file->kind != TL_INBOX_CUSTOMERS;
+}
+
+bool tl_inbox_holds(const char *top, struct tl_why *why)
+{
+    /* In the order in which a file moves, and back, so that one that moves meanwhile is seen. */
+    static const char *const trees[] = {"", TL_INBOX_TAKING, TL_INBOX_FAILED, ""};
+    struct tl_inbox_files files = {0};
+    enum tl_status status = TL_OK;
+
+    for (size_t t = 0; t < sizeof trees / sizeof trees[0] && status == TL_OK; t++) {
+        const bool failed = strcmp(trees[t], TL_INBOX_FAILED) == 0;
+
+        status = tl_inbox_list(&files, top, trees[t], why);
+        for (size_t i = 0; i < files.count && status == TL_OK; i++)
+            if (counts(&files.file[i], trees[t]))
+                status = tl_why_set(why, TL_ERR_PARTIAL,
+                                    "a dropped file %s, so payments may be missing; see '%s%s'",
+                                    failed ? "has failed" : "waits for tally run", top,
+                                    failed ? "/" TL_INBOX_FAILED : "");
+    }
+    tl_mem_free(files.file);
+    return status != TL_OK;
+}
+
 /* ---- whether a file is complete ---- */
 
 /* A file server's clock may differ from this machine's. */

@@ -51,6 +51,12 @@ void tl_inbox_sort(struct tl_inbox_files *files);
 void tl_inbox_path(char out[TL_PATH_MAX], const char *top, const char *tree,
                    const struct tl_inbox_file *file);
 
+/* tl_inbox_is_note: it is the reason beside a file. */
+bool tl_inbox_is_note(const struct tl_inbox_file *file);
+/* tl_inbox_holds: a file that may have payments waits, is being read or has failed, or the folder
+ * cannot be listed.  `why` then says which, without the file's name, which may be a person's. */
+bool tl_inbox_holds(const char *top, struct tl_why *why);
+
 /* tl_inbox_now_s is the time by the clock that stamps the folder's files. */
 TL_MUST_USE enum tl_status tl_inbox_now_s(int64_t *now_s, const char *top, struct tl_why *why);
 /* tl_inbox_is_open: the kernel says that a program has the file open for writing. */

@@ -111,6 +111,14 @@ static void numbers_read(struct tl_run_plan *plan, struct tl_fields *fields,
     tl_fields_number(fields, run, "debit_hour", hours, &plan->debit_hour);
 }
 
+const char *tl_run_plan_in(struct tl_fields *fields)
+{
+    const char *in = "in";
+
+    tl_fields_path(fields, child(fields, fields->doc.root, "run"), "in", &in);
+    return in;
+}
+
 void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
     static const char *const keys[] = {"in",
@@ -133,7 +141,7 @@ void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
     static const char *const matches[] = {"auto", "always", "never", NULL};
     const struct tl_yaml_node *run = tl_fields_map(fields, fields->doc.root, "run", keys);
 
-    *plan = (struct tl_run_plan){.in = "in",
+    *plan = (struct tl_run_plan){.in = tl_run_plan_in(fields),
                                  .out = "out",
                                  .every_s = 300,
                                  .settle_s = 30,
@@ -144,7 +152,6 @@ void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
                                  .debit_hour = 8,
                                  .metro2 = {.vault = true, .day = 1},
                                  .backup = {.keep = 7, .hour = 2}};
-    tl_fields_path(fields, run, "in", &plan->in);
     tl_fields_path(fields, run, "out", &plan->out);
     tl_fields_path(fields, run, "person_key", &plan->person_key);
     tl_fields_flag(fields, run, "close_days", &plan->close_days);
