@@ -147,6 +147,22 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
     return tl_submitter_add(submitter, tl_buf_bytes(&out), why);
 }
 
+/* An entry can be final in the ledger's order and yet have no effect. */
+static enum tl_status outcome_tell(const struct tl_submitter *submitter, struct tl_why *why)
+{
+    const struct tl_listener *listener = tl_client_listener(tl_submitter_client(submitter));
+    const enum tl_status status = tl_submitter_verdict(submitter, why);
+
+    if (status == TL_OK)
+        tl_inform(listener, NULL, "%" PRIu64 " FURNISHED entries are final",
+                  tl_submitter_counts(submitter)->entries);
+    if (status == TL_ERR_PARTIAL)
+        tl_warn(listener, NULL,
+                "the file is written, but not every tradeline in it was recorded without a fault; "
+                "review them before you send it");
+    return status;
+}
+
 enum tl_status tl_metro2_export_record(const struct tl_metro2_export *export,
                                        struct tl_client *client, struct tl_why *why)
 {
@@ -169,11 +185,8 @@ enum tl_status tl_metro2_export_record(const struct tl_metro2_export *export,
                 "%zu paid accounts are in the file but cannot be recorded, because the ledger "
                 "does not show this member as their furnisher",
                 skipped);
-    if (status == TL_OK) {
-        tl_inform(tl_client_listener(client), NULL, "%" PRIu64 " FURNISHED entries are final",
-                  tl_submitter_counts(submitter)->entries);
-        status = tl_submitter_verdict(submitter, why);
-    }
+    if (status == TL_OK)
+        status = outcome_tell(submitter, why);
     if (submitter != NULL)
         tl_submitter_close(submitter);
     return status;
