@@ -6,6 +6,7 @@ import json
 import portaling
 from carding import hosted, shop, signature
 from consortium import expect, sized, wait_until
+from one_member import ends
 
 DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
          ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"), ("E-1", "C5", "Eve East", 30, "512.34"),
@@ -95,6 +96,9 @@ def keeps_another_amount_apart(s, maya):
     (name, note), = notes(s).items()
     expect("11.00 USD is not posted" in note, note)
     expect([reply["number"] for reply in s.node.ask("send", "replies")] == ["A-1"], "nobody is asked")
+    for command in ("refund", "close"):
+        ends(s.node.run("card", command, name, to="agency-a", check=False), 2, "is for another member")
+        expect(notes(s) == {name: note}, f"card {command} failed, but changed the payment")
     s.node.run("card", "close", name[:8], book=str(s.lender.home / "b.db"))
     expect(not notes(s), "it still waits")
     s.owes("A-1", 95000)

@@ -149,9 +149,13 @@ enum tl_status tl_card_close(struct tl_workspace *ws, const char *id, struct tl_
 {
     struct tl_checkout checkout;
     struct tl_carding k;
+    struct tl_acting a;
 
     tl_carding_open(&k, ws, NULL, why);
     load_quiet(&k, id, &checkout);
+    /* The answer needs the node.  If that fails, it must do so before the payment is closed. */
+    tl_card_debts_open(&k, &a);
+    tl_card_debts_close(&k, &a);
     if (tl_carding_ok(&k))
         keep_closed(&k, &checkout);
     tl_checkout_show(&k, checkout.id, sink);
