@@ -71,6 +71,9 @@ tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library
        quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries
        portal_cards)
+# Among other tests on two cores, the first took 22 minutes, and the second 30 for a third of its days.
+set_tests_properties(e2e_half_year_large PROPERTIES TIMEOUT 3600)
+set_tests_properties(e2e_portal_half_year_large PROPERTIES TIMEOUT 14400)
 
 # It links the library alone, so it can include only the public headers.
 add_executable(library_user library_user.c)
