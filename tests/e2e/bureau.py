@@ -23,6 +23,9 @@ RECENT = ("--first-date", "2022-12-31")  # for the genesis file: spares a ledger
 EVERY_KIND = {"D00003", "D00009", "D00012", "D00019", "D00022", "D00028", "D00032", "D00033", "D00038", "D00069", "D00079",
               "D00085", "D00091", "D00098", "D00131", "D00139", "D00188", "D00213", "D00228", "D00352", "D00392", "D00432",
               "D01216", "D01291"}
+DISCHARGED = "D01390"  # reported in January and February, and discharged in March
+# The portfolio's events after which a creditor deletes a tradeline, and with which status: see docs/METRO2.md.
+DELETING = {"discharged": b"DA", "cancelled": b"DA", "idtheft": b"DF"}
 
 
 def case_id(name, salt=None):
@@ -127,7 +130,9 @@ def history_goes_on(before, now):
             continue
         compared += 1
         status = old[123:125].decode()
-        if status in codes:
+        if line[123:125] in DELETING.values():
+            expect(line[126:150] == b"B" * 24, f"the deletion of {line[42:72]} reports a history")
+        elif status in codes:
             nothing = status == "11" and int(old[154:163]) == 0  # current, and nothing owed
             expect(line[126:127].decode() == ("E" if nothing else codes[status]), f"history of {line[42:72]} begins with {line[126:127]}")
             expect(line[127:150] == old[126:149], f"history of {line[42:72]} did not move on by a month")
@@ -135,6 +140,18 @@ def history_goes_on(before, now):
         if first != b"0" * 8 and last != b"0" * 8:
             expect(last[4:] + last[:4] <= first[4:] + first[:4], f"first delinquency of {line[42:72]} moved later")
     return compared
+
+
+def deletions_are_due(before, now, rows, day):
+    """Of last month's accounts, the file deletes those whose rows give a cause, and no other; gives their names."""
+    def statuses(lines):
+        return {line[44:72].decode().rstrip(): line[123:125] for line in lines}
+
+    standing = {name for name, status in statuses(before).items() if status not in DELETING.values()}
+    due = {r["case_id"]: DELETING[r["event"]] for r in rows if r["event"] in DELETING and r["date"] <= day and r["case_id"] in standing}
+    deleted = {name: status for name, status in statuses(now).items() if status in DELETING.values()}
+    expect(deleted == due, f"{day}: deleted without a cause {deleted.items() - due.items()}, not deleted {due.items() - deleted.items()}")
+    return set(deleted)
 
 
 def leaves_are_named(consortium, path, rng):
@@ -168,7 +185,7 @@ def metro2(build, rng):
         consortium.start()
         prepare(consortium)
         side = os.path.join(consortium.base, "people.csv")
-        rows = sample()
+        rows = sample(also=[DISCHARGED])
         write_side(side, rows, rng)
         heights = {day: import_until(consortium, day, rows) for day in CYCLES}
         export = os.path.join(consortium.base, "ledger.export")
@@ -176,7 +193,7 @@ def metro2(build, rng):
 
         compared = lines = 0
         node, files = consortium["creditor"], [None]
-        before = []
+        before, deleted = [], set()
         for day in CYCLES:
             options = {"previous": files[-1]} if files[-1] else {}
             path, said = exported(node, f"{day}.txt", "creditor.yaml", side, height=heights[day], **options)
@@ -184,8 +201,10 @@ def metro2(build, rng):
             now = bases(path)
             expect(len(now) == sum("record" in r for r in said) > 0, f"{path}: {len(now)} records, said {len(said)}")
             compared += history_goes_on(before, now)
+            deleted |= deletions_are_due(before, now, rows, day)
             before, lines = now, lines + len(now)
             files.append(path)
+        expect(DISCHARGED in deleted, f"{DISCHARGED} was not reported and then deleted")
 
         owed = {c["case"]: c["owed_minor"] for c in node.ask("query")}
         told = {r["case"]: r["balance"] for r in said if "record" in r}
@@ -206,7 +225,7 @@ def metro2(build, rng):
         named = leaves_are_named(consortium, path, rng)
         with open(export, "rb") as stream:
             expect(b"QUILLFEATHER" not in stream.read().upper(), "a name is on the ledger")
-    print(f"{lines} tradelines in {len(CYCLES)} files, {compared} histories moved on; {named} leaves named")
+    print(f"{lines} tradelines in {len(CYCLES)} files, {compared - len(deleted)} histories moved on, {len(deleted)} deleted; {named} leaves named")
 
 
 def types_of(node, case):
