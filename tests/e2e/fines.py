@@ -25,6 +25,7 @@ BY_TABLE_ONLY = {"S117982": "the town asked 285.00 and was paid it, its table sa
 # Fines of the same amounts as two odd ones in the small sample, with the usual penalty, which must be the majority there, too.
 USUAL = ("C17436", "C17727", "C10607", "C14575")
 RESTART_AFTER = ("2004-06-30", "2009-02-28")
+DISMISSED_TWICE = "S106487"  # the contract denies the second dismissal, which lies between the restarts
 
 
 def sample():
@@ -33,12 +34,12 @@ def sample():
 
 
 @contextlib.contextmanager
-def sized_log():
+def sized_log(*also):
     """The path of a copy of the log, which has every 25th case at the small size."""
     with gzip.open(sample(), "rt", newline="") as source:
         head, *lines = source
     names = list(dict.fromkeys(line.split(",")[0] for line in lines))
-    chosen = {*names[::sized(25, 1)], *BY_TABLE_ONLY, *USUAL}
+    chosen = {*names[::sized(25, 1)], *BY_TABLE_ONLY, *USUAL, *also}
     with tempfile.TemporaryDirectory(prefix="tally-") as folder:
         path = os.path.join(folder, "fines.csv.gz")
         with gzip.open(path, "wt", newline="", compresslevel=1) as out:
@@ -208,7 +209,9 @@ def history(node, name):
 
 
 def told(build, path, names, envelope, restarts):
-    """Books and stories after an import in envelopes of `envelope` entries, all nodes restarted after each date."""
+    """Books and stories after an import in envelopes of `envelope` entries, all nodes restarted after each date.
+
+    The stories are those of `names`, and of every case with a denial."""
     with Consortium(build) as consortium:
         consortium.start()
         small.prepare(consortium)
@@ -223,18 +226,46 @@ def told(build, path, names, envelope, restarts):
         node = consortium["creditor"]
         # An account number goes to the vault if its case is placed when an import ends, which adds records.
         books = {case: {k: v for k, v in facts.items() if k not in ("entries", "leaves")} for case, facts in crash.books(node).items()}
-        return books, {name: history(node, name) for name in names}, agreed
+        denied = {name for name in names_in(path) if books[case_id(name)]["denials"]}
+        return books, {name: history(node, name) for name in sorted({*names, *denied})}, agreed
+
+
+def names_in(path):
+    with gzip.open(path, "rt") as log:
+        return sorted({row.split(",")[0] for row in log.read().splitlines()[1:]})
+
+
+def denials(story):
+    """Each denied entry with its denial, by the entry's place in the story."""
+    return {at: story[at:at + 2] for at in range(len(story) - 1) if story[at + 1]["type"] == "DENIED"}
+
+
+def without_retries(name, story, once):
+    """The story without its further tries of what the single import `once` was denied, and their number.
+
+    Every import of a row tries it again (docs/PERMIT.md), and must be denied for the same reason."""
+    tries, retries = denials(story), []
+    for pair in denials(once).values():
+        places = [at for at, other in tries.items() if other == pair]
+        imports = 1 + sum(pair[0]["date"] <= day for day in RESTART_AFTER)
+        expect(len(places) == imports, f"case {name}: {len(places)} denials in {imports} imports of {pair}")
+        retries += places[1:]
+    return [step for at, step in enumerate(story) if at not in retries and at - 1 not in retries], len(retries)
 
 
 def reimport(build, rng):
     """Block boundaries and restarts do not change the result."""
-    with sized_log() as path:
-        with gzip.open(path, "rt") as log:
-            names = sorted({row.split(",")[0] for row in log.read().split()[1:]})
-        names = rng.sample([n for n in names if n[:1].isalpha() and n[1:].isdigit()], sized(10, 200))
+    with sized_log(DISMISSED_TWICE) as path:
+        names = rng.sample([n for n in names_in(path) if n[:1].isalpha() and n[1:].isdigit()], sized(10, 200))
         once = told(build, path, names, 1024, ())
         again = told(build, path, names, random.Random(rng.random()).randrange(50, 400), RESTART_AFTER)
+    same_set(set(again[1]), set(once[1]), "cases with a denial")
+    retried = {}
+    for name, wanted in once[1].items():
+        story, retried[name] = without_retries(name, again[1][name], wanted)
+        expect(story == wanted, f"the story of case {name} differs between the runs")
+        again[0][case_id(name)]["denials"] -= retried[name]
+    expect(retried.get(DISMISSED_TWICE) == 1, f"no denied row of {DISMISSED_TWICE} was tried again")
     crash.same_books(once[0], again[0], "one run and another with other blocks and restarts")
-    for name in names:
-        expect(once[1][name] == again[1][name], f"the story of case {name} differs between the runs")
-    print(f"{len(once[0])} cases equal; {len(names)} stories equal; heights {once[2]['height']} and {again[2]['height']}")
+    print(f"{len(once[0])} cases equal; {len(once[1])} stories equal; {sum(retried.values())} denied entries tried again; "
+          f"heights {once[2]['height']} and {again[2]['height']}")
