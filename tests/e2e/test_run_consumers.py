@@ -70,7 +70,7 @@ class Person:
         self.first = self.debts[0]["number"]
         self.member = AGENCY if self.placed else CREDITOR  # who has the consents
         self.closed = set()  # (member, channel) by which nothing may come any more
-        self.disputed = set()
+        self.disputed, self.disputed_at = set(), None
         self.has_acted = self.is_protected = self.is_waiting = False
         self.got = []
 
@@ -185,6 +185,7 @@ class Run:
         if person.kind == "disputes":
             self.ledger.enter(member, "dispute", person.first, "--written")
             person.disputed.add(person.first)
+            person.disputed_at = member
         else:
             self.ledger.enter(member, "person", "report", person.first,
                               *(("deceased",) if person.kind == "dies" else ("bankrupt", "--chapter", "13")))
@@ -291,8 +292,11 @@ class Run:
                 person.is_waiting = False
                 self.seen["reply"] += 1
             elif row["kind"] == "dispute_answer" and self.rng.random() < sized(1, 0.2):
-                ledger.enter(member, "dispute", "verify", row["number"])
+                # Only a collector owes verification (12 CFR 1006.38); the creditor decides a dispute made to it.
+                answer = ("verify", row["number"]) if person.disputed_at == AGENCY else ("resolve", row["number"], "rejected")
+                ledger.enter(member, "dispute", *answer)
                 person.disputed.clear()
+                self.seen[f"answer to a dispute at {person.disputed_at}"] += 1
 
     # ---- the days ----
 
