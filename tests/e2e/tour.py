@@ -162,10 +162,13 @@ def compare(document, printed, where):
         for command, page in pieces(block):
             text = re.sub(r"(?m) +$", "", printed[at].replace(where + "/", ""))
             at += 1
+            shown = page
             if not is_said(page, text):
-                wrong += difflib.unified_diff(blurred(page).split("\n"), blurred(text).split("\n"), "$ " + command,
+                shown = shortened(page, text)
+                told = text if is_said(page, shown) else shown  # what the page leaves out, only if the fault is there
+                wrong += difflib.unified_diff(blurred(page).split("\n"), blurred(told).split("\n"), "$ " + command,
                                               "what was printed", lineterm="", n=0)
-            now += f"$ {command}\n" + (page if is_said(page, text) else shortened(page, text))
+            now += f"$ {command}\n" + shown
         document = document.replace("```console\n" + block + "```", "```console\n" + now + "```", 1)
     return document, wrong
 
