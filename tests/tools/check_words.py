@@ -61,7 +61,7 @@ STRING = r'"(?:\\.|[^"\\\n])*"'
 NOT_TEXT = r"/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])*'|_Static_assert\(.*?\);"
 C_TOKEN = re.compile(rf"{NOT_TEXT}|(?P<text>{STRING}(?:(?:\s|\\\n)*{STRING})*)", re.DOTALL)
 # Words that a reader looks for in other people's files, parted by bars.
-VOCABULARY = re.compile(r'[a-z ]+(\|[a-z0-9 ]*)+')
+VOCABULARY = re.compile(r'[a-z ]+(\|~?[a-z0-9 ]*)+')
 NOT_PROSE = re.compile(r"""
     ^\ *```.*?^\ *```$ | `[^`]*` | \]\([^)]*\)    # code and link targets
     | ^<!--\ tables:\ begin.*                     # RECORDS: released field names

@@ -9,127 +9,11 @@
 #include "base/zone_names.h"
 #include "case_find.h"
 #include "intake/column.h"
+#include "map_text.h"
 #include "number_hide.h"
 
 #include <stdio.h>
 #include <string.h>
-
-/* What one row is read with. */
-struct work {
-    const struct tl_map *map;
-    const struct tl_csv_row *row;
-    struct tl_map_result *result;
-    struct tl_id case_id;
-    struct tl_bytes salt;
-    bool constant;           /* the last text stands in the mapping, not in the row */
-    bool number;             /* it is to be read as one */
-    int64_t principal_minor; /* of the agreement the row made */
-    int32_t opened_on;
-    const struct tl_map_value *odd_amount; /* of this entry: below zero or too large */
-};
-
-static enum tl_status refuse(struct work *w, const struct tl_map_value *value,
-                             enum tl_status status, const char *reason, struct tl_bytes text)
-{
-    char *column = w->result->column_name;
-
-    column[0] = '\0';
-    w->result->column = column;
-    for (uint32_t i = 0; value != NULL && i < value->parts && column[0] == '\0'; i++)
-        if (value->part[i].name.ptr != NULL)
-            (void)snprintf(column, sizeof w->result->column_name, "%.*s",
-                           (int)value->part[i].name.len, (const char *)value->part[i].name.ptr);
-    return tl_why_set(&w->result->why, status, "%s: \"%.*s\"", reason,
-                      (int)(text.len < 64 ? text.len : 64),
-                      text.len > 0 ? (const char *)text.ptr : "");
-}
-
-static const struct tl_yaml_node *word_find(const struct tl_yaml_node *words, struct tl_bytes text)
-{
-    for (const struct tl_yaml_node *at = words->first; at != NULL; at = at->next)
-        if (tl_bytes_eq(at->key, text))
-            return at;
-    for (const struct tl_yaml_node *at = words->first; at != NULL; at = at->next)
-        if (tl_word_same(at->key, text))
-            return at;
-    return NULL;
-}
-
-static enum tl_status part_put(struct work *w, const struct tl_map_value *value,
-                               const struct tl_map_part *part)
-{
-    struct tl_buf *buf = &w->result->text;
-    struct tl_bytes cell;
-
-    if (part->column < 0) {
-        if (part->literal.len > 0)
-            tl_buf_put(buf, part->literal.ptr, part->literal.len);
-        return TL_OK;
-    }
-    w->constant = false;
-    cell = w->row->field[part->column];
-    if (value->words == NULL && tl_cell_error(cell) != NULL)
-        return refuse(w, value, TL_ERR_ENCODING, tl_cell_error(cell), cell);
-    if (!tl_cell_is_cut(tl_word_clean(buf, cell)) || w->number)
-        return TL_OK;
-    w->result->damaged = true;
-    return refuse(w, value, TL_ERR_ENCODING,
-                  "a spreadsheet has cut this number: save the file again with the column as text",
-                  cell);
-}
-
-/* One blank stands between two cells, and none for a cell that is empty. */
-static enum tl_status joined_put(struct work *w, const struct tl_map_value *value)
-{
-    struct tl_buf *buf = &w->result->text;
-    const size_t start = buf->len;
-    enum tl_status status = TL_OK;
-
-    for (uint32_t i = value->parts - value->joined; i < value->parts && status == TL_OK; i++) {
-        const size_t before = buf->len;
-
-        if (before > start)
-            tl_buf_byte(buf, ' ');
-        status = part_put(w, value, &value->part[i]);
-        if (before > start && buf->len == before + 1u)
-            buf->len = before;
-    }
-    return status;
-}
-
-/* The text of a value: columns filled in, empty and words applied. */
-static enum tl_status text_of(struct work *w, const struct tl_map_value *value,
-                              struct tl_bytes *out)
-{
-    struct tl_buf *buf = &w->result->text;
-    size_t start = buf->len;
-    const struct tl_yaml_node *word;
-    enum tl_status status = TL_OK;
-
-    w->constant = true;
-    for (uint32_t i = 0; i < value->parts - value->joined && status == TL_OK; i++)
-        status = part_put(w, value, &value->part[i]);
-    if (status == TL_OK && buf->len == start)
-        status = joined_put(w, value);
-    if (status != TL_OK)
-        return status;
-    *out = tl_bytes(buf->ptr + start, buf->len - start);
-    if (buf->full)
-        return refuse(w, value, TL_ERR_LIMIT, "value is too long", TL_BYTES_NONE);
-    if (out->len == 0 && value->has_empty) {
-        *out = value->empty;
-        w->constant = true;
-        return TL_OK;
-    }
-    if (value->words == NULL)
-        return TL_OK;
-    word = word_find(value->words, *out);
-    if (word == NULL && !value->has_otherwise)
-        return refuse(w, value, TL_ERR_ENCODING, "the mapping has no word for", *out);
-    *out = word != NULL ? word->text : value->otherwise;
-    w->constant = true;
-    return TL_OK;
-}
 
 /* The column a value is read from, where it is one column as it stands. */
 static int column_of(const struct work *w, const struct tl_map_value *value)
@@ -163,7 +47,7 @@ static enum tl_status date_of(struct work *w, const struct tl_map_value *value, 
 {
     struct tl_bytes text = TL_BYTES_NONE;
     const char *reason = NULL;
-    enum tl_status status = text_of(w, value, &text);
+    enum tl_status status = tl_map_text(w, value, &text);
     int column = column_of(w, value);
     const char *form = value->date;
 
@@ -176,7 +60,7 @@ static enum tl_status date_of(struct work *w, const struct tl_map_value *value, 
     if (status == TL_OK &&
         (status = tl_map_date(value, form, text, w->constant, out, &reason)) != TL_OK)
         /* The first look goes on to the row's other columns. */
-        status = w->result->columns != NULL ? TL_OK : refuse(w, value, status, reason, text);
+        status = w->result->columns != NULL ? TL_OK : tl_map_refuse(w, value, status, reason, text);
     return status;
 }
 
@@ -188,7 +72,7 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
     enum tl_status status;
 
     w->number = true;
-    status = text_of(w, value, &text);
+    status = tl_map_text(w, value, &text);
     w->number = false;
     if (status != TL_OK)
         return status;
@@ -199,10 +83,10 @@ static enum tl_status number_of(struct work *w, const struct tl_map_value *value
     status = tl_decimal_parse(text, &as_written, out);
     return status == TL_OK || w->result->columns != NULL
                ? TL_OK
-               : refuse(w, value, status,
-                        status == TL_ERR_RANGE ? "not a whole number of units, or too large"
-                                               : "not a number",
-                        text);
+               : tl_map_refuse(w, value, status,
+                               status == TL_ERR_RANGE ? "not a whole number of units, or too large"
+                                                      : "not a number",
+                               text);
 }
 
 /* A word for the number, where the field has such, or its digits. */
@@ -211,7 +95,7 @@ static enum tl_status whole_of(struct work *w, const struct tl_map_field *f, int
     static const struct tl_decimal_style whole = {.point = '.'};
     struct tl_bytes text = TL_BYTES_NONE;
 
-    if (tl_number_has_words(f->field) && text_of(w, &f->value, &text) == TL_OK &&
+    if (tl_number_has_words(f->field) && tl_map_text(w, &f->value, &text) == TL_OK &&
         tl_number_word(f->field, text, value))
         return TL_OK;
     return number_of(w, &f->value, &whole, value);
@@ -231,8 +115,8 @@ static enum tl_status set_number(struct work *w, const struct tl_map_field *f, v
     if (money && (value < 0 || value > TL_AMOUNT_MAX))
         w->odd_amount = &f->value;
     if (!money && (value < 0 || (uint64_t)value > f->field->max))
-        return refuse(w, &f->value, TL_ERR_RANGE, "number is out of range for",
-                      tl_bytes_str(f->field->name));
+        return tl_map_refuse(w, &f->value, TL_ERR_RANGE, "number is out of range for",
+                             tl_bytes_str(f->field->name));
     switch (f->field->kind) {
     case TL_FIELD_U8:
         *(uint8_t *)at = (uint8_t)value;
@@ -285,7 +169,7 @@ static enum tl_status lint(struct work *w, const struct tl_map_value *value, str
     if (what == NULL)
         return TL_OK;
     (void)snprintf(reason, sizeof reason, "looks like %s; the ledger takes no personal data", what);
-    return refuse(w, value, TL_ERR_REFUSED, reason, TL_BYTES_NONE);
+    return tl_map_refuse(w, value, TL_ERR_REFUSED, reason, TL_BYTES_NONE);
 }
 
 /* 2139 in a column of ZIP codes was 02139 before a spreadsheet took it for a number. */
@@ -312,21 +196,21 @@ static enum tl_status keep_text(struct work *w, const struct tl_map_value *value
 {
     struct tl_map_result *result = w->result;
     struct tl_bytes text = TL_BYTES_NONE;
-    enum tl_status status = text_of(w, value, &text);
+    enum tl_status status = tl_map_text(w, value, &text);
 
     if (status != TL_OK || text.len == 0)
         return status;
     if (lost_its_zero(w, value, text)) {
         w->result->damaged = true;
-        return refuse(
+        return tl_map_refuse(
             w, value, TL_ERR_ENCODING,
             "a ZIP code has five digits: save the file again with the column as text, and "
             "codes of other countries like CH-8001",
             text);
     }
     if (text.len > TL_VAULT_VALUE_MAX || !tl_utf8_ok(text) || result->texts == TL_MAP_TEXTS_MAX)
-        return refuse(w, value, TL_ERR_RANGE, "text is too long or has control characters",
-                      TL_BYTES_NONE);
+        return tl_map_refuse(w, value, TL_ERR_RANGE, "text is too long or has control characters",
+                             TL_BYTES_NONE);
     result->text_of[result->texts++] = (struct tl_vault_text){name, text};
     return TL_OK;
 }
@@ -334,7 +218,7 @@ static enum tl_status keep_text(struct work *w, const struct tl_map_value *value
 static enum tl_status set_text(struct work *w, const struct tl_map_field *f, void *at)
 {
     struct tl_bytes text = TL_BYTES_NONE;
-    enum tl_status status = text_of(w, &f->value, &text);
+    enum tl_status status = tl_map_text(w, &f->value, &text);
 
     if (status != TL_OK)
         return status;
@@ -345,8 +229,8 @@ static enum tl_status set_text(struct work *w, const struct tl_map_field *f, voi
     if (w->map->hide_number && !w->constant && strcmp(f->field->name, "jurisdiction") != 0)
         text = tl_number_hide(text, w->result->number, &w->result->text);
     if (text.len > f->field->max || !tl_utf8_ok(text))
-        return refuse(w, &f->value, TL_ERR_RANGE, "text is too long or has control characters",
-                      text);
+        return tl_map_refuse(w, &f->value, TL_ERR_RANGE,
+                             "text is too long or has control characters", text);
     *(struct tl_bytes *)at = text;
     return lint(w, &f->value, text);
 }
@@ -367,21 +251,22 @@ static bool word_named(const struct tl_names *names, struct tl_bytes text, uint8
 static enum tl_status set_word(struct work *w, const struct tl_map_field *f, void *at)
 {
     struct tl_bytes text = TL_BYTES_NONE;
-    enum tl_status status = text_of(w, &f->value, &text);
+    enum tl_status status = tl_map_text(w, &f->value, &text);
 
     if (status == TL_OK && !word_named(f->field->aux, text, at))
-        status = refuse(w, &f->value, TL_ERR_ENCODING, "not a valid word for this field", text);
+        status =
+            tl_map_refuse(w, &f->value, TL_ERR_ENCODING, "not a valid word for this field", text);
     return status;
 }
 
 static enum tl_status set_truth(struct work *w, const struct tl_map_field *f, void *at)
 {
     struct tl_bytes text = TL_BYTES_NONE;
-    enum tl_status status = text_of(w, &f->value, &text);
+    enum tl_status status = tl_map_text(w, &f->value, &text);
     bool yes = tl_word_same(text, tl_bytes_str("true"));
 
     if (status == TL_OK && !yes && !tl_word_same(text, tl_bytes_str("false")))
-        status = refuse(w, &f->value, TL_ERR_ENCODING, "neither true nor false", text);
+        status = tl_map_refuse(w, &f->value, TL_ERR_ENCODING, "neither true nor false", text);
     *(bool *)at = yes;
     return status;
 }
@@ -390,7 +275,7 @@ static enum tl_status set_commitment(struct work *w, const struct tl_map_field *
 {
     struct tl_bytes text = TL_BYTES_NONE;
     struct tl_hash hash;
-    enum tl_status status = text_of(w, &f->value, &text);
+    enum tl_status status = tl_map_text(w, &f->value, &text);
 
     if (status != TL_OK || text.len == 0)
         return status;
@@ -413,14 +298,14 @@ static enum tl_status set_zones(struct work *w, const struct tl_map_field *f, vo
 {
     struct tl_bytes text = TL_BYTES_NONE;
     struct tl_buf *buf = &w->result->text;
-    enum tl_status status = text_of(w, &f->value, &text);
+    enum tl_status status = tl_map_text(w, &f->value, &text);
     size_t start = buf->len;
 
     if (status != TL_OK)
         return status;
     if (!tl_zones_read(text, buf) || buf->len - start > f->field->max)
-        return refuse(w, &f->value, TL_ERR_ENCODING,
-                      "not up to four time zones like America/Chicago or -05:00", text);
+        return tl_map_refuse(w, &f->value, TL_ERR_ENCODING,
+                             "not up to four time zones like America/Chicago or -05:00", text);
     *(struct tl_bytes *)at = tl_bytes(buf->ptr + start, buf->len - start);
     return TL_OK;
 }
@@ -456,8 +341,8 @@ static enum tl_status set_field(struct work *w, const struct tl_map_field *f, ui
     case TL_FIELD_LIST:
         break;
     }
-    return refuse(w, &f->value, TL_ERR_USAGE, "this field cannot come from a file",
-                  tl_bytes_str(f->field->name));
+    return tl_map_refuse(w, &f->value, TL_ERR_USAGE, "this field cannot come from a file",
+                         tl_bytes_str(f->field->name));
 }
 
 static bool in_words(const struct tl_yaml_node *words, struct tl_bytes text)
@@ -488,7 +373,7 @@ static enum tl_status is_above(struct work *w, const struct tl_map_when *when, s
         *holds = true; /* its style is not known yet */
         return TL_OK;
     }
-    status = refuse(w, NULL, status, "\"above\" needs a number", text);
+    status = tl_map_refuse(w, NULL, status, "\"above\" needs a number", text);
     w->result->column = (const char *)when->words->key.ptr;
     return status;
 }
@@ -528,7 +413,7 @@ static enum tl_status too_late(struct work *w, const struct tl_map_value *value,
     tl_date_text(day, date);
     tl_date_text(last, w->map->latest);
     (void)snprintf(reason, sizeof reason, "after %s, the last date that this import accepts", last);
-    return refuse(w, value, TL_ERR_RANGE, reason, tl_bytes_str(day));
+    return tl_map_refuse(w, value, TL_ERR_RANGE, reason, tl_bytes_str(day));
 }
 
 /* When it happened, to the minute; an empty text says nothing. */
@@ -540,21 +425,21 @@ static enum tl_status time_of(struct work *w, struct tl_entry *entry)
     struct tl_clock_time time;
     struct tl_moment moment;
     int16_t place = 0;
-    enum tl_status status = text_of(w, &map->time, &text);
+    enum tl_status status = tl_map_text(w, &map->time, &text);
 
     if (status != TL_OK || text.len == 0)
         return status;
     status = tl_time_read(text, map->time.date, &time);
     if (status != TL_OK)
-        return refuse(w, &map->time, status, "not a time of this format", text);
+        return tl_map_refuse(w, &map->time, status, "not a time of this format", text);
     if (!time.has_offset)
-        status = text_of(w, &map->zone, &zone);
+        status = tl_map_text(w, &map->zone, &zone);
     if (status == TL_OK && !time.has_offset && !tl_zone_read(zone, &place))
-        status = refuse(w, &map->zone, TL_ERR_ENCODING,
-                        "not a time zone like America/Chicago or -05:00", zone);
+        status = tl_map_refuse(w, &map->zone, TL_ERR_ENCODING,
+                               "not a time zone like America/Chicago or -05:00", zone);
     if (status == TL_OK && !tl_moment_local(&moment, entry->value_date, &time, place))
-        status = refuse(w, &map->time, TL_ERR_RANGE,
-                        "the clocks skip this hour when daylight saving time begins", text);
+        status = tl_map_refuse(w, &map->time, TL_ERR_RANGE,
+                               "the clocks skip this hour when daylight saving time begins", text);
     if (status == TL_OK) {
         entry->event_time_s = moment.time_s;
         entry->tz_offset_min = moment.offset_min;
@@ -594,9 +479,9 @@ static enum tl_status past_amounts(struct work *w, const struct tl_map_entry *pl
     if (past->owed_minor >= 0 && past->paid_minor >= 0 &&
         past->owed_minor + past->paid_minor == w->principal_minor)
         return TL_OK;
-    return refuse(w, value_of(plan, amount), TL_ERR_RANGE,
-                  "the paid and open amounts do not add up to the amount charged",
-                  tl_bytes_str(amount));
+    return tl_map_refuse(w, value_of(plan, amount), TL_ERR_RANGE,
+                         "the paid and open amounts do not add up to the amount charged",
+                         tl_bytes_str(amount));
 }
 
 /* The contract would deny the past, and go on as if there were none: better the row is kept. */
@@ -612,9 +497,9 @@ static enum tl_status past_days(struct work *w, const struct tl_map_entry *plan,
         if (day == TL_DATE_NONE || strcmp(field->name, "demand_until_on") == 0 ||
             (day >= w->opened_on && day <= w->map->take_over_on))
             continue;
-        return refuse(w, &plan->field[i].value, TL_ERR_RANGE,
-                      "a date before the agreement or after the take-over date",
-                      tl_bytes_str(field->name));
+        return tl_map_refuse(w, &plan->field[i].value, TL_ERR_RANGE,
+                             "a date before the agreement or after the take-over date",
+                             tl_bytes_str(field->name));
     }
     return TL_OK;
 }
@@ -648,7 +533,7 @@ static enum tl_status ref_of(struct work *w, const struct tl_map_value *value, s
     struct tl_bytes clear = TL_BYTES_NONE;
     struct tl_bytes hidden;
     struct tl_bytes other;
-    enum tl_status status = text_of(w, value, &clear);
+    enum tl_status status = tl_map_text(w, value, &clear);
 
     if (status != TL_OK)
         return status;
@@ -664,7 +549,7 @@ static enum tl_status ref_of(struct work *w, const struct tl_map_value *value, s
     result->other_ref[result->count] =
         other.len <= TL_EXT_REF_MAX && !tl_bytes_eq(other, *ref) ? other : TL_BYTES_NONE;
     if (ref->len == 0 || ref->len > TL_EXT_REF_MAX)
-        return refuse(w, value, TL_ERR_RANGE, "reference is empty or too long", *ref);
+        return tl_map_refuse(w, value, TL_ERR_RANGE, "reference is empty or too long", *ref);
     return value->hashed ? TL_OK : lint(w, value, *ref);
 }
 
@@ -696,15 +581,15 @@ static enum tl_status entry_make(struct work *w, const struct tl_map_entry *plan
         return status;
     start = result->text.len;
     if (!tl_entry_encode(&result->text, &entry, &body))
-        return refuse(w, NULL, TL_ERR_LIMIT, "entry is too long", TL_BYTES_NONE);
+        return tl_map_refuse(w, NULL, TL_ERR_LIMIT, "entry is too long", TL_BYTES_NONE);
     *made = (struct tl_map_made){plan->type, entry.case_id, entry.value_date, entry.ext_ref,
                                  tl_bytes(result->text.ptr + start, result->text.len - start)};
     /* What the ledger would refuse is refused here, with the row's number. */
     if (tl_entry_decode(&entry, NULL, NULL, made->bytes) != TL_OK)
-        return refuse(w, w->odd_amount, TL_ERR_RANGE,
-                      w->odd_amount != NULL ? "the amount is below zero or too large for"
-                                            : "an amount, date or text is out of range for",
-                      tl_bytes_str(plan->type->name));
+        return tl_map_refuse(w, w->odd_amount, TL_ERR_RANGE,
+                             w->odd_amount != NULL ? "the amount is below zero or too large for"
+                                                   : "an amount, date or text is out of range for",
+                             tl_bytes_str(plan->type->name));
     result->count++;
     return TL_OK;
 }
@@ -730,7 +615,8 @@ static enum tl_status past_make(struct work *w, const struct tl_map_event *event
         if (event->entry[i].type->code == TL_ENTRY_TAKEN_OVER)
             return TL_OK;
     if (w->result->count == TL_MAP_MADE_MAX)
-        return refuse(w, NULL, TL_ERR_LIMIT, "the row makes too many entries", TL_BYTES_NONE);
+        return tl_map_refuse(w, NULL, TL_ERR_LIMIT, "the row makes too many entries",
+                             TL_BYTES_NONE);
     plan.type = tl_type_find(TL_ENTRY_TAKEN_OVER);
     plan.fields = 0;
     return entry_make(w, &plan);
@@ -782,7 +668,7 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
         row->count < (map->header ? map->columns_used : map->column_count))
         return tl_why_set(&result->why, TL_ERR_ENCODING, "row has %zu fields instead of %zu",
                           row->count, map->column_count);
-    status = text_of(&w, &map->case_from, &text);
+    status = tl_map_text(&w, &map->case_from, &text);
     whole = text;
     if (status == TL_OK && map->case_find.len > 0)
         numbers = tl_case_find(text, map->case_find, &result->text, &text);
@@ -794,21 +680,23 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     w.salt = found.salt;
     result->case_id = w.case_id;
     result->number = text;
-    status = text_of(&w, &map->event, &text);
+    status = tl_map_text(&w, &map->event, &text);
     if (status != TL_OK)
         return status;
     event = event_find(map, text);
     if (event == NULL)
-        return refuse(&w, &map->event, TL_ERR_ENCODING, "the mapping has no event for", text);
+        return tl_map_refuse(&w, &map->event, TL_ERR_ENCODING, "the mapping has no event for",
+                             text);
     result->skipped = event->skip;
     result->event = event->name;
     status = event_make(&w, event);
     /* A row that makes nothing needs none. */
     if (status == TL_OK && no_case && result->count > 0)
-        status = refuse(&w, &map->case_from, TL_ERR_ENCODING,
-                        numbers > 1 ? "there are several cases in" : "there is no case in", whole);
+        status = tl_map_refuse(&w, &map->case_from, TL_ERR_ENCODING,
+                               numbers > 1 ? "there are several cases in" : "there is no case in",
+                               whole);
     if (status == TL_OK && found.refusal != NULL && result->count > 0)
-        status = refuse(&w, &map->case_from, TL_ERR_ENCODING, found.refusal, result->number);
+        status = tl_map_refuse(&w, &map->case_from, TL_ERR_ENCODING, found.refusal, result->number);
     for (uint32_t i = 0; i < map->vaults && status == TL_OK && result->count > 0; i++)
         status = keep_text(&w, &map->vault[i].value, map->vault[i].name);
     if (status != TL_OK)
