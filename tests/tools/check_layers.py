@@ -31,7 +31,7 @@ LAYERS = {
                 "customer", "debtor", "metro2", "actions", "offers", "debits", "messages", "requests", "cards", "assistant", "bank", "reconcile", "today", "uploads", "rehearsal", "compliance", "story", "operations", "events", "health"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
-    "cli/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),
+    "cli/send": ("paper", "mail", "provider", "settings", "inbox", "deliver", "run", ""),
     "cli/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
     "cli/portal": ("settings", "site", "pages", ""),
 }

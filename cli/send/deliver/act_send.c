@@ -1,9 +1,8 @@
 /* The commands `send`, `send check` and `send templates`. */
 #include "office.h"
 
+#include "inbox/inbox.h"
 #include "records/messages.h"
-#include "run/inbox.h"
-#include "run/plan.h"
 #include "workspace/inside.h"
 
 #include "tl/requests.h"
@@ -84,7 +83,7 @@ static enum tl_status send_all(struct tl_office *office, struct tl_send_request 
 /* The routine's rule holds by hand too: the file may have the payment of somebody who is due. */
 static bool dropped_file_holds(struct tl_fields *fields, struct tl_why *why)
 {
-    const char *in = tl_run_plan_in(fields);
+    const char *in = tl_inbox_top(fields);
 
     if (fields->status == TL_OK)
         return tl_inbox_holds(in, why);

@@ -1,6 +1,7 @@
 /* Reads the routine's settings. */
 #include "plan.h"
 
+#include "inbox/inbox.h"
 #include "mail/email.h"
 
 #include <string.h>
@@ -111,14 +112,6 @@ static void numbers_read(struct tl_run_plan *plan, struct tl_fields *fields,
     tl_fields_number(fields, run, "debit_hour", hours, &plan->debit_hour);
 }
 
-const char *tl_run_plan_in(struct tl_fields *fields)
-{
-    const char *in = "in";
-
-    tl_fields_path(fields, child(fields, fields->doc.root, "run"), "in", &in);
-    return in;
-}
-
 void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
     static const char *const keys[] = {"in",
@@ -141,7 +134,7 @@ void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
     static const char *const matches[] = {"auto", "always", "never", NULL};
     const struct tl_yaml_node *run = tl_fields_map(fields, fields->doc.root, "run", keys);
 
-    *plan = (struct tl_run_plan){.in = tl_run_plan_in(fields),
+    *plan = (struct tl_run_plan){.in = tl_inbox_top(fields),
                                  .out = "out",
                                  .every_s = 300,
                                  .settle_s = 30,

@@ -51,8 +51,4 @@ struct tl_run_plan {
 /* A failure stays in `fields`. */
 void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields);
 
-/* tl_run_plan_in is `in` alone, so that a mistake elsewhere in the section stops only the routine.
- */
-const char *tl_run_plan_in(struct tl_fields *fields);
-
 #endif

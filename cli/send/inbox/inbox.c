@@ -173,6 +173,16 @@ void tl_inbox_sort(struct tl_inbox_files *files)
 
 /* ---- whether anything may go out ---- */
 
+const char *tl_inbox_top(struct tl_fields *fields)
+{
+    const struct tl_yaml_node *root = fields->doc.root;
+    const char *in = "in";
+
+    if (fields->status == TL_OK && root != NULL)
+        tl_fields_path(fields, tl_yaml_get(root, "run"), "in", &in);
+    return in;
+}
+
 bool tl_inbox_is_note(const struct tl_inbox_file *file)
 {
     const size_t len = strlen(file->name);

@@ -6,6 +6,8 @@
 #ifndef TL_RUN_INBOX_H
 #define TL_RUN_INBOX_H
 
+#include "fields/fields.h"
+
 #include "tl/file.h"
 
 #define TL_INBOX_TAKING    ".taking"
@@ -50,6 +52,10 @@ void tl_inbox_sort(struct tl_inbox_files *files);
 /* An empty result does not fit. */
 void tl_inbox_path(char out[TL_PATH_MAX], const char *top, const char *tree,
                    const struct tl_inbox_file *file);
+
+/* tl_inbox_top reads run.in alone, so that a mistake elsewhere in that section stops only the
+ * routine.  A failure stays in `fields`. */
+const char *tl_inbox_top(struct tl_fields *fields);
 
 /* tl_inbox_is_note: it is the reason beside a file. */
 bool tl_inbox_is_note(const struct tl_inbox_file *file);
