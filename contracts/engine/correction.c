@@ -390,6 +390,17 @@ static void interest_level(struct rerun *to, const struct tl_case *c, const stru
     tl_case_settle(&to->run, to->w, why);
 }
 
+/* The case may have ended in another way than the rerun, and so have another cap on interest.
+ * That cap holds from today: from the late entry's day it would undo the rerun's interest. */
+static void cap_level(const struct run *r, struct work *w)
+{
+    const int32_t on = w->on;
+
+    w->on = r->clock.closed_on + 1;
+    tl_interest_follow(w);
+    w->on = on;
+}
+
 void tl_correct_to(struct run *r, struct work *w, const struct timeline *t, struct rerun *to,
                    uint32_t dates)
 {
@@ -420,8 +431,9 @@ void tl_correct_to(struct run *r, struct work *w, const struct timeline *t, stru
     if ((dates & CORRECT_CHARGE_OFF) != 0 && w->c.charged_off && !c->charged_off)
         tl_charge_off_undo(r, w, TL_STAGE_INTERNAL, &why);
     if ((dates & CORRECT_STAGE) != 0)
-        tl_correct_stage(r, w, to->w, &why);
+        tl_correct_stage(r, w, to->w, dates, &why);
     dates_take(w, to->w, dates);
+    cap_level(r, w);
     tl_run_fail(r, to->run.status);
     TL_INVARIANT(r->status != TL_OK || tl_work_ok(w));
 }

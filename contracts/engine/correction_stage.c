@@ -29,6 +29,11 @@ static uint8_t *course_of(struct tl_case *c)
     return *stage == TL_STAGE_RESOLUTION ? &c->resume_stage : stage;
 }
 
+bool tl_course_is_overdue(struct tl_case *c)
+{
+    return *course_of(c) >= TL_STAGE_OVERDUE;
+}
+
 /* Whether the case would pass by a letter, a call or an offer that only the rerun has made. */
 static bool skips_a_step(const struct work *w, const struct work *to, enum tl_stage stage)
 {
@@ -44,19 +49,21 @@ static bool skips_a_step(const struct work *w, const struct work *to, enum tl_st
     return false;
 }
 
-/* The rerun may have made no placement, and a recalled debt does not start its reminders over. */
-static bool is_back_from_agency(const struct work *w, const struct work *to, uint8_t goal)
+/* The rerun may have made no placement, and a recalled debt does not start its reminders over
+ * unless this entry shows that it was never overdue. */
+static bool is_back_from_agency(const struct work *w, struct work *to, uint32_t dates)
 {
-    return w->c.recalls > to->c.recalls && goal >= TL_STAGE_OVERDUE;
+    return w->c.recalls > to->c.recalls &&
+           (tl_course_is_overdue(&to->c) || (dates & CORRECT_OVERDUE) == 0);
 }
 
-static uint8_t course_wanted(struct work *w, struct work *to)
+static uint8_t course_wanted(struct work *w, struct work *to, uint32_t dates)
 {
     const uint8_t goal = *course_of(&to->c);
     uint8_t stage = *course_of(&w->c);
 
     if (stage < TL_STAGE_PLACED && goal < stage)
-        return is_back_from_agency(w, to, goal) ? stage : goal;
+        return is_back_from_agency(w, to, dates) ? stage : goal;
     for (uint32_t i = 0; i < w->policy->rule_count; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];
 
@@ -85,9 +92,10 @@ static void course_set(struct run *r, struct work *w, const struct work *to, uin
     }
 }
 
-void tl_correct_stage(struct run *r, struct work *w, struct work *to, const struct why *why)
+void tl_correct_stage(struct run *r, struct work *w, struct work *to, uint32_t dates,
+                      const struct why *why)
 {
-    const uint8_t stage = course_wanted(w, to);
+    const uint8_t stage = course_wanted(w, to, dates);
 
     for (uint32_t i = 0; i < w->policy->rule_count; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];

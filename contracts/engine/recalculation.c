@@ -152,6 +152,8 @@ static bool past_repeats(struct run *r, const struct work *w, struct recalculati
                   (again->charged_off_on == w->c.charged_off_on ? CORRECT_CHARGE_OFF : 0u);
     if (steps_cost_money(w->policy) && tl_stages_agree(w, plan->rerun.w))
         plan->dates |= CORRECT_STAGE;
+    if (tl_course_is_overdue(&plan->rerun.w->c))
+        plan->dates |= CORRECT_OVERDUE;
     return true;
 }
 

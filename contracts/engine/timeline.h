@@ -68,8 +68,15 @@ bool tl_cases_agree(const struct work *a, const struct work *b, int32_t today);
 /* Whether the rerun differs from the case only in what tl_correct_to takes over. */
 bool tl_correctable(const struct work *w, const struct rerun *to);
 /* Takes over the rerun's result, and posts and records each difference.  Of `dates` it takes over
- * those that the rerun is known to get right. */
-enum { CORRECT_DUE = 1u, CORRECT_DELINQUENCY = 2u, CORRECT_CHARGE_OFF = 4u, CORRECT_STAGE = 8u };
+ * those that the rerun is known to get right.  CORRECT_OVERDUE: a rerun without the entry had
+ * made the debt overdue. */
+enum {
+    CORRECT_DUE = 1u,
+    CORRECT_DELINQUENCY = 2u,
+    CORRECT_CHARGE_OFF = 4u,
+    CORRECT_STAGE = 8u,
+    CORRECT_OVERDUE = 16u
+};
 void tl_correct_to(struct run *r, struct work *w, const struct timeline *t, struct rerun *to,
                    uint32_t dates);
 
@@ -83,8 +90,11 @@ int64_t tl_forgiven_sum(const struct tl_case *c);
 /* correction_stage.c */
 /* Whether two cases are in the same stage, or the policy took both through the same early ones. */
 bool tl_stages_agree(const struct work *a, const struct work *b);
+/* Whether collection has come to OVERDUE or further, even if it rests or the debt is paid. */
+bool tl_course_is_overdue(struct tl_case *c);
 /* Moves the case back or on to the rerun's stage before PLACED, but past no letter that is owed. */
-void tl_correct_stage(struct run *r, struct work *w, struct work *to, const struct why *why);
+void tl_correct_stage(struct run *r, struct work *w, struct work *to, uint32_t dates,
+                      const struct why *why);
 
 /* recalculation.c */
 enum recalculation_step {

@@ -50,7 +50,11 @@ set_tests_properties(next_step_kept PROPERTIES LABELS contracts ENVIRONMENT TALL
 # A backdated entry on a recalled debt; a backdated payment between two returned ones.
 add_test(NAME properties_kept_recall COMMAND test_properties 400 15 a_word_of_no_weight_changes_nothing)
 add_test(NAME properties_kept_letters COMMAND test_properties 400 4 steps_keep_their_distance)
-set_tests_properties(properties_kept_recall properties_kept_letters PROPERTIES LABELS contracts)
+# A backdated entry on a debt that was placed before its due date; on one that was paid, then canceled.
+add_test(NAME properties_kept_early COMMAND test_properties 400 119 a_word_of_no_weight_changes_nothing)
+add_test(NAME properties_kept_canceled COMMAND test_properties 400 197 a_word_of_no_weight_changes_nothing)
+set_tests_properties(properties_kept_recall properties_kept_letters properties_kept_early properties_kept_canceled
+    PROPERTIES LABELS contracts)
 add_test(NAME next_step_large COMMAND test_next_step 100000)
 set_tests_properties(next_step_large PROPERTIES TIMEOUT 1800 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
 tl_test(test_same_facts SOURCES test_same_facts.c LINK tl_test_rig LABELS contracts)
