@@ -49,6 +49,21 @@ def authorize(o):
         o.authorize(number)
 
 
+def unrecorded_files(o):
+    """Four debits are due, and a file that may have their payments holds them."""
+    settings, dropped = o.base / "send.yaml", o.base / "drop/failed/bank/a.csv"
+    before = set(o.outbox.iterdir())
+    dropped.parent.mkdir(parents=True)
+    dropped.write_text("junk")
+    for text, cause in (("run: {in: drop}", "a dropped file has failed"), ("run: {in: [", "send.yaml")):
+        settings.write_text(text)
+        o.debit(code=8, says=("debits are on hold", cause))
+        same(len(o.debit("--dry-run", says=("debits are on hold",))["debits"]), 4, "a dry run on hold")
+    same(set(o.outbox.iterdir()), before, "the files")
+    settings.write_text("run: {in: drop}")
+    dropped.unlink()
+
+
 def first_month(o):
     o.tally("dispute", "HOLD")
     o.tally("submit", "BANKRUPTCY_FILED", "--case", "STAY", "--date", o.today, *fields(chapter=7))
@@ -63,6 +78,7 @@ def first_month(o):
     same((euro.day, euro.account, euro.trace, euro.kind, euro.name), ("06-19", IBAN, "M-1", "CORE", "Payer E Muller"), "SEPA")
     o.go("06-18")
     same(len(o.debit("--dry-run")["debits"]), 4, "a dry run")
+    unrecorded_files(o)
     new = o.collect("06-18", {"A": 10000, "B1": 10000, "B2": 3000, "LOAN": 10000}, waiting={"HOLD": "disputed", "STAY": ""})
     same(new["A"][:3] + new["A"][7:] + (new["A"].name,), ("37", ROUTING, account_of("A"), "WEB", "LOAN", "06-20", "Zoe Laska"), "A")
     same((new["B1"].kind, new["LOAN"].kind, new["LOAN"].code), ("CCD", "PPD", "27"), "the other types")

@@ -13,6 +13,7 @@ static const struct tl_hint hints[] = {
     {"after_restore", "ask your bank which files it got; if none is missing from tally debit list,"
                       " add --after-restore"},
     {"currency", "name one with --currency CODE"},
+    {"held", "record or delete that file first; see: tally status"},
     {"id", "see: tally debit list --json"},
     {"kind", "say which with --invoice or --customer"},
     {"notices", "send the notices with tally work --for letters, then tally work done"},

@@ -3,7 +3,7 @@
 
 #include "base/moment.h"
 #include "records/routine.h"
-#include "workspace/inside.h"
+#include "workspace/unrecorded.h"
 
 #include "tl/clock.h"
 
@@ -11,12 +11,9 @@
 
 static bool has_settings(const struct tl_workspace *ws)
 {
-    const char *slash = strrchr(ws->config.genesis, '/');
     char path[TL_PATH_MAX];
 
-    (void)snprintf(path, sizeof path, "%.*ssend.yaml",
-                   slash != NULL ? (int)(slash - ws->config.genesis) + 1 : 0, ws->config.genesis);
-    return tl_file_exists(path);
+    return tl_workspace_routine_path(ws, path);
 }
 
 /* A routine keeps its lock in the folder `run`, beside the records. */

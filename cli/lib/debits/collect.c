@@ -12,6 +12,7 @@
 #include "records/labels.h"
 #include "result/emit.h"
 #include "work/restores.h"
+#include "workspace/unrecorded.h"
 
 #include "tl/contract.h"
 #include "tl/debits.h"
@@ -352,12 +353,29 @@ static void begin(struct collecting *c)
         d->status = tl_why_errno(d->why, TL_ERR_IO, "cannot open \"%s\"", folder);
 }
 
+/* The file may have a payment that makes a debit too large. */
+static bool is_held(struct collecting *c)
+{
+    struct tl_why cause = {0};
+
+    if (!tl_workspace_may_lack_payments(c->d.ws, &cause))
+        return false;
+    if (c->request->dry_run)
+        tl_warn(listener(c), "held", "debits are on hold: %s", cause.text);
+    else
+        c->d.status =
+            tl_why_field(c->d.why, TL_ERR_PARTIAL, "held", "debits are on hold: %s", cause.text);
+    return c->d.status != TL_OK;
+}
+
 static void run(struct collecting *c)
 {
     if (c->request->file != NULL) {
         write_again(c);
         return;
     }
+    if (is_held(c))
+        return;
     if (!c->request->dry_run) {
         tl_debits_settle(&c->d, &c->settled);
         finish_files(c);

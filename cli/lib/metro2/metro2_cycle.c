@@ -13,7 +13,7 @@
 #include "mapping/case_name.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
-#include "workspace/inside.h"
+#include "workspace/unrecorded.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -390,6 +390,8 @@ static enum tl_status run(struct cycle *cycle, struct tl_sink *sink, struct tl_w
         status = warn_of_findings(cycle, why);
     if (status != TL_OK)
         return status;
+    if (tl_workspace_may_lack_payments(cycle->ws, why))
+        tl_warn(tl_workspace_listener(cycle->ws), NULL, "balances may be too high: %s", why->text);
     *why = (struct tl_why){0}; /* the result explains what was skipped */
     if (cycle->request->record)
         status = record(cycle, why);

@@ -80,17 +80,6 @@ static enum tl_status send_all(struct tl_office *office, struct tl_send_request 
     return ended;
 }
 
-/* The routine's rule holds by hand too: the file may have the payment of somebody who is due. */
-static bool dropped_file_holds(struct tl_fields *fields, struct tl_why *why)
-{
-    const char *in = tl_inbox_top(fields);
-
-    if (fields->status == TL_OK)
-        return tl_inbox_holds(in, why);
-    *why = fields->why;
-    return true;
-}
-
 /* An unread mailbox, or a request that waits for the ledger, may hold an opt-out or a dispute.  So
  * nothing goes out past it. */
 static enum tl_status pass(struct tl_office *office, struct tl_send_request *request,
@@ -122,7 +111,8 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
             request->hold = unread.text;
         status = tl_office_batches_recover(office, why);
     }
-    if (status == TL_OK && request->hold == NULL && dropped_file_holds(&settings->fields, &unread))
+    if (status == TL_OK && request->hold == NULL &&
+        tl_inbox_of_settings_holds(&settings->fields, &unread))
         request->hold = unread.text;
     if (status == TL_OK)
         status = send_all(office, request, sink, why);

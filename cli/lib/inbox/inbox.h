@@ -3,8 +3,8 @@
  * A file is claimed by a rename into .taking/, so that nobody replaces it while it is read.  From
  * there it goes to done/DATE/ or failed/, or back.  Each of these trees has the subfolders of the
  * top one.  Links are never followed.  One thread. */
-#ifndef TL_RUN_INBOX_H
-#define TL_RUN_INBOX_H
+#ifndef TL_INBOX_H
+#define TL_INBOX_H
 
 #include "fields/fields.h"
 
@@ -62,6 +62,8 @@ bool tl_inbox_is_note(const struct tl_inbox_file *file);
 /* tl_inbox_holds: a file that may have payments waits, is being read or has failed, or the folder
  * cannot be listed.  `why` then says which, without the file's name, which may be a person's. */
 bool tl_inbox_holds(const char *top, struct tl_why *why);
+/* The same for the folder that these settings name; a mistake in that name holds too. */
+bool tl_inbox_of_settings_holds(struct tl_fields *fields, struct tl_why *why);
 
 /* tl_inbox_now_s is the time by the clock that stamps the folder's files. */
 TL_MUST_USE enum tl_status tl_inbox_now_s(int64_t *now_s, const char *top, struct tl_why *why);

@@ -1,0 +1,42 @@
+/* Applies the routine's rule about unrecorded files to operations that a person starts. */
+#include "unrecorded.h"
+
+#include "inbox/inbox.h"
+#include "records/loading.h"
+#include "records/messages.h"
+
+#include <string.h>
+
+bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_MAX])
+{
+    const char *genesis = ws->config.genesis;
+    const char *slash = genesis != NULL ? strrchr(genesis, '/') : NULL;
+
+    (void)snprintf(out, TL_PATH_MAX, "%.*ssend.yaml",
+                   slash != NULL ? (int)(slash - genesis) + 1 : 0, slash != NULL ? genesis : "");
+    return genesis != NULL && tl_file_exists(out);
+}
+
+static bool dropped_file_holds(const char *path, struct tl_why *why)
+{
+    struct tl_fields fields;
+    bool holds;
+
+    if (tl_fields_open(&fields, path, why) != TL_OK)
+        return true;
+    holds = tl_inbox_of_settings_holds(&fields, why);
+    tl_fields_close(&fields);
+    return holds;
+}
+
+bool tl_workspace_may_lack_payments(struct tl_workspace *ws, struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+
+    if (ws->records.db != NULL && tl_message_tables_exist(&ws->records) &&
+        tl_loading_holds(&ws->records)) {
+        (void)tl_why_set(why, TL_ERR_PARTIAL, TL_LOADING_HOLD);
+        return true;
+    }
+    return tl_workspace_routine_path(ws, path) && dropped_file_holds(path, why);
+}
