@@ -1,6 +1,7 @@
 """A name in several columns reaches the vault and the letters whole, from a list and by a suggested mapping."""
 import csv
 
+from consortium import expect
 from one_member import written
 from receivables import ago, creditor, same, tally
 
@@ -23,6 +24,8 @@ LAYOUTS = (
     ("Name,First Name,Last Name", {"Dr Jane Doe,Jane,Doe": "Dr Jane Doe"}),
     ("Name,First Name", {"Acme,": "Acme", "Jane Doe,Jane": "Jane Doe"}),
     ("Firma,Name,Vorname", {",von Berg,Jörg": "Jörg von Berg", "Acme,,": "Acme"}),
+    ("Bill To", {"Ash": "Ash"}),
+    ("Bill To,Customer", {"Accounts Payable,Elm": "Elm"}),
     ("Nom,Prénom", {"Roux,Léa": "Léa Roux"}),
     ("Nombre,Primer apellido,Segundo apellido", {"Ana María,Ruiz,Ruiz": "Ana María Ruiz Ruiz"}),
 )
@@ -48,6 +51,25 @@ def address_file(node):
     same(kept(node, "C-1")["street"], "2 Oak St", "the address by the whole name")
 
 
+def own_company(node):
+    """Three debtors must not become one customer with the creditor's name."""
+    for i, (headings, answer, cells, name) in enumerate((("Account", "Account", "{} Inc", "{} Inc"), ("Bill To", "Bill To", "{} Co", "{} Co"),
+                                                         ("First Name,Last Name", "Last Name", "Al,{}", "Al {}"))):
+        rows = {f"Ours,{cells.format(tree)}": name.format(tree) for tree in ("Fir", "Yew", "Box")}
+        path = listed(node, f"O{i}", f"Company,{headings}", rows)
+        done = node.run("reconcile", path, "--yes", source=f"O{i}", check=False)
+        expect(done.returncode == 2 and "customer's name" in done.stderr and answer in done.stderr, f"{headings}: {done}")
+        tally(node, "reconcile", path, "--yes", source=f"O{i}", answer=f"customer_name={answer}")
+        names_check(node, f"O{i}", headings, rows)
+
+
+def paid_to_date(node):
+    for i, heading in enumerate(("Paid to Date", "Amount Paid to Date", "Payments to Date")):
+        items = written(node, "paid.csv", f"Invoice No,Customer,Due Date,Amount,{heading}\nP-{i},Pat {i},{ago(1)},500.00,120.00\n")
+        tally(node, "reconcile", items, "--yes", source=f"P{i}")
+        expect("380.00" in node.run("case", "show", f"P-{i}").stdout, f"{heading} is not subtracted")
+
+
 def letters(node):
     node.run("day", "close", "--catch-up")
     rows = csv.DictReader(node.run("work", "--for", "letters", "--csv").stdout.splitlines())
@@ -67,4 +89,6 @@ def split_names(build, _rng):
             if i == 0:
                 same(mapping.count('{join: ["First Name", "Last Name"]}'), 2, "the name and the subject, which tells two Janes apart")
         address_file(node)
+        own_company(node)
+        paid_to_date(node)
         letters(node)

@@ -152,6 +152,12 @@ static bool fits(const struct tl_cells *cells, enum tl_list_role role, size_t c,
     return fits_other(cells, role, c, outright);
 }
 
+/* "Paid to Date" is an amount, unlike "Paid Date". */
+static bool is_ruled_out(enum tl_list_role role, const char *name)
+{
+    return says(name, leanings[role].never) && !(role == TL_LIST_PAID_AMOUNT && says(name, "to"));
+}
+
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column)
 {
     const char *name = cells->column[column].name;
@@ -160,7 +166,7 @@ uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, 
     if (leanings[role].least == 0 || cells->column[column].band)
         return 0;
     score = tl_role_by_name(role, tl_bytes_str(name)).score;
-    if (score < leanings[role].least || says(name, leanings[role].never) ||
+    if (score < leanings[role].least || is_ruled_out(role, name) ||
         !fits(cells, role, column, score == SCORE_FULL))
         return 0;
     score += says(name, leanings[role].better) ? 4u : 0u;
@@ -336,6 +342,7 @@ static bool number_is_shared(const struct tl_open_reader *r)
 
 static enum tl_status customer_check(struct tl_open_reader *r)
 {
+    static const char question[] = "which column has the customer's name?";
     size_t *number = &r->cells.of[TL_LIST_CUSTOMER_NUMBER];
 
     if (*number != TL_NO_COLUMN && !r->fixed[TL_LIST_CUSTOMER_NUMBER] &&
@@ -344,8 +351,9 @@ static enum tl_status customer_check(struct tl_open_reader *r)
         *number = TL_NO_COLUMN;
         tl_layout_found(r, "customer_number", "none");
     }
-    return tl_columns_unrivaled(r, TL_LIST_CUSTOMER_NAME, 0,
-                                "which column has the customer's name?");
+    if (tl_names_may_be_creditor(r))
+        return tl_names_ask(r, question);
+    return tl_columns_unrivaled(r, TL_LIST_CUSTOMER_NAME, 0, question);
 }
 
 enum tl_status tl_columns_find(struct tl_open_reader *r)

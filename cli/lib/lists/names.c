@@ -4,6 +4,8 @@
 #include "base/mem.h"
 #include "intake/column.h"
 
+#include <string.h>
+
 static const struct tl_cells_row *sample_row(const struct tl_cells *cells)
 {
     size_t first = cells->count;
@@ -53,4 +55,71 @@ const char *tl_names_cell(const struct tl_cells *cells, size_t row)
             name = name[0] == '\0' ? part : tl_texts_print(cells->texts, "%s %s", name, part);
     }
     return name;
+}
+
+/* ---- the creditor's own name ---- */
+
+static bool varies(const struct tl_cells *cells, size_t column)
+{
+    const char *first = "";
+
+    for (size_t i = 0; i < cells->count; i++) {
+        const char *cell = cells->rows[i].dated ? tl_cell(&cells->rows[i], column) : "";
+
+        if (first[0] == '\0')
+            first = cell;
+        else if (cell[0] != '\0' && strcmp(cell, first) != 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_always_filled(const struct tl_cells *cells, size_t column)
+{
+    for (size_t i = 0; i < cells->count; i++)
+        if (cells->rows[i].dated && tl_cell(&cells->rows[i], column)[0] == '\0')
+            return false;
+    return true;
+}
+
+static bool may_hold_names(const struct tl_cells *cells, size_t c)
+{
+    const struct tl_column_values *v = &cells->column[c].values;
+
+    return (tl_columns_unused(cells, c) || tl_name_columns_have(&cells->name, c)) &&
+           v->letters * 2u > v->filled && tl_values_may_be_name_part(v) && varies(cells, c);
+}
+
+bool tl_names_may_be_creditor(const struct tl_open_reader *r)
+{
+    static const enum tl_list_role of_customer[] = {TL_LIST_CUSTOMER_NUMBER, TL_LIST_EMAIL,
+                                                    TL_LIST_STREET};
+    const struct tl_cells *cells = &r->cells;
+    const size_t chosen = cells->of[TL_LIST_CUSTOMER_NAME];
+
+    if (chosen == TL_NO_COLUMN || r->fixed[TL_LIST_CUSTOMER_NAME] ||
+        !tl_name_is_company(cells->column[chosen].name) ||
+        tl_says(cells->column[chosen].name, "customer|client|billing") || varies(cells, chosen) ||
+        !is_always_filled(cells, chosen))
+        return false;
+    for (size_t i = 0; i < sizeof of_customer / sizeof of_customer[0]; i++)
+        if (tl_open_has(r, of_customer[i]) && varies(cells, cells->of[of_customer[i]]))
+            return true;
+    for (size_t c = 0; c < cells->columns; c++)
+        if (may_hold_names(cells, c))
+            return true;
+    return false;
+}
+
+enum tl_status tl_names_ask(struct tl_open_reader *r, const char *question)
+{
+    const struct tl_cells *cells = &r->cells;
+
+    for (size_t c = 0; c < cells->columns; c++)
+        if (may_hold_names(cells, c))
+            tl_layout_offer_column(r, c);
+    tl_layout_offer_column(r, cells->of[TL_LIST_CUSTOMER_NAME]);
+    if (r->list->question.count == 1)
+        tl_layout_offer(r, "none", "that company is the creditor");
+    return tl_layout_ask(r, "customer_name", question);
 }

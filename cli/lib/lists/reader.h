@@ -231,4 +231,9 @@ struct tl_bytes tl_phone_in(const char *cell);
 /* Whether most cells of the column have a phone number. */
 bool tl_phones_fill(const struct tl_cells *cells, size_t column);
 
+/* The name comes from a company that is the same in every row, though other columns point to
+ * several customers.  tl_names_ask then offers those that may hold their names. */
+bool tl_names_may_be_creditor(const struct tl_open_reader *r);
+TL_MUST_USE enum tl_status tl_names_ask(struct tl_open_reader *r, const char *question);
+
 #endif

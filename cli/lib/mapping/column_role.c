@@ -126,7 +126,8 @@ static const struct {
         {"customer_name",
          {"cust name|customer|customer name|client|client name|debtor|debtor name|contact "
           "name|company|"
-          "company name|business name|account name|bill to|payer|payer name|full name|name|"
+          "company name|business name|account name|~bill to|~billed to|~sold to|payer|payer "
+          "name|full name|name|"
           "customer full name|partner|partner display "
           "name|customer display name|organization|organization name|organisation|organisation "
           "name|~contact|~payee|~counterparty",
@@ -505,6 +506,7 @@ struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes nam
 {
     struct tl_role_score best = {0, TL_ENGLISH};
     struct words w = {.all = false};
+    struct words whole = {.all = true};
     enum tl_language said;
     const struct tl_name_heading heading = heading_read(name, &said);
 
@@ -512,12 +514,16 @@ struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes nam
         return (struct tl_role_score){role == TL_LIST_CUSTOMER_NAME ? part_score(&heading) : 0u,
                                       said};
     words_of(&w, name);
+    words_of(&whole, name);
     for (size_t language = 0; language < TL_LANGUAGES; language++) {
         const char *at = roles[role].names[language];
 
         while (at != NULL) {
             size_t len = strcspn(at, "|");
-            uint32_t score = phrase_score(&w, at, len);
+            /* A phrase with a filler, such as "bill to", counts only as the whole heading. */
+            uint32_t full = at[0] == '~' ? 50u : 100u;
+            uint32_t score =
+                phrase_score(&whole, at, len) == full ? full : phrase_score(&w, at, len);
 
             if (score > best.score)
                 best = (struct tl_role_score){score, (enum tl_language)language};

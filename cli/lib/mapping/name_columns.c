@@ -85,7 +85,7 @@ static bool person_find(struct tl_name_columns *name, const struct table *t, siz
     return name->parts > 0;
 }
 
-static bool is_company(const char *heading)
+bool tl_name_is_company(const char *heading)
 {
     const struct tl_bytes text = tl_bytes_str(heading);
 
@@ -99,7 +99,7 @@ static bool is_company(const char *heading)
 static size_t company_find(const struct table *t)
 {
     for (size_t c = 0; c < t->count; c++)
-        if (t->column[c].usable && is_company(t->column[c].heading))
+        if (t->column[c].usable && tl_name_is_company(t->column[c].heading))
             return c;
     return NONE;
 }
@@ -107,7 +107,7 @@ static size_t company_find(const struct table *t)
 /* For the rows without a company.  Beside a column of customers a contact is somebody else. */
 static void stand_in_find(struct tl_name_columns *name, const struct table *t)
 {
-    const bool company = is_company(t->column[name->whole].heading);
+    const bool company = tl_name_is_company(t->column[name->whole].heading);
     struct tl_name_columns person = {.whole = NONE};
 
     for (size_t c = 0; c < t->count && name->parts == 0; c++) {

@@ -28,5 +28,7 @@ struct tl_name_columns tl_name_columns_find(const struct tl_name_candidate *colu
 bool tl_name_columns_have(const struct tl_name_columns *name, size_t column);
 /* Whether the heading says first name or last name. */
 bool tl_name_is_half(const char *heading);
+/* Whether the heading says company, and nothing else but whose. */
+bool tl_name_is_company(const char *heading);
 
 #endif
