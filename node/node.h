@@ -550,8 +550,10 @@ uint64_t tl_late_due_ms(const struct tl_node *node);
 void tl_late_tick(struct tl_node *node, uint64_t now_ms);
 
 /* places.c */
-/* Notes the envelopes of a final block; tl_places_recall: of the last ones stored, at a start. */
-void tl_places_note(struct tl_node *node, const struct tl_block_parts *parts, uint64_t first_leaf);
+/* Notes the envelopes of a final block; tl_places_recall: of the last ones stored, at a start.
+ * If a leaf cannot be read, none of that block is noted. */
+enum tl_status tl_places_note(struct tl_node *node, const struct tl_block_parts *parts,
+                              uint64_t first_leaf);
 void tl_places_recall(struct tl_node *node);
 const struct tl_place *tl_place_find(const struct tl_node *node, const struct tl_hash *envelope);
 

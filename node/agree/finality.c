@@ -31,7 +31,8 @@ static void settle_envelopes(struct tl_node *node, const struct tl_block_parts *
         tl_mempool_final(node->mempool, &envelope.author, envelope.sequence);
         node->count.envelopes_final++;
     }
-    tl_places_note(node, parts, node->log_size);
+    if (tl_places_note(node, parts, node->log_size) != TL_OK)
+        tl_node_fail(node, TL_ERR_STORE, "reading the records of a final block");
     node->log_size = parts->header.log_size;
     node->count.blocks_final++;
 }

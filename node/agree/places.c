@@ -14,7 +14,7 @@ static uint32_t *bucket_of(const struct tl_node *node, const struct tl_hash *env
     return &node->place_head[tl_get_u32be(envelope->b) % TL_NODE_PLACES];
 }
 
-/* Takes the oldest place out of its bucket; its slot in the ring is next. */
+/* Takes a place out of its bucket, if it is still there. */
 static void forget_place(struct tl_node *node, uint32_t slot)
 {
     uint32_t *at = bucket_of(node, &node->place[slot].envelope);
@@ -49,8 +49,8 @@ const struct tl_place *tl_place_find(const struct tl_node *node, const struct tl
 
 /* Walks the block's leaves once and notes where each envelope's begin and end.  Only those on the
  * disk are worth reading ahead. */
-static void place_leaves(struct tl_node *node, uint64_t first_place, uint64_t from,
-                         const struct tl_header *header)
+static enum tl_status place_leaves(struct tl_node *node, uint64_t first_place, uint64_t from,
+                                   const struct tl_header *header)
 {
     bool on_disk = header->height <= tl_chain_durable_height(node->chain);
     struct tl_leaf_reader reader;
@@ -61,10 +61,12 @@ static void place_leaves(struct tl_node *node, uint64_t first_place, uint64_t fr
         uint64_t end = on_disk ? header->log_size : index + 1;
         struct tl_bytes bytes;
         struct tl_leaf leaf;
+        enum tl_status status = tl_leaf_reader_get(&reader, node->chain, index, end, &bytes);
 
-        if (tl_leaf_reader_get(&reader, node->chain, index, end, &bytes) != TL_OK ||
-            tl_record_decode(&tl_leaf_record, &leaf, bytes) != TL_OK)
-            return;
+        if (status == TL_OK)
+            status = tl_record_decode(&tl_leaf_record, &leaf, bytes);
+        if (status != TL_OK)
+            return status;
         if (leaf.kind == TL_LEAF_ENTRY && leaf.position == 0 && first_place < node->places) {
             at = &node->place[first_place++ % TL_NODE_PLACES];
             at->first_leaf = index;
@@ -72,10 +74,13 @@ static void place_leaves(struct tl_node *node, uint64_t first_place, uint64_t fr
         if (at != NULL)
             at->leaves = index + 1 - at->first_leaf;
     }
+    return TL_OK;
 }
 
-void tl_places_note(struct tl_node *node, const struct tl_block_parts *parts, uint64_t first_leaf)
+enum tl_status tl_places_note(struct tl_node *node, const struct tl_block_parts *parts,
+                              uint64_t first_leaf)
 {
+    enum tl_status status = TL_OK;
     struct tl_list envelopes = parts->block.envelopes;
     uint64_t first_place = node->places;
     struct tl_envelope_bytes item;
@@ -89,7 +94,11 @@ void tl_places_note(struct tl_node *node, const struct tl_block_parts *parts, ui
         add_place(node, &id)->height = parts->header.height;
     }
     if (node->places > first_place)
-        place_leaves(node, first_place, first_leaf, &parts->header);
+        status = place_leaves(node, first_place, first_leaf, &parts->header);
+    /* With a wrong place, a client would miss the contract's answer, such as a denial. */
+    for (uint64_t at = first_place; status != TL_OK && at < node->places; at++)
+        forget_place(node, (uint32_t)(at % TL_NODE_PLACES));
+    return status;
 }
 
 static bool read_block(struct tl_node *node, uint64_t height, struct tl_block_parts *parts)
@@ -116,7 +125,7 @@ void tl_places_recall(struct tl_node *node)
     }
     while (height < tip->height && read_block(node, ++height, &parts)) {
         if (size >= tl_chain_kept(node->chain)->leaf)
-            tl_places_note(node, &parts, size);
+            (void)tl_places_note(node, &parts, size); /* then unknown, like older ones */
         size = parts.header.log_size;
     }
 }

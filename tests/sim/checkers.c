@@ -384,7 +384,8 @@ void check_ack(struct sim *sim, const struct host *host, const struct tl_submitt
         if (!tl_hash_eq(&sim->ack[i].id, &submitted->envelope))
             continue;
         if (sim->ack[i].height != submitted->height ||
-            sim->ack[i].first_leaf != submitted->first_leaf)
+            sim->ack[i].first_leaf != submitted->first_leaf ||
+            sim->ack[i].leaves != submitted->leaves)
             fail_history(sim, SIM_DISAGREEMENT, "an envelope was acknowledged at two places");
         return;
     }
