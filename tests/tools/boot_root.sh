@@ -40,6 +40,8 @@ boot)
     ln -s pts/ptmx dev/ptmx
     pivot_root . run/outside
     umount -l /run/outside
+    # systemd does this itself outside a container.  Without it, a unit gets no credentials.
+    mount --make-rshared /
     # This machine's kernel and clock are not its to change.
     exec env -i container=test PATH=/usr/sbin:/usr/bin:/sbin:/bin \
         setpriv --bounding-set=-sys_module,-sys_time /sbin/init
