@@ -380,6 +380,110 @@ static void a_phone_loses_its_label_and_is_never_a_fax(void **state)
     tl_open_list_free(&list);
 }
 
+/* "number|name|street|city|email" of the first customer. */
+static const char *first_customer(void)
+{
+    static char text[256];
+    const struct tl_open_customer *c = &list.customers[0];
+
+    (void)snprintf(text, sizeof text, "%s|%s|%s|%s|%s", c->number, c->name, c->street, c->city,
+                   c->email);
+    return text;
+}
+
+static void the_customer_is_who_is_billed(void **state)
+{
+    /* The headings, two rows, and the first customer. */
+    static const char *const cases[][4] = {
+        {"Company Name,Company Address,Company City,Company Email,Customer",
+         "Us,9 Mill Rd,Utica,ar@us.example,Oak", "Us,9 Mill Rd,Utica,ar@us.example,Elm", "|Oak|||"},
+        {"Company Name,Company Address,Customer", "Us,9 Mill Rd,Oak", "Us,9 Mill Rd,Oak",
+         "|Oak|||"},
+        {"Company Address,Company City,Customer,Customer Address,Customer City",
+         "9 Mill Rd,Utica,Oak,1 A St,Troy", "9 Mill Rd,Utica,Elm,2 B St,Reno", "|Oak|1 A St|Troy|"},
+        {"Customer,Company Address,Company City", "Oak,1 A St,Troy", "Elm,2 B St,Troy",
+         "|Oak|1 A St|Troy|"},
+        {"Customer,Remit To Address", "Oak,9 Mill Rd", "Elm,9 Mill Rd", "|Oak|||"},
+        {"BP Code,BP Name", "C1,Oak", "C2,Oak", "C1|Oak|||"},
+        {"Property Name,Property Address,Property City,Tenant,Mailing Address,Mailing City",
+         "Court,9 Mill Rd,Utica,Oak,1 A St,Troy", "Yard,8 Mill Rd,Utica,Elm,2 B St,Reno",
+         "|Oak|1 A St|Troy|"},
+        {"Customer,Service Address,Service City,Mailing Address", "Oak,9 Mill Rd,Utica,1 A St",
+         "Elm,8 Mill Rd,Utica,2 B St", "|Oak|1 A St||"},
+        {"Customer,Address,City,Billing Address,Billing City", "Oak,9 Mill Rd,Utica,1 A St,Troy",
+         "Elm,8 Mill Rd,Utica,2 B St,Reno", "|Oak|1 A St|Troy|"},
+        {"Property Name,Property Address,City", "Oak,1 A St,Troy", "Elm,2 B St,Reno",
+         "|Oak|1 A St|Troy|"},
+        {"Sell-to Customer No.,Sell-to Customer Name,Sell-to Address,Sell-to City,"
+         "Bill-to Customer No.,Bill-to Name,Bill-to Address,Bill-to City",
+         "C9,Shop,9 Mill Rd,Utica,C1,Oak,1 A St,Troy", "C2,Elm,2 B St,Reno,C2,Elm,2 B St,Reno",
+         "C1|Oak|1 A St|Troy|"}};
+    char text[512];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        (void)snprintf(text, sizeof text,
+                       "Inv #,%s,Due Date,Balance\n1,%s,2026-03-04,5.00\n2,%s,2026-03-04,7.00\n",
+                       cases[i][0], cases[i][1], cases[i][2]);
+        assert_int_equal(read_text(text, NULL), TL_OK);
+        assert_string_equal(first_customer(), cases[i][3]);
+        assert_string_equal(list.items[0].number, "1");
+    }
+}
+
+/* Without the answer its key is asked for.  With it the list is read, also by its layout alone. */
+static void assert_settled_by(const char *text, const char *answer, const char *expected)
+{
+    char layout[1024];
+
+    assert_int_not_equal(read_text(text, NULL), TL_OK);
+    assert_int_equal(strlen(list.question.key), strcspn(answer, " "));
+    assert_memory_equal(list.question.key, answer, strcspn(answer, " "));
+    assert_int_equal(read_text(text, answer), TL_OK);
+    assert_string_equal(summary(), expected);
+    (void)snprintf(layout, sizeof layout, "%s", list.layout);
+    remembered = layout;
+    assert_int_equal(read_text(text, NULL), TL_OK);
+    remembered = NULL;
+    assert_string_equal(summary(), expected);
+}
+
+static void rival_amounts_are_questions(void **state)
+{
+    /* The headings, the cells, the answer, and what is owed. */
+    static const char *const cases[][4] = {
+        {"Insurance Balance,Patient Balance,Total Balance", "400.00,50.00,450.00",
+         "open_amount = Patient Balance", "1 Oak 5000;"},
+        {"Total Due,Patient Portion", "450.00,50.00", "open_amount = Patient Portion",
+         "1 Oak 5000;"},
+        {"Prior Balance,New Balance", "450.00,50.00", "open_amount = New Balance", "1 Oak 5000;"},
+        {"Amount,Paid,Credits", "1000.00,100.00,50.00", "subtract_credits = yes", "1 Oak 85000;"},
+        {"Amount,Paid,Credits", "1000.00,100.00,-50", "subtract_credits = yes", "1 Oak 85000;"},
+        {"Amount,Paid,Credits", "1000.00,100.00,50.00", "subtract_credits = no", "1 Oak 90000;"},
+        {"Amount,Deposit,Payment 1,Payment 2", "1000.00,100.00,200.00,300.00",
+         "subtract_credits = yes", "1 Oak 40000;"}};
+    char text[256];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        (void)snprintf(text, sizeof text, HEAD "%s\n1,Oak,2026-03-04,%s\n", cases[i][0],
+                       cases[i][1]);
+        assert_settled_by(text, cases[i][2], cases[i][3]);
+    }
+}
+
+static void a_revised_due_date_counts_where_there_is_one(void **state)
+{
+    (void)state;
+    assert_settled_by("Invoice,Customer,Date,Original Due Date,Revised Due Date,Balance\n"
+                      "1,Oak,2026-01-01,2026-02-01,2026-03-01,5.00\n"
+                      "2,Elm,2026-01-02,2026-02-02,,7.00\n",
+                      "due_on = Revised Due Date", "1 Oak 500;2 Elm 700;");
+    assert_day(list.items[0].due_on, "2026-03-01");
+    assert_day(list.items[1].due_on, "2026-02-02");
+    tl_open_list_free(&list);
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
@@ -393,6 +497,9 @@ int main(void)
         cmocka_unit_test(keys_hold_from_week_to_week),
         cmocka_unit_test(addresses_come_from_their_own_file),
         cmocka_unit_test(a_phone_loses_its_label_and_is_never_a_fax),
+        cmocka_unit_test(the_customer_is_who_is_billed),
+        cmocka_unit_test(rival_amounts_are_questions),
+        cmocka_unit_test(a_revised_due_date_counts_where_there_is_one),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

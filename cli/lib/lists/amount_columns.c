@@ -6,6 +6,8 @@
 
 #define HOME_WORDS    "lcy|local|home|base|functional|accounted|company|signed|hauswahrung"
 #define FOREIGN_WORDS "foreign|fcy|entered|transaction|currency|fremdwahrung"
+#define DEDUCTION_WORDS                                                                            \
+    "credit|credits|credited|deposit*|payment*|prepayment*|pmt|paid|write*|written"
 
 static const char open_question[] = "which column has the amount that is still open?";
 
@@ -37,6 +39,31 @@ static bool is_unexplained(const struct tl_open_reader *r, size_t c)
                                   "ht|tva|iva|" HOME_WORDS);
 }
 
+/* What one of several payers owes, such as "Insurance Balance". */
+static bool is_share(const struct tl_cells_column *column)
+{
+    return !column->band && (is_money(column) || column->values.filled == 0) &&
+           tl_says(column->name,
+                   "patient|pat|pt|guarantor|insurance|insurer|ins|payer|tenant|subsidy") &&
+           tl_says(column->name,
+                   "balance|bal|due|owes|owed|open|outstanding|portion|share|resp*") &&
+           !tl_says(column->name, "date|days|party");
+}
+
+/* Money that lessens the amount, besides the one column of what was paid. */
+static bool is_deduction(const struct tl_open_reader *r, size_t c)
+{
+    const struct tl_cells_column *column = &r->cells.column[c];
+    const char *sign = strchr(column->name, '#'); /* "Payment #" is a check's number */
+
+    return (tl_columns_unused(&r->cells, c) || r->cells.of[TL_LIST_CREDIT] == c) &&
+           is_money(column) && (sign == NULL || sign[1] != '\0') &&
+           tl_says(column->name, DEDUCTION_WORDS) &&
+           tl_name_only_words(tl_bytes_str(column->name), DEDUCTION_WORDS
+                              "|amount|amt|total|applied|received|less|down|memo*|note*|off|offs|"
+                              "first|second|third|final|st|nd|rd|th");
+}
+
 static size_t bands(const struct tl_open_reader *r)
 {
     size_t count = 0;
@@ -49,7 +76,8 @@ static size_t bands(const struct tl_open_reader *r)
 static enum tl_status ask_open(struct tl_open_reader *r)
 {
     for (size_t c = 0; c < r->cells.columns; c++) {
-        bool amount = is_unexplained(r, c);
+        bool amount = is_unexplained(r, c) || is_share(&r->cells.column[c]) ||
+                      tl_columns_score(&r->cells, TL_LIST_BALANCE, c) > 0;
 
         for (size_t role = TL_LIST_AMOUNT; role <= TL_LIST_CREDIT; role++)
             amount = amount || (r->cells.of[role] == c && role != TL_LIST_PAID_AMOUNT) ||
@@ -121,6 +149,44 @@ static bool any_unexplained(const struct tl_open_reader *r)
     return false;
 }
 
+/* Whether each amount besides the billed one is plainly taken off it.  A bare "Credit" may be one
+ * side of a ledger instead. */
+static bool only_deductions_remain(const struct tl_open_reader *r)
+{
+    for (size_t c = 0; c < r->cells.columns; c++)
+        if (is_unexplained(r, c) && !is_deduction(r, c))
+            return false;
+    return !tl_open_has(r, TL_LIST_CREDIT) || tl_says(name_of(r, TL_LIST_CREDIT), "deposit*");
+}
+
+/* Shares need not differ this week, because this week's choice is remembered. */
+static bool has_shares(const struct tl_open_reader *r)
+{
+    size_t count = 0;
+
+    for (size_t c = 0; c < r->cells.columns; c++) {
+        if (!is_share(&r->cells.column[c]))
+            continue;
+        if (count++ > 0 || tl_says(r->cells.column[c].name, "insur*|ins|subsidy") ||
+            c != r->cells.of[tl_open_has(r, TL_LIST_OPEN_AMOUNT) ? TL_LIST_OPEN_AMOUNT
+                                                                 : TL_LIST_BALANCE])
+            return true;
+    }
+    return false;
+}
+
+static bool balance_has_rival(const struct tl_open_reader *r)
+{
+    const struct tl_cells *cells = &r->cells;
+
+    for (size_t c = 0; c < cells->columns; c++)
+        if (tl_columns_score(cells, TL_LIST_BALANCE, c) > 0 && cells->column[c].values.filled > 0 &&
+            !tl_says(cells->column[c].name, "running|" HOME_WORDS) &&
+            tl_columns_differ(cells, cells->of[TL_LIST_BALANCE], c))
+            return true;
+    return false;
+}
+
 /* A list in several currencies may state each amount twice; the currency column is of one. */
 static enum tl_status open_check(struct tl_open_reader *r)
 {
@@ -144,6 +210,8 @@ static enum tl_status open_check(struct tl_open_reader *r)
 
 static enum tl_status source_find(struct tl_open_reader *r)
 {
+    if (has_shares(r))
+        return ask_open(r);
     if (tl_open_has(r, TL_LIST_OPEN_AMOUNT))
         return open_check(r);
     if (bands(r) > 1) {
@@ -163,10 +231,12 @@ static enum tl_status source_find(struct tl_open_reader *r)
                           "invoice; export a report of open invoices or the aging detail",
                           name_of(r, TL_LIST_BALANCE));
     if (tl_open_has(r, TL_LIST_BALANCE)) {
+        if (balance_has_rival(r))
+            return ask_open(r);
         make_open(r, TL_LIST_BALANCE);
         return TL_OK;
     }
-    if (any_unexplained(r) || tl_open_has(r, TL_LIST_CREDIT) ||
+    if (!only_deductions_remain(r) ||
         (!tl_open_has(r, TL_LIST_AMOUNT) && !tl_open_has(r, TL_LIST_LINE_AMOUNT)))
         return ask_open(r);
     return tl_columns_unrivaled(r, TL_LIST_AMOUNT, 0, "which column has the invoice's amount?");
@@ -202,6 +272,45 @@ static enum tl_status paid_check(struct tl_open_reader *r)
                          tl_texts_print(&r->list->texts, "must \"%s\" be subtracted from \"%s\"?",
                                         name_of(r, TL_LIST_PAID_AMOUNT),
                                         name_of(r, TL_LIST_OPEN_AMOUNT)));
+}
+
+/* The column of what was billed, if the open amount starts from it; else TL_NO_COLUMN. */
+static size_t billed_column(const struct tl_open_reader *r)
+{
+    const size_t open = r->cells.of[TL_LIST_OPEN_AMOUNT];
+
+    if (r->by_bands)
+        return TL_NO_COLUMN;
+    if (open == TL_NO_COLUMN)
+        return tl_open_has(r, TL_LIST_DEBIT) && tl_open_has(r, TL_LIST_CREDIT)
+                   ? TL_NO_COLUMN
+                   : r->cells.of[TL_LIST_AMOUNT];
+    if (tl_layout_is(r, "subtract_paid", "yes"))
+        return open;
+    return bands(r) <= 1 && tl_columns_score(&r->cells, TL_LIST_AMOUNT, open) >= 100u
+               ? open
+               : TL_NO_COLUMN;
+}
+
+static enum tl_status deductions_check(struct tl_open_reader *r)
+{
+    const size_t billed = billed_column(r);
+    const char *names = "";
+
+    for (size_t c = 0; c < r->cells.columns && billed != TL_NO_COLUMN; c++) {
+        if (!is_deduction(r, c))
+            continue;
+        r->cells.column[c].deducted = tl_layout_is(r, "subtract_credits", "yes");
+        names = tl_texts_print(&r->list->texts, "%s%s\"%s\"", names,
+                               names[0] != '\0' ? " and " : "", r->cells.column[c].name);
+    }
+    if (names[0] == '\0' || tl_layout_get(r, "subtract_credits") != NULL)
+        return TL_OK;
+    tl_layout_offer(r, "yes", "it is what was billed");
+    tl_layout_offer(r, "no", "it already allows for that");
+    return tl_layout_ask(r, "subtract_credits",
+                         tl_texts_print(&r->list->texts, "must %s be subtracted from \"%s\"?",
+                                        names, r->cells.column[billed].name));
 }
 
 static enum tl_status currency_check(struct tl_open_reader *r)
@@ -255,6 +364,8 @@ enum tl_status tl_amount_columns_find(struct tl_open_reader *r)
         tl_says(name_of(r, TL_LIST_OPEN_AMOUNT), "due|total|amount") &&
         !tl_says(name_of(r, TL_LIST_OPEN_AMOUNT), "balance|remaining|open|outstanding|unpaid"))
         status = paid_check(r);
+    if (status == TL_OK)
+        status = deductions_check(r);
     if (status == TL_OK)
         status = currency_check(r);
     r->subtract_paid = !tl_open_states_open(r) || tl_layout_is(r, "subtract_paid", "yes");

@@ -163,7 +163,7 @@ static void columns_begin(struct tl_cells *cells, const struct tl_cells_row *hea
     }
     for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
         cells->of[role] = TL_NO_COLUMN;
-    cells->name.whole = TL_NO_COLUMN;
+    cells->name.whole = cells->other_due = TL_NO_COLUMN;
 }
 
 enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,

@@ -167,7 +167,7 @@ uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, 
         return 0;
     score = tl_role_by_name(role, tl_bytes_str(name)).score;
     if (score < leanings[role].least || is_ruled_out(role, name) ||
-        !fits(cells, role, column, score == SCORE_FULL))
+        !fits(cells, role, column, score == SCORE_FULL) || tl_parties_yields(cells, role, column))
         return 0;
     score += says(name, leanings[role].better) ? 4u : 0u;
     score += role == TL_LIST_CUSTOMER_NAME && says(name, "name") ? 2u : 0u;
@@ -199,6 +199,7 @@ void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLE
     }
     tl_mem_free(score);
     tl_names_find(cells, fixed[TL_LIST_CUSTOMER_NAME]);
+    tl_parties_choose_contact(cells, fixed);
 }
 
 bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b)
@@ -207,6 +208,22 @@ bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b)
         if (cells->rows[i].dated &&
             strcmp(tl_cell(&cells->rows[i], a), tl_cell(&cells->rows[i], b)) != 0)
             return true;
+    return false;
+}
+
+bool tl_columns_vary(const struct tl_cells *cells, size_t column)
+{
+    const char *first = "";
+
+    for (size_t i = 0; i < cells->count; i++) {
+        const char *cell =
+            cells->dated == 0 || cells->rows[i].dated ? tl_cell(&cells->rows[i], column) : "";
+
+        if (first[0] == '\0')
+            first = cell;
+        else if (cell[0] != '\0' && strcmp(cell, first) != 0)
+            return true;
+    }
     return false;
 }
 
@@ -260,6 +277,42 @@ static enum tl_status refuse_summary(struct tl_open_reader *r)
                       "\"Open Invoices\" or \"Aged Receivables Detail\"");
 }
 
+#define REVISED_WORDS "revised|new|extended|adjusted|amended|updated|rescheduled|current"
+
+static bool is_other_due(const struct tl_cells *cells, size_t c)
+{
+    const struct tl_cells_column *column = &cells->column[c];
+
+    return tl_columns_unused(cells, c) && says(column->name, "due") &&
+           tl_name_only_words(tl_bytes_str(column->name),
+                              "due|date|on|original|orig|old|initial|" REVISED_WORDS) &&
+           (holds_days(column) || (column->values.filled == 0 && says(column->name, "date")));
+}
+
+/* A revised due date is filled in only where there is one.  The question does not wait until the
+ * two columns differ, because this week's choice is remembered. */
+static enum tl_status due_check(struct tl_open_reader *r)
+{
+    struct tl_cells *cells = &r->cells;
+    const size_t chosen = cells->of[TL_LIST_DUE_ON];
+    size_t other = 0;
+
+    while (other < cells->columns && !is_other_due(cells, other))
+        other++;
+    if (chosen != TL_NO_COLUMN && other < cells->columns) {
+        cells->other_due = other;
+        if (!r->fixed[TL_LIST_DUE_ON] && (says(cells->column[chosen].name, REVISED_WORDS) ||
+                                          says(cells->column[other].name, REVISED_WORDS))) {
+            tl_layout_offer_column(r, chosen);
+            tl_layout_offer_column(r, other);
+            return tl_layout_ask(
+                r, "due_on",
+                "which column has the due date (where it is empty, the other one is used)?");
+        }
+    }
+    return tl_columns_unrivaled(r, TL_LIST_DUE_ON, 0, "which column has the due date?");
+}
+
 static enum tl_status dates_check(struct tl_open_reader *r)
 {
     const struct tl_cells *cells = &r->cells;
@@ -279,7 +332,7 @@ static enum tl_status dates_check(struct tl_open_reader *r)
                    ? tl_why_set(r->why, TL_ERR_ENCODING,
                                 "it has no dates; export it with the invoice date and the due date")
                    : refuse_summary(r);
-    return tl_columns_unrivaled(r, TL_LIST_DUE_ON, 0, "which column has the due date?");
+    return due_check(r);
 }
 
 static bool may_be_number(const struct tl_cells *cells, size_t c)
@@ -346,7 +399,7 @@ static enum tl_status customer_check(struct tl_open_reader *r)
     size_t *number = &r->cells.of[TL_LIST_CUSTOMER_NUMBER];
 
     if (*number != TL_NO_COLUMN && !r->fixed[TL_LIST_CUSTOMER_NUMBER] &&
-        !tl_says(r->cells.column[*number].name, "customer|cust|client|debtor|kunde*|debitor*") &&
+        !tl_says(r->cells.column[*number].name, "customer|cust|client|debtor|bp|kunde*|debitor*") &&
         number_is_shared(r)) {
         *number = TL_NO_COLUMN;
         tl_layout_found(r, "customer_number", "none");

@@ -279,6 +279,21 @@ static int64_t credit_sign(const struct tl_open_reader *r)
     return values->negative > 0 && values->negative + 1u >= values->kinds ? 1 : -1;
 }
 
+/* Lists write these with or without a minus sign; either way they lessen what was billed. */
+static enum tl_status deduct(struct tl_open_reader *r, size_t row, int64_t *sum)
+{
+    enum tl_status status = TL_OK;
+
+    for (size_t c = 0; c < r->cells.columns && status == TL_OK; c++)
+        if (r->cells.column[c].deducted) {
+            bool alike =
+                (tl_forms_rough(r, row, c) < 0) == (tl_forms_rough(r, row, amount_column(r)) < 0);
+
+            status = add_cell(r, row, c, alike ? -1 : 1, sum);
+        }
+    return status;
+}
+
 enum tl_status tl_forms_amount(struct tl_open_reader *r, size_t row)
 {
     struct tl_entry_row *entry = &r->entries[row];
@@ -299,7 +314,7 @@ enum tl_status tl_forms_amount(struct tl_open_reader *r, size_t row)
 
         status = add_cell(r, row, r->cells.of[TL_LIST_PAID_AMOUNT], alike ? -1 : 1, sum);
     }
-    return status;
+    return status == TL_OK ? deduct(r, row, sum) : status;
 }
 
 static enum tl_status date_take(struct tl_open_reader *r, size_t row, enum tl_list_role role,
@@ -312,7 +327,7 @@ static enum tl_status date_take(struct tl_open_reader *r, size_t row, enum tl_li
         *day = r->entries[row].issued_on;
     if (*day != TL_DATE_NONE || is_blank(text))
         return TL_OK;
-    return refuse_cell(r, row, r->cells.of[role],
+    return refuse_cell(r, row, tl_role_column(&r->cells, row, role),
                        strspn(text, "0123456789") == 5 && text[5] == '\0'
                            ? "is a spreadsheet's day number; give the column a date format"
                            : "is not a date like the others in the list");

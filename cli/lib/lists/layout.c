@@ -13,13 +13,10 @@
 static const struct {
     const char *key;
     const char *values;
-} choices[] = {{"dates", "mdy, dmy"},
-               {"decimals", "point, comma"},
-               {"subtract_paid", "yes, no"},
-               {"repeated_rows", "once, add"},
-               {"blank_customer", "above, none"},
-               {"has_total", "yes, no"},
-               {"type ", "invoice, credit, payment, skip"},
+} choices[] = {{"dates", "mdy, dmy"},          {"decimals", "point, comma"},
+               {"subtract_paid", "yes, no"},   {"subtract_credits", "yes, no"},
+               {"repeated_rows", "once, add"}, {"blank_customer", "above, none"},
+               {"has_total", "yes, no"},       {"type ", "invoice, credit, payment, skip"},
                {"status ", "open, paid, void"}};
 
 /* A column is called "number" here; mappings call it "reference". */

@@ -59,21 +59,6 @@ const char *tl_names_cell(const struct tl_cells *cells, size_t row)
 
 /* ---- the creditor's own name ---- */
 
-static bool varies(const struct tl_cells *cells, size_t column)
-{
-    const char *first = "";
-
-    for (size_t i = 0; i < cells->count; i++) {
-        const char *cell = cells->rows[i].dated ? tl_cell(&cells->rows[i], column) : "";
-
-        if (first[0] == '\0')
-            first = cell;
-        else if (cell[0] != '\0' && strcmp(cell, first) != 0)
-            return true;
-    }
-    return false;
-}
-
 static bool is_always_filled(const struct tl_cells *cells, size_t column)
 {
     for (size_t i = 0; i < cells->count; i++)
@@ -87,7 +72,8 @@ static bool may_hold_names(const struct tl_cells *cells, size_t c)
     const struct tl_column_values *v = &cells->column[c].values;
 
     return (tl_columns_unused(cells, c) || tl_name_columns_have(&cells->name, c)) &&
-           v->letters * 2u > v->filled && tl_values_may_be_name_part(v) && varies(cells, c);
+           v->letters * 2u > v->filled && tl_values_may_be_name_part(v) &&
+           tl_columns_vary(cells, c);
 }
 
 bool tl_names_may_be_creditor(const struct tl_open_reader *r)
@@ -99,11 +85,11 @@ bool tl_names_may_be_creditor(const struct tl_open_reader *r)
 
     if (chosen == TL_NO_COLUMN || r->fixed[TL_LIST_CUSTOMER_NAME] ||
         !tl_name_is_company(cells->column[chosen].name) ||
-        tl_says(cells->column[chosen].name, "customer|client|billing") || varies(cells, chosen) ||
-        !is_always_filled(cells, chosen))
+        tl_says(cells->column[chosen].name, "customer|client|billing") ||
+        tl_columns_vary(cells, chosen) || !is_always_filled(cells, chosen))
         return false;
     for (size_t i = 0; i < sizeof of_customer / sizeof of_customer[0]; i++)
-        if (tl_open_has(r, of_customer[i]) && varies(cells, cells->of[of_customer[i]]))
+        if (tl_open_has(r, of_customer[i]) && tl_columns_vary(cells, cells->of[of_customer[i]]))
             return true;
     for (size_t c = 0; c < cells->columns; c++)
         if (may_hold_names(cells, c))

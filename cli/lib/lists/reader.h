@@ -34,6 +34,7 @@ struct tl_cells_column {
     struct tl_column_values values; /* of a sample of the dated rows */
     size_t days;                    /* values in that sample that are dates */
     bool band;                      /* an aging band, such as "31 - 60" */
+    bool deducted;                  /* from the amount: a deposit, credit or further payment */
 };
 
 struct tl_cells {
@@ -49,6 +50,7 @@ struct tl_cells {
     size_t columns;
     size_t of[TL_LIST_ALL_ROLES]; /* the column of a role, or TL_NO_COLUMN */
     struct tl_name_columns name;  /* all columns of the customer's name */
+    size_t other_due;             /* for rows whose due date is empty, or TL_NO_COLUMN */
 };
 
 TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
@@ -64,12 +66,29 @@ const char *tl_cell(const struct tl_cells_row *row, size_t column);
 void tl_names_find(struct tl_cells *cells, bool fixed);
 const char *tl_names_cell(const struct tl_cells *cells, size_t row);
 
+static inline size_t tl_role_column(const struct tl_cells *cells, size_t row,
+                                    enum tl_list_role role)
+{
+    return role == TL_LIST_DUE_ON && cells->other_due != TL_NO_COLUMN &&
+                   tl_cell(&cells->rows[row], cells->of[role])[0] == '\0'
+               ? cells->other_due
+               : cells->of[role];
+}
+
 static inline const char *tl_role_cell(const struct tl_cells *cells, size_t row,
                                        enum tl_list_role role)
 {
-    return role == TL_LIST_CUSTOMER_NAME ? tl_names_cell(cells, row)
-                                         : tl_cell(&cells->rows[row], cells->of[role]);
+    return role == TL_LIST_CUSTOMER_NAME
+               ? tl_names_cell(cells, row)
+               : tl_cell(&cells->rows[row], tl_role_column(cells, row, role));
 }
+
+/* ---- parties.c ---- */
+
+/* The column names a place, such as a property, and another one names who is billed. */
+bool tl_parties_yields(const struct tl_cells *cells, enum tl_list_role role, size_t column);
+/* Gives the roles of address, email and phone to the columns of the one who is billed. */
+void tl_parties_choose_contact(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES]);
 
 /* ---- vocabulary.c ---- */
 
@@ -196,6 +215,7 @@ TL_MUST_USE enum tl_status tl_layout_ask(struct tl_open_reader *r, const char *k
 void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES]);
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column);
 bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b);
+bool tl_columns_vary(const struct tl_cells *cells, size_t column);
 /* Asks which column has the role when another one is named within `margin` as well. */
 TL_MUST_USE enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum tl_list_role role,
                                                 uint32_t margin, const char *question);

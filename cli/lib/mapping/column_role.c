@@ -102,7 +102,7 @@ static const struct {
           "transaction number|transaction no|trx number|trans no|invoice cm|voucher "
           "no|~transaction|~id no|~ref no|"
           "transaction id|case id|case number|case no|debt id|~num|~number|~no|~reference|~ref|"
-          "~document|~reference number|~id",
+          "~document|~reference number|~id|~inv",
           "rechnungsnummer|rechnungsnr|belegfeld 1|rechnungs nr|rechnung nr|rechnung|re "
           "nr|belegnummer|"
           "belegnr|beleg nr|~aktenzeichen|~vorgang|~vorgangsnummer|~opos nr",
@@ -114,6 +114,8 @@ static const struct {
         {"customer_number",
          {"customer number|customer no|customer id|customer code|customer nr|client number|client "
           "no|client id|client code|account number|account no|debtor number|debtor no|debtor id|"
+          "bp code|bp no|bp number|bp id|business partner code|business partner no|business "
+          "partner number|card code|cust code|~tenant id|~tenant no|~tenant number|~tenant code|"
           "cust no|cust id|card id|customer account|~customer|~account|~client",
           "kundennummer|kundennr|kunden nr|kunden nummer|kunde nr|debitorennummer|debitorennr|"
           "debitor nr|debitoren "
@@ -130,7 +132,7 @@ static const struct {
           "name|full name|name|"
           "customer full name|partner|partner display "
           "name|customer display name|organization|organization name|organisation|organisation "
-          "name|~contact|~payee|~counterparty",
+          "name|bp name|~tenant|~resident|~lessee|~contact|~payee|~counterparty",
           "kunde|kundenname|name kunde|debitor|debitorname|schuldner|firma|firmenname|auftraggeber|"
           "zahlungspflichtig*|beguenstigt* zahlungspflichtig*|name zahlungsbeteiligt*|name|"
           "~beschriftung|~rechnungsempfanger|~empfanger",
