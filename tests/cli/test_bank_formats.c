@@ -349,6 +349,11 @@ static void returns_are_told_by_their_words(void **state)
                 {"Chargeback 7", -1, true},
                 {"RETURNED ITEM ALDER LEGAL FEE", -1, true},
                 {"ACH RETURN ELM", 1, true},
+                {"CASHED/DEPOSITED ITEM RETN UNPAID", -1, true},
+                {"DEP ITEM RTND", -1, true},
+                {"CHRGBK", -1, true},
+                {"DEP ITEM RTND FEE", -1, false},
+                {"CASHED/DEPOSITED ITEM RETN UNPAID FEE", -1, false},
                 {"RETURNED ITEM FEE", -1, false},
                 {"NSF FEE", -1, false},
                 {"FEE FOR RETURNED CHECK", -1, false},
@@ -371,6 +376,33 @@ static void returns_are_told_by_their_words(void **state)
         if ((file.line[0].kind == TL_LINE_RETURN) != rows[i].is_return)
             fail_msg("%s", rows[i].text);
     }
+}
+
+static void a_correction_of_a_deposit_is_left_to_a_person(void **state)
+{
+    (void)state;
+    request.currency = 840;
+    taken("Date,Memo,Amount\n2026-03-02,RDI,-1\n2026-03-02,DEPOSIT CORRECTION,-2\n"
+          "2026-03-02,Deposit Adjustment 7,-3\n2026-03-03,RDI FEE,-4\n",
+          4);
+    for (size_t i = 0; i < 3; i++)
+        has(file.line[i].doubt, "taken back a deposit");
+    line_is(3, "2026-03-03 -400 text=RDI FEE");
+}
+
+static void a_row_that_is_not_final_never_posts(void **state)
+{
+    (void)state;
+    request.currency = 840;
+    amounts_are("Date,Memo,Amount\n2026-03-02,ACH HOLD ELM ON 03/02,1\n"
+                "2026-03-02,MEMO CREDIT ELM,2\n2026-03-02,ACH HOLDINGS,3\n2026-03-02,x,-4\n",
+                "300 -400");
+    amounts_are("Date,Memo,Amount,Status\n2026-03-02,a,1,In Process\n2026-03-02,a,2,In Progress\n"
+                "2026-03-02,a,3,Unposted\n2026-03-02,a,4,Memo\n2026-03-02,a,5,Posted\n"
+                "2026-03-02,x,-6,Posted\n",
+                "500 -600");
+    taken("Date,Memo,Amount,Balance\n2026-03-02,x,-1,9\n2026-03-03,ACH HOLD ELM,2,11\n", 2);
+    has(file.line[1].doubt, "not booked it yet");
 }
 
 /* Only an end that holds no money may be missing. */
@@ -428,6 +460,8 @@ int main(void)
         TEST(a_running_balance_settles_the_order_and_stays_out_of_the_text),
         TEST(a_table_is_never_guessed_at),
         TEST(returns_are_told_by_their_words),
+        TEST(a_correction_of_a_deposit_is_left_to_a_person),
+        TEST(a_row_that_is_not_final_never_posts),
         TEST(no_cut_file_passes_for_a_whole_one),
         TEST(too_many_rows_are_refused)};
     int failed;

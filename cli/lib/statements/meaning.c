@@ -10,6 +10,8 @@
     "dishonoured|bounced|ach return|ach rtn|ach ret|return item|return of|return check|"           \
     "return deposit|return deposited|return ach|deposit return|item return|check return|"          \
     "cheque return|payment return|wire return|rtn item|ret item|rtd chq|rtn chq|"                  \
+    "chrgbk|chrgback|chgback|item retn|item rtnd|item rtn|retn item|rtnd item|retn unpaid|"        \
+    "rtn dep|ret dep|retn dep|rtnd dep|check rtnd|rtnd check|ach retn|ach rtnd|"                   \
     "unpaid item|unpaid cheque|unpaid check|unpaid direct debit|unpaid dd|"                        \
     "rucklastschrift|ruecklastschrift|ruckbelastung|rueckbelastung|ruckbuchung|rueckbuchung|"      \
     "ruckuberweisung|rueckueberweisung|ruckscheck|rueckscheck|lastschriftruckgabe|"                \
@@ -17,7 +19,7 @@
     "rejet|impaye|impayes|impagado|devolucion recibo|devolucion de recibo|recibo devuelto|"        \
     "cheque devuelto"
 /* Also in names of firms and in what payers write, so they count only where a bank puts them. */
-#define WEAK_WORDS "return|rtn|retoure|retour|unpaid|devolucion"
+#define WEAK_WORDS "return|rtn|retn|rtnd|retoure|retour|unpaid|devolucion"
 #define FEE_WORDS                                                                                  \
     "fee|fees|charge|charges|chrg|chg|gebuhr|gebuehr|gebuhren|gebuehren|entgelt|entgelte|frais|"   \
     "commission|comision|gastos|kosten"
@@ -120,6 +122,28 @@ static const char *code_in(struct tl_bank_reading *r, const char *text)
         text += len + strspn(text + len, gaps);
     }
     return "";
+}
+
+/* ---- words that leave it to a person ---- */
+
+/* A correction may be of a miscounted slip, and RDI (returned deposited item) may be a firm. */
+static bool may_take_back(const char *text)
+{
+    const char *fee = tl_bank_says(text, FEE_WORDS);
+
+    return (fee == NULL || !is_fee(fee)) &&
+           tl_bank_says(text,
+                        "rdi|deposit correction|deposit adjustment|deposit adj|deposit corr|"
+                        "deposit error|dep correction|dep adjustment|dep adj|dep corr") != NULL;
+}
+
+static const char *doubt_in(const char *text, bool out)
+{
+    if (out)
+        return may_take_back(text) ? "the bank may have taken back a deposit, or part of one" : "";
+    return tl_bank_opens(text, TL_BANK_HOLD_WORDS) > 0
+               ? "the bank has not booked it yet, and will list it again"
+               : "";
 }
 
 /* ---- the payer ---- */
@@ -231,6 +255,9 @@ void tl_bank_meaning(struct tl_bank_reading *r, struct tl_bank_line *line, const
 {
     if (line->kind == TL_LINE_MONEY && is_return(r, line, type))
         line->kind = TL_LINE_RETURN;
+    if (line->kind == TL_LINE_MONEY && line->doubt[0] == '\0')
+        line->doubt =
+            doubt_in(tl_bank_fold(&r->folded, tl_bytes_str(line->text)), line->amount_minor < 0);
     if (line->kind == TL_LINE_RETURN && line->code[0] == '\0')
         line->code = code_in(r, line->text);
     if (line->payer[0] == '\0')

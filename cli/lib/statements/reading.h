@@ -146,4 +146,7 @@ void tl_camt_read(struct tl_bank_reading *r, struct tl_text *text);
 void tl_pain002_read(struct tl_bank_reading *r, struct tl_text *text);
 void tl_bank_table_read(struct tl_bank_reading *r, const char *path);
 
+/* How banks begin the text of an entry that they will book later, with other words. */
+#define TL_BANK_HOLD_WORDS "ach hold|memo credit|memo debit|memo post|memo posted"
+
 #endif

@@ -5,6 +5,7 @@
 #include "base/tell.h"
 
 #define PENDING_WORDS                                                                              \
+    "in process|in progress|unposted|memo|"                                                        \
     "pending|processing|authorized|authorised|memo post|memo posted|uncleared|vorgemerkt|umsatz "  \
     "vorgemerkt|offen|en attente|pendiente|in behandeling"
 #define FAILED_WORDS                                                                               \
@@ -160,7 +161,7 @@ static bool is_pending(const struct tl_bank_table *t, const struct tl_bank_row *
            tl_bank_among(tl_bank_cell_words(t, tl_bank_cell_of(t, row, TL_BANK_BALANCE)),
                          PENDING_WORDS) ||
            (tl_bank_cell_of(t, row, TL_BANK_BALANCE)[0] == '\0' &&
-            tl_bank_opens(tl_bank_cell_words(t, text), "pending") > 0);
+            tl_bank_opens(tl_bank_cell_words(t, text), "pending|" TL_BANK_HOLD_WORDS) > 0);
 }
 
 static const char *first_filled(const struct tl_bank_row *row, size_t *filled)
