@@ -128,7 +128,22 @@ def privacy(node):
         expect(text not in stored, f"{text} is stored in clear")
 
 
+def bai2(modifier, reference):
+    day = ago(50).replace("-", "")[2:]
+    return (f"01,BANK,ACME,{day},0600,1,,,2/\n02,ACME,BANK,1,{day},,USD,{modifier}/\n03,12345678,USD/\n"
+            f"16,165,10000,Z,{reference},,CEDAR DENTAL INV-1010\n49,10000,3/\n98,10000,1,5/\n99,10000,1,7/\n")
+
+
+def intraday(node):
+    for modifier, reference in ((3, "I001"), (2, "P9981"), (2, "P9981")):
+        proven(tally(node, "bank", written(node, "day.bai", bai2(modifier, reference))))
+    same(collected(node), 10000, "an intraday entry and its final one")
+    same(len(node.ask("bank", "inbox")), 1, "entries that wait")
+
+
 def bank_day(build, _):
+    with banker(build, INVOICES) as node:
+        intraday(node)
     with banker(build, INVOICES) as node:
         for part in (first_day, decisions, returns, typed_by_hand, later_list, held, privacy):
             part(node)

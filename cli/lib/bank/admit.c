@@ -166,6 +166,19 @@ static bool is_unnamed(const struct entry *a, const struct entry *b)
     return a->account[0] == '\0' || b->account[0] == '\0';
 }
 
+static bool references_differ(const struct entry *a, const struct entry *b)
+{
+    return a->line->bank_ref[0] != '\0' && b->line->bank_ref[0] != '\0' &&
+           strcmp(a->line->bank_ref, b->line->bank_ref) != 0;
+}
+
+/* A final BAI2 file may give an intraday entry a new reference, but so does a second payment. */
+static bool may_be_renumbered(const struct entry *a, const struct entry *b)
+{
+    return strcmp(a->format, "BAI2") == 0 && strcmp(b->format, "BAI2") == 0 &&
+           references_differ(a, b);
+}
+
 /* The bank gives two entries of one kind of file different references.  OFX's change at times. */
 static bool may_be_one(const struct entry *a, const struct entry *b)
 {
@@ -173,8 +186,8 @@ static bool may_be_one(const struct entry *a, const struct entry *b)
     const bool one_kind = strcmp(a->format, b->format) == 0 ||
                           (partial && strncmp(a->format, b->format, strlen("camt.")) == 0);
 
-    if (one_kind && a->line->bank_ref[0] != '\0' && b->line->bank_ref[0] != '\0' &&
-        strcmp(a->line->bank_ref, b->line->bank_ref) != 0 && strcmp(a->format, "OFX") != 0)
+    if (one_kind && references_differ(a, b) && strcmp(a->format, "OFX") != 0 &&
+        !may_be_renumbered(a, b))
         return false;
     return is_unnamed(a, b) || tl_bank_account_same(a->account, b->account);
 }
@@ -218,6 +231,7 @@ static void pair_by_words(const struct group *g)
     for (size_t i = 0; i < g->freshes && g->freshes * g->olds <= COMPARED_MOST; i++)
         for (size_t k = 0; k < g->olds && g->fresh[i].known == NULL; k++)
             if (g->old[k].known == NULL && may_be_one(&g->fresh[i], &g->old[k]) &&
+                !may_be_renumbered(&g->fresh[i], &g->old[k]) &&
                 reads_the_same(g->fresh[i].line, g->old[k].line))
                 pair(&g->fresh[i], &g->old[k], false);
 }
