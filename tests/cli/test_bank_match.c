@@ -33,6 +33,7 @@ static void customers(void)
     world_debt(&all, "INV-1014", "C8", "Hazel Motors", 5000)->currency = 978;
     (void)world_debt(&all, "L-77", "", "", 1100);
     (void)world_debt(&all, "L-78", "", "", 2200);
+    (void)world_debt(&all, "2026", "C9", "Gum Supply", 55500);
 }
 
 static const char *outcome_of(const struct tl_item *item)
@@ -97,7 +98,22 @@ static void each_line_posts_or_says_why_not(void **state)
         {"ANN LEE", 8800, "several customers"},
         {"FIR FOODS", 4242, "disputed"},
         {"HAZEL MOTORS INV-1014", 5000, "another currency"},
-        {"DEPOSIT 1012", 25000, "many debts have the amount"},
+        {"PAYMENT 1012", 25000, "many debts have the amount"},
+        {"REMOTE ONLINE DEPOSIT # 1001", 120000, "names no customer"},
+        {"ALDER CAFE DESC DATE:1001", 123, "no open invoice fits"},
+        {"B/O: ALDER CAFE 1001 MAIN ST ALBANY", 123, "no open invoice fits"},
+        {"B/O: ALDER CAFE 1001 W 5TH AVE", 123, "no open invoice fits"},
+        {"ALDER CAFE INV 1001 MAIN ST", 123, "INV-1001=123"},
+        {"ALDER CAFE 1001 20 MAIN ST", 123, "INV-1001=123"},
+        {"GUM SUPPLY NOV 2026", 123, "no open invoice fits"},
+        {"GUM SUPPLY NOVEMBER 3, 2026", 123, "no open invoice fits"},
+        {"GUM SUPPLY NOV INV 2026", 123, "2026=123"},
+        {"ALDER CAFE RMR*IV*1001**1200.00\\RMR*IV*1002**900.00", 210000,
+         "INV-1001=120000 INV-1002=90000"},
+        {"ALDER CAFE RMR*IV*1001*PI*50.00*1200.00", 5000, "INV-1001=5000"},
+        {"ALDER CAFE RMR*IV*1001*PI*100.00\\RMR*IV*1002*PI*800.00*900.00", 90000, "do not add up"},
+        {"ALDER CAFE RMR*IV*1099*PI*100.00\\RMR*IV*1002*PI*800.00*900.00", 90000,
+         "remittance advice"},
         {"REMOTE DEPOSIT CHECK 1001", 120000, "names no customer"},
         {"TRANSFER FROM SAV ...1001", 120000, "names no customer"},
         {"WIRE 1001.00", 120000, "names no customer"}};
@@ -199,6 +215,44 @@ static void lists_confirm_and_contradict(void **state)
     for (size_t i = 0; i < all.debts.count; i++)
         assert_int_equal(paused[i], i == 0 || i == 6 || i == 7 || i == 12);
     tl_items_free(&all);
+}
+
+static void a_list_does_not_make_own_money_a_payment(void **state)
+{
+    static const char *const texts[] = {"Online Transfer from SAV ...4321", "INTEREST PAYMENT",
+                                        "TRANSFER FROM CHK 4321", "LOAN ADVANCE"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const struct tl_item *item;
+
+        customers();
+        listed(10, 31415, 3);
+        item = world_line(&all, texts[i], 31415, 5);
+        world_match(&all);
+        check(item, "your own money");
+        tl_items_free(&all);
+    }
+}
+
+static void the_reversal_of_a_duplicate_spares_the_good_payment(void **state)
+{
+    static const char *const texts[] = {"ACH REVERSAL ELM PRINT INV-1012", "REVERSAL ELM PRINT"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const struct tl_item *good;
+        const struct tl_item *back;
+
+        customers();
+        good = world_line(&all, "ELM PRINT PAYS INV-1012", 25000, 10);
+        (void)world_line(&all, "ELM PRINT PAYS INV-1012", 25000, 3);
+        back = world_line(&all, texts[i], -25000, 1);
+        world_match(&all);
+        check(back, "several payments");
+        assert_false(good->reversed);
+        tl_items_free(&all);
+    }
 }
 
 static void a_return_takes_back_the_whole_payment_once(void **state)
@@ -347,6 +401,8 @@ int main(void)
         cmocka_unit_test(a_reference_posts_any_amount_and_a_typo_none),
         cmocka_unit_test(an_installment_goes_to_every_debt_of_the_plan),
         cmocka_unit_test(lists_confirm_and_contradict),
+        cmocka_unit_test(a_list_does_not_make_own_money_a_payment),
+        cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),
         cmocka_unit_test(a_return_takes_back_the_whole_payment_once),
         cmocka_unit_test(a_payment_after_a_return_posts_although_the_list_came_first),
         cmocka_unit_test(the_first_candidate_is_the_likeliest),

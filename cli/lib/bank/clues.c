@@ -234,6 +234,12 @@ static size_t word_before(const struct tl_tokens *t, size_t at)
     return at > 0 ? at - 1u : at;
 }
 
+/* EDI writes an invoice as RMR*IV*number*action*amount paid. */
+static bool opens_remittance(const struct tl_tokens *t, size_t at)
+{
+    return at + 1u < t->count && t->token[at + 1u].mark == '*' && tl_token_is_among(t, at, " RMR ");
+}
+
 static bool is_announced(const struct scan *s, size_t at)
 {
     static const char words[] = " INV INVS INVOICE INVOICES BILL RG RECHNUNG RECHNUNGEN RECHNUNGSNR"
@@ -243,7 +249,10 @@ static bool is_announced(const struct scan *s, size_t at)
     char key[TL_TOKEN_KEY];
     struct tl_places span = {0, 0};
 
-    if (s->list_at != 0 && t->token[at].len == s->list_len &&
+    if (at > 1 && opens_remittance(t, at - 2u) && tl_token_is_among(t, at - 1u, " IV OI "))
+        return true;
+    /* Behind a star, EDI goes on with the amount. */
+    if (s->list_at != 0 && t->token[at].len == s->list_len && t->token[at].mark != '*' &&
         (at == s->list_at || (word == s->list_at && tl_token_is_among(t, word, " AND UND "))))
         return true;
     if (word < at && tl_tokens_key(key, TL_KEY_PREFIX, t, word, word + 1u))
@@ -258,16 +267,48 @@ static bool is_masked(const struct tl_tokens *t, size_t at)
     return before->len > 1 && memcmp(t->folded + before->at + before->len - 2u, "XX", 2) == 0;
 }
 
-/* A check's number, the end of an account's, or part of an amount, a date or a code. */
+/* As in "Nov 2026" and "November 3, 2026". */
+static bool is_year(const struct tl_tokens *t, size_t at)
+{
+    static const char months[] = " JAN FEB MAR APR MAY JUN JUL AUG SEP SEPT OCT NOV DEC JANUARY"
+                                 " FEBRUARY MARCH APRIL JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER"
+                                 " DECEMBER FY YEAR ";
+    const struct tl_token *token = &t->token[at];
+
+    if (at == 0 || token->len != 4 || memcmp(t->folded + token->at, "20", 2) != 0)
+        return false;
+    return tl_token_is_among(t, at - (at > 1 && token[-1].digits && token[-1].len <= 2 ? 2u : 1u),
+                             months);
+}
+
+/* Wires carry the sender's address, as in "7001 N Main St" and "7001 5th Ave". */
+static bool is_house_number(const struct tl_tokens *t, size_t at)
+{
+    static const char streets[] = " ST STREET AVE AVENUE RD ROAD BLVD BOULEVARD DR DRIVE LN LANE"
+                                  " WAY HWY HIGHWAY PKWY PARKWAY CT COURT PL PLACE PLAZA BROADWAY ";
+
+    for (size_t i = at + 1u; i < t->count && i <= at + 4u && t->token[i].gap <= 2; i++) {
+        if (t->token[i].digits && (i + 1u == t->count || t->token[i + 1u].gap > 0))
+            return false;
+        if (tl_token_is_among(t, i, streets))
+            return true;
+    }
+    return false;
+}
+
+/* A check's or a slip's number, the end of an account's, or part of an amount, a date, an address
+ * or a code. */
 static bool is_something_else(const struct tl_tokens *t, size_t at)
 {
     static const char words[] = " CHECK CHK CK CHEQUE CHQ SCHECK SERIAL TRACE ID CARD SAV SAVINGS"
-                                " CHECKING ENDING PO ORDER BOX BATCH ";
+                                " CHECKING ENDING PO ORDER BOX BATCH DEPOSIT DEP SLIP DATE DATED"
+                                " EED TRN TRANSACTION CONF CONFIRMATION SUITE STE APT ";
     const struct tl_token *token = &t->token[at];
     const struct tl_token *after = at + 1u < t->count ? token + 1 : NULL;
 
     if (token->gap == 0 || (token->mark == '.' && token->gap > 1) || token->mark == '*' ||
-        tl_token_is_among(t, word_before(t, at), words) || is_masked(t, at))
+        tl_token_is_among(t, word_before(t, at), words) || is_masked(t, at) || is_year(t, at) ||
+        is_house_number(t, at))
         return true;
     if (at > 0 && token[-1].digits && token[-1].len <= 2 && token->gap == 1 && token->mark != ' ')
         return true;
@@ -323,6 +364,20 @@ static size_t number_at(struct scan *s, size_t at)
     return mention_add(s, (struct tl_mention){.strong = next > at + 1u}, span, next);
 }
 
+/* CHK alone may be a customer's check. */
+static bool says_own_money(const struct tl_tokens *t, size_t at)
+{
+    static const char words[] = " INTEREST DIVIDEND SWEEP LOAN REFUND REBATE CASHBACK SAV SAVINGS"
+                                " CHECKING MMA CORRECTION ADJUSTMENT ZINSEN HABENZINSEN UMBUCHUNG"
+                                " INTERETS INTERESES TRASPASO RENTE ";
+
+    return tl_token_is_among(t, at, words) ||
+           (at > 0 && tl_token_is_among(t, at - 1u, " FROM ") &&
+            tl_token_is_among(t, at, " CHK DDA ACCT ACCOUNT ")) ||
+           (at > 0 && tl_token_is_among(t, at - 1u, " INTERNAL ONLINE ") &&
+            tl_token_is_among(t, at, " TRANSFER XFER "));
+}
+
 bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt)
 {
     for (size_t i = 0; i < clues->mentions; i++)
@@ -338,14 +393,18 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     struct tl_tokens t;
     struct scan s = {.clues = clues, .d = d, .t = &t};
 
-    clues->mentions = clues->payers = 0;
-    clues->named = clues->crowded = clues->strong = false;
+    clues->mentions = clues->payers = clues->remitted = 0;
+    clues->named = clues->crowded = clues->strong = clues->own_money = false;
     payers_find(clues, d, line, &t);
     tl_tokens_read(&t, line->reference);
     tl_tokens_add(&t, line->text);
     tl_tokens_add(&t, line->our_ref);
     tl_tokens_add(&t, line->payer); /* some banks have no other field for the payer's words */
     clues->strangers = t.cut;
+    for (size_t at = 0; at < t.count; at++) {
+        clues->remitted += opens_remittance(&t, at);
+        clues->own_money = clues->own_money || says_own_money(&t, at);
+    }
     for (size_t at = 0; at < t.count;)
         at = number_at(&s, at);
 }

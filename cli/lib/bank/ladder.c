@@ -120,6 +120,8 @@ static bool settle(struct climb *c, struct tl_choice choice)
         objection = c->item->chosen.reason;
     else if (c->on > c->all->today)
         objection = "it is dated in the future";
+    else if (objection == NULL && c->clues->remitted > 1 && c->clues->remitted != choice.count)
+        objection = "its remittance advice splits it in another way";
     for (size_t i = 0; i < choice.count && objection == NULL; i++)
         objection = objection_to(c, &choice.share[i]);
     if (objection == NULL) {
@@ -441,6 +443,7 @@ static bool has_rival(const struct climb *c)
 static void by_amount(struct climb *c)
 {
     const struct tl_places span = tl_bank_debts_of_amount(c->d, c->item->line.currency, c->minor);
+    const bool silent = !c->clues->strong && !c->clues->strangers && !c->clues->own_money;
 
     for (size_t i = span.from; i < span.to && span.to - span.from <= TL_CANDIDATES; i++) {
         const struct tl_bank_debt *debt = &c->d->debt[c->d->amount[i].debt];
@@ -451,7 +454,7 @@ static void by_amount(struct climb *c)
         choice.named = false;
         if (debt->opened_on > c->on || (!fell && debt->open_minor != c->minor))
             continue;
-        if (fell && is_rare(c) && !has_rival(c) && !c->clues->strong && !c->clues->strangers) {
+        if (fell && is_rare(c) && !has_rival(c) && silent) {
             (void)settle(c, choice);
             return;
         }
@@ -459,6 +462,8 @@ static void by_amount(struct climb *c)
     }
     if (c->clues->strangers)
         wait_for(c, "it names an invoice that you do not have yet");
+    if (c->clues->own_money)
+        wait_for(c, "it names no customer, and may be your own money or the bank's");
     wait_for(c, "it names no customer or invoice of yours");
 }
 

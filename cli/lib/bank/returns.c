@@ -3,6 +3,7 @@
 
 #include "tokens.h"
 
+#include "base/mem.h"
 #include "tl/return_codes.h"
 
 #include <stdio.h>
@@ -23,6 +24,7 @@ struct search {
     const struct tl_clues *clues;
     struct tl_tokens words;
     size_t compared;
+    size_t read;    /* credits whose clues were found */
     enum sign sign; /* of those in `best` */
     struct tl_item *best[TL_CANDIDATES];
     size_t count;
@@ -57,6 +59,34 @@ static bool names_payer(struct search *s, const struct tl_item *credit,
     return debt->former ? has_words_of(s, credit) : tl_clues_name(s->clues, debt);
 }
 
+static enum sign sign_between(const struct tl_clues *back, const struct tl_clues *paid)
+{
+    for (size_t i = 0; i < paid->mentions; i++)
+        for (size_t k = 0; k < paid->mention[i].options; k++)
+            if (tl_clues_mention(back, paid->mention[i].option[k]))
+                return NUMBER;
+    for (size_t i = 0; i < paid->payers && !back->strong && !back->strangers; i++)
+        for (size_t k = 0; k < back->payers; k++)
+            if (paid->payer[i].party == back->payer[k].party)
+                return NAME;
+    return NONE;
+}
+
+/* A credit that was not posted, such as a duplicate, has no debts, so its text stands in. */
+static enum sign sign_of_unposted(struct search *s, const struct tl_item *credit)
+{
+    struct tl_clues *paid;
+    enum sign sign;
+
+    if (s->clues->mentions + s->clues->payers == 0 || s->read++ >= WORDS_MOST)
+        return NONE;
+    paid = tl_mem_new(1, sizeof *paid);
+    tl_clues_find(paid, &s->all->debts, &credit->line);
+    sign = sign_between(s->clues, paid);
+    tl_mem_free(paid);
+    return sign;
+}
+
 static enum sign sign_of(struct search *s, const struct tl_item *credit)
 {
     const struct tl_bank_line *line = &s->item->line;
@@ -65,6 +95,10 @@ static enum sign sign_of(struct search *s, const struct tl_item *credit)
 
     if (is_same(line->our_ref, credit->line.our_ref) || is_same(line->check, credit->line.check))
         return SAME_ID;
+    if (credit->chosen.count == 0)
+        sign = sign_of_unposted(s, credit);
+    if (sign != NONE)
+        return sign;
     for (size_t i = 0; i < credit->chosen.count; i++) {
         const uint32_t debt = credit->chosen.share[i].debt;
 
