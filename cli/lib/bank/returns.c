@@ -78,7 +78,8 @@ static enum sign sign_of_unposted(struct search *s, const struct tl_item *credit
     struct tl_clues *paid;
     enum sign sign;
 
-    if (s->clues->mentions + s->clues->payers == 0 || s->read++ >= WORDS_MOST)
+    if (credit->chosen.count > 0 || s->clues->mentions + s->clues->payers == 0 ||
+        s->read++ >= WORDS_MOST)
         return NONE;
     paid = tl_mem_new(1, sizeof *paid);
     tl_clues_find(paid, &s->all->debts, &credit->line);
@@ -91,12 +92,11 @@ static enum sign sign_of(struct search *s, const struct tl_item *credit)
 {
     const struct tl_bank_line *line = &s->item->line;
     const struct tl_clues *clues = s->clues;
-    enum sign sign = NONE;
+    enum sign sign;
 
     if (is_same(line->our_ref, credit->line.our_ref) || is_same(line->check, credit->line.check))
         return SAME_ID;
-    if (credit->chosen.count == 0)
-        sign = sign_of_unposted(s, credit);
+    sign = sign_of_unposted(s, credit);
     if (sign != NONE)
         return sign;
     for (size_t i = 0; i < credit->chosen.count; i++) {

@@ -208,21 +208,25 @@ static enum tl_status open_check(struct tl_open_reader *r)
     return tl_columns_unrivaled(r, TL_LIST_OPEN_AMOUNT, 10, open_question);
 }
 
+static enum tl_status source_among_bands(struct tl_open_reader *r)
+{
+    if (bands_add_up_to(r, TL_LIST_BALANCE))
+        make_open(r, TL_LIST_BALANCE);
+    else if (bands_add_up_to(r, TL_LIST_AMOUNT) && tl_says(name_of(r, TL_LIST_AMOUNT), "total"))
+        make_open(r, TL_LIST_AMOUNT);
+    else
+        r->by_bands = true;
+    return r->by_bands && any_unexplained(r) ? ask_open(r) : TL_OK;
+}
+
 static enum tl_status source_find(struct tl_open_reader *r)
 {
     if (has_shares(r))
         return ask_open(r);
     if (tl_open_has(r, TL_LIST_OPEN_AMOUNT))
         return open_check(r);
-    if (bands(r) > 1) {
-        if (bands_add_up_to(r, TL_LIST_BALANCE))
-            make_open(r, TL_LIST_BALANCE);
-        else if (bands_add_up_to(r, TL_LIST_AMOUNT) && tl_says(name_of(r, TL_LIST_AMOUNT), "total"))
-            make_open(r, TL_LIST_AMOUNT);
-        else
-            r->by_bands = true;
-        return r->by_bands && any_unexplained(r) ? ask_open(r) : TL_OK;
-    }
+    if (bands(r) > 1)
+        return source_among_bands(r);
     if (tl_open_has(r, TL_LIST_DEBIT) && tl_open_has(r, TL_LIST_CREDIT))
         return TL_OK;
     if (tl_open_has(r, TL_LIST_BALANCE) && balance_runs(r))

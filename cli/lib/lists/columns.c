@@ -5,175 +5,11 @@
 
 #include <string.h>
 
-#define SCORE_MIN  25u
-#define SCORE_FAIR 45u
-#define SCORE_FULL 100u
-
-#define ELSEWHERE "ship|shipping|delivery|sa|vendor|rep|salesperson|sales"
-#define NOT_A_NAME                                                                                 \
-    ELSEWHERE "|address|email|phone|city|country|id|no|number|code|ref|reference|item|product|"    \
-              "project|tracking|group|class|po|notes|note|currency|template|branch|first"
-
-/* What tells columns apart whose headings are equally good.  `least` is the score a role needs. */
-static const struct {
-    uint32_t least;
-    const char *never;
-    const char *worse;
-    const char *better;
-} leanings[TL_LIST_ALL_ROLES] = {
-    [TL_LIST_REFERENCE] = {SCORE_MIN,
-                           "po|p|order|purchase|phone|vat|internal|external|project|job|clearing|"
-                           "date|customer|item|entry|applies|account",
-                           "id|ref|reference", "invoice|rechnung*|facture|factura"},
-    [TL_LIST_CUSTOMER_NUMBER] = {SCORE_FAIR, "po|order|gl|bank|name|item", "account", NULL},
-    [TL_LIST_CUSTOMER_NAME] = {SCORE_MIN, NOT_A_NAME, "contact|company|account|last",
-                               "customer|client|debtor|kunde*"},
-    [TL_LIST_ISSUED_ON] = {SCORE_FAIR, "due|expected|clearing|ship|order|as|modified|voided",
-                           "posting|posted|booking|buchung*", "invoice|rechnung*"},
-    [TL_LIST_DUE_ON] = {SCORE_FAIR, "past|days|amount|expected|arrears|balance|total", NULL, NULL},
-    [TL_LIST_AMOUNT] = {SCORE_FAIR, "item|untaxed|sub|excluded|excl|net|credit|debit", NULL,
-                        "original|total"},
-    [TL_LIST_OPEN_AMOUNT] = {SCORE_FAIR, "past|days|date|customer|not", NULL, NULL},
-    [TL_LIST_BALANCE] = {SCORE_FAIR, "starting|ending|opening|customer", NULL, NULL},
-    [TL_LIST_DEBIT] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_CREDIT] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_CURRENCY] = {SCORE_FAIR, "amount|rate|balance|id|total", NULL, NULL},
-    [TL_LIST_EMAIL] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
-    [TL_LIST_PHONE] = {SCORE_FAIR, ELSEWHERE, "fax", NULL},
-    [TL_LIST_STREET] = {SCORE_FAIR, ELSEWHERE "|city|state|zip|postal|country|email|mail|2|3|4",
-                        NULL, NULL},
-    [TL_LIST_STREET_2] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
-    [TL_LIST_POSTCODE] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
-    [TL_LIST_CITY] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
-    [TL_LIST_STATE] = {SCORE_FAIR, ELSEWHERE, "region", NULL},
-    [TL_LIST_COUNTRY] = {SCORE_FAIR, ELSEWHERE, NULL, NULL},
-    [TL_LIST_PAID_AMOUNT] = {SCORE_FAIR, "date|at|on", NULL, NULL},
-    [TL_LIST_KIND] = {SCORE_FAIR, "customer|item|account|applies", NULL, "transaction|document"},
-    [TL_LIST_STATUS] = {SCORE_FAIR, "email|delivery|sent|customer|dunning|address", NULL, NULL},
-    [TL_LIST_PAYMENT_STATUS] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_CLEARED] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_SIDE] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_APPLIES_TO] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_LINE_AMOUNT] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_LINE_DETAIL] = {SCORE_FULL, NULL, NULL, NULL},
-    [TL_LIST_AGE] = {SCORE_FULL, NULL, NULL, NULL}};
-
-static bool says(const char *name, const char *words)
-{
-    return words != NULL && tl_says(name, words);
-}
-
-/* Whether a value of the column is a type or a status that we know. */
-static bool has_known_word(const struct tl_cells *cells, enum tl_list_role role, size_t column)
-{
-    for (size_t i = 0; i < cells->count; i++) {
-        const char *text = tl_cell(&cells->rows[i], column);
-
-        if (cells->rows[i].dated && (role == TL_LIST_KIND ? tl_says_type(text) != TL_TYPE_UNKNOWN
-                                                          : tl_says_status(text) != TL_ROW_UNKNOWN))
-            return true;
-    }
-    return false;
-}
-
-static bool holds_days(const struct tl_cells_column *column)
-{
-    return column->days * 2u > column->values.filled;
-}
-
-static bool holds_money(const struct tl_cells_column *column)
-{
-    return column->values.numbers * 2u > column->values.filled && column->values.decimals > 0;
-}
-
-static bool fits_date(const struct tl_cells_column *column, bool outright)
-{
-    const struct tl_column_values *v = &column->values;
-
-    return holds_days(column) || (outright && !holds_money(column) &&
-                                  (v->numbers < v->filled || says(column->name, "date")));
-}
-
-static bool fits_number(const struct tl_cells_column *column, enum tl_list_role role)
-{
-    const struct tl_column_values *v = &column->values;
-
-    return !holds_money(column) && v->emails == 0 &&
-           (role == TL_LIST_REFERENCE ? v->codes : v->tokens) * 2u > v->filled;
-}
-
-static bool fits_amount(const struct tl_cells_column *column, bool outright)
-{
-    return column->values.numbers > 0 ||
-           (outright && column->values.letters == 0 && !holds_days(column));
-}
-
-static bool fits_name(const struct tl_cells_column *column)
-{
-    const struct tl_column_values *v = &column->values;
-
-    return !holds_days(column) && v->letters * 2u >= v->filled && v->emails * 2u < v->filled;
-}
-
-static bool fits_other(const struct tl_cells *cells, enum tl_list_role role, size_t c,
-                       bool outright)
-{
-    const struct tl_column_values *v = &cells->column[c].values;
-
-    if (role == TL_LIST_CURRENCY)
-        return outright || v->currencies > 0;
-    if (role == TL_LIST_STATE)
-        return v->letters > 0 && tl_says_status(cells->column[c].example) == TL_ROW_UNKNOWN;
-    if (role == TL_LIST_KIND || role == TL_LIST_STATUS)
-        return (outright && role == TL_LIST_STATUS) || has_known_word(cells, role, c);
-    return (outright && (role == TL_LIST_EMAIL || role == TL_LIST_PHONE)) ||
-           tl_values_fit(v, role, cells->sampled) ||
-           (role == TL_LIST_PHONE && !holds_days(&cells->column[c]) &&
-            !says(cells->column[c].name, "fax") && tl_phones_fill(cells, c));
-}
-
-/* A column that its heading names outright keeps its role when it is empty this week, or when some
- * values are bad: the row is then refused, which is better than reading on without the column. */
-static bool fits(const struct tl_cells *cells, enum tl_list_role role, size_t c, bool outright)
-{
-    const struct tl_cells_column *column = &cells->column[c];
-    const struct tl_column_values *v = &column->values;
-
-    if (v->filled == 0)
-        return outright || (cells->dated == 0 && cells->sampled <= 1);
-    if (role == TL_LIST_ISSUED_ON || role == TL_LIST_DUE_ON)
-        return fits_date(column, outright);
-    if (role == TL_LIST_REFERENCE || role == TL_LIST_CUSTOMER_NUMBER)
-        return outright || fits_number(column, role);
-    if (role == TL_LIST_CUSTOMER_NAME)
-        return fits_name(column);
-    if (role >= TL_LIST_AMOUNT && role <= TL_LIST_CREDIT)
-        return fits_amount(column, outright);
-    return fits_other(cells, role, c, outright);
-}
-
-/* "Paid to Date" is an amount, unlike "Paid Date". */
-static bool is_ruled_out(enum tl_list_role role, const char *name)
-{
-    return says(name, leanings[role].never) && !(role == TL_LIST_PAID_AMOUNT && says(name, "to"));
-}
-
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column)
 {
-    const char *name = cells->column[column].name;
-    uint32_t score;
+    const uint32_t score = tl_columns_fit(cells, role, column);
 
-    if (leanings[role].least == 0 || cells->column[column].band)
-        return 0;
-    score = tl_role_by_name(role, tl_bytes_str(name)).score;
-    if (score < leanings[role].least || is_ruled_out(role, name) ||
-        !fits(cells, role, column, score == SCORE_FULL) || tl_parties_yields(cells, role, column))
-        return 0;
-    score += says(name, leanings[role].better) ? 4u : 0u;
-    score += role == TL_LIST_CUSTOMER_NAME && says(name, "name") ? 2u : 0u;
-    score -= says(name, leanings[role].worse) ? 12u : 0u;
-    /* Of two that are named alike, the one with values. */
-    return score - (cells->column[column].values.filled == 0 ? 20u : 0u);
+    return score > 0 && tl_parties_yields(cells, role, column) ? 0 : score;
 }
 
 /* The strongest pair of a role and a column first, until none is left. */
@@ -200,31 +36,6 @@ void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLE
     tl_mem_free(score);
     tl_names_find(cells, fixed[TL_LIST_CUSTOMER_NAME]);
     tl_parties_choose_contact(cells, fixed);
-}
-
-bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b)
-{
-    for (size_t i = 0; i < cells->count; i++)
-        if (cells->rows[i].dated &&
-            strcmp(tl_cell(&cells->rows[i], a), tl_cell(&cells->rows[i], b)) != 0)
-            return true;
-    return false;
-}
-
-bool tl_columns_vary(const struct tl_cells *cells, size_t column)
-{
-    const char *first = "";
-
-    for (size_t i = 0; i < cells->count; i++) {
-        const char *cell =
-            cells->dated == 0 || cells->rows[i].dated ? tl_cell(&cells->rows[i], column) : "";
-
-        if (first[0] == '\0')
-            first = cell;
-        else if (cell[0] != '\0' && strcmp(cell, first) != 0)
-            return true;
-    }
-    return false;
 }
 
 enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum tl_list_role role,
@@ -254,7 +65,7 @@ enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum tl_list_role 
 static bool has_balances(const struct tl_open_reader *r)
 {
     for (size_t c = 0; c < r->cells.columns; c++)
-        if (r->cells.column[c].band || holds_money(&r->cells.column[c]))
+        if (r->cells.column[c].band || tl_column_holds_money(&r->cells.column[c]))
             return true;
     return tl_open_has(r, TL_LIST_AMOUNT) || tl_open_has(r, TL_LIST_OPEN_AMOUNT) ||
            tl_open_has(r, TL_LIST_BALANCE);
@@ -283,10 +94,11 @@ static bool is_other_due(const struct tl_cells *cells, size_t c)
 {
     const struct tl_cells_column *column = &cells->column[c];
 
-    return tl_columns_unused(cells, c) && says(column->name, "due") &&
+    return tl_columns_unused(cells, c) && tl_says(column->name, "due") &&
            tl_name_only_words(tl_bytes_str(column->name),
                               "due|date|on|original|orig|old|initial|" REVISED_WORDS) &&
-           (holds_days(column) || (column->values.filled == 0 && says(column->name, "date")));
+           (tl_column_holds_days(column) ||
+            (column->values.filled == 0 && tl_says(column->name, "date")));
 }
 
 /* A revised due date is filled in only where there is one.  The question does not wait until the
@@ -301,8 +113,8 @@ static enum tl_status due_check(struct tl_open_reader *r)
         other++;
     if (chosen != TL_NO_COLUMN && other < cells->columns) {
         cells->other_due = other;
-        if (!r->fixed[TL_LIST_DUE_ON] && (says(cells->column[chosen].name, REVISED_WORDS) ||
-                                          says(cells->column[other].name, REVISED_WORDS))) {
+        if (!r->fixed[TL_LIST_DUE_ON] && (tl_says(cells->column[chosen].name, REVISED_WORDS) ||
+                                          tl_says(cells->column[other].name, REVISED_WORDS))) {
             tl_layout_offer_column(r, chosen);
             tl_layout_offer_column(r, other);
             return tl_layout_ask(
@@ -328,7 +140,7 @@ static enum tl_status dates_check(struct tl_open_reader *r)
     if (!tl_open_has(r, TL_LIST_DUE_ON) && !tl_open_has(r, TL_LIST_ISSUED_ON))
         return tl_open_has(r, TL_LIST_REFERENCE) &&
                        tl_columns_score(cells, TL_LIST_REFERENCE, cells->of[TL_LIST_REFERENCE]) >=
-                           SCORE_FULL
+                           TL_SCORE_FULL
                    ? tl_why_set(r->why, TL_ERR_ENCODING,
                                 "it has no dates; export it with the invoice date and the due date")
                    : refuse_summary(r);
@@ -339,7 +151,8 @@ static bool may_be_number(const struct tl_cells *cells, size_t c)
 {
     const struct tl_column_values *v = &cells->column[c].values;
 
-    if (tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(cells->column[c].name)).score >= SCORE_FAIR)
+    if (tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(cells->column[c].name)).score >=
+        TL_SCORE_FAIR)
         return true;
     return !cells->column[c].band && v->codes * 2u > cells->sampled && v->decimals == 0 &&
            v->emails == 0 && cells->column[c].days * 2u < v->filled && v->kinds * 2u > v->looked;

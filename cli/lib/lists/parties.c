@@ -31,7 +31,7 @@ static enum party party_of(const struct tl_cells *cells, size_t c)
 
 static bool is_filled_as(const struct tl_cells *cells, enum tl_list_role role, size_t c)
 {
-    return cells->column[c].values.filled > 0 && tl_columns_score(cells, role, c) > 0;
+    return cells->column[c].values.filled > 0 && tl_columns_fit(cells, role, c) > 0;
 }
 
 bool tl_parties_yields(const struct tl_cells *cells, enum tl_list_role role, size_t column)
@@ -95,7 +95,7 @@ static uint32_t free_score(const struct choosing *ch, enum tl_list_role role, si
     if ((cells->of[role] != c && !tl_columns_unused(cells, c)) ||
         tl_says(heading(cells, c), SELLER_WORDS) || (ch->own_company && is_of_company(cells, c)))
         return 0;
-    return tl_columns_score(cells, role, c);
+    return tl_columns_fit(cells, role, c);
 }
 
 /* How many cells the party's fullest column of that role has. */

@@ -213,6 +213,12 @@ TL_MUST_USE enum tl_status tl_layout_ask(struct tl_open_reader *r, const char *k
 
 /* Gives each role that has no column its best one. */
 void tl_columns_assign(struct tl_cells *cells, const bool fixed[TL_LIST_ALL_ROLES]);
+#define TL_SCORE_FAIR 45u
+#define TL_SCORE_FULL 100u
+bool tl_column_holds_days(const struct tl_cells_column *column);
+bool tl_column_holds_money(const struct tl_cells_column *column);
+/* 0: the column cannot have the role.  tl_columns_score is also 0 where it is another party's. */
+uint32_t tl_columns_fit(const struct tl_cells *cells, enum tl_list_role role, size_t column);
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column);
 bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b);
 bool tl_columns_vary(const struct tl_cells *cells, size_t column);
