@@ -386,7 +386,7 @@ static void a_correction_of_a_deposit_is_left_to_a_person(void **state)
           "2026-03-02,Deposit Adjustment 7,-3\n2026-03-03,RDI FEE,-4\n",
           4);
     for (size_t i = 0; i < 3; i++)
-        has(file.line[i].doubt, "taken back a deposit");
+        has(file.line[i].doubt, "reversed a deposit");
     line_is(3, "2026-03-03 -400 text=RDI FEE");
 }
 

@@ -140,7 +140,7 @@ static bool may_take_back(const char *text)
 static const char *doubt_in(const char *text, bool out)
 {
     if (out)
-        return may_take_back(text) ? "the bank may have taken back a deposit, or part of one" : "";
+        return may_take_back(text) ? "the bank may have reversed a deposit, or part of one" : "";
     return tl_bank_opens(text, TL_BANK_HOLD_WORDS) > 0
                ? "the bank has not booked it yet, and will list it again"
                : "";
