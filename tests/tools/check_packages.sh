@@ -301,7 +301,8 @@ pids() {
 
 # records: the ledger's height, keys and settings, which no package may touch.
 records() {
-    on sh -c "cat $members/*/keys/* $members/*/genesis.tally $members/*/tls.crt | sha256sum; ls $members $members/*/data"
+    on sh -c "find $members/*/keys $members/*/genesis.tally $members/*/tls.crt -type f | sort | xargs cat | sha256sum
+        ls $members $members/*/data"
 }
 
 upgrade() {
