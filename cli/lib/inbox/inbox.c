@@ -213,7 +213,7 @@ bool tl_inbox_holds(const char *top, struct tl_why *why)
             if (counts(&files.file[i], trees[t]))
                 status = tl_why_set(why, TL_ERR_PARTIAL,
                                     "a dropped file %s, so payments may be missing; see '%s%s'",
-                                    failed ? "has failed" : "waits for tally run", top,
+                                    failed ? "has failed" : "waits for the routine", top,
                                     failed ? "/" TL_INBOX_FAILED : "");
     }
     tl_mem_free(files.file);
