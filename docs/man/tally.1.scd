@@ -562,7 +562,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Run it on each banking day, and send each new file to your bank on that day. No installment goes into two
 	files. Its payment is posted on the settlement day. The files hold account numbers: delete them once the bank
-	has them.
+	has them. While a dropped or uploaded file is not recorded, it writes nothing and exits with status 8.
 
 *tally debit list* [NUMBER] [--since DATE]
 	List debits with their states, and ACH return rates.

@@ -1,7 +1,9 @@
 """Installments go into debit files once, on banking days, after their notices, and never for more than is owed."""
 import json
+import os
 import pathlib
 import shutil
+import subprocess
 
 from alone import make_key
 from consortium import expect, sized, wait_until
@@ -61,6 +63,13 @@ def unrecorded_files(o):
         same(len(o.debit("--dry-run", says=("debits are on hold",))["debits"]), 4, "a dry run on hold")
     same(set(o.outbox.iterdir()), before, "the files")
     settings.write_text("run: {in: drop}")
+    settings.chmod(0)
+    plain = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] if os.geteuid() == 0 else []
+    done = subprocess.run(plain + o.node.command("bank", "debit", "--dry-run"), env=o.node.consortium.environment,
+                          capture_output=True, text=True, check=False)
+    expect(done.returncode == 0 and "cannot check for dropped files" in done.stderr and "on hold" not in done.stderr,
+           f"a colleague who may not read the settings: {done}")
+    settings.chmod(0o600)
     dropped.unlink()
 
 

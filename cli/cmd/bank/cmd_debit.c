@@ -204,7 +204,8 @@ const struct tl_cmd tl_cmd_bank_debit = {
     .summary = "write the NACHA or SEPA file for installments that are due",
     .more = "Run it on each banking day, and send each new file to your bank on that day. No "
             "installment goes into two files. Its payment is posted on the settlement day. The "
-            "files hold account numbers: delete them once the bank has them.",
+            "files hold account numbers: delete them once the bank has them. While a dropped or "
+            "uploaded file is not recorded, it writes nothing and exits with status 8.",
     .example = "tally bank debit --out outbox",
     .options = debit_options,
     .hints = hints,

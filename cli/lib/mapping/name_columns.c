@@ -60,7 +60,7 @@ static bool is_other_half(const struct table *t, size_t plain, size_t half)
     return !repeats(t->column[plain].sample, t->column[half].sample);
 }
 
-/* False: `one` is no part of a name that stands in these columns. */
+/* Returns false if column `one` does not belong to a name in these columns. */
 static bool person_find(struct tl_name_columns *name, const struct table *t, size_t one)
 {
     const struct tl_name_heading heading = heading_of(t, one);

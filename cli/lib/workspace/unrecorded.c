@@ -1,11 +1,13 @@
 /* Applies the routine's rule about unrecorded files to operations that a person starts. */
 #include "unrecorded.h"
 
+#include "base/tell.h"
 #include "inbox/inbox.h"
 #include "records/loading.h"
 #include "records/messages.h"
 
 #include <string.h>
+#include <unistd.h>
 
 bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_MAX])
 {
@@ -38,5 +40,12 @@ bool tl_workspace_may_lack_payments(struct tl_workspace *ws, struct tl_why *why)
         (void)tl_why_set(why, TL_ERR_PARTIAL, TL_LOADING_HOLD);
         return true;
     }
-    return tl_workspace_routine_path(ws, path) && dropped_file_holds(path, why);
+    if (!tl_workspace_routine_path(ws, path))
+        return false;
+    if (access(path, R_OK) == 0)
+        return dropped_file_holds(path, why);
+    /* A colleague may share the records but not the settings, and could never end such a hold. */
+    tl_warn(tl_workspace_listener(ws), NULL,
+            "cannot check for dropped files with payments, because you may not read '%s'", path);
+    return false;
 }
