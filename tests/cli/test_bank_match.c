@@ -235,6 +235,82 @@ static void a_list_does_not_make_own_money_a_payment(void **state)
     }
 }
 
+static void with_lists(void)
+{
+    customers();
+    all.debts.first_list_on = TODAY - 40;
+    all.debts.last_list_on = TODAY - 3;
+    all.debts.complete_on = TODAY - 10;
+}
+
+static void what_a_list_may_have_shown_waits(void **state)
+{
+    static const struct {
+        size_t debt;
+        int64_t fall;
+        int32_t list_ago;
+        int32_t booked_ago;
+        const char *text;
+        int64_t minor;
+        const char *wanted;
+    } rows[] = {{0, 10000, 3, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
+                {0, 10000, 15, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
+                {0, 10000, 16, 1, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"},
+                {0, 10000, 3, 1, "ALDER CAFE INV-1001", 20000, "INV-1001=20000"},
+                {0, 25000, 3, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
+                {0, 25000, 9, 1, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"},
+                {0, 120000, 3, 1, "ALDER CAFE INV-1001", 120000, "list may already show"},
+                {0, 120000, 3, 1, "ALDER CAFE", 120000, "list may already show"},
+                {3, 25000, 3, 1, "BIRCH TOOLS", 25000, "list may already show"},
+                {1, 30100, 3, 5, "ALDER CAFE INV-1003", 30100, "list may already show"},
+                {12, 25000, 3, 1, "BIRCH TOOLS INV-1004", 25000, "INV-1004=25000"},
+                {0, 10000, 14, 12, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct tl_item *item;
+
+        with_lists();
+        listed(rows[i].debt, rows[i].fall, rows[i].list_ago);
+        item = world_line(&all, rows[i].text, rows[i].minor, rows[i].booked_ago);
+        world_match(&all);
+        check(item, rows[i].wanted);
+        if (item->state == TL_ITEM_WAITING) {
+            assert_int_equal(item->candidate[0].listed_on, TODAY - rows[i].list_ago);
+            assert_int_equal(item->candidate[0].share[0].debt, rows[i].debt);
+            assert_int_equal(item->candidate[1].listed_on, 0);
+        } else { /* only a complete list settles it as the same money */
+            assert_int_equal(tl_item_paid_on(item), TODAY - (rows[i].booked_ago > 10 ? 14 : 1));
+        }
+        tl_items_free(&all);
+    }
+}
+
+static void weekly_installments_post_beside_weekly_lists(void **state)
+{
+    const struct tl_item *item[4];
+
+    (void)state;
+    with_lists();
+    listed(0, 10000, 3);
+    for (size_t i = 1; i < TL_FALLS; i++) {
+        all.debts.debt[0].fall[i] = all.debts.debt[0].fall[i - 1u];
+        all.debts.debt[0].fall[i].on -= 7;
+    }
+    item[0] = world_line(&all, "ALDER CAFE INV-1001", 10000, 11);
+    item[1] = world_line(&all, "ALDER CAFE INV-1001", 10000, 4);
+    /* The decrease is another receipt's, which comes later in the file. */
+    listed(3, 25000, 3);
+    item[2] = world_line(&all, "BIRCH TOOLS INV-1005", 25000, 5);
+    item[3] = world_line(&all, "BIRCH TOOLS INV-1004", 25000, 4);
+    world_match(&all);
+    check(item[0], "INV-1001=10000");
+    check(item[1], "INV-1001=10000");
+    check(item[2], "INV-1005=25000");
+    check(item[3], "INV-1004=25000");
+    tl_items_free(&all);
+}
+
 static void the_reversal_of_a_duplicate_spares_the_good_payment(void **state)
 {
     static const char *const texts[] = {"ACH REVERSAL ELM PRINT INV-1012", "REVERSAL ELM PRINT"};
@@ -402,6 +478,8 @@ int main(void)
         cmocka_unit_test(an_installment_goes_to_every_debt_of_the_plan),
         cmocka_unit_test(lists_confirm_and_contradict),
         cmocka_unit_test(a_list_does_not_make_own_money_a_payment),
+        cmocka_unit_test(what_a_list_may_have_shown_waits),
+        cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),
         cmocka_unit_test(a_return_takes_back_the_whole_payment_once),
         cmocka_unit_test(a_payment_after_a_return_posts_although_the_list_came_first),

@@ -18,6 +18,7 @@ static const struct tl_hint hints[] = {
     {"finish", "run tally bank first"},
     {"gap", "download the missing days, and run tally bank on them"},
     {"inbox", "see: tally bank inbox"},
+    {"listed", "name the invoice or customer with --in-list if it was, or else with --not-in-list"},
     {"new_account", "if customers pay into that account, add --accept this once"},
     {"no_payment", "correct the balance with your next list, then run: tally bank aside ENTRY"},
     {"partial", "for a part, undo the payment's entry, and assign what stays with --rest-aside"},
@@ -30,6 +31,7 @@ static const struct tl_hint hints[] = {
     {"sheet", "name one with --sheet"},
     {"targets", "for example: tally bank assign ENTRY INV-1001 INV-1002=250.00"},
     {"undo", "to decide it again, run: tally bank undo ENTRY"},
+    {"unlisted", "assign it without --in-list"},
     {NULL, NULL}};
 
 /* ---- files ---- */
@@ -126,6 +128,8 @@ const struct tl_cmd tl_cmd_bank_list = {.name = "bank list",
 static const struct tl_opt assign_options[] = {
     {"candidate", "N", "take this candidate of the inbox"},
     {"rest-aside", NULL, "set aside what the invoices do not take"},
+    {"in-list", NULL, "a list of open items has already shown it"},
+    {"not-in-list", NULL, "no list has shown it"},
     {"payer", "WORDS", "remember these words of the entry as the customer's payer"},
     {"once", NULL, "do not remember the payer, for example a payment service"},
     TL_BOOK_OPTIONS,
@@ -151,6 +155,13 @@ static enum tl_status assign_targets(struct tl_call *call, struct tl_bank_assign
     return status;
 }
 
+static enum tl_pay_listed listed_of(const struct tl_args *args)
+{
+    if (tl_opt_given(args, "in-list"))
+        return TL_PAY_LISTED_YES;
+    return tl_opt_given(args, "not-in-list") ? TL_PAY_LISTED_NO : TL_PAY_LISTED_UNKNOWN;
+}
+
 static enum tl_status assign(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_args *args = &call->args;
@@ -160,6 +171,9 @@ static enum tl_status assign(struct tl_call *call, struct tl_why *why)
 
     if (status == TL_OK && tl_opt_given(args, "candidate"))
         status = tl_opt_between(args, "candidate", (struct tl_bounds){1, 3}, 1, &candidate);
+    if (status == TL_OK && tl_opt_given(args, "in-list") && tl_opt_given(args, "not-in-list"))
+        return tl_failed(why, TL_ERR_USAGE, "give one of them",
+                         "--in-list and --not-in-list contradict each other");
     if (status != TL_OK)
         return status;
     return assign_targets(
@@ -169,6 +183,7 @@ static enum tl_status assign(struct tl_call *call, struct tl_why *why)
                                         .target_count = args->words - 1u,
                                         .rest_aside = tl_opt_given(args, "rest-aside"),
                                         .once = tl_opt_given(args, "once"),
+                                        .listed = listed_of(args),
                                         .payer = tl_opt_value(args, "payer")},
         why);
 }

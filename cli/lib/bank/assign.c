@@ -59,6 +59,9 @@ static void request_check(struct assigning *a)
                          "name either a candidate, or invoices or a customer");
     if (r->candidate != 0 && r->rest_aside)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets", "a candidate leaves no rest");
+    if (r->candidate != 0 && r->listed != TL_PAY_LISTED_UNKNOWN)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
+                         "a candidate says by itself whether a list has shown it");
     if (r->once && r->payer != NULL)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "a payer is either remembered or not");
 }
@@ -244,6 +247,34 @@ static const struct tl_choice *candidate_of(struct assigning *a)
     return a->d.status == TL_OK ? choice : NULL;
 }
 
+/* A candidate is the answer if the inbox has offered both. */
+static void heed_lists(struct assigning *a, struct tl_choice *choice)
+{
+    const struct tl_item *item = a->d.item;
+    const enum tl_pay_listed answer = a->request->candidate != 0 && tl_listed_is_offered(item)
+                                          ? TL_PAY_LISTED_NO
+                                          : a->request->listed;
+    struct tl_choice listed;
+    char day[11];
+
+    if (tl_listed_find(&a->d.b.all, item, choice, &listed) == TL_LISTED_NOWHERE) {
+        if (answer == TL_PAY_LISTED_YES)
+            tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "unlisted",
+                             "no earlier list and no other row has a decrease that fits");
+    } else if (answer == TL_PAY_LISTED_YES) {
+        listed.reason = choice->reason;
+        *choice = listed;
+    } else if (answer == TL_PAY_LISTED_NO) {
+        choice->reason = tl_item_not_listed;
+    } else {
+        tl_date_text(day, listed.listed_on);
+        tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "listed",
+                         "the list of %s lowered this customer's balance without explanation; was "
+                         "that this payment?",
+                         day);
+    }
+}
+
 static void assign_credit(struct assigning *a)
 {
     struct tl_items *all = &a->d.b.all;
@@ -263,6 +294,9 @@ static void assign_credit(struct assigning *a)
     if (a->d.status != TL_OK)
         return;
     choice.reason = candidate != NULL ? "a person's choice" : choice.reason;
+    heed_lists(a, &choice);
+    if (a->d.status != TL_OK)
+        return;
     tl_item_post(all, a->d.item, choice);
     remember(a);
 }
@@ -316,6 +350,7 @@ static struct tl_item *payment_meant(struct assigning *a)
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
 
     if (r->target_count > 1 || r->rest_aside || r->payer != NULL || r->once ||
+        r->listed != TL_PAY_LISTED_UNKNOWN ||
         (r->target_count == 1 && (r->targets[0].amount != NULL || r->targets[0].amount_minor != 0)))
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
     if (a->d.status != TL_OK)

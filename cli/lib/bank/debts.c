@@ -84,7 +84,8 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
     const bool explains =
         minor > 0 && (minor != debt->open_minor || minor == tl_bank_debt_fall(debt, on));
 
-    for (size_t i = 0; i < TL_FALLS && explains; i++)
+    /* Of equal decreases, the contract explains the oldest. */
+    for (size_t i = TL_FALLS; explains && i-- > 0;)
         if (tl_bank_debt_fall_at(debt, i, on) == minor)
             minor -= take(&debt->fall[i].minor, minor);
     for (size_t i = 0; i < TL_FALLS && explains; i++)

@@ -15,6 +15,8 @@
 #define TL_NAME_MIN 4u
 /* How long after a payment a list's decrease is still taken for it. */
 #define TL_FALL_DAYS 45
+/* How long before the bank's booking day the accounting system may have a payment. */
+#define TL_LEAD_DAYS 14
 
 struct tl_bank_debt {
     struct tl_id id;
@@ -38,8 +40,15 @@ struct tl_bank_debt {
     /* What the last lists took off without explanation: a payment may have come first. */
     struct {
         int32_t on;
+        bool gone; /* that list closed the debt */
         int64_t minor;
     } fall[TL_FALLS];
+    /* What the last list that changed a credit took away from it. */
+    struct {
+        int32_t on;
+        int64_t minor;
+    } used;
+    bool is_credit; /* a credit memo or an unapplied payment, and no invoice */
     bool taken_over;
     bool listed;
     bool in_plan;

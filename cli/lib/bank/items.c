@@ -154,7 +154,7 @@ void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,
 
 bool tl_choice_same(const struct tl_choice *a, const struct tl_choice *b)
 {
-    if (a->count != b->count || strcmp(a->other, b->other) != 0)
+    if (a->count != b->count || a->listed_on != b->listed_on || strcmp(a->other, b->other) != 0)
         return false;
     for (size_t i = 0; i < a->count; i++)
         if (a->share[i].debt != b->share[i].debt || a->share[i].minor != b->share[i].minor ||
@@ -201,6 +201,21 @@ const char *tl_item_payment(struct tl_items *all, const struct tl_item *item)
     return tl_pool_text(&all->debts.pool, tl_bytes_str(name));
 }
 
+int32_t tl_item_paid_on(const struct tl_item *item)
+{
+    const int32_t listed_on = item->line.amount_minor > 0 ? item->chosen.listed_on : 0;
+
+    return listed_on != 0 && listed_on < item->line.booked_on ? listed_on : item->line.booked_on;
+}
+
+bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, uint32_t party)
+{
+    const uint32_t debt = item->chosen.count > 0 ? item->chosen.share[0].debt : TL_NO_DEBT;
+
+    return (item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING) && !item->reversed &&
+           debt != TL_NO_DEBT && all->debts.debt[debt].party == party;
+}
+
 void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice choice)
 {
     const char *name = tl_item_payment(all, item);
@@ -210,7 +225,7 @@ void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice c
     for (size_t i = 0; i < choice.count; i++) {
         choice.share[i].payment = name;
         tl_bank_debt_pay(&all->debts, choice.share[i].debt, choice.share[i].minor,
-                         item->line.booked_on);
+                         tl_item_paid_on(item));
     }
     tl_item_end(item, TL_ITEM_POSTING, choice.reason);
 }

@@ -41,6 +41,7 @@ struct tl_choice {
     const char *reason; /* has no personal data */
     const char *other;  /* the entry that it is the return or a repeat of; or "" */
     bool named;         /* the bank's text names the customer or the debt */
+    int32_t listed_on;  /* it is the money that the list of this day has shown; or 0 */
 };
 
 struct tl_item {
@@ -99,6 +100,10 @@ struct tl_places tl_items_foreign(const struct tl_items *all, const struct tl_ba
                                   uint32_t party, int32_t days);
 /* The name of its payments on the ledger. */
 const char *tl_item_payment(struct tl_items *all, const struct tl_item *item);
+/* The date of a credit's payments.  A list shows only what is dated up to its own day. */
+int32_t tl_item_paid_on(const struct tl_item *item);
+/* It is a credit that was posted to the party, and has not been reversed. */
+bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, uint32_t party);
 /* A choice with room for `shares`, and none yet. */
 struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *reason, bool named);
 /* It adds to the debt's share if it has one, and ignores 0. */
@@ -130,6 +135,26 @@ bool tl_fit_all(const struct tl_fit *fit, struct tl_choice *out);
 size_t tl_fit_sets(const struct tl_fit *fit, struct tl_choice out[TL_CANDIDATES]);
 /* Any amount: `first` if not NULL, installments, then the oldest undisputed debts. */
 struct tl_choice tl_fit_spread(const struct tl_fit *fit, const struct tl_bank_debt *first);
+
+/* ---- listed.c ---- */
+
+/* Why a credit waits; and the reason of one that a person has posted as new money. */
+extern const char tl_item_maybe_listed[];
+extern const char tl_item_not_listed[];
+enum tl_listed {
+    TL_LISTED_NOWHERE,
+    TL_LISTED_PERHAPS, /* within another amount, or a later list fits as well */
+    TL_LISTED_EXACTLY
+};
+/* Looks for a list's decrease that may be this credit, and that `choice` would not explain.  `out`
+ * is the choice that explains it, and so leaves the balance as it is. */
+enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
+                              const struct tl_choice *choice, struct tl_choice *out);
+/* tl_listed_offer makes such a choice the first candidate. */
+void tl_listed_offer(struct tl_item *item, struct tl_choice listed);
+bool tl_listed_is_offered(const struct tl_item *item);
+/* Intends the undo of each credit that would have waited if this list had come before it. */
+size_t tl_listed_recall(struct tl_items *all, int32_t list_on);
 
 /* ---- ladder.c, recorded.c, returns.c ---- */
 

@@ -162,7 +162,7 @@ static bool is_recorded(struct joining *j, struct tl_item *item)
             (paid != NULL && (credit || paid->reversed)))
             continue;
         whole = false;
-        tl_bank_debt_pay(d, debt, credit ? share->minor : -share->minor, item->line.booked_on);
+        tl_bank_debt_pay(d, debt, credit ? share->minor : -share->minor, tl_item_paid_on(item));
     }
     return whole;
 }

@@ -10,6 +10,11 @@
 #define RIVAL_DAYS 21
 
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
+/* A list that has shown the payment causes each of these. */
+static const char is_closed[] = "the invoice that it names is closed";
+static const char nothing_open[] = "the customer has nothing open";
+static const char nothing_fits[] = "no open invoice fits the amount";
+static const char another_fits[] = "the amount is that of another invoice of the customer";
 
 struct climb {
     struct tl_items *all;
@@ -112,18 +117,28 @@ static const char *objection_to(const struct climb *c, const struct tl_share *sh
     return covered && fall + debt->back_minor == 0 ? tl_item_not_shown : NULL;
 }
 
+static const char *objection_to_entry(const struct climb *c, const struct tl_choice *choice)
+{
+    if (c->item->manual)
+        return c->item->chosen.reason;
+    if (c->on > c->all->today)
+        return "it is dated in the future";
+    if (c->item->line.doubt[0] != '\0')
+        return c->item->line.doubt;
+    if (c->clues->remitted > 1 && c->clues->remitted != choice->count)
+        return "its remittance advice splits it in another way";
+    return NULL;
+}
+
 static bool settle(struct climb *c, struct tl_choice choice)
 {
-    const char *objection = c->item->line.doubt[0] != '\0' ? c->item->line.doubt : NULL;
+    const char *objection = objection_to_entry(c, &choice);
+    struct tl_choice listed;
 
-    if (c->item->manual)
-        objection = c->item->chosen.reason;
-    else if (c->on > c->all->today)
-        objection = "it is dated in the future";
-    else if (objection == NULL && c->clues->remitted > 1 && c->clues->remitted != choice.count)
-        objection = "its remittance advice splits it in another way";
     for (size_t i = 0; i < choice.count && objection == NULL; i++)
         objection = objection_to(c, &choice.share[i]);
+    if (objection == NULL && tl_listed_find(c->all, c->item, &choice, &listed) != TL_LISTED_NOWHERE)
+        objection = tl_item_maybe_listed;
     if (objection == NULL) {
         tl_item_post(c->all, c->item, choice);
         return true;
@@ -224,7 +239,7 @@ static void by_reference(struct climb *c, int64_t whole, struct reading *r)
         r->choice = tl_fit_spread(&fit, whole > 0 ? debt : NULL);
     if (r->choice.count == 0) {
         r->choice = all_to(c, debt, "payment reference");
-        r->doubt = "the customer has nothing open";
+        r->doubt = nothing_open;
     }
 }
 
@@ -241,7 +256,7 @@ static const char *misfit_of(struct climb *c, int64_t whole)
     if (c->clues->strangers && (c->minor > whole || whole == 0))
         return "it names an invoice that you do not have yet";
     if (whole == 0)
-        return "the invoice that it names is closed";
+        return is_closed;
     if (c->names > 1 && open > 0)
         return "the invoices that it names do not add up to the amount";
     if (c->minor > 2 * whole && others.count > 0)
@@ -249,7 +264,7 @@ static const char *misfit_of(struct climb *c, int64_t whole)
     if (open > 0 && tl_fit_sets(&others, found) == 1 && found[0].count == 1 &&
         tl_clues_name(c->clues, c->named[0])) {
         tl_item_suggest(c->item, found[0]);
-        return "the amount is that of another invoice of the customer";
+        return another_fits;
     }
     return tl_clues_name(c->clues, c->named[0]) ? NULL
                                                 : "neither amount nor name confirms the number";
@@ -426,7 +441,7 @@ static void by_name(struct climb *c)
         wait_for(c, "it names an invoice that you do not have yet");
     if (clues->payers > 1)
         wait_for(c, "the name fits several customers");
-    wait_for(c, fits > 0 ? "several invoices fit the amount" : "no open invoice fits the amount");
+    wait_for(c, fits > 0 ? "several invoices fit the amount" : nothing_fits);
 }
 
 /* ---- the amount alone ---- */
@@ -450,8 +465,11 @@ static void by_amount(struct climb *c)
         const bool fell = tl_bank_debt_fall(debt, c->on) >= c->minor;
         struct tl_choice choice =
             all_to(c, debt, fell ? "amount, and your list has taken it off" : "amount");
+        struct tl_choice listed;
 
         choice.named = false;
+        if (!fell && tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY)
+            tl_item_suggest(c->item, listed);
         if (debt->opened_on > c->on || (!fell && debt->open_minor != c->minor))
             continue;
         if (fell && is_rare(c) && !has_rival(c) && silent) {
@@ -465,6 +483,54 @@ static void by_amount(struct climb *c)
     if (c->clues->own_money)
         wait_for(c, "it names no customer, and may be your own money or the bank's");
     wait_for(c, "it names no customer or invoice of yours");
+}
+
+/* ---- what a list has shown first ---- */
+
+/* Lists that have all money through the booking day have just one decrease for it, on invoices
+ * that the entry names. */
+static bool is_surely_listed(const struct climb *c, const struct tl_choice *listed)
+{
+    if ((c->waits != tl_item_not_shown && c->waits != is_closed) ||
+        !tl_bank_lists_cover(c->d, c->on) || objection_to_entry(c, listed) != NULL)
+        return false;
+    for (size_t i = 0; i < listed->count; i++) {
+        const struct tl_bank_debt *debt = &c->d->debt[listed->share[i].debt];
+
+        if (!tl_clues_mention(c->clues, listed->share[i].debt) ||
+            tl_bank_debt_fall(debt, c->on) > 0 ||
+            !(c->clues->strong || tl_clues_name(c->clues, debt)))
+            return false;
+    }
+    return true;
+}
+
+static void ask_about_list(struct climb *c, struct tl_choice *choice, struct tl_choice listed)
+{
+    if (c->waits == is_closed || c->waits == nothing_open || c->waits == nothing_fits ||
+        c->waits == another_fits)
+        c->waits = tl_item_maybe_listed;
+    if (c->waits == tl_item_maybe_listed || c->item->manual)
+        choice->reason = "another payment, which that list does not show";
+    tl_listed_offer(c->item, listed);
+}
+
+/* For an entry that waits.  Any candidate that would count the money twice gets its alternative. */
+static void by_list(struct climb *c)
+{
+    for (size_t i = 0; i < c->item->candidates; i++) {
+        struct tl_choice *choice = &c->item->candidate[i];
+        struct tl_choice listed;
+        const enum tl_listed found = tl_listed_find(c->all, c->item, choice, &listed);
+
+        if (found == TL_LISTED_NOWHERE)
+            continue;
+        if (found == TL_LISTED_EXACTLY && is_surely_listed(c, &listed))
+            tl_item_post(c->all, c->item, listed);
+        else
+            ask_about_list(c, choice, listed);
+        return;
+    }
 }
 
 /* ---- the ladder ---- */
@@ -490,6 +556,7 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
     c.waits = item->line.doubt[0] != '\0' ? item->line.doubt : NULL;
     if (!by_numbers(&c))
         (clues->payers > 0 ? by_name : by_amount)(&c);
+    by_list(&c);
     if (item->state != TL_ITEM_WAITING || item->manual)
         return;
     if (is_before_lists(&c))

@@ -25,8 +25,14 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
     for (uint32_t i = listing.rows; in_all < 0 && i-- > 0 && falls < TL_FALLS;)
         if (listing.row[i].unexplained_minor < 0) {
             debt->fall[falls].on = listing.row[i].on;
+            debt->fall[falls].gone = listing.row[i].open_minor == 0;
             debt->fall[falls++].minor = -listing.row[i].unexplained_minor;
         }
+    debt->is_credit = c->principal_charged_minor == 0;
+    if (debt->is_credit && listing.rows > 0) {
+        debt->used.on = listing.row[listing.rows - 1u].on;
+        debt->used.minor = listing.row[listing.rows - 1u].unexplained_minor;
+    }
     sums = tl_listing_sums(c);
     debt->own_minor = sums.own_minor > 0 ? sums.own_minor : 0;
     if (c->reversals > 0 && sums.ahead_minor > 0)
@@ -100,7 +106,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
-    drop_old_falls(debt, b->from_on);
+    drop_old_falls(debt, b->from_on - TL_LEAD_DAYS);
     return true;
 }
 

@@ -57,9 +57,12 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
     }
 }
 
-void tl_items_match(struct tl_items *all)
+/* True: a credit has posted after one that waits for a list's decrease, and may have explained it.
+ */
+static bool match_each(struct tl_items *all, struct tl_clues *clues)
 {
-    struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
+    bool doubted = false;
+    bool again = false;
 
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
@@ -72,7 +75,18 @@ void tl_items_match(struct tl_items *all)
         item->candidates = 0;
         tl_clues_find(clues, &all->debts, &item->line);
         (item->line.amount_minor > 0 ? match_credit : tl_return_match)(all, item, clues);
+        doubted = doubted || tl_listed_is_offered(item);
+        again = again || (doubted && item->state == TL_ITEM_POSTING);
     }
+    return again;
+}
+
+void tl_items_match(struct tl_items *all)
+{
+    struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
+
+    if (match_each(all, clues))
+        (void)match_each(all, clues);
     tl_mem_free(clues);
 }
 

@@ -96,7 +96,8 @@ static const char *effect_of(const struct tl_item *item, const struct tl_choice 
         return "none";
     if (item->line.amount_minor < 0)
         return "reverse";
-    return strcmp(choice->reason, tl_item_is_earlier) == 0 ? "known" : "post";
+    return strcmp(choice->reason, tl_item_is_earlier) == 0 || choice->listed_on != 0 ? "known"
+                                                                                     : "post";
 }
 
 static struct tl_json *row_of(const struct tl_banking *b, const struct tl_item *item)

@@ -80,7 +80,7 @@ static void add_share(struct sending *s, const struct tl_item *item, const struc
     else
         add(s, share,
             (struct tl_entry){.type = TL_ENTRY_PAYMENT,
-                              .value_date = item->line.booked_on,
+                              .value_date = tl_item_paid_on(item),
                               .ext_ref = tl_bytes_str(share->payment)},
             &(struct tl_body_payment){.amount_minor = share->minor,
                                       .method = (uint8_t)item->line.method});
@@ -131,7 +131,9 @@ static void mark(struct tl_banking *b, struct tl_item *item)
     if (item->state == TL_ITEM_UNDOING && item->denials > 0)
         tl_item_end(item, TL_ITEM_POSTED, "the contract denied its undo");
     else if (item->state == TL_ITEM_UNDOING)
-        to_inbox(item, "a person has undone it");
+        to_inbox(item, strcmp(item->chosen.reason, tl_item_maybe_listed) == 0
+                           ? tl_item_maybe_listed
+                           : "a person has undone it");
     else if (item->denials >= item->chosen.count && item->line.amount_minor > 0)
         to_inbox(item, "the contract denied its payment");
     else

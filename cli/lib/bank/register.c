@@ -143,6 +143,7 @@ static bool take_share(void *host, const struct tl_db_row *row)
     choice = number == 0 ? &item->chosen : &item->candidate[number - 1u];
     share_take(r, choice, cell);
     choice->named = cell[7].number != 0;
+    choice->listed_on = (int32_t)cell[9].number;
     if (number > 0) {
         choice->reason = text_of(r, &cell[6]);
         choice->other = text_of(r, &cell[8]);
@@ -163,7 +164,7 @@ void tl_banking_load_where(struct tl_banking *b, const char *where, const struct
     (void)snprintf(
         sql, sizeof sql,
         "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
-        " s.named, s.other FROM bank_entry e JOIN bank_share s ON s.entry = e.id%s"
+        " s.named, s.other, s.listed_on FROM bank_entry e JOIN bank_share s ON s.entry = e.id%s"
         " ORDER BY s.entry, s.choice, s.place DESC",
         where);
     tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_share, &r});
@@ -199,9 +200,10 @@ static void write_choice(struct tl_db *db, const struct tl_item *item, size_t nu
                                         tl_cell_text(share != NULL ? share->payment : ""),
                                         tl_cell_text(number > 0 ? choice->reason : ""),
                                         tl_cell_int(choice->named),
-                                        tl_cell_text(number > 0 ? choice->other : "")};
+                                        tl_cell_text(number > 0 ? choice->other : ""),
+                                        tl_cell_int(choice->listed_on)};
 
-        tl_db_put(db, "INSERT INTO bank_share VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", cells, 9);
+        tl_db_put(db, "INSERT INTO bank_share VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", cells, 10);
     }
 }
 

@@ -218,7 +218,8 @@ static const char *objection_to(const struct search *s)
         return "its payment has no reference by which to reverse it";
     /* The ledger may have that money from a list, and then follows only a later one. */
     if (credit->chosen.count == 0 && credit->chosen.other[0] == '\0' && s->sign > AMOUNT &&
-        d->last_list_on != TL_DATE_NONE && credit->line.booked_on <= d->last_list_on &&
+        d->last_list_on != TL_DATE_NONE &&
+        (credit->line.booked_on <= d->last_list_on || tl_listed_is_offered(credit)) &&
         !tl_bank_lists_cover(d, line->booked_on))
         return "its payment was not posted, but a list may have it; a later list will settle it";
     return NULL;

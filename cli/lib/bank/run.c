@@ -260,3 +260,41 @@ void tl_bank_retry(struct tl_workspace *ws)
     (void)tl_settled_tell(ws, &run.b.debits, status);
     run_free(&run);
 }
+
+static enum tl_status recall(struct tl_banking *b, int32_t list_on, struct tl_why *why)
+{
+    enum tl_status status = tl_banking_begin(b, list_on, why);
+    size_t count;
+
+    if (status != TL_OK)
+        return status;
+    tl_banking_join(b);
+    count = tl_listed_recall(&b->all, list_on);
+    status = count > 0 ? tl_banking_finish(b, why) : tl_banking_status(b, why);
+    if (status == TL_OK && count > 0)
+        tl_warn(tl_workspace_listener(b->ws), NULL,
+                "receipts that the bank booked after the list's day, and that the list may already "
+                "show: %zu; they are back in the inbox, see: tally bank inbox",
+                count);
+    return status;
+}
+
+void tl_bank_follow_list(struct tl_workspace *ws, int32_t list_on)
+{
+    struct tl_banking b = {.ws = ws};
+    struct tl_records *records;
+    struct tl_why why = {0};
+    enum tl_status status = tl_workspace_records(ws, &records, &why);
+
+    if (status == TL_OK && !records->apart && tl_register_posted_after(records, list_on)) {
+        status = tl_banking_connect(&b, ws, &why);
+        if (status == TL_OK)
+            status = recall(&b, list_on, &why);
+        if (status != TL_OK)
+            tl_warn(tl_workspace_listener(ws), NULL,
+                    "cannot compare the list with later bank receipts, so one may count twice: %s",
+                    why.text);
+    }
+    tl_banking_free(&b);
+    tl_bank_retry(ws);
+}

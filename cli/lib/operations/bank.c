@@ -50,6 +50,8 @@ static const struct tl_param assign_params[] = {
     TL_PARAM("candidate", "its place in the inbox's row, from 1", NUMBER, .min = 1, .max = 3),
     TL_PARAM("targets", "instead of a candidate", LIST, .element = &target, .max = TARGETS_MAX),
     TL_PARAM("rest_aside", "set aside what the targets do not take", FLAG),
+    TL_PARAM("in_list", "whether a list of open items has shown it; needed if one may have", FLAG,
+             .field = "listed"),
     TL_PARAM("once", "do not remember the payer", FLAG),
     TL_PARAM("payer", "words of the entry to remember; default: the payer's name", TEXT),
     TL_PURPOSE_PARAM(true),
@@ -59,12 +61,15 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
                              struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_bank_target targets[TARGETS_MAX];
+    const enum tl_pay_listed listed =
+        tl_in_flag(in, "in_list") ? TL_PAY_LISTED_YES : TL_PAY_LISTED_NO;
     const struct tl_bank_assign_request request = {
         .entry = tl_in_text(in, "entry"),
         .candidate = (uint32_t)tl_in_number(in, "candidate"),
         .targets = targets,
         .target_count = tl_json_count(tl_in(in, "targets")),
         .rest_aside = tl_in_flag(in, "rest_aside"),
+        .listed = tl_in(in, "in_list") != NULL ? listed : TL_PAY_LISTED_UNKNOWN,
         .once = tl_in_flag(in, "once"),
         .payer = tl_in_text(in, "payer")};
 

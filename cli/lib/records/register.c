@@ -5,9 +5,9 @@
 
 /* Days count from 1970.  `sealed` is encrypted with the records' key.
  *
- * bank_share: choice 0 is where the entry went, 1 to 3 are its candidates.  bank_name: the name
- * that the vault had after record `leaf`.  bank_pause: all rows have one stamp, which changes with
- * them. */
+ * bank_share: choice 0 is where the entry went, 1 to 3 are its candidates; `listed_on` is the day
+ * of a list that has shown the money, or 0.  bank_name: the name that the vault had after record
+ * `leaf`.  bank_pause: all rows have one stamp, which changes with them. */
 static const char *const steps[] = {
     "CREATE TABLE bank_entry (id TEXT PRIMARY KEY, account TEXT NOT NULL, format TEXT NOT NULL,"
     " booked_on INTEGER NOT NULL, currency INTEGER NOT NULL, amount_minor INTEGER NOT NULL,"
@@ -35,7 +35,8 @@ static const char *const steps[] = {
     " accepted_by TEXT NOT NULL, accepted_s INTEGER NOT NULL);"
     "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);",
     "DROP INDEX bank_entry_state;"
-    "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);"};
+    "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);",
+    "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;"};
 static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
@@ -95,6 +96,16 @@ static bool take_waiting(void *host, const struct tl_db_row *row)
     *(struct tl_register_waiting *)host =
         (struct tl_register_waiting){row->cell[0].number, (int32_t)row->cell[1].number};
     return false;
+}
+
+bool tl_register_posted_after(struct tl_records *records, int32_t on)
+{
+    const struct tl_cell day = tl_cell_int(on);
+
+    return tl_register_exists(records) &&
+           tl_db_number(records->db,
+                        "SELECT 1 FROM bank_entry WHERE state = 'posted' AND booked_on > ? LIMIT 1",
+                        &day, 1, 0) != 0;
 }
 
 struct tl_register_waiting tl_register_waiting(struct tl_records *records)

@@ -23,5 +23,7 @@ struct tl_register_waiting {
     int32_t oldest_on;
 };
 struct tl_register_waiting tl_register_waiting(struct tl_records *records);
+/* It has a posted entry that the bank booked after the day. */
+bool tl_register_posted_after(struct tl_records *records, int32_t on);
 
 #endif

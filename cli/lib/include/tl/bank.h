@@ -83,6 +83,9 @@ struct tl_bank_assign_request {
     bool rest_aside;   /* set aside what the targets do not take */
     bool once;         /* do not remember the payer */
     const char *payer; /* words of the entry to remember; NULL: the payer that the bank names */
+    /* Whether a list has shown the credit.  TL_ERR_CONFLICT with the field "listed": it must say.
+     */
+    enum tl_pay_listed listed;
 };
 TL_MUST_USE enum tl_status tl_bank_assign(struct tl_workspace *ws,
                                           const struct tl_bank_assign_request *request,

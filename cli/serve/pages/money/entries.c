@@ -252,6 +252,15 @@ static void refuse_field(struct tl_page *page, const char *field, const char *te
     tl_money_entry_page(page);
 }
 
+static enum tl_pay_listed listed_of(struct tl_page *page)
+{
+    const char *answer = tl_page_value(page, "listed");
+
+    if (answer == NULL)
+        return TL_PAY_LISTED_UNKNOWN;
+    return strcmp(answer, "yes") == 0 ? TL_PAY_LISTED_YES : TL_PAY_LISTED_NO;
+}
+
 void tl_money_assign(struct tl_page *page)
 {
     static const char *const names[TARGETS][2] = {
@@ -262,6 +271,7 @@ void tl_money_assign(struct tl_page *page)
                                              .rest_aside =
                                                  tl_page_value(page, "rest_aside") != NULL,
                                              .once = tl_page_value(page, "forget") != NULL,
+                                             .listed = listed_of(page),
                                              .payer = tl_page_value(page, "words")};
 
     for (size_t i = 0; i < TARGETS; i++) {

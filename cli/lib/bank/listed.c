@@ -1,0 +1,323 @@
+/* Notices a credit that a list has shown where its payment would not explain it: before the bank's
+ * booking day, or on another row of the customer.  Both would lower the balance (ADR 44). */
+#include "items.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* A decrease of another amount is in doubt only for so long. */
+#define NEAR_DAYS 7
+/* Installments are at least so far apart. */
+#define APART_DAYS 6
+#define DEBTS_MOST 1000u
+#define FALLS_MOST 64u
+#define LOOK_MOST  2000u
+/* The most decreases of one list that are tried in all combinations. */
+#define COMBINED_MAX 10u
+
+const char tl_item_maybe_listed[] = "your list may already show this payment";
+const char tl_item_not_listed[] = "a person's choice; no list had shown it";
+
+struct fall {
+    const struct tl_bank_debt *debt;
+    int32_t on;
+    int64_t minor;
+    bool own; /* the choice pays that debt */
+    bool gone;
+};
+
+struct search {
+    struct tl_items *all;
+    const struct tl_item *item;
+    const struct tl_choice *choice;
+    int64_t minor;
+    int32_t on;
+    int32_t from_on; /* the oldest day that may have had this money */
+    bool shown;      /* lists from the booking day on have taken off each share */
+    struct fall fall[FALLS_MOST];
+    size_t falls;
+};
+
+static const struct tl_bank_debt *debt_of(const struct search *s, size_t share)
+{
+    return &s->all->debts.debt[s->choice->share[share].debt];
+}
+
+static bool is_own(const struct search *s, const struct tl_bank_debt *debt)
+{
+    for (size_t i = 0; i < s->choice->count; i++)
+        if (debt_of(s, i) == debt)
+            return true;
+    return false;
+}
+
+/* ---- the decreases in doubt ---- */
+
+/* The payer's installment before this one was new money, so an older decrease is not this one. */
+static void skip_last_installment(struct search *s)
+{
+    const struct tl_places span =
+        tl_items_credits(s->all, &s->item->line, s->minor, s->from_on, s->on - APART_DAYS);
+
+    for (size_t i = span.to; i > span.from && span.to - i < LOOK_MOST; i--) {
+        const struct tl_item *last = s->all->credit[i - 1u];
+
+        if (tl_item_stands_for(s->all, last, debt_of(s, 0)->party) && last->chosen.listed_on == 0) {
+            s->from_on = last->line.booked_on;
+            return;
+        }
+    }
+}
+
+/* If later lists have the money too, the nearer list is likelier to be this payment's. */
+static void weigh_later_lists(struct search *s)
+{
+    int32_t later = TL_LEAD_DAYS;
+
+    s->shown = true;
+    for (size_t i = 0; i < s->choice->count; i++) {
+        const struct tl_bank_debt *debt = debt_of(s, i);
+
+        s->shown = s->shown && tl_bank_debt_fall(debt, s->on) >= s->choice->share[i].minor;
+        for (size_t k = 0; k < TL_FALLS; k++)
+            if (tl_bank_debt_fall_at(debt, k, s->on) > 0 && debt->fall[k].on - s->on < later)
+                later = debt->fall[k].on - s->on;
+    }
+    if (s->shown && later < TL_LEAD_DAYS)
+        s->from_on = s->on - later - 1;
+}
+
+/* The same list has used up that much of the customer's credit, so no money came. */
+static bool is_credit_applied(const struct tl_bank_debts *d, const struct fall *fall)
+{
+    const uint32_t party = fall->debt->party;
+
+    for (size_t i = 0; i < d->party[party].count && i < DEBTS_MOST; i++) {
+        const struct tl_bank_debt *other = tl_bank_party_debt(d, party, i);
+
+        if (other->used.on == fall->on && other->used.minor == fall->minor)
+            return true;
+    }
+    return false;
+}
+
+static bool is_in_doubt(const struct search *s, const struct fall *fall)
+{
+    const struct tl_bank_debt *debt = fall->debt;
+    const bool first = fall->on == debt->known_on && fall->on <= s->all->debts.first_list_on;
+
+    if (fall->minor == 0 || fall->on < s->from_on || fall->on > s->on + TL_FALL_DAYS)
+        return false;
+    if (fall->own)
+        return fall->on < s->on && !is_credit_applied(&s->all->debts, fall);
+    /* A first list has all that ever came, and only a credit row tells when. */
+    if (s->shown || (first && (!debt->is_credit || debt->opened_on < s->from_on)))
+        return false;
+    return !is_credit_applied(&s->all->debts, fall);
+}
+
+static void gather_from(struct search *s, const struct tl_bank_debt *debt, bool own)
+{
+    for (size_t i = 0; i < TL_FALLS && s->falls < FALLS_MOST; i++) {
+        const struct fall fall = {debt, debt->fall[i].on, debt->fall[i].minor, own,
+                                  debt->fall[i].gone};
+
+        if (debt->currency == s->item->line.currency && is_in_doubt(s, &fall))
+            s->fall[s->falls++] = fall;
+    }
+}
+
+/* Those of the choice's own debts come first. */
+static void gather(struct search *s)
+{
+    const struct tl_bank_debts *d = &s->all->debts;
+    const struct tl_payer payer = {debt_of(s, 0)->party, debt_of(s, 0)->called};
+
+    s->falls = 0;
+    for (size_t i = 0; i < s->choice->count; i++)
+        gather_from(s, debt_of(s, i), true);
+    for (size_t i = 0; d->last_list_on != TL_DATE_NONE && d->party[payer.party].live > i &&
+                       d->party[payer.party].live <= DEBTS_MOST;
+         i++) {
+        const struct tl_bank_debt *debt = tl_bank_party_debt(d, payer.party, i);
+
+        if (debt->fall[0].on >= s->from_on && !is_own(s, debt) && tl_payer_has(&payer, debt))
+            gather_from(s, debt, false);
+    }
+}
+
+/* ---- those that fit ---- */
+
+static struct tl_choice choice_of_list(const struct search *s, size_t shares, int32_t list_on)
+{
+    char text[80];
+    char day[11];
+    struct tl_choice choice;
+
+    tl_date_text(day, list_on);
+    (void)snprintf(text, sizeof text, "the list of %s shows it; the balance stays", day);
+    choice = tl_choice_new(s->all, shares, tl_pool_text(&s->all->debts.pool, tl_bytes_str(text)),
+                           s->choice->named);
+    choice.listed_on = list_on;
+    return choice;
+}
+
+/* `set` has a bit for each part. */
+static bool adds_up(const struct search *s, const struct fall *const part[], size_t parts,
+                    uint64_t set)
+{
+    int64_t left = s->minor;
+
+    for (size_t i = 0; i < parts && left >= 0; i++)
+        left -= (set >> i & 1u) != 0 ? part[i]->minor : 0;
+    return left == 0;
+}
+
+/* Some of the first parts, or the first so many; or 0. */
+static uint64_t set_of(const struct search *s, const struct fall *const part[], size_t parts)
+{
+    const size_t few = parts < COMBINED_MAX ? parts : COMBINED_MAX;
+
+    for (uint64_t set = 1; set < UINT64_C(1) << few; set++)
+        if (adds_up(s, part, few, set))
+            return set;
+    for (size_t count = few + 1u; count <= parts; count++)
+        if (adds_up(s, part, count, UINT64_MAX))
+            return UINT64_MAX >> (64u - count);
+    return 0;
+}
+
+/* One payment is entered at once, so one list has all of its parts. */
+static bool fits_list(const struct search *s, int32_t list_on, struct tl_choice *out)
+{
+    const struct fall *part[FALLS_MOST];
+    size_t parts = 0;
+    uint64_t set;
+
+    for (int equal = 1; equal >= 0; equal--)
+        for (size_t i = 0; i < s->falls; i++)
+            if (s->fall[i].on == list_on && s->fall[i].minor <= s->minor &&
+                (s->fall[i].minor == s->minor) == equal)
+                part[parts++] = &s->fall[i];
+    set = set_of(s, part, parts);
+    if (set == 0)
+        return false;
+    *out = choice_of_list(s, parts, list_on);
+    for (size_t i = 0; i < parts; i++)
+        if ((set >> i & 1u) != 0)
+            tl_choice_give(out, s->all, part[i]->debt, part[i]->minor);
+    return true;
+}
+
+/* The decrease may hold a discount or a second check too.  A closed invoice hides any excess. */
+static bool holds(const struct search *s, const struct fall *fall, size_t share)
+{
+    return fall->debt == debt_of(s, share) &&
+           (fall->gone || (fall->minor >= s->choice->share[share].minor &&
+                           fall->on >= s->on - NEAR_DAYS && fall->on != fall->debt->known_on));
+}
+
+static bool fits_within(const struct search *s, struct tl_choice *out)
+{
+    int32_t list_on = s->on;
+
+    for (size_t share = 0; share < s->choice->count; share++) {
+        size_t at = 0;
+
+        while (at < s->falls && !holds(s, &s->fall[at], share))
+            at++;
+        if (at == s->falls)
+            return false;
+        list_on = s->fall[at].on < list_on ? s->fall[at].on : list_on;
+    }
+    *out = choice_of_list(s, s->choice->count, list_on);
+    for (size_t i = 0; i < s->choice->count; i++)
+        tl_choice_give(out, s->all, debt_of(s, i), s->choice->share[i].minor);
+    return true;
+}
+
+static bool is_first_of_its_list(const struct search *s, size_t place)
+{
+    for (size_t i = 0; i < place; i++)
+        if (s->fall[i].on == s->fall[place].on)
+            return false;
+    return true;
+}
+
+static bool has_debts(const struct tl_choice *choice)
+{
+    for (size_t i = 0; i < choice->count; i++)
+        if (choice->share[i].debt == TL_NO_DEBT)
+            return false;
+    return choice->count > 0;
+}
+
+enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
+                              const struct tl_choice *choice, struct tl_choice *out)
+{
+    struct search s = {.all = all,
+                       .item = item,
+                       .choice = choice,
+                       .minor = tl_choice_sum(choice),
+                       .on = item->line.booked_on,
+                       .from_on = item->line.booked_on - TL_LEAD_DAYS};
+
+    if (!has_debts(choice) || choice->listed_on != 0)
+        return TL_LISTED_NOWHERE;
+    weigh_later_lists(&s);
+    gather(&s);
+    if (s.falls > 0) {
+        skip_last_installment(&s);
+        gather(&s);
+    }
+    for (size_t i = 0; i < s.falls; i++)
+        if (is_first_of_its_list(&s, i) && fits_list(&s, s.fall[i].on, out))
+            return s.shown ? TL_LISTED_PERHAPS : TL_LISTED_EXACTLY;
+    return !s.shown && fits_within(&s, out) ? TL_LISTED_PERHAPS : TL_LISTED_NOWHERE;
+}
+
+/* ---- the inbox ---- */
+
+bool tl_listed_is_offered(const struct tl_item *item)
+{
+    for (size_t i = 0; i < item->candidates; i++)
+        if (item->candidate[i].listed_on != 0)
+            return true;
+    return false;
+}
+
+void tl_listed_offer(struct tl_item *item, struct tl_choice listed)
+{
+    const size_t count = item->candidates;
+    struct tl_choice other[TL_CANDIDATES];
+
+    (void)memcpy(other, item->candidate, sizeof other);
+    item->candidates = 0;
+    tl_item_suggest(item, listed);
+    /* A list from the booking day on needs no other date, so its choice may be here already. */
+    if (listed.listed_on >= item->line.booked_on)
+        listed.listed_on = 0;
+    for (size_t i = 0; i < count; i++)
+        if (!tl_choice_same(&other[i], &listed))
+            tl_item_suggest(item, other[i]);
+}
+
+/* Newest first, so that an installment still sees the one before it. */
+size_t tl_listed_recall(struct tl_items *all, int32_t list_on)
+{
+    size_t count = 0;
+
+    for (size_t i = all->count; i-- > 0 && all->item[i]->line.booked_on > list_on;) {
+        struct tl_item *item = all->item[i];
+        struct tl_choice listed;
+
+        if (item->state != TL_ITEM_POSTED || item->line.amount_minor <= 0 || item->reversed ||
+            item->chosen.other[0] != '\0' || strcmp(item->chosen.reason, tl_item_not_listed) == 0 ||
+            tl_listed_find(all, item, &item->chosen, &listed) == TL_LISTED_NOWHERE ||
+            listed.listed_on != list_on)
+            continue;
+        tl_item_end(item, TL_ITEM_UNDOING, tl_item_maybe_listed);
+        count++;
+    }
+    return count;
+}
