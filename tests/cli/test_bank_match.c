@@ -311,6 +311,39 @@ static void weekly_installments_post_beside_weekly_lists(void **state)
     tl_items_free(&all);
 }
 
+static void the_amount_alone_decides_nothing_else(void **state)
+{
+    static const struct {
+        const char *first;
+        const char *first_wanted;
+        const char *then; /* comes in a later file */
+        int64_t minor;
+        const char *wanted;
+    } rows[] = {
+        {"ZELLE FROM JOE BLOW", "names no customer", "DOGWOOD FLORISTS INV-1010", 777,
+         "INV-1010=777"},
+        {"ZELLE FROM JOE BLOW", "names no customer", "RETURN JOE BLOW", -777, "a later list"},
+        {"MOBILE DEPOSIT 7", "INV-1010=777", "DOGWOOD FLORISTS INV-1010", 777, "without a name"},
+        {"MOBILE DEPOSIT 7", "INV-1010=777", "RETURN JOE BLOW", -777, "only the amount ties"},
+        {"MOBILE DEPOSIT 7", "INV-1010=777", "RETURN INV-1010", -777, "INV-1010=777"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct tl_item *item;
+
+        with_lists();
+        listed(10, 777, 3);
+        item = world_line(&all, rows[i].first, 777, 5);
+        world_match(&all);
+        check(item, rows[i].first_wanted);
+        item = world_line(&all, rows[i].then, rows[i].minor, 3);
+        tl_items_index(&all);
+        tl_items_match(&all);
+        check(item, rows[i].wanted);
+        tl_items_free(&all);
+    }
+}
+
 static void the_reversal_of_a_duplicate_spares_the_good_payment(void **state)
 {
     static const char *const texts[] = {"ACH REVERSAL ELM PRINT INV-1012", "REVERSAL ELM PRINT"};
@@ -480,6 +513,7 @@ int main(void)
         cmocka_unit_test(a_list_does_not_make_own_money_a_payment),
         cmocka_unit_test(what_a_list_may_have_shown_waits),
         cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
+        cmocka_unit_test(the_amount_alone_decides_nothing_else),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),
         cmocka_unit_test(a_return_takes_back_the_whole_payment_once),
         cmocka_unit_test(a_payment_after_a_return_posts_although_the_list_came_first),

@@ -378,6 +378,19 @@ static bool says_own_money(const struct tl_tokens *t, size_t at)
             tl_token_is_among(t, at, " TRANSFER XFER "));
 }
 
+/* Any other word may be the name of someone who is no customer. */
+static bool is_banks_word(const struct tl_tokens *t, size_t at)
+{
+    static const char words[] =
+        " ACH ATM BANK BATCH BRANCH CAPTURE CASH CHECK CHECKS CHEQUE CHK CHQ CK CONF COUNTER CR"
+        " CREDIT CUSTOMER DATE DEP DEPOSIT DEPOSITED DEPOSITS DIRECTDEP DSLIP EDEPOSIT EFT ID IN"
+        " INCOMING ITEM LOCKBOX MADE MISC MOBILE NIGHT NO NR NUM NUMBER ON ONLINE OTHER PAYMENT PMT"
+        " RDC RECEIVED REF REGULAR REMOTE SERIAL SLIP STORE TELLER TRACE TRANSFER WIRE XFER"
+        " BAREINZAHLUNG EINZAHLUNG GUTSCHRIFT SCHECK SCHECKEINREICHUNG REMISE VERSEMENT INGRESO ";
+
+    return t->token[at].digits || t->token[at].len == 1 || tl_token_is_among(t, at, words);
+}
+
 bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt)
 {
     for (size_t i = 0; i < clues->mentions; i++)
@@ -401,9 +414,11 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     tl_tokens_add(&t, line->our_ref);
     tl_tokens_add(&t, line->payer); /* some banks have no other field for the payer's words */
     clues->strangers = t.cut;
+    clues->nameless = line->payer_account[0] == '\0';
     for (size_t at = 0; at < t.count; at++) {
         clues->remitted += opens_remittance(&t, at);
         clues->own_money = clues->own_money || says_own_money(&t, at);
+        clues->nameless = clues->nameless && is_banks_word(&t, at);
     }
     for (size_t at = 0; at < t.count;)
         at = number_at(&s, at);

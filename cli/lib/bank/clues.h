@@ -29,6 +29,7 @@ struct tl_clues {
     size_t payers;
     size_t remitted; /* the invoices of an EDI remittance advice: its RMR segments */
     bool own_money;  /* it reads like interest, a loan or a transfer between own accounts */
+    bool nameless;   /* it has only the words that banks have for any deposit */
     bool named;      /* a customer's own name, not only a confirmed payer */
     bool crowded;    /* more customers have the name than `payer` holds */
     bool strong;     /* it has a strong mention */

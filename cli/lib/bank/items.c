@@ -9,6 +9,8 @@
 const char *const tl_item_state_names[TL_ITEM_OUT] = {"waiting", "posting",  "posted",
                                                       "undoing", "recorded", "aside"};
 
+const char tl_item_by_amount[] = "amount, and your list has taken it off";
+
 struct tl_item *tl_item_add(struct tl_items *all)
 {
     struct tl_item *item = tl_pool_new(&all->debts.pool, 1, sizeof *item);
@@ -214,6 +216,11 @@ bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, 
 
     return (item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING) && !item->reversed &&
            debt != TL_NO_DEBT && all->debts.debt[debt].party == party;
+}
+
+bool tl_item_is_by_amount(const struct tl_item *item)
+{
+    return strcmp(item->chosen.reason, tl_item_by_amount) == 0;
 }
 
 void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice choice)

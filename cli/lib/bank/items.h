@@ -87,6 +87,7 @@ struct tl_items {
 /* ---- items.c ---- */
 
 extern const char *const tl_item_state_names[TL_ITEM_OUT];
+extern const char tl_item_by_amount[]; /* a choice's reason */
 /* A waiting item with empty texts. */
 struct tl_item *tl_item_add(struct tl_items *all);
 void tl_items_free(struct tl_items *all);
@@ -104,6 +105,8 @@ const char *tl_item_payment(struct tl_items *all, const struct tl_item *item);
 int32_t tl_item_paid_on(const struct tl_item *item);
 /* It is a credit that was posted to the party, and has not been reversed. */
 bool tl_item_stands_for(const struct tl_items *all, const struct tl_item *item, uint32_t party);
+/* No person and no word of the bank's ties the credit to the debt that it was posted to. */
+bool tl_item_is_by_amount(const struct tl_item *item);
 /* A choice with room for `shares`, and none yet. */
 struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *reason, bool named);
 /* It adds to the debt's share if it has one, and ignores 0. */

@@ -7,7 +7,8 @@
 #define POOL_MAX    1000u
 #define PARTIES_MAX 16u
 /* Two receipts of one amount within these days cannot be told apart by a list. */
-#define RIVAL_DAYS 21
+#define RIVAL_DAYS  21
+#define RIVALS_MOST 2000u
 
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
 /* A list that has shown the payment causes each of these. */
@@ -117,6 +118,22 @@ static const char *objection_to(const struct climb *c, const struct tl_share *sh
     return covered && fall + debt->back_minor == 0 ? tl_item_not_shown : NULL;
 }
 
+/* The decrease that another receipt has explained by its amount alone may have been this one. */
+static bool is_displaced(const struct climb *c, const struct tl_share *share)
+{
+    const struct tl_bank_debt *debt = &c->d->debt[share->debt];
+    const struct tl_places span =
+        tl_items_credits(c->all, &c->item->line, c->minor, c->on - RIVAL_DAYS, c->on + RIVAL_DAYS);
+
+    if (!debt->listed || tl_bank_debt_fall(debt, c->on) >= share->minor)
+        return false;
+    for (size_t i = span.from; i < span.to && i < span.from + RIVALS_MOST; i++)
+        if (tl_item_stands_for(c->all, c->all->credit[i], debt->party) &&
+            tl_item_is_by_amount(c->all->credit[i]))
+            return true;
+    return false;
+}
+
 static const char *objection_to_entry(const struct climb *c, const struct tl_choice *choice)
 {
     if (c->item->manual)
@@ -139,6 +156,9 @@ static bool settle(struct climb *c, struct tl_choice choice)
         objection = objection_to(c, &choice.share[i]);
     if (objection == NULL && tl_listed_find(c->all, c->item, &choice, &listed) != TL_LISTED_NOWHERE)
         objection = tl_item_maybe_listed;
+    if (objection == NULL && choice.count > 0 && is_displaced(c, &choice.share[0]))
+        objection = "a deposit without a name was taken for this payment; if it was not the "
+                    "customer's, undo it";
     if (objection == NULL) {
         tl_item_post(c->all, c->item, choice);
         return true;
@@ -458,13 +478,13 @@ static bool has_rival(const struct climb *c)
 static void by_amount(struct climb *c)
 {
     const struct tl_places span = tl_bank_debts_of_amount(c->d, c->item->line.currency, c->minor);
-    const bool silent = !c->clues->strong && !c->clues->strangers && !c->clues->own_money;
+    const bool silent =
+        c->clues->nameless && !c->clues->strong && !c->clues->strangers && !c->clues->own_money;
 
     for (size_t i = span.from; i < span.to && span.to - span.from <= TL_CANDIDATES; i++) {
         const struct tl_bank_debt *debt = &c->d->debt[c->d->amount[i].debt];
         const bool fell = tl_bank_debt_fall(debt, c->on) >= c->minor;
-        struct tl_choice choice =
-            all_to(c, debt, fell ? "amount, and your list has taken it off" : "amount");
+        struct tl_choice choice = all_to(c, debt, fell ? tl_item_by_amount : "amount");
         struct tl_choice listed;
 
         choice.named = false;

@@ -193,6 +193,14 @@ void tl_return_take(struct tl_items *all, struct tl_item *item, struct tl_item *
     credit->dirty = true;
 }
 
+static bool names_debt(const struct search *s, const struct tl_item *credit)
+{
+    const uint32_t debt = credit->chosen.count > 0 ? credit->chosen.share[0].debt : TL_NO_DEBT;
+
+    return debt != TL_NO_DEBT &&
+           (tl_clues_mention(s->clues, debt) || tl_clues_name(s->clues, &s->all->debts.debt[debt]));
+}
+
 static const char *objection_to(const struct search *s)
 {
     const struct tl_bank_debts *d = &s->all->debts;
@@ -214,6 +222,8 @@ static const char *objection_to(const struct search *s)
     if (s->sign == AMOUNT && (line->booked_on - credit->line.booked_on > SOON_DAYS ||
                               line->booked_on - s->all->first_on < SOON_DAYS))
         return "only the amount ties this return to a payment";
+    if (tl_item_is_by_amount(credit) && !names_debt(s, credit))
+        return "only the amount ties its payment to that invoice";
     if (credit->chosen.count > 0 && credit->chosen.share[0].payment[0] == '\0')
         return "its payment has no reference by which to reverse it";
     /* The ledger may have that money from a list, and then follows only a later one. */
