@@ -34,6 +34,7 @@ static void customers(void)
     (void)world_debt(&all, "L-77", "", "", 1100);
     (void)world_debt(&all, "L-78", "", "", 2200);
     (void)world_debt(&all, "2026", "C9", "Gum Supply", 55500);
+    (void)world_debt(&all, "INV-1020", "C10", "Rapid Refund LLC", 6100);
 }
 
 static const char *outcome_of(const struct tl_item *item)
@@ -116,6 +117,13 @@ static void each_line_posts_or_says_why_not(void **state)
          "remittance advice"},
         {"REMOTE DEPOSIT CHECK 1001", 120000, "names no customer"},
         {"TRANSFER FROM SAV ...1001", 120000, "names no customer"},
+        {"ELM PRINT VENDOR REFUND", 25000, "like a refund"},
+        {"ELM PRINT Refund inv 1012", 100, "like a refund"},
+        {"ELM PRINT DESCR:VENDREFUND", 123, "like a refund"},
+        {"MULLER SOHNE Rückerstattung", 64012, "like a refund"},
+        {"ELM PRINT VENDOR PMT", 25000, "INV-1012=25000"},
+        {"RAPID REFUND LLC", 6100, "INV-1020=6100"},
+        {"RAPID REFUND LLC REFUND", 6100, "like a refund"},
         {"WIRE 1001.00", 120000, "names no customer"}};
 
     (void)state;
@@ -322,7 +330,7 @@ static void the_amount_alone_decides_nothing_else(void **state)
     } rows[] = {
         {"ZELLE FROM JOE BLOW", "names no customer", "DOGWOOD FLORISTS INV-1010", 777,
          "INV-1010=777"},
-        {"ZELLE FROM JOE BLOW", "names no customer", "RETURN JOE BLOW", -777, "a later list"},
+        {"ZELLE FROM JOE BLOW", "names no customer", "RETURN JOE BLOW", -777, "never posted"},
         {"MOBILE DEPOSIT 7", "INV-1010=777", "DOGWOOD FLORISTS INV-1010", 777, "without a name"},
         {"MOBILE DEPOSIT 7", "INV-1010=777", "RETURN JOE BLOW", -777, "only the amount ties"},
         {"MOBILE DEPOSIT 7", "INV-1010=777", "RETURN INV-1010", -777, "INV-1010=777"}};

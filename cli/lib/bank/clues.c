@@ -378,6 +378,42 @@ static bool says_own_money(const struct tl_tokens *t, size_t at)
             tl_token_is_among(t, at, " TRANSFER XFER "));
 }
 
+/* ACH has ten characters for the purpose, so words are joined and cut. */
+static bool says_refund(const struct tl_tokens *t, size_t at)
+{
+    static const char *const stems[] = {"REFUND", "REFND",      "RFND",
+                                        "REBATE", "ERSTATTUNG", "REEMBOLSO"};
+    const struct tl_token *token = &t->token[at];
+    char word[TL_TOKEN_KEY];
+
+    (void)snprintf(word, sizeof word, "%.*s", (int)token->len, t->folded + token->at);
+    for (size_t i = 0; i < sizeof stems / sizeof stems[0]; i++)
+        if (strstr(word, stems[i]) != NULL)
+            return true;
+    return at > 0 && tl_token_is_among(t, at - 1u, " VENDOR VEND SUPPLIER ") &&
+           tl_token_is_among(t, at, " REFU REFUN RFD ");
+}
+
+static size_t refunds_in(const char *text)
+{
+    struct tl_tokens t;
+    size_t count = 0;
+
+    tl_tokens_read(&t, text);
+    for (size_t at = 0; at < t.count; at++)
+        count += says_refund(&t, at);
+    return count;
+}
+
+bool tl_clues_refund(const struct tl_clues *clues, const struct tl_bank_line *line,
+                     const struct tl_bank_debt *debt)
+{
+    const size_t in_name = clues->refund && tl_clues_name(clues, debt) ? refunds_in(debt->name) : 0;
+
+    return clues->refund && (in_name == 0 || refunds_in(line->text) > in_name ||
+                             refunds_in(line->reference) > in_name);
+}
+
 /* Any other word may be the name of someone who is no customer. */
 static bool is_banks_word(const struct tl_tokens *t, size_t at)
 {
@@ -407,7 +443,7 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     struct scan s = {.clues = clues, .d = d, .t = &t};
 
     clues->mentions = clues->payers = clues->remitted = 0;
-    clues->named = clues->crowded = clues->strong = clues->own_money = false;
+    clues->named = clues->crowded = clues->strong = clues->own_money = clues->refund = false;
     payers_find(clues, d, line, &t);
     tl_tokens_read(&t, line->reference);
     tl_tokens_add(&t, line->text);
@@ -418,6 +454,7 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     for (size_t at = 0; at < t.count; at++) {
         clues->remitted += opens_remittance(&t, at);
         clues->own_money = clues->own_money || says_own_money(&t, at);
+        clues->refund = clues->refund || says_refund(&t, at);
         clues->nameless = clues->nameless && is_banks_word(&t, at);
     }
     for (size_t at = 0; at < t.count;)

@@ -30,6 +30,7 @@ struct tl_clues {
     size_t remitted; /* the invoices of an EDI remittance advice: its RMR segments */
     bool own_money;  /* it reads like interest, a loan or a transfer between own accounts */
     bool nameless;   /* it has only the words that banks have for any deposit */
+    bool refund;     /* it has "refund" or a word like it */
     bool named;      /* a customer's own name, not only a confirmed payer */
     bool crowded;    /* more customers have the name than `payer` holds */
     bool strong;     /* it has a strong mention */
@@ -40,6 +41,9 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
                    const struct tl_bank_line *line);
 /* The text names the debt's customer, or a payer who was confirmed for it. */
 bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt);
+/* The text says that money comes back, and not only in the name of the debt's customer. */
+bool tl_clues_refund(const struct tl_clues *clues, const struct tl_bank_line *line,
+                     const struct tl_bank_debt *debt);
 bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt);
 /* A customer number can cover several people, as for one-time buyers. */
 bool tl_payer_has(const struct tl_payer *payer, const struct tl_bank_debt *debt);

@@ -11,6 +11,8 @@
 #define RIVALS_MOST 2000u
 
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
+static const char reads_as_refund[] =
+    "it reads like a refund to you, and may be no payment of a debt";
 /* A list that has shown the payment causes each of these. */
 static const char is_closed[] = "the invoice that it names is closed";
 static const char nothing_open[] = "the customer has nothing open";
@@ -142,6 +144,9 @@ static const char *objection_to_entry(const struct climb *c, const struct tl_cho
         return "it is dated in the future";
     if (c->item->line.doubt[0] != '\0')
         return c->item->line.doubt;
+    if (choice->count > 0 &&
+        tl_clues_refund(c->clues, &c->item->line, &c->d->debt[choice->share[0].debt]))
+        return reads_as_refund;
     if (c->clues->remitted > 1 && c->clues->remitted != choice->count)
         return "its remittance advice splits it in another way";
     return NULL;
@@ -577,6 +582,9 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
     if (!by_numbers(&c))
         (clues->payers > 0 ? by_name : by_amount)(&c);
     by_list(&c);
+    if (item->candidates > 0 && item->candidate[0].named &&
+        objection_to_entry(&c, &item->candidate[0]) == reads_as_refund)
+        c.waits = reads_as_refund;
     if (item->state != TL_ITEM_WAITING || item->manual)
         return;
     if (is_before_lists(&c))
