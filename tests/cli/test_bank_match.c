@@ -294,6 +294,23 @@ static void what_a_list_may_have_shown_waits(void **state)
     }
 }
 
+static void a_return_finds_a_payment_where_the_list_has_it(void **state)
+{
+    struct tl_item *item;
+
+    (void)state;
+    with_lists();
+    listed(1, 30100, 3);
+    item = world_line(&all, "ALDER CAFE INV-1003", 30100, 2);
+    world_match(&all);
+    tl_item_post(&all, item, item->candidate[0]);
+    item = world_line(&all, "RETURNED ITEM INV-1003", -30100, 1);
+    tl_items_index(&all);
+    tl_items_match(&all);
+    check(item, "INV-1002=30100");
+    tl_items_free(&all);
+}
+
 static void weekly_installments_post_beside_weekly_lists(void **state)
 {
     const struct tl_item *item[4];
@@ -520,6 +537,7 @@ int main(void)
         cmocka_unit_test(lists_confirm_and_contradict),
         cmocka_unit_test(a_list_does_not_make_own_money_a_payment),
         cmocka_unit_test(what_a_list_may_have_shown_waits),
+        cmocka_unit_test(a_return_finds_a_payment_where_the_list_has_it),
         cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
         cmocka_unit_test(the_amount_alone_decides_nothing_else),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),

@@ -72,14 +72,15 @@ static enum sign sign_between(const struct tl_clues *back, const struct tl_clues
     return NONE;
 }
 
-/* A credit that was not posted, such as a duplicate, has no debts, so its text stands in. */
-static enum sign sign_of_unposted(struct search *s, const struct tl_item *credit)
+/* A credit that was not posted, such as a duplicate, has no debts, and one that followed a list may
+ * be on others than it names.  So its text stands in. */
+static enum sign sign_of_text(struct search *s, const struct tl_item *credit)
 {
     struct tl_clues *paid;
     enum sign sign;
 
-    if (credit->chosen.count > 0 || s->clues->mentions + s->clues->payers == 0 ||
-        s->read++ >= WORDS_MOST)
+    if ((credit->chosen.count > 0 && credit->chosen.listed_on == 0) ||
+        s->clues->mentions + s->clues->payers == 0 || s->read++ >= WORDS_MOST)
         return NONE;
     paid = tl_mem_new(1, sizeof *paid);
     tl_clues_find(paid, &s->all->debts, &credit->line);
@@ -96,7 +97,7 @@ static enum sign sign_of(struct search *s, const struct tl_item *credit)
 
     if (is_same(line->our_ref, credit->line.our_ref) || is_same(line->check, credit->line.check))
         return SAME_ID;
-    sign = sign_of_unposted(s, credit);
+    sign = sign_of_text(s, credit);
     if (sign != NONE)
         return sign;
     for (size_t i = 0; i < credit->chosen.count; i++) {

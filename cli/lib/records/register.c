@@ -34,8 +34,8 @@ static const char *const steps[] = {
     "CREATE TABLE bank_accepted (file_hash BLOB PRIMARY KEY, held TEXT NOT NULL,"
     " accepted_by TEXT NOT NULL, accepted_s INTEGER NOT NULL);"
     "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);",
-    "DROP INDEX bank_entry_state;"
-    "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);",
+    ("DROP INDEX bank_entry_state;"
+     "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);"),
     "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;"};
 static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
 
