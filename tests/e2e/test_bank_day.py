@@ -141,9 +141,62 @@ def intraday(node):
     same(len(node.ask("bank", "inbox")), 1, "entries that wait")
 
 
+# Each customer has one story, so that one list and one bank file tell them all.
+OWED = {"INV-2001": ("C11", 1000), "INV-2002": ("C12", 1000), "INV-2003": ("C13", 1000), "INV-2004": ("C14", 444),
+        "INV-2005": ("C15", 1000), "INV-2006": ("C16", 1000), "INV-2007": ("C17", 1000), "INV-2008": ("C18", 1000),
+        "INV-2009": ("C19", 1000), "INV-2010": ("C20", 1000)}
+SHOWN = {"INV-2001": ("C11", 700), "INV-2002": ("C12", 900), "INV-2003": ("C13", 1000), "PMT-7": ("C13", -250),
+         "INV-2005": ("C15", 850), "INV-2006": ("C16", 840), "INV-2007": ("C17", 830), "INV-2008": ("C18", 1000),
+         "INV-2009": ("C19", 810), "INV-2010": ("C20", 800)}
+OWN = {number: amount for number, (_, amount) in SHOWN.items()}
+
+
+def stories(node):
+    return {"PMT-7" if "PMT-7" in number else number: owed for number, owed in balances(node).items() if number not in INVOICES}
+
+
+def list_before_the_booking_day(node):
+    bank(node, [(37, "SHOP C15 INV-2005", 150)])
+    said = listed(node, {**{number: (INVOICES[number][0], owed) for number, owed in balances(node).items() if number in INVOICES},
+                         **SHOWN}, 40)["said"]
+    bank(node, [(38, "SHOP C11 INV-2001", 300), (38, "SHOP C12 INV-2002", 100), (41, "SHOP C13 INV-2003", 250),
+                (38, "SHOP C14 INV-2004", 444), (38, "DEPOSIT 16", 160), (41, "ZELLE FROM JOE BLOW", 170),
+                (38, "SHOP C17 INV-2007", 170), (38, "SHOP C18 VENDOR REFUND", 1000), (38, "DEPOSIT 19", 190),
+                (38, "SHOP C20 INV-2010", 200)])
+    same(stories(node), OWN, "balances that the list has lowered")
+    expect("back in the inbox" in said, f"the list does not say that it took a receipt back: {said}")
+    waiting = inbox(node)
+    for text in ("SHOP C11 INV-2001", "SHOP C13 INV-2003", "SHOP C15 INV-2005"):
+        expect("list may already show" in waiting[text]["reason"], f"the reason of {waiting[text]}")
+        node.run("bank", "assign", waiting[text]["entry"], candidate=1)
+    node.run("bank", "assign", waiting["SHOP C12 INV-2002"]["entry"], candidate=2)
+    ends(node.run("bank", "assign", waiting["DEPOSIT 16"]["entry"], "C16", check=False), 6, ago(40), "--not-in-list")
+    node.run("bank", "assign", waiting["DEPOSIT 16"]["entry"], "C16", "--in-list")
+    node.run("bank", "assign", waiting["DEPOSIT 19"]["entry"], "INV-2009", "--not-in-list")
+    same(stories(node), {**OWN, "INV-2002": 800, "INV-2009": 620}, "after the answers")
+
+
+def after_the_answers(node):
+    bank(node, [(31, "SHOP C11 INV-2001 B", 300), (31, "SHOP C12 INV-2002 B", 100), (31, "RETURNED ITEM SHOP C15", -150),
+                (31, "RETURNED ITEM SHOP C20", -200)])
+    now = {**OWN, "INV-2001": 400, "INV-2002": 700, "INV-2005": 1000, "INV-2009": 620}
+    same(stories(node), now, "the next installments, and a return")
+    now = {**now, "INV-2003": 750, "INV-2010": 1000}
+    del now["PMT-7"]
+    listed(node, {number: ({**INVOICES, **OWED}[number][0], owed) for number, owed in {**balances(node), **now}.items()
+                  if "PMT-7" not in number}, 24)
+    bank(node, [(23, "SHOP C13 INV-2003 B", 250)])
+    same(stories(node), {**now, "INV-2003": 500}, "after a list that applies the credit")
+    same([text for text in sorted(inbox(node)) if "CEDAR" not in text], ["SHOP C18 VENDOR REFUND", "ZELLE FROM JOE BLOW"],
+         "what a complete list leaves waiting")
+    same(collected(node) + sum(case["unapplied_minor"] for case in node.ask("query")),
+         100 * (100 + 600 + 200 + 500 + 444 + 160 + 170 + 190), "money collected")
+
+
 def bank_day(build, _):
-    with banker(build, INVOICES) as node:
-        intraday(node)
+    with banker(build, {**INVOICES, **OWED}) as node:
+        for part in (intraday, list_before_the_booking_day, after_the_answers):
+            part(node)
     with banker(build, INVOICES) as node:
         for part in (first_day, decisions, returns, typed_by_hand, later_list, held, privacy):
             part(node)

@@ -213,6 +213,16 @@ def credit_rows(server, clerk):
     page.has("W3 Ivy Leaves the balance as it is", "W4 Ivy Reopens")
 
 
+def shown_by_a_list(server, clerk):
+    node, before = server.node, owed(server.node)
+    file = ("late.csv", f"Date,Description,Amount\n{serving.today()},DEPOSIT 99,10.00\n".encode())
+    ended(ended(clerk.get("/money").submit("Check the bank file", statement=file)).submit("Record this file"))
+    entry = next(row["entry"] for row in node.ask("bank", "inbox") if row["text"] == "DEPOSIT 99")
+    page = clerk.get(f"/money/entries/{entry}").submit("Post the receipt", 422, to1="W1").has("was that this payment?")
+    page.submit("Post the receipt", listed="yes").has("is posted")
+    expect(owed(node) == before, "a payment that a list had shown lowered the balance again")
+
+
 def pages_money(build, _):
     with serving.Creditor(build, "--policy", "us-commercial", "--sender", "Acme Supply") as acme, serving.Server(acme.node) as server:
         acme.node.run("day", "close", "--catch-up")
@@ -223,3 +233,4 @@ def pages_money(build, _):
         bank(server, clerk)
         bank_questions(server, clerk)
         credit_rows(server, clerk)
+        shown_by_a_list(server, clerk)
