@@ -221,6 +221,12 @@ enum tl_status tl_overlay_put(struct tl_overlay *overlay, struct tl_bytes key,
     return TL_OK;
 }
 
+static bool has_class(const struct tl_overlay *overlay, uint8_t class_byte)
+{
+    return overlay->fresh[class_byte] != NULL || overlay->order[class_byte] != NULL;
+}
+
+/* A large block's table is not in the processor's cache, so every look at one counts. */
 enum tl_status tl_overlay_get(struct tl_overlay *overlay, struct tl_bytes key,
                               struct tl_bytes *value)
 {
@@ -230,7 +236,8 @@ enum tl_status tl_overlay_get(struct tl_overlay *overlay, struct tl_bytes key,
     TL_CHECK(overlay != NULL && key.len > 0 && key.len <= TL_STATE_KEY_MAX);
     *value = TL_BYTES_NONE;
     for (struct tl_overlay *at = overlay; at != NULL; at = at->parent) {
-        const struct entry *entry = find_slot(at, mixed, key)->entry;
+        const struct entry *entry =
+            has_class(at, key.ptr[0]) ? find_slot(at, mixed, key)->entry : NULL;
 
         if (entry == NULL)
             continue;

@@ -378,6 +378,16 @@ void tl_statemap_below(const struct tl_statemap *map, const struct tl_overlay *o
         out[i] = *node_after(map, overlay, depth, (place->index << place->levels) + i);
 }
 
+/* The tree is too large for the processor's cache, so a sibling is fetched some hashes early. */
+static void expect_sibling(const struct tl_statemap *map, const struct changed_level *level,
+                           uint32_t depth, uint32_t next)
+{
+    const uint32_t ahead = next + 8u;
+
+    if (ahead < level->count)
+        __builtin_prefetch(&map->node[((size_t)1 << depth) + (level->at[ahead].index ^ 1u)]);
+}
+
 static enum tl_status update_level(struct tl_statemap *map, struct tl_overlay *overlay,
                                    struct tl_state_nodes *nodes, uint32_t depth)
 {
@@ -393,6 +403,7 @@ static enum tl_status update_level(struct tl_statemap *map, struct tl_overlay *o
         struct changed_node *node = &level->at[level->count++];
         const struct tl_hash *sibling;
 
+        expect_sibling(map, below, depth + 1, i);
         if (i < below->count && below->at[i].index == (child->index ^ 1u))
             sibling = &below->at[i++].hash;
         else
