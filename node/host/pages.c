@@ -5,6 +5,9 @@
 #include <stdint.h>
 #include <sys/mman.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 void *tl_pages_new(size_t bytes)
 {
@@ -30,4 +33,11 @@ void tl_pages_give_back(void *memory, size_t len)
 
     if (len >= before + page)
         (void)madvise((uint8_t *)memory + before, (len - before) / page * page, MADV_DONTNEED);
+}
+
+void tl_pages_trim_heap(void)
+{
+#ifdef __GLIBC__
+    (void)malloc_trim(0);
+#endif
 }

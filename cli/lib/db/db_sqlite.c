@@ -5,15 +5,13 @@
 #include "base/mem.h"
 
 #include "tl/check.h"
+#include "tl/pages.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <sqlite3.h>
 #include <string.h>
 #include <unistd.h>
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
 
 /* For another program that is writing, to end its transaction. */
 #define BUSY_MS 60000
@@ -286,14 +284,6 @@ static void rollback(struct tl_db *db)
 #define MUCH   "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 8192"
 #define LITTLE "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000; PRAGMA shrink_memory"
 
-/* Each thread has a heap of its own, where the other cannot use what was freed. */
-static void give_memory_back(void)
-{
-#ifdef __GLIBC__
-    (void)malloc_trim(0);
-#endif
-}
-
 static void set_much(struct tl_db *db, bool much)
 {
     struct sqlite *lite = (struct sqlite *)db;
@@ -303,8 +293,9 @@ static void set_much(struct tl_db *db, bool much)
     tl_db_queue_free(lite->queue);
     lite->queue = much ? tl_db_queue_new(run_queued, lite) : NULL;
     (void)failed(lite, sqlite3_exec(lite->handle, much ? MUCH : LITTLE, NULL, NULL, NULL));
+    /* Each thread has a heap of its own, where the other cannot use what was freed. */
     if (had_thread)
-        give_memory_back();
+        tl_pages_trim_heap();
 }
 
 /* ---- opening ---- */

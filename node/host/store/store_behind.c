@@ -4,6 +4,7 @@
 
 #include "tl/check.h"
 #include "tl/keys.h"
+#include "tl/pages.h"
 
 #include <pthread.h>
 #include <stdio.h>
@@ -58,7 +59,6 @@ static void land(struct tl_behind *b, struct job *job, char fault[TL_STORE_FAULT
 {
     char *error = NULL;
 
-    tl_gathered_clear(&b->writes);
     if (tl_cache_batch(b->r->cache, job->span, &b->writes) != TL_OK) {
         (void)snprintf(fault, TL_STORE_FAULT_MAX, "not enough memory to write the state");
         return;
@@ -137,6 +137,10 @@ static void land_next(struct tl_behind *b)
     }
     (void)pthread_mutex_unlock(&b->lock);
     (void)pthread_cond_broadcast(&b->changed);
+    /* RocksDB keeps each file's index amid the large buffers that wrote and merged it, so the heap
+     * never shrinks by itself. */
+    tl_gathered_free(&b->writes);
+    tl_pages_trim_heap();
 }
 
 static void *work(void *arg)
@@ -166,7 +170,6 @@ static void *work(void *arg)
 static void behind_free(struct tl_behind *b)
 {
     stop_seeing(b);
-    tl_gathered_free(&b->writes);
     (void)pthread_cond_destroy(&b->changed);
     (void)pthread_mutex_destroy(&b->lock);
     (void)pthread_mutex_destroy(&b->landing);

@@ -14,5 +14,8 @@ void *tl_pages_new(size_t bytes);
 void tl_pages_free(void *pages, size_t bytes);
 /* tl_pages_give_back returns the memory of the whole pages in a range. */
 void tl_pages_give_back(void *memory, size_t len);
+/* tl_pages_trim_heap returns the pages that the C library keeps after free.  Other threads may
+ * wait some milliseconds for their next allocation. */
+void tl_pages_trim_heap(void);
 
 #endif
