@@ -228,6 +228,18 @@ static bool retired_path(const struct tl_node *node, const char *path, char out[
     return tl_path_join(out, TL_PATH_MAX, node->config.keys.text, name);
 }
 
+/* The node never reads NAME.key.pub, but people hand it out.  TLS has none. */
+static void move_public(const char *next, const char *path)
+{
+    char from[TL_PATH_MAX + 8];
+    char to[TL_PATH_MAX + 8];
+
+    (void)snprintf(from, sizeof from, "%s.pub", next);
+    (void)snprintf(to, sizeof to, "%s.pub", path);
+    if (rename(from, to) != 0 && errno != ENOENT)
+        tl_log(TL_LOG_ODD, "key-not-moved", tl_log_str("file", from));
+}
+
 static void move_vault_key(const struct tl_node *node)
 {
     char path[TL_PATH_MAX];
@@ -241,6 +253,8 @@ static void move_vault_key(const struct tl_node *node)
          (!retired_path(node, path, retired) || rename(path, retired) != 0)) ||
         rename(next, path) != 0)
         tl_log(TL_LOG_ODD, "key-not-moved", tl_log_str("file", next));
+    else
+        move_public(next, path);
 }
 
 static void move_file(const char *path)
@@ -253,6 +267,8 @@ static void move_file(const char *path)
     (void)snprintf(old, sizeof old, "%s.old", path);
     if ((rename(path, old) != 0 && errno != ENOENT) || rename(next, path) != 0)
         tl_log(TL_LOG_ODD, "key-not-moved", tl_log_str("file", next));
+    else
+        move_public(next, path);
 }
 
 static void move_key(struct tl_node *node, const char *name)

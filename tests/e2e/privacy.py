@@ -445,6 +445,8 @@ def resealed(node, times):
 
     wait_until(said, 30, f"{node.member} to seal anew: {tail(node.log)}")
     expect(not retired(node), f"{node.member} keeps a former vault key: {retired(node)}")
+    with open(os.path.join(node.dir, "keys", "vault.key.pub"), encoding="ascii") as f:
+        expect(f.read().split()[-1] in vault_key(node), f"{node.member}'s vault.key.pub is of a former key")
 
 
 def vaultkeys(build, rng):
