@@ -117,7 +117,7 @@ def reads(node, case):
 
 def custody(consortium):
     creditor, a, b = consortium["creditor"], consortium["agency-a"], consortium["agency-b"]
-    put(creditor, CASE, PERSON)
+    expect("deleted" not in put(creditor, CASE, PERSON).stderr, "the first data warns of earlier fields")
     expect(person_at(creditor, CASE) == PERSON, "the owner does not read what it put")
     consortium.agree()
     refused(get(a, CASE), "does not have custody", "a read by an agency before custody")
@@ -310,6 +310,7 @@ def live(consortium):
     imported(consortium)
     creditor = consortium["creditor"]
     put(creditor, CASE, PERSON)
+    expect("notes are deleted" in put(creditor, CASE, PERSON).stderr, "all fields are replaced without a warning")
     place(consortium, CASE, "agency-a")
     submit(creditor, "FURNISHED", CASE, "2000-01-02", "cycle=200001", "account_status=11", "balance_minor=25000",
            "flagged_disputed=false")

@@ -37,7 +37,7 @@ static const struct tl_hint hints[] = {
     {"rules", "upgrade every voter, then run: tally members propose --rules 15"},
     {"source", "check --source"},
     {"state", "check --state, or add --country"},
-    {"street", "to correct the customer's details, use: tally vault put"},
+    {"street", "to correct the customer's details, use: tally vault put --add"},
     {NULL, NULL}};
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)

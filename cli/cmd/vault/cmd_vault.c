@@ -27,6 +27,7 @@ static const struct tl_hint hints[] = {
     {"moved", "if the consumer has moved, run: tally person moved CASE STATE"},
     {"out", "name a new file with --out"},
     {"purpose", "say why you read it, for example --purpose right-party-call"},
+    {"replaced", "store any missing field again; --add keeps the fields that you do not name"},
     {NULL, NULL}};
 
 static enum tl_status act_put(struct tl_call *call, struct tl_why *why)

@@ -187,19 +187,38 @@ static void warn_of_move(const struct putting *p, const struct tl_listener *list
                 before);
 }
 
+/* The ledger says so, which spares the person a logged read. */
+static bool has_data(const struct putting *p)
+{
+    struct tl_why cause = {0};
+    struct tl_case_page page;
+    struct tl_case_item item;
+    struct tl_vault vault;
+
+    return tl_ask_erasures(p->client, &(struct tl_erasure_query){.case_id = p->id}, &page,
+                           &cause) == TL_OK &&
+           tl_list_next(&page.cases, &tl_case_item_record, &item) &&
+           tl_record_decode(&tl_vault_record, &vault, item.value) == TL_OK && vault.version != 0;
+}
+
 enum tl_status tl_personal_put(struct tl_workspace *ws,
                                const struct tl_personal_put_request *request, struct tl_sink *sink,
                                struct tl_why *why)
 {
     struct putting p = {.first = request->first, .why = why};
     struct tl_json *row;
+    bool replaces;
     enum tl_status status = tl_workspace_case(ws, &request->case_name, &p.id, why);
 
     if (status == TL_OK)
         status = tl_workspace_client(ws, &p.client, why);
     if (status != TL_OK)
         return status;
+    replaces = !request->add && has_data(&p);
     status = put(&p, request);
+    if (status == TL_OK && replaces)
+        tl_warn(tl_workspace_listener(ws), "replaced",
+                "the case now has only these fields; its earlier fields and notes are deleted");
     if (status == TL_OK)
         warn_of_move(&p, tl_workspace_listener(ws));
     if (status != TL_OK)
