@@ -62,6 +62,18 @@ static bool is_meant(const struct tl_pay_reverse_request *request,
            (amount == 0 || tl_act_entries_sum(entries, one) == amount);
 }
 
+/* A payment for several invoices has an entry on each, and is listed once. */
+static bool is_listed(const char *choices, const char *name)
+{
+    const size_t len = strlen(name);
+
+    for (const char *at = choices; len != 0 && (at = strstr(at, name)) != NULL; at++) {
+        if ((at == choices || at[-1] == ' ') && strncmp(at + len, " (", 2) == 0)
+            return true;
+    }
+    return false;
+}
+
 /* Reversed payments count too: otherwise a repeat would reverse the next one. */
 static const struct tl_act_entry *choose(struct tl_acting *a,
                                          const struct tl_pay_reverse_request *request,
@@ -81,10 +93,13 @@ static const struct tl_act_entry *choose(struct tl_acting *a,
             continue;
         several = several || (found != NULL && strcmp(found->name, one->name) != 0);
         found = one;
+        if (is_listed(choices, one->name))
+            continue;
         tl_date_text(day, one->on);
         (void)snprintf(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
-                       len > 0 ? ", " : "", one->name, tl_act_money(money, a, one->amount_minor),
-                       day, one->reversed ? ", reversed" : "");
+                       len > 0 ? ", " : "", one->name,
+                       tl_act_money(money, a, tl_act_entries_sum(entries, one)), day,
+                       one->reversed ? ", reversed" : "");
     }
     if (found == NULL)
         tl_act_fail(a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment", a->target->name);
