@@ -96,6 +96,8 @@ def past_days(consortium):
         for source in ({}, {"height": node.height()}):
             expect(owed(node, day, **source) == figures, f"{day} {source}: {owed(node, day, **source)}")
     expect(node.ask("report", "ageing") == node.ask("report", "aging", until="2000-04-20"), "the last day differs")
+    early = node.run("report", "roll-rates", since="1999-12-31", until="2000-01-05", json=True)
+    expect(json.loads(early.stdout) == [] and "had no cases" in early.stderr, f"before the first day: {early}")
     ends(node.run("report", "aging", until="2000-04-21", check=False), 3, "not closed yet")
     found = [owed(agency, day, key=privacy.clerk(agency)) for day in wanted]
     expect(found == [{}, {("840", "30-59"): 100000}, {}], f"an agency has a case only while it is placed: {found}")

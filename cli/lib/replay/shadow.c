@@ -463,6 +463,25 @@ static const struct tl_shadow_watch *watch_next(const struct player *player)
     return player->watched < player->plan->watches ? &player->plan->watch[player->watched] : NULL;
 }
 
+int32_t tl_shadow_first_day(const struct tl_shadow_history *history)
+{
+    const struct tl_genesis *genesis = &history->genesis.genesis;
+
+    return genesis->time_source == TL_TIME_BLOCK ? day_of(genesis->created_ms)
+                                                 : genesis->first_date + 1;
+}
+
+/* No entry ends a day before the ledger's first. */
+static enum tl_status watch_start(struct player *player)
+{
+    const int32_t first_on = tl_shadow_first_day(player->history);
+    enum tl_status status = TL_OK;
+
+    while (status == TL_OK && watch_next(player) != NULL && watch_next(player)->on < first_on)
+        status = watch_see(player);
+    return status;
+}
+
 /* Before an entry that ends a later day than the one watched: a day that is
  * jumped over is closed on its own. */
 static enum tl_status watch_before(struct player *player, const struct tl_shadow_item *item)
@@ -519,7 +538,7 @@ static enum tl_status play_all(struct player *player)
 {
     const struct tl_shadow_history *history = player->history;
     struct tl_progress progress;
-    enum tl_status status = TL_OK;
+    enum tl_status status = watch_start(player);
 
     tl_progress_start(&progress, history->listener, "replaying entries", history->count);
     for (size_t i = 0, end; i < history->count && status == TL_OK;) {

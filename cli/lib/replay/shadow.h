@@ -110,6 +110,9 @@ struct tl_shadow_watch {
     void *host;
 };
 
+/* The ledger's first day.  A watch of an earlier one sees no case. */
+int32_t tl_shadow_first_day(const struct tl_shadow_history *history);
+
 struct tl_shadow_plan {
     struct tl_bytes name;   /* whose versions are replaced; empty: none */
     struct tl_bytes policy; /* canonical bytes, under that very name */

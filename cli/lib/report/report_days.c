@@ -193,6 +193,27 @@ static enum tl_status send_moves(const struct tl_report_job *job,
     return status;
 }
 
+/* A ledger that is younger than a month is compared with its first day. */
+static int32_t usual_start(const struct tl_shadow_history *history, int32_t until)
+{
+    const int32_t first_on = tl_shadow_first_day(history);
+    const int32_t start = month_before(until);
+
+    return start < first_on && first_on < until ? first_on : start;
+}
+
+static void warn_if_before_start(const struct tl_report_job *job,
+                                 const struct tl_shadow_history *history)
+{
+    char date[11];
+
+    if (job->request->since >= tl_shadow_first_day(history))
+        return;
+    tl_date_text(date, tl_shadow_first_day(history));
+    tl_warn(tl_workspace_listener(job->ws), NULL,
+            "the ledger had no cases on the start date; its first day is %s", date);
+}
+
 static enum tl_status run_moves(const struct tl_report_job *job)
 {
     struct tl_report_request request = *job->request;
@@ -205,10 +226,12 @@ static enum tl_status run_moves(const struct tl_report_job *job)
     if (!request.has_until)
         request.until = history.closed_on;
     if (!request.has_since)
-        request.since = month_before(request.until);
+        request.since = usual_start(&history, request.until);
     request.has_since = request.has_until = true;
     dated.request = &request;
     status = send_moves(&dated, &history);
+    if (status == TL_OK)
+        warn_if_before_start(&dated, &history);
     if (status == TL_OK)
         tl_report_as_of(job, history.height, history.closed_on);
     tl_shadow_history_free(&history);
