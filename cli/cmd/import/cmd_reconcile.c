@@ -46,8 +46,9 @@ static const struct tl_hint hints[] = {
     {"currency", "give --currency a code such as USD or EUR"},
     {"customers", "give the addresses with --customers FILE"},
     {"debt_class", "give --class commercial, consumer or public"},
-    {"lag_days", "look each up in the accounting system: it may be missing there, booked for "
-                 "another customer, returned, or late (see --lag)"},
+    {"lag_days",
+     "look each up in the accounting system: it may be missing there, booked for "
+     "another customer, returned, or late (see --lag), or an earlier list had already shown it"},
     {"no_policy", "publish one with: tally policy publish FILE"},
     {"policy", "give --policy the name of a published policy"},
     {"rules", "see docs/operating/run.md for how a ledger adopts newer rules"},

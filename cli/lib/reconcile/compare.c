@@ -161,6 +161,10 @@ static void mark(struct tl_reconcile *r, struct tl_list_debt *debt, const struct
         tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -plan.change_minor});
     if (debt->difference.holds_credit)
         tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = plan.change_minor});
+    if (plan.what == TL_LISTING_SEND && listing.movements > 0)
+        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_SHOWN, debt,
+                                                  .minor = plan.after.ahead_minor -
+                                                           tl_listing_sums(c).ahead_minor});
     if (plan.after.ahead_minor < 0)
         mark_ahead(r, debt, c, &listing, plan.change_minor);
 }

@@ -12,13 +12,19 @@
 /* The most amounts of one customer that are tried in all combinations. */
 #define COMBINED_MAX 12u
 
-void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark)
+static struct tl_list_mark with_customer(const struct tl_reconcile *r, struct tl_list_mark mark)
 {
     const struct tl_open_item *item = mark.debt->item;
 
     mark.customer = item != NULL ? tl_list_customer_key(&r->list.customers[item->customer])
                                  : mark.debt->customer;
     mark.currency = item != NULL ? item->currency : mark.debt->currency;
+    return mark;
+}
+
+void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark)
+{
+    mark = with_customer(r, mark);
     if (mark.minor <= 0 || mark.customer[0] == '\0')
         return;
     r->mark = tl_mem_grow(r->mark, &r->mark_cap, r->marks + 1u, sizeof *r->mark);
@@ -184,16 +190,57 @@ static void match_group(const struct group *g)
     note_rest(g);
 }
 
+/* Credit is used up and lowers nothing, so it may be what was taken for a payment. */
+static void note_hidden(const struct group *g, size_t shown)
+{
+    for (size_t i = g->falls; i < g->count; i++) {
+        const struct tl_list_mark *rise = &g->mark[i];
+
+        if (rise->side != TL_MARK_RISE || rise->matched || !rise->debt->is_credit)
+            continue;
+        for (size_t k = g->count; k < g->count + shown; k++)
+            if (g->mark[k].minor == rise->minor && g->mark[k].debt != rise->debt)
+                g->mark[k].debt->difference.may_hide = true;
+    }
+}
+
+static int customer_order(const void *a, const void *b)
+{
+    return by_customer(a, b);
+}
+
+const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct tl_list_debt *debt,
+                                            size_t *count)
+{
+    const struct tl_list_mark key = with_customer(r, (struct tl_list_mark){.debt = debt});
+    const struct tl_list_mark *first =
+        r->marks > 0 ? bsearch(&key, r->mark, r->marks, sizeof key, customer_order) : NULL;
+
+    *count = 0;
+    if (first == NULL)
+        return NULL;
+    while (first > r->mark && by_customer(first - 1, &key) == 0)
+        first--;
+    while (first + *count < r->mark + r->marks && by_customer(first + *count, &key) == 0)
+        ++*count;
+    return first;
+}
+
 void tl_list_marks_match(struct tl_reconcile *r)
 {
     if (r->marks > 0)
         qsort(r->mark, r->marks, sizeof *r->mark, in_order);
     for (size_t from = 0; from < r->marks;) {
         struct group g = {.mark = &r->mark[from]};
+        size_t shown = 0;
 
-        for (; from < r->marks && by_customer(g.mark, &r->mark[from]) == 0; from++, g.count++)
+        for (; from < r->marks && by_customer(g.mark, &r->mark[from]) == 0; from++) {
             g.falls += r->mark[from].side == TL_MARK_FALL;
+            g.count += r->mark[from].side != TL_MARK_SHOWN;
+            shown += r->mark[from].side == TL_MARK_SHOWN;
+        }
         match_group(&g);
+        note_hidden(&g, shown);
         for (size_t i = g.falls; i < g.count; i++)
             g.mark[i].debt->difference.may_be_applied =
                 g.falls > 0 && g.mark[i].debt->difference.holds_credit;

@@ -225,12 +225,19 @@ static void warn_of_rows(const struct tl_reconcile *r)
                     "'%s' owes by another amount; if that is the same money, it counts twice "
                     "for up to %u days",
                     r->debt[i].number, r->debt[i].customer, (unsigned)r->terms.lag_days);
-        if (d->forgets)
+        if (d->may_hide)
             tl_warn(listener, NULL,
-                    "'%s' has a refund or a returned payment that is on no list after %u days, so "
-                    "the list's amount counts again; enter it in the accounting system, and do not "
-                    "refund it twice",
-                    r->debt[i].number, (unsigned)r->terms.lag_days);
+                    "the list lowers '%s' by the amount of its payment, and uses up as much of the "
+                    "customer's credit; if that credit was applied, the balance is too high until "
+                    "a list shows the payment",
+                    r->debt[i].number);
+        if (d->forgets)
+            tl_warn(
+                listener, NULL,
+                "'%s' has a refund or a returned payment that is on no list after %u days, so "
+                "the list's amount counts again; enter it in the accounting system unless it is "
+                "there with a payment that replaced it, and do not refund it twice",
+                r->debt[i].number, (unsigned)r->terms.lag_days);
         if (d->stray_credit)
             tl_warn(listener, NULL,
                     "credit '%s' of '%s' is on no list after %u days; it stays, because these "
@@ -296,6 +303,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     if ((r->request->allow & TL_RECONCILE_PROTECTED) != 0)
         tl_reconcile_release(r);
     warn_of_rows(r);
+    tl_list_receipts_warn(r);
     tl_list_zip_codes_warn(r);
     tl_list_stops_find(r);
     return TL_OK;

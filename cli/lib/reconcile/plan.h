@@ -45,6 +45,7 @@ struct tl_difference {
     int32_t booked_until;
     bool in_doubt;       /* the list lacks a movement, and has another decrease for the customer */
     bool may_be_applied; /* a credit that fell, while the customer's other debts did too */
+    bool may_hide;       /* what is taken for its payment may be credit that the list has applied */
     bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
     bool holds_credit;   /* it never was a debt, or the last list had its overpayment */
     bool due_moves;
@@ -97,9 +98,10 @@ struct tl_list_debt {
 /* An amount that one side has and the other lacks (elsewhere.c). */
 struct tl_list_mark {
     enum {
-        TL_MARK_FALL, /* the list has an unexplained decrease, or more credit */
-        TL_MARK_RISE, /* the list takes back credit, or a movement that was matched before */
-        TL_MARK_AHEAD /* the list lacks the debt's movements of one day */
+        TL_MARK_FALL,  /* the list has an unexplained decrease, or more credit */
+        TL_MARK_RISE,  /* the list takes back credit, or a movement that was matched before */
+        TL_MARK_AHEAD, /* the list lacks the debt's movements of one day */
+        TL_MARK_SHOWN  /* the list is the first to show these movements; it is never matched */
     } side;
     struct tl_list_debt *debt;
     int64_t minor; /* above zero */
@@ -262,6 +264,12 @@ TL_MUST_USE enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct
 /* It fills in the customer and currency, and ignores an amount that is not above zero. */
 void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark);
 void tl_list_marks_match(struct tl_reconcile *r);
+/* After tl_list_marks_match: the marks of the debt's customer, decreases first. */
+const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct tl_list_debt *debt,
+                                            size_t *count);
+
+/* receipts.c */
+void tl_list_receipts_warn(const struct tl_reconcile *r);
 
 /* apply.c */
 struct tl_labeling;

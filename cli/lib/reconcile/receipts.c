@@ -1,0 +1,78 @@
+/* Warns beforehand of bank receipts that recording the list may undo (bank/listed.c). */
+#include "plan.h"
+
+#include "bank/items.h"
+#include "base/tell.h"
+#include "records/labels.h"
+#include "records/register.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct counting {
+    const struct tl_reconcile *r;
+    char last[TL_ITEM_ID + 1u]; /* the entry that was counted last */
+    const char *number;         /* of the first one's debt */
+    size_t count;
+};
+
+static int by_id(const void *id, const void *debt)
+{
+    return memcmp(id, ((const struct tl_list_debt *)debt)->id.b, TL_ID_BYTES);
+}
+
+static bool may_show(const struct tl_reconcile *r, struct tl_list_debt *debt, int64_t share_minor,
+                     int64_t entry_minor)
+{
+    size_t count;
+    const struct tl_list_mark *mark = tl_list_marks_of(r, debt, &count);
+    uint64_t sum = 0;
+
+    for (size_t i = 0; i < count && mark[i].side == TL_MARK_FALL; i++) {
+        if (mark[i].minor == entry_minor ||
+            (mark[i].debt == debt && (mark[i].minor >= share_minor || debt->item == NULL)))
+            return true;
+        sum += (uint64_t)mark[i].minor;
+    }
+    return sum == (uint64_t)entry_minor;
+}
+
+static bool take_share(void *host, const struct tl_db_row *row)
+{
+    struct counting *c = host;
+    const struct tl_reconcile *r = c->r;
+    struct tl_list_debt *debt = NULL;
+    struct tl_id id;
+
+    if (tl_cell_to_case(&id, &row->cell[1]))
+        debt = bsearch(id.b, r->debt, r->debts, sizeof *r->debt, by_id);
+    if (debt == NULL || tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(c->last)) ||
+        !may_show(r, debt, row->cell[2].number, row->cell[3].number))
+        return true;
+    tl_cell_copy(c->last, sizeof c->last, &row->cell[0]);
+    if (c->count++ == 0)
+        c->number = debt->number;
+    return true;
+}
+
+void tl_list_receipts_warn(const struct tl_reconcile *r)
+{
+    const struct tl_cell cells[] = {tl_cell_int(r->run.list_on),
+                                    tl_cell_int((int64_t)r->run.list_on + TL_LEAD_DAYS),
+                                    tl_cell_text(tl_item_not_listed)};
+    struct counting c = {.r = r};
+
+    if (r->marks == 0 || r->records->apart || !tl_register_posted_after(r->records, r->run.list_on))
+        return;
+    tl_db_each(r->records->db,
+               "SELECT e.id, s.case_id, s.amount_minor, e.amount_minor FROM bank_entry e JOIN"
+               " bank_share s ON s.entry = e.id WHERE e.state = 'posted' AND e.booked_on > ? AND"
+               " e.booked_on <= ? AND e.reason <> ? AND e.amount_minor > 0 AND e.other = '' AND"
+               " s.choice = 0 AND s.listed_on = 0 ORDER BY e.id",
+               cells, 3, &(struct tl_db_visitor){take_share, &c});
+    if (c.count > 0)
+        tl_warn(tl_workspace_listener(r->ws), NULL,
+                "later bank receipts that this list may already show: %zu, such as on '%s'; "
+                "recording it may undo them and put them back in the inbox",
+                c.count, c.number);
+}
