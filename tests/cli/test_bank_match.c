@@ -178,6 +178,8 @@ static void an_installment_goes_to_every_debt_of_the_plan(void **state)
 
 static void listed(size_t debt, int64_t fall, int32_t days_ago)
 {
+    for (size_t i = TL_FALLS - 1u; i > 0; i--)
+        all.debts.debt[debt].fall[i] = all.debts.debt[debt].fall[i - 1u];
     all.debts.debt[debt].listed = true;
     all.debts.debt[debt].open_minor -= fall;
     all.debts.debt[debt].fall[0].minor = fall;
@@ -267,6 +269,7 @@ static void what_a_list_may_have_shown_waits(void **state)
                 {0, 10000, 3, 1, "ALDER CAFE INV-1001", 20000, "INV-1001=20000"},
                 {0, 25000, 3, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
                 {0, 25000, 9, 1, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"},
+                {0, 20000, 9, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
                 {0, 120000, 3, 1, "ALDER CAFE INV-1001", 120000, "list may already show"},
                 {0, 120000, 3, 1, "ALDER CAFE", 120000, "list may already show"},
                 {3, 25000, 3, 1, "BIRCH TOOLS", 25000, "list may already show"},
@@ -317,11 +320,8 @@ static void weekly_installments_post_beside_weekly_lists(void **state)
 
     (void)state;
     with_lists();
+    listed(0, 10000, 10);
     listed(0, 10000, 3);
-    for (size_t i = 1; i < TL_FALLS; i++) {
-        all.debts.debt[0].fall[i] = all.debts.debt[0].fall[i - 1u];
-        all.debts.debt[0].fall[i].on -= 7;
-    }
     item[0] = world_line(&all, "ALDER CAFE INV-1001", 10000, 11);
     item[1] = world_line(&all, "ALDER CAFE INV-1001", 10000, 4);
     /* The decrease is another receipt's, which comes later in the file. */
@@ -365,6 +365,45 @@ static void the_amount_alone_decides_nothing_else(void **state)
         tl_items_index(&all);
         tl_items_match(&all);
         check(item, rows[i].wanted);
+        tl_items_free(&all);
+    }
+}
+
+static void each_decrease_is_one_payment_oldest_first(void **state)
+{
+    const struct tl_item *item[5];
+
+    (void)state;
+    with_lists();
+    for (int32_t i = 0; i < 5; i++) {
+        listed(0, 10000, 31 - 7 * i);
+        item[i] = world_line(&all, "ALDER CAFE INV-1001", 10000, 29 - 7 * i);
+    }
+    world_match(&all);
+    for (int32_t i = 0; i < 4; i++) {
+        check(item[i], "INV-1001=10000");
+        assert_int_equal(tl_item_paid_on(item[i]), TODAY - 31 + 7 * i);
+    }
+    check(item[4], "a later list will settle it");
+    assert_int_equal(all.debts.debt[0].open_minor, 70000);
+    tl_items_free(&all);
+}
+
+static void a_deposit_is_offered_the_invoices_that_fell_together(void **state)
+{
+    (void)state;
+    for (int32_t ago = 1; ago <= 5; ago += 4) {
+        const struct tl_item *item;
+
+        with_lists();
+        listed(0, 120000, 3);
+        listed(2, 30100, 3);
+        item = world_line(&all, "MOBILE DEPOSIT 7", 150100, ago);
+        world_match(&all);
+        check(item, "names no customer");
+        assert_int_equal(item->candidates, 1);
+        assert_int_equal(item->candidate[0].count, 2);
+        assert_int_equal(item->candidate[0].listed_on, ago < 3 ? TODAY - 3 : 0);
         tl_items_free(&all);
     }
 }
@@ -540,6 +579,8 @@ int main(void)
         cmocka_unit_test(a_return_finds_a_payment_where_the_list_has_it),
         cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
         cmocka_unit_test(the_amount_alone_decides_nothing_else),
+        cmocka_unit_test(each_decrease_is_one_payment_oldest_first),
+        cmocka_unit_test(a_deposit_is_offered_the_invoices_that_fell_together),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),
         cmocka_unit_test(a_return_takes_back_the_whole_payment_once),
         cmocka_unit_test(a_payment_after_a_return_posts_although_the_list_came_first),

@@ -8,11 +8,11 @@ HEAD = "Number,Customer No,Customer,Street,City,State,ZIP,Date,Due Date,Open Bal
 NAMES = {"C1": "Alder Cafe LLC", "C2": "Birch Tools Inc", "C3": "Cedar Dental", "C4": "Müller & Söhne GmbH"}
 
 
-def listed(node, invoices, day, *words):
+def listed(node, invoices, day, *words, yes=True):
     """Reconciles {number: (customer, amount)} as of some days ago."""
     rows = "".join(f"{number},{customer},{NAMES.get(customer, f'Shop {customer}')},{customer[1:]} Elm St,Austin,TX,78701,"
                    f"{ago(120)},{ago(90)},{amount:.2f}\n" for number, (customer, amount) in invoices.items())
-    return reconcile(node, rows, day, "--yes", *words, head=HEAD)
+    return reconcile(node, rows, day, *["--yes"] * yes, *words, head=HEAD)
 
 
 @contextlib.contextmanager

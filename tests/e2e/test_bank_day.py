@@ -179,6 +179,7 @@ def list_before_the_booking_day(node):
 def after_the_answers(node):
     bank(node, [(31, "SHOP C11 INV-2001 B", 300), (31, "SHOP C12 INV-2002 B", 100), (31, "RETURNED ITEM SHOP C15", -150),
                 (31, "RETURNED ITEM SHOP C20", -200)])
+    node.run("bank", "assign", inbox(node)["SHOP C12 INV-2002 B"]["entry"], candidate=2)  # its decrease is still unexplained
     now = {**OWN, "INV-2001": 400, "INV-2002": 700, "INV-2005": 1000, "INV-2009": 620}
     same(stories(node), now, "the next installments, and a return")
     now = {**now, "INV-2003": 750, "INV-2010": 1000}
@@ -193,7 +194,66 @@ def after_the_answers(node):
          100 * (100 + 600 + 200 + 500 + 444 + 160 + 170 + 190), "money collected")
 
 
+# Stories of equal amounts: each invoice's customer, and its balance in the lists of 60, 44, 40, 36 and 26 days ago.
+EQUAL = {"INV-3001": ("C31", 1500, 1250, 1000, 750, 750),  # checks that are listed before they are booked
+         "INV-3002": ("C32", 600, 300, 0, 0, 0),  # two that pay it off
+         "INV-3003": ("C33", 1200, 900, 600, 600, 600),  # a transfer overtakes a listed check
+         "INV-3004": ("C34", 870, 870, 870, 0, 0), "INV-3005": ("C34", 870, 870, 0, 0, 0),  # the second is entered first
+         "INV-3006": ("C35", 950, 950, 875, 800, 800), "CM-35": ("C35", 0, -75, 0, 0, 0),  # a memo, then a transfer
+         "INV-3007": ("C36", 950, 950, 875, 800, 800), "CM-36": ("C36", -75, -75, 0, 0, 0),  # the transfer first
+         "INV-3008": ("C37", 800, 0, 0, 800, 800), "INV-3009": ("C38", 810, 0, 0, 810, 810),  # listed checks bounce
+         "INV-3010": ("C39", 115, 115, 0, 0, 0), "INV-3011": ("C39", 115, 115, 0, 0, 0),  # a name fits both
+         "INV-3012": ("C40", 500, 0, 0, 0, 0),  # a check that lay in a drawer
+         "INV-3013": ("C41", 700, 700, 700, 490, 490),  # a list that is reconciled late
+         "INV-3014": ("C42", 900, 900, 640, 640, 640), "PMT-42": ("C42", 0, -260, 0, 0, 0)}  # applied, then booked
+
+
+def equal_rows(place):
+    return {number: (row[0], row[place]) for number, row in EQUAL.items() if row[place]}
+
+
+def equal_balances(place):
+    return {number: owed for number, (_, owed) in equal_rows(place).items()}
+
+
+def equal_amounts(node):
+    listed(node, equal_rows(2), 44, "--allow-closing")
+    bank(node, [(43, "SHOP C31 INV-3001 A", 250), (43, "SHOP C33 INV-3003 A", 300), (42, "SHOP C34 INV-3004", 870),
+                (41, "SHOP C36 INV-3007", 75), (43, "SHOP C37 INV-3008", 800), (43, "SHOP C38 INV-3009", 810),
+                (41, "RETURNED ITEM SHOP C37", -800), (41, "RETURNED ITEM SHOP C38", -810), (42, "SHOP C39", 115)])
+    waiting = inbox(node)
+    expect("leave it" in waiting["SHOP C31 INV-3001 A"]["reason"], "a receipt does not say that it will settle by itself")
+    node.run("bank", "assign", waiting["SHOP C33 INV-3003 A"]["entry"], candidate=2)
+    node.run("bank", "assign", waiting["RETURNED ITEM SHOP C37"]["entry"], candidate=1)
+    back = ("bank", "assign", waiting["RETURNED ITEM SHOP C38"]["entry"], waiting["SHOP C38 INV-3009"]["entry"])
+    ends(node.run(*back, check=False), 6, "--in-list")
+    node.run(*back, "--in-list")
+    said = listed(node, equal_rows(3), 40, "--allow-closing")["said"]
+    expect("lowers 'INV-3007'" in said, f"no warning that applied credit may hide a payment: {said}")
+    node.run("bank", "assign", waiting["SHOP C39"]["entry"], "INV-3010", "--in-list")
+    bank(node, [(39, "SHOP C31 INV-3001 B", 250), (40, "SHOP C32 INV-3002 A", 300), (37, "SHOP C33 INV-3003 B", 300),
+                (40, "SHOP C34 INV-3005", 870), (40, "SHOP C35 INV-3006", 75), (35, "SHOP C41 INV-3013", 210),
+                (38, "SHOP C42 INV-3014", 260)])
+    same(balances(node), {**equal_balances(3), "INV-3008": 800, "INV-3009": 810, "INV-3013": 490}, "between the lists")
+    same([text[5:8] for text in sorted(inbox(node))], ["C31", "C33", "C34", "C35", "C42"], "what waits for a list")
+    said = listed(node, equal_rows(4), 36, "--allow-closing", "--dry-run", yes=False)["said"]
+    expect("may undo" in said and "INV-3013" in said, f"a dry run does not warn of the undo: {said}")
+    listed(node, equal_rows(4), 36, "--allow-closing")
+    bank(node, [(33, "SHOP C31 INV-3001 C", 250), (33, "SHOP C32 INV-3002 B", 300), (27, "SHOP C40 INV-3012", 500)])
+    waiting = inbox(node)
+    for text, number in (("SHOP C32 INV-3002 B", "INV-3002"), ("SHOP C40 INV-3012", "INV-3012"), ("SHOP C41 INV-3013", "INV-3013")):
+        node.run("bank", "assign", waiting[text]["entry"], number, "--in-list")
+    same(balances(node), equal_balances(4), "after the checks")
+    listed(node, equal_rows(5), 26)
+    same((balances(node), inbox(node)), (equal_balances(5), {}), "after a complete list")
+    same({case["number"]: case["paid_minor"] / 100 for case in node.ask("query") if case["paid_minor"]},
+         {"INV-3001": 750, "INV-3002": 600, "INV-3003": 600, "INV-3004": 870, "INV-3005": 870, "INV-3006": 75, "INV-3007": 75,
+          "INV-3010": 115, "INV-3012": 500, "INV-3013": 210, "INV-3014": 260}, "money collected")
+
+
 def bank_day(build, _):
+    with banker(build, equal_rows(1)) as node:
+        equal_amounts(node)
     with banker(build, {**INVOICES, **OWED}) as node:
         for part in (intraday, list_before_the_booking_day, after_the_answers):
             part(node)

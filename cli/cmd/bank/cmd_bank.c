@@ -31,7 +31,8 @@ static const struct tl_hint hints[] = {
     {"sheet", "name one with --sheet"},
     {"targets", "for example: tally bank assign ENTRY INV-1001 INV-1002=250.00"},
     {"undo", "to decide it again, run: tally bank undo ENTRY"},
-    {"unlisted", "assign it without --in-list"},
+    {"unlisted", "if it is new money, assign it without --in-list; if the ledger has it already, "
+                 "set it aside with --as recorded"},
     {NULL, NULL}};
 
 /* ---- files ---- */

@@ -247,33 +247,76 @@ static const struct tl_choice *candidate_of(struct assigning *a)
     return a->d.status == TL_OK ? choice : NULL;
 }
 
+/* ---- lists ---- */
+
+static void ask_about_list(struct assigning *a, int32_t list_on)
+{
+    char day[11];
+
+    tl_date_text(day, list_on);
+    tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "listed",
+                     "the list of %s lowered this customer's balance without explanation; was "
+                     "that this payment?",
+                     day);
+}
+
 /* A candidate is the answer if the inbox has offered both. */
 static void heed_lists(struct assigning *a, struct tl_choice *choice)
 {
     const struct tl_item *item = a->d.item;
-    const enum tl_pay_listed answer = a->request->candidate != 0 && tl_listed_is_offered(item)
-                                          ? TL_PAY_LISTED_NO
-                                          : a->request->listed;
+    const enum tl_pay_listed answer = a->request->listed;
     struct tl_choice listed;
-    char day[11];
+    const enum tl_listed found = tl_listed_find(&a->d.b.all, item, choice, &listed);
 
-    if (tl_listed_find(&a->d.b.all, item, choice, &listed) == TL_LISTED_NOWHERE) {
-        if (answer == TL_PAY_LISTED_YES)
-            tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "unlisted",
-                             "no earlier list and no other row has a decrease that fits");
-    } else if (answer == TL_PAY_LISTED_YES) {
+    if (answer == TL_PAY_LISTED_YES && !tl_listed_find_told(&a->d.b.all, item, choice, &listed)) {
+        tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "unlisted",
+                         "no list has a decrease that fits and that no other payment explains");
+    } else if (answer == TL_PAY_LISTED_YES ||
+               (found == TL_LISTED_EITHER && answer != TL_PAY_LISTED_NO)) {
         listed.reason = choice->reason;
         *choice = listed;
-    } else if (answer == TL_PAY_LISTED_NO) {
+    } else if (found == TL_LISTED_NOWHERE) {
+        return;
+    } else if (answer == TL_PAY_LISTED_NO ||
+               (a->request->candidate != 0 && tl_listed_offered(item) != NULL)) {
         choice->reason = tl_item_not_listed;
     } else {
-        tl_date_text(day, listed.listed_on);
-        tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "listed",
-                         "the list of %s lowered this customer's balance without explanation; was "
-                         "that this payment?",
-                         day);
+        ask_about_list(a, listed.listed_on);
     }
 }
+
+/* The contract reads lists by amounts and days, whatever a person knows. */
+static void warn_of_lists(const struct assigning *a, const struct tl_choice *choice)
+{
+    const struct tl_listener *listener = tl_workspace_listener(a->d.b.ws);
+    const struct tl_bank_debts *d = &a->d.b.all.debts;
+    const int32_t booked_on = a->d.item->line.booked_on;
+    const bool early = choice->listed_on != 0 && choice->listed_on < booked_on;
+    const int32_t on = early ? choice->listed_on : booked_on;
+    const bool in_list = choice->listed_on != 0 || a->request->listed == TL_PAY_LISTED_YES;
+
+    for (size_t i = 0; i < choice->count && !tl_bank_lists_cover(d, booked_on); i++) {
+        const struct tl_bank_debt *debt = &d->debt[choice->share[i].debt];
+        const struct tl_bank_debt *absorber = tl_listed_absorber(d, &choice->share[i], on);
+
+        if (absorber != NULL && !absorber->is_credit)
+            tl_warn(listener, NULL,
+                    "the decrease of '%s' was taken for the payment on '%s', which stays owed "
+                    "until a list shows that payment",
+                    debt->number, absorber->number);
+        else if (!in_list && tl_bank_debt_fall(debt, on) >= choice->share[i].minor &&
+                 (absorber != NULL || a->request->listed == TL_PAY_LISTED_NO))
+            tl_warn(listener, NULL,
+                    "a list has lowered '%s' since the booking day; if that was not this payment, "
+                    "the balance is too high until a list shows it",
+                    debt->number);
+        else if (!in_list && debt->listed && !debt->is_credit && tl_fit_whole(debt, on) == 0)
+            tl_warn(listener, NULL, "'%s' is closed, so the money becomes the customer's credit",
+                    debt->number);
+    }
+}
+
+/* ---- assigning a credit ---- */
 
 static void assign_credit(struct assigning *a)
 {
@@ -297,6 +340,7 @@ static void assign_credit(struct assigning *a)
     heed_lists(a, &choice);
     if (a->d.status != TL_OK)
         return;
+    warn_of_lists(a, &choice);
     tl_item_post(all, a->d.item, choice);
     remember(a);
 }
@@ -350,7 +394,6 @@ static struct tl_item *payment_meant(struct assigning *a)
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
 
     if (r->target_count > 1 || r->rest_aside || r->payer != NULL || r->once ||
-        r->listed != TL_PAY_LISTED_UNKNOWN ||
         (r->target_count == 1 && (r->targets[0].amount != NULL || r->targets[0].amount_minor != 0)))
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
     if (a->d.status != TL_OK)
@@ -360,6 +403,36 @@ static struct tl_item *payment_meant(struct assigning *a)
                                            : foreign_of(&a->d.b.all, candidate);
     return a->target[0].entry.id[0] != '\0' ? tl_banking_item(&a->d.b, a->target[0].entry.id)
                                             : payment_on(a, &a->target[0]);
+}
+
+/* A payment that a list has shown must be on the ledger for its return to raise the balance. */
+static void post_if_listed(struct assigning *a, struct tl_item *credit)
+{
+    const struct tl_bank_assign_request *r = a->request;
+    const struct tl_choice *offered = tl_listed_offered(credit);
+    const bool chosen = r->candidate != 0 && a->d.item->candidate[r->candidate - 1u].listed_on != 0;
+    const struct tl_bank_debts *d = &a->d.b.all.debts;
+
+    if (offered == NULL) {
+        if (r->listed == TL_PAY_LISTED_YES)
+            tl_deciding_fail(&a->d, TL_ERR_CONFLICT, NULL,
+                             "its payment waits too; assign entry %.*s first", TL_ITEM_SHOWN,
+                             credit->id);
+        else if (r->listed == TL_PAY_LISTED_UNKNOWN && d->last_list_on != TL_DATE_NONE &&
+                 credit->line.booked_on <= d->last_list_on &&
+                 !tl_bank_lists_cover(d, a->d.item->line.booked_on))
+            tl_warn(tl_workspace_listener(a->d.b.ws), NULL,
+                    "its payment was never posted; if a list has shown it, the balance is too low "
+                    "until a list shows the return");
+    } else if (chosen || r->listed == TL_PAY_LISTED_YES) {
+        struct tl_choice choice = *offered;
+
+        choice.reason = "a person's choice";
+        credit->decided_by = tl_banking_who(&a->d.b);
+        tl_item_post(&a->d.b.all, credit, choice);
+    } else if (r->candidate == 0 && r->listed == TL_PAY_LISTED_UNKNOWN) {
+        ask_about_list(a, offered->listed_on);
+    }
 }
 
 static void assign_return(struct assigning *a)
@@ -383,7 +456,11 @@ static void assign_return(struct assigning *a)
     else if (credit->chosen.count > 0 && credit->chosen.share[0].payment[0] == '\0')
         tl_deciding_fail(&a->d, TL_ERR_REFUSED, NULL,
                          "the payment has no reference by which to reverse it");
-    else
+    else if (credit->state == TL_ITEM_WAITING)
+        post_if_listed(a, credit);
+    else if (a->request->listed != TL_PAY_LISTED_UNKNOWN)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
+    if (a->d.status == TL_OK)
         tl_return_take(&a->d.b.all, a->d.item, credit, "a person's choice");
 }
 
@@ -393,6 +470,7 @@ enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assi
     struct assigning a = {.request = request};
 
     tl_deciding_open(&a.d, ws, request->entry, why);
+    a.d.b.told_listed = request->listed == TL_PAY_LISTED_YES;
     request_check(&a);
     a.target = tl_pool_new(&a.d.b.all.debts.pool, request->target_count, sizeof *a.target);
     for (size_t i = 0; i < request->target_count && a.d.status == TL_OK; i++)

@@ -26,6 +26,7 @@ struct tl_banking {
     struct tl_settled debits;
     bool knows_accounts; /* the register had some before this operation */
     bool dry_run;
+    bool told_listed; /* a person says that a list has shown the entry */
 };
 
 /* A file of a run. */

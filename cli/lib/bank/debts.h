@@ -10,7 +10,7 @@
 #include "tl/entry.h"
 
 #define TL_NO_DEBT UINT32_MAX
-#define TL_FALLS   3u
+#define TL_FALLS   8u /* as many as a case keeps rows */
 /* A shorter name is in too many texts by chance. */
 #define TL_NAME_MIN 4u
 /* How long after a payment a list's decrease is still taken for it. */
@@ -43,9 +43,11 @@ struct tl_bank_debt {
         bool gone; /* that list closed the debt */
         int64_t minor;
     } fall[TL_FALLS];
-    /* What the last list that changed a credit took away from it. */
+    /* What the last list that changed it has moved to another row: credit that was applied, or a
+     * payment that was booked there. */
     struct {
         int32_t on;
+        int32_t since_on; /* of the decrease that it may be, which no payment explains; or 0 */
         int64_t minor;
     } used;
     bool is_credit; /* a credit memo or an unapplied payment, and no invoice */
@@ -88,6 +90,9 @@ struct tl_bank_debts {
     struct tl_bank_party *party;
     struct tl_bank_amount *amount;
     size_t amounts;
+    /* What one list took off several debts of a customer, by the first of them. */
+    struct tl_bank_amount *sum;
+    size_t sums;
     struct tl_index index;
     struct tl_pool pool;
     /* Of the member's lists of open items; none without lists. */
@@ -115,6 +120,18 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
 /* The debts that had this amount open, or as a decrease, when they were indexed. */
 struct tl_places tl_bank_debts_of_amount(const struct tl_bank_debts *d, uint32_t currency,
                                          int64_t minor);
+/* The same in `sum`. */
+struct tl_places tl_bank_debts_of_sum(const struct tl_bank_debts *d, uint32_t currency,
+                                      int64_t minor);
+/* The last decreases of both came with one list. */
+static inline bool tl_bank_debts_fell_together(const struct tl_bank_debt *a,
+                                               const struct tl_bank_debt *b)
+{
+    return a->currency == b->currency && a->fall[0].on == b->fall[0].on && b->fall[0].minor > 0;
+}
+/* The customer's debt from which a list moved as much as it took off `debt` at `place`; or NULL. */
+const struct tl_bank_debt *tl_bank_fall_source(const struct tl_bank_debts *d,
+                                               const struct tl_bank_debt *debt, size_t place);
 static inline struct tl_bank_debt *tl_bank_party_debt(const struct tl_bank_debts *d, uint32_t party,
                                                       size_t place)
 {

@@ -146,16 +146,25 @@ extern const char tl_item_maybe_listed[];
 extern const char tl_item_not_listed[];
 enum tl_listed {
     TL_LISTED_NOWHERE,
-    TL_LISTED_PERHAPS, /* within another amount, or a later list fits as well */
-    TL_LISTED_EXACTLY
+    TL_LISTED_PERHAPS, /* within another amount, or a later list fits in another way */
+    TL_LISTED_EXACTLY,
+    TL_LISTED_EITHER /* a later list has the same decrease, so the balance stays in any case */
 };
-/* Looks for a list's decrease that may be this credit, and that `choice` would not explain.  `out`
- * is the choice that explains it, and so leaves the balance as it is. */
+/* Looks for the oldest decrease that may be this credit, and that `choice` would not explain.
+ * `out` is the choice that explains it, and so leaves the balance as it is. */
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
                               const struct tl_choice *choice, struct tl_choice *out);
+/* The same when a person says that a list has shown it: any decrease that can hold it will do. */
+bool tl_listed_find_told(struct tl_items *all, const struct tl_item *item,
+                         const struct tl_choice *choice, struct tl_choice *out);
+/* A payment of that day would be taken for a decrease that a list has moved there from another
+ * debt, and would not lower the balance.  Gives that debt, or NULL. */
+const struct tl_bank_debt *tl_listed_absorber(const struct tl_bank_debts *d,
+                                              const struct tl_share *share, int32_t on);
 /* tl_listed_offer makes such a choice the first candidate. */
 void tl_listed_offer(struct tl_item *item, struct tl_choice listed);
-bool tl_listed_is_offered(const struct tl_item *item);
+/* The first such candidate, or NULL. */
+const struct tl_choice *tl_listed_offered(const struct tl_item *item);
 /* Intends the undo of each credit that would have waited if this list had come before it. */
 size_t tl_listed_recall(struct tl_items *all, int32_t list_on);
 

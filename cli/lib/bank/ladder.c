@@ -11,6 +11,12 @@
 #define RIVALS_MOST 2000u
 
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
+static const char list_will_tell[] =
+    "your list may already show this payment; leave it, and a later list will settle it";
+static const char taken_by_credit[] = "your list's decrease of this amount may be credit that was "
+                                      "applied; leave it, and a later list will settle it";
+static const char taken_by_payment[] = "your list's decrease of this amount was taken for another "
+                                       "payment; leave it, and a later list will settle it";
 static const char reads_as_refund[] =
     "it reads like a refund to you, and may be no payment of a debt";
 /* A list that has shown the payment causes each of these. */
@@ -110,11 +116,14 @@ static const char *objection_to(const struct climb *c, const struct tl_share *sh
     const bool opening = debt->known_on != TL_DATE_NONE && c->on <= debt->known_on;
     const bool closes = !debt->taken_over && !covered && share->minor >= debt->open_minor &&
                         (directed || is_rare(c));
+    const struct tl_bank_debt *absorber = covered ? NULL : tl_listed_absorber(c->d, share, c->on);
 
     if (debt->disputed && !directed)
         return "the invoice that fits is disputed";
     if (opening && fall < share->minor && !closes && !(fall > 0 && debt->open_minor == 0))
         return "the invoice's first balance may already include this payment";
+    if (absorber != NULL)
+        return absorber->is_credit ? taken_by_credit : taken_by_payment;
     if (!covered && may_explain_wrongly(debt, share->minor, c->on))
         return "your last list may or may not include this payment";
     return covered && fall + debt->back_minor == 0 ? tl_item_not_shown : NULL;
@@ -155,11 +164,16 @@ static const char *objection_to_entry(const struct climb *c, const struct tl_cho
 static bool settle(struct climb *c, struct tl_choice choice)
 {
     const char *objection = objection_to_entry(c, &choice);
+    enum tl_listed found = TL_LISTED_NOWHERE;
     struct tl_choice listed;
 
     for (size_t i = 0; i < choice.count && objection == NULL; i++)
         objection = objection_to(c, &choice.share[i]);
-    if (objection == NULL && tl_listed_find(c->all, c->item, &choice, &listed) != TL_LISTED_NOWHERE)
+    if (objection == NULL)
+        found = tl_listed_find(c->all, c->item, &choice, &listed);
+    if (found == TL_LISTED_EITHER)
+        choice.listed_on = listed.listed_on;
+    else if (found != TL_LISTED_NOWHERE)
         objection = tl_item_maybe_listed;
     if (objection == NULL && choice.count > 0 && is_displaced(c, &choice.share[0]))
         objection = "a deposit without a name was taken for this payment; if it was not the "
@@ -479,6 +493,33 @@ static bool has_rival(const struct climb *c)
     return span.to - span.from > 1;
 }
 
+/* One list has taken the amount off several debts of a customer. */
+static void suggest_sums(struct climb *c)
+{
+    const struct tl_places span = tl_bank_debts_of_sum(c->d, c->item->line.currency, c->minor);
+
+    for (size_t i = span.from; i < span.to && span.to - span.from <= TL_CANDIDATES; i++) {
+        const struct tl_bank_debt *first = &c->d->debt[c->d->sum[i].debt];
+        const size_t live = c->d->party[first->party].live;
+        struct tl_choice choice =
+            tl_choice_new(c->all, live, "their sum, and your list has taken it off", false);
+        struct tl_choice listed;
+
+        for (size_t k = 0; k < live; k++) {
+            const struct tl_bank_debt *debt = tl_bank_party_debt(c->d, first->party, k);
+
+            if (tl_bank_debts_fell_together(first, debt))
+                tl_choice_give(&choice, c->all, debt, debt->fall[0].minor);
+        }
+        if (tl_choice_sum(&choice) != c->minor)
+            continue;
+        if (tl_bank_debt_fall_at(first, 0, c->on) > 0)
+            tl_item_suggest(c->item, choice);
+        else if (tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY)
+            tl_item_suggest(c->item, listed);
+    }
+}
+
 /* The accounting system has closed just this amount since, and nothing else has it. */
 static void by_amount(struct climb *c)
 {
@@ -503,6 +544,7 @@ static void by_amount(struct climb *c)
         }
         tl_item_suggest(c->item, choice);
     }
+    suggest_sums(c);
     if (c->clues->strangers)
         wait_for(c, "it names an invoice that you do not have yet");
     if (c->clues->own_money)
@@ -512,12 +554,10 @@ static void by_amount(struct climb *c)
 
 /* ---- what a list has shown first ---- */
 
-/* Lists that have all money through the booking day have just one decrease for it, on invoices
- * that the entry names. */
-static bool is_surely_listed(const struct climb *c, const struct tl_choice *listed)
+/* The decrease is on invoices that the entry names, and they have none since the booking day. */
+static bool is_only_decrease(const struct climb *c, const struct tl_choice *listed)
 {
-    if ((c->waits != tl_item_not_shown && c->waits != is_closed) ||
-        !tl_bank_lists_cover(c->d, c->on) || objection_to_entry(c, listed) != NULL)
+    if (objection_to_entry(c, listed) != NULL)
         return false;
     for (size_t i = 0; i < listed->count; i++) {
         const struct tl_bank_debt *debt = &c->d->debt[listed->share[i].debt];
@@ -547,13 +587,19 @@ static void by_list(struct climb *c)
         struct tl_choice *choice = &c->item->candidate[i];
         struct tl_choice listed;
         const enum tl_listed found = tl_listed_find(c->all, c->item, choice, &listed);
+        const bool only = found == TL_LISTED_EXACTLY && is_only_decrease(c, &listed);
+        const bool covered = tl_bank_lists_cover(c->d, c->on);
+        const bool settles = c->waits == tl_item_maybe_listed || c->waits == is_closed;
 
-        if (found == TL_LISTED_NOWHERE)
+        if (found == TL_LISTED_NOWHERE || found == TL_LISTED_EITHER)
             continue;
-        if (found == TL_LISTED_EXACTLY && is_surely_listed(c, &listed))
+        if (only && covered && (c->waits == tl_item_not_shown || c->waits == is_closed)) {
             tl_item_post(c->all, c->item, listed);
-        else
-            ask_about_list(c, choice, listed);
+            return;
+        }
+        ask_about_list(c, choice, listed);
+        if (only && !covered && settles)
+            c->waits = list_will_tell;
         return;
     }
 }

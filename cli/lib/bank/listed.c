@@ -1,17 +1,18 @@
 /* Notices a credit that a list has shown where its payment would not explain it: before the bank's
- * booking day, or on another row of the customer.  Both would lower the balance (ADR 44). */
+ * booking day, or on another row of the customer.  Both would lower the balance (ADR 44).
+ *
+ * A decrease holds each credit that it may be until a payment explains it or it is too old.  The
+ * oldest is explained first, which leaves the newer ones for the credits that are still to come. */
 #include "items.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* A decrease of another amount is in doubt only for so long. */
-#define NEAR_DAYS 7
-/* Installments are at least so far apart. */
-#define APART_DAYS 6
+/* A larger decrease is in doubt only for so long, unless it is that of so many equal payments. */
+#define NEAR_DAYS  7
+#define EQUAL_MOST 3
 #define DEBTS_MOST 1000u
 #define FALLS_MOST 64u
-#define LOOK_MOST  2000u
 /* The most decreases of one list that are tried in all combinations. */
 #define COMBINED_MAX 10u
 
@@ -34,6 +35,7 @@ struct search {
     int32_t on;
     int32_t from_on; /* the oldest day that may have had this money */
     bool shown;      /* lists from the booking day on have taken off each share */
+    bool told;       /* a person says that a list has shown it */
     struct fall fall[FALLS_MOST];
     size_t falls;
 };
@@ -53,52 +55,12 @@ static bool is_own(const struct search *s, const struct tl_bank_debt *debt)
 
 /* ---- the decreases in doubt ---- */
 
-/* The payer's installment before this one was new money, so an older decrease is not this one. */
-static void skip_last_installment(struct search *s)
+static bool is_shown(const struct search *s)
 {
-    const struct tl_places span =
-        tl_items_credits(s->all, &s->item->line, s->minor, s->from_on, s->on - APART_DAYS);
-
-    for (size_t i = span.to; i > span.from && span.to - i < LOOK_MOST; i--) {
-        const struct tl_item *last = s->all->credit[i - 1u];
-
-        if (tl_item_stands_for(s->all, last, debt_of(s, 0)->party) && last->chosen.listed_on == 0) {
-            s->from_on = last->line.booked_on;
-            return;
-        }
-    }
-}
-
-/* If later lists have the money too, the nearer list is likelier to be this payment's. */
-static void weigh_later_lists(struct search *s)
-{
-    int32_t later = TL_LEAD_DAYS;
-
-    s->shown = true;
-    for (size_t i = 0; i < s->choice->count; i++) {
-        const struct tl_bank_debt *debt = debt_of(s, i);
-
-        s->shown = s->shown && tl_bank_debt_fall(debt, s->on) >= s->choice->share[i].minor;
-        for (size_t k = 0; k < TL_FALLS; k++)
-            if (tl_bank_debt_fall_at(debt, k, s->on) > 0 && debt->fall[k].on - s->on < later)
-                later = debt->fall[k].on - s->on;
-    }
-    if (s->shown && later < TL_LEAD_DAYS)
-        s->from_on = s->on - later - 1;
-}
-
-/* The same list has used up that much of the customer's credit, so no money came. */
-static bool is_credit_applied(const struct tl_bank_debts *d, const struct fall *fall)
-{
-    const uint32_t party = fall->debt->party;
-
-    for (size_t i = 0; i < d->party[party].count && i < DEBTS_MOST; i++) {
-        const struct tl_bank_debt *other = tl_bank_party_debt(d, party, i);
-
-        if (other->used.on == fall->on && other->used.minor == fall->minor)
-            return true;
-    }
-    return false;
+    for (size_t i = 0; i < s->choice->count; i++)
+        if (tl_bank_debt_fall(debt_of(s, i), s->on) < s->choice->share[i].minor)
+            return false;
+    return true;
 }
 
 static bool is_in_doubt(const struct search *s, const struct fall *fall)
@@ -109,31 +71,37 @@ static bool is_in_doubt(const struct search *s, const struct fall *fall)
     if (fall->minor == 0 || fall->on < s->from_on || fall->on > s->on + TL_FALL_DAYS)
         return false;
     if (fall->own)
-        return fall->on < s->on && !is_credit_applied(&s->all->debts, fall);
+        return fall->on < s->on;
     /* A first list has all that ever came, and only a credit row tells when. */
-    if (s->shown || (first && (!debt->is_credit || debt->opened_on < s->from_on)))
-        return false;
-    return !is_credit_applied(&s->all->debts, fall);
+    return !s->shown && !(first && (!debt->is_credit || debt->opened_on < s->from_on));
+}
+
+/* Credit that was applied is as old as its row, and no new money if a payment explains that. */
+static bool is_old_credit(const struct search *s, const struct tl_bank_debt *debt, size_t place)
+{
+    const struct tl_bank_debt *source = tl_bank_fall_source(&s->all->debts, debt, place);
+
+    return source != NULL && source->used.since_on < s->from_on;
 }
 
 static void gather_from(struct search *s, const struct tl_bank_debt *debt, bool own)
 {
-    for (size_t i = 0; i < TL_FALLS && s->falls < FALLS_MOST; i++) {
+    for (size_t i = TL_FALLS; i-- > 0 && s->falls < FALLS_MOST;) {
         const struct fall fall = {debt, debt->fall[i].on, debt->fall[i].minor, own,
                                   debt->fall[i].gone};
 
-        if (debt->currency == s->item->line.currency && is_in_doubt(s, &fall))
+        if (debt->currency == s->item->line.currency && is_in_doubt(s, &fall) &&
+            !is_old_credit(s, debt, i))
             s->fall[s->falls++] = fall;
     }
 }
 
-/* Those of the choice's own debts come first. */
+/* Those of the choice's own debts come first, and each debt's oldest. */
 static void gather(struct search *s)
 {
     const struct tl_bank_debts *d = &s->all->debts;
     const struct tl_payer payer = {debt_of(s, 0)->party, debt_of(s, 0)->called};
 
-    s->falls = 0;
     for (size_t i = 0; i < s->choice->count; i++)
         gather_from(s, debt_of(s, i), true);
     for (size_t i = 0; d->last_list_on != TL_DATE_NONE && d->party[payer.party].live > i &&
@@ -212,9 +180,13 @@ static bool fits_list(const struct search *s, int32_t list_on, struct tl_choice 
 /* The decrease may hold a discount or a second check too.  A closed invoice hides any excess. */
 static bool holds(const struct search *s, const struct fall *fall, size_t share)
 {
+    const int64_t minor = s->choice->share[share].minor;
+    const bool several = minor > 0 && fall->minor % minor == 0 && fall->minor / minor <= EQUAL_MOST;
+    const bool likely =
+        (several || fall->on >= s->on - NEAR_DAYS) && fall->on != fall->debt->known_on;
+
     return fall->debt == debt_of(s, share) &&
-           (fall->gone || (fall->minor >= s->choice->share[share].minor &&
-                           fall->on >= s->on - NEAR_DAYS && fall->on != fall->debt->known_on));
+           (fall->gone || (fall->minor >= minor && (likely || s->told)));
 }
 
 static bool fits_within(const struct search *s, struct tl_choice *out)
@@ -252,38 +224,103 @@ static bool has_debts(const struct tl_choice *choice)
     return choice->count > 0;
 }
 
+static bool has_same_shares(const struct tl_choice *a, const struct tl_choice *b)
+{
+    size_t same = 0;
+
+    for (size_t i = 0; i < a->count; i++)
+        for (size_t k = 0; k < b->count; k++)
+            same += a->share[i].debt == b->share[k].debt && a->share[i].minor == b->share[k].minor;
+    return same == a->count && same == b->count;
+}
+
+static struct search search_of(struct tl_items *all, const struct tl_item *item,
+                               const struct tl_choice *choice, int32_t days)
+{
+    return (struct search){.all = all,
+                           .item = item,
+                           .choice = choice,
+                           .minor = tl_choice_sum(choice),
+                           .on = item->line.booked_on,
+                           .from_on = item->line.booked_on - days};
+}
+
+static enum tl_listed find(struct search *s, struct tl_choice *out)
+{
+    if (!has_debts(s->choice) || s->choice->listed_on != 0)
+        return TL_LISTED_NOWHERE;
+    s->shown = is_shown(s);
+    gather(s);
+    for (size_t i = 0; i < s->falls; i++) {
+        if (!is_first_of_its_list(s, i) || !fits_list(s, s->fall[i].on, out))
+            continue;
+        if (!s->shown)
+            return TL_LISTED_EXACTLY;
+        return has_same_shares(out, s->choice) ? TL_LISTED_EITHER : TL_LISTED_PERHAPS;
+    }
+    return !s->shown && fits_within(s, out) ? TL_LISTED_PERHAPS : TL_LISTED_NOWHERE;
+}
+
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
                               const struct tl_choice *choice, struct tl_choice *out)
 {
-    struct search s = {.all = all,
-                       .item = item,
-                       .choice = choice,
-                       .minor = tl_choice_sum(choice),
-                       .on = item->line.booked_on,
-                       .from_on = item->line.booked_on - TL_LEAD_DAYS};
+    struct search s = search_of(all, item, choice, TL_LEAD_DAYS);
 
-    if (!has_debts(choice) || choice->listed_on != 0)
-        return TL_LISTED_NOWHERE;
-    weigh_later_lists(&s);
-    gather(&s);
-    if (s.falls > 0) {
-        skip_last_installment(&s);
-        gather(&s);
+    return find(&s, out);
+}
+
+/* Lists from the booking day on have taken off each share, or all that there was of it. */
+static bool is_taken_off(const struct search *s)
+{
+    for (size_t i = 0; i < s->choice->count; i++) {
+        const struct tl_bank_debt *debt = debt_of(s, i);
+        const int64_t fall = tl_bank_debt_fall(debt, s->on);
+
+        if (fall < s->choice->share[i].minor && (fall == 0 || debt->open_minor > 0))
+            return false;
     }
-    for (size_t i = 0; i < s.falls; i++)
-        if (is_first_of_its_list(&s, i) && fits_list(&s, s.fall[i].on, out))
-            return s.shown ? TL_LISTED_PERHAPS : TL_LISTED_EXACTLY;
-    return !s.shown && fits_within(&s, out) ? TL_LISTED_PERHAPS : TL_LISTED_NOWHERE;
+    return true;
+}
+
+bool tl_listed_find_told(struct tl_items *all, const struct tl_item *item,
+                         const struct tl_choice *choice, struct tl_choice *out)
+{
+    struct search s = search_of(all, item, choice, TL_FALL_DAYS);
+
+    s.told = true;
+    if (tl_listed_find(all, item, choice, out) != TL_LISTED_NOWHERE)
+        return true;
+    *out = *choice;
+    return (has_debts(choice) && is_taken_off(&s)) || find(&s, out) != TL_LISTED_NOWHERE;
+}
+
+const struct tl_bank_debt *tl_listed_absorber(const struct tl_bank_debts *d,
+                                              const struct tl_share *share, int32_t on)
+{
+    const struct tl_bank_debt *debt = &d->debt[share->debt];
+    const struct tl_bank_debt *found = NULL;
+    int64_t free_minor = 0;
+
+    for (size_t i = 0; i < TL_FALLS; i++) {
+        const int64_t fall = tl_bank_debt_fall_at(debt, i, on);
+        const struct tl_bank_debt *source = fall > 0 ? tl_bank_fall_source(d, debt, i) : NULL;
+
+        if (source == NULL)
+            free_minor += fall;
+        else if (fall == share->minor)
+            found = source;
+    }
+    return free_minor < share->minor ? found : NULL;
 }
 
 /* ---- the inbox ---- */
 
-bool tl_listed_is_offered(const struct tl_item *item)
+const struct tl_choice *tl_listed_offered(const struct tl_item *item)
 {
     for (size_t i = 0; i < item->candidates; i++)
         if (item->candidate[i].listed_on != 0)
-            return true;
-    return false;
+            return &item->candidate[i];
+    return NULL;
 }
 
 void tl_listed_offer(struct tl_item *item, struct tl_choice listed)
@@ -302,19 +339,19 @@ void tl_listed_offer(struct tl_item *item, struct tl_choice listed)
             tl_item_suggest(item, other[i]);
 }
 
-/* Newest first, so that an installment still sees the one before it. */
 size_t tl_listed_recall(struct tl_items *all, int32_t list_on)
 {
     size_t count = 0;
 
     for (size_t i = all->count; i-- > 0 && all->item[i]->line.booked_on > list_on;) {
         struct tl_item *item = all->item[i];
+        struct search s = search_of(all, item, &item->chosen, TL_LEAD_DAYS);
         struct tl_choice listed;
 
+        s.from_on = s.from_on < list_on ? list_on : s.from_on;
         if (item->state != TL_ITEM_POSTED || item->line.amount_minor <= 0 || item->reversed ||
             item->chosen.other[0] != '\0' || strcmp(item->chosen.reason, tl_item_not_listed) == 0 ||
-            tl_listed_find(all, item, &item->chosen, &listed) == TL_LISTED_NOWHERE ||
-            listed.listed_on != list_on)
+            find(&s, &listed) == TL_LISTED_NOWHERE || listed.listed_on != list_on)
             continue;
         tl_item_end(item, TL_ITEM_UNDOING, tl_item_maybe_listed);
         count++;

@@ -8,6 +8,20 @@
 
 #include "tl/listing.h"
 
+static void take_used(struct tl_bank_debt *debt, const struct tl_listing *listing)
+{
+    const struct tl_list_row *last = &listing->row[listing->rows - 1u];
+
+    if (last->unexplained_minor <= 0 || (!debt->is_credit && last->complete_on == TL_DATE_NONE))
+        return;
+    debt->used.on = last->on;
+    debt->used.minor = last->unexplained_minor;
+    debt->used.since_on = debt->is_credit ? 0 : last->on;
+    for (uint32_t i = 0; debt->is_credit && i < listing->rows; i++)
+        if (listing->row[i].unexplained_minor < 0)
+            debt->used.since_on = listing->row[i].on;
+}
+
 /* Newest first. */
 static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
 {
@@ -29,10 +43,8 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
             debt->fall[falls++].minor = -listing.row[i].unexplained_minor;
         }
     debt->is_credit = c->principal_charged_minor == 0;
-    if (debt->is_credit && listing.rows > 0) {
-        debt->used.on = listing.row[listing.rows - 1u].on;
-        debt->used.minor = listing.row[listing.rows - 1u].unexplained_minor;
-    }
+    if (listing.rows > 0)
+        take_used(debt, &listing);
     sums = tl_listing_sums(c);
     debt->own_minor = sums.own_minor > 0 ? sums.own_minor : 0;
     if (c->reversals > 0 && sums.ahead_minor > 0)
@@ -106,7 +118,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
-    drop_old_falls(debt, b->from_on - TL_LEAD_DAYS);
+    drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FALL_DAYS : TL_LEAD_DAYS));
     return true;
 }
 

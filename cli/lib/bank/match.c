@@ -75,7 +75,7 @@ static bool match_each(struct tl_items *all, struct tl_clues *clues)
         item->candidates = 0;
         tl_clues_find(clues, &all->debts, &item->line);
         (item->line.amount_minor > 0 ? match_credit : tl_return_match)(all, item, clues);
-        doubted = doubted || tl_listed_is_offered(item);
+        doubted = doubted || tl_listed_offered(item) != NULL;
         again = again || (doubted && item->state == TL_ITEM_POSTING);
     }
     return again;

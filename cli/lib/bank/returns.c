@@ -230,7 +230,7 @@ static const char *objection_to(const struct search *s)
     /* The ledger may have that money from a list, and then follows only a later one. */
     if (credit->chosen.count == 0 && credit->chosen.other[0] == '\0' && s->sign > AMOUNT &&
         d->last_list_on != TL_DATE_NONE &&
-        (credit->line.booked_on <= d->last_list_on || tl_listed_is_offered(credit)) &&
+        (credit->line.booked_on <= d->last_list_on || tl_listed_offered(credit) != NULL) &&
         !tl_bank_lists_cover(d, line->booked_on))
         return "its payment was not posted, but a list may have it; a later list will settle it";
     return NULL;
@@ -258,17 +258,40 @@ static void suggest_customers(const struct search *s)
 }
 
 /* Only its day tells one installment from the next. */
-static const char *reason_for(struct tl_items *all, const struct tl_item *credit)
+static struct tl_choice choice_for(const struct search *s, const struct tl_item *credit,
+                                   const char *more)
 {
-    char text[80];
+    struct tl_choice choice;
+    char text[128];
     char day[11];
 
     tl_date_text(day, credit->line.booked_on);
-    (void)snprintf(text, sizeof text,
-                   credit->reversed ? "the payment of %s, which is reversed already"
-                                    : "takes back the payment of %s",
-                   day);
-    return tl_pool_text(&all->debts.pool, tl_bytes_str(text));
+    (void)snprintf(text, sizeof text, "%sthe payment of %s%s",
+                   credit->reversed ? "" : "takes back ", day,
+                   credit->reversed ? ", which is reversed already" : more);
+    choice = tl_recorded_choice(credit, tl_pool_text(&s->all->debts.pool, tl_bytes_str(text)),
+                                s->sign > AMOUNT);
+    choice.other = credit->id;
+    return choice;
+}
+
+/* A payment that waits for a list's decrease has a candidate for each answer. */
+static void suggest_payment(const struct search *s, const struct tl_item *credit)
+{
+    const struct tl_choice *listed =
+        credit->state == TL_ITEM_WAITING ? tl_listed_offered(credit) : NULL;
+    struct tl_choice choice;
+
+    if (listed == NULL) {
+        tl_item_suggest(s->item, choice_for(s, credit, ""));
+        return;
+    }
+    choice = choice_for(s, credit, ", which a list shows; it is owed again");
+    choice.share = listed->share;
+    choice.count = listed->count;
+    choice.listed_on = listed->listed_on;
+    tl_item_suggest(s->item, choice);
+    tl_item_suggest(s->item, choice_for(s, credit, ", which no list shows; the balance stays"));
 }
 
 static void leave(const struct search *s, const char *objection)
@@ -277,13 +300,8 @@ static void leave(const struct search *s, const char *objection)
     const bool named = s->clues->payers > 0 || s->clues->strong || s->clues->strangers;
     struct tl_item *item = s->item;
 
-    for (size_t i = 0; i < s->count; i++) {
-        struct tl_choice choice =
-            tl_recorded_choice(s->best[i], reason_for(s->all, s->best[i]), s->sign > AMOUNT);
-
-        choice.other = s->best[i]->id;
-        tl_item_suggest(item, choice);
-    }
+    for (size_t i = 0; i < s->count; i++)
+        suggest_payment(s, s->best[i]);
     if (s->count == 0 || s->best[0]->chosen.count == 0)
         suggest_customers(s);
     if (item->manual)
