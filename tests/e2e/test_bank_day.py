@@ -204,6 +204,7 @@ EQUAL = {"INV-3001": ("C31", 1500, 1250, 1000, 750, 750),  # checks that are lis
          "INV-3008": ("C37", 800, 0, 0, 800, 800), "INV-3009": ("C38", 810, 0, 0, 810, 810),  # listed checks bounce
          "INV-3010": ("C39", 115, 115, 0, 0, 0), "INV-3011": ("C39", 115, 115, 0, 0, 0),  # a name fits both
          "INV-3012": ("C40", 500, 0, 0, 0, 0),  # a check that lay in a drawer
+         "INV-3015": ("C43", 430, 0, 430, 430, 430),  # lists show a check and its return before the bank's file comes
          "INV-3013": ("C41", 700, 700, 700, 490, 490),  # a list that is reconciled late
          "INV-3014": ("C42", 900, 900, 640, 640, 640), "PMT-42": ("C42", 0, -260, 0, 0, 0)}  # applied, then booked
 
@@ -220,7 +221,8 @@ def equal_amounts(node):
     listed(node, equal_rows(2), 44, "--allow-closing")
     bank(node, [(43, "SHOP C31 INV-3001 A", 250), (43, "SHOP C33 INV-3003 A", 300), (42, "SHOP C34 INV-3004", 870),
                 (41, "SHOP C36 INV-3007", 75), (43, "SHOP C37 INV-3008", 800), (43, "SHOP C38 INV-3009", 810),
-                (41, "RETURNED ITEM SHOP C37", -800), (41, "RETURNED ITEM SHOP C38", -810), (42, "SHOP C39", 115)])
+                (41, "RETURNED ITEM SHOP C37", -800), (41, "RETURNED ITEM SHOP C38", -810), (42, "SHOP C39", 115),
+                (42, "DEPOSIT 43", 430)])
     waiting = inbox(node)
     expect("leave it" in waiting["SHOP C31 INV-3001 A"]["reason"], "a receipt does not say that it will settle by itself")
     node.run("bank", "assign", waiting["SHOP C33 INV-3003 A"]["entry"], candidate=2)
@@ -231,9 +233,11 @@ def equal_amounts(node):
     said = listed(node, equal_rows(3), 40, "--allow-closing")["said"]
     expect("lowers 'INV-3007'" in said, f"no warning that applied credit may hide a payment: {said}")
     node.run("bank", "assign", waiting["SHOP C39"]["entry"], "INV-3010", "--in-list")
+    node.run("bank", "assign", waiting["DEPOSIT 43"]["entry"], "INV-3015", "--in-list")
+    same(balances(node)["INV-3015"], 430, "a payment whose return a list has shown")
     bank(node, [(39, "SHOP C31 INV-3001 B", 250), (40, "SHOP C32 INV-3002 A", 300), (37, "SHOP C33 INV-3003 B", 300),
                 (40, "SHOP C34 INV-3005", 870), (40, "SHOP C35 INV-3006", 75), (35, "SHOP C41 INV-3013", 210),
-                (38, "SHOP C42 INV-3014", 260)])
+                (38, "SHOP C42 INV-3014", 260), (40, "RETURNED ITEM SHOP C43", -430)])
     same(balances(node), {**equal_balances(3), "INV-3008": 800, "INV-3009": 810, "INV-3013": 490}, "between the lists")
     same([text[5:8] for text in sorted(inbox(node))], ["C31", "C33", "C34", "C35", "C42"], "what waits for a list")
     said = listed(node, equal_rows(4), 36, "--allow-closing", "--dry-run", yes=False)["said"]

@@ -22,8 +22,8 @@ static void take_used(struct tl_bank_debt *debt, const struct tl_listing *listin
             debt->used.since_on = listing->row[i].on;
 }
 
-/* Newest first. */
-static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
+/* Newest first.  `all`: also those that a rise has taken back, as after a returned check. */
+static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c, bool all)
 {
     struct tl_listing listing;
     struct tl_listing_sums sums;
@@ -36,7 +36,7 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
     for (uint32_t i = 0; i < listing.rows; i++)
         if (listing.row[i].unexplained_minor > 0 && listing.row[i].complete_on != TL_DATE_NONE)
             in_all -= listing.row[i].unexplained_minor;
-    for (uint32_t i = listing.rows; in_all < 0 && i-- > 0 && falls < TL_FALLS;)
+    for (uint32_t i = listing.rows; (all || in_all < 0) && i-- > 0 && falls < TL_FALLS;)
         if (listing.row[i].unexplained_minor < 0) {
             debt->fall[falls].on = listing.row[i].on;
             debt->fall[falls].gone = listing.row[i].open_minor == 0;
@@ -51,11 +51,14 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
         debt->back_minor = sums.ahead_minor;
 }
 
-static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c, int32_t closed_on)
+static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c,
+                         const struct tl_banking *b)
 {
+    const int32_t closed_on = b->book->closed_on;
+
     if (!tl_listing_follows(c))
         return;
-    take_falls(debt, c);
+    take_falls(debt, c, b->told_listed);
     if (tl_case_net(c) <= 0)
         return;
     debt->open_minor = tl_case_owed(c, closed_on);
@@ -117,7 +120,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->opened_on = c.opened_on;
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
-    take_amounts(debt, &c, b->book->closed_on);
+    take_amounts(debt, &c, b);
     drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FALL_DAYS : TL_LEAD_DAYS));
     return true;
 }
