@@ -389,6 +389,26 @@ static void each_decrease_is_one_payment_oldest_first(void **state)
     tl_items_free(&all);
 }
 
+static void a_return_waits_with_its_payment(void **state)
+{
+    const struct tl_item *item[4];
+
+    (void)state;
+    with_lists();
+    all.first_on = TODAY - 40;
+    all.debts.first_list_on = TODAY - 20;
+    listed(0, 10000, 3);
+    item[0] = world_line(&all, "ALDER CAFE INV-1001", 10000, 2);
+    item[1] = world_line(&all, "RETURNED ITEM", -10000, 1);
+    item[2] = world_line(&all, "MOBILE DEPOSIT 7", 31415, 14);
+    item[3] = world_line(&all, "RETURNED ITEM ELM PRINT", -31415, 12);
+    world_match(&all);
+    for (size_t i = 0; i < 4; i++)
+        assert_int_equal(item[i]->state, TL_ITEM_WAITING);
+    assert_int_equal(item[1]->candidate[0].listed_on, TODAY - 3);
+    tl_items_free(&all);
+}
+
 static void a_deposit_is_offered_the_invoices_that_fell_together(void **state)
 {
     (void)state;
@@ -580,6 +600,7 @@ int main(void)
         cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
         cmocka_unit_test(the_amount_alone_decides_nothing_else),
         cmocka_unit_test(each_decrease_is_one_payment_oldest_first),
+        cmocka_unit_test(a_return_waits_with_its_payment),
         cmocka_unit_test(a_deposit_is_offered_the_invoices_that_fell_together),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),
         cmocka_unit_test(a_return_takes_back_the_whole_payment_once),

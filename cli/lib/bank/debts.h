@@ -51,6 +51,7 @@ struct tl_bank_debt {
         int64_t minor;
     } used;
     bool is_credit; /* a credit memo or an unapplied payment, and no invoice */
+    bool rose;      /* lists have taken back all of its decreases */
     bool taken_over;
     bool listed;
     bool in_plan;

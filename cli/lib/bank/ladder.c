@@ -562,7 +562,7 @@ static bool is_only_decrease(const struct climb *c, const struct tl_choice *list
     for (size_t i = 0; i < listed->count; i++) {
         const struct tl_bank_debt *debt = &c->d->debt[listed->share[i].debt];
 
-        if (!tl_clues_mention(c->clues, listed->share[i].debt) ||
+        if (!tl_clues_mention(c->clues, listed->share[i].debt) || debt->rose ||
             tl_bank_debt_fall(debt, c->on) > 0 ||
             !(c->clues->strong || tl_clues_name(c->clues, debt)))
             return false;

@@ -22,8 +22,8 @@ static void take_used(struct tl_bank_debt *debt, const struct tl_listing *listin
             debt->used.since_on = listing->row[i].on;
 }
 
-/* Newest first.  `all`: also those that a rise has taken back, as after a returned check. */
-static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c, bool all)
+/* Newest first.  An invoice keeps those that a rise took back: a check may have bounced. */
+static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
 {
     struct tl_listing listing;
     struct tl_listing_sums sums;
@@ -36,13 +36,15 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c, bool 
     for (uint32_t i = 0; i < listing.rows; i++)
         if (listing.row[i].unexplained_minor > 0 && listing.row[i].complete_on != TL_DATE_NONE)
             in_all -= listing.row[i].unexplained_minor;
-    for (uint32_t i = listing.rows; (all || in_all < 0) && i-- > 0 && falls < TL_FALLS;)
+    debt->is_credit = c->principal_charged_minor == 0;
+    debt->rose = in_all >= 0;
+    for (uint32_t i = listing.rows;
+         !(debt->is_credit && debt->rose) && i-- > 0 && falls < TL_FALLS;)
         if (listing.row[i].unexplained_minor < 0) {
             debt->fall[falls].on = listing.row[i].on;
             debt->fall[falls].gone = listing.row[i].open_minor == 0;
             debt->fall[falls++].minor = -listing.row[i].unexplained_minor;
         }
-    debt->is_credit = c->principal_charged_minor == 0;
     if (listing.rows > 0)
         take_used(debt, &listing);
     sums = tl_listing_sums(c);
@@ -51,14 +53,11 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c, bool 
         debt->back_minor = sums.ahead_minor;
 }
 
-static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c,
-                         const struct tl_banking *b)
+static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c, int32_t closed_on)
 {
-    const int32_t closed_on = b->book->closed_on;
-
     if (!tl_listing_follows(c))
         return;
-    take_falls(debt, c, b->told_listed);
+    take_falls(debt, c);
     if (tl_case_net(c) <= 0)
         return;
     debt->open_minor = tl_case_owed(c, closed_on);
@@ -120,7 +119,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->opened_on = c.opened_on;
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
-    take_amounts(debt, &c, b);
+    take_amounts(debt, &c, b->book->closed_on);
     drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FALL_DAYS : TL_LEAD_DAYS));
     return true;
 }

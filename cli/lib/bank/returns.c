@@ -228,9 +228,10 @@ static const char *objection_to(const struct search *s)
     if (credit->chosen.count > 0 && credit->chosen.share[0].payment[0] == '\0')
         return "its payment has no reference by which to reverse it";
     /* The ledger may have that money from a list, and then follows only a later one. */
-    if (credit->chosen.count == 0 && credit->chosen.other[0] == '\0' && s->sign > AMOUNT &&
+    if (credit->chosen.count == 0 && credit->chosen.other[0] == '\0' &&
         d->last_list_on != TL_DATE_NONE &&
-        (credit->line.booked_on <= d->last_list_on || tl_listed_offered(credit) != NULL) &&
+        ((s->sign > AMOUNT && credit->line.booked_on <= d->last_list_on) ||
+         tl_listed_offered(credit) != NULL) &&
         !tl_bank_lists_cover(d, line->booked_on))
         return "its payment was not posted, but a list may have it; a later list will settle it";
     return NULL;
@@ -294,6 +295,19 @@ static void suggest_payment(const struct search *s, const struct tl_item *credit
     tl_item_suggest(s->item, choice_for(s, credit, ", which no list shows; the balance stays"));
 }
 
+/* A credit of its amount waits, and may turn out to be its payment. */
+static bool may_be_waiting(const struct search *s)
+{
+    const struct tl_bank_line *line = &s->item->line;
+    const struct tl_places span = tl_items_credits(s->all, line, -line->amount_minor,
+                                                   line->booked_on - SOON_DAYS, line->booked_on);
+
+    for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
+        if (s->all->credit[i]->state == TL_ITEM_WAITING)
+            return true;
+    return false;
+}
+
 static void leave(const struct search *s, const char *objection)
 {
     const struct tl_bank_debts *d = &s->all->debts;
@@ -307,7 +321,7 @@ static void leave(const struct search *s, const char *objection)
     if (item->manual)
         return;
     if (s->count == 0 && tl_bank_lists_cover(d, item->line.booked_on) &&
-        item->line.booked_on <= d->first_list_on + (named ? SOON_DAYS : 0))
+        item->line.booked_on <= d->first_list_on + (named ? SOON_DAYS : 0) && !may_be_waiting(s))
         tl_item_end(item, TL_ITEM_ASIDE, "it returns a payment from before your first list");
     else
         item->chosen.reason = objection;
