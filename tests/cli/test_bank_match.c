@@ -58,6 +58,7 @@ static void check(const struct tl_item *item, const char *wanted)
         fail_msg("'%s': %s, not %s", item->line.text, outcome_of(item), wanted);
 }
 
+/* long: a table of bank texts */
 static void each_line_posts_or_says_why_not(void **state)
 {
     static const struct {

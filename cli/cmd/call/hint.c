@@ -4,6 +4,7 @@
 #include <string.h>
 
 static const struct tl_hint shared[] = {
+    {"bank_inbox", "see: tally bank inbox"},
     {"book", "name another database with --book FILE"},
     {"context", "see: tally context list"},
     {"context_closed", "have the node's administrator open it to you: docs/operating/records.md"},

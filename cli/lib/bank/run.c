@@ -272,9 +272,9 @@ static enum tl_status recall(struct tl_banking *b, int32_t list_on, struct tl_wh
     count = tl_listed_recall(&b->all, list_on);
     status = count > 0 ? tl_banking_finish(b, why) : tl_banking_status(b, why);
     if (status == TL_OK && count > 0)
-        tl_warn(tl_workspace_listener(b->ws), NULL,
+        tl_warn(tl_workspace_listener(b->ws), "bank_inbox",
                 "receipts that the bank booked after the list's day, and that the list may already "
-                "show: %zu; they are back in the inbox, see: tally bank inbox",
+                "show: %zu; they are back in the inbox",
                 count);
     return status;
 }
