@@ -40,7 +40,6 @@ set_tests_properties(sim_backlog_becomes_final PROPERTIES TIMEOUT 300)
 add_test(NAME sim_bound_of_safety COMMAND test_bound 3)
 set_tests_properties(sim_bound_of_safety PROPERTIES TIMEOUT 600)
 add_test(NAME sim_flaws_are_caught COMMAND test_flaws 80)
-set_tests_properties(sim_flaws_are_caught PROPERTIES TIMEOUT 600)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME sim_flaws_are_listed COMMAND Python3::Interpreter
     ${CMAKE_SOURCE_DIR}/tests/tools/flaws_table.py)
@@ -49,7 +48,8 @@ add_test(NAME sim_kept_seeds COMMAND tallysim -f ${CMAKE_CURRENT_SOURCE_DIR}/see
 add_test(NAME sim_few_seeds COMMAND tallysim 1000 8)
 add_test(NAME sim_same_history_twice COMMAND tallysim -r 2000 2)
 set_tests_properties(sim_kept_seeds sim_few_seeds sim_same_history_twice PROPERTIES TIMEOUT 300)
-set_tests_properties(sim_flaws_are_caught PROPERTIES COST 15)
+# It tests the simulator, not a feature, and takes longer than any test of `make check`.
+set_tests_properties(sim_flaws_are_caught PROPERTIES COST 100 TIMEOUT 1800 LABELS "long;more")
 # As in run_sim.sh: simulated machines boot all the time, and memory that goes back to the system is cleared again.
 set_tests_properties(sim_one_member_away sim_backlog_becomes_final sim_bound_of_safety sim_flaws_are_caught
     sim_kept_seeds sim_few_seeds sim_same_history_twice
