@@ -414,7 +414,7 @@ bool tl_clues_refund(const struct tl_clues *clues, const struct tl_bank_line *li
                              refunds_in(line->reference) > in_name);
 }
 
-/* Any other word may be the name of someone who is no customer. */
+/* Any other word may be the name of someone who is not a customer. */
 static bool is_banks_word(const struct tl_tokens *t, size_t at)
 {
     static const char words[] =
