@@ -20,7 +20,8 @@ tl_room(tl_ledger PURE
             evidence/receipt.c evidence/receipt_final.c evidence/receipt_state.c
     HEADERS include/tl/attributes.h include/tl/check.h include/tl/status.h include/tl/limits.h
             include/tl/bytes.h include/tl/hash.h include/tl/sign.h include/tl/codec.h
-            include/tl/record.h include/tl/envelope.h include/tl/vote.h include/tl/block.h
+            include/tl/record.h include/tl/record_unrolled.h
+            include/tl/envelope.h include/tl/vote.h include/tl/block.h
             include/tl/genesis.h include/tl/genesis_schema.h include/tl/epoch.h include/tl/blame.h include/tl/merkle.h include/tl/store.h include/tl/overlay.h
             include/tl/base64.h include/tl/note.h include/tl/tiles.h
             include/tl/tlog_policy.h include/tl/witness.h

@@ -2,6 +2,7 @@
 #include "tl/facets.h"
 
 #include "tl/check.h"
+#include "tl/record_unrolled.h"
 
 #include <string.h>
 
@@ -15,14 +16,16 @@ TL_DEFINE_RECORD(tl_contacted, TL_CONTACTED_FIELDS)
 TL_DEFINE_RECORD(tl_dealing, TL_DEALING_FIELDS)
 TL_DEFINE_RECORD(tl_consent_end, TL_CONSENT_END_FIELDS)
 TL_DEFINE_RECORD(tl_tie, TL_TIE_FIELDS)
-TL_DEFINE_RECORD(tl_debtor, TL_DEBTOR_FIELDS)
+/* NOLINTNEXTLINE(readability-function-size): a statement for each field */
+TL_DEFINE_UNROLLED_RECORD(tl_debtor, TL_DEBTOR_FIELDS)
 TL_DEFINE_RECORD(tl_letter, TL_LETTER_FIELDS)
 TL_DEFINE_RECORD(tl_leave, TL_LEAVE_FIELDS)
 TL_DEFINE_RECORD(tl_missed, TL_MISSED_FIELDS)
 TL_DEFINE_RECORD(tl_timed, TL_TIMED_FIELDS)
 TL_DEFINE_RECORD(tl_held_back, TL_HELD_FIELDS)
 TL_DEFINE_RECORD(tl_announced, TL_ANNOUNCED_FIELDS)
-TL_DEFINE_RECORD(tl_facet, TL_FACET_FIELDS)
+/* NOLINTNEXTLINE(readability-function-size): a statement for each field */
+TL_DEFINE_UNROLLED_RECORD(tl_facet, TL_FACET_FIELDS)
 
 _Static_assert(TL_CHANNELS == TL_CHANNEL_POSTCARD + 1, "a bit for each channel");
 _Static_assert(TL_CONSENTS <= 8, "a bit for each consent");

@@ -2,6 +2,7 @@
 #include "tl/books.h"
 #include "tl/next_step.h"
 #include "tl/policy.h"
+#include "tl/record_unrolled.h"
 
 #define WORDS(name, ...)                                                                           \
     static const char *const name##_words[] = {__VA_ARGS__};                                       \
@@ -46,7 +47,8 @@ TL_DEFINE_RECORD(tl_transit, TL_TRANSIT_FIELDS)
 TL_DEFINE_RECORD(tl_statement, TL_STATEMENT_FIELDS)
 TL_DEFINE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DEFINE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
-TL_DEFINE_RECORD(tl_case, TL_CASE_FIELDS)
+/* NOLINTNEXTLINE(readability-function-size): a statement for each field */
+TL_DEFINE_UNROLLED_RECORD(tl_case, TL_CASE_FIELDS)
 TL_DEFINE_RECORD(tl_case_stood, TL_CASE_STOOD_FIELDS)
 TL_DEFINE_RECORD(tl_clock, TL_CLOCK_FIELDS)
 TL_DEFINE_RECORD(tl_paid, TL_PAID_FIELDS)

@@ -2,6 +2,7 @@
 #include "tl/record.h"
 
 #include "tl/check.h"
+#include "tl/record_unrolled.h"
 
 #include <string.h>
 
@@ -190,6 +191,16 @@ static inline void read_field(const struct tl_field *field, void *at, struct tl_
     }
 }
 
+/* NOLINTNEXTLINE(misc-no-recursion): as read_list */
+const uint8_t *tl_field_read(const struct tl_field *field, void *out, const uint8_t *at,
+                             struct tl_reader *r)
+{
+    r->at = at;
+    if (!read_signed(field, out, r))
+        read_field(field, out, r);
+    return r->at;
+}
+
 /* The widest C type a single field has: where values go that nobody wants. */
 union scratch {
     struct tl_sig sig;
@@ -205,6 +216,10 @@ static void read_fields(const struct tl_record *record, void *out, size_t count,
     const struct tl_field *end = record->fields + count;
     union scratch nowhere;
 
+    if (record->read_all != NULL && count == record->count) {
+        record->read_all(out, r);
+        return;
+    }
     for (const struct tl_field *field = record->fields; field != end; field++) {
         void *at = out == NULL ? (void *)&nowhere : (uint8_t *)out + field->offset;
 
@@ -391,12 +406,27 @@ static inline void write_field(const struct tl_field *field, const void *at, str
     }
 }
 
+/* A full buffer keeps its length, and has no room left. */
+size_t tl_field_write(const struct tl_field *field, const void *in, size_t at, struct tl_buf *out)
+{
+    if (out->full)
+        return out->cap;
+    out->len = at;
+    if (!write_signed(field, in, out))
+        write_field(field, in, out);
+    return out->full ? out->cap : out->len;
+}
+
 void tl_record_write(const struct tl_record *record, const void *in, struct tl_buf *out)
 {
     size_t count = tl_record_count(record, out->rules);
     const struct tl_field *end = record->fields + count;
 
     tl_write_array(out, (uint32_t)count);
+    if (record->write_all != NULL && count == record->count && !out->full) {
+        record->write_all(in, out);
+        return;
+    }
     for (const struct tl_field *field = record->fields; field != end; field++) {
         const void *at = (const uint8_t *)in + field->offset;
 

@@ -123,6 +123,81 @@ static void test_round_trips(void **state)
     }
 }
 
+/* ---- unrolled records ---- */
+
+static struct tl_record by_table(const struct tl_record *record)
+{
+    return (struct tl_record){record->name, record->fields, record->count,
+                              record->size, NULL,           NULL};
+}
+
+static void assert_both_read(const struct tl_record *record, struct tl_bytes bytes)
+{
+    static _Alignas(16) uint8_t other[STRUCT_MAX];
+    static uint8_t third[sizeof encoded];
+    const struct tl_record table = by_table(record);
+
+    assert_int_equal(tl_record_decode(record, value, bytes),
+                     tl_record_decode(&table, other, bytes));
+    assert_true(tl_bytes_eq(encode(&table, value, again), encode(record, other, third)));
+}
+
+static void assert_both_write(const struct tl_record *record, size_t cap)
+{
+    const struct tl_record table = by_table(record);
+    struct tl_buf ours = tl_buf(test_malloc(cap + 1u), cap);
+    struct tl_buf theirs = tl_buf(again, cap);
+
+    ours.ptr[cap] = 0x55;
+    tl_record_write(record, value, &ours);
+    tl_record_write(&table, value, &theirs);
+    assert_int_equal(ours.full, theirs.full);
+    assert_int_equal(ours.len, theirs.len);
+    assert_memory_equal(ours.ptr, again, ours.len);
+    assert_int_equal(ours.ptr[cap], 0x55);
+    test_free(ours.ptr);
+}
+
+/* Chance hardly ever gives the date that nobody stated. */
+static struct tl_bytes with_unstated_dates(struct gen *gen, const struct tl_record *record)
+{
+    const struct tl_record table = by_table(record);
+    const int32_t none = INT32_MIN;
+
+    (void)random_record(gen, &table);
+    for (size_t i = 0; i < record->count; i++) {
+        if (record->fields[i].kind == TL_FIELD_I32 && gen_below(gen, 2) == 0)
+            memcpy(value + record->fields[i].offset, &none, sizeof none);
+    }
+    return encode(&table, value, encoded);
+}
+
+static void test_unrolled_records_agree_with_their_tables(void **state)
+{
+    static const uint8_t usual[] = {0x00, 0x80, 0x90, 0xc2, 0xd2};
+    uint32_t records = 0;
+
+    (void)state;
+    for (size_t row = 0; row < wire_row_count; row++) {
+        const struct tl_record *record = wire_rows[row].record;
+        struct gen gen = gen_seed(row);
+
+        if (record == NULL || record->read_all == NULL)
+            continue;
+        records++;
+        for (uint32_t i = 0; i < 500; i++) {
+            const struct tl_bytes bytes = with_unstated_dates(&gen, record);
+
+            assert_both_write(record, (size_t)gen_below(&gen, bytes.len));
+            assert_both_write(record, bytes.len);
+            assert_both_read(record, bytes);
+            encoded[gen_below(&gen, bytes.len)] = usual[i % sizeof usual];
+            assert_both_read(record, bytes);
+        }
+    }
+    assert_int_equal(records, 3);
+}
+
 /* ---- wire.lock ---- */
 
 static uint64_t name_seed(const char *name)
@@ -140,7 +215,7 @@ static uint64_t name_seed(const char *name)
 /* Of the fields it has by those. */
 static void digest(const struct tl_record *record, char hex[2 * TL_HASH_BYTES + 1])
 {
-    struct tl_record released = *record;
+    struct tl_record released = by_table(record);
     struct gen gen = gen_seed(name_seed(record->name));
     struct tl_hasher hasher;
     struct tl_hash hash;
@@ -254,6 +329,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_round_trips),
+        cmocka_unit_test(test_unrolled_records_agree_with_their_tables),
         cmocka_unit_test(test_wire_lock),
         cmocka_unit_test(test_what_released_programs_exchange),
     };

@@ -10,7 +10,7 @@ listed = set(re.findall(r"^WIRE\((\w+)\)", (root / "tests/ledger/wire.def").read
 defined = {}
 for room in ("ledger", "contracts", "node", "cli"):
     for path in sorted((root / room).rglob("*.c")):
-        for name in re.findall(r"^TL_DEFINE_RECORD\((\w+),", path.read_text(), re.M):
+        for name in re.findall(r"^TL_DEFINE_(?:UNROLLED_)?RECORD\((\w+),", path.read_text(), re.M):
             defined[name] = path.relative_to(root)
 
 missing = sorted(set(defined) - listed)

@@ -83,6 +83,9 @@ struct tl_record {
     const struct tl_field *fields;
     size_t count;
     size_t size; /* of the C struct */
+    /* NULL, or all fields at once (record_unrolled.h). */
+    void (*read_all)(void *out, struct tl_reader *r);
+    void (*write_all)(const void *in, struct tl_buf *out);
 };
 
 /* Words for the values of an enum; NULL at a value that is not in use. */
@@ -125,9 +128,9 @@ struct tl_names {
 
 #define TL_DEFINE_RECORD(type, FIELDS)                                                             \
     static const struct tl_field type##_fields[] = {FIELDS(TL_RECORD_FIELD, type)};                \
-    const struct tl_record type##_record = {#type, type##_fields,                                  \
-                                            sizeof type##_fields / sizeof type##_fields[0],        \
-                                            sizeof(struct type)};
+    const struct tl_record type##_record = {                                                       \
+        #type, type##_fields, sizeof type##_fields / sizeof type##_fields[0], sizeof(struct type), \
+        NULL,  NULL};
 
 TL_MUST_USE enum tl_status tl_record_decode(const struct tl_record *record, void *out,
                                             struct tl_bytes bytes);
