@@ -15,6 +15,11 @@ struct tl_bytes tl_state_key_bytes(const struct tl_state_key *key)
     return tl_bytes(key->b, key->len);
 }
 
+void tl_state_expect(const struct tl_overlay *state, struct tl_state_key key)
+{
+    tl_overlay_expect(state, tl_state_key_bytes(&key));
+}
+
 static struct tl_state_key make(enum tl_state_prefix prefix, struct tl_bytes rest)
 {
     struct tl_state_key key = {{(uint8_t)prefix}, (uint8_t)(1 + rest.len)};

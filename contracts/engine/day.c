@@ -9,6 +9,7 @@ struct gather {
     int32_t *on;
     uint32_t count;
     uint32_t room;
+    uint32_t expected;
 };
 
 static bool gather_one(void *context, struct tl_bytes key, struct tl_bytes value)
@@ -21,6 +22,13 @@ static bool gather_one(void *context, struct tl_bytes key, struct tl_bytes value
     /* Asked after the case was taken, so room is at least one: tl_day_slice makes
      * sure.  The scan ends with the last place filled, not with a case too many. */
     return gather->count < gather->room;
+}
+
+static void load_due(struct run *r, struct gather *gather, uint32_t number, bool *found)
+{
+    while (gather->expected < gather->count && gather->expected < number + TL_OVERLAY_AHEAD)
+        tl_state_expect(r->state, tl_key_case(&gather->out[gather->expected++]));
+    tl_work_load(r, &r->k->work, &gather->out[number], found);
 }
 
 /* Not from the beginning of time: what has run has left gravestones there.  No
@@ -83,7 +91,7 @@ static void wake_slice(struct run *r)
     const struct tl_id low = {{0}};
     struct tl_state_key from = tl_key_due(r->clock.wake_on, &r->clock.wake_case);
     struct tl_state_key to = tl_key_due(r->clock.wake_until_on + 1, &low);
-    struct gather gather = {r->k->due, r->k->due_on, 0, r->budget};
+    struct gather gather = {r->k->due, r->k->due_on, 0, r->budget, 0};
     uint32_t done = 0;
     bool found;
 
@@ -93,7 +101,7 @@ static void wake_slice(struct run *r)
         tl_run_fail(r, tl_overlay_scan(r->state, tl_state_key_bytes(&from), tl_state_key_bytes(&to),
                                        gather_one, &gather));
     for (; done < gather.count && r->status == TL_OK && !slice_full(r); done++) {
-        tl_work_load(r, &r->k->work, &r->k->due[done], &found);
+        load_due(r, &gather, done, &found);
         if (found)
             wake_one(r, &r->k->work);
         wake_after(&r->clock, r->k->due_on[done], &r->k->due[done]);
@@ -108,7 +116,7 @@ void tl_day_slice(struct run *r)
     const struct tl_id low = {{0}};
     struct tl_state_key from = slice_start(r);
     struct tl_state_key to = tl_key_due(r->clock.closed_on + 1, &low);
-    struct gather gather = {r->k->due, r->k->due_on, 0, r->budget};
+    struct gather gather = {r->k->due, r->k->due_on, 0, r->budget, 0};
     struct work *w = &r->k->work;
     uint32_t done = 0;
     bool found;
@@ -120,7 +128,7 @@ void tl_day_slice(struct run *r)
     for (; done < gather.count && r->status == TL_OK; done++) {
         if (slice_full(r))
             break;
-        tl_work_load(r, w, &r->k->due[done], &found);
+        load_due(r, &gather, done, &found);
         r->clock.slice_on = r->k->due_on[done];
         r->clock.slice_case = r->k->due[done];
         if (!found)

@@ -2,6 +2,7 @@
 #include "engine.h"
 #include "lifecycle/lifecycle.h"
 #include "members/members.h"
+#include "timeline.h"
 
 #include "tl/check.h"
 #include "tl/hash.h"
@@ -237,10 +238,43 @@ static enum tl_status author_load(struct run *r, const struct tl_pubkey *key)
     return r->author_fault != NULL ? TL_OK : status;
 }
 
+/* Tells the store what the next entries will probably read. */
+static void expect_entries(const struct run *r, struct tl_list *ahead, uint32_t count)
+{
+    struct tl_entry_bytes one;
+    struct tl_entry e;
+
+    for (; count > 0 && tl_list_next(ahead, &tl_entry_bytes_record, &one); count--) {
+        if (tl_record_decode(&tl_entry_record, &e, one.bytes) != TL_OK ||
+            e.type == TL_ENTRY_AGREEMENT)
+            continue;
+        tl_state_expect(r->state, tl_key_case(&e.case_id));
+        if (tl_vault_entry(e.type))
+            tl_state_expect(r->state, tl_key_vault(&e.case_id));
+        else
+            tl_timeline_expect(r, &e.case_id);
+    }
+}
+
+static enum tl_status run_entries(struct run *r, struct tl_list entries)
+{
+    struct tl_list ahead = {TL_BYTES_NONE, 0};
+    struct tl_entry_bytes one;
+    enum tl_status status = TL_OK;
+
+    if (tl_overlay_takes_hints(r->state, entries.count))
+        ahead = entries;
+    for (uint32_t i = 0; status == TL_OK && tl_list_next(&entries, &tl_entry_bytes_record, &one);
+         i++) {
+        expect_entries(r, &ahead, i == 0 ? TL_OVERLAY_AHEAD : 1u);
+        status = run_entry(r, one.bytes, i);
+    }
+    return status;
+}
+
 static enum tl_status run_envelope(struct run *r, struct tl_bytes bytes)
 {
     struct tl_envelope env;
-    struct tl_entry_bytes one;
     enum tl_status status = tl_envelope_decode(&env, bytes);
 
     if (status != TL_OK)
@@ -255,10 +289,7 @@ static enum tl_status run_envelope(struct run *r, struct tl_bytes bytes)
     r->day_paid = false;
     r->envelope_leaf = r->next_leaf;
     r->reviews = 0;
-    for (uint32_t i = 0;
-         status == TL_OK && tl_list_next(&env.entries, &tl_entry_bytes_record, &one); i++)
-        status = run_entry(r, one.bytes, i);
-    return status;
+    return status == TL_OK ? run_entries(r, env.entries) : status;
 }
 
 static void clock_start(struct run *r)

@@ -70,6 +70,12 @@ bool tl_timeline_load(struct run *r, const struct tl_id *id, struct timeline *t)
     return r->status == TL_OK;
 }
 
+void tl_timeline_expect(const struct run *r, const struct tl_id *id)
+{
+    tl_state_expect(r->state, key_of(id, BASE));
+    tl_state_expect(r->state, key_of(id, ROWS));
+}
+
 void tl_timeline_store(struct run *r, const struct tl_id *id, const struct timeline *t)
 {
     struct tl_buf room = tl_buf_by(r->rules, r->k->rerun.gathered, sizeof r->k->rerun.gathered);

@@ -25,6 +25,7 @@ struct told {
 /* timeline.c */
 /* False: the case has none, or the store failed. */
 bool tl_timeline_load(struct run *r, const struct tl_id *id, struct timeline *t);
+void tl_timeline_expect(const struct run *r, const struct tl_id *id);
 void tl_timeline_store(struct run *r, const struct tl_id *id, const struct timeline *t);
 /* Makes `c` the base; its schedule and deal parts are in `state`.  The rows are not stored. */
 void tl_timeline_rebase(struct run *r, struct tl_overlay *state, const struct tl_case *c,

@@ -22,6 +22,7 @@
 #define CLASSES      256u
 #define SKIP_LEVELS  12u
 #define STACK_LEVELS 80u
+#define HINTS_FROM   32u
 
 /* What was written.  Empty: a deletion. */
 struct value {
@@ -247,6 +248,18 @@ enum tl_status tl_overlay_get(struct tl_overlay *overlay, struct tl_bytes key,
         return TL_OK;
     }
     return base == NULL ? TL_ERR_NOT_FOUND : tl_store_get(base, key, value);
+}
+
+bool tl_overlay_takes_hints(const struct tl_overlay *overlay, size_t reads)
+{
+    return reads >= HINTS_FROM && overlay->base != NULL && overlay->base->ops->expect != NULL;
+}
+
+/* A key that an overlay has written was nearly always read before, so the store has it at hand. */
+void tl_overlay_expect(const struct tl_overlay *overlay, struct tl_bytes key)
+{
+    if (tl_overlay_takes_hints(overlay, HINTS_FROM))
+        overlay->base->ops->expect(overlay->base, key);
 }
 
 void tl_overlay_each(struct tl_overlay *overlay, tl_overlay_visit *visit, void *context)

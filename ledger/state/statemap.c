@@ -302,9 +302,18 @@ static enum tl_status update_bucket(struct tl_overlay *overlay, uint32_t bucket,
     return TL_OK;
 }
 
+static void expect_bucket(const struct tl_statemap *map, const struct tl_overlay *overlay,
+                          const struct change_ref *ref)
+{
+    const struct tl_key key = tl_key_bucket(tl_state_bucket_of(&ref->change->key, map->bits));
+
+    tl_overlay_expect(overlay, tl_key_bytes(&key));
+}
+
 static enum tl_status update_buckets(struct tl_statemap *map, struct tl_overlay *overlay,
                                      const struct change_list *list, struct changed_level *out)
 {
+    size_t ahead = tl_overlay_takes_hints(overlay, list->count) ? 0 : list->count;
     size_t i = 0;
 
     out->at = tl_arena_take(tl_overlay_arena(overlay), (list->count + 1) * sizeof *out->at);
@@ -315,6 +324,8 @@ static enum tl_status update_buckets(struct tl_statemap *map, struct tl_overlay 
         size_t first = i;
         enum tl_status status;
 
+        while (ahead < list->count && ahead < i + TL_OVERLAY_AHEAD)
+            expect_bucket(map, overlay, &list->at[ahead++]);
         node->index = tl_state_bucket_of(&list->at[i].change->key, map->bits);
         while (i < list->count &&
                tl_state_bucket_of(&list->at[i].change->key, map->bits) == node->index)

@@ -98,6 +98,18 @@ static uint64_t wanted_end(const struct feed *f, uint64_t index)
     return f->end - index > f->in_a_row ? index + 1 + f->in_a_row : f->end;
 }
 
+/* The cases of the leaves that the reader has just read ahead. */
+static void expect_cases(const struct feed *f)
+{
+    const struct tl_leaf_reader *r = &f->reader;
+    struct tl_id id;
+
+    for (uint32_t i = 0; i < r->count; i++) {
+        if (tl_leaf_case(tl_bytes(r->bytes + r->at[i], r->at[i + 1] - r->at[i]), &id) == TL_OK)
+            tl_state_expect(tl_chain_state(f->node->chain), tl_key_case(&id));
+    }
+}
+
 /* TL_ERR_LIMIT: it is for the next page. */
 static enum tl_status add_leaf(struct feed *f, uint64_t index, const struct tl_leaf_note *note)
 {
@@ -111,6 +123,9 @@ static enum tl_status add_leaf(struct feed *f, uint64_t index, const struct tl_l
 
     if (st == TL_OK && f->leaves.len + item.leaf.len + TL_STOOD_BYTES_MAX + 64 > f->leaves.cap)
         return TL_ERR_LIMIT;
+    if (st == TL_OK && index == f->reader.first &&
+        tl_overlay_takes_hints(tl_chain_state(f->node->chain), f->reader.count))
+        expect_cases(f);
     if (st == TL_OK && note->parties != 0)
         st = tl_leaf_case(item.leaf, &id);
     if (st == TL_OK && !tl_id_is_zero(&id)) {

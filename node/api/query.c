@@ -259,6 +259,8 @@ static enum tl_status refs(struct tl_node *node, const struct tl_asking *asking,
     struct tl_case_id asked;
     enum tl_status st = tl_record_decode(&tl_refs_query_record, &q, asking->request->body);
 
+    for (struct tl_list ahead = q.cases; tl_list_next(&ahead, &tl_case_id_record, &asked);)
+        tl_state_expect(tl_chain_state(node->chain), tl_key_case(&asked.case_id));
     while (st == TL_OK && tl_list_next(&q.cases, &tl_case_id_record, &asked)) {
         struct tl_case_refs item = {.case_id = asked.case_id};
         struct tl_case c;

@@ -59,6 +59,8 @@ static enum tl_status add_reached(struct tl_node *node, struct looking *l, uint3
     struct tl_buf buf = query_list(node);
     enum tl_status st = TL_OK;
 
+    for (uint32_t i = 0; i < l->count; i++)
+        tl_state_expect(tl_chain_state(node->chain), tl_key_vault(&l->id[i]));
     for (uint32_t i = 0; st == TL_OK && i < l->count; i++) {
         const struct tl_state_key key = tl_key_vault(&l->id[i]);
         struct tl_case_item item = {.case_id = l->id[i]};

@@ -5,6 +5,7 @@
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/hash.h"
+#include "tl/vault.h"
 
 /* Between two looks at the mail questions are answered for so long, or one is. */
 #define ANSWERS_US 5000u
@@ -105,6 +106,41 @@ static void answer(struct tl_node *node, const struct tl_verify_job *check)
                                  .body = one.body});
 }
 
+/* Every question of a batch but PERMIT begins with its case.  Zero if it is malformed. */
+static struct tl_id case_asked(enum tl_method method, struct tl_bytes question)
+{
+    struct tl_reader r = tl_reader(question);
+    struct tl_entry entry = {0};
+
+    (void)tl_read_array(&r, UINT8_MAX);
+    if (method == TL_METHOD_PERMIT)
+        (void)!tl_record_decode(&tl_entry_record, &entry, tl_read_bin(&r, question.len));
+    else
+        tl_read_fixed(&r, entry.case_id.b, TL_ID_BYTES);
+    return entry.case_id;
+}
+
+static void expect_batch(struct tl_node *node, const struct tl_verify_job *check)
+{
+    const enum tl_method method = (enum tl_method)check->request.method;
+    const bool personal = method == TL_METHOD_VAULT_GET || method == TL_METHOD_ERASURES;
+    struct tl_list questions = check->questions;
+    struct tl_blob question;
+
+    while (tl_list_next(&questions, &tl_blob_record, &question)) {
+        const struct tl_id id = case_asked(method, question.bytes);
+
+        tl_state_expect(tl_chain_state(node->chain),
+                        personal ? tl_key_vault(&id) : tl_key_case(&id));
+    }
+}
+
+static void ask_vault(struct tl_node *node, const struct tl_verify_job *check)
+{
+    expect_batch(node, check);
+    tl_vaults_request(node, check, &check->author);
+}
+
 /* The first half of the node's room holds each answer and at last the reply, the second the list.
  */
 static void answer_batch(struct tl_node *node, const struct tl_verify_job *check)
@@ -119,6 +155,7 @@ static void answer_batch(struct tl_node *node, const struct tl_verify_job *check
     struct tl_blob question;
     char pruned[TL_API_REASON_MAX];
 
+    expect_batch(node, check);
     tl_vaults_gather_notes(node, true);
     while (tl_list_next(&questions, &tl_blob_record, &question)) {
         struct tl_one_answer one;
@@ -170,7 +207,7 @@ static bool take(struct tl_node *node, struct tl_verify_job *check, enum tl_stat
     else if (method == TL_METHOD_SUBMIT)
         submit(node, check);
     else if (tl_vault_method(method))
-        tl_vaults_request(node, check, &check->author);
+        ask_vault(node, check);
     else if (method == TL_METHOD_BACKUP)
         tl_vaults_backup(node, check->mail->number, &check->request);
     else if (is_answered_at_once(method))

@@ -122,6 +122,8 @@ static void follow_events(struct tl_node *node)
     if (tl_overlay_scan(tl_chain_state(node->chain), tl_state_key_bytes(&from), tl_bytes(&end, 1),
                         visit_event, &e) != TL_OK)
         return;
+    for (uint32_t i = 0; i < e.count; i++)
+        tl_state_expect(tl_chain_state(node->chain), tl_key_vault(&e.id[i]));
     while (done < e.count && follow(node, &e.id[done]))
         v->followed = e.leaf[done++] + 1;
     /* One short of it: there is more to follow, and nothing was jumped over. */

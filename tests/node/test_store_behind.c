@@ -175,6 +175,41 @@ static void a_commit_too_large_for_the_cache_is_written_at_once(void **state)
     tl_store_rocksdb_close(store);
 }
 
+static void expect_all(struct tl_store *store)
+{
+    for (uint32_t i = 0; i < KEYS; i++) {
+        const struct tl_key key = key_of(i);
+
+        store->ops->expect(store, tl_key_bytes(&key));
+    }
+}
+
+static void empty_cache(struct tl_store *store)
+{
+    assert_int_equal(tl_behind_drain((struct rocks *)store), TL_OK);
+    tl_cache_clear(((struct rocks *)store)->cache);
+}
+
+/* Enough rounds for the ring of hints to come around; one has values too large for it. */
+static void a_key_read_ahead_is_never_stale(void **state)
+{
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+
+    for (uint32_t round = 1; round <= 12; round++) {
+        empty_cache(store);
+        expect_all(store); /* before they change */
+        write_round(store, round, round == 5 ? LARGE + 1000u : SMALL);
+        expect_all(store); /* while RocksDB has their old values */
+        empty_cache(store);
+        expect_all(store);
+        assert_after(store, round);
+        write_round(store, round, SMALL);
+    }
+    empty_cache(store);
+    expect_all(store); /* the threads are at work when it closes */
+    tl_store_rocksdb_close(store);
+}
+
 static uint32_t files_at(struct tl_store *store, int level)
 {
     const rocksdb_livefiles_t *files = tl_rocksdb.livefiles(((struct rocks *)store)->db);
@@ -319,6 +354,7 @@ int main(void)
         IN_SCRATCH(a_view_has_its_moment_and_the_store_the_newest),
         IN_SCRATCH(a_crash_takes_derived_keys_back_to_one_commit),
         IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
+        IN_SCRATCH(a_key_read_ahead_is_never_stale),
         IN_SCRATCH(many_leaves_go_below_the_level_where_state_is_merged),
         IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),
         IN_SCRATCH(a_damaged_block_past_the_tip_is_not_passed_over),

@@ -68,7 +68,7 @@ static enum tl_status commit(struct tl_store *store, bool sync)
     return tl_store_commit(copy_of(store)->inner, sync);
 }
 
-static const struct tl_store_ops ops = {get, scan, put, del, commit, abandon};
+static const struct tl_store_ops ops = {get, scan, put, del, commit, abandon, NULL};
 
 static struct sim_copy *copy_new(struct host *host)
 {

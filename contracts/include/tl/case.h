@@ -500,6 +500,8 @@ struct tl_state_key {
     uint8_t len;
 };
 struct tl_bytes tl_state_key_bytes(const struct tl_state_key *key);
+/* tl_state_expect is tl_overlay_expect for such a key. */
+void tl_state_expect(const struct tl_overlay *state, struct tl_state_key key);
 struct tl_state_key tl_key_case(const struct tl_id *id);
 struct tl_state_key tl_key_debt(const struct tl_id *debt_id);
 struct tl_state_key tl_key_author(const struct tl_pubkey *author);

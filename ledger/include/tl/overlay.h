@@ -25,6 +25,13 @@ TL_MUST_USE struct tl_overlay *tl_overlay_new(struct tl_arena *arena, struct tl_
 /* tl_overlay_reparent: the parent became final and is in the base store now. */
 void tl_overlay_reparent(struct tl_overlay *overlay, struct tl_overlay *parent);
 
+/* tl_overlay_expect hints that a key will be read soon, so that a store on a disk can fetch many at
+ * once.  It changes no result and ends no view.  Stay about so many keys or cases ahead. */
+#define TL_OVERLAY_AHEAD 256u
+void tl_overlay_expect(const struct tl_overlay *overlay, struct tl_bytes key);
+/* Whether hints for so many reads are worth working out. */
+bool tl_overlay_takes_hints(const struct tl_overlay *overlay, size_t reads);
+
 /* TL_OK, TL_ERR_NOT_FOUND, TL_ERR_STORE.  The view lives until the next call
  * on the overlay or the store. */
 TL_MUST_USE enum tl_status tl_overlay_get(struct tl_overlay *overlay, struct tl_bytes key,

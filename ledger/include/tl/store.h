@@ -27,6 +27,8 @@ struct tl_store_ops {
     enum tl_status (*del)(struct tl_store *store, struct tl_bytes key);
     enum tl_status (*commit)(struct tl_store *store, bool sync);
     void (*abandon)(struct tl_store *store);
+    /* A hint that this key will be read soon, which ends no view.  May be NULL. */
+    void (*expect)(struct tl_store *store, struct tl_bytes key);
 };
 
 /* Where a batch is gathered: a store's own (tl_store_sink), or one of the host's

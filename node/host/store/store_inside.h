@@ -9,6 +9,7 @@
 #define TL_STORE_INSIDE_H
 
 #include "rocksdb_library.h"
+#include "store_ahead.h"
 #include "store_cache.h"
 #include "store_gathered.h"
 #include "store_seen.h"
@@ -29,6 +30,7 @@ struct rocks {
     rocksdb_t *db;
     rocksdb_options_t *options;
     rocksdb_options_t *uncompressed; /* otherwise the same */
+    rocksdb_options_t *unfiltered;   /* likewise */
     rocksdb_cache_t *blocks;
     rocksdb_readoptions_t *read;
     rocksdb_readoptions_t *read_once; /* for what `cache` keeps */
@@ -37,6 +39,7 @@ struct rocks {
     struct tl_gathered gathered;
     struct tl_cache *cache; /* of derived keys */
     struct tl_seen *seen;   /* state and buckets that RocksDB has; or NULL */
+    struct tl_ahead *ahead; /* or NULL */
     rocksdb_writebatch_t *batch;
     rocksdb_pinnableslice_t *pinned; /* what the last get lent out */
     struct tl_behind *behind;        /* a view borrows it */

@@ -22,12 +22,8 @@
  * RocksDB would have to empty its memory first. */
 static const struct {
     uint8_t from;
-    bool hashes;        /* which do not compress */
     size_t bytes_least; /* less joins the next part: files that are never merged must be few */
-} parts[] = {{0, false, 0},
-             {TL_KEY_BY_LEAF, false, 0},
-             {TL_KEY_LEAF, false, 4u * TL_MIB},
-             {TL_KEY_TILE, true, 0}};
+} parts[] = {{0, 0}, {TL_KEY_BY_LEAF, 0}, {TL_KEY_LEAF, 4u * TL_MIB}, {TL_KEY_TILE, 0}};
 #define PARTS (sizeof parts / sizeof parts[0])
 
 struct files {
@@ -99,6 +95,15 @@ static bool is_past(size_t part, struct tl_bytes key)
     return part + 1u < PARTS && key.ptr[0] >= parts[part + 1u].from;
 }
 
+/* Hashes do not compress.  A file of leaves has every key of its range, so a filter would only take
+ * memory. */
+static const rocksdb_options_t *options_for(const struct rocks *r, uint8_t first_class)
+{
+    if (first_class == TL_KEY_TILE)
+        return r->uncompressed;
+    return first_class == TL_KEY_LEAF ? r->unfiltered : r->options;
+}
+
 static void write_files(const struct rocks *r, const struct tl_gathered *all, struct files *files,
                         char **error)
 {
@@ -114,8 +119,8 @@ static void write_files(const struct rocks *r, const struct tl_gathered *all, st
             continue;
         part_path(r, part, files->path[part]);
         files->name[files->count++] = files->path[part];
-        write_file(parts[part].hashes ? r->uncompressed : r->options, files->path[part],
-                   all->write + from, to - from, error);
+        write_file(options_for(r, parts[part].from), files->path[part], all->write + from,
+                   to - from, error);
         read_ahead(files->path[part]);
         from = to;
     }

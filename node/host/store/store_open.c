@@ -29,11 +29,13 @@ static void tune_table(struct rocks *r)
 
     r->blocks = tl_rocksdb.cache_create_lru(32 * TL_MIB);
     tl_rocksdb.block_based_options_set_block_cache(table, r->blocks);
-    tl_rocksdb.block_based_options_set_filter_policy(table,
-                                                     tl_rocksdb.filterpolicy_create_bloom(10));
     tl_rocksdb.block_based_options_set_block_size(table, (size_t)8 << 10);
     tl_rocksdb.block_based_options_set_data_block_index_type(
         table, rocksdb_block_based_table_data_block_index_type_binary_search_and_hash);
+    r->unfiltered = tl_rocksdb.options_create_copy(r->options);
+    tl_rocksdb.options_set_block_based_table_factory(r->unfiltered, table);
+    tl_rocksdb.block_based_options_set_filter_policy(table,
+                                                     tl_rocksdb.filterpolicy_create_bloom(10));
     tl_rocksdb.options_set_block_based_table_factory(r->options, table);
     tl_rocksdb.block_based_options_destroy(table);
 }
@@ -128,6 +130,7 @@ void tl_store_rocksdb_close(struct tl_store *store)
     if (r == NULL)
         return;
     tl_rocks_unpin(r);
+    tl_ahead_free(r->ahead);
     tl_behind_stop(r);
     if (atomic_load(&r->wounded))
         return;
@@ -138,6 +141,7 @@ void tl_store_rocksdb_close(struct tl_store *store)
     tl_rocksdb.writeoptions_destroy(r->write_fast);
     tl_rocksdb.readoptions_destroy(r->read_once);
     tl_rocksdb.readoptions_destroy(r->read);
+    tl_rocksdb.options_destroy(r->unfiltered);
     tl_rocksdb.options_destroy(r->uncompressed);
     tl_rocksdb.options_destroy(r->options);
     tl_rocksdb.cache_destroy(r->blocks);
@@ -279,7 +283,8 @@ static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
         return format_failed(r, status, "write", r->path, why);
     r->cache = tl_cache_new(CACHE_BYTES);
     r->seen = tl_seen_new();
-    r->defers = r->cache != NULL && r->seen != NULL && tl_behind_start(r);
+    r->ahead = tl_ahead_new(r->db, r->read_once);
+    r->defers = r->cache != NULL && r->ahead != NULL && r->seen != NULL && tl_behind_start(r);
     return r->defers ? TL_OK : no_memory(r->path, why);
 }
 

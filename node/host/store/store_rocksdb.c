@@ -57,28 +57,52 @@ static bool is_worth_keeping(const struct rocks *r, struct tl_bytes key)
            key.ptr[0] != TL_KEY_LEAF && key.ptr[0] != TL_KEY_BY_LEAF;
 }
 
-static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
+static bool was_never_stored(const struct rocks *r, struct tl_bytes key)
 {
-    const struct tl_bytes key = found->key;
-    const bool keeps = is_worth_keeping(r, key);
+    return tl_rocks_is_filtered(r, key) && tl_seen_never(r->seen, key);
+}
+
+static enum tl_status read_now(struct rocks *r, struct tl_cached *found, bool once)
+{
     char *error = NULL;
 
-    found->absent = true;
-    if (tl_rocks_is_filtered(r, key) && tl_seen_never(r->seen, key))
-        return TL_OK;
     if (!is_ready(r))
         return TL_ERR_STORE;
-    r->pinned = tl_rocksdb.get_pinned(r->db, keeps ? r->read_once : r->read, (const char *)key.ptr,
-                                      key.len, &error);
+    r->pinned = tl_rocksdb.get_pinned(r->db, once ? r->read_once : r->read,
+                                      (const char *)found->key.ptr, found->key.len, &error);
     if (error != NULL)
         return store_fault(r, error);
     found->absent = r->pinned == NULL;
     if (!found->absent)
         found->value.ptr =
             (const uint8_t *)tl_rocksdb.pinnableslice_value(r->pinned, &found->value.len);
-    if (keeps)
-        (void)tl_cache_keep(r->cache, found);
     return TL_OK;
+}
+
+static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
+{
+    const bool keeps = is_worth_keeping(r, found->key);
+    enum tl_status status = TL_OK;
+
+    found->absent = true;
+    if (was_never_stored(r, found->key))
+        return TL_OK;
+    if (r->ahead == NULL || !tl_ahead_take(r->ahead, found))
+        status = read_now(r, found, keeps);
+    if (status == TL_OK && keeps)
+        (void)tl_cache_keep(r->cache, found);
+    return status;
+}
+
+/* A key that the cache lacks is not unwritten, so RocksDB has its value until the next commit. */
+static void rocks_expect(struct tl_store *store, struct tl_bytes key)
+{
+    struct rocks *r = rocks_of(store);
+    struct tl_cached cached;
+
+    if (r->ahead != NULL && tl_key_is_derived(key) && !tl_cache_get(r->cache, key, &cached) &&
+        !was_never_stored(r, key))
+        tl_ahead_want(r->ahead, key);
 }
 
 static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)
@@ -269,6 +293,8 @@ static enum tl_status rocks_commit(struct tl_store *store, bool sync)
             (void)!tl_behind_await(r->behind, UINT64_MAX, r->fault);
         return TL_ERR_STORE;
     }
+    if (r->ahead != NULL)
+        tl_ahead_forget(r->ahead);
     tl_gathered_end(&r->gathered);
     if (r->read_only)
         status = defer(r);
@@ -292,6 +318,7 @@ const struct tl_store_ops tl_rocks_ops = {
     .del = rocks_del,
     .commit = rocks_commit,
     .abandon = rocks_abandon,
+    .expect = rocks_expect,
 };
 
 enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why)
