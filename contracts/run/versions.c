@@ -129,6 +129,11 @@ static uint32_t type_since(uint16_t type)
     return TL_RULES_OLDEST;
 }
 
+bool tl_rules_have_packs(uint32_t version)
+{
+    return version >= 15;
+}
+
 bool tl_rules_have_type(uint32_t version, uint16_t type)
 {
     return version >= type_since(type);

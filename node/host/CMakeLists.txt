@@ -7,7 +7,8 @@ tl_room(tl_host
             store/rocksdb_library.c store/store_ahead.c store/store_behind.c store/store_cache.c store/store_gathered.c store/store_land.c
             store/store_open.c store/store_pairs.c store/store_rocksdb.c store/store_seen.c store/store_tail.c
             backup/backup_box.c backup/backup_read.c backup/backup_stage.c backup/backup_write.c
-            vault/access_log.c vault/blob_sync.c vault/vault_keys.c vault/vault_parts.c vault/vault_record.c vault/vault_store.c
+            vault/access_log.c vault/blob_pack.c vault/blob_sync.c vault/vault_blobs.c vault/vault_keys.c
+            vault/vault_parts.c vault/vault_record.c vault/vault_seals.c vault/vault_store.c
             vault/document_box.c vault/document_store.c
     HEADERS include/tl/why.h include/tl/file.h include/tl/keyfile.h include/tl/memberdir.h include/tl/address.h include/tl/config.h
             include/tl/tlscert.h include/tl/tls_pin.h include/tl/yaml.h include/tl/packing.h include/tl/store_rocksdb.h include/tl/logline.h

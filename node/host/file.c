@@ -1,4 +1,5 @@
 /* Reads whole files, opens new ones, and keeps directories.  file_stream.c writes files. */
+#define _DEFAULT_SOURCE /* explicit_bzero */
 #include "tl/file.h"
 
 #include "tl/check.h"
@@ -51,10 +52,8 @@ void tl_random(void *out, size_t len)
 
 void tl_wipe(void *memory, size_t len)
 {
-    volatile uint8_t *at = memory;
-
-    while (len-- > 0)
-        *at++ = 0;
+    if (len != 0)
+        explicit_bzero(memory, len);
 }
 
 void tl_file_bytes_free(struct tl_file_bytes *bytes)

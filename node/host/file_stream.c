@@ -215,3 +215,18 @@ enum tl_status tl_file_reader_end(struct tl_file_reader *reader, enum tl_status 
     reader->file = NULL;
     return reader->error == 0 ? status : failed("read", reader->path, reader->error, why);
 }
+
+enum tl_status tl_fd_read_at(int fd, uint64_t offset, struct tl_buf *out, struct tl_why *why)
+{
+    while (out->len < out->cap) {
+        const ssize_t got = pread(fd, out->ptr + out->len, out->cap - out->len, (off_t)offset);
+
+        if (got < 0 && errno == EINTR)
+            continue;
+        if (got <= 0)
+            return got == 0 ? TL_OK : tl_fd_failed(fd, "read", why);
+        out->len += (size_t)got;
+        offset += (uint64_t)got;
+    }
+    return TL_OK;
+}

@@ -7,6 +7,7 @@
 #include <sodium/crypto_aead_xchacha20poly1305.h>
 #include <sodium/crypto_box.h>
 #include <sodium/crypto_generichash.h>
+#include <sodium/crypto_kdf.h>
 #include <sodium/utils.h>
 #include <string.h>
 
@@ -15,6 +16,8 @@ _Static_assert(TL_VAULT_KEY_BYTES == crypto_aead_xchacha20poly1305_ietf_KEYBYTES
 _Static_assert(TL_VAULT_NONCE_BYTES == crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, "a nonce");
 _Static_assert(TL_VAULT_TAG_BYTES == crypto_aead_xchacha20poly1305_ietf_ABYTES, "a tag");
 _Static_assert(TL_SECKEY_BYTES == TL_SEED_BYTES + crypto_box_SECRETKEYBYTES, "seed and secret");
+_Static_assert(TL_VAULT_LOCKED_BYTES == TL_VAULT_KEY_BYTES + TL_VAULT_OVERHEAD, "a locked key");
+_Static_assert(TL_SEED_BYTES == crypto_kdf_KEYBYTES, "a seed derives keys");
 _Static_assert(TL_SEED_BYTES == crypto_box_SEEDBYTES, "a seed makes a key");
 
 _Static_assert(sizeof(struct tl_vault_shortcut) == crypto_box_BEFORENMBYTES, "a shared key");
@@ -123,4 +126,34 @@ enum tl_status tl_vault_decrypt(struct tl_buf *out, const struct tl_vault_data_k
         return TL_ERR_SIGNATURE;
     out->len += blob.len - TL_VAULT_OVERHEAD;
     return TL_OK;
+}
+
+static void lock_of(struct tl_vault_data_key *lock, const struct tl_seckey *sec)
+{
+    TL_CHECK(crypto_kdf_derive_from_key(lock->b, sizeof lock->b, 1, "tl-vault", sec->b) == 0);
+}
+
+void tl_vault_lock(uint8_t out[TL_VAULT_LOCKED_BYTES], const struct tl_vault_data_key *key,
+                   struct tl_bytes bound, const struct tl_seckey *sec)
+{
+    struct tl_buf locked = tl_buf(out, TL_VAULT_LOCKED_BYTES);
+    struct tl_vault_data_key lock;
+
+    lock_of(&lock, sec);
+    tl_vault_encrypt(&locked, &lock, bound, tl_bytes(key->b, sizeof key->b));
+    tl_wipe(&lock, sizeof lock);
+}
+
+enum tl_status tl_vault_unlock(struct tl_vault_data_key *key,
+                               const uint8_t locked[TL_VAULT_LOCKED_BYTES], struct tl_bytes bound,
+                               const struct tl_seckey *sec)
+{
+    struct tl_buf out = tl_buf(key->b, sizeof key->b);
+    struct tl_vault_data_key lock;
+    enum tl_status status;
+
+    lock_of(&lock, sec);
+    status = tl_vault_decrypt(&out, &lock, bound, tl_bytes(locked, TL_VAULT_LOCKED_BYTES));
+    tl_wipe(&lock, sizeof lock);
+    return status;
 }

@@ -157,6 +157,7 @@ static enum tl_status plan_versions(struct tl_node *node, struct tl_vault_job *j
 
     if (st != TL_OK)
         return st;
+    job->packing = tl_rules_have_packs(node->epoch.genesis.rules);
     job->versions = calloc(question.items.count + 1u, sizeof *job->versions);
     if (job->versions == NULL)
         return TL_ERR_NO_MEMORY;

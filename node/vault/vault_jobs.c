@@ -63,6 +63,7 @@ static enum tl_status put(struct tl_vault_job *job)
     enum tl_status st =
         memory == NULL || !room(job, (size_t)TL_VAULT_ITEMS_MAX * 64u) ? TL_ERR_NO_MEMORY : TL_OK;
 
+    tl_vault_store_pack(job->store, job->packing);
     if (st == TL_OK)
         st =
             tl_record_decode(&tl_vault_put_record, &question, tl_bytes(job->input, job->input_len));
@@ -165,6 +166,7 @@ static enum tl_status take(struct tl_vault_job *job)
 {
     if (tl_vault_store_has(job->store, &job->case_id, &job->commitment, false))
         return TL_OK; /* said again: its acknowledgement was lost */
+    tl_vault_store_pack(job->store, job->packing);
     return tl_vault_store_take(job->store, &job->case_id, &job->commitment,
                                tl_bytes(job->input, job->input_len));
 }

@@ -58,8 +58,7 @@ class People:
 
 
 def has_blob(node, case):
-    return any(name.startswith(case) for _, _, names in os.walk(os.path.join(node.dir, "vault", "blobs"))
-               for name in names)
+    return bool(privacy.blobs(node, case))
 
 
 def put_away(consortium):

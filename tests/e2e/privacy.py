@@ -6,10 +6,12 @@ removed  a member that was removed gets nobody's data any more, whoever sends it
 vault    delivery follows custody, also through restarts; every read is logged; access by key, role and case.
 privacy  planted data is found nowhere but by those entitled, in no encoding, and after erasure by nobody.
 """
+import contextlib
 import csv
 import glob
 import json
 import os
+import pathlib
 import shutil
 import tempfile
 import time
@@ -153,10 +155,16 @@ def recall(consortium, creditor, a, found):
     refused(get(a, CASE), "does not have custody", "a read after recall and restart")
 
 
-def blobs(node):
-    """Blobs of the case, by name."""
-    return [name for _, _, names in os.walk(os.path.join(node.dir, "vault", "blobs")) for name in names
-            if name.startswith(CASE)]
+def blobs(node, case=CASE):
+    """The file of each blob of the case: its own, or a pack."""
+    found = []
+    for path in sorted(pathlib.Path(node.dir).glob("vault/blobs/*/*")):
+        if path.name.startswith(case):
+            found.append(path)
+        elif path.name.startswith("pack-"):
+            with contextlib.suppress(FileNotFoundError):
+                found += [path] * path.read_bytes().count(b"\x94\xc4\x10" + bytes.fromhex(case))
+    return found
 
 
 def cases_are_restricted(consortium, a, b):

@@ -1,5 +1,4 @@
 """Documents follow custody through placement, recall, sale and erasure; they survive restarts, backups and a lost vault."""
-import glob
 import hashlib
 import os
 import pathlib
@@ -38,8 +37,7 @@ def attach(node, case, kind, *paths):
 
 
 def boxes(node, case=CASE):
-    found = [pathlib.Path(path) for path in glob.glob(f"{node.dir}/vault/blobs/*/{case}-*")]
-    return sorted(found, key=lambda path: path.name)
+    return privacy.blobs(node, case)
 
 
 def holds(node, count, case=CASE):

@@ -1,10 +1,12 @@
 /* A vault on a disk: what is put comes back, what is destroyed never does. */
+#define _GNU_SOURCE /* memmem */
 #include "scratch.h"
 
 #include "tl/vault_store.h"
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -17,6 +19,7 @@
 
 #define PLANTED "Maria Rossi-Planted"
 
+static bool packing; /* of the stores that are opened */
 static struct tl_keyfile owner;
 static struct tl_keyfile agency;
 static uint8_t plain_room[TL_VAULT_RECORD_BYTES];
@@ -44,6 +47,7 @@ static struct tl_vault_store *open_store(void **state, const char *name,
     }
     if (tl_vault_store_open(&store, &plan, &why) != TL_OK)
         fail_msg("%s", why.text);
+    tl_vault_store_pack(store, packing);
     return store;
 }
 
@@ -53,10 +57,10 @@ static void make_keys(void)
     assert_int_equal(tl_keyfile_generate(&agency, TL_KEY_VAULT, "agency", "main", NULL), TL_OK);
 }
 
-static struct tl_hash put(struct tl_vault_store *store, struct tl_id id, uint32_t version,
-                          const char *name)
+static struct tl_hash put_unsettled(struct tl_vault_store *store, struct tl_id id, uint32_t version,
+                                    const char *name)
 {
-    uint8_t room[512];
+    uint8_t room[TL_VAULT_VALUE_MAX + 64];
     struct tl_buf buf = tl_buf(room, sizeof room);
     struct tl_list fields = {TL_BYTES_NONE, 0};
     struct tl_vault_text text = {tl_bytes_str("name"), tl_bytes_str(name)};
@@ -66,8 +70,37 @@ static struct tl_hash put(struct tl_vault_store *store, struct tl_id id, uint32_
     text = (struct tl_vault_text){tl_bytes_str("phone"), tl_bytes_str("+1-202-555-0142")};
     tl_list_add(&fields, &buf, &tl_vault_text_record, &text);
     assert_int_equal(tl_vault_store_put(store, &id, version, fields, &commitment), TL_OK);
+    return commitment;
+}
+
+static struct tl_hash put(struct tl_vault_store *store, struct tl_id id, uint32_t version,
+                          const char *name)
+{
+    const struct tl_hash commitment = put_unsettled(store, id, version, name);
+
     assert_int_equal(tl_vault_store_settle(store), TL_OK);
     return commitment;
+}
+
+/* Counts the files of the store "o" that hold these bytes, and names the last. */
+static size_t files_with(void **state, const void *bytes, size_t len, char path[TL_PATH_MAX])
+{
+    glob_t all = {0};
+    size_t count = 0;
+
+    (void)glob(scratch_path(state, "o-vault/blobs/*/*"), 0, NULL, &all);
+    for (size_t i = 0; i < all.gl_pathc; i++) {
+        struct tl_file_bytes file;
+
+        assert_int_equal(tl_file_read(all.gl_pathv[i], 1 << 20, &file, NULL), TL_OK);
+        if (memmem(file.text, file.len, bytes, len) != NULL) {
+            (void)snprintf(path, TL_PATH_MAX, "%s", all.gl_pathv[i]);
+            count++;
+        }
+        tl_file_bytes_free(&file);
+    }
+    globfree(&all);
+    return count;
 }
 
 static enum tl_status read_back(struct tl_vault_store *store, struct tl_id id,
@@ -175,12 +208,10 @@ static void the_destroyed_is_gone_from_both_copies(void **state)
     struct tl_file_bytes backup;
     struct tl_id id = id_of(5);
     char path[TL_PATH_MAX];
-    char hex[65];
     uint32_t gone;
 
-    tl_hex(hex, tl_bytes(now.b, 16));
-    (void)snprintf(path, sizeof path, "%s/blobs/05/05010203000000000000000000000000-%.32s",
-                   scratch_path(state, "o-vault"), hex);
+    assert_int_equal(files_with(state, now.b, sizeof now.b, path), 1);
+    assert_non_null(strstr(path, !packing ? "/05/0501020300" : "/pack-"));
     assert_int_equal(tl_file_read(path, 1 << 20, &backup, NULL), TL_OK);
     assert_int_equal(tl_vault_store_destroy(store, &id, &now, 2, &gone), TL_OK);
     assert_int_equal(gone, 1);
@@ -587,38 +618,134 @@ static void many_people_settle_at_once(void **state)
     }
 }
 
+static void destroy(struct tl_vault_store *store, struct tl_id id)
+{
+    uint32_t gone;
+
+    assert_int_equal(tl_vault_store_destroy(store, &id, NULL, 0, &gone), TL_OK);
+    assert_int_equal(gone, 1);
+}
+
+/* Whichever bytes a power cut loses, the data counts as missing, and a delivery restores it. */
+static void a_torn_blob_comes_again(void **state)
+{
+    struct tl_vault_store *from = open_store(state, "g", &agency);
+    struct tl_vault_store *store = open_store(state, "o", &owner);
+    const struct tl_id id = id_of(3);
+    const struct tl_hash commitment = put(from, id, 1, PLANTED);
+    struct tl_buf parcel = tl_buf(parcel_room, sizeof parcel_room);
+    struct tl_file_bytes file;
+    char path[TL_PATH_MAX];
+    int fd;
+
+    assert_int_equal(tl_vault_store_wrap(from, &id, &commitment, &owner.pub, &parcel), TL_OK);
+    assert_int_equal(tl_vault_store_take(store, &id, &commitment, tl_buf_bytes(&parcel)), TL_OK);
+    assert_int_equal(tl_vault_store_settle(store), TL_OK);
+    assert_int_equal(files_with(state, "", 0, path), 1);
+    assert_int_equal(tl_file_read(path, 4096, &file, NULL), TL_OK);
+    fd = open(path, O_WRONLY);
+    for (size_t at = 0; at < file.len; at++) {
+        assert_int_equal(pwrite(fd, file.text, file.len, 0), file.len);
+        assert_true(tl_vault_store_has(store, &id, &commitment, false));
+        assert_int_equal(pwrite(fd, &(char){(char)~file.text[at]}, 1, (off_t)at), 1);
+        assert_false(tl_vault_store_has(store, &id, &commitment, false));
+        assert_int_equal(ftruncate(fd, (off_t)at), 0);
+        assert_false(tl_vault_store_has(store, &id, &commitment, false));
+    }
+    assert_int_equal(tl_vault_store_take(store, &id, &commitment, tl_buf_bytes(&parcel)), TL_OK);
+    assert_int_equal(read_back(store, id, &commitment), TL_OK);
+    (void)close(fd);
+    tl_file_bytes_free(&file);
+    tl_vault_store_close(from);
+    tl_vault_store_close(store);
+}
+
+/* The first ten are stored as before an upgrade.  The rest, of many lengths, fill several packs. */
+static void an_erasure_leaves_the_neighbors_and_at_last_no_file(void **state)
+{
+    enum { PEOPLE = 251 };
+    struct tl_vault_store *store = open_store(state, "o", &owner);
+    struct tl_hash commitment[PEOPLE];
+    char name[TL_VAULT_VALUE_MAX] = "";
+    char path[TL_PATH_MAX];
+
+    for (uint8_t i = 0; i < PEOPLE; i++) {
+        memset(name, 'x', i * 16u);
+        tl_vault_store_pack(store, i >= 10);
+        commitment[i] = put_unsettled(store, id_of(i), 1, name);
+    }
+    assert_int_equal(files_with(state, "", 0, path), 10 + 3);
+    for (uint32_t n = 0; n < PEOPLE; n++) {
+        const uint8_t i = (uint8_t)(n * 97u % PEOPLE);
+
+        assert_int_equal(read_back(store, id_of(i), &commitment[i]), TL_OK);
+        destroy(store, id_of(i));
+        assert_int_equal(files_with(state, commitment[i].b, TL_HASH_BYTES, path), 0);
+    }
+    assert_int_equal(tl_vault_store_settle(store), TL_OK);
+    assert_int_equal(files_with(state, "", 0, path), 0);
+    tl_vault_store_close(store);
+}
+
+static void an_erasure_changes_neither_a_backups_link_nor_the_age(void **state)
+{
+    const struct timespec then[] = {{1000, 0}, {1000, 0}};
+    struct tl_vault_store *store = open_store(state, "o", &owner);
+    struct tl_hash commitment[3];
+    struct tl_file_bytes linked;
+    const struct tl_id last = id_of(2);
+    char path[TL_PATH_MAX];
+    uint32_t gone;
+
+    for (uint8_t i = 0; i < 3; i++)
+        commitment[i] = put_unsettled(store, id_of(i), 1, PLANTED);
+    assert_int_equal(files_with(state, "", 0, path), 1);
+    assert_int_equal(utimensat(AT_FDCWD, path, then, 0), 0);
+    assert_int_equal(link(path, scratch_path(state, "staged")), 0);
+    destroy(store, id_of(0));
+    destroy(store, id_of(1));
+    assert_int_equal(tl_file_read(scratch_path(state, "staged"), 4096, &linked, NULL), TL_OK);
+    for (uint8_t i = 0; i < 3; i++) {
+        assert_non_null(memmem(linked.text, linked.len, commitment[i].b, TL_HASH_BYTES));
+        assert_int_equal(files_with(state, commitment[i].b, TL_HASH_BYTES, path), i == 2);
+    }
+    assert_int_equal(read_back(store, last, &commitment[2]), TL_OK);
+    assert_int_equal(tl_vault_store_expire(store, &last, 1001, &gone), TL_OK);
+    assert_int_equal(gone, 1);
+    tl_file_bytes_free(&linked);
+    tl_vault_store_close(store);
+}
+
+#define ON_DISK(test) cmocka_unit_test_setup_teardown(test, scratch_setup, scratch_teardown)
+
 int main(void)
 {
+    const struct CMUnitTest either_way[] = {
+        ON_DISK(many_people_settle_at_once),
+        ON_DISK(what_is_put_comes_back_sealed),
+        ON_DISK(a_parcel_is_held_to_its_commitment),
+        ON_DISK(the_destroyed_is_gone_from_both_copies),
+        ON_DISK(what_the_ledger_never_heard_of_expires),
+        ON_DISK(one_old_copy_of_the_keys_is_healed),
+        ON_DISK(many_keys_are_found_and_their_room_used_again),
+        ON_DISK(another_key_opens_what_was_sealed_before),
+        ON_DISK(a_pass_that_was_cut_short_is_begun_again),
+        ON_DISK(a_torn_blob_comes_again),
+    };
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_shortcut_changes_no_sealed_key),
-        cmocka_unit_test_setup_teardown(many_people_settle_at_once, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(what_is_put_comes_back_sealed, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(a_parcel_is_held_to_its_commitment, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(the_destroyed_is_gone_from_both_copies, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(what_the_ledger_never_heard_of_expires, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(one_old_copy_of_the_keys_is_healed, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(many_keys_are_found_and_their_room_used_again,
-                                        scratch_setup, scratch_teardown),
-        cmocka_unit_test_setup_teardown(another_key_opens_what_was_sealed_before, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(a_pass_that_was_cut_short_is_begun_again, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(no_damage_shortens_the_read_log, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(the_read_log_goes_on_in_another_file, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(zeros_for_the_last_read_are_a_crash, scratch_setup,
-                                        scratch_teardown),
-        cmocka_unit_test_setup_teardown(the_read_log_chains_and_survives_a_torn_end, scratch_setup,
-                                        scratch_teardown),
+        ON_DISK(an_erasure_leaves_the_neighbors_and_at_last_no_file),
+        ON_DISK(an_erasure_changes_neither_a_backups_link_nor_the_age),
+        ON_DISK(no_damage_shortens_the_read_log),
+        ON_DISK(the_read_log_goes_on_in_another_file),
+        ON_DISK(zeros_for_the_last_read_are_a_crash),
+        ON_DISK(the_read_log_chains_and_survives_a_torn_end),
     };
+    int failed;
 
     make_keys();
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    failed = cmocka_run_group_tests_name("in files", either_way, NULL, NULL);
+    packing = true;
+    failed += cmocka_run_group_tests_name("in packs", either_way, NULL, NULL);
+    return failed + cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -224,6 +224,14 @@ enum tl_status tl_fd_failed(int fd, const char *verb, struct tl_why *why)
     return tl_why_set(why, TL_ERR_IO, "cannot %s snapshot %d", verb, fd);
 }
 
+/* Only vaults read this way, and simulated members keep none. */
+enum tl_status tl_fd_read_at(int fd, uint64_t offset, struct tl_buf *out, struct tl_why *why)
+{
+    (void)offset;
+    (void)out;
+    return tl_fd_failed(fd, "read", why);
+}
+
 enum tl_status tl_fd_write_at(int fd, uint64_t offset, struct tl_bytes bytes, struct tl_why *why)
 {
     struct snap *snap = &snaps[fd - SNAP_FD];

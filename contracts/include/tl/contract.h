@@ -102,6 +102,8 @@ bool tl_rules_raised(uint32_t now, uint32_t next);
 bool tl_rules_within(uint32_t version, uint32_t oldest, uint32_t newest);
 /* tl_rules_have_room: every program that knows these rules accepts TL_BLOCK_ROOM_BYTES. */
 bool tl_rules_have_room(uint32_t version);
+/* tl_rules_have_packs: every program that knows these rules reads a vault's packs. */
+bool tl_rules_have_packs(uint32_t version);
 /* tl_rules_have_type: the rules of that version know entries of this type. */
 bool tl_rules_have_type(uint32_t version, uint16_t type);
 /* tl_rules_for_policy: the oldest version under which a ledger accepts this policy.  Older rules

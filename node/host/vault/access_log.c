@@ -47,21 +47,10 @@ static void chain(struct tl_hash *out, struct tl_bytes record)
 /* What lies at `at`, and zeros where the file ends. */
 static enum tl_status read_at(int fd, uint64_t at, uint8_t *out, size_t len)
 {
-    size_t have = 0;
+    struct tl_buf got = tl_buf(out, len);
 
     memset(out, 0, len);
-    while (have < len) {
-        ssize_t got = pread(fd, out + have, len - have, (off_t)(at + have));
-
-        if (got < 0 && errno == EINTR)
-            continue;
-        if (got < 0)
-            return tl_fd_failed(fd, "read", NULL);
-        if (got == 0)
-            break;
-        have += (size_t)got;
-    }
-    return TL_OK;
+    return tl_fd_read_at(fd, at, &got, NULL);
 }
 
 /* The bytes of the record at `at`; empty: there is none. */

@@ -5,12 +5,30 @@
 #include "tl/file.h"
 #include "tl/file_stream.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/vfs.h>
 #include <unistd.h>
+
+int tl_blob_create(const char *path, int more_flags)
+{
+    const int flags = O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW | more_flags;
+    char dir[TL_PATH_MAX];
+    int fd = open(path, flags, 0600);
+
+    if (fd < 0 && errno == ENOENT) {
+        (void)snprintf(dir, sizeof dir, "%.*s", (int)(strrchr(path, '/') - path), path);
+        if (tl_dir_make(dir, TL_FILE_SECRET, NULL) != TL_OK)
+            return -1;
+        fd = open(path, flags, 0600);
+    }
+    if (fd < 0)
+        (void)tl_why_errno(NULL, TL_ERR_IO, "cannot create \"%s\"", path);
+    return fd;
+}
 
 /* Elsewhere, as on FUSE, syncfs may return before the data is durable. */
 static bool can_sync_whole(int fd)
@@ -59,6 +77,7 @@ static enum tl_status sync_files(struct tl_blob_sync *s)
             st = tl_fd_failed(s->file[i], "write", NULL);
     }
     close_files(s);
+    s->failed |= st != TL_OK;
     return st;
 }
 
@@ -90,12 +109,16 @@ enum tl_status tl_blob_sync_add(struct tl_blob_sync *s, int fd, uint8_t folder)
     return TL_OK;
 }
 
-void tl_blob_sync_folder(struct tl_blob_sync *s, uint8_t folder)
+enum tl_status tl_blob_sync_remove(struct tl_blob_sync *s, const char *path, uint8_t folder)
 {
+    if (unlink(path) != 0)
+        return errno == ENOENT ? TL_OK
+                               : tl_why_errno(NULL, TL_ERR_IO, "cannot remove \"%s\"", path);
     s->folder[folder] = true;
+    return TL_OK;
 }
 
-enum tl_status tl_blob_sync_all(struct tl_blob_sync *s)
+static enum tl_status sync_rest(struct tl_blob_sync *s)
 {
     enum tl_status st;
 
@@ -109,4 +132,13 @@ enum tl_status tl_blob_sync_all(struct tl_blob_sync *s)
     s->many = false;
     memset(s->folder, 0, sizeof s->folder);
     return TL_OK;
+}
+
+enum tl_status tl_blob_sync_all(struct tl_blob_sync *s)
+{
+    const enum tl_status st = sync_rest(s);
+    const bool failed = s->failed;
+
+    s->failed = false;
+    return failed ? TL_ERR_IO : st;
 }

@@ -30,24 +30,12 @@ static bool path_of(struct tl_vault_store *s, const struct tl_document_place *pl
 static enum tl_status read_at(const char *path, uint32_t offset, struct tl_buf *out)
 {
     const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-    enum tl_status st = TL_OK;
-    off_t at = offset;
+    enum tl_status st;
 
     if (fd < 0)
         return errno == ENOENT ? TL_ERR_NOT_FOUND
                                : tl_why_errno(NULL, TL_ERR_IO, "cannot open \"%s\"", path);
-    while (st == TL_OK && out->len < out->cap) {
-        const ssize_t got = pread(fd, out->ptr + out->len, out->cap - out->len, at);
-
-        if (got == 0)
-            break;
-        if (got < 0 && errno != EINTR)
-            st = tl_fd_failed(fd, "read", NULL);
-        if (got > 0) {
-            out->len += (size_t)got;
-            at += got;
-        }
-    }
+    st = tl_fd_read_at(fd, offset, out, NULL);
     (void)close(fd);
     return st;
 }
@@ -57,7 +45,7 @@ static enum tl_status read_at(const char *path, uint32_t offset, struct tl_buf *
 /* The name may be left over as a link to a stored box, which must not be overwritten. */
 static enum tl_status incoming_clear(struct tl_vault_store *s, char path[TL_PATH_MAX])
 {
-    if (!tl_path_join(path, TL_PATH_MAX, tl_vault_blobs_dir(s), INCOMING))
+    if (!tl_path_join(path, TL_PATH_MAX, s->blobs, INCOMING))
         return TL_ERR_LIMIT;
     return unlink(path) == 0 || errno == ENOENT
                ? TL_OK
@@ -71,15 +59,17 @@ static enum tl_status incoming_keep(struct tl_vault_store *s, const char *incomi
 {
     char path[TL_PATH_MAX];
     char dir[TL_PATH_MAX];
+    struct tl_vault_slot slot = {.case_id = place->case_id, .document = true};
     enum tl_status st;
 
+    memcpy(slot.mark, place->commitment.b, sizeof slot.mark);
     if (!path_of(s, place, path))
         return TL_ERR_LIMIT;
     memcpy(dir, path, sizeof dir);
     *strrchr(dir, '/') = '\0';
     st = tl_dir_make(dir, TL_FILE_SECRET, NULL);
     if (st == TL_OK)
-        st = tl_vault_key_keep(s, &place->case_id, &place->commitment, true, key);
+        st = tl_vault_key_keep(s, &slot, key);
     if (st == TL_OK)
         st = tl_vault_keys_sync(tl_vault_store_keys(s));
     if (st == TL_OK && rename(incoming, path) != 0)

@@ -23,7 +23,17 @@
 enum slot_state { SLOT_NONE = 0, SLOT_LIVE = 1, SLOT_DESTROYED = 2 };
 
 /* Where each part of a slot lies. */
-enum { AT_STATE = 4, AT_DOCUMENT = 5, AT_ACKED = 8, AT_CASE = 12, AT_MARK = 28, AT_SEALED = 44 };
+enum {
+    AT_STATE = 4,
+    AT_DOCUMENT = 5,
+    AT_PACKED = 6,
+    AT_ACKED = 8,
+    AT_CASE = 12,
+    AT_MARK = 28,
+    AT_SEALED = 44,
+    AT_PLACE = AT_SEALED + TL_VAULT_LOCKED_BYTES
+};
+_Static_assert(AT_PLACE + sizeof(struct tl_vault_place) == SUM_AT, "a place fills the rest");
 _Static_assert(AT_SEALED + TL_VAULT_SEALED_BYTES == SUM_AT, "a slot is full");
 
 struct entry {
@@ -66,6 +76,11 @@ static void pack(uint8_t out[SLOT_BYTES], const struct entry *entry, const uint8
     memcpy(out + AT_MARK, entry->slot.mark, TL_VAULT_MARK_BYTES);
     if (sealed != NULL)
         memcpy(out + AT_SEALED, sealed, TL_VAULT_SEALED_BYTES);
+    if (sealed != NULL && entry->slot.place.pack != 0) {
+        out[AT_PACKED] = 1;
+        tl_put_u32be(out + AT_PLACE, entry->slot.place.pack);
+        tl_put_u32be(out + AT_PLACE + 4, entry->slot.place.at);
+    }
     sum(out + SUM_AT, out);
 }
 
@@ -85,6 +100,9 @@ static bool unpack(struct entry *entry, const uint8_t in[SLOT_BYTES])
     entry->slot.acked = tl_get_u32be(in + AT_ACKED);
     memcpy(entry->slot.case_id.b, in + AT_CASE, TL_ID_BYTES);
     memcpy(entry->slot.mark, in + AT_MARK, TL_VAULT_MARK_BYTES);
+    if (in[AT_PACKED] != 0)
+        entry->slot.place =
+            (struct tl_vault_place){tl_get_u32be(in + AT_PLACE), tl_get_u32be(in + AT_PLACE + 4)};
     return true;
 }
 
@@ -354,6 +372,16 @@ enum tl_status tl_vault_keys_get(struct tl_vault_keys *k, const struct tl_id *id
         }
     }
     return TL_ERR_CORRUPT;
+}
+
+bool tl_vault_keys_slot(struct tl_vault_keys *k, const struct tl_id *id,
+                        const uint8_t mark[TL_VAULT_MARK_BYTES], struct tl_vault_slot *out)
+{
+    const uint32_t at = find(k, id, mark);
+
+    if (at != NO_SLOT)
+        *out = k->entry[at].slot;
+    return at != NO_SLOT;
 }
 
 uint32_t tl_vault_keys_number(struct tl_vault_keys *k, const struct tl_id *id,

@@ -75,19 +75,23 @@ enum tl_status tl_vault_record_make(struct tl_buf *out, struct tl_hash *commitme
     size_t start = out->len;
     struct tl_personal record;
     struct tl_vault_text text;
+    struct tl_hash salt[TL_VAULT_FIELDS_MAX];
+    const size_t salt_bytes = fields.count * sizeof salt[0];
 
     if (!fields_ok(fields))
         return TL_ERR_USAGE;
+    tl_random(salt, salt_bytes);
     tl_write_array(out, (uint32_t)tl_personal_record.count);
     tl_write_bin(out, tl_bytes(case_id->b, sizeof case_id->b));
     tl_write_uint(out, version);
     tl_write_array(out, fields.count);
     while (tl_list_next(&fields, &tl_vault_text_record, &text)) {
-        struct tl_personal_field field = {.name = text.name, .value = text.value};
+        struct tl_personal_field field = {
+            .name = text.name, .value = text.value, .salt = salt[fields.count]};
 
-        tl_random(field.salt.b, sizeof field.salt.b);
         tl_record_write(&tl_personal_field_record, &field, out);
     }
+    tl_wipe(salt, salt_bytes);
     if (out->full || tl_record_decode(&tl_personal_record, &record,
                                       tl_bytes(out->ptr + start, out->len - start)) != TL_OK)
         return TL_ERR_LIMIT;

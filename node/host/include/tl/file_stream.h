@@ -70,5 +70,8 @@ enum tl_status tl_fd_failed(int fd, const char *verb, struct tl_why *why);
 /* tl_fd_write_at writes all the bytes at an offset. */
 TL_MUST_USE enum tl_status tl_fd_write_at(int fd, uint64_t offset, struct tl_bytes bytes,
                                           struct tl_why *why);
+/* tl_fd_read_at appends to `out` from an offset, until it is full or the file ends. */
+TL_MUST_USE enum tl_status tl_fd_read_at(int fd, uint64_t offset, struct tl_buf *out,
+                                         struct tl_why *why);
 
 #endif

@@ -7,6 +7,8 @@
  *   blob        XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha-03), 24 random bytes
  *               of nonce, associated data that binds it to case and version
  *   sealed key  crypto_box_seal: X25519 with an ephemeral key, XSalsa20-Poly1305
+ *   locked key  a member's own copy, which needs no key exchange: XChaCha20-Poly1305
+ *               under a key derived from its secret vault key (crypto_kdf)
  *   vault key   X25519, of a seed of its own: never a signing key turned into
  *               another, so neither can be used against the other
  *
@@ -21,6 +23,7 @@
 #define TL_VAULT_NONCE_BYTES  24u
 #define TL_VAULT_TAG_BYTES    16u
 #define TL_VAULT_SEALED_BYTES 80u /* a key, sealed */
+#define TL_VAULT_LOCKED_BYTES 72u
 
 /* A data key: wipe it (tl_wipe) when done. */
 struct tl_vault_data_key {
@@ -53,6 +56,13 @@ TL_MUST_USE enum tl_status tl_vault_unseal_short(struct tl_vault_data_key *key,
                                                  const uint8_t sealed[TL_VAULT_SEALED_BYTES],
                                                  const struct tl_pubkey *pub,
                                                  const struct tl_seckey *sec);
+
+/* tl_vault_lock encrypts a key so that it opens only with the same `sec` and `bound`. */
+void tl_vault_lock(uint8_t out[TL_VAULT_LOCKED_BYTES], const struct tl_vault_data_key *key,
+                   struct tl_bytes bound, const struct tl_seckey *sec);
+TL_MUST_USE enum tl_status tl_vault_unlock(struct tl_vault_data_key *key,
+                                           const uint8_t locked[TL_VAULT_LOCKED_BYTES],
+                                           struct tl_bytes bound, const struct tl_seckey *sec);
 
 /* tl_vault_encrypt writes nonce ‖ ciphertext ‖ tag: plain.len + 40 bytes, for
  * which `out` has room.  The nonce is random, so a key may be used again. */

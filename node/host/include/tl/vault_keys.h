@@ -7,9 +7,11 @@
  * second directory is the key store's only backup, and it is written by the node
  * itself.
  *
- *   slot = generation u32be, state u8, document u8, 2 zero bytes, acknowledged u32be,
+ *   slot = generation u32be, state u8, document u8, packed u8, a zero byte, acknowledged u32be,
  *          case id, mark (first 16 bytes of the commitment), sealed key 80,
  *          first 4 bytes of SHA-256 over all that
+ *
+ * For a packed blob, the 80 bytes are a locked key (vault_box.h), pack u32be and offset u32be.
  *
  * A slot is written to both copies in place.  After a crash the higher generation
  * wins and is copied to the other, so that a key once destroyed in one copy is
@@ -29,12 +31,19 @@
 
 struct tl_vault_keys;
 
+/* Where a blob is stored.  Pack 0: in a file of its own. */
+struct tl_vault_place {
+    uint32_t pack;
+    uint32_t at;
+};
+
 /* What a slot says beside the key.  `acked` has a bit for each member that
  * acknowledged the blob. */
 struct tl_vault_slot {
     struct tl_id case_id;
     uint8_t mark[TL_VAULT_MARK_BYTES];
     uint32_t acked;
+    struct tl_vault_place place;
     bool document; /* the blob is a document, and no version of the personal data */
 };
 
@@ -52,6 +61,10 @@ TL_MUST_USE enum tl_status tl_vault_keys_put(struct tl_vault_keys *keys,
 TL_MUST_USE enum tl_status tl_vault_keys_get(struct tl_vault_keys *keys, const struct tl_id *id,
                                              const uint8_t mark[TL_VAULT_MARK_BYTES],
                                              uint8_t sealed[TL_VAULT_SEALED_BYTES]);
+/* tl_vault_keys_slot answers from memory.  False: there is no such key. */
+TL_MUST_USE bool tl_vault_keys_slot(struct tl_vault_keys *keys, const struct tl_id *id,
+                                    const uint8_t mark[TL_VAULT_MARK_BYTES],
+                                    struct tl_vault_slot *out);
 /* tl_vault_keys_number gives a key's place in the file, from 0, or UINT32_MAX if absent. */
 uint32_t tl_vault_keys_number(struct tl_vault_keys *keys, const struct tl_id *id,
                               const uint8_t mark[TL_VAULT_MARK_BYTES]);

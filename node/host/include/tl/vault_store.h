@@ -1,10 +1,11 @@
 /* tl/vault_store.h -- a member's vault on its disk.
  *
  *   DIR/blobs/HH/CASE-MARK    one version of one person's data, or a document, encrypted
+ *   DIR/blobs/HH/pack-NUMBER  many such versions that were stored together
  *   DIR/reads.log, .1, .2 ... access_log.h
  *   KEYS-A/, KEYS-B/          vault_keys.h
  *
- * A blob is written once under a name of its own and never changed.  Without its
+ * A blob is written once, and changes only by being erased.  Without its
  * key it is noise: copies and backups of DIR may be made freely, and erasing a
  * person needs none of them.  A blob whose key is gone, or a key whose blob a
  * crash has torn, counts as not there and is delivered again by who has it.
@@ -62,6 +63,10 @@ void tl_vault_store_close(struct tl_vault_store *store);
 struct tl_vault_keys *tl_vault_store_keys(struct tl_vault_store *store);
 struct tl_access_log *tl_vault_store_log(struct tl_vault_store *store);
 
+/* tl_vault_store_pack says whether new blobs go into packs, which 0.2.0 does not read.  At first
+ * each gets a file of its own. */
+void tl_vault_store_pack(struct tl_vault_store *store, bool packing);
+
 /* tl_vault_store_put salts, encrypts and keeps `fields` (tl_vault_text). */
 TL_MUST_USE enum tl_status tl_vault_store_put(struct tl_vault_store *store,
                                               const struct tl_id *case_id, uint32_t version,
@@ -73,8 +78,8 @@ TL_MUST_USE enum tl_status tl_vault_store_take(struct tl_vault_store *store,
                                                const struct tl_id *case_id,
                                                const struct tl_hash *commitment,
                                                struct tl_bytes parcel);
-/* tl_vault_store_has: key and blob are here; `briefly` looks at the blob's name alone, and
- * takes one for whole that a crash has torn. */
+/* tl_vault_store_has: the data is here and can be read.  `briefly` does not read the blob, and so
+ * misses damage inside it. */
 TL_MUST_USE bool tl_vault_store_has(struct tl_vault_store *store, const struct tl_id *case_id,
                                     const struct tl_hash *commitment, bool briefly);
 /* tl_vault_store_expect has the disk fetch a blob meanwhile, so that many are fetched at once. */
