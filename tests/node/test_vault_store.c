@@ -716,6 +716,45 @@ static void an_erasure_changes_neither_a_backups_link_nor_the_age(void **state)
     tl_vault_store_close(store);
 }
 
+static void all_keys_go_even_if_a_pack_cannot_be_changed(void **state)
+{
+    struct tl_vault_store *store = open_store(state, "o", &owner);
+    const struct tl_id id = id_of(1);
+    const struct tl_hash other = put_unsettled(store, id_of(2), 1, PLANTED);
+    char path[TL_PATH_MAX];
+    uint32_t gone;
+
+    (void)put_unsettled(store, id, 1, PLANTED);
+    (void)put(store, id, 2, PLANTED);
+    assert_int_equal(files_with(state, "", 0, path), 1);
+    assert_int_equal(link(path, scratch_path(state, "staged")), 0);
+    assert_int_equal(mkdir(scratch_path(state, "o-vault/blobs/repacking"), 0700), 0);
+    assert_int_equal(tl_vault_store_destroy(store, &id, NULL, 0, &gone), TL_ERR_IO);
+    assert_int_equal(gone, 2);
+    assert_int_equal(tl_vault_keys_count(tl_vault_store_keys(store)), 1);
+    assert_int_equal(read_back(store, id_of(2), &other), TL_OK);
+    tl_vault_store_close(store);
+}
+
+static void no_second_copy_outlives_a_redelivery_or_a_crash(void **state)
+{
+    struct tl_vault_store *store = open_store(state, "o", &owner);
+    const struct tl_id id = id_of(1);
+    const struct tl_hash commitment = put(store, id, 1, PLANTED);
+    struct tl_buf parcel = tl_buf(parcel_room, sizeof parcel_room);
+    char path[TL_PATH_MAX];
+
+    assert_int_equal(tl_vault_store_wrap(store, &id, &commitment, &owner.pub, &parcel), TL_OK);
+    assert_int_equal(tl_vault_store_take(store, &id, &commitment, tl_buf_bytes(&parcel)), TL_OK);
+    assert_int_equal(files_with(state, commitment.b, TL_HASH_BYTES, path), 1);
+    tl_vault_store_close(store);
+    assert_int_equal(link(path, scratch_path(state, "o-vault/blobs/repacking")), 0);
+    store = open_store(state, "o", &owner);
+    assert_false(tl_file_exists(scratch_path(state, "o-vault/blobs/repacking")));
+    assert_int_equal(read_back(store, id, &commitment), TL_OK);
+    tl_vault_store_close(store);
+}
+
 #define ON_DISK(test) cmocka_unit_test_setup_teardown(test, scratch_setup, scratch_teardown)
 
 int main(void)
@@ -736,6 +775,8 @@ int main(void)
         cmocka_unit_test(a_shortcut_changes_no_sealed_key),
         ON_DISK(an_erasure_leaves_the_neighbors_and_at_last_no_file),
         ON_DISK(an_erasure_changes_neither_a_backups_link_nor_the_age),
+        ON_DISK(all_keys_go_even_if_a_pack_cannot_be_changed),
+        ON_DISK(no_second_copy_outlives_a_redelivery_or_a_crash),
         ON_DISK(no_damage_shortens_the_read_log),
         ON_DISK(the_read_log_goes_on_in_another_file),
         ON_DISK(zeros_for_the_last_read_are_a_crash),

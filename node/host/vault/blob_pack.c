@@ -14,6 +14,8 @@
 
 /* No blob begins past this.  An erasure reads the whole pack. */
 #define PACK_BYTES ((uint32_t)256 << 10)
+/* Outside the folders that a backup takes. */
+#define COPY_NAME  "repacking"
 #define HEAD_BYTES 4u
 /* Most blobs are shorter, and take one read. */
 #define USUAL_BYTES 2048u
@@ -178,6 +180,34 @@ static enum tl_status overwrite(struct tl_packs *p, const struct erasure *e, uin
     return tl_blob_sync_add(p->sync, fd, folder);
 }
 
+void tl_packs_clean(const struct tl_packs *p)
+{
+    char copy[TL_PATH_MAX];
+
+    if (tl_path_join(copy, sizeof copy, p->sync->blobs, COPY_NAME))
+        (void)unlink(copy);
+}
+
+static enum tl_status replace(struct tl_packs *p, const struct erasure *e, uint8_t folder)
+{
+    char copy[TL_PATH_MAX];
+    const int fd = tl_path_join(copy, sizeof copy, p->sync->blobs, COPY_NAME)
+                       ? tl_blob_create(copy, O_TRUNC)
+                       : -1;
+    enum tl_status st;
+
+    if (fd < 0)
+        return TL_ERR_IO;
+    st = tl_fd_write_at(fd, 0, tl_bytes(e->after.text, e->after.len), NULL);
+    if (st == TL_OK && (fdatasync(fd) != 0 || rename(copy, e->path) != 0))
+        st = tl_fd_failed(fd, "write", NULL);
+    if (st == TL_OK)
+        return tl_blob_sync_add(p->sync, fd, folder);
+    (void)close(fd);
+    tl_packs_clean(p);
+    return st;
+}
+
 static enum tl_status apply(struct tl_packs *p, const struct erasure *e, uint8_t folder)
 {
     struct stat before;
@@ -188,9 +218,7 @@ static enum tl_status apply(struct tl_packs *p, const struct erasure *e, uint8_t
     if (stat(e->path, &before) != 0)
         return tl_why_errno(NULL, TL_ERR_IO, "cannot read \"%s\"", e->path);
     /* A backup in progress has a link to the pack, and still has the blob's key. */
-    st = before.st_nlink > 1
-             ? tl_file_write(e->path, tl_bytes(e->after.text, e->after.len), TL_FILE_SECRET, NULL)
-             : overwrite(p, e, folder);
+    st = before.st_nlink > 1 ? replace(p, e, folder) : overwrite(p, e, folder);
     /* The other blobs expire by this time if no entry names them. */
     (void)utimensat(AT_FDCWD, e->path, (struct timespec[]){before.st_atim, before.st_mtim}, 0);
     return st;

@@ -34,5 +34,7 @@ void tl_packs_expect(struct tl_packs *packs, struct tl_vault_place place);
  * keeps its modification time, and other links to it keep their content. */
 TL_MUST_USE enum tl_status tl_packs_erase(struct tl_packs *packs, struct tl_vault_place place,
                                           size_t len);
+/* tl_packs_clean removes the copy that an interrupted erasure left. */
+void tl_packs_clean(const struct tl_packs *packs);
 
 #endif

@@ -131,7 +131,7 @@ void tl_vault_store_expect(struct tl_vault_store *s, const struct tl_id *case_id
 }
 
 /* Bytes that are not this blob may be another's, and stay. */
-static enum tl_status erase_packed(struct tl_vault_store *s, const struct tl_vault_slot *slot)
+enum tl_status tl_vault_blob_blank(struct tl_vault_store *s, const struct tl_vault_slot *slot)
 {
     struct tl_stored_blob stored;
     const enum tl_status st = tl_vault_blob_read(s, slot, &stored);
@@ -149,7 +149,7 @@ enum tl_status tl_vault_blob_destroy(struct tl_vault_store *s, const struct tl_v
     enum tl_status st = tl_vault_key_destroy(s, slot);
 
     if (st == TL_OK && slot->place.pack != 0)
-        st = erase_packed(s, slot);
+        st = tl_vault_blob_blank(s, slot);
     if (st == TL_OK && tl_vault_blob_path(s, &slot->case_id, slot->mark, path, sizeof path))
         st = tl_blob_sync_remove(&s->unsynced, path, slot->case_id.b[0]);
     return st;

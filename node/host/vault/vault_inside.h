@@ -51,7 +51,10 @@ TL_MUST_USE enum tl_status tl_vault_blob_read(struct tl_vault_store *store,
 /* Does not read it.  *put_s is Unix time. */
 TL_MUST_USE bool tl_vault_blob_exists(const struct tl_vault_store *store,
                                       const struct tl_vault_slot *slot, uint64_t *put_s);
-/* With its key. */
+/* Overwrites a packed blob, and leaves its key alone. */
+TL_MUST_USE enum tl_status tl_vault_blob_blank(struct tl_vault_store *store,
+                                               const struct tl_vault_slot *slot);
+/* With its key, which may be gone even if this fails. */
 TL_MUST_USE enum tl_status tl_vault_blob_destroy(struct tl_vault_store *store,
                                                  const struct tl_vault_slot *slot);
 

@@ -37,10 +37,11 @@ static enum tl_status open_parts(struct tl_vault_store *s, const struct tl_vault
         !tl_path_join(path, sizeof path, plan->dir, "reads.log"))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", plan->dir);
     st = tl_dir_make(s->blobs, TL_FILE_SECRET, why);
-    if (st == TL_OK)
-        tl_blob_sync_open(&s->unsynced, s->blobs);
-    if (st == TL_OK)
-        st = tl_access_log_open(&s->log, path, TL_ACCESS_LOG_BYTES, why);
+    if (st != TL_OK)
+        return st;
+    tl_blob_sync_open(&s->unsynced, s->blobs);
+    tl_packs_clean(&s->packs);
+    st = tl_access_log_open(&s->log, path, TL_ACCESS_LOG_BYTES, why);
     return st == TL_OK ? tl_vault_keys_open(&s->keys, plan->keys_a, plan->keys_b, why) : st;
 }
 
@@ -105,10 +106,17 @@ static enum tl_status keep_blob(struct tl_vault_store *s, const struct tl_vault_
                                 const struct tl_vault_data_key *key)
 {
     struct tl_vault_slot slot = {.case_id = blob->case_id};
-    const enum tl_status st = tl_vault_blob_write(s, blob, &slot.place);
+    struct tl_vault_slot earlier;
+    const bool again = tl_vault_keys_slot(s->keys, &blob->case_id, blob->commitment.b, &earlier);
+    enum tl_status st = tl_vault_blob_write(s, blob, &slot.place);
 
     memcpy(slot.mark, blob->commitment.b, sizeof slot.mark);
-    return st == TL_OK ? tl_vault_key_keep(s, &slot, key) : st;
+    if (st == TL_OK)
+        st = tl_vault_key_keep(s, &slot, key);
+    /* No later erasure would find the copy that could not be read. */
+    if (st == TL_OK && again && earlier.place.pack != 0)
+        (void)!tl_vault_blob_blank(s, &earlier);
+    return st;
 }
 
 static enum tl_status find_blob(struct tl_vault_store *s, const struct tl_id *id,
@@ -285,6 +293,7 @@ enum tl_status tl_vault_store_destroy(struct tl_vault_store *s, const struct tl_
                                       const struct tl_hash *keep, uint32_t version, uint32_t *gone)
 {
     struct tl_vault_slot slot;
+    enum tl_status failure = TL_OK;
     uint32_t nth = 0;
 
     *gone = 0;
@@ -296,11 +305,13 @@ enum tl_status tl_vault_store_destroy(struct tl_vault_store *s, const struct tl_
             continue;
         }
         st = tl_vault_blob_destroy(s, &slot);
-        if (st != TL_OK)
+        if (st != TL_OK && tl_vault_keys_number(s->keys, case_id, slot.mark) != UINT32_MAX)
             return st;
+        /* A blob that stays, as on a full disk, must not save the case's other keys. */
+        failure = st != TL_OK ? st : failure;
         ++*gone;
     }
-    return TL_OK;
+    return failure;
 }
 
 static bool put_before(struct tl_vault_store *s, const struct tl_vault_slot *slot,
