@@ -49,6 +49,7 @@ struct tl_client {
     char member[TL_MEMBER_ID_MAX + 1u];
     nng_socket socket;
     bool connected;
+    bool unanswered; /* a reply may still arrive */
     struct redial redial;
     struct slot slot[ALL_SLOTS];
     uint8_t *body;    /* what is asked, */
@@ -307,6 +308,7 @@ static void socket_close(struct tl_client *client)
     for (uint32_t i = 0; i < ALL_SLOTS; i++) {
         struct slot *slot = &client->slot[i];
 
+        client->unanswered = client->unanswered || slot->waiting;
         abandon(slot);
         if (slot->aio != NULL) {
             nng_aio_stop(slot->aio);
@@ -318,8 +320,13 @@ static void socket_close(struct tl_client *client)
             nng_msg_free(slot->reply);
         *slot = (struct slot){.open = false};
     }
-    if (client->connected)
+    if (client->connected && client->unanswered) {
+        (void)nng_pipe_notify(client->socket, NNG_PIPE_EV_REM_POST, NULL, NULL);
+        (void)nng_pipe_notify(client->socket, NNG_PIPE_EV_ADD_POST, NULL, NULL);
+        tl_nng_close_in_time(client->socket.id);
+    } else if (client->connected) {
         (void)nng_close(client->socket);
+    }
     client->connected = false;
 }
 
@@ -532,6 +539,7 @@ enum tl_status tl_client_start(struct tl_client *client, uint32_t slot_number,
     enum tl_status status = request_write(client, slot, method, body, &frame);
 
     client->has_written = client->has_written || method == TL_METHOD_SUBMIT;
+    client->unanswered = client->unanswered || slot->waiting;
     abandon(slot);
     if (status != TL_OK)
         return status;
@@ -592,6 +600,7 @@ struct tl_answer tl_client_finish(struct tl_client *client, uint32_t slot_number
     nng_aio_wait(slot->aio);
     slot->waiting = false;
     error = nng_aio_result(slot->aio);
+    client->unanswered = client->unanswered || error != 0;
     if (error != 0)
         return (struct tl_answer){
             .status = tl_why_set(why, status_of(error), "%s at \"%s\"",
