@@ -317,8 +317,11 @@ static enum tl_status run_block(void *host, const struct tl_exec_block *block,
     tl_policies_start(&r);
     clock_start(&r);
     status = r.status;
-    while (status == TL_OK && tl_list_next(&envelopes, &tl_envelope_bytes_record, &one))
+    while (status == TL_OK && tl_list_next(&envelopes, &tl_envelope_bytes_record, &one)) {
         status = run_envelope(&r, one.bytes);
+        if (tl_sink_is_full(sink, envelopes.count))
+            break;
+    }
     if (status != TL_OK)
         return status;
     TL_INVARIANT(tl_run_ok(&r));

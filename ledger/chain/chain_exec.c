@@ -94,6 +94,8 @@ static enum tl_status own_words(enum tl_status status)
     return taken ? TL_ERR_REFUSED : status;
 }
 
+/* Only a leader's slot has `room_bytes`.  It stops at five eighths of them, so that its last
+ * envelope still fits: a block that overflows has to be executed again. */
 static enum tl_status apply(struct tl_chain *chain, struct tl_chain_slot *slot,
                             const struct base *base, const struct tl_exec_block *block,
                             struct tl_applied *applied)
@@ -102,7 +104,8 @@ static enum tl_status apply(struct tl_chain *chain, struct tl_chain_slot *slot,
                            .map = chain->map,
                            .parent = base->frontier,
                            .arena = &slot->arena,
-                           .keep_log = true};
+                           .keep_log = true,
+                           .enough_bytes = slot->room_bytes / 8u * 5u};
 
     slot->state = how.state = fresh_state(chain, slot, base);
     if (slot->state == NULL)
@@ -193,15 +196,17 @@ static enum tl_status apply_with_room(struct tl_chain *chain, struct tl_chain_sl
                                       const struct base *base, struct tl_exec_block *block,
                                       struct tl_applied *applied)
 {
-    size_t parts = slot->unsealed.justification.len + block->envelopes.raw.len + BLOCK_OVERHEAD;
     bool fills = slot->room_bytes == 0 || (slot->one_may_fill && block->envelopes.count == 1);
+    size_t parts;
     enum tl_status status;
 
     slot->arena.size = fills ? chain->config.slot_bytes : slot->room_bytes;
     status = apply(chain, slot, base, block, applied);
-    if (status == TL_OK && slot->arena.size - slot->arena.used < 2u * parts)
-        return TL_ERR_NO_MEMORY;
-    return status;
+    if (status != TL_OK)
+        return status;
+    block->envelopes = list_head(block->envelopes, block->envelopes.count - applied->left_out);
+    parts = slot->unsealed.justification.len + block->envelopes.raw.len + BLOCK_OVERHEAD;
+    return slot->arena.size - slot->arena.used < 2u * parts ? TL_ERR_NO_MEMORY : TL_OK;
 }
 
 /* Executes as many of a proposal's envelopes as go: all, or those before one

@@ -17,6 +17,7 @@ struct run {
     struct tl_log_writer log;
     uint32_t leaves;
     struct tl_hash last_hash;
+    uint32_t left_out;
 };
 
 /* Each leaf the executor gives: hashed once, for the tree, the tiles and the executor. */
@@ -40,6 +41,17 @@ static enum tl_status take_leaf(void *host, uint64_t index, struct tl_bytes leaf
     return status;
 }
 
+static bool is_full(void *host, uint32_t left)
+{
+    struct run *run = host;
+    const struct tl_apply *apply = run->apply;
+
+    if (apply->arena->used + tl_statemap_root_bytes(apply->state) < apply->enough_bytes)
+        return false;
+    run->left_out = left;
+    return true;
+}
+
 void tl_rules_hash(struct tl_hash *out, const struct tl_executor *executor, uint32_t rules)
 {
     struct tl_hasher hasher;
@@ -55,7 +67,8 @@ enum tl_status tl_block_apply(const struct tl_apply *apply, const struct tl_exec
                               struct tl_applied *out)
 {
     struct run run = {.apply = apply, .frontier = &out->frontier};
-    const struct tl_leaf_sink sink = {take_leaf, &run, &run.last_hash};
+    const struct tl_leaf_sink sink = {take_leaf, &run, &run.last_hash,
+                                      apply->enough_bytes != 0 ? is_full : NULL};
     const struct tl_executor *executor = apply->executor;
     enum tl_status status;
 
@@ -73,5 +86,6 @@ enum tl_status tl_block_apply(const struct tl_apply *apply, const struct tl_exec
         return status;
     }
     tl_frontier_root(&out->frontier, &out->log_root);
+    out->left_out = run.left_out;
     return TL_OK;
 }

@@ -157,7 +157,7 @@ static enum tl_status execute(void *host, const struct tl_exec_block *block,
 {
     struct audit *audit = host;
     const struct tl_executor *executor = &audit->config->executor;
-    const struct tl_leaf_sink ear = {hear_leaf, audit, sink->last_hash};
+    const struct tl_leaf_sink ear = {hear_leaf, audit, sink->last_hash, NULL};
     enum tl_status status;
 
     audit->to = sink;

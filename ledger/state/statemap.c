@@ -452,6 +452,12 @@ enum tl_status tl_statemap_root(struct tl_statemap *map, struct tl_overlay *over
     return TL_OK;
 }
 
+/* For each key: its change, its bucket, and some ten nodes above that. */
+size_t tl_statemap_root_bytes(const struct tl_overlay *overlay)
+{
+    return tl_overlay_authenticated(overlay) * 1024u;
+}
+
 /* map->node starts at 1: depth 0, index 0 is node[1]. */
 void tl_statemap_commit(struct tl_statemap *map, struct tl_overlay *overlay)
 {

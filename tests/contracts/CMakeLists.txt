@@ -105,6 +105,7 @@ tl_test(test_metro2_examples SOURCES test_metro2_examples.c LINK tl_metro2_rig t
 tl_test(test_metro2_rules SOURCES test_metro2_rules.c LINK tl_metro2_rig LABELS contracts)
 tl_test(test_metro2_case SOURCES test_metro2_case.c LINK tl_contracts LABELS contracts)
 tl_test(test_case_receipt SOURCES test_case_receipt.c LINK tl_test_case_world LABELS contracts)
+tl_test(test_full_block SOURCES test_full_block.c LINK tl_test_case_world LABELS contracts)
 tl_test(test_replay SOURCES test_replay.c LINK tl_test_case_world LABELS contracts)
 
 # Every rule of law, by its id.

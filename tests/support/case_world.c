@@ -151,7 +151,7 @@ void case_world_add(struct case_world *w, enum tl_type type, uint32_t case_no, i
 
 /* ---- blocks ---- */
 
-static struct tl_list seal_envelope(struct case_world *w, uint32_t member, struct tl_buf *body)
+struct tl_list case_world_seal(struct case_world *w, uint32_t member, struct tl_buf *body)
 {
     static uint8_t scratch[TL_ENVELOPE_BYTES_MAX];
     struct tl_buf out = tl_buf(scratch, sizeof scratch);
@@ -251,7 +251,7 @@ static void block_of(struct case_world *w, uint32_t member, bool repeated)
     uint8_t cert_bytes[TL_CERT_BYTES_MAX];
     struct tl_buf body = tl_buf(body_bytes, sizeof body_bytes);
     struct tl_buf cert = tl_buf(cert_bytes, sizeof cert_bytes);
-    struct tl_list envelopes = seal_envelope(w, member, &body);
+    struct tl_list envelopes = case_world_seal(w, member, &body);
     struct tl_hash hash;
     struct tl_proposal made =
         make_block(w, &tl_chain_tip(w->chain)->hash, tl_chain_tip_view(w->chain), envelopes, &hash);

@@ -39,6 +39,8 @@ struct tl_id case_world_id(uint32_t case_no);
 /* Adds an entry to the envelope in the making. */
 void case_world_add(struct case_world *w, enum tl_type type, uint32_t case_no, int32_t date,
                     const char *ref, const void *body);
+/* Signs the envelope as `member`, and writes it into `body` as a list of one. */
+struct tl_list case_world_seal(struct case_world *w, uint32_t member, struct tl_buf *body);
 /* Signs the envelope as `member` and makes a final block of it. */
 void case_world_block(struct case_world *w, uint32_t member);
 /* A plan for the next epoch, which differs in one number, that one more member has to

@@ -170,7 +170,7 @@ static enum tl_status execute(void *host, const struct tl_exec_block *block,
                               struct tl_overlay *state, const struct tl_leaf_sink *sink)
 {
     struct walk *walk = host;
-    const struct tl_leaf_sink ear = {hear, walk, sink->last_hash};
+    const struct tl_leaf_sink ear = {hear, walk, sink->last_hash, NULL};
     enum tl_status status = authors_find(walk, block, state);
 
     if (status != TL_OK)

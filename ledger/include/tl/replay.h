@@ -35,7 +35,15 @@ struct tl_leaf_sink {
     /* Or NULL.  Where a sink that hashes its leaves (tl_merkle_leaf) has the hash of the last one
      * it took with TL_OK, so that whoever gave it need not hash it again. */
     const struct tl_hash *last_hash;
+    /* Or NULL.  Asked after each envelope but the last, with the number that are left.  True: the
+     * executor ends the block exactly as if it did not have those. */
+    bool (*is_full)(void *host, uint32_t left);
 };
+
+static inline bool tl_sink_is_full(const struct tl_leaf_sink *sink, uint32_t left)
+{
+    return left != 0 && sink->is_full != NULL && sink->is_full(sink->host, left);
+}
 
 /* What the contract is told about the block it runs in. */
 struct tl_exec_block {
@@ -74,6 +82,7 @@ struct tl_applied {
     struct tl_frontier frontier;
     struct tl_hash log_root;
     struct tl_hash state_root;
+    uint32_t left_out; /* envelopes at the end, because of `enough_bytes` */
 };
 
 /* Everything a block is applied to. */
@@ -85,6 +94,8 @@ struct tl_apply {
     struct tl_arena *arena;           /* scratch that lives as long as `state` */
     bool keep_log;                    /* store leaves and tiles in `state` too */
     const struct tl_leaf_sink *watch; /* also wants to see each leaf, or NULL */
+    /* For a leader, else 0: no envelope follows once the block will take this much of the arena. */
+    size_t enough_bytes;
 };
 
 /* tl_block_apply executes `block`, hashes the leaves and computes both roots.

@@ -54,6 +54,9 @@ void tl_statemap_copy(struct tl_statemap *out, const struct tl_statemap *map);
  * once per overlay, when its block has been executed. */
 TL_MUST_USE enum tl_status tl_statemap_root(struct tl_statemap *map, struct tl_overlay *overlay,
                                             struct tl_hash *root);
+/* About how much of the overlay's arena tl_statemap_root would take now.  Buckets of more than
+ * five keys take more. */
+size_t tl_statemap_root_bytes(const struct tl_overlay *overlay);
 /* tl_statemap_commit adopts the nodes of an overlay that became final.  Its
  * values and buckets are among the overlay's writes (tl_overlay_flush). */
 void tl_statemap_commit(struct tl_statemap *map, struct tl_overlay *overlay);

@@ -1,0 +1,82 @@
+/* A leader ends a block before it overflows, and the others get the same block. */
+#include "case_world.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+
+#include <cmocka.h>
+
+#define STORE_BYTES ((size_t)16 << 20)
+#define ENVELOPES   16u
+#define CASES_EACH  10u
+
+static struct tl_list backlog(struct case_world *w, struct tl_buf *body)
+{
+    for (uint32_t i = 0; i < ENVELOPES * CASES_EACH; i++) {
+        case_world_open(w, i);
+        if ((i + 1u) % CASES_EACH == 0)
+            (void)case_world_seal(w, CW_CREDITOR, body);
+    }
+    return (struct tl_list){tl_buf_bytes(body), ENVELOPES};
+}
+
+/* The replica executes the block as it was sealed, and holds it to both roots. */
+static uint32_t taken(struct case_world *leader, struct case_world *replica,
+                      const struct tl_proposal *proposal)
+{
+    struct tl_block_parts parts;
+    struct tl_built built;
+    struct tl_bytes block;
+    const char *why;
+
+    assert_int_equal(tl_chain_build(leader->chain, proposal, &built), TL_OK);
+    assert_int_equal(built.refused, TL_OK);
+    assert_int_equal(tl_chain_seal(leader->chain, &built.hash, &(struct tl_sig){{0}}, &block),
+                     TL_OK);
+    assert_int_equal(tl_block_decode(&parts, block), TL_OK);
+    assert_int_equal(parts.block.envelopes.count, built.taken);
+    assert_int_equal(tl_chain_check(replica->chain, block, &why), TL_OK);
+    tl_chain_drop(replica->chain, &built.hash);
+    tl_chain_drop(leader->chain, &built.hash);
+    return built.taken;
+}
+
+/* Halving a block that overflowed would give only 1, 2, 4, 8 and 16 envelopes. */
+static void more_room_takes_one_more_envelope(void **state)
+{
+    static uint8_t bytes[1u << 17];
+    static struct case_world leader;
+    static struct case_world replica;
+    struct tl_buf body = tl_buf(bytes, sizeof bytes);
+    struct tl_proposal proposal = {.justification = tl_bytes_str("\x92\x90\x90"),
+                                   .one_may_fill = true};
+    uint32_t last = 0;
+
+    (void)state;
+    case_world_init(&leader, 10, STORE_BYTES);
+    case_world_replica(&replica, &leader, STORE_BYTES);
+    for (uint64_t height = 1; height <= tl_chain_tip(leader.chain)->height; height++)
+        case_world_feed(&replica, &leader, height);
+    proposal.parent_hash = tl_chain_tip(leader.chain)->hash;
+    proposal.view = tl_chain_tip_view(leader.chain) + 1u;
+    proposal.envelopes = backlog(&leader, &body);
+    while (last < ENVELOPES) {
+        uint32_t now;
+
+        proposal.room_bytes += 32u << 10;
+        now = taken(&leader, &replica, &proposal);
+        assert_in_range(now, last > 0 ? last : 1u, last + 1u);
+        last = now;
+    }
+    case_world_fini(&replica);
+    case_world_fini(&leader);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(more_room_takes_one_more_envelope),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
