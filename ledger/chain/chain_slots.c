@@ -4,8 +4,9 @@
 
 #include <string.h>
 
-/* Places that keep their memory while they are free. */
-#define SLOTS_AT_HAND 8
+/* Places that keep the memory of a small block while they are free, and of a large one. */
+#define SLOTS_AT_HAND       8
+#define LARGE_SLOTS_AT_HAND 2
 
 struct tl_chain_slot *tl_chain_slot_find(const struct tl_chain *chain, const struct tl_hash *hash)
 {
@@ -18,12 +19,15 @@ struct tl_chain_slot *tl_chain_slot_find(const struct tl_chain *chain, const str
     return NULL;
 }
 
-/* The first places are taken again soon, the others only when blocks pile up. */
+/* The first places are taken again soon, the others only when blocks pile up.  Fresh memory
+ * costs a large block little, and each pile of them would raise the node's size for good. */
 void tl_chain_slot_free(const struct tl_chain *chain, struct tl_chain_slot *slot)
 {
     struct tl_arena arena = slot->arena;
+    const bool large = arena.used > chain->config.slot_bytes / 16u;
+    const ptrdiff_t at_hand = large ? LARGE_SLOTS_AT_HAND : SLOTS_AT_HAND;
 
-    if (chain->config.give_back != NULL && slot - chain->slots >= SLOTS_AT_HAND)
+    if (chain->config.give_back != NULL && slot - chain->slots >= at_hand)
         chain->config.give_back(arena.base, chain->config.slot_bytes + TL_SEAL_ROOM);
     tl_arena_reset(&arena);
     memset(slot, 0, sizeof *slot);

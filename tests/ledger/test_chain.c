@@ -482,27 +482,33 @@ static void spoil(void *memory, size_t len)
     given_back++;
 }
 
+static void open_giving_back(struct node *node, struct tl_executor executor)
+{
+    struct tl_chain_config config = {.genesis = &world.genesis,
+                                     .chain_id = world.chain_id,
+                                     .executor = executor,
+                                     .slots = 11,
+                                     .slot_bytes = (size_t)1 << 20,
+                                     .give_back = spoil};
+
+    node_init(node, &world);
+    room_free(node->chain_memory);
+    config.store = node->store;
+    node->chain_memory = room_new(tl_chain_bytes(&config));
+    assert_int_equal(tl_chain_open(&node->chain, node->chain_memory, &config), TL_OK);
+    given_back = 0;
+}
+
 /* What many blocks at once took is given back when they are on the disk; the places
  * of ordinary times keep theirs. */
 static void a_burst_gives_its_memory_back(void **state)
 {
-    struct tl_chain_config config = {.genesis = &world.genesis,
-                                     .chain_id = world.chain_id,
-                                     .executor = world.executor,
-                                     .slots = 11,
-                                     .slot_bytes = (size_t)1 << 20,
-                                     .give_back = spoil};
     struct node node;
     struct tl_hash hash;
     uint64_t sequence = 0;
 
     (void)state;
-    node_init(&node, &world);
-    room_free(node.chain_memory);
-    config.store = node.store;
-    node.chain_memory = room_new(tl_chain_bytes(&config));
-    assert_int_equal(tl_chain_open(&node.chain, node.chain_memory, &config), TL_OK);
-    given_back = 0;
+    open_giving_back(&node, world.executor);
     while (sequence < 8) {
         (void)next_block(&node, ++sequence, "aa", &hash);
         block_final(&node, &hash);
@@ -759,6 +765,23 @@ static enum tl_status run_heavy(void *host, const struct tl_exec_block *block,
     return status;
 }
 
+static void only_two_large_blocks_keep_their_memory(void **state)
+{
+    struct node node;
+    struct tl_hash hash;
+
+    (void)state;
+    open_giving_back(&node, (struct tl_executor){.run = run_heavy, .host = &world.executor});
+    for (uint64_t sequence = 1; sequence <= 5; sequence++) {
+        (void)next_block(&node, sequence, "aa", &hash);
+        block_final(&node, &hash);
+    }
+    tl_chain_durable(node.chain, 5);
+    assert_int_equal(given_back, 3);
+    assert_int_equal(letters(node.chain, 'a'), 5);
+    node_fini(&node);
+}
+
 /* Others may have less room for a block than we have. */
 static void a_leader_keeps_to_its_room(void **state)
 {
@@ -810,6 +833,7 @@ int main(void)
         cmocka_unit_test(receipts_are_the_same_without_twigs),
         cmocka_unit_test(state_receipts_verify),
         cmocka_unit_test(a_state_receipt_may_be_final_through_a_later_block),
+        cmocka_unit_test(only_two_large_blocks_keep_their_memory),
         cmocka_unit_test(a_leader_keeps_to_its_room),
     };
 
