@@ -234,11 +234,33 @@ static void a_sorted_batch_has_the_last_write_of_each_key(void **state)
     tl_gathered_free(&all);
 }
 
+static void a_changed_value_takes_the_place_of_the_one_read(void **state)
+{
+    static const uint8_t pairs[128] = {7};
+    struct tl_cache *cache = tl_cache_new(RING);
+    const struct tl_bytes key = tl_bytes_str("bucket");
+    struct tl_gathered writes = {0};
+    size_t before;
+
+    (void)state;
+    assert_true(tl_cache_write(cache, &(struct tl_cached){tl_bytes_str("a"), TL_BYTES_NONE, true}));
+    assert_true(tl_cache_keep(cache, &(struct tl_cached){key, tl_bytes(pairs, 64), false}));
+    before = tl_cache_open_bytes(cache);
+    assert_true(tl_cache_write(cache, &(struct tl_cached){key, tl_bytes(pairs, 128), false}));
+    assert_int_equal(tl_cache_open_bytes(cache), before);
+    assert_int_equal(tl_cache_batch(cache, tl_cache_cut(cache), &writes), TL_OK);
+    assert_int_equal(writes.count, 2);
+    assert_true(tl_bytes_eq(writes.write[1].value, tl_bytes(pairs, 128)));
+    tl_gathered_free(&writes);
+    tl_cache_free(cache);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_scans_and_batches_have_the_newest_values),
         cmocka_unit_test(an_unwritten_value_is_never_overwritten),
+        cmocka_unit_test(a_changed_value_takes_the_place_of_the_one_read),
         cmocka_unit_test(a_sorted_batch_has_the_last_write_of_each_key),
     };
 

@@ -23,18 +23,18 @@ struct want {
     enum stage stage;
     uint8_t key_len;
     uint8_t key[KEY_BYTES];
+    const rocksdb_readoptions_t *options;
     uint8_t *value; /* READ: NULL if the key has none */
     size_t len;
 };
 
 struct tl_ahead {
     rocksdb_t *db;
-    const rocksdb_readoptions_t *options;
     /* The owner's. */
     uint64_t seed;
-    uint64_t floor;         /* earlier wants are forgotten */
-    uint16_t place[PLACES]; /* in the ring, by a key's hash; a collision loses the older */
-    uint8_t *lent;
+    uint64_t floor;            /* earlier wants are forgotten */
+    uint16_t place[PLACES];    /* in the ring, by a key's hash; a collision loses the older */
+    uint8_t lent[VALUE_BYTES]; /* a copy, because the next want may free the value */
     uint32_t threads;
     pthread_t thread[THREADS];
     pthread_mutex_t lock; /* of all that follows; only the owner changes `end` and the keys */
@@ -51,7 +51,7 @@ static bool fetch(const struct tl_ahead *a, struct want *w)
 {
     char *error = NULL;
     rocksdb_pinnableslice_t *slice =
-        tl_rocksdb.get_pinned(a->db, a->options, (const char *)w->key, w->key_len, &error);
+        tl_rocksdb.get_pinned(a->db, w->options, (const char *)w->key, w->key_len, &error);
     const bool failed = error != NULL;
     const char *value;
 
@@ -98,14 +98,13 @@ static void *work(void *arg)
     return NULL;
 }
 
-struct tl_ahead *tl_ahead_new(rocksdb_t *db, const rocksdb_readoptions_t *options)
+struct tl_ahead *tl_ahead_new(rocksdb_t *db)
 {
     struct tl_ahead *a = calloc(1, sizeof *a);
 
     if (a == NULL)
         return NULL;
     a->db = db;
-    a->options = options;
     tl_random(&a->seed, sizeof a->seed);
     TL_CHECK(pthread_mutex_init(&a->lock, NULL) == 0);
     TL_CHECK(pthread_cond_init(&a->wanted, NULL) == 0);
@@ -128,7 +127,6 @@ void tl_ahead_free(struct tl_ahead *a)
     (void)pthread_cond_destroy(&a->done);
     (void)pthread_cond_destroy(&a->wanted);
     (void)pthread_mutex_destroy(&a->lock);
-    free(a->lent);
     free(a);
 }
 
@@ -156,7 +154,7 @@ static void wake(struct tl_ahead *a)
         (void)pthread_cond_signal(&a->wanted);
 }
 
-void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key)
+void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key, const rocksdb_readoptions_t *options)
 {
     struct want *w = &a->want[a->end % WANTS];
     bool wakes = false;
@@ -166,7 +164,7 @@ void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key)
     (void)pthread_mutex_lock(&a->lock);
     if (w->stage != READING && a->end - a->next < WANTS) {
         free(w->value);
-        *w = (struct want){.stage = WAITING, .key_len = (uint8_t)key.len};
+        *w = (struct want){.stage = WAITING, .key_len = (uint8_t)key.len, .options = options};
         memcpy(w->key, key.ptr, key.len);
         *place_of(a, key) = (uint16_t)(a->end++ % WANTS);
         wakes = (a->end - a->next) % WAKE_EVERY == 0;
@@ -176,6 +174,7 @@ void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key)
         wake(a);
 }
 
+/* The value stays for another take: after many reads without a commit, the cache keeps nothing. */
 bool tl_ahead_take(struct tl_ahead *a, struct tl_cached *found)
 {
     struct want *w = find(a, found->key);
@@ -187,15 +186,13 @@ bool tl_ahead_take(struct tl_ahead *a, struct tl_cached *found)
     while (w->stage == READING)
         read_next_or_wait(a, &a->done);
     was_read = w->stage == READ;
-    w->stage = GONE;
+    w->stage = was_read ? READ : GONE;
     (void)pthread_mutex_unlock(&a->lock);
     if (!was_read)
         return false;
-    free(a->lent);
-    a->lent = w->value;
-    w->value = NULL;
-    found->absent = a->lent == NULL;
-    found->value = tl_bytes(a->lent, w->len);
+    found->absent = w->value == NULL;
+    if (!found->absent)
+        found->value = tl_bytes(memcpy(a->lent, w->value, w->len), w->len);
     return true;
 }
 

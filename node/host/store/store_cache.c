@@ -20,6 +20,9 @@
 #define MARK_BITS 16u
 /* Writes by which a fetch from memory runs ahead. */
 #define AHEAD ((size_t)8)
+/* Most values are read to be changed.  With this much to grow in, the new one takes the old one's
+ * place: a bucket gains a pair, or a case a reference. */
+#define SPARE_BYTES 64u
 
 struct item {
     uint32_t older; /* the next of the chain lies so many grains back; 0: none */
@@ -228,7 +231,7 @@ bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
     if (room_left(cache) > cache->size / 2u && kept->value.len < cache->size / 8u) {
         const struct place p = find(cache, kept->key);
 
-        item = append(cache, &p, kept->key, kept->value.len);
+        item = append(cache, &p, kept->key, kept->absent ? 0 : kept->value.len + SPARE_BYTES);
     }
     if (item != NULL)
         set(item, kept);
@@ -278,18 +281,19 @@ bool tl_cache_write(struct tl_cache *cache, const struct tl_cached *written)
     const struct place p = find(cache, written->key);
     const size_t len = written->value.len;
     struct list *list = &cache->unwritten[written->key.ptr[0]];
-    struct item *item = p.at >= cache->closed ? item_at(cache, p.at) : NULL;
+    struct item *item = cache->open != 0 && p.at >= cache->open ? item_at(cache, p.at) : NULL;
     const bool again = item != NULL && item->written;
 
-    if (!again || !has_room(item, len)) {
-        /* What has grown within a batch will grow again: a bucket, a case's history. */
-        item =
-            list_room(list) ? append(cache, &p, written->key, again ? len + len / 2u : len) : NULL;
-        if (item == NULL)
-            return false;
-        item->written = true;
+    if (!list_room(list))
+        return false;
+    /* What has grown within a batch will grow again: a bucket, a case's history. */
+    if (item == NULL || !has_room(item, len))
+        item = append(cache, &p, written->key, again ? len + len / 2u : len);
+    if (item == NULL)
+        return false;
+    if (!item->written)
         list->item[list->count++] = item;
-    }
+    item->written = true;
     set(item, written);
     if (cache->open == 0)
         cache->open = position_of(cache, item);

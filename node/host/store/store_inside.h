@@ -33,7 +33,7 @@ struct rocks {
     rocksdb_options_t *unfiltered;   /* likewise */
     rocksdb_cache_t *blocks;
     rocksdb_readoptions_t *read;
-    rocksdb_readoptions_t *read_once; /* for what `cache` keeps */
+    rocksdb_readoptions_t *read_once; /* leaves `blocks` alone */
     rocksdb_writeoptions_t *write_sync;
     rocksdb_writeoptions_t *write_fast;
     struct tl_gathered gathered;

@@ -22,7 +22,7 @@
 /* ---- options ---- */
 
 /* Each open file holds its index and its Bloom filter, which spares a read of a key that is not
- * there.  The cache is for the leaves and blocks that are read again. */
+ * there.  The cache is for what is read again, or next to the last read. */
 static void tune_table(struct rocks *r)
 {
     rocksdb_block_based_table_options_t *table = tl_rocksdb.block_based_options_create();
@@ -90,6 +90,9 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_max_open_files(r->options, 512);
     tl_rocksdb.options_set_max_background_jobs(r->options, 2);
     tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
+    /* The oldest files have most of the keys, so their filters would grow with the ledger.  A
+     * node's own filter (store_seen.h) already stops most reads of keys that are nowhere. */
+    tl_rocksdb.options_set_optimize_filters_for_hits(r->options, mode == TL_STORE_BEHIND);
     /* With dynamic sizes RocksDB merges new state into the last level, where the leaves are. */
     tl_rocksdb.options_set_level_compaction_dynamic_level_bytes(r->options, 0);
     /* A merge of new files rewrites all the state of the level it comes to.  Hence a dozen
@@ -283,7 +286,7 @@ static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
         return format_failed(r, status, "write", r->path, why);
     r->cache = tl_cache_new(CACHE_BYTES);
     r->seen = tl_seen_new();
-    r->ahead = tl_ahead_new(r->db, r->read_once);
+    r->ahead = tl_ahead_new(r->db);
     r->defers = r->cache != NULL && r->ahead != NULL && r->seen != NULL && tl_behind_start(r);
     return r->defers ? TL_OK : no_memory(r->path, why);
 }

@@ -62,13 +62,20 @@ static bool was_never_stored(const struct rocks *r, struct tl_bytes key)
     return tl_rocks_is_filtered(r, key) && tl_seen_never(r->seen, key);
 }
 
-static enum tl_status read_now(struct rocks *r, struct tl_cached *found, bool once)
+/* Imports and a day's timers take cases in the order of their ids, so the next one is often in the
+ * same block of a file.  Buckets are read at random. */
+static const rocksdb_readoptions_t *options_for(const struct rocks *r, struct tl_bytes key)
+{
+    return is_worth_keeping(r, key) && key.ptr[0] == TL_KEY_BUCKET ? r->read_once : r->read;
+}
+
+static enum tl_status read_now(struct rocks *r, struct tl_cached *found)
 {
     char *error = NULL;
 
     if (!is_ready(r))
         return TL_ERR_STORE;
-    r->pinned = tl_rocksdb.get_pinned(r->db, once ? r->read_once : r->read,
+    r->pinned = tl_rocksdb.get_pinned(r->db, options_for(r, found->key),
                                       (const char *)found->key.ptr, found->key.len, &error);
     if (error != NULL)
         return store_fault(r, error);
@@ -81,15 +88,14 @@ static enum tl_status read_now(struct rocks *r, struct tl_cached *found, bool on
 
 static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
 {
-    const bool keeps = is_worth_keeping(r, found->key);
     enum tl_status status = TL_OK;
 
     found->absent = true;
     if (was_never_stored(r, found->key))
         return TL_OK;
     if (r->ahead == NULL || !tl_ahead_take(r->ahead, found))
-        status = read_now(r, found, keeps);
-    if (status == TL_OK && keeps)
+        status = read_now(r, found);
+    if (status == TL_OK && is_worth_keeping(r, found->key))
         (void)tl_cache_keep(r->cache, found);
     return status;
 }
@@ -102,7 +108,7 @@ static void rocks_expect(struct tl_store *store, struct tl_bytes key)
 
     if (r->ahead != NULL && tl_key_is_derived(key) && !tl_cache_get(r->cache, key, &cached) &&
         !was_never_stored(r, key))
-        tl_ahead_want(r->ahead, key);
+        tl_ahead_want(r->ahead, key, options_for(r, key));
 }
 
 static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)
