@@ -95,15 +95,31 @@ static void uses_of(struct tl_rule_use use[TL_RULES_MAX], uint32_t count, const 
     }
 }
 
+static int32_t free_due(const struct tl_policy *policy, uint32_t rule, const struct tl_case *c,
+                        const struct tl_rule_use use[TL_RULES_MAX])
+{
+    const int32_t due = tl_step_due(policy, rule, c, use);
+
+    return due == TL_DATE_NONE ? due : tl_step_free_day(&policy->rule[rule], c, due);
+}
+
 int32_t tl_rule_due(const struct tl_policy *policy, uint32_t rule, const struct tl_case *c)
 {
     struct tl_rule_use use[TL_RULES_MAX];
-    int32_t due;
 
     TL_CHECK(rule < policy->rule_count);
     uses_of(use, policy->rule_count, c);
-    due = tl_step_due(policy, rule, c, use);
-    return due == TL_DATE_NONE ? due : tl_step_free_day(&policy->rule[rule], c, due);
+    return free_due(policy, rule, c, use);
+}
+
+void tl_rules_due(int32_t due[TL_RULES_MAX], const struct tl_policy *policy,
+                  const struct tl_case *c)
+{
+    struct tl_rule_use use[TL_RULES_MAX];
+
+    uses_of(use, policy->rule_count, c);
+    for (uint32_t i = 0; i < policy->rule_count; i++)
+        due[i] = free_due(policy, i, c, use);
 }
 
 /* Steps stay in their order: while one waits for a day of its own, those after it do, and what

@@ -41,9 +41,18 @@ static bool sequence_ok(const uint8_t *at, size_t len)
     return second_ok(at[0], at[1]);
 }
 
+static size_t printable_ascii_len(struct tl_bytes text)
+{
+    size_t len = 0;
+
+    while (len < text.len && text.ptr[len] >= 0x20 && text.ptr[len] < 0x7f)
+        len++;
+    return len;
+}
+
 bool tl_utf8_ok(struct tl_bytes text)
 {
-    size_t i = 0;
+    size_t i = printable_ascii_len(text);
 
     while (i < text.len) {
         size_t len = sequence_len(text.ptr[i]);

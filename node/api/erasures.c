@@ -11,7 +11,7 @@ struct erasures {
     struct tl_buf buf;
     struct tl_case_page page;
     uint32_t limit;
-    struct tl_id id[TL_API_PAGE_MAX]; /* looked at next */
+    struct tl_id *id; /* TL_API_PAGE_MAX that are looked at next */
     uint32_t count;
     uint64_t from; /* leaf of the order where the next look begins */
 };
@@ -68,7 +68,9 @@ static enum tl_status each_erasure(struct erasures *e)
 enum tl_status tl_query_erasures(struct tl_node *node, const struct tl_asking *asking,
                                  struct tl_buf *out)
 {
-    struct erasures e = {.node = node, .author = asking->author, .buf = query_list(node)};
+    struct tl_id ids[TL_API_PAGE_MAX]; /* not zeroed: an import asks this for each case */
+    struct erasures e = {
+        .node = node, .author = asking->author, .buf = query_list(node), .id = ids};
     struct tl_erasure_query q;
     enum tl_status st = tl_record_decode(&tl_erasure_query_record, &q, asking->request->body);
 

@@ -174,7 +174,9 @@ static void deliver(struct tl_node *node, const struct tl_vault_job *job)
 
     if (!job->held && job->version != 0 && (job->entitled >> node->self & 1u) != 0)
         tl_vaults_expect(node->vaults, &job->case_id, &job->commitment);
-    if (!job->held || tl_vault_load(&vault, tl_chain_state(node->chain), &job->case_id) != TL_OK)
+    /* A member that became entitled since the job began comes with an event of its own. */
+    if (!job->held || (job->entitled & ~job->acked & ~(1u << node->self)) == 0 ||
+        tl_vault_load(&vault, tl_chain_state(node->chain), &job->case_id) != TL_OK)
         return;
     if (vault.stage != TL_VAULT_OPEN || !tl_hash_eq(&vault.commitment, &job->commitment) ||
         (node->self != vault.put_by && node->self != vault.owner))

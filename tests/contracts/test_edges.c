@@ -135,6 +135,7 @@ static void a_timer_is_due_by_its_own_use(void **state)
     struct tl_rule *rule = only_rule(TL_ACTION_ACTION_DUE);
     struct tl_case c;
     struct rig rig;
+    int32_t due[TL_RULES_MAX];
 
     (void)state;
     rule->days = 1;
@@ -150,6 +151,9 @@ static void a_timer_is_due_by_its_own_use(void **state)
     c = rig_case(&rig, 1);
     assert_int_equal(tl_rule_due(&policy, 0, &c), TL_DATE_NONE); /* spent */
     assert_int_equal(tl_rule_due(&policy, 1, &c), 10072);
+    tl_rules_due(due, &policy, &c);
+    assert_int_equal(due[0], TL_DATE_NONE);
+    assert_int_equal(due[1], 10072);
     assert_int_equal(c.next_due, 10072);
     rig_close(&rig);
 }

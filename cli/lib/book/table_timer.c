@@ -61,12 +61,21 @@ static void law_terms(const struct timers *t)
     tl_mem_free(facets);
 }
 
+static void policy_rules(const struct timers *t)
+{
+    int32_t on[TL_RULES_MAX];
+
+    tl_rules_due(on, t->policy, t->c);
+    for (uint32_t i = 0; i < t->policy->rule_count; i++)
+        due(t, on[i], t->policy->rule[i].id, t->policy->rule[i].citation);
+}
+
 static void put_timers(const struct timers *t)
 {
     const struct tl_case *c = t->c;
 
-    for (uint32_t i = 0; t->policy != NULL && i < t->policy->rule_count; i++)
-        due(t, tl_rule_due(t->policy, i, c), t->policy->rule[i].id, t->policy->rule[i].citation);
+    if (t->policy != NULL)
+        policy_rules(t);
     if (t->policy != NULL && t->policy->law_count > 0)
         law_terms(t);
     due(t, c->promise_on, "promise to pay", "");

@@ -290,6 +290,9 @@ const struct tl_rule *tl_policy_permit(const struct tl_policy *policy, enum tl_a
                                        const struct tl_case *c, int32_t today);
 /* tl_rule_due is the day a timer is next to run, TL_DATE_NONE: none in sight. */
 int32_t tl_rule_due(const struct tl_policy *policy, uint32_t rule, const struct tl_case *c);
+/* tl_rules_due is tl_rule_due for each rule of the policy, with one pass over the case. */
+void tl_rules_due(int32_t due[TL_RULES_MAX], const struct tl_policy *policy,
+                  const struct tl_case *c);
 /* tl_fee_amount: what the rule's fee comes to for the case. */
 int64_t tl_fee_amount(const struct tl_policy *policy, const struct tl_rule *rule,
                       const struct tl_case *c, int32_t today);

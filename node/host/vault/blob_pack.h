@@ -14,7 +14,7 @@
 /* Begins as zeros, except `sync`, which it borrows. */
 struct tl_packs {
     struct tl_blob_sync *sync;
-    struct tl_vault_place next; /* in the pack being written; its number is 0 if there is none */
+    struct tl_vault_place next; /* in the pack being written; its number is 0 until one is open */
     int write_fd;
     uint32_t read_pack; /* that read_fd has open; 0: none */
     int read_fd;

@@ -61,7 +61,7 @@ TL_MUST_USE enum tl_status tl_vault_keys_put(struct tl_vault_keys *keys,
 TL_MUST_USE enum tl_status tl_vault_keys_get(struct tl_vault_keys *keys, const struct tl_id *id,
                                              const uint8_t mark[TL_VAULT_MARK_BYTES],
                                              uint8_t sealed[TL_VAULT_SEALED_BYTES]);
-/* tl_vault_keys_slot answers from memory.  False: there is no such key. */
+/* tl_vault_keys_slot answers from memory.  False: the key is not found. */
 TL_MUST_USE bool tl_vault_keys_slot(struct tl_vault_keys *keys, const struct tl_id *id,
                                     const uint8_t mark[TL_VAULT_MARK_BYTES],
                                     struct tl_vault_slot *out);
