@@ -2,6 +2,7 @@
 #include "outgoing.h"
 
 #include "disclosures.h"
+#include "row_index.h"
 #include "work_words.h"
 
 #include "base/mem.h"
@@ -105,13 +106,9 @@ static void name_beside(struct beside *beside, const struct tl_due *due)
         beside->asked_minor += due->asked_minor;
 }
 
-static bool in_letter(const struct tl_outgoing *o, const struct tl_outgoing_place *place,
-                      size_t count, const struct tl_id *case_id)
+static bool in_letter(const struct tl_row_index *index, const struct tl_id *case_id)
 {
-    for (size_t i = 0; i < count; i++)
-        if (memcmp(tl_outgoing_due(o, place[i].step)->case_id.b, case_id->b, TL_ID_BYTES) == 0)
-            return true;
-    return false;
+    return tl_row_first_of_case(index, case_id) != SIZE_MAX;
 }
 
 /* `permit` lets a creditor past these, because 12 CFR 1006.6 binds only debt collectors. */
@@ -151,33 +148,27 @@ static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *r
 }
 
 /* The customer's number of a step, unless an earlier one of the person has the same. */
-static const char *new_customer(const struct tl_outgoing *o, const struct tl_outgoing_place *place,
-                                size_t at)
+static const char *new_customer(const struct tl_row_index *index, const struct tl_due *due)
 {
-    const char *customer = tl_outgoing_due(o, place[at].step)->customer;
+    size_t count;
+    const struct tl_row_step *same = tl_row_of_customer(index, due, &count);
 
-    for (size_t i = 0; i < at && customer != NULL; i++) {
-        const char *earlier = tl_outgoing_due(o, place[i].step)->customer;
-
-        if (earlier != NULL && strcmp(earlier, customer) == 0)
-            return NULL;
-    }
-    return customer;
+    return count > 0 && same[0].due == due ? due->customer : NULL;
 }
 
 /* A customer number is one creditor's.  A collector's call names another debt only if the contract
  * counts the conversation for it: 12 CFR 1006.14(b)(2)(i)(B). */
-static bool belongs(const struct tl_outgoing *o, const struct tl_outgoing_place *place,
-                    size_t count, const struct tl_due *other)
+static bool belongs(const struct tl_outgoing *o, const struct tl_row_index *index,
+                    const struct tl_due *other)
 {
     const bool counted = tl_way_is_spoken(o->request.way) && other->agency && !other->business;
+    size_t count;
+    const struct tl_row_step *same = tl_row_of_customer(index, other, &count);
 
     for (size_t i = 0; i < count; i++) {
-        const struct tl_due *due = tl_outgoing_due(o, place[i].step);
+        const struct tl_due *due = same[i].due;
 
-        if (due->owner == other->owner && due->customer != NULL && other->customer != NULL &&
-            strcmp(due->customer, other->customer) == 0 &&
-            (!counted || tl_ties_meet(&due->ties, &other->ties)))
+        if (due->owner == other->owner && (!counted || tl_ties_meet(&due->ties, &other->ties)))
             return true;
     }
     return false;
@@ -213,8 +204,7 @@ static bool is_too_small(struct tl_outgoing *o, const struct tl_due *first,
 }
 
 struct looking {
-    const struct tl_outgoing *o;
-    const struct tl_outgoing_row *row;
+    const struct tl_row_index *index;
     bool found;
 };
 
@@ -223,16 +213,15 @@ static bool see_case(void *host, const struct tl_db_row *one)
     struct looking *l = host;
     struct tl_id id;
 
-    l->found =
-        !tl_cell_to_case(&id, &one->cell[0]) || !in_letter(l->o, l->row->place, l->row->count, &id);
+    l->found = !tl_cell_to_case(&id, &one->cell[0]) || !in_letter(l->index, &id);
     return !l->found;
 }
 
 /* Most customers have no debt beside those in the row, and this finds out without reading any. */
-static bool has_more(struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *customer)
+static bool has_more(struct tl_outgoing *o, const struct tl_row_index *index, const char *customer)
 {
     const struct tl_cell cell = tl_cell_text(customer);
-    struct looking looking = {o, row, false};
+    struct looking looking = {index, false};
 
     tl_db_few(o->book->db, "SELECT case_id FROM name WHERE customer = ?", &cell, 1,
               &(struct tl_db_visitor){see_case, &looking});
@@ -245,15 +234,17 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
                         struct tl_reached *reached)
 {
     const struct tl_outgoing_place *place = row->place;
+    struct tl_row_index index = tl_row_index(o, row);
 
     row->others = (struct tl_due_list){.outlook = o->due.outlook};
     row->reached = reached->count;
     row->has_more = false;
     for (size_t i = 0; i < row->count; i++) {
-        const char *customer = new_customer(o, place, i);
+        const struct tl_due *due = tl_outgoing_due(o, place[i].step);
+        const char *customer = new_customer(&index, due);
 
-        row->has_more = row->has_more || tl_outgoing_due(o, place[i].step)->credit_minor > 0;
-        if (customer == NULL || !has_more(o, row, customer))
+        row->has_more = row->has_more || due->credit_minor > 0;
+        if (customer == NULL || !has_more(o, &index, customer))
             continue;
         row->has_more = true;
         tl_due_beside(&row->others, o->book, customer);
@@ -262,13 +253,12 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
         const struct tl_due *other = &row->others.item[i];
 
         if (other->asked_minor != 0 && !is_left_alone(other) &&
-            !tl_outgoing_lacks_words(o, other) &&
-            !in_letter(o, place, row->count, &other->case_id) &&
-            belongs(o, place, row->count, other) &&
-            !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
+            !tl_outgoing_lacks_words(o, other) && !in_letter(&index, &other->case_id) &&
+            belongs(o, &index, other) && !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
             (void)tl_reached_add(reached, other);
     }
     row->reached_end = reached->count;
+    tl_row_index_free(&index);
 }
 
 /* A row that a state's limit may still skip asks for itself, so that nobody is read in vain. */
@@ -340,14 +330,14 @@ static enum tl_status is_theirs(struct tl_outgoing *o, const struct tl_due *cred
 }
 
 static enum tl_status sum_credit(struct tl_outgoing *o, struct beside *beside,
-                                 const struct tl_outgoing_place *place, size_t count,
-                                 struct tl_why *why)
+                                 const struct tl_outgoing_place *place,
+                                 const struct tl_row_index *index, struct tl_why *why)
 {
     struct tl_due_list credits = {0};
     enum tl_status status;
 
-    for (size_t i = 0; i < count; i++) {
-        const char *customer = new_customer(o, place, i);
+    for (size_t i = 0; i < index->count; i++) {
+        const char *customer = new_customer(index, tl_outgoing_due(o, place[i].step));
 
         if (customer != NULL)
             tl_due_credits(&credits, o->book, customer);
@@ -508,6 +498,7 @@ static void hash_row(struct tl_outgoing *o, const struct tl_outgoing_place *plac
 static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_row *row,
                                     struct beside *beside, struct tl_why *why)
 {
+    struct tl_row_index index = tl_row_index(o, row);
     enum tl_status status = TL_OK;
 
     row->names = 0;
@@ -521,13 +512,15 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     else
         name_debt(&beside->coming, beside->first);
     for (size_t i = 1; i < row->count; i++) /* two steps of one debt are one debt */
-        if (!in_letter(o, row->place, i, &tl_outgoing_due(o, row->place[i].step)->case_id))
+        if (tl_row_first_of_case(&index, &tl_outgoing_due(o, row->place[i].step)->case_id) == i)
             name_beside(beside, tl_outgoing_due(o, row->place[i].step));
-    if (tl_outgoing_is_alone(beside->first))
-        return TL_OK;
-    status = name_others(o, beside, row, why);
-    return status == TL_OK && row->has_more ? sum_credit(o, beside, row->place, row->count, why)
-                                            : status;
+    if (!tl_outgoing_is_alone(beside->first)) {
+        status = name_others(o, beside, row, why);
+        if (status == TL_OK && row->has_more)
+            status = sum_credit(o, beside, row->place, &index, why);
+    }
+    tl_row_index_free(&index);
+    return status;
 }
 
 /* The row goes on with the steps in other currencies, if it has any. */

@@ -3,6 +3,7 @@
 
 #include "first_party.h"
 #include "joint.h"
+#include "returned_mail.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -20,14 +21,6 @@ static const char *missing(enum tl_way way, const struct tl_work_person *person)
     if (person->name[0] == '\0')
         return "no name in the vault";
     return person->street[0] == '\0' ? "no address in the vault" : NULL;
-}
-
-void tl_outgoing_address(struct tl_hash *out, const struct tl_work_person *person, enum tl_way way)
-{
-    if (way == TL_WAY_TEXTS)
-        tl_hash_plain(out, tl_bytes_str(person->phone));
-    else
-        tl_work_person_address(out, person, way == TL_WAY_EMAIL);
 }
 
 enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due *due,
@@ -48,37 +41,6 @@ enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *du
     const enum tl_status status = tl_work_debtor_read(out, o->client, &query, due->debtor, why);
 
     return status == TL_OK ? tl_outgoing_first_party(o, due, out, why) : status;
-}
-
-/* Whether mail about any of the customer's debts came back from this step's address.  Whatever else
- * was put into the vault since is no correction. */
-static enum tl_status is_old_address(struct tl_outgoing *o, size_t i, bool *old, struct tl_why *why)
-{
-    const struct tl_due *due = tl_outgoing_due(o, i);
-    struct tl_due_list back = {0};
-    struct tl_hash address;
-    enum tl_status status = TL_OK;
-
-    if (!tl_outgoing_heeds_returns(o, due))
-        return TL_OK;
-    tl_outgoing_address(&address, &tl_outgoing_to(o, i)->person, o->request.way);
-    *old = tl_given_came_back(&o->given, due, &address);
-    if (!*old && due->customer != NULL)
-        tl_due_returned(&back, o->book, o->request.way, due->customer);
-    for (size_t k = 0; k < back.count && !*old && status == TL_OK; k++) {
-        struct tl_work_person person;
-        struct tl_hash its;
-
-        *old = tl_given_came_back(&o->given, &back.item[k], &address);
-        if (*old || !back.item[k].came_back)
-            continue;
-        status = tl_outgoing_read_if_any(o, &back.item[k].case_id, &person, why);
-        tl_outgoing_address(&its, &person, o->request.way);
-        *old = tl_hash_eq(&its, &address);
-        tl_wipe(&person, sizeof person);
-    }
-    tl_due_free(&back);
-    return status == TL_OK ? tl_db_status(o->book->db, why) : status;
 }
 
 /* A linked customer's address is corrected on the first party's cases. */
@@ -186,7 +148,8 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
 }
 
 static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
-                               const struct planned *plan, struct tl_why *why)
+                               const struct planned *plan, struct tl_returned_mail *returned,
+                               struct tl_why *why)
 {
     const size_t i = plan->step;
     struct tl_addressee *one;
@@ -222,8 +185,9 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     o->unreachable += lacks != NULL;
     if (lacks != NULL)
         tl_outgoing_skip(o, i, lacks);
-    else if (status == TL_OK && tl_outgoing_may_reach(o, i))
-        status = is_old_address(o, i, &old, why);
+    else if (status == TL_OK && tl_outgoing_may_reach(o, i) &&
+             tl_outgoing_heeds_returns(o, &plan->due))
+        status = tl_returned_mail_find(returned, &plan->due, &one->person, &old, why);
     if (old)
         tl_outgoing_skip(o, i, came_back);
     return status;
@@ -234,6 +198,7 @@ struct reading {
     size_t at;
     bool *served; /* by a customer's first step */
     uint64_t count;
+    struct tl_returned_mail *returned;
 };
 
 /* Nobody's data are read for a letter that is not made: beyond the limit only those of a customer
@@ -275,7 +240,7 @@ static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct
         const size_t i = page->plan[k].step;
         bool *customer = &r->served[o->first[i]];
 
-        status = read_one(o, page, &page->plan[k], why);
+        status = read_one(o, page, &page->plan[k], r->returned, why);
         r->count += !o->step[i].out && !*customer;
         *customer = *customer || !o->step[i].out;
     }
@@ -289,7 +254,8 @@ static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct
  * the next page depends on what this one gives. */
 enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
 {
-    struct reading r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served)};
+    struct reading r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served),
+                        .returned = tl_returned_mail_new(o)};
     const size_t ahead = o->limit == UINT64_MAX && o->due.count > TL_ASKS_PAGE ? 1u : 0u;
     struct page *page = tl_mem_new(ahead + 1u, sizeof *page);
     enum tl_status status = TL_OK;
@@ -311,6 +277,7 @@ enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
         tl_reached_clear(&page[n].reached);
     tl_mem_free(page);
     tl_mem_free(r.served);
+    tl_mem_free(r.returned);
     o->read = true;
     return status == TL_OK ? tl_outgoing_guard(o, why) : status;
 }
