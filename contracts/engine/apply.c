@@ -597,7 +597,7 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
     bool may;
 
     if (w == NULL && e->type != TL_ENTRY_AGREEMENT) {
-        tl_finding(r, NULL, TL_DECISION_VIOLATION, e->type, "there is no such case");
+        tl_finding(r, NULL, TL_DECISION_VIOLATION, e->type, TL_NO_CASE_SAYS);
         return;
     }
     if (w == NULL) {

@@ -105,6 +105,13 @@ def others(consortium):
     expect(json.loads(done.stdout)["business_date"] == "2000-01-05", f"days closed: {done.stdout}")
 
 
+def unknown_case(creditor):
+    """The contract flags such an entry instead of denying it."""
+    for command, action, *more in (("erasure", "request", "--ground", "consent"), ("vault", "put", "--field", "name=Ann Able")):
+        done = creditor.run(command, action, "0" * 31 + "2", *more, check=False)
+        expect(done.returncode == 6 and "no such case" in done.stderr and not done.stdout, f"{command} {action} of no case: {done}")
+
+
 def with_clerk(consortium):
     """A key without the right to audit sees only its own cases, and is told the same."""
     consortium.tool("keygen", consortium["creditor"].dir, "--add-author", "--author", "clerk", "--rights",
@@ -120,5 +127,6 @@ def outcome(build, _rng):
         imports(consortium)
         imports(consortium, key=os.path.join(creditor.dir, "keys", "author-clerk.key"))
         others(consortium)
+        unknown_case(creditor)
         second_tries(consortium)
         listens(consortium)

@@ -5,6 +5,7 @@
 #include "requests.h"
 
 #include "tl/clock.h"
+#include "tl/law.h"
 
 enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct tl_leaf *leaf,
                                struct tl_why *why)
@@ -55,9 +56,29 @@ enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t 
     return TL_OK;
 }
 
-/* Finds the first decision of a type in the last envelope. */
+typedef bool decision_test(uint16_t type, const union tl_body *body);
+
+/* Most violations flag a fact that takes effect all the same.  These leave the entry without any.
+ */
+static bool is_refusal(uint16_t type, const union tl_body *body)
+{
+    if (type != TL_DECISION_VIOLATION)
+        return type == TL_DECISION_DENIED;
+    return body->finding.about == TL_ENTRY_ERASURE_ATTESTED ||
+           tl_bytes_eq(body->finding.why, tl_bytes_str(TL_NO_CASE_SAYS)) ||
+           tl_bytes_eq(body->finding.why, tl_bytes_str(TL_STRANGER_SAYS));
+}
+
+static bool is_duplicate(uint16_t type, const union tl_body *body)
+{
+    (void)body;
+    return type == TL_DECISION_DUPLICATE;
+}
+
+/* Finds the first such decision in the last envelope. */
 static enum tl_status find(struct tl_client *client, const struct tl_submitted_counts *done,
-                           uint16_t wanted, union tl_body *body, bool *found, struct tl_why *why)
+                           decision_test *wanted, union tl_body *body, bool *found,
+                           struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -66,7 +87,7 @@ static enum tl_status find(struct tl_client *client, const struct tl_submitted_c
         uint16_t type;
 
         status = tl_outcome_at(client, done->first_leaf + i, &type, body, why);
-        *found = type == wanted;
+        *found = wanted(type, body);
     }
     return status;
 }
@@ -76,7 +97,7 @@ enum tl_status tl_outcome_denied(struct tl_client *client, const struct tl_submi
 {
     union tl_body body;
     bool denied;
-    enum tl_status status = find(client, done, TL_DECISION_DENIED, &body, &denied, why);
+    enum tl_status status = find(client, done, is_refusal, &body, &denied, why);
 
     if (!denied)
         return tl_why_wrap(why, status,
@@ -97,7 +118,7 @@ enum tl_status tl_outcome_repeated(struct tl_client *client, const struct tl_sub
     enum tl_status status = TL_OK;
 
     if (tl_record_decode(&tl_entry_record, &head, entry) == TL_OK && !tl_id_is_zero(&head.case_id))
-        status = find(client, done, TL_DECISION_DUPLICATE, &body, &dropped, &cause);
+        status = find(client, done, is_duplicate, &body, &dropped, &cause);
     if (status == TL_OK && dropped)
         status = tl_repeats_judge(client, &repeat, 1, TL_REPEAT_STATED, &cause);
     if (status != TL_OK)

@@ -139,6 +139,7 @@ void tl_law_refusal(struct tl_buf *out, enum tl_law rule, enum tl_broken why,
 /* Denied, and found when it was done all the same, in these words. */
 #define TL_STRANGER_RULE "custody"
 #define TL_STRANGER_SAYS "the case is not this member's to act on"
+#define TL_NO_CASE_SAYS  "there is no such case"
 struct tl_judgment {
     bool allowed;
     bool stranger;          /* the case is not the member's to act on, whatever the rules say */
