@@ -494,8 +494,13 @@ static void restore_vote(void *host, const struct tl_vote *vote)
     struct tl_node *node = host;
     struct tl_bft_event event = {.kind = TL_BFT_SIGNED, .from = TL_BFT_OURSELVES, .vote = vote};
 
-    if (vote->epoch == node->voters.epoch && vote->view > tl_chain_tip_view(node->chain))
-        tl_agree(node, &event);
+    if (vote->epoch != node->voters.epoch || vote->view <= tl_chain_tip_view(node->chain))
+        return;
+    /* A block is on disk before its FINALIZE vote is, and no other voter has a copy. */
+    if (node->voters.quorum == 1 && vote->kind == TL_VOTE_FINALIZE &&
+        vote->view > node->lost.view && tl_body_find(node, &vote->hash) == NULL)
+        node->lost = *vote;
+    tl_agree(node, &event);
 }
 
 void tl_agree_signed(struct tl_node *node)
@@ -524,6 +529,9 @@ enum tl_status tl_agree_restore(struct tl_node *node, struct tl_why *why)
     if (st != TL_OK)
         return tl_why_set(why, st, "cannot restore the consensus state from \"%s\": %s",
                           node->config.data.text, tl_status_text(st));
+    if (node->lost.view != 0)
+        tl_log(TL_LOG_BROKEN, "final-blocks-missing", tl_log_uint("view", node->lost.view),
+               tl_log_str("reason", "the store is older than the journal; restore a backup"));
     tl_agree(node, &start);
     return node->failed;
 }
