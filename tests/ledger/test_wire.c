@@ -210,17 +210,18 @@ static uint64_t name_seed(const char *name)
 
 /* The newest rules that a ledger of a release names: its fields never change again.  Raised, with
  * TALLY_BLESS=1, by who releases. */
-#define STORED_RULES 13u
+#define STORED_RULES   14u
+#define RULES_OF_0_1_0 13u
 
-/* Of the fields it has by those. */
-static void digest(const struct tl_record *record, char hex[2 * TL_HASH_BYTES + 1])
+/* Of the fields it has under `rules`. */
+static void digest(const struct tl_record *record, uint32_t rules, char hex[2 * TL_HASH_BYTES + 1])
 {
     struct tl_record released = by_table(record);
     struct gen gen = gen_seed(name_seed(record->name));
     struct tl_hasher hasher;
     struct tl_hash hash;
 
-    released.count = tl_record_count(record, STORED_RULES);
+    released.count = tl_record_count(record, rules);
     tl_hasher_init(&hasher);
     for (uint32_t i = 0; i < LOCK_ROUNDS; i++) {
         struct tl_bytes bytes = random_record(&gen, &released);
@@ -241,7 +242,7 @@ static void lock_path(const char *name, char *out, size_t cap)
 }
 
 /* What the lock must say today. */
-static size_t lock_text(char *out, size_t cap)
+static size_t lock_text(uint32_t rules, char *out, size_t cap)
 {
     size_t len = 0;
 
@@ -252,7 +253,7 @@ static size_t lock_text(char *out, size_t cap)
 
         if (record == NULL)
             continue;
-        digest(record, hex);
+        digest(record, rules, hex);
         added = snprintf(out + len, cap - len, "%s %s\n", hex, record->name);
         assert_true(added > 0 && (size_t)added < cap - len);
         len += (size_t)added;
@@ -287,7 +288,7 @@ static void test_wire_lock(void **state)
 
     (void)state;
     lock_path("wire.lock", path, sizeof path);
-    (void)lock_text(now, sizeof now);
+    (void)lock_text(STORED_RULES, now, sizeof now);
     if (getenv("TALLY_BLESS") != NULL)
         bless(path, now);
     locked = test_read_file(path, &len);
@@ -313,7 +314,7 @@ static void test_what_released_programs_exchange(void **state)
 
     (void)state;
     lock_path("wire.0.1.0", path, sizeof path);
-    (void)lock_text(now, sizeof now);
+    (void)lock_text(RULES_OF_0_1_0, now, sizeof now);
     released = test_read_file(path, &len);
     assert_non_null(released);
     for (char *line = strtok(released, "\n"); line != NULL; line = strtok(NULL, "\n"), records++) {
