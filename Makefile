@@ -15,7 +15,7 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 RELEASES = 7a17442 bba9788
 # All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
 # CI passed when lint grows slow.
-TIDY_PASSED = 18fc1c71
+TIDY_PASSED = 86c2bec1
 
 # What people use, without the tests.
 PROGRAMS = tally tally-send tally-serve tally-portal tallyd tally-verify tally-verify-tiles
@@ -96,7 +96,7 @@ fuzz: ## every fuzzer for FUZZ_SECONDS each (default 60)
 fuzz-keep: ## keep in tests/fuzz/corpus what the fuzzers have found since
 	tests/tools/fuzz_corpus.py keep build/fuzz
 
-sim: ## the simulators; SEEDS=1000 runs ten times as many seeds
+sim: ## the simulators; SEEDS=1000 runs five times as many seeds
 	$(call built,release,,,$(PROGRAMS) tallysim test_cluster_sim test_cluster_flaws)
 	tests/tools/run_sim.sh build/release $(SEEDS)
 

@@ -27,7 +27,7 @@ LAYERS = {
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
     "cli/lib": ("base", "result", "db", "http", "intake", "intents", "fields", "inbox", "template", "wording",
                 "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
-                "workspace", "policy", "settings", "import", "post", "receipt", "cases", "vault", "autopay", "work", "tokens", "staff", "report", "search",
+                "workspace", "policy", "settings", "import", "post", "receipt", "cases", "vault", "autopay", "work", "tokens", "staff", "report", "remittance", "search",
                 "customer", "debtor", "metro2", "actions", "offers", "debits", "messages", "requests", "cards", "assistant", "bank", "reconcile", "today", "uploads", "rehearsal", "compliance", "story", "operations", "events", "health"),
     "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
