@@ -197,6 +197,7 @@ static enum tl_status apply_with_room(struct tl_chain *chain, struct tl_chain_sl
                                       struct tl_applied *applied)
 {
     bool fills = slot->room_bytes == 0 || (slot->one_may_fill && block->envelopes.count == 1);
+    struct tl_list taken;
     size_t parts;
     enum tl_status status;
 
@@ -204,9 +205,12 @@ static enum tl_status apply_with_room(struct tl_chain *chain, struct tl_chain_sl
     status = apply(chain, slot, base, block, applied);
     if (status != TL_OK)
         return status;
-    block->envelopes = list_head(block->envelopes, block->envelopes.count - applied->left_out);
-    parts = slot->unsealed.justification.len + block->envelopes.raw.len + BLOCK_OVERHEAD;
-    return slot->arena.size - slot->arena.used < 2u * parts ? TL_ERR_NO_MEMORY : TL_OK;
+    taken = list_head(block->envelopes, block->envelopes.count - applied->left_out);
+    parts = slot->unsealed.justification.len + taken.raw.len + BLOCK_OVERHEAD;
+    if (slot->arena.size - slot->arena.used < 2u * parts)
+        return TL_ERR_NO_MEMORY;
+    block->envelopes = taken;
+    return TL_OK;
 }
 
 /* Executes as many of a proposal's envelopes as go: all, or those before one
