@@ -375,7 +375,7 @@ struct tl_node {
     struct tl_node_counters count;
     uint64_t started_ms;
     uint64_t answered_ms;  /* monotonic: the last answer to a client */
-    struct tl_vote lost;   /* a sole voter's last FINALIZE whose block the store lacks; or view 0 */
+    uint64_t lost_view;    /* of a sole voter's last final block that the store lacks; or 0 */
     uint64_t final_ms;     /* monotonic time of the last final block */
     uint32_t checked_here; /* on the loop's thread, of the mail at hand */
     bool stopping;

@@ -618,7 +618,9 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
         w->from_on = r->clock.closed_on + 1;
     if (may)
         take_effect(r, w, e, body);
-    if (w->c.denials > denials && tl_run_has(r, FIX_VERDICT)) /* it may be sent again */
+    /* What was denied, or came before the case was the member's, may be sent again. */
+    if ((w->c.denials > denials && tl_run_has(r, FIX_VERDICT)) ||
+        (!known && !may && tl_run_has(r, FIX_SAME_FACTS)))
         tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref);
     tl_timers_run(r, w);
     tl_held_wake(w, r->clock.closed_on + 1); /* by what is known now */

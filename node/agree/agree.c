@@ -498,8 +498,8 @@ static void restore_vote(void *host, const struct tl_vote *vote)
         return;
     /* A block is on disk before its FINALIZE vote is, and no other voter has a copy. */
     if (node->voters.quorum == 1 && vote->kind == TL_VOTE_FINALIZE &&
-        vote->view > node->lost.view && tl_body_find(node, &vote->hash) == NULL)
-        node->lost = *vote;
+        vote->view > node->lost_view && tl_body_find(node, &vote->hash) == NULL)
+        node->lost_view = vote->view;
     tl_agree(node, &event);
 }
 
@@ -514,6 +514,7 @@ enum tl_status tl_agree_restore(struct tl_node *node, struct tl_why *why)
     struct tl_bft_event halt = {.kind = TL_BFT_HALT, .from = TL_BFT_OURSELVES};
     enum tl_status st = restore_tip(node);
 
+    node->lost_view = 0; /* views begin anew in each epoch */
     if (node->tripwire.tripped)
         tl_agree(node, &halt);
     if (st == TL_OK)
@@ -529,8 +530,8 @@ enum tl_status tl_agree_restore(struct tl_node *node, struct tl_why *why)
     if (st != TL_OK)
         return tl_why_set(why, st, "cannot restore the consensus state from \"%s\": %s",
                           node->config.data.text, tl_status_text(st));
-    if (node->lost.view != 0)
-        tl_log(TL_LOG_BROKEN, "final-blocks-missing", tl_log_uint("view", node->lost.view),
+    if (node->lost_view != 0)
+        tl_log(TL_LOG_BROKEN, "final-blocks-missing", tl_log_uint("view", node->lost_view),
                tl_log_str("reason", "the store is older than the journal; restore a backup"));
     tl_agree(node, &start);
     return node->failed;

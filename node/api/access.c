@@ -124,17 +124,20 @@ static enum tl_status may_see_leaf(struct tl_node *node, const struct tl_author 
 }
 
 /* A debt that is paid leaves its agency at once, and the debtor still needs proof of the payment.
- */
-static enum tl_status may_prove(struct tl_node *node, const struct tl_author *author,
-                                struct tl_bytes query, const struct tl_id *id)
+ * A member that writes about another's case must learn that its entry had no effect. */
+static enum tl_status may_see_of_case(struct tl_node *node, const struct tl_author *author,
+                                      const struct tl_request *request, const struct tl_id *id)
 {
     struct tl_leaf_query q;
     enum tl_status st = tl_access_case(node, author, id);
 
     if (st != TL_ERR_DENIED)
         return st;
-    st = tl_record_decode(&tl_leaf_query_record, &q, query);
-    return st == TL_OK ? tl_leaf_is_own(node, author, q.index) : st;
+    st = tl_record_decode(&tl_leaf_query_record, &q, request->body);
+    if (st != TL_OK)
+        return st;
+    return request->method == TL_METHOD_RECEIPT ? tl_leaf_is_own(node, author, q.index)
+                                                : tl_leaf_refuses_own(node, author, q.index);
 }
 
 /* What an admitted key may see of what it asks for; `id`: the case, or zero. */
@@ -147,8 +150,8 @@ static enum tl_status may_ask(struct tl_node *node, const struct tl_request *req
         return leaf && (author->rights & TL_RIGHT_AUDIT) == 0
                    ? may_see_leaf(node, author, request->body)
                    : TL_OK;
-    if (request->method == TL_METHOD_RECEIPT)
-        return may_prove(node, author, request->body, id);
+    if (request->method == TL_METHOD_RECEIPT || request->method == TL_METHOD_LEAF)
+        return may_see_of_case(node, author, request, id);
     return request->method == TL_METHOD_ERASURES ? tl_access_erasure(node, author, id)
                                                  : tl_access_case(node, author, id);
 }

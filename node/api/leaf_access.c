@@ -5,6 +5,7 @@
 
 #include "tl/block.h"
 #include "tl/entry.h"
+#include "tl/law.h"
 #include "tl/replay.h"
 
 #include <string.h>
@@ -371,6 +372,21 @@ enum tl_status tl_leaf_is_own(struct tl_node *node, const struct tl_author *auth
     const enum tl_status st = look(node, index, &seen);
 
     return st == TL_OK ? wrote(node, author, index, &seen) : st;
+}
+
+enum tl_status tl_leaf_refuses_own(struct tl_node *node, const struct tl_author *author,
+                                   uint64_t index)
+{
+    struct seen seen;
+    const enum tl_status st = look(node, index, &seen);
+
+    if (st != TL_OK)
+        return st;
+    if ((seen.type != TL_DECISION_DENIED && seen.type != TL_DECISION_VIOLATION) ||
+        seen.cause == TL_LEAF_NONE ||
+        !tl_bytes_eq(seen.body.finding.why, tl_bytes_str(TL_STRANGER_SAYS)))
+        return TL_ERR_DENIED;
+    return tl_leaf_is_own(node, author, seen.cause);
 }
 
 /* ---- the answer -------------------------------------------------------- */

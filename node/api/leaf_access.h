@@ -29,6 +29,11 @@ enum tl_status tl_leaf_admits(struct tl_node *node, const struct tl_author *auth
  * likewise. */
 enum tl_status tl_leaf_is_own(struct tl_node *node, const struct tl_author *author, uint64_t index);
 
+/* tl_leaf_refuses_own says whether the leaf is the finding that such an entry was about another
+ * member's case.  Other findings could tell of that case.  Fails likewise. */
+enum tl_status tl_leaf_refuses_own(struct tl_node *node, const struct tl_author *author,
+                                   uint64_t index);
+
 /* tl_leaf_feeds says whether a leaf is in an author's feed: of a case, by who was a party when it
  * was written; of none, as above.  `note`: the leaf's.  TL_ERR_DENIED, as above. */
 enum tl_status tl_leaf_feeds(struct tl_node *node, const struct tl_author *author, uint64_t index,

@@ -179,7 +179,7 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
                        (unsigned long long)node->tripwire.found.height);
     else if (bft->halted)
         (void)snprintf(text, cap, "an alarm stopped this member from voting; read the node's log");
-    else if (node->lost.epoch == node->voters.epoch && node->lost.view > bft->final_view)
+    else if (node->lost_view > bft->final_view)
         (void)snprintf(text, cap,
                        "final blocks that are missing from its data folder; put that folder back, "
                        "or restore a backup: see docs/operating/backup.md");

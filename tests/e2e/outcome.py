@@ -20,6 +20,7 @@ events:
 AGREEMENT = ("{debt_class: commercial, product: trade, jurisdiction: US-NY, currency: 840, policy: \"{policy}\", "
              "opened_on: {column: day}, due_on: {column: day}, principal_minor: {column: amount}}")
 PAYMENT = "{payment: \"{ref}\", amount_minor: {column: amount}, method: check}"
+MEMBERS = (("creditor", "creditor,servicer"), ("rival", "creditor"), ("agency-a", "agency"), ("bureau", "bureau"))
 POLICY = "policy: known\nversion: 1\ntitle: known\nrules: []\n"
 
 
@@ -112,15 +113,26 @@ def unknown_case(creditor):
         expect(done.returncode == 6 and "no such case" in done.stderr and not done.stdout, f"{command} {action} of no case: {done}")
 
 
+def anothers_case(consortium):
+    """A fact without effect is no repeat the second time, and a clerk who cannot read the case learns of a refusal."""
+    rival = consortium["rival"]
+    case = consortium["creditor"].ask("query")[0]["case"]
+    for _ in range(2):
+        done = rival.run("submit", "VERIFICATION_SENT", "--set", "dispute=d1", case=case, date="2000-01-06", ref="early", check=False)
+        expect(done.returncode == 8 and "violation" in done.stderr, f"a fact about another member's case: {done}")
+    done = rival.run("erasure", "request", case, ground="consent", key=os.path.join(rival.dir, "keys", "author-clerk.key"), check=False)
+    expect(done.returncode == 6 and "not this member's" in done.stderr, f"an erasure of another member's case: {done}")
+
+
 def with_clerk(consortium):
     """A key without the right to audit sees only its own cases, and is told the same."""
-    consortium.tool("keygen", consortium["creditor"].dir, "--add-author", "--author", "clerk", "--rights",
-                    "submit,read")
+    for member in ("creditor", "rival"):
+        consortium.tool("keygen", consortium[member].dir, "--add-author", "--author", "clerk", "--rights", "submit,read")
 
 
 def outcome(build, _rng):
     """Denied entries and violations are reported by line."""
-    with Consortium(build, after_keys=with_clerk) as consortium:
+    with Consortium(build, members=MEMBERS, after_keys=with_clerk) as consortium:
         creditor = consortium["creditor"]
         consortium.start()
         creditor.run("policy", "publish", written(consortium, "known.yaml", POLICY))
@@ -128,5 +140,6 @@ def outcome(build, _rng):
         imports(consortium, key=os.path.join(creditor.dir, "keys", "author-clerk.key"))
         others(consortium)
         unknown_case(creditor)
+        anothers_case(consortium)
         second_tries(consortium)
         listens(consortium)

@@ -64,8 +64,7 @@ static bool is_refusal(uint16_t type, const union tl_body *body)
 {
     if (type != TL_DECISION_VIOLATION)
         return type == TL_DECISION_DENIED;
-    return body->finding.about == TL_ENTRY_ERASURE_ATTESTED ||
-           tl_bytes_eq(body->finding.why, tl_bytes_str(TL_NO_CASE_SAYS)) ||
+    return tl_bytes_eq(body->finding.why, tl_bytes_str(TL_NO_CASE_SAYS)) ||
            tl_bytes_eq(body->finding.why, tl_bytes_str(TL_STRANGER_SAYS));
 }
 
