@@ -790,6 +790,8 @@ void tl_feed_wake(struct tl_node *node);
 void tl_report_status(struct tl_node *node, struct tl_buf *out);
 /* tl_report_pruned says what of the past is here and where the rest can be had. */
 const char *tl_report_pruned(struct tl_node *node, char text[TL_API_REASON_MAX]);
+/* NULL, unless a sole voter's store lacks blocks that were final. */
+const char *tl_report_lost(struct tl_node *node);
 void tl_report_members(struct tl_node *node, struct tl_buf *out);
 void tl_report_programs(struct tl_node *node, struct tl_buf *out);
 

@@ -162,6 +162,14 @@ static void waiting_for_answers(const struct tl_node *node, char *text, size_t c
                        (unsigned)tl_rejoin_answers(node), (unsigned)tl_rejoin_answers_needed(node));
 }
 
+const char *tl_report_lost(struct tl_node *node)
+{
+    if (node->lost_view == 0 || node->lost_view <= tl_chain_tip_view(node->chain))
+        return NULL;
+    return "the node's final blocks are missing from its data folder; put that folder back, or "
+           "restore a backup: see docs/operating/repair.md";
+}
+
 static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, char *text,
                         size_t cap)
 {
@@ -179,10 +187,8 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
                        (unsigned long long)node->tripwire.found.height);
     else if (bft->halted)
         (void)snprintf(text, cap, "an alarm stopped this member from voting; read the node's log");
-    else if (node->lost_view > bft->final_view)
-        (void)snprintf(text, cap,
-                       "final blocks that are missing from its data folder; put that folder back, "
-                       "or restore a backup: see docs/operating/backup.md");
+    else if (tl_report_lost(node) != NULL)
+        (void)snprintf(text, cap, "%s", tl_report_lost(node));
     else if (here < node->voters.quorum)
         waiting_for_members(node, here, text, cap);
     else if (node->catchup.active)

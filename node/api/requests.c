@@ -182,6 +182,13 @@ static bool is_answered_at_once(enum tl_method method)
            method == TL_METHOD_MEMBERS || method == TL_METHOD_PROGRAMS || method == TL_METHOD_STOP;
 }
 
+/* From a store that lost blocks, reports would be wrong and a backup would push out good ones. */
+static bool needs_whole_ledger(enum tl_method method)
+{
+    return !is_answered_at_once(method) && method != TL_METHOD_GENESIS &&
+           method != TL_METHOD_EPOCHS;
+}
+
 static void submit(struct tl_node *node, struct tl_verify_job *check)
 {
     struct tl_reply reply = {.nonce = check->request.nonce};
@@ -204,6 +211,8 @@ static bool take(struct tl_node *node, struct tl_verify_job *check, enum tl_stat
     node->count.requests++;
     if (st != TL_OK)
         refuse(node, check, st, why);
+    else if (tl_report_lost(node) != NULL && needs_whole_ledger(method))
+        refuse(node, check, TL_ERR_STORE, tl_report_lost(node));
     else if (method == TL_METHOD_SUBMIT)
         submit(node, check);
     else if (tl_vault_method(method))

@@ -91,6 +91,16 @@ static enum tl_status stage_running(struct making *m, struct tl_why *why)
     return ask_node(m, m->plan->timeout_ms, why);
 }
 
+/* A node that starts without its data folder creates an empty ledger. */
+static bool was_emptied(const struct tl_stopped *ledger, const char *vault_dir)
+{
+    struct tl_vault_followed past;
+
+    return tl_chain_tip(ledger->replica.chain)->height == 0 && vault_dir[0] != '\0' &&
+           tl_vault_followed_read(vault_dir, &past, NULL) == TL_OK && past.height > 0 &&
+           tl_hash_eq(&past.chain_id, &ledger->genesis.chain_id);
+}
+
 /* A disk that is not mounted looks like an empty directory.  A backup of that would verify, and
  * retention would remove good ones for it. */
 static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
@@ -100,10 +110,16 @@ static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
                                           c->vault_keys_b.text};
     struct tl_stopped ledger;
     const enum tl_status status = tl_stopped_open(&ledger, c->dir, TL_STORE_READ_ONLY, why);
+    bool emptied;
 
     if (status != TL_OK)
         return status;
+    emptied = was_emptied(&ledger, vault.dir);
     tl_stopped_close(&ledger);
+    if (emptied)
+        return tl_why_set(
+            why, TL_ERR_STORE,
+            "its ledger is empty, although it had blocks before; see docs/operating/repair.md");
     return vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : TL_OK;
 }
 
