@@ -514,7 +514,7 @@ enum tl_status tl_agree_restore(struct tl_node *node, struct tl_why *why)
     struct tl_bft_event halt = {.kind = TL_BFT_HALT, .from = TL_BFT_OURSELVES};
     enum tl_status st = restore_tip(node);
 
-    node->lost_view = 0; /* views begin anew in each epoch */
+    node->lost_view = 0; /* view numbers restart in each epoch */
     if (node->tripwire.tripped)
         tl_agree(node, &halt);
     if (st == TL_OK)

@@ -12,7 +12,8 @@
  * the buyer it is offered or sold to, and the bureaus once it was furnished.  After
  * a recall or return an agency is none; FEED, which is read in order, shows it what was written
  * while it was one (feed.c).  A former furnisher is one while it needs the case to correct its
- * tradeline (tl/tradeline.h).
+ * tradeline (tl/tradeline.h).  A member that is no party gets only receipts of its own entries, and
+ * the finding that one of them was about another member's case.
  *
  * What of the ledger is not about a case concerns everybody (policies, calendar,
  * keys) and every key with READ may see it, or the two members it is between

@@ -204,7 +204,8 @@ TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why
  * first party's name and mailing address. */
 TL_MUST_USE enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
                                               struct tl_work_person *out, struct tl_why *why);
-/* Hashes where that way reaches the person. */
+
+/* returned_mail.c: hashes where that way reaches the person. */
 void tl_outgoing_address(struct tl_hash *out, const struct tl_work_person *person, enum tl_way way);
 TL_MUST_USE enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due *due,
                                                   struct tl_permission *out, struct tl_why *why);

@@ -11,8 +11,8 @@ struct tl_returned_mail;
 
 /* Borrows the export.  The caller frees the result with tl_mem_free. */
 struct tl_returned_mail *tl_returned_mail_new(struct tl_outgoing *o);
-/* Whatever else was put into the vault since the return is no correction.  Fails if the reporting
- * database or the node does. */
+/* Only a changed address counts as a correction.  Fails if the reporting database or the node
+ * does. */
 TL_MUST_USE enum tl_status tl_returned_mail_find(struct tl_returned_mail *mail,
                                                  const struct tl_due *due,
                                                  const struct tl_work_person *to, bool *returned,
