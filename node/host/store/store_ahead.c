@@ -14,8 +14,8 @@
 #define VALUE_BYTES 16384u
 /* More than spare cores, because they may wait for the disk. */
 #define THREADS 4u
-/* Waking a thread costs as much as a read. */
-#define WAKE_EVERY 32u
+/* RocksDB looks for this many keys in each file at once.  A thread is not woken for fewer. */
+#define GROUP 32u
 
 enum stage { GONE, WAITING, READING, READ };
 
@@ -30,6 +30,7 @@ struct want {
 
 struct tl_ahead {
     rocksdb_t *db;
+    rocksdb_column_family_handle_t *family;
     /* The owner's. */
     uint64_t seed;
     uint64_t floor;            /* earlier wants are forgotten */
@@ -46,18 +47,20 @@ struct tl_ahead {
     struct want want[WANTS]; /* number n lies at n % WANTS */
 };
 
+/* Wants with the same options, which one thread reads. */
+struct group {
+    size_t count;
+    struct want *want[GROUP];
+    bool fetched[GROUP];
+};
+
 /* A copy, because RocksDB's slice holds on to a whole block. */
-static bool fetch(const struct tl_ahead *a, struct want *w)
+static bool keep_value(struct want *w, rocksdb_pinnableslice_t *slice)
 {
-    char *error = NULL;
-    rocksdb_pinnableslice_t *slice =
-        tl_rocksdb.get_pinned(a->db, w->options, (const char *)w->key, w->key_len, &error);
-    const bool failed = error != NULL;
     const char *value;
 
-    tl_rocksdb.free(error);
     if (slice == NULL)
-        return !failed;
+        return true;
     value = tl_rocksdb.pinnableslice_value(slice, &w->len);
     w->value = w->len <= VALUE_BYTES ? malloc(w->len + 1u) : NULL;
     if (w->value != NULL)
@@ -66,24 +69,44 @@ static bool fetch(const struct tl_ahead *a, struct want *w)
     return w->value != NULL;
 }
 
-/* With the lock, which it releases while it reads. */
-static void read_next_or_wait(struct tl_ahead *a, pthread_cond_t *event)
+/* After an error for one key, RocksDB 7 may be wrong about another.  So the whole group fails. */
+static void fetch(const struct tl_ahead *a, struct group *g)
 {
-    struct want *w;
-    bool fetched;
+    const char *key[GROUP] = {NULL};
+    size_t key_len[GROUP] = {0};
+    rocksdb_pinnableslice_t *slice[GROUP] = {NULL};
+    char *error[GROUP] = {NULL};
+    bool failed = false;
 
-    if (a->next == a->end) {
-        (void)pthread_cond_wait(event, &a->lock);
-        return;
+    for (size_t i = 0; i < g->count; i++) {
+        key[i] = (const char *)g->want[i]->key;
+        key_len[i] = g->want[i]->key_len;
     }
-    w = &a->want[a->next++ % WANTS];
-    if (w->stage != WAITING)
-        return;
-    w->stage = READING;
+    tl_rocksdb.batched_multi_get_cf(a->db, g->want[0]->options, a->family, g->count, key, key_len,
+                                    slice, error, false);
+    for (size_t i = 0; i < g->count; i++) {
+        failed = failed || error[i] != NULL;
+        tl_rocksdb.free(error[i]);
+    }
+    for (size_t i = 0; i < g->count; i++)
+        g->fetched[i] = keep_value(g->want[i], slice[i]) && !failed;
+}
+
+/* With the lock, which it releases while it reads.  At least one key must be waiting. */
+static void read_group(struct tl_ahead *a)
+{
+    struct group g = {.count = 0};
+
+    do {
+        g.want[g.count] = &a->want[a->next++ % WANTS];
+        g.want[g.count++]->stage = READING;
+    } while (g.count < GROUP && a->next < a->end &&
+             a->want[a->next % WANTS].options == g.want[0]->options);
     (void)pthread_mutex_unlock(&a->lock);
-    fetched = fetch(a, w);
+    fetch(a, &g);
     (void)pthread_mutex_lock(&a->lock);
-    w->stage = fetched ? READ : GONE;
+    for (size_t i = 0; i < g.count; i++)
+        g.want[i]->stage = g.fetched[i] ? READ : GONE;
     (void)pthread_cond_signal(&a->done);
 }
 
@@ -91,20 +114,26 @@ static void *work(void *arg)
 {
     struct tl_ahead *a = arg;
 
+    tl_rocksdb.set_perf_level(rocksdb_disable); /* this thread's counters, which nobody reads */
     (void)pthread_mutex_lock(&a->lock);
-    while (!a->stopping)
-        read_next_or_wait(a, &a->wanted);
+    while (!a->stopping) {
+        if (a->end - a->next >= GROUP)
+            read_group(a);
+        else
+            (void)pthread_cond_wait(&a->wanted, &a->lock);
+    }
     (void)pthread_mutex_unlock(&a->lock);
     return NULL;
 }
 
-struct tl_ahead *tl_ahead_new(rocksdb_t *db)
+struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *family)
 {
     struct tl_ahead *a = calloc(1, sizeof *a);
 
     if (a == NULL)
         return NULL;
     a->db = db;
+    a->family = family;
     tl_random(&a->seed, sizeof a->seed);
     TL_CHECK(pthread_mutex_init(&a->lock, NULL) == 0);
     TL_CHECK(pthread_cond_init(&a->wanted, NULL) == 0);
@@ -167,7 +196,7 @@ void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key, const rocksdb_readop
         *w = (struct want){.stage = WAITING, .key_len = (uint8_t)key.len, .options = options};
         memcpy(w->key, key.ptr, key.len);
         *place_of(a, key) = (uint16_t)(a->end++ % WANTS);
-        wakes = (a->end - a->next) % WAKE_EVERY == 0;
+        wakes = (a->end - a->next) % GROUP == 0;
     }
     (void)pthread_mutex_unlock(&a->lock);
     if (wakes)
@@ -183,10 +212,13 @@ bool tl_ahead_take(struct tl_ahead *a, struct tl_cached *found)
     if (w == NULL)
         return false;
     (void)pthread_mutex_lock(&a->lock);
-    while (w->stage == READING)
-        read_next_or_wait(a, &a->done);
+    while (w->stage == WAITING || w->stage == READING) {
+        if (a->next < a->end)
+            read_group(a);
+        else
+            (void)pthread_cond_wait(&a->done, &a->lock);
+    }
     was_read = w->stage == READ;
-    w->stage = was_read ? READ : GONE;
     (void)pthread_mutex_unlock(&a->lock);
     if (!was_read)
         return false;

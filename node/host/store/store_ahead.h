@@ -11,8 +11,8 @@
 
 struct tl_ahead;
 
-/* Borrows `db` until tl_ahead_free.  NULL: no memory. */
-struct tl_ahead *tl_ahead_new(rocksdb_t *db);
+/* Borrows both until tl_ahead_free.  NULL: no memory. */
+struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *family);
 void tl_ahead_free(struct tl_ahead *ahead);
 /* RocksDB must have the key's newest value, and keep it until tl_ahead_forget.  `options` must live
  * as long as `ahead`. */

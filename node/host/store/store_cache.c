@@ -14,7 +14,7 @@
 #define CLASSES 256u
 /* Items begin at multiples of their head's size, so the ring's last bytes can hold a head. */
 #define GRAIN            16u
-#define BYTES_PER_BUCKET 256u
+#define BYTES_PER_BUCKET 128u
 /* A bucket has the position of its newest item, and below that one bit of 16 for each key in the
  * chain.  Most keys that are not here cost no look at the ring. */
 #define MARK_BITS 16u
@@ -246,19 +246,26 @@ bool tl_cache_fits(const struct tl_cache *cache, const struct tl_gathered *write
     return 3u * (writes->used + writes->count * 2u * GRAIN) <= room_left(cache);
 }
 
-/* Two steps, because the item's place is known only when the bucket has come. */
+void tl_cache_fetch_place(const struct tl_cache *cache, struct tl_bytes key)
+{
+    __builtin_prefetch(bucket_of(cache, tl_store_mix(cache->seed, key)));
+}
+
+void tl_cache_fetch_item(const struct tl_cache *cache, struct tl_bytes key)
+{
+    const uint64_t mixed = tl_store_mix(cache->seed, key);
+    const uint64_t bucket = *bucket_of(cache, mixed);
+
+    if ((bucket & mark_of(mixed)) != 0)
+        __builtin_prefetch(item_at(cache, (bucket >> MARK_BITS) * GRAIN));
+}
+
 void tl_cache_expect(const struct tl_cache *cache, const struct tl_gathered *writes, size_t next)
 {
     if (next + 2u * AHEAD < writes->count)
-        __builtin_prefetch(
-            bucket_of(cache, tl_store_mix(cache->seed, writes->write[next + 2u * AHEAD].key)));
-    if (next + AHEAD < writes->count) {
-        const uint64_t mixed = tl_store_mix(cache->seed, writes->write[next + AHEAD].key);
-        const uint64_t bucket = *bucket_of(cache, mixed);
-
-        if ((bucket & mark_of(mixed)) != 0)
-            __builtin_prefetch(item_at(cache, (bucket >> MARK_BITS) * GRAIN));
-    }
+        tl_cache_fetch_place(cache, writes->write[next + 2u * AHEAD].key);
+    if (next + AHEAD < writes->count)
+        tl_cache_fetch_item(cache, writes->write[next + AHEAD].key);
 }
 
 static bool list_room(struct list *list)

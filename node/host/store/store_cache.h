@@ -39,6 +39,9 @@ TL_MUST_USE bool tl_cache_fits(const struct tl_cache *cache, const struct tl_gat
 /* tl_cache_write adds a value to the open batch.  False: no room, or no memory. */
 TL_MUST_USE bool tl_cache_write(struct tl_cache *cache, const struct tl_cached *written);
 
+/* These two have the processor fetch what a lookup needs.  The second waits for the first. */
+void tl_cache_fetch_place(const struct tl_cache *cache, struct tl_bytes key);
+void tl_cache_fetch_item(const struct tl_cache *cache, struct tl_bytes key);
 /* tl_cache_expect fetches what the writes after the one at `next` will look at. */
 void tl_cache_expect(const struct tl_cache *cache, const struct tl_gathered *writes, size_t next);
 

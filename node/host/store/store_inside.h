@@ -4,7 +4,7 @@
  *   store_rocksdb.c  reads and commits, views, copies
  *   store_behind.c   the thread that writes derived keys in large batches
  *   store_land.c     how one such batch gets into RocksDB
- *   store_pairs.c    what the last three share */
+ *   store_pairs.c    what they share */
 #ifndef TL_STORE_INSIDE_H
 #define TL_STORE_INSIDE_H
 
@@ -15,19 +15,21 @@
 #include "store_seen.h"
 
 #include "tl/file.h"
+#include "tl/keys.h"
 #include "tl/store_rocksdb.h"
 
 #include <stdatomic.h>
 
 #define TL_MIB ((size_t)1 << 20)
 
-enum { TL_STORE_FAULT_MAX = 256 };
+enum { TL_STORE_FAULT_MAX = 256, TL_STORE_HINTS = 16 };
 
 struct tl_behind;
 
 struct rocks {
     struct tl_store store; /* first: the door */
     rocksdb_t *db;
+    rocksdb_column_family_handle_t *family; /* the only one; NULL if `db` is only read */
     rocksdb_options_t *options;
     rocksdb_options_t *uncompressed; /* otherwise the same */
     rocksdb_options_t *unfiltered;   /* likewise */
@@ -37,9 +39,11 @@ struct rocks {
     rocksdb_writeoptions_t *write_sync;
     rocksdb_writeoptions_t *write_fast;
     struct tl_gathered gathered;
-    struct tl_cache *cache; /* of derived keys */
-    struct tl_seen *seen;   /* state and buckets that RocksDB has; or NULL */
-    struct tl_ahead *ahead; /* or NULL */
+    struct tl_cache *cache;             /* of derived keys */
+    struct tl_seen *seen;               /* state and buckets that RocksDB has; or NULL */
+    struct tl_ahead *ahead;             /* or NULL */
+    struct tl_key hint[TL_STORE_HINTS]; /* expected, and not looked up yet */
+    size_t hints;
     rocksdb_writebatch_t *batch;
     rocksdb_pinnableslice_t *pinned; /* what the last get lent out */
     struct tl_behind *behind;        /* a view borrows it */
@@ -62,6 +66,8 @@ void tl_rocks_unpin(struct rocks *r);
 void tl_rocks_make_files(const struct rocks *r, char **error);
 
 /* store_pairs.c; any thread */
+/* tl_rocks_open sets r->db, or returns RocksDB's error for the caller to free. */
+TL_MUST_USE char *tl_rocks_open(struct rocks *r);
 /* False: the iterator has ended, or failed. */
 TL_MUST_USE bool tl_rocks_at(const rocksdb_iterator_t *it, struct tl_cached *out);
 TL_MUST_USE bool tl_rocks_has_failed(const rocksdb_iterator_t *it);

@@ -66,6 +66,9 @@ static void write_file(const rocksdb_options_t *options, const char *path,
 
     tl_rocksdb.sstfilewriter_open(file, path, error);
     for (; count > 0 && *error == NULL; count--, w++) {
+        /* Sorted writes lie all over the ring, so the processor fetches each one early. */
+        for (size_t at = 0; count > 4 && at < w[4].value.len && at < 512u; at += 64u)
+            __builtin_prefetch(w[4].value.ptr + at);
         if (w->deletes)
             tl_rocksdb.sstfilewriter_delete(file, (const char *)w->key.ptr, w->key.len, error);
         else
@@ -175,7 +178,6 @@ static void table_path(const struct rocks *r, uint64_t number, char out[TL_PATH_
 static bool opens_with(struct rocks *r, const struct files *files, uint64_t first)
 {
     char path[TL_PATH_MAX + 32];
-    char *error = NULL;
     size_t linked = 0;
 
     for (; linked < files->count; linked++) {
@@ -184,8 +186,7 @@ static bool opens_with(struct rocks *r, const struct files *files, uint64_t firs
             break;
     }
     if (linked == files->count && tl_dir_sync(r->path, NULL) == TL_OK)
-        r->db = tl_rocksdb.open(r->options, r->path, &error);
-    tl_rocksdb.free(error);
+        tl_rocksdb.free(tl_rocks_open(r));
     while (r->db == NULL && linked > 0) {
         table_path(r, first + --linked, path);
         (void)unlink(path);

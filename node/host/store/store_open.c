@@ -78,6 +78,7 @@ static rocksdb_options_t *oldest_files_first(void)
 
 static void tune(struct rocks *r, enum tl_store_mode mode)
 {
+    tl_rocksdb.set_perf_level(rocksdb_disable); /* this thread's counters, which nobody reads */
     r->options = oldest_files_first();
     tl_rocksdb.options_set_create_if_missing(r->options, creates(mode));
     tl_rocksdb.options_set_write_buffer_size(r->options, 16 * TL_MIB);
@@ -88,6 +89,8 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     tl_rocksdb.options_set_memtable_whole_key_filtering(r->options, 1);
     tl_rocksdb.options_set_max_total_wal_size(r->options, 128 * TL_MIB);
     tl_rocksdb.options_set_max_open_files(r->options, 512);
+    /* Long jobs read cases in order, so the kernel may read ahead. */
+    tl_rocksdb.options_set_advise_random_on_open(r->options, 0);
     tl_rocksdb.options_set_max_background_jobs(r->options, 2);
     tl_rocksdb.options_set_bytes_per_sync(r->options, TL_MIB);
     /* The oldest files have most of the keys, so their filters would grow with the ledger.  A
@@ -137,6 +140,8 @@ void tl_store_rocksdb_close(struct tl_store *store)
     tl_behind_stop(r);
     if (atomic_load(&r->wounded))
         return;
+    if (r->family != NULL)
+        tl_rocksdb.column_family_handle_destroy(r->family);
     if (r->db != NULL)
         tl_rocksdb.close(r->db);
     tl_rocksdb.writebatch_destroy(r->batch);
@@ -286,7 +291,7 @@ static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
         return format_failed(r, status, "write", r->path, why);
     r->cache = tl_cache_new(CACHE_BYTES);
     r->seen = tl_seen_new();
-    r->ahead = tl_ahead_new(r->db);
+    r->ahead = tl_ahead_new(r->db, r->family);
     r->defers = r->cache != NULL && r->ahead != NULL && r->seen != NULL && tl_behind_start(r);
     return r->defers ? TL_OK : no_memory(r->path, why);
 }
@@ -313,16 +318,6 @@ static enum tl_status open_cache(struct rocks *r, enum tl_store_mode mode, struc
     return r->cache != NULL ? TL_OK : no_memory(r->path, why);
 }
 
-/* NULL, or RocksDB's words. */
-static char *open_db(struct rocks *r, const char *path)
-{
-    char *error = NULL;
-
-    r->db = r->read_only ? tl_rocksdb.open_for_read_only(r->options, path, 0, &error)
-                         : tl_rocksdb.open(r->options, path, &error);
-    return error;
-}
-
 enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
                                      enum tl_store_mode mode, struct tl_why *why)
 {
@@ -344,11 +339,11 @@ enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
     r->read_only = mode == TL_STORE_READ_ONLY;
     r->filling = mode == TL_STORE_FILL;
     tune(r, mode);
-    error = open_db(r, path);
+    error = tl_rocks_open(r);
     if (error != NULL && !r->read_only && is_corruption(error) &&
         tl_store_tail_mend(path, &cut, why) == TL_OK && cut) {
         tl_rocksdb.free(error);
-        error = open_db(r, path);
+        error = tl_rocks_open(r);
     }
     if (error != NULL && !r->read_only && tl_land_mend(r, error)) {
         tl_rocksdb.free(error);

@@ -1,4 +1,4 @@
-/* Keys and values on their way into and out of RocksDB, for the owner and the store's thread. */
+/* The calls to RocksDB that several files of the adapter make. */
 #include "store_inside.h"
 
 #include "tl/keys.h"
@@ -38,8 +38,23 @@ bool tl_rocks_is_filtered(const struct rocks *r, struct tl_bytes key)
 
 void tl_rocks_note_seen(const struct rocks *r, const struct tl_gathered *written)
 {
-    for (size_t i = 0; i < written->count; i++) {
+    for (size_t i = 0, soon = 8; i < written->count; i++, soon++) {
+        if (soon < written->count && tl_rocks_is_filtered(r, written->write[soon].key))
+            tl_seen_fetch(r->seen, written->write[soon].key);
         if (tl_rocks_is_filtered(r, written->write[i].key) && !written->write[i].deletes)
             tl_seen_add(r->seen, written->write[i].key);
     }
+}
+
+/* RocksDB 7 gives a handle of the default family only to a caller that opens it by name. */
+char *tl_rocks_open(struct rocks *r)
+{
+    const char *const name = "default";
+    const rocksdb_options_t *const options = r->options;
+    char *error = NULL;
+
+    r->db = r->read_only ? tl_rocksdb.open_for_read_only(options, r->path, 0, &error)
+                         : tl_rocksdb.open_column_families(options, r->path, 1, &name, &options,
+                                                           &r->family, &error);
+    return error;
 }

@@ -6,6 +6,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 static struct rocks *rocks_of(struct tl_store *store)
 {
@@ -86,6 +87,36 @@ static enum tl_status read_now(struct rocks *r, struct tl_cached *found)
     return TL_OK;
 }
 
+/* A key that the cache lacks is not unwritten, so RocksDB has its value until the next commit. */
+static void follow_hints(struct rocks *r)
+{
+    for (size_t i = 0; i < r->hints; i++)
+        tl_cache_fetch_item(r->cache, tl_key_bytes(&r->hint[i]));
+    for (size_t i = 0; i < r->hints; i++) {
+        const struct tl_bytes key = tl_key_bytes(&r->hint[i]);
+        struct tl_cached cached;
+
+        if (!tl_cache_get(r->cache, key, &cached) && !was_never_stored(r, key))
+            tl_ahead_want(r->ahead, key, options_for(r, key));
+    }
+    r->hints = 0;
+}
+
+/* Hints are looked up in groups, so that their waits for memory overlap. */
+static void rocks_expect(struct tl_store *store, struct tl_bytes key)
+{
+    struct rocks *r = rocks_of(store);
+
+    if (r->ahead == NULL || !tl_key_is_derived(key) || key.len > sizeof r->hint[0].b)
+        return;
+    if (r->hints == TL_STORE_HINTS)
+        follow_hints(r);
+    memcpy(r->hint[r->hints].b, key.ptr, key.len);
+    r->hint[r->hints++].len = key.len;
+    tl_cache_fetch_place(r->cache, key);
+    tl_seen_fetch(r->seen, key);
+}
+
 static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
 {
     enum tl_status status = TL_OK;
@@ -93,22 +124,12 @@ static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
     found->absent = true;
     if (was_never_stored(r, found->key))
         return TL_OK;
+    follow_hints(r);
     if (r->ahead == NULL || !tl_ahead_take(r->ahead, found))
         status = read_now(r, found);
     if (status == TL_OK && is_worth_keeping(r, found->key))
         (void)tl_cache_keep(r->cache, found);
     return status;
-}
-
-/* A key that the cache lacks is not unwritten, so RocksDB has its value until the next commit. */
-static void rocks_expect(struct tl_store *store, struct tl_bytes key)
-{
-    struct rocks *r = rocks_of(store);
-    struct tl_cached cached;
-
-    if (r->ahead != NULL && tl_key_is_derived(key) && !tl_cache_get(r->cache, key, &cached) &&
-        !was_never_stored(r, key))
-        tl_ahead_want(r->ahead, key, options_for(r, key));
 }
 
 static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)

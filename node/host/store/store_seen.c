@@ -40,6 +40,11 @@ static uint64_t bits_of(uint64_t mixed)
     return bits;
 }
 
+void tl_seen_fetch(const struct tl_seen *seen, struct tl_bytes key)
+{
+    __builtin_prefetch(&seen->word[tl_store_mix(seen->seed, key) % WORDS]);
+}
+
 void tl_seen_add(struct tl_seen *seen, struct tl_bytes key)
 {
     const uint64_t mixed = tl_store_mix(seen->seed, key);

@@ -13,6 +13,8 @@ struct tl_seen;
 /* NULL: no memory. */
 struct tl_seen *tl_seen_new(void);
 void tl_seen_free(struct tl_seen *seen);
+/* tl_seen_fetch has the processor fetch what a later call about this key needs. */
+void tl_seen_fetch(const struct tl_seen *seen, struct tl_bytes key);
 void tl_seen_add(struct tl_seen *seen, struct tl_bytes key);
 /* tl_seen_complete says that every key the store had has been added. */
 void tl_seen_complete(struct tl_seen *seen);
