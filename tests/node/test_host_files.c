@@ -5,9 +5,12 @@
 #include "tl/keyfile.h"
 #include "tl/logline.h"
 #include "tl/memberdir.h"
+#include "tl/read_around.h"
 #include "tl/tlscert.h"
 #include "tl/watchers.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -137,6 +140,34 @@ static void a_long_file_is_read_whole(void **state)
     assert_memory_equal(file.text, bytes, sizeof bytes);
     tl_file_bytes_free(&file);
     assert_int_equal(tl_file_read(path, sizeof bytes - 1, &file, NULL), TL_ERR_LIMIT);
+}
+
+/* From the disk, from the cache, from both, and past the end. */
+static void reading_around_gives_what_pread_gives(void **state)
+{
+    const char *path = scratch_path(state, "large");
+    static uint8_t bytes[600000];
+    uint8_t got[2][9000];
+    int fd;
+
+    for (size_t i = 0; i < sizeof bytes; i++)
+        bytes[i] = (uint8_t)(i % 251u);
+    assert_int_equal(tl_file_write(path, tl_bytes(bytes, sizeof bytes), TL_FILE_PUBLIC, NULL),
+                     TL_OK);
+    fd = open(path, O_RDONLY);
+    for (off_t i = 0; i < 200; i++) {
+        const off_t at = i * 104729 % 620000;
+        ssize_t len;
+
+        if (i % 3 != 0)
+            (void)posix_fadvise(fd, i % 3 == 1 ? 0 : at + 1, 0, POSIX_FADV_DONTNEED);
+        len = tl_read_around(fd, got[0], sizeof got[0], at);
+        assert_int_equal(len, pread(fd, got[1], sizeof got[1], at));
+        assert_memory_equal(got[0], got[1], (size_t)len);
+    }
+    (void)close(fd);
+    assert_int_equal(tl_read_around(-1, got[0], 1, 0), -1);
+    assert_int_equal(errno, EBADF);
 }
 
 static void directories_are_made_and_locked(void **state)
@@ -466,6 +497,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_file_is_replaced_whole, scratch_setup, scratch_teardown),
         cmocka_unit_test_setup_teardown(modes_are_those_asked_for, scratch_setup, scratch_teardown),
         cmocka_unit_test_setup_teardown(a_long_file_is_read_whole, scratch_setup, scratch_teardown),
+        cmocka_unit_test_setup_teardown(reading_around_gives_what_pread_gives, scratch_setup,
+                                        scratch_teardown),
         cmocka_unit_test_setup_teardown(directories_are_made_and_locked, scratch_setup,
                                         scratch_teardown),
         cmocka_unit_test_setup_teardown(a_credential_of_systemd_is_private, scratch_setup,

@@ -7,6 +7,7 @@
 
 #include "tl/check.h"
 #include "tl/file.h"
+#include "tl/read_around.h"
 #include "tl/vault_box.h"
 
 #include <errno.h>
@@ -135,8 +136,8 @@ static bool read_at(struct tl_stash_store *s, off_t at, size_t len)
 {
     room_for(&s->sealed, len);
     while (s->sealed.len < len) {
-        const ssize_t got = pread(fileno(s->file), s->sealed.ptr + s->sealed.len,
-                                  len - s->sealed.len, at + (off_t)s->sealed.len);
+        const ssize_t got = tl_read_around(fileno(s->file), s->sealed.ptr + s->sealed.len,
+                                           len - s->sealed.len, at + (off_t)s->sealed.len);
 
         if (got > 0)
             s->sealed.len += (size_t)got;

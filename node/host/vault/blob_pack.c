@@ -137,9 +137,9 @@ enum tl_status tl_packs_read(struct tl_packs *p, struct tl_vault_place place, st
 
 void tl_packs_expect(struct tl_packs *p, struct tl_vault_place place)
 {
-    /* The kernel reads ahead by itself for a caller that stays in one pack. */
+    /* The disk gives a pack about as soon as one blob, and a long list wants the others too. */
     if (p->read_pack != place.pack && open_pack(p, place.pack) == TL_OK)
-        (void)posix_fadvise(p->read_fd, place.at, USUAL_BYTES, POSIX_FADV_WILLNEED);
+        (void)posix_fadvise(p->read_fd, 0, 0, POSIX_FADV_WILLNEED);
 }
 
 /* ---- erasing ---- */

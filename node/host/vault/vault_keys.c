@@ -4,6 +4,7 @@
 #include "tl/check.h"
 #include "tl/file_stream.h"
 #include "tl/hash.h"
+#include "tl/read_around.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -108,7 +109,7 @@ static bool unpack(struct entry *entry, const uint8_t in[SLOT_BYTES])
 
 static bool read_slot(int fd, uint32_t at, uint8_t out[SLOT_BYTES])
 {
-    return pread(fd, out, SLOT_BYTES, (off_t)at * SLOT_BYTES) == (ssize_t)SLOT_BYTES;
+    return tl_read_around(fd, out, SLOT_BYTES, (off_t)at * SLOT_BYTES) == (ssize_t)SLOT_BYTES;
 }
 
 static bool write_slot(int fd, uint32_t at, const uint8_t bytes[SLOT_BYTES])
