@@ -46,34 +46,66 @@ enum tl_status tl_vault_unseal(struct tl_vault_data_key *key, struct tl_bytes se
 }
 
 /* A sealed box as libsodium documents it: the ephemeral public key, then a box whose nonce is the
- * BLAKE2b of that key and the receiver's. */
+ * BLAKE2b of that key and the receiver's.  In a series, the blob is hashed too. */
 static void nonce_of(uint8_t nonce[crypto_box_NONCEBYTES], const uint8_t *sealed,
-                     const struct tl_pubkey *to)
+                     const struct tl_pubkey *to, struct tl_bytes blob)
 {
-    uint8_t both[2 * crypto_box_PUBLICKEYBYTES];
+    crypto_generichash_state hash;
 
-    memcpy(both, sealed, crypto_box_PUBLICKEYBYTES);
-    memcpy(both + crypto_box_PUBLICKEYBYTES, to->b, crypto_box_PUBLICKEYBYTES);
-    TL_CHECK(crypto_generichash(nonce, crypto_box_NONCEBYTES, both, sizeof both, NULL, 0) == 0);
+    TL_CHECK(crypto_generichash_init(&hash, NULL, 0, crypto_box_NONCEBYTES) == 0);
+    TL_CHECK(crypto_generichash_update(&hash, sealed, crypto_box_PUBLICKEYBYTES) == 0);
+    TL_CHECK(crypto_generichash_update(&hash, to->b, sizeof to->b) == 0);
+    TL_CHECK(blob.len == 0 || crypto_generichash_update(&hash, blob.ptr, blob.len) == 0);
+    TL_CHECK(crypto_generichash_final(&hash, nonce, crypto_box_NONCEBYTES) == 0);
+}
+
+static bool is_for(const struct tl_vault_series *series, const struct tl_pubkey *to)
+{
+    return series->begun && memcmp(series->to.b, to->b, sizeof to->b) == 0;
+}
+
+static enum tl_status seal_in(uint8_t *out, struct tl_vault_series *series,
+                              const struct tl_vault_data_key *key, struct tl_bytes blob,
+                              const struct tl_pubkey *to)
+{
+    uint8_t nonce[crypto_box_NONCEBYTES];
+
+    if (!is_for(series, to)) {
+        uint8_t secret[crypto_box_SECRETKEYBYTES];
+
+        TL_CHECK(crypto_box_keypair(series->ephemeral.b, secret) == 0);
+        series->to = *to;
+        series->begun = crypto_box_beforenm(series->shared.b, to->b, secret) == 0;
+        tl_wipe(secret, sizeof secret);
+    }
+    if (!series->begun)
+        return TL_ERR_RANGE;
+    memcpy(out, series->ephemeral.b, crypto_box_PUBLICKEYBYTES);
+    nonce_of(nonce, out, to, blob);
+    TL_CHECK(crypto_box_easy_afternm(out + crypto_box_PUBLICKEYBYTES, key->b, sizeof key->b, nonce,
+                                     series->shared.b) == 0);
+    return TL_OK;
+}
+
+enum tl_status tl_vault_seal_next(uint8_t out[TL_VAULT_SEALED_BYTES],
+                                  struct tl_vault_series *series,
+                                  const struct tl_vault_data_key *key, struct tl_bytes blob,
+                                  const struct tl_pubkey *to)
+{
+    TL_CHECK(blob.len >= TL_VAULT_OVERHEAD);
+    return seal_in(out, series, key, blob, to);
 }
 
 enum tl_status tl_vault_seal_short(uint8_t out[TL_VAULT_SEALED_BYTES],
                                    struct tl_vault_shortcut *shortcut,
                                    const struct tl_vault_data_key *key, const struct tl_pubkey *to)
 {
-    uint8_t ephemeral[crypto_box_SECRETKEYBYTES];
-    uint8_t nonce[crypto_box_NONCEBYTES];
-    bool shared;
+    struct tl_vault_series alone = {.begun = false};
+    const enum tl_status status = seal_in(out, &alone, key, TL_BYTES_NONE, to);
 
-    TL_CHECK(crypto_box_keypair(out, ephemeral) == 0);
-    shared = crypto_box_beforenm(shortcut->b, to->b, ephemeral) == 0;
-    tl_wipe(ephemeral, sizeof ephemeral);
-    if (!shared)
-        return TL_ERR_RANGE;
-    nonce_of(nonce, out, to);
-    TL_CHECK(crypto_box_easy_afternm(out + crypto_box_PUBLICKEYBYTES, key->b, sizeof key->b, nonce,
-                                     shortcut->b) == 0);
-    return TL_OK;
+    *shortcut = alone.shared;
+    tl_wipe(&alone, sizeof alone);
+    return status;
 }
 
 static bool opens(struct tl_vault_data_key *key, const uint8_t *sealed, const uint8_t *nonce,
@@ -91,13 +123,35 @@ enum tl_status tl_vault_unseal_short(struct tl_vault_data_key *key,
 {
     uint8_t nonce[crypto_box_NONCEBYTES];
 
-    nonce_of(nonce, sealed, pub);
+    nonce_of(nonce, sealed, pub, TL_BYTES_NONE);
     if (sodium_is_zero(shortcut->b, sizeof shortcut->b) == 0 && opens(key, sealed, nonce, shortcut))
         return TL_OK;
     if (crypto_box_beforenm(shortcut->b, sealed, sec->b + TL_SEED_BYTES) == 0 &&
         opens(key, sealed, nonce, shortcut))
         return TL_OK;
     tl_wipe(shortcut, sizeof *shortcut);
+    tl_wipe(key, sizeof *key);
+    return TL_ERR_SIGNATURE;
+}
+
+enum tl_status tl_vault_unseal_next(struct tl_vault_data_key *key, struct tl_vault_series *series,
+                                    const uint8_t sealed[TL_VAULT_SEALED_BYTES],
+                                    struct tl_bytes blob, const struct tl_pubkey *pub,
+                                    const struct tl_seckey *sec)
+{
+    const struct tl_bytes hashed[] = {blob, TL_BYTES_NONE};
+    uint8_t nonce[crypto_box_NONCEBYTES];
+
+    if (!is_for(series, pub) || memcmp(series->ephemeral.b, sealed, TL_PUBKEY_BYTES) != 0) {
+        memcpy(series->ephemeral.b, sealed, TL_PUBKEY_BYTES);
+        series->to = *pub;
+        series->begun = crypto_box_beforenm(series->shared.b, sealed, sec->b + TL_SEED_BYTES) == 0;
+    }
+    for (size_t i = 0; series->begun && i < sizeof hashed / sizeof hashed[0]; i++) {
+        nonce_of(nonce, sealed, pub, hashed[i]);
+        if (opens(key, sealed, nonce, &series->shared))
+            return TL_OK;
+    }
     tl_wipe(key, sizeof *key);
     return TL_ERR_SIGNATURE;
 }

@@ -115,7 +115,7 @@ struct tl_vault_job {
     struct tl_vault_reseal pass;
     uint64_t turn;               /* RESEAL: the turns before it */
     struct tl_staging *staging;  /* BACKUP; owned */
-    bool packing;                /* PUT, TAKE: the rules in force allow packs */
+    bool packing;                /* PUT, TAKE, WRAP: for tl_vault_store_pack */
     uint32_t *versions;          /* PUT: one for each item; owned */
     struct tl_vault_read *reads; /* READ, NOTE; owned */
     uint32_t read_count;

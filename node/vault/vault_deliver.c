@@ -99,6 +99,7 @@ static bool wrap(struct tl_node *node, struct tl_delivery *d)
     job->commitment = d->commitment;
     job->member = d->member;
     job->to = member.vault_key;
+    job->packing = tl_rules_have_packs(node->epoch.genesis.rules);
     return tl_vaults_give(node->vaults, job);
 }
 

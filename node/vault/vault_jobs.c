@@ -193,6 +193,7 @@ static enum tl_status wrap(struct tl_vault_job *job)
 {
     if (!room(job, TL_VAULT_BLOB_BYTES + 256))
         return TL_ERR_NO_MEMORY;
+    tl_vault_store_pack(job->store, job->packing);
     return tl_vault_store_wrap(job->store, &job->case_id, &job->commitment, &job->to, &job->result);
 }
 

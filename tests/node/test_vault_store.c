@@ -199,6 +199,72 @@ static void a_parcel_is_held_to_its_commitment(void **state)
     tl_vault_store_close(to);
 }
 
+/* Hands a parcel over, and gives its sealed key. */
+static void deliver(struct tl_vault_store *from, struct tl_vault_store *to, uint8_t n,
+                    uint8_t sealed[TL_VAULT_SEALED_BYTES])
+{
+    const struct tl_id id = id_of(n);
+    const struct tl_hash commitment = put_unsettled(from, id, 1, PLANTED);
+    struct tl_buf out = tl_buf(parcel_room, sizeof parcel_room);
+    struct tl_vault_parcel parcel;
+    struct tl_vault_data_key key;
+
+    assert_int_equal(tl_vault_store_wrap(from, &id, &commitment, &agency.pub, &out), TL_OK);
+    assert_int_equal(tl_vault_store_take(to, &id, &commitment, tl_buf_bytes(&out)), TL_OK);
+    assert_int_equal(read_back(to, id, &commitment), TL_OK);
+    assert_int_equal(tl_record_decode(&tl_vault_parcel_record, &parcel, tl_buf_bytes(&out)), TL_OK);
+    /* This is how 0.2.0 opens it. */
+    assert_int_equal(tl_vault_unseal(&key, parcel.sealed, &agency.pub, &agency.sec) == TL_OK,
+                     !packing);
+    memcpy(sealed, parcel.sealed.ptr, TL_VAULT_SEALED_BYTES);
+}
+
+static void parcels_share_a_key_exchange_until_the_sync(void **state)
+{
+    struct tl_vault_store *from = open_store(state, "o", &owner);
+    struct tl_vault_store *to = open_store(state, "g", &agency);
+    uint8_t sealed[3][TL_VAULT_SEALED_BYTES];
+
+    tl_vault_store_pack(to, !packing); /* members pass a change of rules one after another */
+    deliver(from, to, 1, sealed[0]);
+    deliver(from, to, 2, sealed[1]);
+    assert_int_equal(tl_vault_store_settle(from), TL_OK);
+    deliver(from, to, 3, sealed[2]);
+    assert_int_equal(memcmp(sealed[0], sealed[1], TL_PUBKEY_BYTES) == 0, packing);
+    assert_memory_not_equal(sealed[1], sealed[2], TL_PUBKEY_BYTES);
+    tl_vault_store_close(from);
+    tl_vault_store_close(to);
+}
+
+static void a_series_has_one_receiver_and_a_nonce_for_each_blob(void **state)
+{
+    const uint8_t bytes[2][TL_VAULT_OVERHEAD] = {{1}, {2}};
+    const struct tl_bytes blob = tl_bytes(bytes[0], sizeof bytes[0]);
+    const struct tl_bytes other = tl_bytes(bytes[1], sizeof bytes[1]);
+    const struct tl_vault_data_key key = {{7}};
+    const struct tl_pubkey nobody = {{0}};
+    struct tl_vault_series out = {.begun = false};
+    struct tl_vault_series in = {.begun = false};
+    struct tl_vault_data_key got;
+    uint8_t first[TL_VAULT_SEALED_BYTES];
+    uint8_t next[TL_VAULT_SEALED_BYTES];
+
+    (void)state;
+    assert_int_equal(tl_vault_seal_next(next, &out, &key, blob, &nobody), TL_ERR_RANGE);
+    assert_int_equal(tl_vault_seal_next(first, &out, &key, blob, &owner.pub), TL_OK);
+    assert_int_equal(tl_vault_seal_next(next, &out, &key, other, &owner.pub), TL_OK);
+    assert_memory_not_equal(first, next, sizeof next);
+    assert_int_equal(tl_vault_unseal_next(&got, &in, next, blob, &owner.pub, &owner.sec),
+                     TL_ERR_SIGNATURE);
+    /* Within a series, the secret key is not used again. */
+    assert_int_equal(tl_vault_unseal_next(&got, &in, first, blob, &owner.pub, &agency.sec), TL_OK);
+    assert_int_equal(tl_vault_seal_next(next, &out, &key, blob, &agency.pub), TL_OK);
+    assert_int_equal(tl_vault_unseal_next(&got, &in, next, blob, &owner.pub, &owner.sec),
+                     TL_ERR_SIGNATURE);
+    assert_int_equal(tl_vault_unseal_next(&got, &in, next, blob, &agency.pub, &agency.sec), TL_OK);
+    assert_memory_equal(got.b, key.b, sizeof key.b);
+}
+
 static void the_destroyed_is_gone_from_both_copies(void **state)
 {
     struct tl_vault_store *store = open_store(state, "o", &owner);
@@ -763,6 +829,7 @@ int main(void)
         ON_DISK(many_people_settle_at_once),
         ON_DISK(what_is_put_comes_back_sealed),
         ON_DISK(a_parcel_is_held_to_its_commitment),
+        ON_DISK(parcels_share_a_key_exchange_until_the_sync),
         ON_DISK(the_destroyed_is_gone_from_both_copies),
         ON_DISK(what_the_ledger_never_heard_of_expires),
         ON_DISK(one_old_copy_of_the_keys_is_healed),
@@ -773,6 +840,7 @@ int main(void)
     };
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_shortcut_changes_no_sealed_key),
+        cmocka_unit_test(a_series_has_one_receiver_and_a_nonce_for_each_blob),
         ON_DISK(an_erasure_leaves_the_neighbors_and_at_last_no_file),
         ON_DISK(an_erasure_changes_neither_a_backups_link_nor_the_age),
         ON_DISK(all_keys_go_even_if_a_pack_cannot_be_changed),

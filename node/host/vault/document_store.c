@@ -148,10 +148,9 @@ enum tl_status tl_document_store_take(struct tl_vault_store *s,
                                       struct tl_bytes box)
 {
     struct tl_vault_data_key key;
-    bool former;
     enum tl_status st;
 
-    if (tl_vault_key_unseal(s, sealed, &key, &former) != TL_OK)
+    if (tl_vault_key_unseal(s, sealed, TL_BYTES_NONE, &key) != TL_OK)
         return TL_ERR_STALE;
     st = check(place, &key, box);
     if (st == TL_OK)

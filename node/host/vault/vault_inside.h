@@ -14,6 +14,8 @@
 /* Keys that are that many slots apart share one. */
 #define TL_VAULT_SHORTCUTS      ((size_t)1 << 21)
 #define TL_VAULT_SHORTCUT_BYTES (TL_VAULT_SHORTCUTS * sizeof(struct tl_vault_shortcut))
+/* Series in each direction.  Two that share a place cost a key exchange at each turn. */
+#define TL_VAULT_SERIES 64u
 
 struct tl_vault_store {
     char blobs[TL_PATH_MAX];
@@ -24,8 +26,10 @@ struct tl_vault_store {
     struct tl_access_log *log;
     struct tl_blob_sync unsynced;
     struct tl_packs packs;
-    bool packing;                       /* new blobs go into packs */
-    struct tl_vault_shortcut *shortcut; /* to keys that `key` sealed, by their slots */
+    bool packing;                                    /* see tl_vault_store_pack */
+    struct tl_vault_shortcut *shortcut;              /* to keys that `key` sealed, by their slots */
+    struct tl_vault_series sending[TL_VAULT_SERIES]; /* until the next sync */
+    struct tl_vault_series receiving[TL_VAULT_SERIES];
     uint8_t plain[TL_VAULT_RECORD_BYTES];
     uint8_t box[TL_VAULT_RECORD_BYTES + TL_VAULT_OVERHEAD];
     uint8_t blob[TL_VAULT_BLOB_BYTES];
@@ -65,10 +69,14 @@ TL_MUST_USE enum tl_status tl_vault_key_keep(struct tl_vault_store *store,
 TL_MUST_USE enum tl_status tl_vault_key_of(struct tl_vault_store *store, const struct tl_id *id,
                                            const struct tl_hash *commitment,
                                            struct tl_vault_data_key *key);
-/* By the present vault key; *former: by one before it. */
-TL_MUST_USE enum tl_status tl_vault_key_unseal(const struct tl_vault_store *store,
-                                               struct tl_bytes sealed,
-                                               struct tl_vault_data_key *key, bool *former);
+/* The key of a parcel's blob. */
+TL_MUST_USE enum tl_status tl_vault_key_seal(struct tl_vault_store *store,
+                                             uint8_t out[TL_VAULT_SEALED_BYTES],
+                                             const struct tl_vault_data_key *key,
+                                             struct tl_bytes blob, const struct tl_pubkey *to);
+/* By the present vault key or a former one.  A document has no `blob`. */
+TL_MUST_USE enum tl_status tl_vault_key_unseal(struct tl_vault_store *store, struct tl_bytes sealed,
+                                               struct tl_bytes blob, struct tl_vault_data_key *key);
 TL_MUST_USE enum tl_status tl_vault_key_destroy(struct tl_vault_store *store,
                                                 const struct tl_vault_slot *slot);
 

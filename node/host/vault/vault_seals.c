@@ -45,16 +45,28 @@ enum tl_status tl_vault_key_keep(struct tl_vault_store *s, const struct tl_vault
     return tl_vault_keys_put(s->keys, slot, locked);
 }
 
-enum tl_status tl_vault_key_unseal(const struct tl_vault_store *s, struct tl_bytes sealed,
-                                   struct tl_vault_data_key *key, bool *former)
+enum tl_status tl_vault_key_seal(struct tl_vault_store *s, uint8_t out[TL_VAULT_SEALED_BYTES],
+                                 const struct tl_vault_data_key *key, struct tl_bytes blob,
+                                 const struct tl_pubkey *to)
 {
-    enum tl_status st = tl_vault_unseal(key, sealed, &s->key.pub, &s->key.sec);
+    if (!s->packing)
+        return tl_vault_seal(out, key, to);
+    return tl_vault_seal_next(out, &s->sending[to->b[0] % TL_VAULT_SERIES], key, blob, to);
+}
 
-    *former = false;
-    for (uint32_t i = 0; i < s->former_count && st == TL_ERR_SIGNATURE; i++) {
-        st = tl_vault_unseal(key, sealed, &s->former[i].pub, &s->former[i].sec);
-        *former = st == TL_OK;
-    }
+enum tl_status tl_vault_key_unseal(struct tl_vault_store *s, struct tl_bytes sealed,
+                                   struct tl_bytes blob, struct tl_vault_data_key *key)
+{
+    struct tl_vault_series *series;
+    enum tl_status st;
+
+    if (sealed.len != TL_VAULT_SEALED_BYTES)
+        return TL_ERR_SIGNATURE;
+    series = &s->receiving[sealed.ptr[0] % TL_VAULT_SERIES];
+    st = tl_vault_unseal_next(key, series, sealed.ptr, blob, &s->key.pub, &s->key.sec);
+    for (uint32_t i = 0; i < s->former_count && st != TL_OK; i++)
+        st = tl_vault_unseal_next(key, series, sealed.ptr, blob, &s->former[i].pub,
+                                  &s->former[i].sec);
     return st;
 }
 
@@ -160,5 +172,6 @@ enum tl_status tl_vault_store_reseal(struct tl_vault_store *s, struct tl_vault_r
 void tl_vault_store_forget(struct tl_vault_store *s)
 {
     tl_wipe(s->former, sizeof s->former);
+    tl_wipe(s->receiving, sizeof s->receiving);
     s->former_count = 0;
 }

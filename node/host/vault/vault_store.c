@@ -80,6 +80,7 @@ void tl_vault_store_close(struct tl_vault_store *s)
     tl_vault_keys_close(s->keys);
     tl_access_log_close(s->log);
     tl_wipe(s->plain, sizeof s->plain);
+    tl_wipe(s->sending, sizeof s->sending);
     tl_keyfile_wipe(&s->key);
     tl_vault_store_forget(s);
     free(s);
@@ -178,12 +179,11 @@ enum tl_status tl_vault_store_put(struct tl_vault_store *s, const struct tl_id *
 }
 
 static enum tl_status take_blob(struct tl_vault_store *s, const struct tl_vault_blob *blob,
-                                struct tl_bytes sealed)
+                                const struct tl_vault_parcel *parcel)
 {
     struct tl_buf plain = tl_buf(s->plain, sizeof s->plain);
     struct tl_vault_data_key key;
-    bool former;
-    enum tl_status st = tl_vault_key_unseal(s, sealed, &key, &former);
+    enum tl_status st = tl_vault_key_unseal(s, parcel->sealed, parcel->blob, &key);
 
     if (st != TL_OK)
         return TL_ERR_STALE;
@@ -209,7 +209,7 @@ enum tl_status tl_vault_store_take(struct tl_vault_store *s, const struct tl_id 
     if (!tl_hash_eq(&blob.commitment, commitment) ||
         memcmp(blob.case_id.b, case_id->b, TL_ID_BYTES) != 0)
         return TL_ERR_PROOF;
-    return take_blob(s, &blob, parcel.sealed);
+    return take_blob(s, &blob, &parcel);
 }
 
 /* A power cut can tear the middle of a blob, which only decrypting it shows. */
@@ -267,7 +267,7 @@ enum tl_status tl_vault_store_wrap(struct tl_vault_store *s, const struct tl_id 
         return st;
     st = find_blob(s, case_id, commitment, &stored);
     if (st == TL_OK)
-        st = tl_vault_seal(sealed, &key, to);
+        st = tl_vault_key_seal(s, sealed, &key, stored.bytes, to);
     if (st == TL_OK) {
         parcel.blob = stored.bytes;
         tl_record_write(&tl_vault_parcel_record, &parcel, out);
@@ -348,6 +348,7 @@ enum tl_status tl_vault_store_settle(struct tl_vault_store *s)
     const enum tl_status ended = tl_packs_end(&s->packs);
     enum tl_status st = tl_blob_sync_all(&s->unsynced);
 
+    tl_wipe(s->sending, sizeof s->sending); /* they would open parcels of erased data */
     if (st == TL_OK)
         st = ended;
     if (st == TL_OK)

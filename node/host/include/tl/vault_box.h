@@ -57,6 +57,27 @@ TL_MUST_USE enum tl_status tl_vault_unseal_short(struct tl_vault_data_key *key,
                                                  const struct tl_pubkey *pub,
                                                  const struct tl_seckey *sec);
 
+/* One key exchange for many keys that go to one receiver.  Zero it at first, and wipe it when done.
+ * Both functions begin another series by themselves when this one does not fit. */
+struct tl_vault_series {
+    bool begun;
+    struct tl_pubkey to;
+    struct tl_pubkey ephemeral;
+    struct tl_vault_shortcut shared;
+};
+/* `blob` must contain a ciphertext under `key`.  The nonce comes from it, so two keys never share
+ * one.  Only tl_vault_unseal_next opens the result. */
+TL_MUST_USE enum tl_status tl_vault_seal_next(uint8_t out[TL_VAULT_SEALED_BYTES],
+                                              struct tl_vault_series *series,
+                                              const struct tl_vault_data_key *key,
+                                              struct tl_bytes blob, const struct tl_pubkey *to);
+/* It also opens what tl_vault_seal made. */
+TL_MUST_USE enum tl_status tl_vault_unseal_next(struct tl_vault_data_key *key,
+                                                struct tl_vault_series *series,
+                                                const uint8_t sealed[TL_VAULT_SEALED_BYTES],
+                                                struct tl_bytes blob, const struct tl_pubkey *pub,
+                                                const struct tl_seckey *sec);
+
 /* tl_vault_lock encrypts a key so that it opens only with the same `sec` and `bound`. */
 void tl_vault_lock(uint8_t out[TL_VAULT_LOCKED_BYTES], const struct tl_vault_data_key *key,
                    struct tl_bytes bound, const struct tl_seckey *sec);

@@ -63,8 +63,8 @@ void tl_vault_store_close(struct tl_vault_store *store);
 struct tl_vault_keys *tl_vault_store_keys(struct tl_vault_store *store);
 struct tl_access_log *tl_vault_store_log(struct tl_vault_store *store);
 
-/* tl_vault_store_pack says whether new blobs go into packs, which 0.2.0 does not read.  At first
- * each gets a file of its own. */
+/* tl_vault_store_pack says whether new blobs go into packs, and parcels share key exchanges.  0.2.0
+ * reads neither.  At first both are off. */
 void tl_vault_store_pack(struct tl_vault_store *store, bool packing);
 
 /* tl_vault_store_put salts, encrypts and keeps `fields` (tl_vault_text). */
