@@ -118,7 +118,9 @@ bool tl_book_is(const char *word, const char *const *list);
 #define TL_BOOK_RUN(book, sql, cells)                                                              \
     tl_db_put((book)->db, sql, cells, sizeof(cells) / sizeof(cells)[0])
 
-/* A query with the columns of the view work_today.  Each of its four values is the case's id. */
+/* A query for the rows of the view work_today, unsorted, and with the case's `record`. */
+extern const char tl_book_work[];
+/* The same for one case.  Each of its four values is the case's id. */
 extern const char tl_book_work_of_case[];
 
 #endif

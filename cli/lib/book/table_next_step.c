@@ -174,18 +174,18 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
     "NOT " MONEY_WAITS ")"
 
 /* These do not depend on custody, and outlast the debt. */
-#define DEADLINES                                                                                  \
+#define DEADLINES(MORE)                                                                            \
     "SELECT d.kind, d.due_on, d.case_id, n.number, n.customer, c.holder, c.stage, c.currency,"     \
-    " c.owed_minor, c.days_past_due, d.rule, d.leaf, d.deadline_on, d.ref FROM deadline d"         \
+    " c.owed_minor, c.days_past_due, d.rule, d.leaf, d.deadline_on, d.ref" MORE " FROM deadline d" \
     " JOIN case_now c ON c.case_id = d.case_id CROSS JOIN progress p"                              \
     " LEFT JOIN name n ON n.case_id = d.case_id WHERE c.party <> 0 AND d.member = p.member"        \
     " AND d.listed <> 0 AND (d.kind <> 'bureau_update' OR d.due_on <= p.closed_on)"
 
-#define WORK(OF_ACTION, OF_STEP, OF_DEADLINE, MONEY_WAITS)                                         \
+#define WORK(MORE, OF_ACTION, OF_STEP, OF_DEADLINE, MONEY_WAITS)                                   \
     "SELECT w.kind, w.due_on, w.case_id, n.number, n.customer,"                                    \
     " c.holder, c.stage, c.currency, c.owed_minor, c.days_past_due, w.rule, w.leaf,"               \
     " (SELECT min(d.deadline_on) FROM deadline d WHERE w.kind = 'notice' AND d.case_id ="          \
-    " w.case_id AND d.kind = 'notice') AS deadline_on, CAST(NULL AS TEXT) AS ref"                  \
+    " w.case_id AND d.kind = 'notice') AS deadline_on, CAST(NULL AS TEXT) AS ref" MORE             \
     " FROM (" ASKED OF_ACTION " UNION ALL " TASKS OF_STEP " UNION ALL " SAID_PAID OF_STEP ") w"    \
     " JOIN case_now c ON c.case_id = w.case_id CROSS JOIN progress p"                              \
     " LEFT JOIN name n ON n.case_id = w.case_id"                                                   \
@@ -196,11 +196,16 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
                      " ('reminder', 'predue_reminder', 'call', 'demand', 'campaign', "             \
                      "'settlement_offer'))"                                                        \
                      " AND (coalesce(w.rule, '') <> 'engine.correction' OR NOT " MONEY_WAITS ")"   \
-                     " UNION ALL " DEADLINES OF_DEADLINE
+                     " UNION ALL " DEADLINES(MORE) OF_DEADLINE
+
+#define ALL_WORK(MORE) WORK(MORE, "", "", "", TL_BOOK_MONEY_WAITS("w.case_id", "n.customer"))
+
+/* A join with the view would sort it, and then read each case again. */
+const char tl_book_work[] = ALL_WORK(", c.record");
 
 /* SQLite would make the whole view to find one case in it. */
 const char tl_book_work_of_case[] =
-    WORK(" AND a.case_id = ?", " AND x.case_id = ?", " AND d.case_id = ?",
+    WORK(", c.record", " AND a.case_id = ?", " AND x.case_id = ?", " AND d.case_id = ?",
          TL_BOOK_MONEY_WAITS_FOR_ONE("w.case_id", "n.customer"));
 
 const struct tl_table tl_table_next_step = {
@@ -215,7 +220,6 @@ const struct tl_table tl_table_next_step = {
               "CREATE INDEX next_step_says_paid ON next_step (case_id) WHERE says_paid_until IS NOT"
               " NULL;",
     /* The member's own work: an agency that has the case has it on its own list. */
-    .views = "CREATE VIEW work_today AS " WORK(
-        "", "", "", TL_BOOK_MONEY_WAITS("w.case_id", "n.customer")) " ORDER BY 1, 2, 9 DESC;",
+    .views = "CREATE VIEW work_today AS " ALL_WORK("") " ORDER BY 1, 2, 9 DESC;",
     .renew = renew,
     .stand = stand};

@@ -358,13 +358,11 @@ static bool take_due(void *host, const struct tl_db_row *row)
 }
 
 #define STEPS                                                                                      \
-    "SELECT w.leaf, w.kind, w.rule, w.number, w.customer, w.case_id, c.record,"                    \
+    "SELECT w.leaf, w.kind, w.rule, w.number, w.customer, w.case_id, w.record,"                    \
     " (SELECT count(*) FROM returned r WHERE r.case_id = w.case_id AND r.way = ?"                  \
     " AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id"                            \
     " AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)) AS came_back, w.due_on,"                      \
-    " coalesce(a.balance_minor, 0) AS balance, coalesce(x.demand_days, 0) AS days FROM "
-#define AS_WORK                                                                                    \
-    " w JOIN case_now c ON c.case_id = w.case_id"                                                  \
+    " coalesce(a.balance_minor, 0) AS balance, coalesce(x.demand_days, 0) AS days FROM (%s) w"     \
     " LEFT JOIN action a ON a.leaf = w.leaf LEFT JOIN next_step x ON x.case_id = w.case_id"        \
     " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf"
 
@@ -385,8 +383,11 @@ static void load(struct loading *l, const char *sql, const char *first, const ch
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted)
 {
-    load(&(struct loading){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted},
-         STEPS "work_today" AS_WORK, tl_ways[way].in_book, NULL);
+    char sql[8192];
+
+    TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work) < (int)sizeof sql);
+    load(&(struct loading){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted}, sql,
+         tl_ways[way].in_book, NULL);
 }
 
 void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
@@ -396,8 +397,7 @@ void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum t
     const struct tl_cell cell = tl_cell_case(hex, id);
     char sql[8192];
 
-    TL_CHECK(snprintf(sql, sizeof sql, STEPS "(%s)" AS_WORK, tl_book_work_of_case) <
-             (int)sizeof sql);
+    TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work_of_case) < (int)sizeof sql);
     load_all(
         &(struct loading){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted}, sql,
         (const struct tl_cell[]){tl_cell_text(tl_ways[way].in_book), cell, cell, cell, cell}, 5);

@@ -146,10 +146,9 @@ static void count_records(struct listing *l)
     name_kind(l, l->replies.count, "reply");
 }
 
-#define ITEMS(from)                                                                                \
+#define ITEMS                                                                                      \
     "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency, w.owed_minor,"          \
-    " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, c.record FROM " from         \
-    " w JOIN case_now c ON c.case_id = w.case_id"
+    " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, w.record FROM (%s) w"
 
 /* The rows come kind by kind. */
 static bool take_row(void *host, const struct tl_db_row *row)
@@ -177,11 +176,14 @@ static bool take_row(void *host, const struct tl_db_row *row)
 /* The list is made once, for its summary and its rows. */
 static void read_list(struct listing *l)
 {
+    char sql[8192];
+
+    TL_CHECK(snprintf(sql, sizeof sql,
+                      ITEMS " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
+                      tl_book_work) < (int)sizeof sql);
     tl_date_text(l->closed_on, l->book->closed_on);
     count_records(l);
-    tl_db_each(l->book->db,
-               ITEMS("work_today") " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf", NULL, 0,
-               &(struct tl_db_visitor){take_row, l});
+    tl_db_each(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){take_row, l});
     if (l->of_kind > 0)
         name_kind(l, l->of_kind, l->kind);
 }
@@ -366,7 +368,7 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
     struct finding f = {.book = book, .outlook = outlook};
     char sql[8192];
 
-    TL_CHECK(snprintf(sql, sizeof sql, ITEMS("(%s)") " WHERE w.kind = ? AND w.leaf = ?",
+    TL_CHECK(snprintf(sql, sizeof sql, ITEMS " WHERE w.kind = ? AND w.leaf = ?",
                       tl_book_work_of_case) < (int)sizeof sql);
     tl_db_few(book->db, sql,
               (const struct tl_cell[]){cell, cell, cell, cell, tl_cell_text(kind),
