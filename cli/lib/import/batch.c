@@ -394,6 +394,15 @@ uint32_t *tl_batch_by_case(const struct tl_batch *batch)
     return index;
 }
 
+void tl_batch_group(struct tl_batch *batch)
+{
+    uint32_t *by_case = tl_batch_by_case(batch);
+
+    for (size_t i = 0; i < batch->count; i++)
+        batch->item[by_case[i]].order = (uint32_t)i;
+    tl_mem_free(by_case);
+}
+
 static enum tl_status read_all(struct reading *r)
 {
     const struct tl_csv_sink first = {look_row, look_bad, r};

@@ -99,6 +99,10 @@ TL_MUST_USE bool tl_batch_add_encoded(struct tl_batch *batch, struct tl_bytes by
 
 /* tl_batch_by_case gives the caller the items' indexes, by case and then by index. */
 uint32_t *tl_batch_by_case(const struct tl_batch *batch);
+/* After tl_batch_group, tl_batch_order puts each day's entries so far case by case, and later ones
+ * behind them.  The node and the reporting database then read their files in order.  Only for
+ * entries that do not affect other cases. */
+void tl_batch_group(struct tl_batch *batch);
 
 /* tl_batch_changed notes an entry that is not recorded, and what differs. */
 void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,

@@ -14,6 +14,7 @@
 #include "tl/genesis_schema.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const struct tl_column columns[] = {
@@ -62,6 +63,16 @@ static void tell_rejects(const struct tl_results *results)
     if (ambiguous > 1)
         tl_inform(results->listener, NULL, "%zu rows in all are rejected for such a date",
                   ambiguous);
+}
+
+static int by_line(const void *left, const void *right)
+{
+    const struct tl_entry_fault *a = left;
+    const struct tl_entry_fault *b = right;
+
+    if (a->line != b->line)
+        return a->line < b->line ? -1 : 1;
+    return (a->leaf > b->leaf) - (a->leaf < b->leaf);
 }
 
 static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl_listener *listener)
@@ -196,6 +207,8 @@ static enum tl_status post(struct tl_workspace *ws, const struct tl_results_requ
 
     if (status == TL_OK)
         status = record(ws, &results, &done, request->path, one, why);
+    if (done.faults.count > 1) /* the ledger has them by case */
+        qsort(done.faults.item, done.faults.count, sizeof *done.faults.item, by_line);
     if (status == TL_OK)
         status =
             tl_emit(sink, &tl_results_shape, (struct tl_json *[]){counts_of(&results, &done)}, why);

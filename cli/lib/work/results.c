@@ -274,6 +274,7 @@ static enum tl_status add_call(struct reading *r, struct step *s, const char day
     status = set_time(r, s);
     if (status != TL_OK)
         return status;
+    r->has_calls = true;
     name_attempt(r, ref, day_ref);
     add_entry(r, &s->entry, &s->body, ref);
     return TL_OK;

@@ -201,6 +201,9 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
         status = tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
     if (status == TL_OK && !r->headed)
         status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
+    /* Calls and replies also count for the person's other debts, so they keep their order. */
+    if (!r->has_calls)
+        tl_batch_group(&results->batch);
     for (size_t i = 0; i < r->backs && status == TL_OK; i++) {
         r->said = r->back[i];
         status = tl_results_take(r);

@@ -44,6 +44,7 @@ struct reading {
     size_t backs_cap;
     bool told_of_day; /* that a mailing date stays */
     bool told_of_notice;
+    bool has_calls;
     struct tl_db *book; /* only for results that a program knows */
     /* Of the row: */
     int64_t promise_minor; /* only without a file */
