@@ -118,6 +118,7 @@ enum tl_status tl_vault_key_destroy(struct tl_vault_store *s, const struct tl_va
 {
     if (slot->place.pack == 0)
         tl_wipe(shortcut_of(s, slot), sizeof *s->shortcut);
+    tl_wipe(s->receiving, sizeof s->receiving);
     return tl_vault_keys_destroy(s->keys, &slot->case_id, slot->mark);
 }
 
@@ -132,6 +133,7 @@ enum tl_status tl_vault_store_turn(struct tl_vault_store *s, const struct tl_key
         return TL_ERR_LIMIT;
     s->former[s->former_count++] = s->key;
     s->key = *key;
+    tl_wipe(s->receiving, sizeof s->receiving);
     tl_pages_give_back(s->shortcut, TL_VAULT_SHORTCUT_BYTES);
     return TL_OK;
 }

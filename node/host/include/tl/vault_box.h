@@ -7,6 +7,7 @@
  *   blob        XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha-03), 24 random bytes
  *               of nonce, associated data that binds it to case and version
  *   sealed key  crypto_box_seal: X25519 with an ephemeral key, XSalsa20-Poly1305
+ *   series      sealed keys that share their ephemeral key
  *   locked key  a member's own copy, which needs no key exchange: XChaCha20-Poly1305
  *               under a key derived from its secret vault key (crypto_kdf)
  *   vault key   X25519, of a seed of its own: never a signing key turned into
