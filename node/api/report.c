@@ -198,7 +198,7 @@ static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, c
     else if (tl_clock_guard_trouble(node, text, cap))
         return;
     else if (tl_mempool_ready(node->mempool) && tl_clock_mono_ms() - node->final_ms > HEARD_MS)
-        (void)snprintf(text, cap, "%u batches are queued; the leader of view %llu is member %u",
+        (void)snprintf(text, cap, "batches queued: %u; the leader of view %llu is member %u",
                        (unsigned)tl_mempool_count(node->mempool), (unsigned long long)bft->view,
                        (unsigned)bft->leader);
 }
