@@ -98,13 +98,13 @@ static bool is_past(size_t part, struct tl_bytes key)
     return part + 1u < PARTS && key.ptr[0] >= parts[part + 1u].from;
 }
 
-/* Hashes do not compress.  A file of leaves has every key of its range, so a filter would only take
- * memory. */
+/* Hashes do not compress.  A file of keys that are numbered by leaf has all of its range, so a
+ * filter would only take memory. */
 static const rocksdb_options_t *options_for(const struct rocks *r, uint8_t first_class)
 {
     if (first_class == TL_KEY_TILE)
         return r->uncompressed;
-    return first_class == TL_KEY_LEAF ? r->unfiltered : r->options;
+    return first_class == TL_KEY_LEAF || first_class == TL_KEY_BY_LEAF ? r->unfiltered : r->options;
 }
 
 static void write_files(const struct rocks *r, const struct tl_gathered *all, struct files *files,
