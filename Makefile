@@ -51,9 +51,9 @@ more: ## the longer end-to-end tests that CI adds to check, with upgrades from e
 	cd build/dev && $(CTEST) --label-regex '^more$$'
 
 long: ## all that takes too long for check: long tests, random histories, simulators, MINUTES=30 of chaos
-	$(call built,release)
+	$(call built,release,postgres api browser)
 	for release in $(RELEASES); do $(call released,$$release) || exit; done
-	cd build/release && $(CTEST) --label-regex '^long$$'
+	cd build/release && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^long$$'
 	cd build/release && TALLY_EVERY_BYTE=1 TMPDIR=$${TMPDIR:-/tmp} $(CTEST) --tests-regex '^(test|replay)_' --label-exclude long
 	$(MAKE) lint TIDY=all
 	tests/tools/check_same_root.sh all
