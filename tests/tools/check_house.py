@@ -50,7 +50,7 @@ DOORS = {
              "node/net/api_socket.c", "cli/lib/client/client.c", "cli/lib/client/nng_start.c",
              "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
     "jansson": {"cli/lib/base/json.c"},
-    "sqlite3.h": {"cli/lib/db/db_sqlite.c"},
+    "sqlite3.h": {"cli/lib/db/db_sqlite.c", "cli/lib/db/sqlite_start.c"},
     "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},
     "curl/": {"cli/lib/http/curl_library.h"},
     "microhttpd.h": {"cli/serve/http/listener.c"},

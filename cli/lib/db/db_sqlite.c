@@ -1,16 +1,15 @@
 /* SQLite behind db.h. */
 #include "db_inside.h"
 #include "db_queue.h"
+#include "sqlite_start.h"
 
 #include "base/mem.h"
 
 #include "tl/check.h"
 #include "tl/pages.h"
-#include "tl/read_around.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <sqlite3.h>
 #include <string.h>
 #include <unistd.h>
@@ -346,27 +345,13 @@ static enum tl_status make_private(const char *path, struct tl_why *why)
     return TL_OK;
 }
 
-/* SQLite may refuse either, and is then only slower. */
-static void tune_library(void)
-{
-    sqlite3_vfs *files;
-
-    /* Its count of memory takes a lock for each allocation. */
-    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-    files = sqlite3_vfs_find("unix");
-    if (files != NULL && files->iVersion >= 3 && files->xSetSystemCall != NULL &&
-        sizeof(off_t) == sizeof(int64_t))
-        (void)files->xSetSystemCall(files, "pread64", (sqlite3_syscall_ptr)tl_read_around);
-}
-
 void tl_db_open_sqlite(struct tl_db **out, const char *path)
 {
-    static pthread_once_t once = PTHREAD_ONCE_INIT;
     struct sqlite *lite = tl_mem_new(1, sizeof *lite);
 
     *out = &lite->db;
     lite->db.library = &library;
-    TL_CHECK(pthread_once(&once, tune_library) == 0);
+    tl_sqlite_start();
     if (path != NULL)
         lite->db.status = make_private(path, &lite->db.why);
     if (lite->db.status != TL_OK ||

@@ -1,0 +1,8 @@
+/* sqlite_start.h -- sets SQLite up once for the process. */
+#ifndef TL_SQLITE_START_H
+#define TL_SQLITE_START_H
+
+/* Any thread calls it before it opens a database. */
+void tl_sqlite_start(void);
+
+#endif
