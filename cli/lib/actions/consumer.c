@@ -80,12 +80,6 @@ static bool is_covered(struct recording *r, size_t debt)
     return false;
 }
 
-/* A cease and an attorney are about one debt: 12 CFR 1006.6(b)(2), (c)(1). */
-static bool spreads(enum tl_consumer_fact fact)
-{
-    return fact != TL_FACT_CEASE && fact != TL_FACT_ATTORNEY;
-}
-
 /* Says so if the customer has open debts that the entry on one invoice does not reach. */
 static void warn_of_others(struct recording *r, bool by_contract)
 {
@@ -157,16 +151,16 @@ enum tl_status tl_consumer_report(struct tl_workspace *ws,
                                   r.a.debt[step.debt].c.opened_on > r.a.on;
 
         if (is_meant(&r.a, step.debt) && !after_filing &&
-            !(spreads(request->fact) && is_covered(&r, step.debt)))
+            !(tl_consumer_fact_spreads(request->fact) && is_covered(&r, step.debt)))
             tl_act_add(&r.a, step, &body);
     }
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_REFUSED, "on", "the customer has no debt from before the filing");
-    if (r.a.status == TL_OK && r.a.whole && !spreads(request->fact))
+    if (r.a.status == TL_OK && r.a.whole && !tl_consumer_fact_spreads(request->fact))
         r.a.status = tl_customer_holds_add(
             r.a.records, r.a.customer,
             request->fact == TL_FACT_CEASE ? TL_CARRIES_CEASE : TL_CARRIES_ATTORNEY, why);
-    warn_of_others(&r, spreads(request->fact));
+    warn_of_others(&r, tl_consumer_fact_spreads(request->fact));
     return end(&r, sink);
 }
 
@@ -227,7 +221,7 @@ static bool undo_spreads(const struct tl_consumer_undo_request *request)
         return request->reason == TL_UNDO_ERROR;
     if (request->fact == TL_FACT_IDENTITY_THEFT)
         return request->reason != TL_UNDO_DISPROVED;
-    return spreads(request->fact);
+    return tl_consumer_fact_spreads(request->fact);
 }
 
 enum tl_status tl_consumer_undo(struct tl_workspace *ws,

@@ -94,7 +94,7 @@ static bool is_tied_to_own(struct tl_request_run *r, size_t debt)
 static void report(struct tl_request_run *r, enum tl_consumer_fact fact)
 {
     const struct tl_debtor_request *q = r->request;
-    const bool spreads = fact != TL_FACT_CEASE && fact != TL_FACT_ATTORNEY;
+    const bool spreads = tl_consumer_fact_spreads(fact);
     union tl_body body;
     const uint16_t type = tl_consumer_fact_entry(
         &(struct tl_consumer_report_request){.who.debtor = q->debtor, .fact = fact},

@@ -70,6 +70,12 @@ uint16_t tl_consumer_fact_entry(const struct tl_consumer_report_request *request
     return fact == TL_FACT_ATTORNEY ? TL_ENTRY_ATTORNEY_REPRESENTED : TL_ENTRY_IDTHEFT_REPORT;
 }
 
+/* A cease and an attorney are about one debt: 12 CFR 1006.6(b)(2), (c)(1). */
+bool tl_consumer_fact_spreads(enum tl_consumer_fact fact)
+{
+    return fact != TL_FACT_CEASE && fact != TL_FACT_ATTORNEY;
+}
+
 struct tl_ties tl_ties_of(const struct tl_debtor_facts *debtor)
 {
     struct tl_ties ties = {.count = debtor->d.ties.count};

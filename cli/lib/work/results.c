@@ -1,6 +1,8 @@
 /* Makes of each result the entries that say what was done. */
 #include "results_inside.h"
 
+#include "consumer_facts.h"
+
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/moment.h"
@@ -329,6 +331,7 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     if (tl_json_get(r->replied, id) != NULL)
         return;
     tl_json_set_int(r->replied, id, 1);
+    r->replies++;
     tl_given_entry_ref(day_ref, s->leaf, r->said.reference, entry.value_date);
     (void)snprintf(ref, sizeof ref, "%.47s-%s", day_ref, tl_work_reply_name(&r->said.reply));
     entry.ext_ref = tl_bytes_str(ref);
@@ -338,6 +341,11 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     if (tl_work_reply_entry(&r->said.reply, c, tl_names(r->results->client)->rules,
                             r->results->says_paid_days, &entry, &body))
         add_entry(r, &entry, &body, ref);
+}
+
+static bool is_for_each_debt(const struct tl_work_reply *reply)
+{
+    return reply->kind == TL_WORK_REPLY_FACT && !tl_consumer_fact_spreads(reply->fact);
 }
 
 /* A reply shows that the letter was sent, or that the call was a conversation. */
@@ -361,7 +369,7 @@ static enum tl_status answer_with_reply(struct reading *r, struct step *s)
                                      &r->reason);
     if (status == TL_OK)
         status = answer(r, s);
-    if (status == TL_OK && !s->named)
+    if (status == TL_OK && (!s->named || is_for_each_debt(&r->said.reply)))
         add_reply(r, s, &c);
     return status;
 }
@@ -369,6 +377,7 @@ static enum tl_status answer_with_reply(struct reading *r, struct step *s)
 static void tell_reply(const struct reading *r)
 {
     const struct tl_work_reply *reply = &r->said.reply;
+    const size_t debts = r->replies;
     char money[TL_MONEY_TEXT];
     char day[TL_DATE_TEXT];
 
@@ -378,6 +387,11 @@ static void tell_reply(const struct reading *r)
                 " recorded; record it on the customer's other debts",
                 r->said.line,
                 tl_money_text(money, reply->left_minor, reply->currency, TL_MONEY_FULL));
+    if (is_for_each_debt(reply))
+        tl_warn(r->results->listener, NULL,
+                "line %zu: this reply covers %zu %s; to cover all of the consumer's debts, report"
+                " it for the customer number",
+                r->said.line, debts, debts == 1 ? "debt" : "debts");
     if (reply->kind != TL_WORK_REPLY_SAYS_PAID)
         return;
     tl_date_text(day, r->said.when.date + (int32_t)r->results->says_paid_days);
@@ -446,7 +460,7 @@ enum tl_status tl_results_take(struct reading *r)
 {
     const struct tl_cell reference = tl_cell_text(r->said.reference);
 
-    r->found = 0;
+    r->found = r->replies = 0;
     r->left = false;
     r->sent_before = is_after_sending(&r->said) && sent_day(r, TL_DATE_NONE) != TL_DATE_NONE;
     r->replied = tl_json_object();

@@ -116,7 +116,7 @@ static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *r
             &r->reason, TL_ERR_ENCODING,
             "unknown result \"%.*s\": use sent, returned, no_answer, busy, voicemail,"
             " wrong_person, not_in_service, conversation, promise to pay, disputed, says paid,"
-            " stop calling, deceased, bankrupt",
+            " stop calling, cease, attorney, deceased, bankrupt",
             (int)(said.len < 40 ? said.len : 40), (const char *)said.ptr);
     return TL_OK;
 }

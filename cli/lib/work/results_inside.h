@@ -53,6 +53,7 @@ struct reading {
     struct said said;
     size_t found;
     struct tl_json *replied; /* the cases that have the row's reply */
+    size_t replies;          /* how many */
     enum tl_status status;   /* of the node */
     struct tl_why reason;    /* why it is refused */
 };
