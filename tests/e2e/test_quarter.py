@@ -102,9 +102,11 @@ def play(build, tool, layout, seed):
                 ledger.tally("day", "close", "--until", str(yesterday))  # what --catch-up does on that morning
             if path := lists.get(today):
                 more = ("--as-of", str(yesterday)) if layout == "flat" else ("--customers", str(files / "customers" / path.name))
+                credits, rows = sum(row[3] < 0 for row in rows), listed(path, layout)
+                if credits >= 3 and all(row[3] >= 0 for row in rows):  # it looks filtered, so the clerk must confirm it
+                    more += ("--allow-closing",)
                 check_bridge(ledger.tally("reconcile", str(path), *more, "--yes", "--json"))
                 check_list(ledger, path, layout)
-                rows = listed(path, layout)
             sent.update(send_letters(ledger, rows, today))
         expect(sent["reminder"] >= 5, f"too few letters went out: {sent}")
         same({row["number"]: bool(row.get("next_step") or row.get("waits_for")) for row in ledger.tally("work", "next", "--json")},
