@@ -104,6 +104,25 @@ static void see_leaf(struct search *search, struct tl_bytes bytes)
         see(search, &decision);
 }
 
+/* Skips the blocks that have none of our envelopes. */
+static enum tl_status by_blocks(struct search *search, struct tl_client *client, struct tl_why *why)
+{
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+
+    tl_progress_start(&progress, tl_client_listener(client), "reading decisions", search->spans);
+    for (size_t i = 0; i < search->spans && status == TL_OK;) {
+        struct tl_heights heights = {search->span[i].height, search->span[i].height};
+
+        for (; i < search->spans && search->span[i].height <= heights.to + 1u; i++)
+            heights.to = search->span[i].height;
+        status = tl_decisions_between(client, &heights, visit, search, why);
+        tl_progress_step(&progress, i);
+    }
+    tl_progress_end(&progress);
+    return status;
+}
+
 /* A node of 0.1.0 has no feed, and one that took a snapshot may not have it of just these. */
 static enum tl_status leaf_by_leaf(struct search *search, struct tl_client *client,
                                    struct tl_why *why)
@@ -218,9 +237,7 @@ enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitte
     faults->complete = search.spans == 0;
     if (search.spans == 0)
         return TL_OK;
-    status = tl_decisions_between(
-        client, &(struct tl_heights){search.span[0].height, search.span[search.spans - 1u].height},
-        visit, &search, why);
+    status = by_blocks(&search, client, why);
     faults->complete = status == TL_OK;
     if (status == TL_ERR_DENIED) {
         why->text[0] = '\0';

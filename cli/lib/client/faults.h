@@ -12,6 +12,8 @@
 
 #include "tl/entry.h"
 
+#define TL_FAULT_WHY_BYTES 161u
+
 struct tl_entry_fault {
     uint64_t leaf; /* of the entry */
     struct tl_id case_id;
@@ -19,7 +21,7 @@ struct tl_entry_fault {
     uint16_t type;  /* TL_DECISION_DENIED, TL_DECISION_VIOLATION or TL_DECISION_DUPLICATE */
     uint16_t about; /* type of the entry */
     char rule[TL_RULE_ID_MAX + 1u];
-    char why[161];
+    char why[TL_FAULT_WHY_BYTES];
 };
 
 struct tl_faults {

@@ -10,7 +10,6 @@
 #include "base/tell.h"
 #include "client/asks.h"
 #include "client/business_date.h"
-#include "client/faults.h"
 #include "client/vault_send.h"
 #include "holders.h"
 #include "own_data.h"
@@ -94,7 +93,7 @@ static bool same_value(const struct stored *stored, const struct tl_vault_text *
 
 /* What the ledger and the vault have of a page of cases. */
 struct kept {
-    size_t first[TL_ASKS_PAGE]; /* each case's first run */
+    uint32_t first[TL_ASKS_PAGE]; /* each case's first run */
     size_t count;
     struct tl_asks vaults;
     struct tl_asks data;
@@ -233,11 +232,10 @@ struct sending {
     struct tl_people *people;
     struct person person;
     uint64_t put;
-    size_t overruled;
+    struct tl_people_misses misses;
     bool overtaken; /* another writer stored a version between our look and our entry */
     struct tl_holders holders;
-    size_t
-        *waiting; /* cases by their first run: at first all, then those that others may deliver */
+    uint32_t *waiting; /* cases that others may deliver, by their first run */
     size_t waiting_count;
     size_t waiting_cap;
 };
@@ -274,7 +272,7 @@ static enum tl_status send_one(struct sending *s, const struct tl_id *id,
     return status;
 }
 
-static void add_waiting(struct sending *s, size_t from)
+static void add_waiting(struct sending *s, uint32_t from)
 {
     s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
     s->waiting[s->waiting_count++] = from;
@@ -285,13 +283,13 @@ static void add_waiting(struct sending *s, size_t from)
 static enum tl_status send_case(struct sending *s, const struct kept *kept, size_t i,
                                 uint32_t awaited, struct tl_why *why)
 {
-    const size_t from = kept->first[i];
+    const uint32_t from = kept->first[i];
     const struct tl_id *id = &s->people->run[from].case_id;
     enum tl_status status = gather(s->people, from, &s->person, why);
 
     if (status == TL_OK)
         status = compare(&s->person, kept, i, why);
-    s->overruled += s->person.overruled;
+    s->misses.overruled += s->person.overruled;
     if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
         status = tl_holders_look(&s->holders, s->client, why);
     if (status != TL_OK || !s->person.changed)
@@ -315,17 +313,14 @@ static enum tl_status send_page(struct sending *s, struct kept *kept, uint32_t a
     return status;
 }
 
-/* Sends the cases that wait.  The node looks at two pages while a third is compared. */
-static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
+/* The node looks at two pages while a third is compared. */
+static enum tl_status send_cases(struct sending *s, const uint32_t *first, size_t count,
+                                 uint32_t awaited, struct tl_why *why)
 {
-    size_t *first = s->waiting;
-    const size_t count = s->waiting_count;
     struct kept *page = tl_mem_new(PAGES, sizeof *page);
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    s->waiting = NULL;
-    s->waiting_count = s->waiting_cap = 0;
     tl_progress_start(&progress, tl_client_listener(s->client), "storing personal data", count);
     for (size_t n = 0, at = 0, done = 0; done < count && status == TL_OK; n++) {
         struct kept *newest = &page[(n + 2u) % PAGES];
@@ -344,15 +339,20 @@ static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct t
     for (size_t i = 0; i < PAGES; i++)
         kept_clear(&page[i]);
     tl_mem_free(page);
-    tl_mem_free(first);
     return status;
 }
 
-static enum tl_status send_each(struct sending *s, struct tl_why *why)
+static enum tl_status send_waiting(struct sending *s, uint32_t awaited, struct tl_why *why)
 {
-    for (size_t at = 0; at < s->people->count; at = tl_people_case_end(s->people, at))
-        add_waiting(s, at);
-    return send_waiting(s, UINT32_MAX, why);
+    uint32_t *first = s->waiting;
+    const size_t count = s->waiting_count;
+    enum tl_status status;
+
+    s->waiting = NULL;
+    s->waiting_count = s->waiting_cap = 0;
+    status = send_cases(s, first, count, awaited, why);
+    tl_mem_free(first);
+    return status;
 }
 
 /* Each failed read makes the node ask the others.  A reachable member that stays silent has no
@@ -375,13 +375,14 @@ static enum tl_status await_deliveries(struct sending *s, struct tl_why *why)
     return status == TL_OK ? send_waiting(s, ~s->holders.reachable, why) : status;
 }
 
-static enum tl_status send_all(struct sending *s, struct tl_why *why)
+static enum tl_status send_all(struct sending *s, const uint32_t *first, size_t count,
+                               struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(TL_VAULT_RECORD_BYTES, 1);
     enum tl_status status;
 
     s->person.buf = tl_buf(memory, TL_VAULT_RECORD_BYTES);
-    status = send_each(s, why);
+    status = send_cases(s, first, count, UINT32_MAX, why);
     if (status == TL_OK)
         status = await_deliveries(s, why);
     if (status == TL_OK)
@@ -391,44 +392,31 @@ static enum tl_status send_all(struct sending *s, struct tl_why *why)
     return status;
 }
 
-static enum tl_status left_out(const struct sending *s, struct tl_why *why)
-{
-    char id[2 * TL_ID_BYTES + 1];
-
-    tl_hex(id, tl_bytes(s->people->run[s->waiting[0]].case_id.b, TL_ID_BYTES));
-    return tl_why_field(
-        why, TL_ERR_NOT_FOUND, "vault",
-        "personal data of %zu cases, such as %s, is missing here, and a member that "
-        "may have it is down or behind; import again when it is back",
-        s->waiting_count, id);
-}
-
 /* A person whose VAULT_PUT was denied is in no vault. */
-static enum tl_status taken(struct sending *s, struct tl_why *why)
+static enum tl_status count_misses(struct sending *s, struct tl_why *why)
 {
+    struct tl_people_misses *misses = &s->misses;
     struct tl_faults faults;
-    size_t refused = 0;
-    size_t first = 0;
-    enum tl_status status = tl_faults_find(&faults, s->submitter, why);
+    const enum tl_status status = tl_faults_find(&faults, s->submitter, why);
 
-    for (size_t i = faults.count; i-- > 0;)
-        if (faults.item[i].about == TL_ENTRY_VAULT_PUT) {
-            refused++;
-            first = i;
-            s->overtaken |= strstr(faults.item[i].why, NOT_NEXT) != NULL;
-        }
-    if (status == TL_OK && refused > 0)
-        status = tl_why_set(why, TL_ERR_REFUSED,
-                            "personal data of %zu cases was not stored in the vault: %s", refused,
-                            faults.item[first].why);
-    if (status == TL_OK && tl_submitter_counts(s->submitter)->deferred > 0)
-        status = tl_why_set(why, TL_ERR_FULL, "the ledger deferred some of the personal data");
-    s->put -= refused < s->put ? refused : s->put;
+    for (size_t i = 0; i < faults.count; i++) {
+        if (faults.item[i].about != TL_ENTRY_VAULT_PUT)
+            continue;
+        if (misses->refused++ == 0)
+            (void)memcpy(misses->reason, faults.item[i].why, sizeof misses->reason);
+        s->overtaken |= strstr(faults.item[i].why, NOT_NEXT) != NULL;
+    }
+    misses->deferred = tl_submitter_counts(s->submitter)->deferred > 0;
+    misses->left_out = s->waiting_count;
+    if (s->waiting_count > 0)
+        misses->first_left_out = s->people->run[s->waiting[0]].case_id;
+    s->put -= misses->refused < s->put ? misses->refused : s->put;
     tl_faults_free(&faults);
     return status;
 }
 
-static enum tl_status attempt(struct sending *s, struct tl_why *why)
+static enum tl_status attempt(struct sending *s, const uint32_t *first, size_t count,
+                              struct tl_why *why)
 {
     enum tl_status status = tl_business_date(s->client, &s->date, why);
 
@@ -439,13 +427,11 @@ static enum tl_status attempt(struct sending *s, struct tl_why *why)
     s->date++;
     for (size_t i = 0; i < BATCHES; i++)
         tl_vault_batch_init(&s->batch[i]);
-    status = send_all(s, why);
+    status = send_all(s, first, count, why);
     if (status == TL_OK)
         status = tl_submitter_flush(s->submitter, why);
     if (status == TL_OK)
-        status = taken(s, why);
-    if (status == TL_OK && s->waiting_count > 0)
-        status = left_out(s, why);
+        status = count_misses(s, why);
     tl_mem_free(s->waiting);
     for (size_t i = 0; i < BATCHES; i++)
         tl_vault_batch_free(&s->batch[i]);
@@ -453,31 +439,84 @@ static enum tl_status attempt(struct sending *s, struct tl_why *why)
     return status;
 }
 
+/* ---- in parts ---------------------------------------------------------- */
+
+static void add_misses(struct tl_people_misses *all, const struct tl_people_misses *part)
+{
+    if (all->refused == 0)
+        (void)memcpy(all->reason, part->reason, sizeof all->reason);
+    if (all->left_out == 0)
+        all->first_left_out = part->first_left_out;
+    all->overruled += part->overruled;
+    all->refused += part->refused;
+    all->deferred |= part->deferred;
+    all->left_out += part->left_out;
+}
+
 /* After another writer was first, the next attempt compares with what that one stored.  If it
  * imported the same file, nothing is left to put. */
+enum tl_status tl_people_send_part(struct tl_people_parts *parts, const uint32_t *first,
+                                   size_t count, struct tl_why *why)
+{
+    for (uint32_t tried = 1; count > 0; tried++) {
+        struct sending s = {.client = parts->client, .people = parts->people};
+        const enum tl_status status = attempt(&s, first, count, why);
+
+        if (status != TL_OK)
+            return status;
+        parts->put += s.put;
+        if (!s.overtaken || tried == ATTEMPTS) {
+            add_misses(&parts->misses, &s.misses);
+            break;
+        }
+        if (!parts->overtaken)
+            tl_warn(tl_client_listener(parts->client), NULL,
+                    "another writer stored some of this personal data first, so the ledger shows "
+                    "denied VAULT_PUT entries; the import stores what is still missing");
+        parts->overtaken = true;
+    }
+    return TL_OK;
+}
+
+enum tl_status tl_people_verdict(const struct tl_people_parts *parts, struct tl_why *why)
+{
+    const struct tl_people_misses *misses = &parts->misses;
+    char id[2 * TL_ID_BYTES + 1];
+
+    if (misses->overruled > 0)
+        tl_warn(tl_client_listener(parts->client), NULL,
+                "cases that keep the address, email, phone or language that the debtor gave on "
+                "the portal, instead of the file's: %zu",
+                misses->overruled);
+    if (misses->refused > 0)
+        return tl_why_set(why, TL_ERR_REFUSED,
+                          "personal data of %zu cases was not stored in the vault: %s",
+                          misses->refused, misses->reason);
+    if (misses->deferred)
+        return tl_why_set(why, TL_ERR_FULL, "the ledger deferred some of the personal data");
+    if (misses->left_out == 0)
+        return TL_OK;
+    tl_hex(id, tl_bytes(misses->first_left_out.b, TL_ID_BYTES));
+    return tl_why_field(
+        why, TL_ERR_NOT_FOUND, "vault",
+        "personal data of %zu cases, such as %s, is missing here, and a member that "
+        "may have it is down or behind; import again when it is back",
+        misses->left_out, id);
+}
+
 enum tl_status tl_people_send(struct tl_people *people, struct tl_client *client, uint64_t *put,
                               struct tl_why *why)
 {
-    *put = 0;
-    if (people->count == 0)
-        return TL_OK;
-    tl_people_order(people);
-    for (uint32_t tried = 1;; tried++) {
-        struct sending s = {.client = client, .people = people};
-        enum tl_status status = attempt(&s, why);
+    struct tl_people_parts parts = {.people = people, .client = client};
+    uint32_t *first = tl_mem_new(people->count + 1u, sizeof *first);
+    size_t count = 0;
+    enum tl_status status;
 
-        *put += s.put;
-        if (s.overruled > 0 && tried == 1)
-            tl_warn(tl_client_listener(client), NULL,
-                    "cases that keep the address, email, phone or language that the debtor gave on "
-                    "the portal, instead of the file's: %zu",
-                    s.overruled);
-        if (!s.overtaken || tried == ATTEMPTS)
-            return status;
-        if (tried == 1)
-            tl_warn(tl_client_listener(client), NULL,
-                    "another writer stored some of this personal data first, so the ledger shows "
-                    "denied VAULT_PUT entries; the import stores what is still missing");
-        *why = (struct tl_why){0};
-    }
+    tl_people_order(people);
+    for (size_t at = 0; at < people->count; at = tl_people_case_end(people, at))
+        first[count++] = (uint32_t)at;
+    status = tl_people_send_part(&parts, first, count, why);
+    *put = parts.put;
+    tl_mem_free(first);
+    return status == TL_OK ? tl_people_verdict(&parts, why) : status;
 }

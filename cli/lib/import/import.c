@@ -7,18 +7,24 @@
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "known.h"
+#include "people_behind.h"
 
+#include "tl/check.h"
 #include "tl/clock.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <unistd.h>
 
-#define TURN_PAUSE_MS 50u
-#define TURN_WAIT_MS  60000u
+/* Personal data follows the entries after so many envelopes.  The node's cache holds the cases of
+ * about twice as many. */
+#define STRETCH_ENVELOPES 16u
+
+struct sending {
+    struct tl_batch *batch;
+    const struct tl_import_plan *plan;
+    struct tl_submitter *submitter;
+    struct tl_people_behind people;
+};
 
 /* ---- sending ---- */
 
@@ -54,10 +60,27 @@ static enum tl_status days_until(struct tl_submitter *s, int32_t until,
     return status;
 }
 
-static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *batch,
-                               const struct tl_import_plan *plan, struct tl_import_result *result,
+/* Personal data changes what a case's later entries and days do, so it must not overtake them.
+ * After a deferral, some entry is still to come. */
+static enum tl_status end_stretch(struct sending *sending, size_t items, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (sending->plan->close_days || !tl_people_behind_is_due(&sending->people, items))
+        return TL_OK;
+    status = tl_submitter_flush(sending->submitter, why);
+    if (status == TL_OK && tl_submitter_counts(sending->submitter)->deferred == 0)
+        tl_people_behind_send(&sending->people, items);
+    return status;
+}
+
+static enum tl_status send_all(struct sending *sending, struct tl_import_result *result,
                                struct tl_why *why)
 {
+    struct tl_submitter *s = sending->submitter;
+    const struct tl_batch *batch = sending->batch;
+    const struct tl_import_plan *plan = sending->plan;
+    const uint64_t stretch = (uint64_t)STRETCH_ENVELOPES * plan->batch;
     int32_t last = batch->count > 0 ? batch->item[batch->count - 1u].date : result->closed_on;
     struct tl_progress progress;
     enum tl_status status = TL_OK;
@@ -70,7 +93,8 @@ static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *ba
             status = days_until(s, earlier(batch->item[i].date - 1, plan->last_close), result, why);
         if (status == TL_OK)
             status = tl_submitter_add(s, tl_batch_entry(batch, i), why);
-        result->sent += status == TL_OK ? 1u : 0u;
+        if (status == TL_OK && ++result->sent % stretch == 0)
+            status = end_stretch(sending, i + 1u, why);
         tl_progress_step(&progress, i);
     }
     if (status == TL_OK && plan->close_days)
@@ -83,10 +107,11 @@ static enum tl_status send_all(struct tl_submitter *s, const struct tl_batch *ba
 }
 
 /* One pass: what the ledger does not have yet. */
-static enum tl_status pass(struct tl_submitter *s, struct tl_batch *batch,
-                           const struct tl_import_plan *plan, struct tl_import_result *result,
+static enum tl_status pass(struct sending *sending, struct tl_import_result *result,
                            struct tl_entry_notes *notes, struct tl_why *why)
 {
+    struct tl_batch *batch = sending->batch;
+    const struct tl_import_plan *plan = sending->plan;
     enum tl_status status = tl_business_date(plan->client, &result->closed_on, why);
 
     if (status == TL_OK)
@@ -94,8 +119,8 @@ static enum tl_status pass(struct tl_submitter *s, struct tl_batch *batch,
     if (status == TL_OK && plan->run != NULL && result->deferred == 0)
         status = tl_run_note(plan->run, batch, why);
     if (status == TL_OK)
-        status = send_all(s, batch, plan, result, why);
-    result->deferred = tl_submitter_counts(s)->deferred;
+        status = send_all(sending, result, why);
+    result->deferred = tl_submitter_counts(sending->submitter)->deferred;
     return status;
 }
 
@@ -247,33 +272,17 @@ static enum tl_status judge(struct tl_import_result *result, const struct tl_sub
     return status;
 }
 
-/* Two imports that store the same person at once get one of them denied.  That loses nothing, so
- * an import goes on without its turn if it has to.  Closing the descriptor ends the turn. */
-static int take_turn(const char *folder)
-{
-    const int fd = folder != NULL ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
-
-    for (uint32_t waited = 0; fd >= 0 && waited < TURN_WAIT_MS; waited += TURN_PAUSE_MS) {
-        if (flock(fd, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
-            break;
-        tl_clock_sleep_ms(TURN_PAUSE_MS);
-    }
-    return fd;
-}
-
 /* Where there is no case there is no vault.  What the contract said of its entries failed
  * first, and is told by line; this is said beside it. */
-static enum tl_status people_send(struct tl_import_result *result, struct tl_batch *batch,
-                                  const struct tl_import_plan *plan, struct tl_why *why)
+static enum tl_status people_send(struct sending *sending, struct tl_import_result *result,
+                                  struct tl_why *why)
 {
-    const int turn = batch->people.count > 0 ? take_turn(plan->turns) : -1;
-    enum tl_status status = tl_people_send(&batch->people, plan->client, &result->people, why);
+    const enum tl_status status = tl_people_behind_end(&sending->people, why);
 
-    if (turn >= 0)
-        (void)close(turn);
+    result->people = sending->people.parts.put;
     if (status != TL_ERR_REFUSED || result->faults.count == 0)
         return status;
-    tl_warn(tl_client_listener(plan->client), NULL, "%s", why->text);
+    tl_warn(tl_client_listener(sending->plan->client), NULL, "%s", why->text);
     *why = (struct tl_why){0};
     return TL_OK;
 }
@@ -281,24 +290,26 @@ static enum tl_status people_send(struct tl_import_result *result, struct tl_bat
 enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *batch,
                              const struct tl_import_plan *plan, struct tl_why *why)
 {
-    struct tl_submitter *s = NULL;
+    struct sending s = {.batch = batch, .plan = plan};
     uint64_t start_ms = tl_clock_mono_ms();
     struct tl_entry_notes notes = {0};
     uint64_t known = 0;
     bool again = true;
     enum tl_status status;
 
+    TL_CHECK(plan->batch > 0);
     *result = (struct tl_import_result){0};
+    tl_people_behind_init(&s.people, batch, plan->client, plan->turns);
     /* First the sequence: it waits for what an interrupted run left behind. */
-    status = tl_submitter_open(&s, plan->client, plan->batch, why);
+    status = tl_submitter_open(&s.submitter, plan->client, plan->batch, why);
     if (status == TL_OK)
-        status = tl_submitter_promises(s, plan->promises, why);
+        status = tl_submitter_promises(s.submitter, plan->promises, why);
     if (status == TL_OK && plan->run != NULL && strcmp(plan->run->kind, TL_RUN_IMPORT) == 0)
         status = tl_entry_notes_open(&notes, plan->run->records, plan->client, why);
     for (uint32_t i = 0; again && status == TL_OK; i++) {
         const uint64_t before = result->deferred;
 
-        status = pass(s, batch, plan, result, &notes, why);
+        status = pass(&s, result, &notes, why);
         again = result->deferred > before;
         /* A later pass also finds what an earlier one has sent. */
         known = i == 0 ? batch->known : known;
@@ -306,18 +317,19 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
     batch->known = known;
     result->sent -= result->deferred < result->sent ? result->deferred : result->sent;
     if (status == TL_OK)
-        status = judge(result, s, batch, why);
+        status = judge(result, s.submitter, batch, why);
     if (status == TL_OK && plan->close_days)
-        status = days_finish(s, why);
+        status = days_finish(s.submitter, why);
     if (status == TL_OK)
-        status = people_send(result, batch, plan, why);
+        status = people_send(&s, result, why);
     if (status == TL_OK)
-        status = tl_entry_notes_keep(&notes, batch, tl_submitter_counts(s)->height, why);
+        status = tl_entry_notes_keep(&notes, batch, tl_submitter_counts(s.submitter)->height, why);
     tl_entry_notes_free(&notes);
-    if (s != NULL)
-        result->submitted = *tl_submitter_counts(s);
+    tl_people_behind_fini(&s.people);
+    if (s.submitter != NULL)
+        result->submitted = *tl_submitter_counts(s.submitter);
     result->time_ms = tl_clock_mono_ms() - start_ms;
-    tl_submitter_close(s);
+    tl_submitter_close(s.submitter);
     return status;
 }
 

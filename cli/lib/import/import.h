@@ -7,6 +7,8 @@
  * all days up to `until`, and what falls due on them is done.  Entries dated before the ledger's
  * business date are recorded in their order: facts are never refused for being late.
  *
+ * Personal data follows the entries of its case (people_behind.h).
+ *
  * What the contract denied or found fault with is told by the line of the file.
  *
  * An envelope that causes too much has its last entries DEFERRED, which is no
@@ -22,7 +24,7 @@
 struct tl_import_plan {
     struct tl_client *client;
     struct tl_import_run *run; /* notes what is sent; or NULL */
-    uint32_t batch;            /* entries per envelope */
+    uint32_t batch;            /* entries per envelope; at least 1 */
     bool close_days;
     bool has_until;
     const char *promises; /* directory for inclusion promises, or NULL */
