@@ -1,9 +1,9 @@
 /* Wanted keys lie in a ring, which the threads work through in order.  See store_ahead.h. */
 #include "store_ahead.h"
 
-#include "store_mix.h"
 #include "tl/check.h"
 #include "tl/file.h"
+#include "tl/mix.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -161,7 +161,7 @@ void tl_ahead_free(struct tl_ahead *a)
 
 static uint16_t *place_of(struct tl_ahead *a, struct tl_bytes key)
 {
-    return &a->place[tl_store_mix(a->seed, key) % PLACES];
+    return &a->place[tl_mix(a->seed, key) % PLACES];
 }
 
 /* NULL: the key was not wanted since the last tl_ahead_forget. */

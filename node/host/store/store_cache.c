@@ -4,9 +4,9 @@
 #define _GNU_SOURCE /* qsort_r */
 #include "store_cache.h"
 
-#include "store_mix.h"
 #include "tl/check.h"
 #include "tl/file.h"
+#include "tl/mix.h"
 #include "tl/pages.h"
 
 #include <stdlib.h>
@@ -110,7 +110,7 @@ struct place {
 
 static struct place find(const struct tl_cache *cache, struct tl_bytes key)
 {
-    const uint64_t mixed = tl_store_mix(cache->seed, key);
+    const uint64_t mixed = tl_mix(cache->seed, key);
     struct place p = {bucket_of(cache, mixed), mark_of(mixed), 0, 0};
     uint64_t at = (*p.bucket >> MARK_BITS) * GRAIN;
 
@@ -248,12 +248,12 @@ bool tl_cache_fits(const struct tl_cache *cache, const struct tl_gathered *write
 
 void tl_cache_fetch_place(const struct tl_cache *cache, struct tl_bytes key)
 {
-    __builtin_prefetch(bucket_of(cache, tl_store_mix(cache->seed, key)));
+    __builtin_prefetch(bucket_of(cache, tl_mix(cache->seed, key)));
 }
 
 void tl_cache_fetch_item(const struct tl_cache *cache, struct tl_bytes key)
 {
-    const uint64_t mixed = tl_store_mix(cache->seed, key);
+    const uint64_t mixed = tl_mix(cache->seed, key);
     const uint64_t bucket = *bucket_of(cache, mixed);
 
     if ((bucket & mark_of(mixed)) != 0)

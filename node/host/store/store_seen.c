@@ -1,8 +1,8 @@
 /* Four bits of one word for each key, so that a question is one read of memory. */
 #include "store_seen.h"
 
-#include "store_mix.h"
 #include "tl/file.h"
+#include "tl/mix.h"
 #include "tl/pages.h"
 
 #include <stdatomic.h>
@@ -42,12 +42,12 @@ static uint64_t bits_of(uint64_t mixed)
 
 void tl_seen_fetch(const struct tl_seen *seen, struct tl_bytes key)
 {
-    __builtin_prefetch(&seen->word[tl_store_mix(seen->seed, key) % WORDS]);
+    __builtin_prefetch(&seen->word[tl_mix(seen->seed, key) % WORDS]);
 }
 
 void tl_seen_add(struct tl_seen *seen, struct tl_bytes key)
 {
-    const uint64_t mixed = tl_store_mix(seen->seed, key);
+    const uint64_t mixed = tl_mix(seen->seed, key);
 
     atomic_store_explicit(&seen->class_used[key.ptr[0]], true, memory_order_relaxed);
     atomic_fetch_or_explicit(&seen->word[mixed % WORDS], bits_of(mixed), memory_order_relaxed);
@@ -67,7 +67,7 @@ bool tl_seen_never(struct tl_seen *seen, struct tl_bytes key)
         return false;
     if (!atomic_load_explicit(&seen->class_used[key.ptr[0]], memory_order_relaxed))
         return true;
-    mixed = tl_store_mix(seen->seed, key);
+    mixed = tl_mix(seen->seed, key);
     bits = bits_of(mixed);
     return (atomic_load_explicit(&seen->word[mixed % WORDS], memory_order_relaxed) & bits) != bits;
 }

@@ -4,6 +4,7 @@
 #include "tl/check.h"
 #include "tl/file_stream.h"
 #include "tl/hash.h"
+#include "tl/mix.h"
 #include "tl/read_around.h"
 
 #include <errno.h>
@@ -47,6 +48,7 @@ struct entry {
 struct tl_vault_keys {
     int fd[COPIES];
     bool synced;
+    uint64_t seed;
     pthread_mutex_t lock; /* of all that follows */
     struct entry *entry;
     uint32_t *bucket;
@@ -133,11 +135,7 @@ static enum tl_status write_both(struct tl_vault_keys *k, uint32_t at,
 
 static uint32_t *bucket_of(struct tl_vault_keys *k, const struct tl_id *id)
 {
-    struct tl_hash hash;
-
-    /* Case ids come from outside: a bucket must not be theirs to choose. */
-    tl_hash_domain(&hash, "tallystick/vault-bucket/v1", tl_bytes(id->b, sizeof id->b));
-    return &k->bucket[tl_get_u32be(hash.b) & (k->room - 1u)];
+    return &k->bucket[tl_mix(k->seed, tl_bytes(id->b, sizeof id->b)) & (k->room - 1u)];
 }
 
 static void link_slot(struct tl_vault_keys *k, uint32_t at)
@@ -271,6 +269,7 @@ enum tl_status tl_vault_keys_open(struct tl_vault_keys **out, const char *dir_a,
     if (k == NULL)
         return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault's keys");
     k->fd[0] = k->fd[1] = -1;
+    tl_random(&k->seed, sizeof k->seed);
     k->free = NO_SLOT;
     TL_CHECK(pthread_mutex_init(&k->lock, NULL) == 0);
     st = open_copy(&k->fd[0], dir_a, why);

@@ -40,20 +40,19 @@ void tl_vault_commit(struct tl_hash *out, const struct tl_personal *record)
 
 static bool fields_ok(struct tl_list fields)
 {
+    struct tl_bytes name[TL_VAULT_FIELDS_MAX];
     struct tl_vault_text text;
-    struct tl_vault_text other;
 
     if (fields.count == 0 || fields.count > TL_VAULT_FIELDS_MAX)
         return false;
-    while (tl_list_next(&fields, &tl_vault_text_record, &text)) {
-        struct tl_list rest = fields;
-
+    for (size_t count = 0; tl_list_next(&fields, &tl_vault_text_record, &text); count++) {
         if (text.name.len == 0)
             return false;
-        while (tl_list_next(&rest, &tl_vault_text_record, &other)) {
-            if (tl_bytes_eq(text.name, other.name))
+        for (size_t i = 0; i < count; i++) {
+            if (tl_bytes_eq(text.name, name[i]))
                 return false;
         }
+        name[count] = text.name;
     }
     return true;
 }

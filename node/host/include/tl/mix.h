@@ -1,13 +1,14 @@
-/* store_mix.h -- the hash of the store's tables in memory.  Private to this room. */
-#ifndef TL_STORE_MIX_H
-#define TL_STORE_MIX_H
+/* tl/mix.h -- a quick hash for tables in memory.  It is never stored, and cannot fail.  Any thread.
+ */
+#ifndef TL_MIX_H
+#define TL_MIX_H
 
 #include "tl/bytes.h"
 
 #include <string.h>
 
 /* The seed is random, so that nobody can choose keys that collide. */
-static inline uint64_t tl_store_mix(uint64_t seed, struct tl_bytes key)
+static inline uint64_t tl_mix(uint64_t seed, struct tl_bytes key)
 {
     uint64_t h = seed ^ key.len;
     uint64_t word = 0;
