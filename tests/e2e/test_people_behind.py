@@ -1,4 +1,4 @@
-"""In a long import, personal data follows the last entry of its case, and the result is that of a short one."""
+"""In a long import, personal data follows its case's last entry and holds, and the result is that of a short one."""
 import json
 import pathlib
 
@@ -15,7 +15,7 @@ ref: {column: invoice}
 event: {column: event}
 money: major
 calendar: CALENDAR
-vault: {name: {column: name}}
+vault: {name: {column: name}, customer_number: {column: customer}}
 events:
   open:
     - entry: AGREEMENT
@@ -34,10 +34,10 @@ PAID = 1
 def load(node, prefix, calendar, **options):
     rows, mapping = (pathlib.Path(node.consortium.base, name) for name in ("rows.csv", "map.yaml"))
     mapping.write_text(MAP.replace("CALENDAR", calendar))
-    rows.write_text("invoice,event,name,date,amount,policy\n"
-                    + "".join(f"{prefix}{i},open,Pat {i},2000-01-02,250.00,{'none' if i in DENIED else 'private'}\n"
+    rows.write_text("invoice,event,name,date,amount,policy,customer\n"
+                    + "".join(f"{prefix}{i},open,Pat {i},2000-01-02,250.00,{'none' if i in DENIED else 'private'},K{i}\n"
                               for i in range(DEBTS))
-                    + f"{prefix}{PAID},pay,Pat Married,2000-01-03,10.00,\n")
+                    + f"{prefix}{PAID},pay,Pat Married,2000-01-03,10.00,,K{PAID}\n")
     done = node.run("import", rows, map=mapping, json=True, check=False, **options)
     expect("personal data of 2 cases was not stored" in done.stderr, done.stderr)
     said = json.loads(done.stdout)
@@ -50,7 +50,8 @@ def leaves(node, number):
 
 def check_people(node, prefix):
     for i in (0, PAID, 15, 16, 31, 32, DEBTS - 1):
-        same(person_at(node, f"{prefix}{i}"), {"name": "Pat Married" if i == PAID else f"Pat {i}"}, f"person {i}")
+        same(person_at(node, f"{prefix}{i}"),
+             {"name": "Pat Married" if i == PAID else f"Pat {i}", "customer_number": f"K{i}"}, f"person {i}")
 
 
 def people_behind(build, _rng):
@@ -69,3 +70,8 @@ def people_behind(build, _rng):
         same(load(node, "days", "close", envelope=1), result, "an import that closes days")
         check_people(node, "days")
         expect(leaves(node, "days0")["VAULT_PUT"] > leaves(node, f"days{PAID}")["PAYMENT"], "personal data overtook a day")
+
+        node.run("hold", "K0")
+        same(load(node, "held", "none", envelope=1), result, "an import while a customer is on hold")
+        held = leaves(node, "held0")
+        expect(held["HOLD_SET"] < held["VAULT_PUT"], "a debt had its address before its customer's hold")

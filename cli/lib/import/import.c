@@ -64,9 +64,11 @@ static enum tl_status days_until(struct tl_submitter *s, int32_t until,
  * After a deferral, some entry is still to come. */
 static enum tl_status end_stretch(struct sending *sending, size_t items, struct tl_why *why)
 {
+    const struct tl_import_plan *plan = sending->plan;
     enum tl_status status;
 
-    if (sending->plan->close_days || !tl_people_behind_is_due(&sending->people, items))
+    if (plan->close_days || plan->before_people != NULL ||
+        !tl_people_behind_is_due(&sending->people, items))
         return TL_OK;
     status = tl_submitter_flush(sending->submitter, why);
     if (status == TL_OK && tl_submitter_counts(sending->submitter)->deferred == 0)
@@ -320,6 +322,8 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
         status = judge(result, s.submitter, batch, why);
     if (status == TL_OK && plan->close_days)
         status = days_finish(s.submitter, why);
+    if (status == TL_OK && plan->before_people != NULL)
+        plan->before_people(plan->host);
     if (status == TL_OK)
         status = people_send(&s, result, why);
     if (status == TL_OK)

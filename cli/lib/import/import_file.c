@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "import_result.h"
+#include "records/links.h"
 #include "records/strays.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
@@ -244,6 +245,11 @@ static enum tl_status stopped(enum tl_status status, const char *file, uint64_t 
                         file, cause.text[0] != '\0' ? cause.text : tl_status_text(status), final);
 }
 
+static void extend_holds(void *ws)
+{
+    tl_customer_holds_extend(ws);
+}
+
 static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_import_plan plan = plan_of(job);
@@ -258,6 +264,9 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
         return status;
     plan.run = &job->run;
     plan.turns = job->ws->place.folder;
+    /* The holds come first: without an address, nothing can be sent in between. */
+    plan.before_people = tl_customer_holds_any(&job->ws->records) ? extend_holds : NULL;
+    plan.host = job->ws;
     if (job->next != NULL)
         tl_ahead_note(job->next, tl_workspace_listener(job->ws));
     status = tl_import_run(&result, &job->batch, &plan, why);
@@ -266,7 +275,8 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     if (status == TL_OK)
         status = tl_run_end(&job->run, why);
     if (status == TL_OK) {
-        tl_customer_holds_extend(job->ws);
+        if (plan.before_people == NULL) /* the first hold may have come meanwhile */
+            tl_customer_holds_extend(job->ws);
         status = emit(job, &result, sink, why);
     } else {
         status = stopped(status, job->request->file, result.submitted.entries, why);
