@@ -203,7 +203,8 @@ static enum tl_status key_standing(const struct tl_asked *asked, const struct tl
         st = TL_ERR_DENIED;
     else if (author->expires_ms != 0 && asked->now_ms >= author->expires_ms)
         st = TL_ERR_EXPIRED;
-    *why = st == TL_ERR_DENIED    ? "key is unknown or was replaced; use a member's current key"
+    *why = st == TL_ERR_DENIED
+               ? "key is not in the genesis file, or was replaced; use a current key"
            : st == TL_ERR_REVOKED ? "key was revoked; use another of the member's keys"
            : st == TL_ERR_EXPIRED ? "key has expired; ask the member to grant a new one"
                                   : tl_status_text(st);
