@@ -24,6 +24,9 @@ events:
   pay:
     - entry: PAYMENT
       body: {amount_minor: {column: amount}, method: transfer}
+  died:
+    - entry: DECEASED
+      body: {}
 """
 # With one entry in a batch, personal data follows after every 16.
 DEBTS = 40
@@ -31,13 +34,13 @@ DENIED = (3, 20)
 PAID = 1
 
 
-def load(node, prefix, calendar, **options):
+def load(node, prefix, calendar, last="pay", **options):
     rows, mapping = (pathlib.Path(node.consortium.base, name) for name in ("rows.csv", "map.yaml"))
     mapping.write_text(MAP.replace("CALENDAR", calendar))
     rows.write_text("invoice,event,name,date,amount,policy,customer\n"
                     + "".join(f"{prefix}{i},open,Pat {i},2000-01-02,250.00,{'none' if i in DENIED else 'private'},K{i}\n"
                               for i in range(DEBTS))
-                    + f"{prefix}{PAID},pay,Pat Married,2000-01-03,10.00,,K{PAID}\n")
+                    + f"{prefix}{PAID},{last},Pat Married,2000-01-03,10.00,,K{PAID}\n")
     done = node.run("import", rows, map=mapping, json=True, check=False, **options)
     expect("personal data of 2 cases was not stored" in done.stderr, done.stderr)
     said = json.loads(done.stdout)
@@ -70,6 +73,9 @@ def people_behind(build, _rng):
         same(load(node, "days", "close", envelope=1), result, "an import that closes days")
         check_people(node, "days")
         expect(leaves(node, "days0")["VAULT_PUT"] > leaves(node, f"days{PAID}")["PAYMENT"], "personal data overtook a day")
+
+        same(load(node, "dead", "none", last="died", envelope=1), result, "an import that ends with a death")
+        expect(leaves(node, "dead0")["VAULT_PUT"] > leaves(node, f"dead{PAID}")["DECEASED"], "personal data overtook a death")
 
         node.run("hold", "K0")
         same(load(node, "held", "none", envelope=1), result, "an import while a customer is on hold")

@@ -22,7 +22,7 @@ struct tl_people_parts {
     struct tl_people *people;
     struct tl_client *client;
     uint64_t put;
-    bool overtaken; /* the user was told that another writer was first */
+    bool overtaken; /* it has warned that another writer was first */
     struct tl_people_misses {
         size_t overruled; /* the file differs from what the debtor gave */
         size_t refused;

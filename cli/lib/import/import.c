@@ -15,8 +15,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Personal data follows the entries after so many envelopes.  The node's cache holds the cases of
- * about twice as many. */
+/* Personal data follows the entries after so many envelopes, whose cases fit in the node's cache.
+ */
 #define STRETCH_ENVELOPES 16u
 
 struct sending {

@@ -44,10 +44,29 @@ static size_t place_runs(const struct tl_batch *batch, const uint32_t *by_case, 
     return end;
 }
 
+static bool only_states_a_debt(uint16_t type)
+{
+    return type == TL_ENTRY_AGREEMENT || type == TL_ENTRY_TAKEN_OVER || type == TL_ENTRY_CHARGE ||
+           type == TL_ENTRY_SCHEDULE || type == TL_ENTRY_PAYMENT || type == TL_ENTRY_ADJUSTMENT ||
+           type == TL_ENTRY_PLACEMENT_OFFER;
+}
+
+/* Any other entry, such as a death, may protect the person's other debts.  Without an address,
+ * nothing can be sent about those before it is recorded. */
+static size_t items_before_any(const struct tl_batch *batch)
+{
+    size_t items = batch->count;
+
+    while (items > 0 && only_states_a_debt(batch->item[items - 1u].type))
+        items--;
+    return items;
+}
+
 void tl_people_behind_init(struct tl_people_behind *behind, struct tl_batch *batch,
                            struct tl_client *client, const char *turns)
 {
     uint32_t *by_case;
+    size_t least;
     size_t end;
 
     *behind = (struct tl_people_behind){.parts = {.people = &batch->people, .client = client},
@@ -60,11 +79,12 @@ void tl_people_behind_init(struct tl_people_behind *behind, struct tl_batch *bat
     end = place_runs(batch, by_case, behind->first);
     tl_mem_free(by_case);
     behind->after = tl_mem_new(end, sizeof *behind->after);
+    least = items_before_any(batch);
     for (size_t i = 0; i < end; i++) {
         if (behind->first[i] == NO_RUN)
             continue;
         behind->first[behind->count] = behind->first[i];
-        behind->after[behind->count++] = (uint32_t)(i + 1u);
+        behind->after[behind->count++] = (uint32_t)(i < least ? least : i + 1u);
     }
 }
 

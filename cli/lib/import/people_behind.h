@@ -2,7 +2,8 @@
  *
  * The data of a case goes once the case's last entry is final, while the node still has the case
  * in memory.  At the end of a large batch, the node would read and write every case again.  The
- * cases go in the order of those entries.  It borrows the batch and the client.  One thread. */
+ * cases go in the order of those entries, and none before an entry that may protect its debtor.
+ * It borrows the batch and the client.  One thread. */
 #ifndef TL_IMPORT_PEOPLE_BEHIND_H
 #define TL_IMPORT_PEOPLE_BEHIND_H
 
