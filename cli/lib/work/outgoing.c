@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "import/runs.h"
 #include "records/wording.h"
 #include "workspace/inside.h"
 
@@ -23,10 +24,14 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
         status = tl_call_claims_need(o->records, why);
     if (status == TL_OK)
         status = tl_restores_last(o->records, &o->restored_s, why);
-    if (status == TL_OK)
-        status = tl_workspace_book(ws, &o->book, why);
     if (status != TL_OK)
         return status;
+    o->importing = tl_runs_unfinished(o->records) != 0;
+    status = tl_workspace_book(ws, &o->book, why);
+    if (status != TL_OK)
+        return status;
+    /* A run may have begun or ended during the update. */
+    o->importing = o->importing || tl_runs_unfinished(o->records) != 0;
     if (o->ws == NULL) {
         o->ws = ws;
         o->listener = tl_workspace_listener(ws);

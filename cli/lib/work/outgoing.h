@@ -84,6 +84,7 @@ struct tl_outgoing {
     bool automatic; /* for tl/messages.h */
     int64_t now_s;  /* permission is for this Unix time; 0: for any hour of the day */
     bool has_stops; /* the records have a stop list */
+    bool importing; /* a run is unfinished, so a debt may lack its customer's holds */
     bool read;      /* the steps have their people */
     bool packs;     /* see packing.c below */
     uint64_t limit;

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/links.h"
 
 #include <string.h>
 
@@ -32,6 +33,7 @@ enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due
 }
 
 static const char came_back[] = "the last one was returned: correct the address in the vault";
+static const char awaits_holds[] = "an unfinished import may not have set the customer's holds";
 
 enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
                                   struct tl_work_person *out, struct tl_why *why)
@@ -58,6 +60,8 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
     if (o->request.way == TL_WAY_TEXTS ? !due->takes_texts
                                        : o->request.way == TL_WAY_VOICE && !due->takes_voice)
         return "no consent is on record";
+    if (o->importing && due->customer != NULL && tl_customer_holds(o->records, due->customer) != 0)
+        return awaits_holds;
     if (is_uncorrected(o, due))
         return came_back;
     if (!o->request.again && due->news == TL_PLAN_NO_NEWS && tl_outgoing_just_told(o, due))
@@ -137,6 +141,10 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
 
     if (!tl_outgoing_take(o, plan->step, &plan->before))
         return;
+    if (plan->needless == awaits_holds) {
+        tl_outgoing_defer(o, plan->step, awaits_holds, 0);
+        return;
+    }
     if (plan->needless != NULL) {
         tl_outgoing_skip(o, plan->step, plan->needless);
         return;
