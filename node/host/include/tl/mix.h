@@ -1,5 +1,4 @@
-/* tl/mix.h -- a quick hash for tables in memory.  It is never stored, and cannot fail.  Any thread.
- */
+/* tl/mix.h -- a quick hash for tables in memory, which is never stored.  Any thread. */
 #ifndef TL_MIX_H
 #define TL_MIX_H
 
