@@ -158,23 +158,32 @@ static void assert_both_write(const struct tl_record *record, size_t cap)
     test_free(ours.ptr);
 }
 
-/* Chance hardly ever gives the date that nobody stated. */
+/* Chance hardly ever gives the date that nobody stated, or one at the edge of the usual ones. */
 static struct tl_bytes with_unstated_dates(struct gen *gen, const struct tl_record *record)
 {
     const struct tl_record table = by_table(record);
-    const int32_t none = INT32_MIN;
+    static const int32_t dates[] = {INT32_MIN, INT32_MIN, -1, 0, 255, 256, 20758, 65535, 65536};
 
     (void)random_record(gen, &table);
     for (size_t i = 0; i < record->count; i++) {
-        if (record->fields[i].kind == TL_FIELD_I32 && gen_below(gen, 2) == 0)
-            memcpy(value + record->fields[i].offset, &none, sizeof none);
+        const struct tl_field *field = &record->fields[i];
+
+        if (gen_below(gen, 2) == 0)
+            continue;
+        if (field->kind == TL_FIELD_I32)
+            memcpy(value + field->offset, &dates[gen_below(gen, sizeof dates / sizeof dates[0])],
+                   sizeof dates[0]);
+        if ((field->kind == TL_FIELD_U8 && field->max >= UINT8_MAX) ||
+            (field->kind == TL_FIELD_U64 && field->max == UINT64_MAX))
+            memset(value + field->offset, 0xff, field->kind == TL_FIELD_U8 ? 1 : 8);
     }
     return encode(&table, value, encoded);
 }
 
 static void test_unrolled_records_agree_with_their_tables(void **state)
 {
-    static const uint8_t usual[] = {0x00, 0x80, 0x90, 0xc2, 0xd2};
+    static const uint8_t usual[] = {0x00, 0x01, 0x7f, 0x80, 0x90, 0xc2,
+                                    0xc3, 0xcc, 0xcd, 0xcf, 0xd2, 0xff};
     uint32_t records = 0;
 
     (void)state;
@@ -185,7 +194,7 @@ static void test_unrolled_records_agree_with_their_tables(void **state)
         if (record == NULL || record->read_all == NULL)
             continue;
         records++;
-        for (uint32_t i = 0; i < 500; i++) {
+        for (uint32_t i = 0; i < 1200; i++) {
             const struct tl_bytes bytes = with_unstated_dates(&gen, record);
 
             assert_both_write(record, (size_t)gen_below(&gen, bytes.len));
@@ -195,7 +204,7 @@ static void test_unrolled_records_agree_with_their_tables(void **state)
             assert_both_read(record, bytes);
         }
     }
-    assert_int_equal(records, 3);
+    assert_int_equal(records, 4);
 }
 
 /* ---- wire.lock ---- */
