@@ -3,8 +3,8 @@ tl_room(tl_ledger PURE
     SOURCES
             # bytes, hashes, signatures, records; trees of hashes
             bytes/base64.c bytes/bytes.c bytes/codec_read.c bytes/codec_write.c bytes/date.c bytes/hash.c
-            bytes/lines.c bytes/merkle.c bytes/record.c bytes/sign.c bytes/sign_selftest.c bytes/status.c
-            bytes/utf8.c
+            bytes/hash_batch.c bytes/lines.c bytes/merkle.c bytes/record.c bytes/sign.c bytes/sign_selftest.c
+            bytes/status.c bytes/utf8.c
             # what is stored: writes that are not on disk yet, the tree over all keys
             state/overlay.c state/statediff.c state/statemap.c state/store.c state/store_mem.c
             # what members sign: entries, envelopes, votes, blocks, the genesis file, epochs
@@ -19,7 +19,7 @@ tl_room(tl_ledger PURE
             evidence/audit.c evidence/audit_store.c evidence/export.c evidence/position.c
             evidence/receipt.c evidence/receipt_final.c evidence/receipt_state.c
     HEADERS include/tl/attributes.h include/tl/check.h include/tl/status.h include/tl/limits.h
-            include/tl/bytes.h include/tl/hash.h include/tl/sign.h include/tl/codec.h
+            include/tl/bytes.h include/tl/hash.h include/tl/hash_batch.h include/tl/sign.h include/tl/codec.h
             include/tl/record.h include/tl/record_unrolled.h
             include/tl/envelope.h include/tl/vote.h include/tl/block.h
             include/tl/genesis.h include/tl/genesis_schema.h include/tl/epoch.h include/tl/blame.h include/tl/merkle.h include/tl/store.h include/tl/overlay.h

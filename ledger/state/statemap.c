@@ -8,7 +8,7 @@
 #include "overlay_private.h"
 #include "statemap_private.h"
 #include "tl/check.h"
-#include "tl/hash.h"
+#include "tl/hash_batch.h"
 #include "tl/keys.h"
 #include "tl/store.h"
 
@@ -54,6 +54,11 @@ struct change_list {
 
 static const struct tl_hash zero_hash;
 
+static const char key_domain[] = "tallystick/skey/v1";
+static const char value_domain[] = "tallystick/sval/v1";
+static const char bucket_domain[] = "tallystick/bkt/v1";
+static const char node_domain[] = "tallystick/snode/v1";
+
 size_t tl_statemap_bytes(uint32_t bits)
 {
     TL_CHECK(bits >= TL_STATE_BITS_MIN && bits <= TL_STATE_BITS_MAX);
@@ -79,33 +84,54 @@ void tl_state_bucket_hash(struct tl_hash *out, struct tl_bytes pairs)
     if (pairs.len == 0)
         *out = zero_hash;
     else
-        tl_hash_domain(out, "tallystick/bkt/v1", pairs);
+        tl_hash_domain(out, bucket_domain, pairs);
 }
 
 void tl_state_node_hash(struct tl_hash *out, const struct tl_hash *left,
                         const struct tl_hash *right)
 {
-    static const char domain[] = "tallystick/snode/v1";
-    uint8_t input[sizeof domain + 2 * TL_HASH_BYTES];
+    uint8_t input[sizeof node_domain + 2 * TL_HASH_BYTES];
 
     if (tl_hash_is_zero(left) && tl_hash_is_zero(right)) {
         *out = zero_hash;
         return;
     }
-    memcpy(input, domain, sizeof domain);
-    memcpy(input + sizeof domain, left->b, TL_HASH_BYTES);
-    memcpy(input + sizeof domain + TL_HASH_BYTES, right->b, TL_HASH_BYTES);
+    memcpy(input, node_domain, sizeof node_domain);
+    memcpy(input + sizeof node_domain, left->b, TL_HASH_BYTES);
+    memcpy(input + sizeof node_domain + TL_HASH_BYTES, right->b, TL_HASH_BYTES);
     tl_hash_plain(out, tl_bytes(input, sizeof input));
 }
 
 void tl_state_key_hash(struct tl_hash *out, struct tl_bytes key)
 {
-    tl_hash_domain(out, "tallystick/skey/v1", key);
+    tl_hash_domain(out, key_domain, key);
 }
 
 void tl_state_value_hash(struct tl_hash *out, struct tl_bytes value)
 {
-    tl_hash_domain(out, "tallystick/sval/v1", value);
+    tl_hash_domain(out, value_domain, value);
+}
+
+/* The same in a batch. */
+
+static void add_bytes(struct tl_hash_batch *batch, struct tl_hash *out, const char *domain,
+                      struct tl_bytes bytes)
+{
+    tl_hash_batch_add(batch, &(struct tl_hash_job){out, domain, bytes, TL_BYTES_NONE});
+}
+
+/* `changed` is looked at first, because the other child may be far from the processor's cache. */
+static void add_node(struct tl_hash_batch *batch, struct tl_hash *out,
+                     const struct tl_hash *child[2], uint32_t changed)
+{
+    if (tl_hash_is_zero(child[changed]) && tl_hash_is_zero(child[1u - changed])) {
+        *out = zero_hash;
+        return;
+    }
+    __builtin_prefetch(child[1u - changed]);
+    tl_hash_batch_add(batch,
+                      &(struct tl_hash_job){out, node_domain, tl_bytes(child[0]->b, TL_HASH_BYTES),
+                                            tl_bytes(child[1]->b, TL_HASH_BYTES)});
 }
 
 /* ---- loading ---- */
@@ -128,6 +154,18 @@ static bool load_bucket(void *context, struct tl_bytes key, struct tl_bytes pair
     return !loading->corrupt;
 }
 
+static void hash_upper_tree(struct tl_statemap *map)
+{
+    struct tl_hash_batch batch = {.count = 0};
+
+    for (uint32_t depth = map->bits; depth-- > 0;) {
+        for (size_t i = (size_t)1 << depth; i < (size_t)2 << depth; i++)
+            add_node(&batch, &map->node[i],
+                     (const struct tl_hash *[]){&map->node[2 * i], &map->node[2 * i + 1]}, 0);
+        tl_hash_batch_end(&batch);
+    }
+}
+
 enum tl_status tl_statemap_load(struct tl_statemap *map, struct tl_store *store)
 {
     static const uint8_t from = TL_KEY_BUCKET;
@@ -141,8 +179,7 @@ enum tl_status tl_statemap_load(struct tl_statemap *map, struct tl_store *store)
         return status;
     if (loading.corrupt)
         return TL_ERR_CORRUPT;
-    for (size_t i = ((size_t)1 << map->bits) - 1; i > 0; i--)
-        tl_state_node_hash(&map->node[i], &map->node[2 * i], &map->node[2 * i + 1]);
+    hash_upper_tree(map);
     return TL_OK;
 }
 
@@ -165,19 +202,23 @@ void tl_statemap_committed_root(const struct tl_statemap *map, struct tl_hash *r
 
 /* ---- what a block changed ---- */
 
+struct collecting {
+    struct change_list *list;
+    struct tl_hash_batch *batch;
+};
+
 static bool collect(void *context, struct tl_bytes key, struct tl_bytes value)
 {
-    struct change_list *list = context;
-    struct change_ref *ref = &list->at[list->count];
+    const struct collecting *c = context;
+    struct change *change = c->list->at[c->list->count].change;
 
     if (key.ptr[0] >= TL_STATE_KEY_PLAIN)
         return true;
-    tl_state_key_hash(&ref->change->key, key);
-    ref->change->deleted = value.len == 0;
+    add_bytes(c->batch, &change->key, key_domain, key);
+    change->deleted = value.len == 0;
     if (value.len != 0)
-        tl_state_value_hash(&ref->change->value, value);
-    ref->prefix = tl_get_u64be(ref->change->key.b);
-    list->count++;
+        add_bytes(c->batch, &change->value, value_domain, value);
+    c->list->count++;
     return true;
 }
 
@@ -221,7 +262,8 @@ static void sort_changes(struct change_list *list, struct change_ref *spare)
 }
 
 /* The authenticated writes of an overlay by key hash, in scratch memory. */
-static enum tl_status list_changes(struct tl_overlay *overlay, struct change_list *list)
+static enum tl_status list_changes(struct tl_overlay *overlay, struct tl_hash_batch *batch,
+                                   struct change_list *list)
 {
     struct tl_arena *arena = tl_overlay_arena(overlay);
     size_t count = tl_overlay_authenticated(overlay);
@@ -237,8 +279,11 @@ static enum tl_status list_changes(struct tl_overlay *overlay, struct change_lis
     for (size_t i = 0; i <= count; i++)
         refs[i].change = &changes[i];
     *list = (struct change_list){refs, 0};
-    tl_overlay_each(overlay, collect, list);
+    tl_overlay_each(overlay, collect, &(struct collecting){list, batch});
+    tl_hash_batch_end(batch);
     TL_CHECK(list->count == count);
+    for (size_t i = 0; i < count; i++)
+        refs[i].prefix = tl_get_u64be(changes[i].key.b);
     sort_changes(list, spare);
     return TL_OK;
 }
@@ -281,7 +326,7 @@ static uint8_t *merge_bucket(uint8_t *out, struct tl_bytes old, const struct cha
 
 static enum tl_status update_bucket(struct tl_overlay *overlay, uint32_t bucket,
                                     const struct change_ref *changes, size_t count,
-                                    struct tl_hash *hash)
+                                    struct tl_bytes *pairs)
 {
     struct tl_key key = tl_key_bucket(bucket);
     struct tl_bytes old;
@@ -298,7 +343,7 @@ static enum tl_status update_bucket(struct tl_overlay *overlay, uint32_t bucket,
         return TL_ERR_NO_MEMORY;
     len = (size_t)(merge_bucket(room, old, changes, count) - room);
     tl_overlay_trim(overlay, len);
-    tl_state_bucket_hash(hash, tl_bytes(room, len));
+    *pairs = tl_bytes(room, len);
     return TL_OK;
 }
 
@@ -311,7 +356,8 @@ static void expect_bucket(const struct tl_statemap *map, const struct tl_overlay
 }
 
 static enum tl_status update_buckets(struct tl_statemap *map, struct tl_overlay *overlay,
-                                     const struct change_list *list, struct changed_level *out)
+                                     const struct change_list *list, struct tl_hash_batch *batch,
+                                     struct changed_level *out)
 {
     size_t ahead = tl_overlay_takes_hints(overlay, list->count) ? 0 : list->count;
     size_t i = 0;
@@ -322,6 +368,7 @@ static enum tl_status update_buckets(struct tl_statemap *map, struct tl_overlay 
     while (i < list->count) {
         struct changed_node *node = &out->at[out->count++];
         size_t first = i;
+        struct tl_bytes pairs;
         enum tl_status status;
 
         while (ahead < list->count && ahead < i + TL_OVERLAY_AHEAD)
@@ -330,31 +377,38 @@ static enum tl_status update_buckets(struct tl_statemap *map, struct tl_overlay 
         while (i < list->count &&
                tl_state_bucket_of(&list->at[i].change->key, map->bits) == node->index)
             i++;
-        status = update_bucket(overlay, node->index, &list->at[first], i - first, &node->hash);
+        status = update_bucket(overlay, node->index, &list->at[first], i - first, &pairs);
         if (status != TL_OK)
             return status;
+        node->hash = zero_hash;
+        if (pairs.len != 0)
+            add_bytes(batch, &node->hash, bucket_domain, pairs);
     }
+    tl_hash_batch_end(batch);
     return TL_OK;
 }
 
 /* ---- upper nodes ---- */
 
-static const struct tl_hash *find_changed(const struct changed_level *level, uint32_t index)
+/* Drops the nodes below `index` from a list, in growing steps.  NULL: the list lacks that node. */
+static const struct tl_hash *seek(struct changed_level *rest, uint32_t index)
 {
-    uint32_t low = 0;
-    uint32_t high = level->count;
+    while (rest->count > 0 && rest->at[0].index < index) {
+        uint32_t step = 1;
 
-    while (low < high) {
-        uint32_t mid = low + (high - low) / 2;
-
-        if (level->at[mid].index == index)
-            return &level->at[mid].hash;
-        if (level->at[mid].index < index)
-            low = mid + 1;
-        else
-            high = mid;
+        while (2 * step <= rest->count && rest->at[2 * step - 1].index < index)
+            step *= 2;
+        rest->at += step;
+        rest->count -= step;
     }
-    return NULL;
+    return rest->count > 0 && rest->at[0].index == index ? &rest->at[0].hash : NULL;
+}
+
+static struct changed_level level_of(const struct tl_overlay *overlay, uint32_t depth)
+{
+    const struct tl_state_nodes *nodes = tl_overlay_nodes(overlay);
+
+    return nodes == NULL ? (struct changed_level){NULL, 0} : nodes->level[depth];
 }
 
 /* A node as it is after an overlay: changed by it or an ancestor, or committed. */
@@ -362,9 +416,8 @@ static const struct tl_hash *node_after(const struct tl_statemap *map, const str
                                         uint32_t depth, uint32_t index)
 {
     for (; at != NULL; at = tl_overlay_parent(at)) {
-        const struct tl_state_nodes *nodes = tl_overlay_nodes(at);
-        const struct tl_hash *hash =
-            nodes == NULL ? NULL : find_changed(&nodes->level[depth], index);
+        struct changed_level level = level_of(at, depth);
+        const struct tl_hash *hash = seek(&level, index);
 
         if (hash != NULL)
             return hash;
@@ -372,11 +425,35 @@ static const struct tl_hash *node_after(const struct tl_statemap *map, const str
     return &map->node[((size_t)1 << depth) + index];
 }
 
-static const struct tl_hash *node_below(const struct tl_statemap *map,
-                                        const struct tl_overlay *overlay, uint32_t depth,
-                                        uint32_t index)
+/* node_after for ascending nodes of one depth.  It keeps its place in the newest overlays. */
+struct walk {
+    const struct tl_statemap *map;
+    uint32_t depth;
+    uint32_t count;
+    struct changed_level rest[8];
+    const struct tl_overlay *older;
+};
+
+static struct walk walk_of(const struct tl_statemap *map, const struct tl_overlay *overlay,
+                           uint32_t depth)
 {
-    return node_after(map, tl_overlay_parent(overlay), depth, index);
+    struct walk walk = {.map = map, .depth = depth, .older = overlay};
+
+    for (; walk.older != NULL && walk.count < sizeof walk.rest / sizeof walk.rest[0];
+         walk.older = tl_overlay_parent(walk.older))
+        walk.rest[walk.count++] = level_of(walk.older, depth);
+    return walk;
+}
+
+static const struct tl_hash *walk_to(struct walk *walk, uint32_t index)
+{
+    for (uint32_t i = 0; i < walk->count; i++) {
+        const struct tl_hash *hash = seek(&walk->rest[i], index);
+
+        if (hash != NULL)
+            return hash;
+    }
+    return node_after(walk->map, walk->older, walk->depth, index);
 }
 
 void tl_statemap_below(const struct tl_statemap *map, const struct tl_overlay *overlay,
@@ -389,42 +466,33 @@ void tl_statemap_below(const struct tl_statemap *map, const struct tl_overlay *o
         out[i] = *node_after(map, overlay, depth, (place->index << place->levels) + i);
 }
 
-/* The tree is too large for the processor's cache, so a sibling is fetched some hashes early. */
-static void expect_sibling(const struct tl_statemap *map, const struct changed_level *level,
-                           uint32_t depth, uint32_t next)
-{
-    const uint32_t ahead = next + 8u;
-
-    if (ahead < level->count)
-        __builtin_prefetch(&map->node[((size_t)1 << depth) + (level->at[ahead].index ^ 1u)]);
-}
-
 static enum tl_status update_level(struct tl_statemap *map, struct tl_overlay *overlay,
-                                   struct tl_state_nodes *nodes, uint32_t depth)
+                                   struct tl_state_nodes *nodes, struct tl_hash_batch *batch,
+                                   uint32_t depth)
 {
     const struct changed_level *below = &nodes->level[depth + 1];
     struct changed_level *level = &nodes->level[depth];
+    struct walk before = walk_of(map, tl_overlay_parent(overlay), depth + 1);
     uint32_t i = 0;
 
     level->at = tl_arena_take(tl_overlay_arena(overlay), below->count * sizeof *level->at);
     if (level->at == NULL)
         return TL_ERR_NO_MEMORY;
     while (i < below->count) {
-        const struct changed_node *child = &below->at[i++];
+        const struct changed_node *changed = &below->at[i++];
+        const uint32_t side = changed->index & 1u;
         struct changed_node *node = &level->at[level->count++];
-        const struct tl_hash *sibling;
+        const struct tl_hash *child[2];
 
-        expect_sibling(map, below, depth + 1, i);
-        if (i < below->count && below->at[i].index == (child->index ^ 1u))
-            sibling = &below->at[i++].hash;
+        child[side] = &changed->hash;
+        if (i < below->count && below->at[i].index == (changed->index ^ 1u))
+            child[1u - side] = &below->at[i++].hash;
         else
-            sibling = node_below(map, overlay, depth + 1, child->index ^ 1u);
-        node->index = child->index / 2;
-        if ((child->index & 1u) == 0)
-            tl_state_node_hash(&node->hash, &child->hash, sibling);
-        else
-            tl_state_node_hash(&node->hash, sibling, &child->hash);
+            child[1u - side] = walk_to(&before, changed->index ^ 1u);
+        node->index = changed->index / 2;
+        add_node(batch, &node->hash, child, side);
     }
+    tl_hash_batch_end(batch);
     return TL_OK;
 }
 
@@ -432,6 +500,7 @@ enum tl_status tl_statemap_root(struct tl_statemap *map, struct tl_overlay *over
                                 struct tl_hash *root)
 {
     struct tl_state_nodes *nodes = tl_arena_take(tl_overlay_arena(overlay), sizeof *nodes);
+    struct tl_hash_batch batch = {.count = 0};
     struct change_list list;
     enum tl_status status;
 
@@ -439,16 +508,16 @@ enum tl_status tl_statemap_root(struct tl_statemap *map, struct tl_overlay *over
     *root = zero_hash;
     if (nodes == NULL)
         return TL_ERR_NO_MEMORY;
-    status = list_changes(overlay, &list);
+    status = list_changes(overlay, &batch, &list);
     if (status == TL_OK)
-        status = update_buckets(map, overlay, &list, &nodes->level[map->bits]);
+        status = update_buckets(map, overlay, &list, &batch, &nodes->level[map->bits]);
     for (uint32_t depth = map->bits; depth-- > 0 && status == TL_OK;)
-        status = update_level(map, overlay, nodes, depth);
+        status = update_level(map, overlay, nodes, &batch, depth);
     if (status != TL_OK)
         return status;
     tl_overlay_set_nodes(overlay, nodes);
-    *root =
-        nodes->level[0].count != 0 ? nodes->level[0].at[0].hash : *node_below(map, overlay, 0, 0);
+    *root = nodes->level[0].count != 0 ? nodes->level[0].at[0].hash
+                                       : *node_after(map, tl_overlay_parent(overlay), 0, 0);
     return TL_OK;
 }
 

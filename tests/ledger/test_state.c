@@ -186,6 +186,27 @@ static void roots_match_the_definition(void **state)
     world_fini(&world);
 }
 
+/* A block reads its siblings from any of the blocks below it, however many wait. */
+static void roots_match_on_a_pile_of_blocks(void **state)
+{
+    struct tl_overlay *top = NULL;
+    struct world world;
+    struct tl_hash want;
+    struct tl_hash got;
+
+    (void)state;
+    seed = 7;
+    world_init(&world);
+    for (uint32_t height = 0; height < 40; height++) {
+        top = tl_overlay_new(&world.arena[0], top, world.store);
+        change_some(top, world.value, height == 0 ? 200 : draw(4));
+        assert_int_equal(tl_statemap_root(world.map, top, &got), TL_OK);
+        naive_root(world.value, &want);
+        assert_memory_equal(got.b, want.b, 32);
+    }
+    world_fini(&world);
+}
+
 /* Every byte of the proof, changed, must be noticed. */
 static void tamper(const struct tl_state_proof *proof, struct tl_bytes key, struct tl_bytes value,
                    const struct tl_hash *root)
@@ -276,6 +297,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(roots_match_the_definition),
+        cmocka_unit_test(roots_match_on_a_pile_of_blocks),
         cmocka_unit_test(proofs_hold_and_lies_do_not),
         cmocka_unit_test(damaged_buckets_are_said),
     };

@@ -1,40 +1,52 @@
 /* Salts and commitments of a person's data.  See tl/vault_record.h. */
 #include "tl/vault_record.h"
 
+#include "tl/check.h"
 #include "tl/file.h"
-#include "tl/hash.h"
+#include "tl/hash_batch.h"
 
 TL_DEFINE_RECORD(tl_vault_text, TL_VAULT_TEXT_FIELDS)
 TL_DEFINE_RECORD(tl_personal_field, TL_PERSONAL_FIELD_FIELDS)
 TL_DEFINE_RECORD(tl_personal, TL_PERSONAL_FIELDS)
 
-static void commit_field(struct tl_hash *out, const struct tl_personal_field *field)
-{
-    struct tl_hasher hasher;
+/* What a field's hash covers before the value: the salt, the name's length and the name. */
+#define HEAD_BYTES (TL_HASH_BYTES + sizeof(uint64_t) + TL_VAULT_NAME_MAX)
 
-    tl_hasher_domain(&hasher, "tallystick/vault-field/v1");
-    tl_hasher_put(&hasher, tl_bytes(field->salt.b, sizeof field->salt.b));
-    tl_hasher_u64(&hasher, field->name.len);
-    tl_hasher_put(&hasher, field->name);
-    tl_hasher_put(&hasher, field->value);
-    tl_hasher_done(&hasher, out);
+static struct tl_bytes head_of(uint8_t room[HEAD_BYTES], const struct tl_personal_field *field)
+{
+    struct tl_buf head = tl_buf(room, HEAD_BYTES);
+    uint8_t len[sizeof(uint64_t)];
+
+    tl_put_u64be(len, field->name.len);
+    tl_buf_put(&head, field->salt.b, sizeof field->salt.b);
+    tl_buf_put(&head, len, sizeof len);
+    tl_buf_put(&head, field->name.ptr, field->name.len);
+    TL_CHECK(!head.full);
+    return tl_buf_bytes(&head);
 }
 
 void tl_vault_commit(struct tl_hash *out, const struct tl_personal *record)
 {
+    const size_t count = record->fields.count;
+    uint8_t head[TL_VAULT_FIELDS_MAX][HEAD_BYTES];
+    struct tl_hash of_field[TL_VAULT_FIELDS_MAX];
     struct tl_list fields = record->fields;
     struct tl_personal_field field;
+    struct tl_hash_batch batch;
     struct tl_hasher hasher;
-    struct tl_hash one;
 
+    TL_CHECK(count <= TL_VAULT_FIELDS_MAX);
+    batch.count = 0;
+    for (size_t i = 0; tl_list_next(&fields, &tl_personal_field_record, &field); i++)
+        tl_hash_batch_add(&batch, &(struct tl_hash_job){&of_field[i], "tallystick/vault-field/v1",
+                                                        head_of(head[i], &field), field.value});
+    tl_hash_batch_end(&batch);
+    tl_wipe(head, count * sizeof head[0]);
     tl_hasher_domain(&hasher, "tallystick/vault/v1");
     tl_hasher_put(&hasher, tl_bytes(record->case_id.b, sizeof record->case_id.b));
     tl_hasher_u64(&hasher, record->version);
-    tl_hasher_u64(&hasher, fields.count);
-    while (tl_list_next(&fields, &tl_personal_field_record, &field)) {
-        commit_field(&one, &field);
-        tl_hasher_put(&hasher, tl_bytes(one.b, sizeof one.b));
-    }
+    tl_hasher_u64(&hasher, count);
+    tl_hasher_put(&hasher, tl_bytes(of_field, count * sizeof of_field[0]));
     tl_hasher_done(&hasher, out);
 }
 
