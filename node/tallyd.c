@@ -3,6 +3,7 @@
 #include "node.h"
 
 #include "tl/logline.h"
+#include "tl/vault_box.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -204,6 +205,7 @@ int main(int argc, char **argv)
         return printf("tallyd %s\n", TL_VERSION) < 0;
     write_no_core();
     allow_files();
+    tl_vault_box_start();
     /* Which odd signatures are valid is part of consensus: a library that
      * disagrees must not take part in it. */
     if (!tl_sign_selftest()) {

@@ -7,6 +7,7 @@
 #include "call/sibling.h"
 
 #include "tl/sign.h"
+#include "tl/vault_box.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -82,6 +83,7 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
     }
     if (cmd->act == NULL) /* the last word was the value of an option */
         return tl_fail(TL_ERR_USAGE, NULL, "an option lacks its value");
+    tl_vault_box_start();
     /* What a signature library lets pass is what an audit lets pass. */
     if (!tl_sign_selftest())
         return tl_fail(TL_ERR_SIGNATURE, "install libsodium 1.0.18 or later from the distribution",

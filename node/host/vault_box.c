@@ -4,6 +4,7 @@
 #include "tl/check.h"
 #include "tl/file.h"
 
+#include <sodium/core.h>
 #include <sodium/crypto_aead_xchacha20poly1305.h>
 #include <sodium/crypto_box.h>
 #include <sodium/crypto_generichash.h>
@@ -21,6 +22,11 @@ _Static_assert(TL_SEED_BYTES == crypto_kdf_KEYBYTES, "a seed derives keys");
 _Static_assert(TL_SEED_BYTES == crypto_box_SEEDBYTES, "a seed makes a key");
 
 _Static_assert(sizeof(struct tl_vault_shortcut) == crypto_box_BEFORENMBYTES, "a shared key");
+
+void tl_vault_box_start(void)
+{
+    TL_CHECK(sodium_init() >= 0);
+}
 
 void tl_vault_keypair(struct tl_pubkey *pub, struct tl_seckey *sec,
                       const uint8_t seed[TL_SEED_BYTES])

@@ -4,6 +4,8 @@
 #include "base/mem.h"
 #include "client/names.h"
 
+#include "tl/vault_box.h"
+
 #include <stdint.h>
 #include <string.h>
 
@@ -35,6 +37,7 @@ struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config)
 {
     struct tl_workspace *ws = tl_mem_new(1, sizeof *ws);
 
+    tl_vault_box_start();
     ws->config = *config;
     if (config->temp_dir == NULL)
         ws->config.temp_dir = "/tmp";

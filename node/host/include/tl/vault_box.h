@@ -26,6 +26,10 @@
 #define TL_VAULT_SEALED_BYTES 80u /* a key, sealed */
 #define TL_VAULT_LOCKED_BYTES 72u
 
+/* tl_vault_box_start lets libsodium choose its code for this processor, and prepare its random
+ * numbers.  A program calls it before it starts threads; further calls do nothing. */
+void tl_vault_box_start(void);
+
 /* A data key: wipe it (tl_wipe) when done. */
 struct tl_vault_data_key {
     uint8_t b[TL_VAULT_KEY_BYTES];
