@@ -34,7 +34,7 @@ static enum tl_status read_one(struct tl_vault_job *job, struct tl_vault_read *r
     if (read->status == TL_OK)
         read->data = tl_bytes(job->out + from, job->result.len - from);
     read->access.status = (uint8_t)read->status;
-    return tl_access_log_add(tl_vault_store_log(job->store), &read->access);
+    return tl_access_log_gather(tl_vault_store_log(job->store), &read->access);
 }
 
 /* A disk that fails ends the batch, so that the job's sentence is about its last answer. */
@@ -63,7 +63,7 @@ static enum tl_status run_reads(struct tl_job *base)
         }
     }
     job->read_count = done;
-    return st;
+    return st == TL_OK ? tl_access_log_write(tl_vault_store_log(job->store)) : st;
 }
 
 static enum tl_status run_notes(struct tl_job *base)
@@ -72,8 +72,8 @@ static enum tl_status run_notes(struct tl_job *base)
     enum tl_status st = TL_OK;
 
     for (uint32_t i = 0; i < job->read_count && st == TL_OK; i++)
-        st = tl_access_log_add(tl_vault_store_log(job->store), &job->reads[i].access);
-    return st;
+        st = tl_access_log_gather(tl_vault_store_log(job->store), &job->reads[i].access);
+    return st == TL_OK ? tl_access_log_write(tl_vault_store_log(job->store)) : st;
 }
 
 /* ---- jobs ---- */

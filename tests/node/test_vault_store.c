@@ -605,6 +605,44 @@ static void the_read_log_goes_on_in_another_file(void **state)
     tl_access_log_close(log);
 }
 
+static void log_reads(const char *path, uint32_t per_write)
+{
+    struct tl_access access = {.member = 1, .purpose = tl_bytes_str("call")};
+    struct tl_access_log *log;
+
+    assert_int_equal(tl_access_log_open(&log, path, 100000, NULL), TL_OK);
+    for (uint32_t i = 1; i <= 1500; i++) {
+        access.time_ms = i;
+        assert_int_equal(tl_access_log_gather(log, &access), TL_OK);
+        if (i % per_write == 0)
+            assert_int_equal(tl_access_log_write(log), TL_OK);
+    }
+    assert_int_equal(tl_access_log_sync(log), TL_OK);
+    assert_int_equal(reads_in(log), 1500);
+    tl_access_log_close(log);
+}
+
+static void assert_same_file(void **state, const char *name, const char *other)
+{
+    struct tl_file_bytes a;
+    struct tl_file_bytes b;
+
+    assert_int_equal(tl_file_read(scratch_path(state, name), 1u << 20, &a, NULL), TL_OK);
+    assert_int_equal(tl_file_read(scratch_path(state, other), 1u << 20, &b, NULL), TL_OK);
+    assert_true(tl_bytes_eq(tl_bytes(a.text, a.len), tl_bytes(b.text, b.len)));
+    tl_file_bytes_free(&a);
+    tl_file_bytes_free(&b);
+}
+
+/* More than the log gathers at once, and more than a file takes. */
+static void gathered_reads_give_the_same_files(void **state)
+{
+    log_reads(scratch_path(state, "single.log"), 1);
+    log_reads(scratch_path(state, "gathered.log"), 1500);
+    assert_same_file(state, "single.log.1", "gathered.log.1");
+    assert_same_file(state, "single.log", "gathered.log");
+}
+
 /* The file may have grown before the record's bytes were there. */
 static void zeros_for_the_last_read_are_a_crash(void **state)
 {
@@ -847,6 +885,7 @@ int main(void)
         ON_DISK(no_second_copy_outlives_a_redelivery_or_a_crash),
         ON_DISK(no_damage_shortens_the_read_log),
         ON_DISK(the_read_log_goes_on_in_another_file),
+        ON_DISK(gathered_reads_give_the_same_files),
         ON_DISK(zeros_for_the_last_read_are_a_crash),
         ON_DISK(the_read_log_chains_and_survives_a_torn_end),
     };

@@ -1,6 +1,7 @@
 /* A chained log, appended and never changed.  See tl/access_log.h. */
 #include "tl/access_log.h"
 
+#include "tl/check.h"
 #include "tl/file_stream.h"
 #include "tl/hash.h"
 #include "tl/logline.h"
@@ -19,6 +20,8 @@ TL_DEFINE_RECORD(tl_access, TL_ACCESS_FIELDS)
 #define FILE_BITS 24u
 #define BYTE_BITS (64u - FILE_BITS)
 
+#define GATHERED_BYTES ((size_t)64 << 10)
+
 /* A file of the log as far as its chain holds. */
 struct part {
     int fd;
@@ -35,6 +38,10 @@ struct tl_access_log {
     struct tl_hash before; /* the last record of the file before this one */
     int old_fd;            /* the closed file that was read last; -1: none */
     uint32_t old;
+    /* Records that follow `now`, and the hash of their last. */
+    size_t gathered;
+    struct tl_hash gathered_last;
+    uint8_t bytes[GATHERED_BYTES];
 };
 
 static void chain(struct tl_hash *out, struct tl_bytes record)
@@ -160,25 +167,38 @@ static uint32_t count_closed(const char *path)
     return most;
 }
 
-static enum tl_status append(struct tl_access_log *log, struct tl_access *access)
+enum tl_status tl_access_log_write(struct tl_access_log *log)
 {
-    uint8_t bytes[4 + TL_ACCESS_BYTES_MAX];
-    struct tl_buf out = tl_buf(bytes + 4, TL_ACCESS_BYTES_MAX);
+    const struct tl_bytes records = tl_bytes(log->bytes, log->gathered);
     struct part *now = &log->now;
 
-    access->before = now->last;
-    tl_record_write(&tl_access_record, access, &out);
-    if (out.full)
-        return TL_ERR_LIMIT;
-    tl_put_u32be(bytes, (uint32_t)out.len);
-    if (tl_fd_write_at(now->fd, now->end, tl_bytes(bytes, 4 + out.len), NULL) != TL_OK) {
-        /* Or a shorter record would leave the rest of this one behind it. */
+    if (records.len == 0)
+        return TL_OK;
+    log->gathered = 0;
+    if (tl_fd_write_at(now->fd, now->end, records, NULL) != TL_OK) {
+        /* Or a shorter record would leave the rest of these behind it. */
         (void)!ftruncate(now->fd, (off_t)now->end);
         return TL_ERR_IO;
     }
-    chain(&now->last, tl_buf_bytes(&out));
-    now->end += 4 + out.len;
+    now->last = log->gathered_last;
+    now->end += records.len;
     log->unsynced = true;
+    return TL_OK;
+}
+
+/* There is room for one more. */
+static enum tl_status gather(struct tl_access_log *log, struct tl_access *access)
+{
+    uint8_t *head = log->bytes + log->gathered;
+    struct tl_buf out = tl_buf(head + 4, TL_ACCESS_BYTES_MAX);
+
+    access->before = log->gathered != 0 ? log->gathered_last : log->now.last;
+    tl_record_write(&tl_access_record, access, &out);
+    if (out.full)
+        return TL_ERR_LIMIT;
+    tl_put_u32be(head, (uint32_t)out.len);
+    chain(&log->gathered_last, tl_buf_bytes(&out));
+    log->gathered += 4 + out.len;
     return TL_OK;
 }
 
@@ -189,7 +209,7 @@ static enum tl_status name_before(struct tl_access_log *log)
                              .purpose = tl_bytes_str(TL_ACCESS_CONTINUES)};
 
     memcpy(link.key.b, log->before.b, sizeof link.key.b);
-    return append(log, &link);
+    return gather(log, &link);
 }
 
 /* The file at hand is closed under the next number, and another begun. */
@@ -295,21 +315,40 @@ void tl_access_log_close(struct tl_access_log *log)
     free(log);
 }
 
-enum tl_status tl_access_log_add(struct tl_access_log *log, struct tl_access *access)
+static bool is_full(const struct tl_access_log *log)
+{
+    return log->now.end + log->gathered >= log->most;
+}
+
+enum tl_status tl_access_log_gather(struct tl_access_log *log, struct tl_access *access)
 {
     struct tl_why why = {0};
     enum tl_status st = TL_OK;
 
+    if (is_full(log) || GATHERED_BYTES - log->gathered < 4 + TL_ACCESS_BYTES_MAX)
+        st = tl_access_log_write(log);
     /* A log that cannot be turned goes on as it is: no read may stay unlogged. */
-    if (log->now.end >= log->most && turn(log, &why) != TL_OK)
+    if (st == TL_OK && is_full(log) && turn(log, &why) != TL_OK)
         tl_log(TL_LOG_ODD, "read-log-not-turned", tl_log_str("reason", why.text));
-    if (log->now.end == 0 && log->closed != 0)
+    if (st == TL_OK && log->now.end + log->gathered == 0 && log->closed != 0)
         st = name_before(log);
-    return st == TL_OK ? append(log, access) : st;
+    if (st == TL_OK)
+        st = gather(log, access);
+    if (st != TL_OK)
+        log->gathered = 0;
+    return st;
+}
+
+enum tl_status tl_access_log_add(struct tl_access_log *log, struct tl_access *access)
+{
+    const enum tl_status st = tl_access_log_gather(log, access);
+
+    return st == TL_OK ? tl_access_log_write(log) : st;
 }
 
 enum tl_status tl_access_log_sync(struct tl_access_log *log)
 {
+    TL_CHECK(log->gathered == 0);
     if (!log->unsynced)
         return TL_OK;
     if (fdatasync(log->now.fd) != 0)

@@ -46,6 +46,12 @@ TL_MUST_USE enum tl_status tl_access_log_open(struct tl_access_log **out, const 
 void tl_access_log_close(struct tl_access_log *log);
 /* tl_access_log_add fills in `before`.  Durable after tl_access_log_sync. */
 TL_MUST_USE enum tl_status tl_access_log_add(struct tl_access_log *log, struct tl_access *access);
+/* The same in two steps, so that many reads share a write.  Only tl_access_log_gather may come
+ * between them.  After a failure of either, the reads since the last write may be missing, and none
+ * of them may be answered. */
+TL_MUST_USE enum tl_status tl_access_log_gather(struct tl_access_log *log,
+                                                struct tl_access *access);
+TL_MUST_USE enum tl_status tl_access_log_write(struct tl_access_log *log);
 TL_MUST_USE enum tl_status tl_access_log_sync(struct tl_access_log *log);
 /* tl_access_log_next reads the record at *at, which moves behind it, through all files;
  * 0 is the first.  TL_ERR_NOT_FOUND: that was the last.  `room` holds its bytes. */
