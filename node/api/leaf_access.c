@@ -493,22 +493,18 @@ enum tl_status tl_leaf_feeds(struct tl_node *node, const struct tl_author *autho
     return st == TL_OK ? concerns(node, author, &seen) : st;
 }
 
-/* Entries and decisions say it at the same place. */
+/* Entries and decisions both begin with their type and their case. */
 enum tl_status tl_leaf_case(struct tl_bytes bytes, struct tl_id *id)
 {
     struct tl_leaf leaf;
-    struct tl_entry entry;
-    struct tl_decision decision;
-    enum tl_status st = tl_record_decode(&tl_leaf_record, &leaf, bytes);
+    struct tl_reader r;
+    const enum tl_status st = tl_record_decode(&tl_leaf_record, &leaf, bytes);
 
     if (st != TL_OK)
         return st;
-    if (leaf.kind == TL_LEAF_ENTRY) {
-        st = tl_entry_decode(&entry, NULL, NULL, leaf.bytes);
-        *id = entry.case_id;
-    } else {
-        st = tl_decision_decode(&decision, NULL, NULL, leaf.bytes);
-        *id = decision.case_id;
-    }
-    return st;
+    r = tl_reader(leaf.bytes);
+    (void)tl_read_array(&r, UINT32_MAX);
+    (void)tl_read_uint(&r, UINT16_MAX);
+    tl_read_fixed(&r, id->b, sizeof id->b);
+    return r.bad ? TL_ERR_ENCODING : TL_OK;
 }

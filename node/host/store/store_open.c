@@ -30,6 +30,8 @@ static void tune_table(struct rocks *r)
     r->blocks = tl_rocksdb.cache_create_lru(32 * TL_MIB);
     tl_rocksdb.block_based_options_set_block_cache(table, r->blocks);
     tl_rocksdb.block_based_options_set_block_size(table, (size_t)8 << 10);
+    /* The indexes grow with the ledger.  Stored as differences, they take less than half. */
+    tl_rocksdb.block_based_options_set_index_block_restart_interval(table, 8);
     tl_rocksdb.block_based_options_set_data_block_index_type(
         table, rocksdb_block_based_table_data_block_index_type_binary_search_and_hash);
     r->unfiltered = tl_rocksdb.options_create_copy(r->options);
