@@ -254,6 +254,7 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
 
         if (other->asked_minor != 0 && !is_left_alone(other) &&
             !tl_outgoing_lacks_words(o, other) && !in_letter(&index, &other->case_id) &&
+            !tl_hold_gaps_has(&o->gaps, other->customer, &other->case_id) &&
             belongs(o, &index, other) && !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
             (void)tl_reached_add(reached, other);
     }

@@ -6,7 +6,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "import/runs.h"
 #include "records/wording.h"
 #include "workspace/inside.h"
 
@@ -24,14 +23,11 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
         status = tl_call_claims_need(o->records, why);
     if (status == TL_OK)
         status = tl_restores_last(o->records, &o->restored_s, why);
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &o->book, why);
     if (status != TL_OK)
         return status;
-    o->importing = tl_runs_unfinished(o->records) != 0;
-    status = tl_workspace_book(ws, &o->book, why);
-    if (status != TL_OK)
-        return status;
-    /* A run may have begun or ended during the update. */
-    o->importing = o->importing || tl_runs_unfinished(o->records) != 0;
+    tl_hold_gaps_open(&o->gaps, o->records, o->book, ws->key.member);
     if (o->ws == NULL) {
         o->ws = ws;
         o->listener = tl_workspace_listener(ws);
@@ -58,6 +54,8 @@ static enum tl_status status_of(const struct tl_outgoing *o, struct tl_why *why)
 {
     enum tl_status status = tl_db_status(o->book->db, why);
 
+    if (status == TL_OK)
+        status = tl_db_status(o->records->db, why);
     if (status == TL_OK)
         status = tl_outgoing_packing_status(o, why);
     return status == TL_OK ? tl_outlook_status(o->due.outlook, why) : status;
@@ -151,6 +149,7 @@ void tl_outgoing_clear(struct tl_outgoing *o)
 void tl_outgoing_free(struct tl_outgoing *o)
 {
     tl_outgoing_clear(o);
+    tl_hold_gaps_close(&o->gaps);
     tl_spacing_free(&o->spacing);
     tl_outgoing_guard_free(o->guard);
     tl_json_free(o->wording);

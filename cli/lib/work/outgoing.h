@@ -15,6 +15,7 @@
 #include "same_person.h"
 
 #include "records/messages.h"
+#include "workspace/customer_holds.h"
 
 #include "tl/json.h"
 
@@ -84,7 +85,6 @@ struct tl_outgoing {
     bool automatic; /* for tl/messages.h */
     int64_t now_s;  /* permission is for this Unix time; 0: for any hour of the day */
     bool has_stops; /* the records have a stop list */
-    bool importing; /* a run is unfinished, so a debt may lack its customer's holds */
     bool read;      /* the steps have their people */
     bool packs;     /* see packing.c below */
     uint64_t limit;
@@ -106,6 +106,7 @@ struct tl_outgoing {
     struct tl_shelf *recipients; /* the tl_addressee of each step */
     struct tl_stash packed;      /* rows */
     struct tl_json *references;  /* of the packed rows that are claimed, in order */
+    struct tl_hold_gaps gaps;
     struct tl_spacing spacing;
     struct tl_outgoing_guard *guard;
     struct tl_json *skipped;

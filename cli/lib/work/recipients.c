@@ -7,7 +7,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/links.h"
 
 #include <string.h>
 
@@ -33,7 +32,7 @@ enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due
 }
 
 static const char came_back[] = "the last one was returned: correct the address in the vault";
-static const char awaits_holds[] = "an unfinished import may not have set the customer's holds";
+static const char awaits_holds[] = "it lacks its customer's protection; the next import sets that";
 
 enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
                                   struct tl_work_person *out, struct tl_why *why)
@@ -60,7 +59,7 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
     if (o->request.way == TL_WAY_TEXTS ? !due->takes_texts
                                        : o->request.way == TL_WAY_VOICE && !due->takes_voice)
         return "no consent is on record";
-    if (o->importing && due->customer != NULL && tl_customer_holds(o->records, due->customer) != 0)
+    if (tl_hold_gaps_has(&o->gaps, due->customer, &due->case_id))
         return awaits_holds;
     if (is_uncorrected(o, due))
         return came_back;

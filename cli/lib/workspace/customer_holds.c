@@ -8,9 +8,11 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/outcome.h"
+#include "records/labels.h"
 #include "records/links.h"
 
 #include "tl/case.h"
+#include "tl/json.h"
 
 #define BATCH 256u
 
@@ -26,7 +28,6 @@ struct extending {
     struct tl_records *records;
     struct tl_casebook *book;
     const struct tl_id *of; /* only this case's customer; NULL: all */
-    uint32_t holds;         /* of the customer at hand */
     size_t carried;         /* of the items */
     struct lacking *item;
     size_t count;
@@ -45,47 +46,51 @@ static void add(void *host, const struct tl_entry *entry, const void *body)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct extending *e = host;
+    const struct tl_carrying *k = host;
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
-        tl_db_fail(e->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
+        tl_db_fail(k->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
         return false;
     }
     for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
-        if (((e->holds & ~c.manual_holds) >> hold & 1u) == 0)
+        if (((k->holds & ~c.manual_holds) >> hold & 1u) == 0)
             continue;
-        add(e,
-            &(struct tl_entry){
-                .type = TL_ENTRY_HOLD_SET, .case_id = c.id, .value_date = tl_today()},
-            &(struct tl_body_hold){hold, tl_bytes_str("the customer is on hold")});
+        k->add(k->host,
+               &(struct tl_entry){
+                   .type = TL_ENTRY_HOLD_SET, .case_id = c.id, .value_date = tl_today()},
+               &(struct tl_body_hold){hold, tl_bytes_str("the customer is on hold")});
     }
     return true;
+}
+
+/* Like tl_carried_plan, for the holds that staff put on the whole customer. */
+static void plan_holds(struct tl_carrying *k)
+{
+    if ((k->holds & ~TL_CARRIES_ANY) != 0)
+        tl_db_few(k->book->db,
+                  "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+                  " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)",
+                  (struct tl_cell[]){tl_cell_text(k->customer), tl_cell_text(k->member)}, 2,
+                  &(struct tl_db_visitor){take_case, k});
 }
 
 static bool take_customer(void *host, const struct tl_db_row *row)
 {
     struct extending *e = host;
-    const struct tl_cell member = tl_cell_text(e->ws->key.member);
     const char *customer = (const char *)row->cell[0].bytes.ptr;
-    size_t before;
+    const size_t before = e->count;
+    struct tl_carrying k = {.book = e->book,
+                            .member = e->ws->key.member,
+                            .customer = customer,
+                            .holds = tl_customer_holds(e->records, customer),
+                            .add = add,
+                            .host = e};
 
-    e->holds = tl_customer_holds(e->records, customer);
-    before = e->count;
-    if ((e->holds & TL_CARRIES_ANY) != 0)
-        tl_carried_plan(&(struct tl_carrying){.book = e->book,
-                                              .member = e->ws->key.member,
-                                              .customer = customer,
-                                              .holds = e->holds,
-                                              .add = add,
-                                              .host = e});
+    if ((k.holds & TL_CARRIES_ANY) != 0)
+        tl_carried_plan(&k);
     e->carried += e->count - before;
-    if ((e->holds & ~TL_CARRIES_ANY) != 0)
-        tl_db_few(e->book->db,
-                  "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
-                  " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)",
-                  (struct tl_cell[]){row->cell[0], member}, 2,
-                  &(struct tl_db_visitor){take_case, e});
+    plan_holds(&k);
     return true;
 }
 
@@ -165,4 +170,62 @@ void tl_customer_holds_extend_to(struct tl_workspace *ws, const struct tl_id *id
 void tl_customer_holds_extend(struct tl_workspace *ws)
 {
     tl_customer_holds_extend_to(ws, NULL);
+}
+
+/* ---- looking only ---- */
+
+static void note_gap(void *host, const struct tl_entry *entry, const void *body)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    (void)body;
+    tl_hex(hex, tl_bytes(entry->case_id.b, TL_ID_BYTES));
+    if (entry->type != TL_ENTRY_HOLD_RELEASE)
+        tl_json_set(host, hex, tl_json_bool(true));
+}
+
+/* Returns the customer's cases that lack something, or NULL if the customer is not protected. */
+static const struct tl_json *gaps_of(struct tl_hold_gaps *gaps, const char *customer)
+{
+    struct tl_carrying k = {
+        .book = gaps->book, .member = gaps->member, .customer = customer, .add = note_gap};
+    const struct tl_json *known = tl_json_get(gaps->by_customer, customer);
+
+    if (known != NULL)
+        return known;
+    k.holds = tl_customer_holds(gaps->records, customer);
+    if (k.holds == 0)
+        return NULL;
+    k.host = tl_json_object();
+    if ((k.holds & TL_CARRIES_ANY) != 0)
+        tl_carried_plan(&k);
+    plan_holds(&k);
+    tl_json_set(gaps->by_customer, customer, k.host);
+    return k.host;
+}
+
+void tl_hold_gaps_open(struct tl_hold_gaps *gaps, struct tl_records *records,
+                       struct tl_casebook *book, const char *member)
+{
+    tl_hold_gaps_close(gaps);
+    *gaps = (struct tl_hold_gaps){records, book, member,
+                                  tl_customer_holds_any(records) ? tl_json_object() : NULL};
+}
+
+bool tl_hold_gaps_has(struct tl_hold_gaps *gaps, const char *customer, const struct tl_id *id)
+{
+    const struct tl_json *cases =
+        gaps->by_customer != NULL && customer != NULL ? gaps_of(gaps, customer) : NULL;
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    if (cases == NULL)
+        return false;
+    tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
+    return tl_json_get(cases, hex) != NULL;
+}
+
+void tl_hold_gaps_close(struct tl_hold_gaps *gaps)
+{
+    tl_json_free(gaps->by_customer);
+    gaps->by_customer = NULL;
 }
