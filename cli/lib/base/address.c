@@ -243,11 +243,15 @@ static const struct table abroad = {countries, COUNT(countries), false};
 
 static const struct tl_region *find(const struct table *table, const char *phrase)
 {
+    const bool may_be_code = table->codes && strlen(phrase) == 2;
+
     if (strpbrk(phrase, "0123456789") != NULL)
         return NULL;
+    for (size_t i = 0; may_be_code && i < table->count; i++)
+        if (memcmp(table->row[i].code, phrase, 2) == 0)
+            return &table->row[i];
     for (size_t i = 0; i < table->count; i++)
-        if (listed(table->row[i].names, phrase) ||
-            (table->codes && strcmp(table->row[i].code, phrase) == 0))
+        if (listed(table->row[i].names, phrase))
             return &table->row[i];
     return NULL;
 }

@@ -128,7 +128,14 @@ static uint8_t *form_new(struct tl_bytes text, int form, size_t *len)
 /* A cell may have several lines; a record has one. */
 static void put_line(struct tl_buf *out, struct tl_bytes text)
 {
-    for (size_t i = 0; i < text.len; i++) {
+    size_t plain = 0;
+
+    while (plain < text.len && text.ptr[plain] >= ' ')
+        plain++;
+    if (plain > out->cap - out->len) /* what fits is kept */
+        plain = 0;
+    tl_buf_put(out, text.ptr, plain);
+    for (size_t i = plain; i < text.len; i++) {
         uint8_t c = text.ptr[i];
         bool ends = c == '\r' || c == '\n';
 

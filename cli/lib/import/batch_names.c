@@ -172,6 +172,7 @@ enum tl_status tl_batch_names_of_cases(struct tl_batch_names *names, struct tl_c
 struct claiming {
     const struct tl_batch_claim *claim;
     const struct one *one;
+    bool alone; /* no label has changed since the file's numbers were looked up */
     bool taken; /* another import has the number under another id */
     bool known;
     uint8_t creditor[TL_VAULT_VALUE_MAX];
@@ -210,9 +211,12 @@ static void claim_one(struct claiming *c, struct tl_labeling *labeling, struct o
     c->one = one;
     c->taken = c->known = false;
     c->creditor_len = 0;
-    if (one->opens)
+    /* Cases come in the order of their ids, and numbers lie all over their index. */
+    if (one->opens && !c->alone)
         tl_labels_numbered(labeling->records, one->label.number,
                            &(struct tl_label_visitor){look, c});
+    else if (one->opens && one->label.creditor.len == 0)
+        tl_label_of(labeling->records, &one->label.case_id, &(struct tl_label_visitor){look, c});
     if (c->taken && !c->known)
         tl_db_fail(labeling->records->db, TL_ERR_CONFLICT,
                    "another import has just opened some of these account numbers; nothing was "
@@ -235,6 +239,7 @@ enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
 
     tl_progress_start(&progress, claim->listener, "noting account numbers", names->count);
     tl_labels_begin(&labeling, claim->records);
+    c.alone = tl_labels_last(claim->records) == claim->map->labels_seen;
     names->claim = (int64_t)tl_clock_wall_ms();
     for (size_t at = 0; next(names, &at, &one);) {
         one.label.claim = one.opens ? names->claim : 0;
@@ -253,13 +258,16 @@ enum tl_status tl_batch_names_release(struct tl_batch_names *names, struct tl_re
     struct one one;
 
     tl_db_begin(records->db);
-    tl_db_put(records->db, "UPDATE label SET claim = 0 WHERE claim > 0 AND claim = ?", &claim, 1);
     for (size_t at = 0; in_vault && next(names, &at, &one);) {
         char hex[2u * TL_ID_BYTES + 1u];
-        const struct tl_cell cell = tl_cell_case(hex, &one.label.case_id);
+        const struct tl_cell cells[] = {claim, tl_cell_case(hex, &one.label.case_id)};
 
-        if (one.personal)
-            tl_db_put(records->db, "UPDATE label SET shared = 1 WHERE case_id = ?", &cell, 1);
+        if (one.personal) /* with the claim, so that the row is written once */
+            tl_db_put(records->db,
+                      "UPDATE label SET shared = 1, claim = CASE WHEN claim = ? THEN 0 ELSE claim"
+                      " END WHERE case_id = ? AND (shared = 0 OR claim > 0)",
+                      cells, 2);
     }
+    tl_db_put(records->db, "UPDATE label SET claim = 0 WHERE claim > 0 AND claim = ?", &claim, 1);
     return tl_records_commit(records->db, why);
 }

@@ -61,8 +61,8 @@ static size_t line_ends(const uint8_t *text, size_t len)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < len; i++)
-        count += text[i] == '\n';
+    for (const uint8_t *at = text; (at = memchr(at, '\n', len - (size_t)(at - text))) != NULL; at++)
+        count++;
     return count;
 }
 

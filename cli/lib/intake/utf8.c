@@ -1,6 +1,8 @@
 /* Letters of UTF-8 and of Windows-1252, one by one. */
 #include "utf8.h"
 
+#include <string.h>
+
 /* How many bytes a letter has that begins with this one; 0: none does. */
 static size_t letter_len(uint8_t first)
 {
@@ -20,18 +22,24 @@ static bool follows(uint8_t first, size_t at, uint8_t byte)
     return byte >= least && byte <= most;
 }
 
+static size_t ascii_end(struct tl_bytes text, size_t at)
+{
+    for (uint64_t word; text.len - at >= sizeof word; at += sizeof word) {
+        (void)memcpy(&word, text.ptr + at, sizeof word);
+        if ((word & UINT64_C(0x8080808080808080)) != 0)
+            break;
+    }
+    while (at < text.len && text.ptr[at] < 0x80)
+        at++;
+    return at;
+}
+
 size_t tl_utf8_count(struct tl_bytes text, struct tl_utf8_count *count)
 {
-    size_t at = 0;
-
-    while (at < text.len) {
+    for (size_t at = ascii_end(text, 0); at < text.len; at = ascii_end(text, at)) {
         size_t len = letter_len(text.ptr[at]);
         size_t good = 1;
 
-        if (text.ptr[at] < 0x80) {
-            at++;
-            continue;
-        }
         while (good < len && at + good < text.len &&
                follows(text.ptr[at], good, text.ptr[at + good]))
             good++;

@@ -2,6 +2,7 @@
 #include "follow.h"
 
 #include "base/mem.h"
+#include "client/early.h"
 #include "client/names.h"
 #include "client/vault_read.h"
 #include "records/books.h"
@@ -21,6 +22,8 @@
 
 /* Cases read from the vault in one transaction. */
 #define WANTED_A_PAGE 512u
+/* From so many pages of changes on, the records get more memory. */
+#define MANY_PAGES 8u
 /* Data that is not there is asked for by every command at first, and then less and less often. */
 #define EAGER_TRIES   20
 #define LAST_DOUBLING 16
@@ -131,10 +134,16 @@ struct following {
     bool erased;
 };
 
-static bool take_version(void *host, const struct tl_db_row *row)
+/* What the member put there itself came from these records, unless they lack the case. */
+static bool is_known(const struct following *f, const struct tl_vault *vault,
+                     const struct tl_cell *id)
 {
-    *(int64_t *)host = row->cell[0].number;
-    return false;
+    struct tl_records *records = &f->ws->records;
+
+    if (vault->put_by == f->self)
+        return tl_label_is_there(records, &vault->case_id);
+    return tl_db_number(records->db, "SELECT version FROM label WHERE case_id = ?", id, 1, -1) >=
+           (int64_t)vault->version;
 }
 
 static void want(const struct following *f, const struct tl_vault *vault)
@@ -143,12 +152,8 @@ static void want(const struct following *f, const struct tl_vault *vault)
     char hex[2u * TL_ID_BYTES + 1u];
     struct tl_cell cells[] = {tl_cell_case(hex, &vault->case_id), tl_cell_text("")};
     struct tl_member owner;
-    int64_t version = -1;
 
-    tl_db_few(db, "SELECT version FROM label WHERE case_id = ?", cells, 1,
-              &(struct tl_db_visitor){take_version, &version});
-    /* What the member put there itself came from these records, unless they lack the case. */
-    if (version >= (int64_t)vault->version || (version >= 0 && vault->put_by == f->self))
+    if (is_known(f, vault, cells))
         return;
     if (vault->owner != f->self && tl_genesis_member(f->names, vault->owner, &owner))
         cells[1] = tl_cell_bytes(owner.id);
@@ -182,25 +187,48 @@ static enum tl_status take_page(struct following *f, struct tl_list cases, struc
     return tl_records_commit(records->db, why);
 }
 
+/* Replaces the page with the next one, which the node makes while this one is taken. */
+static enum tl_status turn_page(struct following *f, struct tl_vaults_page *page,
+                                struct tl_why *why)
+{
+    const struct tl_vaults_query query = {page->from, page->after};
+    const struct tl_exchange exchange = {TL_METHOD_VAULTS, &tl_vaults_query_record, &query,
+                                         &tl_vaults_page_record, page};
+    struct tl_list cases = page->cases;
+    char *kept = cases.count > 0 ? tl_mem_copy((const char *)cases.raw.ptr, cases.raw.len) : NULL;
+    struct tl_early early = {0};
+    enum tl_status status;
+
+    cases.raw.ptr = (const uint8_t *)kept;
+    tl_early_send(&early, f->ws->client, &exchange);
+    status = take_page(f, cases, why);
+    tl_mem_free(kept);
+    if (status == TL_OK)
+        return tl_early_take(&early, f->ws->client, &exchange, why);
+    tl_early_drop(&early);
+    return status;
+}
+
 static enum tl_status follow_vaults(struct following *f, struct tl_why *why)
 {
     struct tl_followed followed;
-    struct tl_vaults_query query;
-    struct tl_vaults_page page = {.more = true};
-    const struct tl_exchange exchange = {TL_METHOD_VAULTS, &tl_vaults_query_record, &query,
-                                         &tl_vaults_page_record, &page};
+    struct tl_vaults_page page;
+    uint64_t pages = 0;
     enum tl_status status = tl_followed_read(f->ws, "vaults", &followed, why);
 
     if (status != TL_OK || followed.behind || followed.from == followed.now.log_size)
         return status;
-    query = (struct tl_vaults_query){.from = followed.from};
+    page = (struct tl_vaults_page){.from = followed.from, .more = true};
     /* Later changes are for the next command, or this one would follow an import to its end. */
-    while (status == TL_OK && page.more && query.from < followed.now.log_size) {
-        status = tl_client_call(f->ws->client, &exchange, why);
-        if (status == TL_OK)
-            status = take_page(f, page.cases, why);
-        query = (struct tl_vaults_query){page.from, page.after};
+    while (status == TL_OK && page.more && page.from < followed.now.log_size) {
+        if (++pages == MANY_PAGES)
+            tl_db_roomy(f->ws->records.db, true);
+        status = turn_page(f, &page, why);
     }
+    if (status == TL_OK)
+        status = take_page(f, page.cases, why);
+    if (pages >= MANY_PAGES)
+        tl_db_roomy(f->ws->records.db, false);
     return status == TL_OK ? tl_followed_write(f->ws, "vaults", &followed, why) : status;
 }
 
