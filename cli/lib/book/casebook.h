@@ -12,6 +12,7 @@
 #ifndef TL_CASEBOOK_H
 #define TL_CASEBOOK_H
 
+#include "base/moment.h"
 #include "client/client.h"
 #include "client/history.h"
 
@@ -34,6 +35,8 @@ struct tl_casebook {
     const struct tl_genesis *names;
     /* Ids that were found there, by place; "": not yet. */
     char member[TL_MEMBERS_MAX][TL_MEMBER_ID_MAX + 1];
+    char recorded[TL_MOMENT_TEXT]; /* the text of recorded_ms; "": none yet */
+    uint64_t recorded_ms;
     uint64_t next;         /* leaf to go on with */
     uint64_t height;       /* of the last page; after an update, of the book */
     uint64_t began_ms;     /* the transaction */

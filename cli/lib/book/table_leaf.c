@@ -2,7 +2,6 @@
 #include "table.h"
 
 #include "base/mem.h"
-#include "base/moment.h"
 
 #define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
 
@@ -11,11 +10,19 @@ static const char insert[] =
     " height, recorded, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (leaf)"
     " DO NOTHING";
 
+/* Thousands of leaves share a block's time. */
+static struct tl_cell recorded_cell(struct tl_casebook *book, const struct tl_feed_leaf *leaf)
+{
+    if (book->recorded[0] == '\0' || book->recorded_ms != leaf->time_ms)
+        tl_moment_text(book->recorded, (int64_t)(leaf->time_ms / 1000u), 0);
+    book->recorded_ms = leaf->time_ms;
+    return tl_cell_text(book->recorded);
+}
+
 bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf,
                        const struct tl_book_leaf *shown)
 {
     char *text = tl_json_dump(shown->body);
-    char time[TL_MOMENT_TEXT];
     bool is_new = true;
     struct tl_cell cells[14] = {shown->leaf,
                                 shown->case_id,
@@ -30,9 +37,8 @@ bool tl_table_leaf_put(struct tl_casebook *book, const struct tl_feed_leaf *leaf
                                 shown->author};
 
     if (leaf->height != 0) {
-        tl_moment_text(time, (int64_t)(leaf->time_ms / 1000u), 0);
         cells[11] = tl_cell_int((int64_t)leaf->height);
-        cells[12] = tl_cell_text(time);
+        cells[12] = recorded_cell(book, leaf);
     }
     cells[13] = tl_cell_text(text);
     /* What the feed gives the book has not; a past that is read again may be there. */
@@ -48,7 +54,6 @@ bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf
                        const struct tl_book_leaf *shown)
 {
     char *text = tl_json_dump(shown->body);
-    char time[TL_MOMENT_TEXT];
     struct tl_cell cells[8] = {shown->leaf,
                                tl_cell_int((int64_t)leaf->height),
                                tl_cell_text(shown->type),
@@ -58,8 +63,7 @@ bool tl_table_leaf_has(struct tl_casebook *book, const struct tl_feed_leaf *leaf
                                shown->ref};
     bool has;
 
-    tl_moment_text(time, (int64_t)(leaf->time_ms / 1000u), 0);
-    cells[7] = tl_cell_text(time);
+    cells[7] = recorded_cell(book, leaf);
     has = tl_db_number(book->db,
                        "SELECT 1 FROM leaf WHERE leaf = ? AND height = ? AND type = ? AND body = ?"
                        " AND case_id IS NOT DISTINCT FROM ? AND date IS NOT DISTINCT FROM ?"

@@ -17,22 +17,22 @@ struct timers {
     const struct tl_policy *policy;
 };
 
-static void due(const struct timers *t, int32_t on, const char *what, const char *citation)
+static void put_timer(const struct timers *t, int32_t on, const char *what, const char *citation)
 {
     char text[11];
-    struct tl_cell cells[5] = {*t->case_id};
+    const struct tl_cell cells[] = {*t->case_id, tl_book_date_cell(text, on), tl_cell_int(on),
+                                    tl_cell_text(what), tl_cell_text(citation)};
 
-    if (on == TL_DATE_NONE)
-        return;
-    tl_date_text(text, on);
-    cells[1] = tl_cell_text(text);
-    cells[2] = tl_cell_int(on);
-    cells[3] = tl_cell_text(what);
-    cells[4] = tl_cell_text(citation);
     TL_BOOK_RUN(t->book,
                 "INSERT INTO timer (case_id, due_on, due_day, what, citation) VALUES (?, ?, ?, ?,"
                 " ?)",
                 cells);
+}
+
+static void due(const struct timers *t, int32_t on, const char *what, const char *citation)
+{
+    if (on != TL_DATE_NONE)
+        put_timer(t, on, what, citation);
 }
 
 /* 15 USC 1681c(a)(4), (c)(1). */

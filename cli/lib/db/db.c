@@ -30,10 +30,13 @@ struct tl_cell tl_cell_blob(struct tl_bytes bytes)
 
 void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell)
 {
-    const bool has = cell->kind == TL_CELL_TEXT && cell->bytes.len > 0;
+    size_t len = cell->kind == TL_CELL_TEXT ? cell->bytes.len : 0;
 
-    (void)snprintf(out, cap, "%.*s", has ? (int)cell->bytes.len : 0,
-                   has ? (const char *)cell->bytes.ptr : "");
+    TL_CHECK(cap > 0);
+    len = len < cap ? len : cap - 1u;
+    if (len > 0)
+        (void)memcpy(out, cell->bytes.ptr, len);
+    out[len] = '\0';
 }
 
 void tl_db_close(struct tl_db *db)

@@ -206,19 +206,26 @@ static struct tl_cell cell_of(sqlite3_stmt *statement, int at)
         tl_bytes(sqlite3_column_text(statement, at), (size_t)sqlite3_column_bytes(statement, at)));
 }
 
-static bool show(sqlite3_stmt *statement, const struct tl_db_visitor *visitor)
+/* The statement stands on its first row.  Returns the code of the last step. */
+static int show_rows(struct tl_db *db, sqlite3_stmt *statement, const struct tl_db_visitor *visitor)
 {
     const char *name[TL_DB_COLUMNS_MAX];
     struct tl_cell cell[TL_DB_COLUMNS_MAX] = {{.kind = TL_CELL_NONE}};
     size_t count = (size_t)sqlite3_column_count(statement);
+    int code = SQLITE_ROW;
 
     if (count > TL_DB_COLUMNS_MAX)
         count = TL_DB_COLUMNS_MAX;
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         name[i] = sqlite3_column_name(statement, (int)i);
-        cell[i] = cell_of(statement, (int)i);
+    for (; code == SQLITE_ROW; code = sqlite3_step(statement)) {
+        for (size_t i = 0; i < count; i++)
+            cell[i] = cell_of(statement, (int)i);
+        if (!visitor->visit(visitor->host, &(struct tl_db_row){count, name, cell}) ||
+            db->status != TL_OK)
+            break;
     }
-    return visitor->visit(visitor->host, &(struct tl_db_row){count, name, cell});
+    return code;
 }
 
 static void each(struct tl_db *db, const struct tl_db_question *question,
@@ -226,14 +233,14 @@ static void each(struct tl_db *db, const struct tl_db_question *question,
 {
     struct sqlite *lite = (struct sqlite *)db;
     sqlite3_stmt *statement = catch_up(lite) ? begin(lite, question) : NULL;
-    int code = SQLITE_DONE;
+    int code;
 
     if (statement == NULL)
         return;
     lite->walks++;
-    while ((code = sqlite3_step(statement)) == SQLITE_ROW && show(statement, visitor) &&
-           db->status == TL_OK)
-        ;
+    code = sqlite3_step(statement);
+    if (code == SQLITE_ROW)
+        code = show_rows(db, statement, visitor);
     lite->walks--;
     end(lite, statement, code);
 }

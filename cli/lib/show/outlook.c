@@ -201,10 +201,17 @@ enum tl_barred tl_outlook_barred(struct tl_outlook *o, const struct tl_case *c, 
     return barred == TL_BARRED_BY_PAYMENTS ? ask_permit(o, c, on) : barred;
 }
 
-void tl_outlook_mark(struct tl_outlook *o, struct tl_json *row, const struct tl_case *c, int32_t on)
+const char *tl_outlook_word(struct tl_outlook *o, const struct tl_case *c, int32_t on)
 {
     const enum tl_barred barred = tl_outlook_barred(o, c, on);
 
-    if (barred != TL_BARRED_NO)
-        tl_json_set_str(row, "time_barred", barred == TL_BARRED_YES ? "yes" : "unknown");
+    return barred == TL_BARRED_NO ? NULL : barred == TL_BARRED_YES ? "yes" : "unknown";
+}
+
+void tl_outlook_mark(struct tl_outlook *o, struct tl_json *row, const struct tl_case *c, int32_t on)
+{
+    const char *word = tl_outlook_word(o, c, on);
+
+    if (word != NULL)
+        tl_json_set_str(row, "time_barred", word);
 }

@@ -33,5 +33,7 @@ enum tl_barred tl_outlook_barred(struct tl_outlook *outlook, const struct tl_cas
     TL_COLUMN("time_barred", "time-barred", WORD, .rank = 2, .sparse = true)
 void tl_outlook_mark(struct tl_outlook *outlook, struct tl_json *row, const struct tl_case *c,
                      int32_t on);
+/* tl_outlook_word gives that value, or NULL. */
+const char *tl_outlook_word(struct tl_outlook *outlook, const struct tl_case *c, int32_t on);
 
 #endif

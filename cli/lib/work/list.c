@@ -150,6 +150,23 @@ static void count_records(struct listing *l)
     "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency, w.owed_minor,"          \
     " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, w.record FROM (%s) w"
 
+/* The last column takes the record's place, which is ten times as large as all the rest. */
+static bool spool_row(struct listing *l, const struct tl_db_row *row)
+{
+    struct tl_cell cell[sizeof columns / sizeof columns[0] - 1u];
+    const size_t last = sizeof cell / sizeof cell[0] - 1u;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[last].bytes) != TL_OK) {
+        tl_book_damaged(l->book, "case", row->cell[2].bytes);
+        return false;
+    }
+    memcpy(cell, row->cell, sizeof cell);
+    cell[last] = tl_cell_text(tl_outlook_word(l->outlook, &c, l->book->closed_on + 1));
+    l->spooled++;
+    return tl_db_spool_add(&l->spool, &(struct tl_db_row){row->count, row->name, cell});
+}
+
 /* The rows come kind by kind. */
 static bool take_row(void *host, const struct tl_db_row *row)
 {
@@ -167,10 +184,7 @@ static bool take_row(void *host, const struct tl_db_row *row)
     l->of_kind++;
     tl_cell_copy(day, sizeof day, &row->cell[1]);
     count_item(l, day);
-    if (l->filter->limited && l->spooled == l->filter->limit)
-        return true;
-    l->spooled++;
-    return tl_db_spool_add(&l->spool, row);
+    return (l->filter->limited && l->spooled == l->filter->limit) || spool_row(l, row);
 }
 
 /* The list is made once, for its summary and its rows. */
@@ -389,8 +403,7 @@ static bool emit_row(void *host, const struct tl_db_row *row)
     if (!has_room(l))
         return false;
     l->shown++;
-    l->status =
-        tl_emit_row(l->sink, 0, tl_work_case_row(l->book, l->outlook, columns, row), l->why);
+    l->status = tl_emit_row(l->sink, 0, tl_work_row(columns, row), l->why);
     return l->status == TL_OK;
 }
 

@@ -73,9 +73,11 @@ static struct tl_bytes value_of(const struct values *data, const char *name)
 /* False: there is no room for all of it. */
 static bool take(char *out, size_t cap, struct tl_bytes value)
 {
-    out[0] = '\0';
-    if (value.len > 0)
-        (void)snprintf(out, cap, "%.*s", (int)value.len, (const char *)value.ptr);
+    const size_t len = value.len < cap ? value.len : cap - 1u;
+
+    if (len > 0)
+        (void)memcpy(out, value.ptr, len);
+    out[len] = '\0';
     return value.len < cap;
 }
 
@@ -130,7 +132,7 @@ static void hash_name(struct tl_work_person *person)
         const size_t span = count + 1u < NAME_WORDS ? strcspn(at, " ,-\t") : strlen(at);
         size_t len;
 
-        (void)snprintf(word, sizeof word, "%.*s", (int)span, at);
+        (void)take(word, sizeof word, tl_bytes(at, span));
         len = plain_of(plain, word);
         if (len > 0) {
             tl_hash_domain(&words[count], "name", tl_bytes(plain, len));
