@@ -54,6 +54,11 @@ def run(tally, *words, code=0):
     return done.stdout + (done.stderr if code else "")
 
 
+def write(name, text):
+    with open(name, "w", encoding="utf-8") as out:
+        out.write(text)
+
+
 def fill_in(text, find=None):
     """As a person does; without `find` the whole text of a payment names its case."""
     return re.sub(r' *find: "\?\?\? [^\n]*"\n', f'  find: "{find}"\n' if find else "", text)
@@ -130,10 +135,6 @@ def payments(tally):
 
 def bank_faults(tally):
     """Short forms and payments from before a take-over are kept back; the balance stays private."""
-    def write(name, text):
-        with open(name, "w", encoding="utf-8") as out:
-            out.write(text)
-
     def load(mapping):
         done = subprocess.run([tally, "import", "us.csv", "--map", mapping, "--json"], check=False,
                               capture_output=True, encoding="utf-8")
@@ -184,6 +185,19 @@ def refused(tally):
     expect("never overwritten" in said, said)
 
 
+def no_state(tally):
+    """A province, or a state in small letters, is no jurisdiction that a law table knows."""
+    rows = [f"INV-80{n},Alder LLC,2026-01-05,2026-02-05,500.00,1 Elm St,Albany,{state},12207\n"
+            for n, state in enumerate(["NY", "PR", "ON", "DC", "ny"])]
+    head = "Invoice No,Customer,Invoice Date,Due Date,Amount,Street,City,State,ZIP\n"
+    write("states.csv", head + rows[0] + rows[1] + rows[3])
+    write("provinces.csv", head + "".join(rows))
+    run(tally, "import", "--suggest-map", "states.csv", "--out", "states.yaml", "--policy", "us-commercial", "--currency", "USD")
+    said = [subprocess.run([tally, "import", name, "--map", "states.yaml", "--dry-run"], check=False, capture_output=True,
+                           encoding="utf-8").stderr for name in ("states.csv", "provinces.csv")]
+    expect("postal code" not in said[0] and "after US-: 2, first on line 4" in " ".join(said[1].split()), said)
+
+
 def part_paid(tally):
     """What was paid of an invoice before is owed no more."""
     before = owed(tally)
@@ -205,6 +219,7 @@ def main():
             with open(name, "w", encoding="utf-8") as out:
                 out.write(text)
         refused(tally)
+        no_state(tally)
         dry_runs(tally)
         with ledger(build, tally):
             run(tally, "policy", "publish", "trade.yaml")

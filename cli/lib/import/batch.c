@@ -263,7 +263,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     r->batch->skipped += r->result.skipped;
     r->batch->mapped += !r->result.skipped;
     add_made(r->batch, &r->result, row->line);
-    tl_city_rows_add(&r->batch->city, &r->result, row->line);
+    tl_doubtful_places_add(&r->batch->places, &r->result, row->line);
     for (uint32_t i = 0; i < r->result.texts; i++)
         tl_people_add(&r->batch->people, &r->result.case_id, &r->result.text_of[i]);
     if (r->result.count > 0)

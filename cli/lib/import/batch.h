@@ -9,9 +9,9 @@
 
 #include "batch_names.h"
 #include "batch_people.h"
-#include "city.h"
 #include "client/client.h"
 #include "client/repeats.h"
+#include "doubtful_places.h"
 #include "intake/table.h"
 #include "mapping/map.h"
 #include "skips.h"
@@ -62,7 +62,7 @@ struct tl_batch {
     uint64_t mapped;
     uint64_t skipped;
     struct tl_skips skips;
-    struct tl_city_rows city;
+    struct tl_doubtful_places places;
     uint64_t rejected;
     struct tl_why first_reason;  /* of the first rejected row */
     size_t damaged;              /* first line a spreadsheet has cut a number of; 0: none */

@@ -279,7 +279,7 @@ static struct tl_json *summary_of(const struct tl_import_report *report)
     if (batch->rejected > 0)
         tl_json_set_str(row, "quarantine", batch->quarantine_path);
     add_found(row, &batch->found);
-    tl_city_rows_warn(&batch->city, report->listener);
+    tl_doubtful_places_warn(&batch->places, report->listener);
     tl_skips_report(row, &batch->skips, report->listener);
     tl_json_set_int(row, "entries", (int64_t)batch->count);
     tl_json_set_int(row, "repeated", (int64_t)batch->repeated);
