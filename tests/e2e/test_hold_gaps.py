@@ -1,4 +1,5 @@
 """Nothing goes out about a reopened debt until it has its customer's hold or protection."""
+from consortium import expect
 from mailserver import MailServer
 from receivables import same
 from sending import Sender, invoice, recipients
@@ -28,6 +29,8 @@ def hold_gaps(build, _rng):
         acme.morning(1)
         same(sorted(recipients(acme.send())), ["ap2", "ap4"], "who gets a reminder")
         same([acme.waiting().get(number) for number in ("INV-1", "INV-4")], [REASON] * 2, "why the reopened debts wait")
+        acme.tally("work")
+        expect("do not contact the customer about 2 of these" in " ".join(acme.said.split()), acme.said)
         export = acme.ask("work", "--for", "letters")
         gaps = [sorted(row["numbers"]) for row in export["left_out"] if row["reason"] == REASON]
         same((export["letters"], gaps), ([], [["INV-1", "INV-4"]]), "the export")

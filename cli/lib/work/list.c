@@ -14,6 +14,7 @@
 #include "records/register.h"
 #include "result/emit.h"
 #include "show/outlook.h"
+#include "workspace/customer_holds.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -49,6 +50,9 @@ struct listing {
     struct tl_outlook *outlook;
     struct tl_complaints complaints;
     struct tl_open_replies replies;
+    struct tl_hold_gaps gaps;
+    uint64_t unprotected; /* items whose debt lacks its customer's protection */
+    char first_unprotected[64];
     int64_t count; /* of the kinds in the filter */
     int64_t older; /* of those, due before the last closed day */
     char oldest[TL_DATE_TEXT];
@@ -161,6 +165,9 @@ static bool spool_row(struct listing *l, const struct tl_db_row *row)
         tl_book_damaged(l->book, "case", row->cell[2].bytes);
         return false;
     }
+    if (tl_hold_gaps_has(&l->gaps, (const char *)row->cell[4].bytes.ptr, &c.id) &&
+        l->unprotected++ == 0)
+        tl_cell_copy(l->first_unprotected, sizeof l->first_unprotected, &row->cell[3]);
     memcpy(cell, row->cell, sizeof cell);
     cell[last] = tl_cell_text(tl_outlook_word(l->outlook, &c, l->book->closed_on + 1));
     l->spooled++;
@@ -320,6 +327,12 @@ static enum tl_status summarize(struct listing *l, struct tl_why *why)
         tell_deadlines(l);
         tell_covered(l);
     }
+    if (l->unprotected > 0)
+        tl_warn(l->listener, "unprotected",
+                "do not contact the customer about %" PRIu64
+                " of these, such as %s: the debt lacks "
+                "its customer's hold or protection, which the next import or list sets",
+                l->unprotected, l->first_unprotected);
     tell_inbox(l);
     tl_work_tell_day(l->listener, l->book);
     return tl_db_status(l->book->db, why);
@@ -470,18 +483,17 @@ static void read_records(struct listing *l, struct tl_workspace *ws)
     struct tl_why why = {0};
     const bool complaints = is_wanted(l, tl_bytes_str("complaint"));
     const bool replies = is_wanted(l, tl_bytes_str("reply"));
-    enum tl_status status;
+    enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    if (!complaints && !replies)
-        return;
-    status = tl_workspace_records(ws, &records, &why);
+    if (status == TL_OK)
+        tl_hold_gaps_open(&l->gaps, records, l->book, ws->key.member);
     if (status == TL_OK && complaints)
         l->complaints = tl_complaints_read(records, NULL);
     if (status == TL_OK && replies)
         l->replies = tl_open_replies(records);
     if (status == TL_OK)
         status = tl_db_status(records->db, &why);
-    if (status != TL_OK)
+    if (status != TL_OK && (complaints || replies))
         tl_warn(l->listener, NULL, "the list lacks complaints and replies: %s", why.text);
 }
 
@@ -508,6 +520,7 @@ enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter
         status = emit_all(&l, ws);
     if (status == TL_OK && l.shown < (uint64_t)l.count)
         tl_inform(l.listener, NULL, "%" PRIu64 " of %" PRId64 " shown", l.shown, l.count);
+    tl_hold_gaps_close(&l.gaps);
     tl_db_spool_free(&l.spool);
     tl_db_roomy(l.book->db, false);
     tl_outlook_free(l.outlook);
