@@ -75,7 +75,7 @@ static bool take(char *out, size_t cap, struct tl_bytes value)
 {
     const size_t len = value.len < cap ? value.len : cap - 1u;
 
-    if (len > 0)
+    if (value.len > 0)
         (void)memcpy(out, value.ptr, len);
     out[len] = '\0';
     return value.len < cap;
