@@ -52,7 +52,7 @@ TL_UNROLLED void tl_usual_store(void *out, size_t size, uint64_t value)
         *(uint64_t *)out = value;
 }
 
-/* No date, or one of this century and the next. */
+/* No date, or one from 1971 to 2148. */
 TL_UNROLLED size_t tl_usual_date(int32_t *out, const uint8_t *at)
 {
     if (memcmp(at, TL_USUAL_NO_DATE, sizeof TL_USUAL_NO_DATE - 1) == 0) {
