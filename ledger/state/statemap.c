@@ -368,7 +368,7 @@ static enum tl_status update_buckets(struct tl_statemap *map, struct tl_overlay 
     while (i < list->count) {
         struct changed_node *node = &out->at[out->count++];
         size_t first = i;
-        struct tl_bytes pairs;
+        struct tl_bytes pairs = TL_BYTES_NONE;
         enum tl_status status;
 
         while (ahead < list->count && ahead < i + TL_OVERLAY_AHEAD)

@@ -13,9 +13,8 @@
  *   vault key   X25519, of a seed of its own: never a signing key turned into
  *               another, so neither can be used against the other
  *
- * Thread safe after tl_vault_box_start.
- * Failure: TL_ERR_SIGNATURE says that what should open
- * does not; TL_ERR_RANGE that a public key is one nobody can have. */
+ * Thread safe after tl_vault_box_start.  Failure: TL_ERR_SIGNATURE says that what should open does
+ * not; TL_ERR_RANGE that a public key is one nobody can have. */
 #ifndef TL_VAULT_BOX_H
 #define TL_VAULT_BOX_H
 
