@@ -9,6 +9,7 @@
 #include "client/requests.h"
 #include "result/emit.h"
 #include "show/case_law.h"
+#include "workspace/customer_holds.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -182,6 +183,10 @@ enum tl_status tl_permit_check(struct tl_workspace *ws, const struct tl_permit_r
         status = tl_workspace_case(ws, &request->case_name, &text->entry.case_id, why);
     if (status == TL_OK)
         status = tl_workspace_client(ws, &client, why);
+    /* The node knows only the ledger, and would allow what the customer's protection forbids. */
+    if (status == TL_OK)
+        status = tl_why_wrap(why, tl_hold_gap_refuse(ws, &text->entry.case_id, why),
+                             "cannot check permission");
     if (status == TL_OK)
         status = answer(client, text, request, sink, why);
     tl_mem_free(text);

@@ -9,6 +9,7 @@
 #include "work/permission.h"
 #include "work/person.h"
 #include "work/ways.h"
+#include "workspace/customer_holds.h"
 
 #include "tl/reg_f.h"
 
@@ -22,6 +23,7 @@ struct asking {
     const struct tl_work_person *person;
     struct tl_case_law *law; /* NULL: the node does not tell */
     struct tl_moment now;
+    bool unprotected; /* the debt lacks a hold or protection of its customer */
 };
 
 static struct tl_json *add_reason(struct tl_json *reasons, struct tl_line *text)
@@ -142,6 +144,10 @@ static enum tl_status add_channel(const struct asking *a, enum tl_way way, struc
     const enum tl_status status = ask_node(a, way, reasons, why);
     struct tl_line line = {.currency = 0};
 
+    if (a->unprotected)
+        (void)add_reason(
+            reasons, &(struct tl_line){.text = "The customer has a hold or protection that "
+                                               "this debt lacks. The next import or list sets it"});
     tl_json_set(row, "forbidden", tl_json_bool(tl_json_count(reasons) > 0));
     tl_line_add(&line, own_reason(a, way));
     if (line.text[0] != '\0')
@@ -173,6 +179,17 @@ static void count_calls(const struct asking *a, struct tl_json *row)
                     tl_law_number(&law->policy, &law->c, TL_LAW_RF_01, 0, a->now.date));
 }
 
+static bool is_unprotected(const struct tl_telling *t)
+{
+    struct tl_hold_gaps gaps = {0};
+    bool lacks;
+
+    tl_hold_gaps_open(&gaps, t->records, t->book, t->ws->key.member);
+    lacks = tl_hold_gaps_has(&gaps, t->customer, &t->c.id);
+    tl_hold_gaps_close(&gaps);
+    return lacks;
+}
+
 enum tl_status tl_standing_channels(struct tl_telling *t, const struct tl_work_person *person,
                                     struct tl_json *row, struct tl_json *channels,
                                     struct tl_why *why)
@@ -185,6 +202,7 @@ enum tl_status tl_standing_channels(struct tl_telling *t, const struct tl_work_p
 
     if (a.due != NULL) {
         a.law = tl_case_law_ask(t->ws->client, &t->c.id);
+        a.unprotected = is_unprotected(t);
         a.now = tl_due_moment(a.due, tl_now_s());
         tl_moment_text(text, a.now.time_s, a.now.offset_min);
         if (a.due->places > 0)

@@ -51,8 +51,6 @@ struct listing {
     struct tl_complaints complaints;
     struct tl_open_replies replies;
     struct tl_hold_gaps gaps;
-    uint64_t unprotected; /* items whose debt lacks its customer's protection */
-    char first_unprotected[64];
     int64_t count; /* of the kinds in the filter */
     int64_t older; /* of those, due before the last closed day */
     char oldest[TL_DATE_TEXT];
@@ -165,9 +163,7 @@ static bool spool_row(struct listing *l, const struct tl_db_row *row)
         tl_book_damaged(l->book, "case", row->cell[2].bytes);
         return false;
     }
-    if (tl_hold_gaps_has(&l->gaps, (const char *)row->cell[4].bytes.ptr, &c.id) &&
-        l->unprotected++ == 0)
-        tl_cell_copy(l->first_unprotected, sizeof l->first_unprotected, &row->cell[3]);
+    tl_hold_gaps_count(&l->gaps, &row->cell[4], &row->cell[3], &c.id);
     memcpy(cell, row->cell, sizeof cell);
     cell[last] = tl_cell_text(tl_outlook_word(l->outlook, &c, l->book->closed_on + 1));
     l->spooled++;
@@ -327,12 +323,7 @@ static enum tl_status summarize(struct listing *l, struct tl_why *why)
         tell_deadlines(l);
         tell_covered(l);
     }
-    if (l->unprotected > 0)
-        tl_warn(l->listener, "unprotected",
-                "do not contact the customer about %" PRIu64
-                " of these, such as %s: the debt lacks "
-                "its customer's hold or protection, which the next import or list sets",
-                l->unprotected, l->first_unprotected);
+    tl_hold_gaps_warn(&l->gaps, l->listener);
     tell_inbox(l);
     tl_work_tell_day(l->listener, l->book);
     return tl_db_status(l->book->db, why);
@@ -485,8 +476,6 @@ static void read_records(struct listing *l, struct tl_workspace *ws)
     const bool replies = is_wanted(l, tl_bytes_str("reply"));
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    if (status == TL_OK)
-        tl_hold_gaps_open(&l->gaps, records, l->book, ws->key.member);
     if (status == TL_OK && complaints)
         l->complaints = tl_complaints_read(records, NULL);
     if (status == TL_OK && replies)
@@ -514,6 +503,7 @@ enum tl_status tl_work_list(struct tl_workspace *ws, const struct tl_work_filter
     l.outlook = tl_outlook_new(l.book->client);
     l.spool.owner = l.book->db;
     read_records(&l, ws);
+    tl_hold_gaps_open_in(&l.gaps, ws, l.book);
     tl_db_roomy(l.book->db, true);
     status = tl_why_wrap(why, summarize(&l, why), "cannot read the reporting database");
     if (status == TL_OK)

@@ -4,7 +4,9 @@
 #include "base/tell.h"
 #include "book/money_waits.h"
 #include "book/says_paid.h"
+#include "records/labels.h"
 #include "result/emit.h"
+#include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 
 #include <inttypes.h>
@@ -40,6 +42,7 @@ const struct tl_shape tl_work_next_shape = {
 struct listing {
     struct tl_casebook *book;
     struct tl_outlook *outlook;
+    struct tl_hold_gaps gaps;
     struct tl_sink *sink;
     struct tl_why *why;
     enum tl_status status;
@@ -48,7 +51,10 @@ struct listing {
 static bool emit_row(void *host, const struct tl_db_row *row)
 {
     struct listing *l = host;
+    struct tl_id id;
 
+    if (tl_cell_to_case(&id, &row->cell[0]))
+        tl_hold_gaps_count(&l->gaps, &row->cell[2], &row->cell[1], &id);
     l->status =
         tl_emit_row(l->sink, 0, tl_work_case_row(l->book, l->outlook, columns, row), l->why);
     return l->status == TL_OK;
@@ -76,6 +82,7 @@ enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struc
         return status;
     l.book = book;
     l.outlook = tl_outlook_new(book->client);
+    tl_hold_gaps_open_in(&l.gaps, ws, book);
     tl_db_each(book->db,
                "SELECT x.case_id, n.number, n.customer, c.currency, c.owed_minor, x.step, x.due_on,"
                " x.owner, x.member, x.rule, CASE WHEN " PAUSED " THEN '" TL_SAYS_PAID_ACT
@@ -87,6 +94,8 @@ enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struc
     if (l.status == TL_OK)
         l.status = tl_outlook_status(l.outlook, why);
     tl_outlook_free(l.outlook);
+    tl_hold_gaps_warn(&l.gaps, tl_workspace_listener(ws));
+    tl_hold_gaps_close(&l.gaps);
     if (l.status != TL_OK)
         return l.status;
     tell_gaps(tl_workspace_listener(ws), book);

@@ -14,7 +14,10 @@
 #include "tl/case.h"
 #include "tl/json.h"
 
+#include <inttypes.h>
+
 #define BATCH 256u
+#define LACKS "the debt lacks its customer's hold or protection, which the next import or list sets"
 
 _Static_assert((TL_CARRIES_ANY & ((1u << TL_HOLDS) - 1u)) == 0, "a hold needs a bit of its own");
 
@@ -208,8 +211,11 @@ void tl_hold_gaps_open(struct tl_hold_gaps *gaps, struct tl_records *records,
                        struct tl_casebook *book, const char *member)
 {
     tl_hold_gaps_close(gaps);
-    *gaps = (struct tl_hold_gaps){records, book, member,
-                                  tl_customer_holds_any(records) ? tl_json_object() : NULL};
+    *gaps = (struct tl_hold_gaps){.records = records,
+                                  .book = book,
+                                  .member = member,
+                                  .by_customer =
+                                      tl_customer_holds_any(records) ? tl_json_object() : NULL};
 }
 
 bool tl_hold_gaps_has(struct tl_hold_gaps *gaps, const char *customer, const struct tl_id *id)
@@ -228,4 +234,87 @@ void tl_hold_gaps_close(struct tl_hold_gaps *gaps)
 {
     tl_json_free(gaps->by_customer);
     gaps->by_customer = NULL;
+}
+
+void tl_hold_gaps_count(struct tl_hold_gaps *gaps, const struct tl_cell *customer,
+                        const struct tl_cell *number, const struct tl_id *id)
+{
+    if (tl_hold_gaps_has(gaps, (const char *)customer->bytes.ptr, id) && gaps->counted++ == 0)
+        tl_cell_copy(gaps->first, sizeof gaps->first, number);
+}
+
+void tl_hold_gaps_warn(const struct tl_hold_gaps *gaps, const struct tl_listener *listener)
+{
+    if (gaps->counted > 0)
+        tl_warn(listener, "unprotected",
+                "do not contact the customer about %" PRIu64 " of these, such as %s: " LACKS,
+                gaps->counted, gaps->first);
+}
+
+static void warn_unknown(const struct tl_workspace *ws, const struct tl_why *why)
+{
+    tl_warn(tl_workspace_listener(ws), "unprotected",
+            "cannot check whether a debt lacks its customer's hold or protection: %s", why->text);
+}
+
+void tl_hold_gaps_open_in(struct tl_hold_gaps *gaps, struct tl_workspace *ws,
+                          struct tl_casebook *book)
+{
+    struct tl_records *records;
+    struct tl_why why = {0};
+    enum tl_status status = tl_workspace_records(ws, &records, &why);
+
+    if (status == TL_OK) {
+        tl_hold_gaps_open(gaps, records, book, ws->key.member);
+        status = tl_db_status(records->db, &why);
+    }
+    if (status != TL_OK)
+        warn_unknown(ws, &why);
+}
+
+struct one_debt {
+    struct tl_hold_gaps gaps;
+    const struct tl_id *id;
+};
+
+static bool count_debt(void *host, const struct tl_db_row *row)
+{
+    struct one_debt *one = host;
+
+    tl_hold_gaps_count(&one->gaps, &row->cell[0], &row->cell[1], one->id);
+    return true;
+}
+
+static enum tl_status look_at(struct one_debt *one, struct tl_why *why)
+{
+    struct tl_hold_gaps *gaps = &one->gaps;
+    char hex[2u * TL_ID_BYTES + 1u];
+    enum tl_status status;
+
+    tl_db_few(gaps->book->db, "SELECT customer, number FROM name WHERE case_id = ?",
+              (struct tl_cell[]){tl_cell_case(hex, one->id)}, 1,
+              &(struct tl_db_visitor){count_debt, one});
+    status = tl_casebook_status(gaps->book, why);
+    if (status == TL_OK)
+        status = tl_db_status(gaps->records->db, why);
+    return status == TL_OK && gaps->counted > 0 ? tl_why_set(why, TL_ERR_CONFLICT, LACKS) : status;
+}
+
+enum tl_status tl_hold_gap_refuse(struct tl_workspace *ws, const struct tl_id *id,
+                                  struct tl_why *why)
+{
+    struct one_debt one = {.id = id};
+    struct tl_why absent = {0};
+    enum tl_status status = TL_OK;
+
+    tl_hold_gaps_open_in(&one.gaps, ws, NULL);
+    if (one.gaps.by_customer != NULL) {
+        status = tl_workspace_book_if_any(ws, &one.gaps.book, &absent, why);
+        if (status == TL_OK && one.gaps.book == NULL)
+            warn_unknown(ws, &absent);
+        else if (status == TL_OK)
+            status = look_at(&one, why);
+    }
+    tl_hold_gaps_close(&one.gaps);
+    return status;
 }

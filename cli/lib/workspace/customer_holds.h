@@ -5,6 +5,7 @@
 #include "tl/workspace.h"
 
 struct tl_casebook;
+struct tl_cell;
 struct tl_records;
 
 /* Call it after opening or reopening cases, or releasing a hold.  It asks the node nothing if no
@@ -22,6 +23,8 @@ struct tl_hold_gaps {
     struct tl_casebook *book;
     const char *member;
     struct tl_json *by_customer; /* of those looked at so far; NULL: nobody is protected */
+    uint64_t counted;
+    char first[64]; /* the account number of the first that was counted */
 };
 /* Borrows its arguments, whose databases keep any failure.  Call it again after the book changes.
  */
@@ -30,5 +33,19 @@ void tl_hold_gaps_open(struct tl_hold_gaps *gaps, struct tl_records *records,
 /* `customer` may be NULL. */
 bool tl_hold_gaps_has(struct tl_hold_gaps *gaps, const char *customer, const struct tl_id *id);
 void tl_hold_gaps_close(struct tl_hold_gaps *gaps);
+
+/* For a list that shows debts: tl_hold_gaps_count notes each, and tl_hold_gaps_warn names those
+ * that lack something.  The cells are a customer number and an account number. */
+void tl_hold_gaps_count(struct tl_hold_gaps *gaps, const struct tl_cell *customer,
+                        const struct tl_cell *number, const struct tl_id *id);
+void tl_hold_gaps_warn(const struct tl_hold_gaps *gaps, const struct tl_listener *listener);
+/* Like tl_hold_gaps_open, with the workspace's records.  If it cannot read them, it warns. */
+void tl_hold_gaps_open_in(struct tl_hold_gaps *gaps, struct tl_workspace *ws,
+                          struct tl_casebook *book);
+
+/* Returns TL_ERR_CONFLICT if this debt lacks something, and only warns if it cannot tell.  It
+ * updates the reporting database only if some customer is protected. */
+TL_MUST_USE enum tl_status tl_hold_gap_refuse(struct tl_workspace *ws, const struct tl_id *id,
+                                              struct tl_why *why);
 
 #endif

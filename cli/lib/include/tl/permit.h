@@ -17,7 +17,8 @@ struct tl_permit_request {
 };
 
 /* One record: the answer, the rules behind it, its condition (tl_law_condition) and its proof.
- *  Verdict: TL_ERR_REFUSED is DENY. */
+ *  Verdict: TL_ERR_REFUSED is DENY.  TL_ERR_CONFLICT gives no record: the debt lacks a hold or
+ * protection that its customer has. */
 extern const struct tl_shape tl_permit_shape;
 TL_MUST_USE enum tl_status tl_permit_check(struct tl_workspace *ws,
                                            const struct tl_permit_request *request,
