@@ -192,13 +192,17 @@ def feed(build, _rng):
 
 def begins_late(consortium, node):
     """Takes the ledger anew as a snapshot, which has no leaves of before; gives the first it has."""
-    node.stop()
-    shutil.rmtree(os.path.join(node.dir, "data"))
     join.configure(node, snapshot_after=1)
-    node.start()
-    wait_until(lambda: node.height() >= consortium["creditor"].height(), 60, f"{node.member} to be back")
+    # An older node offers none while its last block has no certificate of its own; the member then takes blocks.
+    for _ in range(4):
+        node.stop()
+        shutil.rmtree(os.path.join(node.dir, "data"))
+        node.start()
+        wait_until(lambda: node.height() >= consortium["creditor"].height(), 60, f"{node.member} to be back")
+        becomes_final(consortium["creditor"])
+        if join.said(node, join.TAKEN):
+            break
     expect(join.said(node, join.TAKEN), f"{node.member} came back without a snapshot")
-    becomes_final(consortium["creditor"])
     return consortium.agree()["log_size"]
 
 

@@ -154,7 +154,9 @@ def manager(person, _):
     """Compares the agencies, finds why one has a case, tries another schedule, and pauses sending."""
     person.menu("Portfolio").sees("Which agency recovers more", "North Recovery", "River Collections")
     expect(b"_minor" in person.download("CSV"), "the figures as CSV")
-    person.search("OLD-501").sees("Why is this case with ", "60 days", "Nobody picked the agency")
+    # Which debts are paid by now depends on the agency that their random ids gave them.
+    placed = re.search(r"OLD-\d+", person.go("/cases?stage=placed").text)[0]
+    person.search(placed).sees("Why is this case with ", "60 days", "Nobody picked the agency")
     person.menu("Settings").open("Schedule").type("Reminders", "3, 10").press("Preview the effect").sees("Save this schedule")
     person.menu("Settings").open("Templates").open("First reminder in English").press("Preview")
     person.menu("Today").press("Pause sending").sees("paused").press("Resume sending").sees("Pause sending")

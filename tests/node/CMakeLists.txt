@@ -1,7 +1,7 @@
 # tests of node
 add_library(tl_test_scratch STATIC scratch.c)
 target_include_directories(tl_test_scratch PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tl_test_scratch PRIVATE tl_flags)
+target_link_libraries(tl_test_scratch PRIVATE tl_flags tl_host)
 
 tl_test(test_host_files SOURCES test_host_files.c LINK tl_host tl_test_scratch LABELS node)
 tl_test(test_signer SOURCES test_signer.c LINK tl_signer tl_test_scratch LABELS node)

@@ -1,10 +1,15 @@
 /* Scratch directories. */
 #include "scratch.h"
 
+#include "tl/file.h"
+
+#include <arpa/inet.h>
 #include <dirent.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -77,4 +82,34 @@ const char *scratch_path(void **state, const char *name)
 
     (void)snprintf(path, PATH_BYTES, "%s/%s", (const char *)*state, name);
     return path;
+}
+
+static bool is_free(uint16_t port)
+{
+    const struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
+    const int fd = socket(AF_INET, SOCK_STREAM, 0);
+    bool bound;
+
+    if (fd < 0)
+        abort();
+    bound = bind(fd, (const struct sockaddr *)&address, sizeof address) == 0;
+    (void)close(fd);
+    return bound;
+}
+
+/* The range lies below the ports that the system takes for outgoing connections. */
+uint16_t scratch_port(void)
+{
+    enum { FIRST = 20000, COUNT = 12000 };
+    static uint16_t port;
+
+    if (port == 0)
+        tl_random(&port, sizeof port);
+    for (int tries = 0; tries < COUNT; tries++) {
+        port = (uint16_t)(FIRST + (port + COUNT - FIRST % COUNT + 1) % COUNT);
+        if (is_free(port))
+            return port;
+    }
+    abort();
 }

@@ -90,11 +90,9 @@ static int make_cluster(void **state)
     const char *dirs[MEMBERS];
     const char *file;
     struct tl_genesis_plan plan;
-    uint16_t port;
 
     if (scratch_setup(state) != 0)
         return -1;
-    tl_random(&port, sizeof port);
     for (uint32_t i = 0; i < MEMBERS; i++) {
         struct node *n = &node[i];
         struct tl_memberdir_plan member = {n->dir, ids[i],       n->address, TL_ROLE_ALL,
@@ -102,7 +100,7 @@ static int make_cluster(void **state)
         char path[TL_PATH_MAX];
 
         (void)snprintf(n->dir, sizeof n->dir, "%s", scratch_path(state, ids[i]));
-        (void)snprintf(n->address, sizeof n->address, "127.0.0.1:%u", 20000u + port % 12000u + i);
+        (void)snprintf(n->address, sizeof n->address, "127.0.0.1:%u", scratch_port());
         (void)snprintf(n->api, sizeof n->api, "ipc://%s/api.sock", scratch_path(state, ids[i]));
         assert_int_equal(tl_memberdir_create(&member, NULL), TL_OK);
         assert_true(tl_memberdir_author_path(path, sizeof path, n->dir, "main"));

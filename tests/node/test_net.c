@@ -73,18 +73,15 @@ static int make_members(void **state)
     static const char *const ids[] = {"creditor", "agency-a", "bureau", "stranger"};
     const char *dirs[MEMBERS];
     struct tl_genesis_plan plan;
-    uint16_t port;
 
     if (scratch_setup(state) != 0)
         return -1;
-    tl_random(&port, sizeof port);
     for (uint32_t i = 0; i <= MEMBERS; i++) {
         struct tl_memberdir_plan member = {
             party[i].dir, ids[i], party[i].address, TL_ROLE_ALL, "main", TL_RIGHT_ALL, 0, 0};
 
         (void)snprintf(party[i].dir, sizeof party[i].dir, "%s", scratch_path(state, ids[i]));
-        (void)snprintf(party[i].address, sizeof party[i].address, "127.0.0.1:%u",
-                       20000u + port % 12000u + i);
+        (void)snprintf(party[i].address, sizeof party[i].address, "127.0.0.1:%u", scratch_port());
         assert_int_equal(tl_memberdir_create(&member, NULL), TL_OK);
         load(&party[i]);
         if (i < MEMBERS)
@@ -689,15 +686,16 @@ static void test_a_long_frame_comes_over_a_slow_link(void **state)
     static const uint8_t page[1000000];
     struct slow_link link = {0};
     uint16_t port = (uint16_t)strtoul(strchr(party[0].address, ':') + 1, NULL, 10);
+    const uint16_t hidden = scratch_port();
     struct tl_net_plan plan = plan_of(&party[0], 0);
     struct tl_net_peer peer = {0};
     char behind[64];
     bool came = false;
 
     (void)state;
-    (void)snprintf(behind, sizeof behind, "127.0.0.1:%u", port + 100u);
+    (void)snprintf(behind, sizeof behind, "127.0.0.1:%u", hidden);
     plan.listen = behind;
-    open_link(&link, port, (uint16_t)(port + 100u));
+    open_link(&link, port, hidden);
     start(&party[0], &plan);
     start_honest(1);
     for (int tries = 0; tries < 100 && !peer.out; tries++) {
