@@ -102,17 +102,21 @@ enum tl_status tl_case_notes(struct tl_workspace *ws, const struct tl_target *ta
     struct tl_json *rows = tl_json_array();
     struct notes notes;
     struct tl_acting a;
+    bool missing = false;
 
     begin(&a, ws, target, why);
     for (size_t i = 0; a.status == TL_OK && i < a.debts; i++) {
         a.status = read_notes(&a, &a.debt[i], &notes, rows);
         tl_json_free(notes.last);
-        if (a.status == TL_ERR_NOT_FOUND) { /* erased */
+        if (a.status == TL_ERR_NOT_FOUND && a.debts > 1) { /* the others' notes are still of use */
             tl_warn(tl_workspace_listener(ws), NULL, "%s", why->text);
             *why = (struct tl_why){0};
             a.status = TL_OK;
+            missing = true;
         }
     }
+    if (missing && tl_json_count(rows) == 0)
+        tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "cannot tell whether there are notes");
     if (a.status == TL_OK)
         a.status = tl_emit(sink, &tl_case_notes_shape, &rows, why);
     else

@@ -105,6 +105,7 @@ static bool is_fresher(const struct tl_list_debt *debt, const struct tl_list_deb
 
 void tl_list_customers_find(struct tl_reconcile *r)
 {
+    tl_mem_free(r->customer);
     r->customer = tl_mem_new(r->list.customer_count + 1u, sizeof *r->customer);
     for (size_t i = 0; i < r->list.customer_count; i++)
         r->customer[i] = customer_from(r, &r->list.customers[i]);
@@ -234,7 +235,8 @@ static void find_corrected(struct tl_reconcile *r)
         int64_t time_s;
 
         tl_hex(hex, tl_bytes(debt->id.b, TL_ID_BYTES));
-        if (customer == NULL || debt->erased || strcmp(debt->customer, customer->key) != 0 ||
+        if (customer == NULL || debt->erased || debt->lost ||
+            strcmp(debt->customer, customer->key) != 0 ||
             !tl_json_number(tl_json_get(times, hex), &time_s) ||
             time_s < newest[customer - r->customer])
             continue;

@@ -296,8 +296,10 @@ enum tl_status tl_list_debts_compare(struct tl_reconcile *r, struct tl_why *why)
 
 static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
 {
-    const enum tl_status status = tl_list_debts_compare(r, why);
+    enum tl_status status = tl_list_debts_compare(r, why);
 
+    if (status == TL_OK)
+        status = tl_list_lost_find(r, why);
     if (status != TL_OK)
         return status;
     if ((r->request->allow & TL_RECONCILE_PROTECTED) != 0)

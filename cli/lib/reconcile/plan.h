@@ -70,6 +70,7 @@ struct tl_list_debt {
     char *source; /* NULL: the list's */
     struct tl_stored_person stored;
     bool erased;
+    bool lost;                     /* the vault lacks what it was given */
     bool listed;                   /* on an earlier list of some source, or a single invoice */
     int32_t single_on;             /* when it was recorded as a single invoice; or none */
     struct tl_stored_person first; /* and with what customer */
@@ -238,6 +239,11 @@ const struct tl_list_customer *tl_list_customer_of(const struct tl_reconcile *r,
                                                    const struct tl_list_debt *debt);
 bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 TL_MUST_USE enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why);
+
+/* lost_people.c */
+/* After tl_list_customers_find.  It makes the whole person due where the vault has lost the data.
+ */
+TL_MUST_USE enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_why *why);
 
 /* compare.c */
 TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);

@@ -1,0 +1,103 @@
+/* Finds the debts whose personal data the vault has lost, so that the list stores it whole again.
+ *
+ * The records say what the vault was given, not what it has.  The two differ after a restore: the
+ * ledger comes back from the other members and names versions that the backup lacks. */
+#include "plan.h"
+
+#include "base/tell.h"
+#include "client/asks.h"
+#include "work/restores.h"
+#include "workspace/follow.h"
+
+#include "tl/vault.h"
+
+/* True until the source's first new list after a restore is recorded. */
+static enum tl_status follows_restore(const struct tl_reconcile *r, bool *follows,
+                                      struct tl_why *why)
+{
+    int64_t restored_s;
+    const enum tl_status status = tl_restores_last(r->records, &restored_s, why);
+
+    *follows =
+        restored_s != 0 &&
+        tl_db_number(r->records->db,
+                     "SELECT count(*) FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND state"
+                     " = '" TL_RUN_RECORDED "' AND source = ? AND began_s > ?",
+                     (struct tl_cell[]){tl_cell_text(r->run.source), tl_cell_int(restored_s)}, 2,
+                     0) == 0;
+    return status == TL_OK ? tl_db_status(r->records->db, why) : status;
+}
+
+/* Each look is in the read log.  But a change must never become all that the vault has of a person.
+ */
+static bool is_doubtful(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                        bool restored)
+{
+    if (debt->erased || (debt->stored.name == 0 && debt->stored.address == 0))
+        return false;
+    return restored ? tl_list_customer_of(r, debt) != NULL && (debt->open || debt->item != NULL)
+                    : tl_list_person_is_due(r, debt);
+}
+
+static enum tl_status look_at(struct tl_reconcile *r, struct tl_list_debt *const *page,
+                              size_t count, struct tl_why *why)
+{
+    struct tl_asks asks = {.method = TL_METHOD_VAULT_GET};
+    enum tl_status status;
+
+    for (size_t i = 0; i < count; i++)
+        (void)tl_asks_add(&asks, &tl_vault_query_record,
+                          &(struct tl_vault_query){page[i]->id, tl_bytes_str("import")});
+    status = tl_asks_send(&asks, r->ws->client, why);
+    for (size_t i = 0; i < count && status == TL_OK; i++) {
+        const enum tl_status found = tl_asks_answer(&asks, i).status;
+
+        page[i]->lost = found == TL_ERR_NOT_FOUND || found == TL_ERR_CORRUPT;
+    }
+    tl_asks_clear(&asks);
+    return status;
+}
+
+static void forget_lost(struct tl_reconcile *r)
+{
+    const char *example = NULL;
+    size_t lost = 0;
+
+    for (size_t i = 0; i < r->debts; i++) {
+        if (!r->debt[i].lost)
+            continue;
+        r->debt[i].stored = (struct tl_stored_person){0};
+        if (lost++ == 0)
+            example = r->debt[i].number;
+    }
+    if (lost == 0)
+        return;
+    tl_warn(tl_workspace_listener(r->ws), NULL,
+            "debts whose personal data is missing from the vault: %zu, such as %s; the list stores "
+            "its names and addresses again, but not notes or corrected addresses",
+            lost, example);
+    tl_list_customers_find(r);
+}
+
+enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_why *why)
+{
+    struct tl_list_debt *page[TL_ASKS_PAGE];
+    size_t count = 0;
+    bool restored;
+    enum tl_status status;
+
+    if (!tl_workspace_may(r->ws, TL_RIGHT_VAULT))
+        return TL_OK;
+    status = follows_restore(r, &restored, why);
+    for (size_t i = 0; i < r->debts && status == TL_OK; i++) {
+        if (is_doubtful(r, &r->debt[i], restored))
+            page[count++] = &r->debt[i];
+        if (count == TL_ASKS_PAGE || (count > 0 && i + 1u == r->debts)) {
+            status = look_at(r, page, count, why);
+            count = 0;
+        }
+    }
+    if (status == TL_OK)
+        forget_lost(r);
+    return tl_why_wrap(why, status, "cannot check the vault");
+}
