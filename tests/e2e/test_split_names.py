@@ -21,6 +21,8 @@ LAYOUTS = (
     ("Company,first_name,last_name", {"Acme,Jane,Doe": "Acme", ",Bob,Roe": "Bob Roe", "Birch,,": "Birch"}),
     ("Company Name,FirstName,LastName", {",Jane,Doe": "Jane Doe"}),
     ("Sales Rep First Name,Sales Rep Last Name,Customer First Name,Customer Last Name", {"Sam,Sell,Jane,Doe": "Jane Doe"}),
+    ("Patient Last Name,First Name,MI", {"Doe,Jo,": "Jo Doe", "Doe,Al,B": "Al B Doe"}),
+    ("Last Name,Customer First Name,Spouse First Name", {"Poe,Jo,Ed": "Jo Poe"}),
     ("Name,First Name,Last Name", {"Dr Jane Doe,Jane,Doe": "Dr Jane Doe"}),
     ("Name,First Name", {"Acme,": "Acme", "Jane Doe,Jane": "Jane Doe"}),
     ("Firma,Name,Vorname", {",von Berg,Jörg": "Jörg von Berg", "Acme,,": "Acme"}),

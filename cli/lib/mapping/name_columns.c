@@ -38,6 +38,30 @@ static size_t part_find(const struct table *t, const char *whose, enum tl_name_p
     return NONE;
 }
 
+/* "First Name" goes with "Patient Last Name", unless the table names several kinds of customer. */
+static size_t part_of_customer(const struct table *t, enum tl_name_part part)
+{
+    struct tl_name_heading named = {.whose = ""};
+    bool seen[TL_NAME_PARTS] = {false};
+    size_t found = NONE;
+
+    for (size_t c = 0; c < t->count; c++) {
+        const struct tl_name_heading heading = heading_of(t, c);
+
+        if (!t->column[c].usable || heading.part >= TL_NAME_PARTS || !heading.of_customer)
+            continue;
+        if (seen[heading.part] || (heading.whose[0] != '\0' && named.whose[0] != '\0' &&
+                                   strcmp(heading.whose, named.whose) != 0))
+            return NONE;
+        seen[heading.part] = true;
+        if (heading.whose[0] != '\0')
+            named = heading;
+        if (heading.part == part)
+            found = c;
+    }
+    return found;
+}
+
 /* Whether a text has the first word of the other among its own. */
 static bool repeats(const char *text, const char *other)
 {
@@ -67,9 +91,12 @@ static bool person_find(struct tl_name_columns *name, const struct table *t, siz
     const size_t plain = part_find(t, heading.whose, TL_NAME_PLAIN);
     size_t of[TL_NAME_PARTS];
 
-    for (size_t part = 0; part < TL_NAME_PARTS; part++)
+    for (size_t part = 0; part < TL_NAME_PARTS; part++) {
         of[part] =
             part == heading.part ? one : part_find(t, heading.whose, (enum tl_name_part)part);
+        if (of[part] == NONE && heading.part < TL_NAME_PARTS && heading.of_customer)
+            of[part] = part_of_customer(t, (enum tl_name_part)part);
+    }
     if (plain != NONE && (of[TL_NAME_FIRST] == NONE) != (of[TL_NAME_LAST] == NONE)) {
         const bool first = of[TL_NAME_FIRST] == NONE;
 
