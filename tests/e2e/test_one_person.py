@@ -127,7 +127,9 @@ def hours_and_third_parties(agency):
     person(agency, "hours", "S1", "6:00-7:30")
     expect(permitted(agency, "S1", at="06:30") and not permitted(agency, "S1", at="07:45"), "the consent has other hours")
     expect("label" in person(agency, "locate", "S1", "Jane", "conversation", "--at", f"{DAY}T12:00-05:00", code=2), "a name")
+    before = agency.ask("report", "agencies")
     person(agency, "locate", "S1", "neighbor-1", "conversation", "--at", f"{DAY}T12:00-05:00")
+    expect(before and agency.ask("report", "agencies") == before, "a location call counts as a notice or a contact")
     asked = [permitted(agency, "S1", "person=third_party", f"clause=neighbor-{n}") for n in (1, 2)]
     expect(asked == [False, True], f"each neighbor is asked once: {asked}")
     person(agency, "moved", "S1", "New York")

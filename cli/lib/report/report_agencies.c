@@ -27,73 +27,39 @@ static const struct tl_column columns[] = {
 
 /* Each part gives a member, a case and twelve counts.  Work and violations count for the member
  * that is responsible, and money and disputes for the agency that had the case. */
-#define PLACEMENTS                                                                                 \
-    "SELECT p.agency, p.case_id, " ONE_IF("p.placed_on >= a.since") " AS placed, " ONE_IF(         \
-        "p.ended_on <= a.until") " AS returned, " ONE_IF("p.ended_on IS NULL OR p.ended_on > "     \
-                                                         "a.until") " AS held,"                    \
-                                                                    " coalesce(p.placed_minor, "   \
-                                                                    "0) AS worked_minor, 0 AS "    \
-                                                                    "notices, 0 AS contacts, 0 "   \
-                                                                    "AS conversations,"            \
-                                                                    " 0 AS promises, 0 AS "        \
-                                                                    "payments, 0 AS "              \
-                                                                    "recovered_minor, 0 AS "       \
-                                                                    "disputes, 0 AS violations"    \
-                                                                    " FROM placement p CROSS "     \
-                                                                    "JOIN asked a"                 \
-                                                                    " WHERE p.placed_on <= "       \
-                                                                    "a.until AND (p.ended_on IS "  \
-                                                                    "NULL OR p.ended_on >= "       \
-                                                                    "a.since)"
-#define CONTACTS                                                                                   \
-    "SELECT t.author, t.case_id, 0, 0, 0, 0, " ONE_IF(                                             \
-        "t.kind NOT IN ('attempt', 'inbound')") ", " ONE_IF("t.kind = 'attempt'") ", " ONE_IF("t." \
-                                                                                              "ou" \
-                                                                                              "tc" \
-                                                                                              "om" \
-                                                                                              "e " \
-                                                                                              "= " \
-                                                                                              "'c" \
-                                                                                              "on" \
-                                                                                              "ve" \
-                                                                                              "rs" \
-                                                                                              "at" \
-                                                                                              "io" \
-                                                                                              "n'" \
-                                                                                              " A" \
-                                                                                              "ND" \
-                                                                                              " t" \
-                                                                                              ".p" \
-                                                                                              "er" \
-                                                                                              "so" \
-                                                                                              "n " \
-                                                                                              "= " \
-                                                                                              "'d" \
-                                                                                              "eb" \
-                                                                                              "to" \
-                                                                                              "r"  \
-                                                                                              "'") ", 0, 0, 0, 0, 0 FROM contact t CROSS JOIN asked a WHERE " IN_PERIOD("t.date") " AND " AGENCY("t.author")
-#define PROMISES                                                                                   \
-    "SELECT t.party, t.case_id, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0 FROM promise t CROSS JOIN "     \
-    "asked a"                                                                                      \
-    " WHERE t.kind = 'promise' AND " IN_PERIOD("t.made_on") " AND " AGENCY("t.party")
-#define PAYMENTS                                                                                   \
-    "SELECT t.agency, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0, CASE WHEN t.amount_minor < 0 THEN -1 "    \
-    "ELSE 1"                                                                                       \
-    " END, t.amount_minor, 0, 0 FROM payment t CROSS JOIN asked a"                                 \
-    " WHERE t.agency IS NOT NULL AND t.amount_minor <> 0 AND " IN_PERIOD("t.paid_on")
-#define DISPUTES                                                                                   \
-    "SELECT p.agency, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0 FROM dispute t JOIN "          \
-    "placement p"                                                                                  \
-    " ON p.case_id = t.case_id AND t.leaf > p.leaf AND (p.ended_leaf IS NULL OR t.leaf < "         \
-    "p.ended_leaf)"                                                                                \
-    " CROSS JOIN asked a WHERE " IN_PERIOD("t.opened_on")
-#define VIOLATIONS                                                                                 \
-    "SELECT t.party, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1 FROM violation t CROSS JOIN "   \
-    "asked a"                                                                                      \
-    " WHERE " IN_PERIOD("t.date") " AND " AGENCY("t.party")
-
 /* clang-format off */
+#define PLACEMENTS \
+    "SELECT p.agency, p.case_id, " ONE_IF("p.placed_on >= a.since") " AS placed, " \
+    ONE_IF("p.ended_on <= a.until") " AS returned, " \
+    ONE_IF("p.ended_on IS NULL OR p.ended_on > a.until") " AS held," \
+    " coalesce(p.placed_minor, 0) AS worked_minor, 0 AS notices, 0 AS contacts," \
+    " 0 AS conversations, 0 AS promises, 0 AS payments, 0 AS recovered_minor, 0 AS disputes," \
+    " 0 AS violations FROM placement p CROSS JOIN asked a" \
+    " WHERE p.placed_on <= a.until AND (p.ended_on IS NULL OR p.ended_on >= a.since)"
+#define CONTACTS \
+    "SELECT t.author, t.case_id, 0, 0, 0, 0, " \
+    ONE_IF("t.kind NOT IN ('attempt', 'inbound', 'location call')") ", " \
+    ONE_IF("t.kind = 'attempt'") ", " \
+    ONE_IF("t.outcome = 'conversation' AND t.person = 'debtor'") ", 0, 0, 0, 0, 0" \
+    " FROM contact t CROSS JOIN asked a WHERE " IN_PERIOD("t.date") " AND " AGENCY("t.author")
+#define PROMISES \
+    "SELECT t.party, t.case_id, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0 FROM promise t" \
+    " CROSS JOIN asked a WHERE t.kind = 'promise' AND " IN_PERIOD("t.made_on") \
+    " AND " AGENCY("t.party")
+#define PAYMENTS \
+    "SELECT t.agency, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0," \
+    " CASE WHEN t.amount_minor < 0 THEN -1 ELSE 1 END, t.amount_minor, 0, 0" \
+    " FROM payment t CROSS JOIN asked a" \
+    " WHERE t.agency IS NOT NULL AND t.amount_minor <> 0 AND " IN_PERIOD("t.paid_on")
+#define DISPUTES \
+    "SELECT p.agency, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0 FROM dispute t" \
+    " JOIN placement p ON p.case_id = t.case_id AND t.leaf > p.leaf" \
+    " AND (p.ended_leaf IS NULL OR t.leaf < p.ended_leaf)" \
+    " CROSS JOIN asked a WHERE " IN_PERIOD("t.opened_on")
+#define VIOLATIONS \
+    "SELECT t.party, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1 FROM violation t" \
+    " CROSS JOIN asked a WHERE " IN_PERIOD("t.date") " AND " AGENCY("t.party")
+
 static const char sql[] =
     "SELECT e.agency, c.currency, "
     SUM("placed") ", " SUM("returned") ", " SUM("held") ", " SUM("worked_minor") ", "
