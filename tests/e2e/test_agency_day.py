@@ -32,6 +32,8 @@ def listed(ledger, *more):
 
 def placements(ledger):
     ledger.load(DEBTS)
+    said = ledger.enter("creditor", "placement", "offer", "A1", AGENCY, "--terms", "by-ag", code=2).stderr
+    expect("no commission terms called 'by-ag'" in " ".join(said.split()), said)
     for one in DEBTS:
         ledger.enter("creditor", "placement", "offer", one["number"], AGENCY, "--terms", "by-age")
     expect("no agency has" in ledger.enter("creditor", "placement", "offer", "A1", AGENCY, code=6).stderr, "a second offer")

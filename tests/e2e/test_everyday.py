@@ -109,7 +109,9 @@ def payments(c):
     c.does("pay C1 1,400 --ref CHK-1", 6, "1,500.00 USD")
     c.does("pay C1 1,500", 6, "--again")
     c.does("pay reverse C1 --reason bounced", 2, "CHK-1 (1,500.00 USD on")
-    c.does("pay reverse C1 --ref CHK-1 --reason bounced", A1=80000, A3=70000)
+    c.does("pay reverse A3 --ref CHK-1 --reason bounced", 0, "still stands on A1", A3=70000)
+    c.does("pay reverse C1 --reason bounced", 2, "partly reversed")
+    c.does("pay reverse C1 --ref CHK-1 --reason bounced", A1=80000)
     c.does("pay reverse C1 --ref CHK-1 --reason bounced", 0, "unchanged", A1=0)
     c.does("dispute resolve A2 upheld", A2=-30000)
     c.does("dispute resolve A2 rejected", 3)
@@ -230,6 +232,13 @@ def move(c):
     expect(c.does("policy move --yes", 6)["versions"][0]["cases"] == 1, "only the denied case is left")
 
 
+def unearned(c):
+    c.node.run("policy", "publish", written(c.node, "plain.yaml", POLICY.format(3, "")))
+    c.load(("U1", "C9", 5000))
+    c.does("placement offer U1 agency", 0, "gives agency no commission")
+    c.does("dispute creditor U1", 0, "has not begun")
+
+
 def everyday(build, rng):
     with Consortium(build, members=(("creditor", "creditor,bureau,admin"), ("agency", "agency"))) as consortium:
         consortium.start()
@@ -242,3 +251,4 @@ def everyday(build, rng):
         customers(c)
         lists(c)
         move(c)
+        unearned(c)

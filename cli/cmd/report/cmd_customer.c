@@ -17,7 +17,7 @@
     }
 
 static const struct tl_hint hints[] = {
-    {"customer", "tally customer list has the numbers; to search by name, add --name"},
+    {"customer", "tally customer list has the numbers; --name searches by name"},
     {"by_name", "give the customer number or an invoice number, without --name"},
     {"since", "check --since"},
     {"until", "check --until"},

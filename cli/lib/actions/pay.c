@@ -2,6 +2,7 @@
 #include "act.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "client/names.h"
 #include "workspace/customer_holds.h"
 
@@ -74,6 +75,16 @@ static bool is_listed(const char *choices, const char *name)
     return false;
 }
 
+/* One check may have paid several invoices, and a part of it may have been reversed alone. */
+static const char *state_of(const struct tl_act_entries *entries, const struct tl_act_entry *one)
+{
+    for (size_t i = 0; i < entries->count; i++)
+        if (entries->item[i].reversed != one->reversed &&
+            strcmp(entries->item[i].name, one->name) == 0)
+            return ", partly reversed";
+    return one->reversed ? ", reversed" : "";
+}
+
 /* Reversed payments count too: otherwise a repeat would reverse the next one. */
 static const struct tl_act_entry *choose(struct tl_acting *a,
                                          const struct tl_pay_reverse_request *request,
@@ -99,13 +110,36 @@ static const struct tl_act_entry *choose(struct tl_acting *a,
         (void)snprintf(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
                        len > 0 ? ", " : "", one->name,
                        tl_act_money(money, a, tl_act_entries_sum(entries, one)), day,
-                       one->reversed ? ", reversed" : "");
+                       state_of(entries, one));
     }
     if (found == NULL)
         tl_act_fail(a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment", a->target->name);
     if (several)
         tl_act_fail(a, TL_ERR_USAGE, "payment", "several payments fit: %s", choices);
     return a->status == TL_OK ? found : NULL;
+}
+
+/* `name` is the payment that was reversed on one invoice. */
+static void warn_of_rest(const struct tl_acting *a, const char *name)
+{
+    struct tl_why why = {0};
+    struct tl_acting all = {.ws = a->ws, .book = a->book, .why = &why, .self = a->self};
+    struct tl_act_entries entries;
+
+    tl_act_load(&all, "n.customer = ?", a->customer);
+    entries = tl_act_entries(&all, TL_ENTRY_PAYMENT);
+    for (size_t i = 0; i < entries.count; i++) {
+        const struct tl_act_entry *one = &entries.item[i];
+        const char *number = all.debt[one->debt].number;
+
+        if (!one->reversed && strcmp(one->name, name) == 0 &&
+            strcmp(number, a->debt[0].number) != 0)
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "payment '%s' still stands on %s; to reverse all of it, name the customer, %s",
+                    name, number, a->customer);
+    }
+    tl_mem_free(entries.item);
+    (void)tl_act_free(&all);
 }
 
 enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_reverse_request *request,
@@ -137,8 +171,11 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
         if (strcmp(one->name, meant->name) == 0)
             tl_act_add(&a, step, one->reversed ? NULL : &body);
     }
-    tl_mem_free(entries.item);
     tl_act_send(&a);
+    if (a.status == TL_OK && meant != NULL && meant->name[0] != '\0' && !a.whole &&
+        a.customer != NULL)
+        warn_of_rest(&a, meant->name);
+    tl_mem_free(entries.item);
     if (a.status == TL_OK) /* a paid invoice may be open again */
         tl_customer_holds_extend(ws);
     tl_act_report(&a, sink);

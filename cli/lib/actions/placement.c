@@ -2,9 +2,14 @@
 #include "act.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "client/names.h"
+#include "show/outlook.h"
 
 #include "tl/agency.h"
+#include "tl/policy.h"
+
+#include <string.h>
 
 static const struct {
     uint16_t type;
@@ -85,6 +90,43 @@ static void find_debts(struct tl_acting *a, struct tl_workspace *ws,
         tl_act_fail(a, TL_ERR_USAGE, "agency", "no member is called '%.40s'", request->agency);
 }
 
+static bool has_terms(const struct tl_policy *policy, const struct tl_placement_request *request)
+{
+    for (uint8_t i = 0; request->terms != NULL && i < policy->commission_count; i++)
+        if (strcmp(policy->commission[i].name, request->terms) == 0)
+            return true;
+    for (uint8_t i = 0; request->terms == NULL && i < policy->agency_count; i++)
+        if (strcmp(policy->agency[i].id, request->agency) == 0)
+            return policy->agency[i].commission != 0;
+    return false;
+}
+
+/* The contract takes the agency's usual terms for a name that it does not know, or else none. */
+static void check_terms(struct tl_acting *a, const struct tl_placement_request *request)
+{
+    struct tl_outlook *outlook = tl_outlook_new(a->ws->client);
+    const char *lacking = NULL;
+
+    for (size_t i = 0; i < a->debts && lacking == NULL; i++) {
+        const struct tl_policy *policy = fits(a, &a->debt[i], TL_PLACE_OFFER)
+                                             ? tl_outlook_of(outlook, &a->debt[i].c).policy
+                                             : NULL;
+
+        if (policy != NULL && !has_terms(policy, request))
+            lacking = a->debt[i].number;
+    }
+    a->status = tl_outlook_status(outlook, a->why);
+    tl_outlook_free(outlook);
+    if (lacking != NULL && request->terms != NULL)
+        tl_act_fail(a, TL_ERR_USAGE, "terms",
+                    "the policy of '%.100s' has no commission terms called '%.40s'", lacking,
+                    request->terms);
+    else if (lacking != NULL)
+        tl_warn(tl_workspace_listener(a->ws), "terms",
+                "the policy of '%.100s' gives %s no commission, so its statements will show none",
+                lacking, request->agency);
+}
+
 enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
@@ -102,6 +144,8 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
                                             request->terms != NULL ? tl_bytes_str(request->terms)
                                                                    : TL_BYTES_NONE};
     find_debts(&a, ws, request, why);
+    if (a.status == TL_OK && request->step == TL_PLACE_OFFER)
+        check_terms(&a, request);
     tl_act_name(&a, "placement", step.type);
     for (; step.debt < a.debts; step.debt++) {
         const struct tl_body_return returned = {(uint8_t)request->reason};

@@ -1,6 +1,8 @@
 /* Requests and answers in a validation period: 12 CFR 1006.38. */
 #include "act.h"
 
+#include "base/tell.h"
+
 #include "tl/agency.h"
 
 #include <string.h>
@@ -11,6 +13,10 @@ enum tl_status tl_creditor_request(struct tl_workspace *ws, const struct tl_targ
     struct tl_acting a;
 
     tl_act_begin(&a, ws, target, TL_TARGET_INVOICE, why);
+    if (a.status == TL_OK && a.debts > 0 && a.debt[0].c.validation_until_on == TL_DATE_NONE)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "no validation notice is on record, so the validation period has not begun and the "
+                "request stops nothing; name the original creditor in the notice");
     tl_act_name(&a, "creditor", 0);
     tl_act_add(&a, (struct tl_act_step){.type = TL_ENTRY_CREDITOR_REQUEST, .what = "request"},
                &(struct tl_body_person){.debtor = 0});
