@@ -12,6 +12,8 @@ from consortium import expect
 from test_history import add, debt, rows, sql
 
 INDEXES = "SELECT name FROM sqlite_master WHERE type = 'index' ORDER BY name"
+# They say when the database was read: an idle ledger adds an empty block every minute.
+MOMENT = {("case_now", "height"), *(("progress", name) for name in ("height", "accounts_height", "block_height", "block_hash"))}
 
 
 def debts(ledger, first, count):
@@ -24,10 +26,10 @@ def pay(ledger, number, ref):
 
 
 def contents(ledger, name):
-    """Every table and view, without the height at which a case was read."""
+    """Every table and view, without the block at which it was read."""
     found = {"indexes": rows(ledger, name, INDEXES)}
     for table, in rows(ledger, name, "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')"):
-        columns = [row[1] for row in rows(ledger, name, f"PRAGMA table_info({table})") if (table, row[1]) != ("case_now", "height")]
+        columns = [row[1] for row in rows(ledger, name, f"PRAGMA table_info({table})") if (table, row[1]) not in MOMENT]
         found[table] = sorted(rows(ledger, name, f"SELECT {', '.join(columns)} FROM {table}"), key=repr)
     return found
 
