@@ -1,6 +1,7 @@
 """A list stores the names and addresses again that the vault has lost, and never only a part of them."""
 from alone import back_up, lose, make_key
 from consortium import expect, wait_until
+from join import said as said_by
 from one_member import written
 from privacy import person_at
 from receivables import ago, creditor, same, tally
@@ -30,7 +31,8 @@ def restore_after_a_note(node):
     lose(node)
     consortium.tool("restore", backup, node.dir, "--secret", key)
     consortium.start(node.member)
-    wait_until(lambda: node.height() >= height, 60, "the restored node to catch up")
+    # It starts once more when it has rejoined.
+    wait_until(lambda: len(said_by(node, "ready")) > 1 and node.height() >= height, 60, "the restored node to catch up")
 
 
 def lost_listed(build, _rng):
@@ -39,7 +41,7 @@ def lost_listed(build, _rng):
         restore_after_a_note(node)
         same(listed(node, "INV-7"), (None, None), "after the restore")
         notes = node.run("note", "list", "INV-7", check=False)
-        same((notes.returncode, notes.stdout), (3, ""), "notes that cannot be read")
+        same((notes.returncode, notes.stdout), (3, ""), f"notes that cannot be read: {notes.stderr}")
         said = load(node, 9)
         expect("missing from the vault: 1, such as INV-7" in said, said)
         same([listed(node, "INV-7"), listed(node, "INV-8")], [("Acme", "1 Elm St"), ("Birch", "2 Oak St")], "after the same list")
