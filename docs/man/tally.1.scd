@@ -688,7 +688,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Answers ALLOW, or DENY with the rules that forbid it (docs/reference/RULES.md), and a hash that proves the
 	answer as of a block. Nothing is recorded: to put the request and its answer on the ledger, submit a
-	PERMIT\_REQUEST. The contract checks the action again when you record it. Exits with status 6 on DENY.
+	PERMIT\_REQUEST. The contract checks the action again when you record it. Exits with status 6 on DENY, and also
+	without an answer if the debt lacks a hold or protection of its customer.
 
 *tally decisions* [--type TYPE] [--rule RULE] [--count]
 	List what the rules did, on all cases.

@@ -50,7 +50,8 @@ const struct tl_cmd tl_cmd_permit = {
         "Answers ALLOW, or DENY with the rules that forbid it (docs/reference/RULES.md), and a\n"
         "hash that proves the answer as of a block.  Nothing is recorded: to put the request\n"
         "and its answer on the ledger, submit a PERMIT_REQUEST.  The contract checks the\n"
-        "action again when you record it.  Exits with status 6 on DENY.",
+        "action again when you record it.  Exits with status 6 on DENY, and also\n"
+        "without an answer if the debt lacks a hold or protection of its customer.",
     .example = "tally permit 4711 --map portfolio.yaml --act contact \\\n"
                "  --set channel=call --at 2026-09-01T10:00-05:00",
     .options = options,

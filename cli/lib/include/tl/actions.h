@@ -173,6 +173,8 @@ extern const struct tl_shape tl_case_notes_shape;
 /* The same text on the same day is a repeat.  It takes no reference. */
 TL_MUST_USE enum tl_status tl_case_note(struct tl_workspace *ws, const struct tl_target *target,
                                         const char *text, struct tl_sink *sink, struct tl_why *why);
+/* TL_ERR_NOT_FOUND: the vault lacks a debt's data, and no other debt has notes.  If another has, it
+ * only warns. */
 TL_MUST_USE enum tl_status tl_case_notes(struct tl_workspace *ws, const struct tl_target *target,
                                          struct tl_sink *sink, struct tl_why *why);
 
