@@ -185,6 +185,7 @@ struct tl_waiter {
 struct tl_sync_group {
     bool dirty;
     bool stored;           /* something was put into the store */
+    bool store_first;      /* a vote rests on a certificate that may not be on disk yet */
     bool urgent;           /* somebody waits for it: not only a block that is final anyway */
     uint64_t since_ms;     /* monotonic, when it could first have been written */
     uint64_t final_height; /* 0: no block became final in it */
@@ -323,6 +324,8 @@ struct tl_node {
     struct tl_together *together;   /* the disk thread's: its syncs at the same time */
     uint64_t ticket_given;          /* of the newest group given to the disk thread */
     uint64_t ticket_durable;        /* of the newest group on disk */
+    uint64_t given_epoch;           /* where the core stood when the newest group was given */
+    uint64_t given_view;
     struct tl_outgoing *out_first;
     struct tl_outgoing **out_last;
     struct tl_shares out_shares;   /* by receiver */

@@ -195,6 +195,9 @@ enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
         st = open_memory(node, why);
     if (st == TL_OK)
         st = open_store(node, why);
+    /* What a killed node left in the page cache can be read, and votes would rest on it. */
+    if (st == TL_OK)
+        st = tl_store_rocksdb_sync(node->store, why);
     if (st == TL_OK) {
         tl_places_recall(node);
         st = tl_era_open(node, why);

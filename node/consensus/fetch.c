@@ -31,8 +31,8 @@ void tl_core_catch_up(struct tl_bft *core, const struct tl_cert *cert, struct tl
     tl_core_effect_cert(out, TL_BFT_CATCH_UP, cert, tl_core_pick_peer(core, cert->signers));
 }
 
-/* The signers come first.  But a journal can reach the disk before the block it votes for, so
- * after a power cut the leader may be the only one with the block, and not among the signers. */
+/* The signers come first.  But after a power cut, one of release 0.2.0 may vote for a block that
+ * it lost, so the leader may be the only one with the block, and not among the signers. */
 static uint32_t likely_holders(const struct tl_bft *core, struct slot *slot)
 {
     const struct tl_cert *cert = tl_bft_parent_cert(core, slot->view);

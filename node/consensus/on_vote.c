@@ -102,7 +102,10 @@ static enum tl_status restore_vote(struct tl_bft *core, const struct tl_vote *vo
         return TL_ERR_CONFLICT;
     }
     core->top_signed = tl_core_max_u64(core->top_signed, vote->view);
-    seat_vote(core, slot, vote);
+    /* PROTOCOL A.3-6: On restart a member MUST NOT send or count a NOTARIZE vote of its journal
+     * unless it holds the block; the record still binds it. */
+    if (vote->kind != TL_VOTE_NOTARIZE || tl_core_block_find(core, &vote->hash, vote->view) != NULL)
+        seat_vote(core, slot, vote);
     TL_INVARIANT(core->top_signed >= vote->view && slot->record.view == vote->view);
     return TL_OK;
 }

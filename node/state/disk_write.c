@@ -68,12 +68,10 @@ static enum tl_status sync_store(void *arg)
     return tl_store_rocksdb_sync(arg, NULL);
 }
 
-/* On the disk thread.  Journal and store need no order between them: nothing of
- * the group is signed, counted or sent before all of it is durable (PROTOCOL
- * A.3-1, A.3-4, A.7-2), and a restart takes either without the other: a vote
- * whose block is missing is fetched for, a block without a vote was never seen.
- * A group that put nothing into the store has nothing in the store's log that an
- * earlier ticket has not synced. */
+/* On the disk thread.  Nothing of the group is signed, counted or sent before all of it is
+ * durable (PROTOCOL A.3-1, A.7-2), so as a rule journal and store sync side by side, and a
+ * restart takes either without the other (A.3-6).  A group that put nothing into the store has
+ * nothing in the store's log that an earlier ticket has not synced. */
 static enum tl_status run(struct tl_job *job)
 {
     struct write_job *w = (struct write_job *)job;
@@ -81,8 +79,10 @@ static enum tl_status run(struct tl_job *job)
     struct tl_call call[3];
     size_t count = 0;
 
-    if (w->gathered.stored)
+    if (w->gathered.stored && !w->gathered.store_first)
         call[count++] = (struct tl_call){sync_store, w->node->store, TL_OK};
+    else if (w->gathered.stored && (w->journal = sync_store(w->node->store)) != TL_OK)
+        return w->journal;
     for (size_t i = 0; i < 2 && w->has_group; i++)
         call[count++] = (struct tl_call){sync_copy, &copy[i], TL_OK};
     tl_together_run(w->node->together, call, count);
@@ -123,6 +123,33 @@ static bool may_wait(struct tl_node *node)
     return now_ms < node->gathering.since_ms + TL_SYNC_GROUP_CALM_MS;
 }
 
+/* PROTOCOL A.3-4: The final tip and every certificate at or above its view MUST be durable; the
+ * certificate that a vote rests on MUST be durable before the vote's record is written. */
+static bool rests_on_this_group(const struct tl_node *node)
+{
+    const struct tl_sync_group *group = &node->gathering;
+
+    /* A sole voter forms its certificates again (A.3-5). */
+    for (uint32_t i = 0; i < group->votes && node->voters.quorum > 1; i++) {
+        const struct tl_vote *vote = &group->vote[i];
+
+        if (vote->kind == TL_VOTE_FINALIZE || vote->epoch != node->given_epoch ||
+            vote->view > node->given_view)
+            return true;
+    }
+    return false;
+}
+
+/* What took the core into its view is in this group or an earlier one. */
+static void note_view_given(struct tl_node *node)
+{
+    struct tl_bft_status bft;
+
+    tl_bft_status(node->core, &bft);
+    node->given_epoch = node->voters.epoch;
+    node->given_view = bft.view;
+}
+
 /* One group is on its way at a time; what gathers meanwhile is the next.  So the
  * slower the disk, the larger the group, and nothing anybody waits for waits for
  * a timer. */
@@ -144,6 +171,8 @@ void tl_durable_flush(struct tl_node *node)
     w->job.run = run;
     w->node = node;
     w->gathered = node->gathering;
+    w->gathered.store_first = rests_on_this_group(node);
+    note_view_given(node);
     w->has_group = tl_signer_cut(node->signer, &w->group);
     w->ticket = ++node->ticket_given;
     memset(&node->gathering, 0, sizeof node->gathering);

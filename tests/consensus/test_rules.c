@@ -309,9 +309,7 @@ static void r10_a_block_that_its_signers_lost_is_fetched_from_the_others(void **
     assert_int_equal(story_tell(&s, (struct tl_bft_event){.kind = TL_BFT_SIGNED, .vote = &ours}),
                      TL_OK);
     story_start(&s);
-    (void)story_vote(&s, 0, "N1A");
-    (void)story_vote(&s, 2, "N1A");
-    assert_true(story_said(&s, "cert N1 A"));
+    assert_int_equal(story_cert(&s, 0xd, "N1A"), TL_OK);
     for (uint32_t round = 0; round < 8; round++) {
         story_forget(&s);
         story_wait(&s, 500);
@@ -322,6 +320,26 @@ static void r10_a_block_that_its_signers_lost_is_fetched_from_the_others(void **
             assert_int_equal(asked, 0x5); /* the signers come first */
     }
     assert_int_equal(asked, 0x7);
+    story_close(&s);
+}
+
+static void a3_a_vote_whose_block_was_lost_is_neither_sent_nor_counted(void **state)
+{
+    struct tl_vote ours = {.kind = TL_VOTE_NOTARIZE, .view = 1, .member = 3};
+    struct story s;
+
+    (void)state;
+    story_open(&s, 4, 3, 3);
+    ours.hash = story_block(&s, 'A', 1, 'G', 0, 1).hash;
+    assert_int_equal(story_tell(&s, (struct tl_bft_event){.kind = TL_BFT_SIGNED, .vote = &ours}),
+                     TL_OK);
+    story_start(&s);
+    (void)story_vote(&s, 0, "N1A");
+    (void)story_vote(&s, 2, "N1A");
+    story_wait(&s, 300);
+    story_wait(&s, 1000);
+    assert_false(story_said(&s, "N1 A"));
+    assert_true(story_said(&s, "sign X1"));
     story_close(&s);
 }
 
@@ -860,6 +878,7 @@ int main(void)
         cmocka_unit_test(r11_a_block_is_certified_beside_a_final_one),
         cmocka_unit_test(a1_every_quorum_that_is_allowed_and_no_other),
         cmocka_unit_test(a3_a_restart_passes_what_it_holds),
+        cmocka_unit_test(a3_a_vote_whose_block_was_lost_is_neither_sent_nor_counted),
         cmocka_unit_test(a5_the_window_and_the_caps),
         cmocka_unit_test(a9_two_words_in_one_view_are_evidence),
         cmocka_unit_test(a11_far_behind_means_catching_up_by_height),

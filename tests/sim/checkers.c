@@ -308,6 +308,35 @@ void check_host(struct host *host)
         fail_history(sim, SIM_DISAGREEMENT, "machine %u has stopped voting", host->index);
 }
 
+/* Of a vote in the journal: the store has the certificate that the vote rests on. */
+static void check_vote_has_grounds(void *context, const struct tl_vote *vote)
+{
+    struct host *host = context;
+    const struct tl_bft *core = host->node->core;
+    /* A rejoin's journal begins with NULLIFY for two views (A.8-4). */
+    const uint64_t reach = vote->kind == TL_VOTE_NULLIFY && host->was_fenced ? 2 : 1;
+    struct tl_bft_status bft;
+    uint64_t top;
+
+    tl_bft_status(core, &bft);
+    if (vote->epoch != host->node->voters.epoch || vote->view <= bft.certified_final_view)
+        return;
+    (void)tl_bft_top_cert(core, &top);
+    if (vote->view > top + reach ||
+        (vote->kind == TL_VOTE_FINALIZE && tl_bft_cert(core, TL_VOTE_NOTARIZE, vote->view) == NULL))
+        fail_history(host->sim, SIM_STUCK, "machine %u kept a vote and lost its certificate",
+                     host->index);
+}
+
+/* PROTOCOL A.3-4.  A stall follows only if the other copies of the certificate are gone too,
+ * which few histories bring about. */
+void check_boot(struct host *host)
+{
+    host->was_fenced = host->was_fenced || host->node->rejoining.due;
+    if (host_is_honest(host) && host->node->voters.quorum > 1)
+        tl_signer_votes(host->node->signer, check_vote_has_grounds, host);
+}
+
 void check_divergence(struct host *host)
 {
     if (host_is_honest(host) && within_safety(&host->sim->options))

@@ -165,6 +165,7 @@ void host_boot(struct host *host)
         return;
     }
     host->sim->result.restarts++;
+    check_boot(host);
     host->reconnected = false;
     net_peers_up(host);
     host_plan(host, host->sim->now_ms);

@@ -187,10 +187,11 @@ struct host {
     uint32_t life; /* counts starts; what belongs to an earlier life is void */
     bool twin;
     bool liar;
-    bool voted;    /* once: the mark of a member that never did is gone */
-    bool rejoins;  /* its journal was lost, somebody has said that it may rejoin */
-    bool fencing;  /* and it has begun to */
-    bool restored; /* from a backup, with the newest plan as its peers */
+    bool voted;      /* once: the mark of a member that never did is gone */
+    bool rejoins;    /* its journal was lost, somebody has said that it may rejoin */
+    bool fencing;    /* and it has begun to */
+    bool restored;   /* from a backup, with the newest plan as its peers */
+    bool was_fenced; /* it has begun a rejoin in some life */
     uint64_t clock_mark_ms;
     struct tl_node *node; /* NULL: down */
     struct tl_mailbox mailbox;
@@ -508,6 +509,7 @@ bool clients_done(const struct sim *sim);
 /* checkers.c */
 void check_frame(struct host *from, uint32_t number, struct tl_bytes body);
 void check_host(struct host *host);
+void check_boot(struct host *host);
 /* A machine has lost the journal of all it said so far. */
 void check_forget(struct host *host);
 /* A machine takes its own state for wrong. */
