@@ -33,7 +33,9 @@ static void creditor_request(struct run *r, struct work *w, const struct tl_entr
                              const union tl_body *b)
 {
     (void)b;
-    if (w->c.validation_until_on == TL_DATE_NONE || e->value_date > w->c.validation_until_on)
+    if (w->c.validation_until_on == TL_DATE_NONE && tl_run_has(r, FIX_VERDICT))
+        tl_finding(r, w, TL_DECISION_ALERT, e->type, "requested before any validation notice");
+    else if (w->c.validation_until_on == TL_DATE_NONE || e->value_date > w->c.validation_until_on)
         tl_finding(r, w, TL_DECISION_ALERT, e->type,
                    "asked for when the validation period was over");
     else

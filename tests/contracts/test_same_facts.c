@@ -87,6 +87,19 @@ static void payments_count_in_the_order_of_their_dates(void **state)
     end(&rig);
 }
 
+static void a_request_before_the_notice_is_not_called_late(void **state)
+{
+    struct rig rig;
+
+    (void)state;
+    begin(&rig, 0);
+    rig_send(&rig, CITY, TL_ENTRY_CREDITOR_REQUEST, 1, START, "asked",
+             &(struct tl_body_person){.debtor = 0});
+    rig_flush(&rig);
+    assert_string_equal(alerts, "requested before any validation notice\n");
+    end(&rig);
+}
+
 static void a_payoff_entered_late_pays_it_off(void **state)
 {
     const struct tl_body_charge_off off = {TL_CHARGE_OFF_AGE};
@@ -549,6 +562,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(payments_count_in_the_order_of_their_dates),
+        cmocka_unit_test(a_request_before_the_notice_is_not_called_late),
         cmocka_unit_test(a_payoff_entered_late_pays_it_off),
         cmocka_unit_test(an_earlier_rate_holds_until_the_later_one),
         cmocka_unit_test(a_release_entered_before_its_hold_ends_it),
