@@ -23,6 +23,7 @@ LAYOUTS = (
     ("Sales Rep First Name,Sales Rep Last Name,Customer First Name,Customer Last Name", {"Sam,Sell,Jane,Doe": "Jane Doe"}),
     ("Patient Last Name,First Name,MI", {"Doe,Jo,": "Jo Doe", "Doe,Al,B": "Al B Doe"}),
     ("Last Name,Customer First Name,Spouse First Name", {"Poe,Jo,Ed": "Jo Poe"}),
+    ("Guarantor Last Name,First Name,Patient Last Name,Patient First Name", {"Doe,Cy,Doe,Kit": "Cy Doe", "Doe,Di,Doe,Kit": "Di Doe"}),
     ("Name,First Name,Last Name", {"Dr Jane Doe,Jane,Doe": "Dr Jane Doe"}),
     ("Name,First Name", {"Acme,": "Acme", "Jane Doe,Jane": "Jane Doe"}),
     ("Firma,Name,Vorname", {",von Berg,Jörg": "Jörg von Berg", "Acme,,": "Acme"}),
@@ -65,6 +66,14 @@ def own_company(node):
         names_check(node, f"O{i}", headings, rows)
 
 
+def unclear_half(node):
+    path = listed(node, "U", "Guarantor Last Name,Patient Last Name,First Name", ["Doe,Doe,Jo", "Doe,Doe,Al"])
+    for words in (("reconcile", path, "--yes", "--source", "U", "--answer", "customer_name=Patient Last Name"),
+                  ("reconcile", path, "--yes", "--source", "U"), ("import", path, "--suggest-map")):
+        done = node.run(*words, check=False)
+        expect(done.returncode == 4 and 'whose name the column "First Name"' in " ".join(done.stderr.split()), done)
+
+
 def paid_to_date(node):
     for i, heading in enumerate(("Paid to Date", "Amount Paid to Date", "Payments to Date")):
         items = written(node, "paid.csv", f"Invoice No,Customer,Due Date,Amount,{heading}\nP-{i},Pat {i},{ago(1)},500.00,120.00\n")
@@ -92,5 +101,6 @@ def split_names(build, _rng):
                 same(mapping.count('{join: ["First Name", "Last Name"]}'), 2, "the name and the subject, which tells two Janes apart")
         address_file(node)
         own_company(node)
+        unclear_half(node)
         paid_to_date(node)
         letters(node)

@@ -160,7 +160,9 @@ enum tl_status tl_addresses_read(struct tl_open_reader *r)
     status = tl_cells_read(&cells, r->request->customers_path, NULL, r->why);
     if (status == TL_OK) {
         tl_columns_assign(&cells, fixed);
-        status = columns_check(&cells, r->why);
+        status = cells.name.unclear == TL_NAME_NO_COLUMN
+                     ? columns_check(&cells, r->why)
+                     : tl_name_refuse_unclear(cells.column[cells.name.unclear].name, r->why);
     }
     if (status == TL_OK)
         join(r, &cells);

@@ -219,6 +219,8 @@ static enum tl_status customer_check(struct tl_open_reader *r)
     }
     if (tl_names_may_be_creditor(r))
         return tl_names_ask(r, question);
+    if (r->cells.name.unclear != TL_NAME_NO_COLUMN)
+        return tl_name_refuse_unclear(r->cells.column[r->cells.name.unclear].name, r->why);
     return tl_columns_unrivaled(r, TL_LIST_CUSTOMER_NAME, 0, question);
 }
 

@@ -38,28 +38,37 @@ static size_t part_find(const struct table *t, const char *whose, enum tl_name_p
     return NONE;
 }
 
-/* "First Name" goes with "Patient Last Name", unless the table names several kinds of customer. */
-static size_t part_of_customer(const struct table *t, enum tl_name_part part)
+/* Whether column c has this part of a customer's name, and no column of the same person has the
+ * part `lacking`. */
+static bool is_loose(const struct table *t, size_t c, enum tl_name_part part,
+                     enum tl_name_part lacking)
 {
-    struct tl_name_heading named = {.whose = ""};
-    bool seen[TL_NAME_PARTS] = {false};
+    const struct tl_name_heading heading = heading_of(t, c);
+
+    return t->column[c].usable && heading.part == part && heading.of_customer &&
+           part_find(t, heading.whose, lacking) == NONE;
+}
+
+/* "First Name" goes with "Patient Last Name".  It sets *unclear if "Guarantor Last Name" could
+ * claim it as well, if two columns could have the part, or if it names another kind of customer. */
+static size_t part_of_customer(const struct table *t, size_t one, enum tl_name_part part,
+                               size_t *unclear)
+{
+    const struct tl_name_heading heading = heading_of(t, one);
     size_t found = NONE;
+    bool rivals = false;
 
     for (size_t c = 0; c < t->count; c++) {
-        const struct tl_name_heading heading = heading_of(t, c);
-
-        if (!t->column[c].usable || heading.part >= TL_NAME_PARTS || !heading.of_customer)
+        rivals = rivals || (c != one && is_loose(t, c, heading.part, part));
+        if (!is_loose(t, c, part, heading.part))
             continue;
-        if (seen[heading.part] || (heading.whose[0] != '\0' && named.whose[0] != '\0' &&
-                                   strcmp(heading.whose, named.whose) != 0))
-            return NONE;
-        seen[heading.part] = true;
-        if (heading.whose[0] != '\0')
-            named = heading;
-        if (heading.part == part)
-            found = c;
+        rivals = rivals || found != NONE ||
+                 (heading.whose[0] != '\0' && heading_of(t, c).whose[0] != '\0');
+        found = c;
     }
-    return found;
+    if (rivals && found != NONE && is_half(part))
+        *unclear = found;
+    return rivals ? NONE : found;
 }
 
 /* Whether a text has the first word of the other among its own. */
@@ -91,11 +100,12 @@ static bool person_find(struct tl_name_columns *name, const struct table *t, siz
     const size_t plain = part_find(t, heading.whose, TL_NAME_PLAIN);
     size_t of[TL_NAME_PARTS];
 
+    name->unclear = NONE;
     for (size_t part = 0; part < TL_NAME_PARTS; part++) {
         of[part] =
             part == heading.part ? one : part_find(t, heading.whose, (enum tl_name_part)part);
         if (of[part] == NONE && heading.part < TL_NAME_PARTS && heading.of_customer)
-            of[part] = part_of_customer(t, (enum tl_name_part)part);
+            of[part] = part_of_customer(t, one, (enum tl_name_part)part, &name->unclear);
     }
     if (plain != NONE && (of[TL_NAME_FIRST] == NONE) != (of[TL_NAME_LAST] == NONE)) {
         const bool first = of[TL_NAME_FIRST] == NONE;
@@ -154,7 +164,7 @@ struct tl_name_columns tl_name_columns_find(const struct tl_name_candidate *colu
                                             size_t chosen, bool fixed)
 {
     const struct table t = {columns, count};
-    struct tl_name_columns name = {.whole = NONE};
+    struct tl_name_columns name = {.whole = NONE, .unclear = NONE};
 
     if (chosen == NONE)
         return name;
@@ -165,6 +175,15 @@ struct tl_name_columns tl_name_columns_find(const struct tl_name_candidate *colu
         stand_in_find(&name, &t);
     }
     return name;
+}
+
+enum tl_status tl_name_refuse_unclear(const char *heading, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_ENCODING,
+                      "cannot tell whose name the column \"%s\" belongs to; give each part of a "
+                      "name the same first word, as in \"Patient First Name\" and \"Patient Last "
+                      "Name\"",
+                      heading);
 }
 
 bool tl_name_columns_have(const struct tl_name_columns *name, size_t column)

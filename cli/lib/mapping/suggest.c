@@ -439,6 +439,8 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, const c
         return status;
     by_names(suggest);
     name_find(suggest);
+    if (suggest->name.unclear != TL_NAME_NO_COLUMN)
+        return tl_name_refuse_unclear(suggest->column[suggest->name.unclear].name, why);
     if (suggest->of[TL_LIST_OPEN_AMOUNT] < 0 && suggest->of[TL_LIST_CREDIT] < 0)
         by_values(suggest, TL_LIST_AMOUNT, are_money);
     by_kind(suggest);
