@@ -178,7 +178,7 @@ static bool has_text(struct tl_people *people, const char *text)
 
     tl_people_order(people);
     for (size_t at = 0; at < people->count; at = tl_people_case_end(people, at))
-        assert_int_equal(tl_people_each(people, at, see_text, &search, NULL), TL_OK);
+        assert_int_equal(tl_people_each(people, at, true, see_text, &search, NULL), TL_OK);
     return search.found;
 }
 

@@ -53,14 +53,14 @@ static void add_field(void *host, const struct tl_vault_text *text)
     tl_list_add(&person->fields, &person->buf, &tl_vault_text_record, text);
 }
 
-static enum tl_status gather(struct tl_people *people, size_t from, struct person *person,
-                             struct tl_why *why)
+static enum tl_status gather(struct tl_people *people, size_t from, bool repeats_too,
+                             struct person *person, struct tl_why *why)
 {
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
     person->overruled = false;
     person->missing = 0;
-    return tl_people_each(people, from, add_field, person, why);
+    return tl_people_each(people, from, repeats_too, add_field, person, why);
 }
 
 /* ---- what is there already --------------------------------------------- */
@@ -182,6 +182,14 @@ static void drop_debtors_own(struct person *person, const struct stored *stored)
     tl_mem_free(copy);
 }
 
+static bool is_lost(const struct kept *kept, size_t i)
+{
+    const enum tl_status status =
+        kept->of[i].stored ? tl_asks_answer(&kept->data, kept->of[i].number).status : TL_OK;
+
+    return status == TL_ERR_NOT_FOUND || status == TL_ERR_CORRUPT;
+}
+
 /* Adds what is kept and not named now; nothing changed: nothing is put. */
 static enum tl_status compare(struct person *person, const struct kept *kept, size_t i,
                               struct tl_why *why)
@@ -196,8 +204,7 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     person->changed = !one->erased && !one->stored; /* the erased do not come back by a file */
     if (!one->stored)
         return TL_OK;
-    status = tl_asks_answer(&kept->data, one->number).status;
-    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_CORRUPT) {
+    if (is_lost(kept, i)) {
         person->changed = true;
         person->missing = one->entitled;
         return TL_OK;
@@ -285,7 +292,8 @@ static enum tl_status send_case(struct sending *s, const struct kept *kept, size
 {
     const uint32_t from = kept->first[i];
     const struct tl_id *id = &s->people->run[from].case_id;
-    enum tl_status status = gather(s->people, from, &s->person, why);
+    const bool lacks = !kept->of[i].stored || is_lost(kept, i);
+    enum tl_status status = gather(s->people, from, lacks, &s->person, why);
 
     if (status == TL_OK)
         status = compare(&s->person, kept, i, why);

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 
+#include "tl/check.h"
 #include "tl/file.h"
 
 #include <stdlib.h>
@@ -12,7 +13,8 @@
 
 /* It follows a name and its value, because texts are read from the last to the first. */
 struct lengths {
-    uint32_t name;
+    uint16_t name;
+    uint16_t repeats; /* 1 or 0 */
     uint32_t value;
 };
 
@@ -42,12 +44,13 @@ static void open_run(struct tl_people *people, const struct tl_id *case_id, size
     people->run[people->count++] = (struct tl_people_run){.case_id = *case_id};
 }
 
-void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
-                   const struct tl_vault_text *text)
+static void add(struct tl_people *people, const struct tl_id *case_id,
+                const struct tl_vault_text *text, bool repeats)
 {
-    const struct lengths lengths = {(uint32_t)text->name.len, (uint32_t)text->value.len};
+    const struct lengths lengths = {(uint16_t)text->name.len, repeats, (uint32_t)text->value.len};
     const size_t need = text->name.len + text->value.len + sizeof lengths;
 
+    TL_CHECK(text->name.len <= UINT16_MAX);
     if (people->open.len == 0 || people->open.cap - people->open.len < need ||
         !is_same(&people->run[people->count - 1u].case_id, case_id))
         open_run(people, case_id, need);
@@ -55,6 +58,18 @@ void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
     if (text->value.len > 0)
         tl_buf_put(&people->open, text->value.ptr, text->value.len);
     tl_buf_put(&people->open, &lengths, sizeof lengths);
+}
+
+void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
+                   const struct tl_vault_text *text)
+{
+    add(people, case_id, text, false);
+}
+
+void tl_people_repeat(struct tl_people *people, const struct tl_id *case_id,
+                      const struct tl_vault_text *text)
+{
+    add(people, case_id, text, true);
 }
 
 void tl_people_free(struct tl_people *people)
@@ -96,8 +111,8 @@ size_t tl_people_case_end(const struct tl_people *people, size_t from)
     return to;
 }
 
-enum tl_status tl_people_each(struct tl_people *people, size_t from, tl_people_take *take,
-                              void *host, struct tl_why *why)
+enum tl_status tl_people_each(struct tl_people *people, size_t from, bool repeats_too,
+                              tl_people_take *take, void *host, struct tl_why *why)
 {
     const size_t to = tl_people_case_end(people, from);
 
@@ -111,6 +126,8 @@ enum tl_status tl_people_each(struct tl_people *people, size_t from, tl_people_t
 
             (void)memcpy(&lengths, left.ptr + left.len - sizeof lengths, sizeof lengths);
             left.len -= sizeof lengths + lengths.name + lengths.value;
+            if (lengths.repeats != 0 && !repeats_too)
+                continue;
             take(host, &(struct tl_vault_text){
                            tl_bytes(left.ptr + left.len, lengths.name),
                            tl_bytes(left.ptr + left.len + lengths.name, lengths.value)});

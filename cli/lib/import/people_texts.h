@@ -23,6 +23,10 @@ struct tl_people {
 /* A failure of the stash's file stays in people->stash. */
 void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
                    const struct tl_vault_text *text);
+/* For a text that the vault was given before and seems to have lost.  If another member still
+ * delivers the case, its copy is newer and this text is dropped. */
+void tl_people_repeat(struct tl_people *people, const struct tl_id *case_id,
+                      const struct tl_vault_text *text);
 /* tl_people_free wipes them. */
 void tl_people_free(struct tl_people *people);
 
@@ -32,7 +36,7 @@ void tl_people_order(struct tl_people *people);
 size_t tl_people_case_end(const struct tl_people *people, size_t from);
 /* tl_people_each shows that case's texts, the newest first.  A text lives until `take` returns. */
 typedef void tl_people_take(void *host, const struct tl_vault_text *text);
-TL_MUST_USE enum tl_status tl_people_each(struct tl_people *people, size_t from,
+TL_MUST_USE enum tl_status tl_people_each(struct tl_people *people, size_t from, bool repeats_too,
                                           tl_people_take *take, void *host, struct tl_why *why);
 
 #endif

@@ -175,21 +175,33 @@ bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_de
 
 /* ---- sending ---- */
 
-static void add(struct tl_people *people, const struct tl_list_debt *debt, const char *name,
-                struct tl_bytes value)
+/* Where a debt's name, or its address, goes. */
+struct part_sink {
+    struct tl_people *people;
+    const struct tl_list_debt *debt;
+    bool repeats; /* it is due only because the vault lost it */
+};
+
+static void add(const struct part_sink *to, const char *name, struct tl_bytes value)
 {
-    tl_people_add(people, &debt->id, &(struct tl_vault_text){tl_bytes_str(name), value});
+    const struct tl_vault_text text = {tl_bytes_str(name), value};
+
+    if (to->repeats)
+        tl_people_repeat(to->people, &to->debt->id, &text);
+    else
+        tl_people_add(to->people, &to->debt->id, &text);
 }
 
-static void add_listed(struct tl_people *people, const struct tl_list_debt *debt,
-                       const struct tl_open_customer *row)
+static void add_listed(const struct part_sink *to, const struct tl_open_customer *row)
 {
     /* No part of the old address may stay in the new one. */
-    const bool moves = debt->stored.address != 0 && row->street[0] != '\0';
+    const bool had =
+        to->debt->stored.address != 0 || (to->debt->given.address != 0 && !to->repeats);
+    const bool moves = had && row->street[0] != '\0';
 
     for (size_t i = 0; i < PARTS; i++)
         if (part_of(row, i)[0] != '\0' || (moves && parts[i].postal))
-            add(people, debt, parts[i].name, tl_bytes_str(part_of(row, i)));
+            add(to, parts[i].name, tl_bytes_str(part_of(row, i)));
 }
 
 static const char *as_name(struct tl_bytes field)
@@ -206,8 +218,8 @@ static const char *as_part(struct tl_bytes field)
 }
 
 /* Copies the fields that `wanted` has a name for. */
-static enum tl_status add_known(struct tl_reconcile *r, struct tl_people *people,
-                                const struct tl_list_debt *debt, const struct tl_list_debt *from,
+static enum tl_status add_known(struct tl_reconcile *r, const struct part_sink *to,
+                                const struct tl_list_debt *from,
                                 const char *(*wanted)(struct tl_bytes field), struct tl_why *why)
 {
     const struct tl_vault_query query = {from->id, tl_bytes_str("import")};
@@ -217,7 +229,7 @@ static enum tl_status add_known(struct tl_reconcile *r, struct tl_people *people
 
     while (status == TL_OK && tl_list_next(&known.fields, &tl_personal_field_record, &field))
         if (wanted(field.name) != NULL)
-            add(people, debt, wanted(field.name), field.value);
+            add(to, wanted(field.name), field.value);
     if (status == TL_ERR_NOT_FOUND)
         why->field = "customers";
     return tl_why_wrap(why, status, "cannot read a customer's details from the vault");
@@ -279,19 +291,22 @@ static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
 {
     const struct tl_list_customer *customer = find(r, debt);
     const struct tl_open_customer *row = customer->row;
+    const struct part_sink name = {people, debt, name_wanted(customer) == debt->given.name};
+    const struct part_sink address = {people, debt,
+                                      address_wanted(customer) == debt->given.address};
     enum tl_status status = TL_OK;
 
     if (name_is_due(customer, debt) && customer->named != NULL)
-        status = add_known(r, people, debt, customer->named, as_name, why);
+        status = add_known(r, &name, customer->named, as_name, why);
     if (name_is_due(customer, debt) && row->name[0] != '\0')
-        add(people, debt, "name", tl_bytes_str(row->name));
+        add(&name, "name", tl_bytes_str(row->name));
     if (name_is_due(customer, debt) && row->number[0] != '\0')
-        add(people, debt, TL_LABEL_CUSTOMER, tl_bytes_str(row->number));
+        add(&name, TL_LABEL_CUSTOMER, tl_bytes_str(row->number));
     if (status != TL_OK || !address_is_due(customer, debt))
         return status;
     if (customer->address_hash == 0)
-        return add_known(r, people, debt, customer->addressed, as_part, why);
-    add_listed(people, debt, row);
+        return add_known(r, &address, customer->addressed, as_part, why);
+    add_listed(&address, row);
     return TL_OK;
 }
 

@@ -66,6 +66,7 @@ static void forget_lost(struct tl_reconcile *r)
     for (size_t i = 0; i < r->debts; i++) {
         if (!r->debt[i].lost)
             continue;
+        r->debt[i].given = r->debt[i].stored;
         r->debt[i].stored = (struct tl_stored_person){0};
         if (lost++ == 0)
             example = r->debt[i].number;
@@ -79,16 +80,26 @@ static void forget_lost(struct tl_reconcile *r)
     tl_list_customers_find(r);
 }
 
+/* A list that went by unchecked would end the search for good. */
+static enum tl_status refuse_unchecked(const struct tl_reconcile *r, struct tl_why *why)
+{
+    for (size_t i = 0; i < r->debts; i++)
+        if (is_doubtful(r, &r->debt[i], true))
+            return tl_why_set(why, TL_ERR_DENIED,
+                              "this is the source's first list since a restore, so use a key with "
+                              "the vault right to look for lost names and addresses");
+    return TL_OK;
+}
+
 enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_why *why)
 {
     struct tl_list_debt *page[TL_ASKS_PAGE];
     size_t count = 0;
     bool restored;
-    enum tl_status status;
+    enum tl_status status = follows_restore(r, &restored, why);
 
-    if (!tl_workspace_may(r->ws, TL_RIGHT_VAULT))
-        return TL_OK;
-    status = follows_restore(r, &restored, why);
+    if (status == TL_OK && !tl_workspace_may(r->ws, TL_RIGHT_VAULT))
+        return restored ? refuse_unchecked(r, why) : TL_OK;
     for (size_t i = 0; i < r->debts && status == TL_OK; i++) {
         if (is_doubtful(r, &r->debt[i], restored))
             page[count++] = &r->debt[i];

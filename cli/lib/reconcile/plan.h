@@ -70,7 +70,8 @@ struct tl_list_debt {
     char *source; /* NULL: the list's */
     struct tl_stored_person stored;
     bool erased;
-    bool lost;                     /* the vault lacks what it was given */
+    bool lost;                     /* the vault lacks what it was given, */
+    struct tl_stored_person given; /* which is this */
     bool listed;                   /* on an earlier list of some source, or a single invoice */
     int32_t single_on;             /* when it was recorded as a single invoice; or none */
     struct tl_stored_person first; /* and with what customer */
