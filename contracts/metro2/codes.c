@@ -87,6 +87,14 @@ char tl_metro2_history_code(const struct tl_metro2_summary *month)
     return 0;
 }
 
+int64_t tl_metro2_months_between(int32_t from, int32_t to)
+{
+    const struct tl_civil a = tl_date_to_civil(from);
+    const struct tl_civil b = tl_date_to_civil(to);
+
+    return ((int64_t)b.year - a.year) * 12 + ((int64_t)b.month - a.month);
+}
+
 bool tl_metro2_needs_dofd(const uint8_t status[2], uint8_t rating)
 {
     if (tl_metro2_in(tl_bytes(status, 2), "05 13"))

@@ -94,18 +94,11 @@ static void check_dofd(const struct tl_metro2_at *at, const struct tl_metro2_sum
         tl_metro2_find(at, TL_METRO2_BASE_DATE_FIRST_DELINQUENCY, TL_METRO2_RULE_DOFD_LATER);
 }
 
-static int64_t month_of(int32_t date)
-{
-    struct tl_civil civil = tl_date_to_civil(date);
-
-    return (int64_t)civil.year * 12 + civil.month;
-}
-
 /* With no date or with months between there is nothing to compare. */
 static bool next_month(const struct tl_metro2_summary *before, const struct tl_metro2_summary *now)
 {
     return before->reported_on != TL_DATE_NONE && now->reported_on != TL_DATE_NONE &&
-           month_of(now->reported_on) == month_of(before->reported_on) + 1;
+           tl_metro2_months_between(before->reported_on, now->reported_on) == 1;
 }
 
 static void check_history(const struct tl_metro2_at *at, const struct tl_metro2_summary *before,

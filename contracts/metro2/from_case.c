@@ -206,12 +206,17 @@ int32_t tl_metro2_dofd(const struct tl_case *c, const struct tl_metro2_summary *
     return dofd;
 }
 
+static int32_t information_date(const struct saying *s)
+{
+    return says(s, "13 61 62 63 64 65") && s->c->paid_on != TL_DATE_NONE ? s->c->paid_on : s->today;
+}
+
 static bool put_dates(uint8_t *base, const struct saying *s)
 {
     const struct tl_case *c = s->c;
     bool paid = says(s, "13 61 62 63 64 65");
     uint8_t rating = (uint8_t)s->rating;
-    int32_t as_of = paid && c->paid_on != TL_DATE_NONE ? c->paid_on : s->today;
+    int32_t as_of = information_date(s);
     int32_t dofd = TL_DATE_NONE;
 
     if (tl_metro2_needs_dofd((const uint8_t *)s->status, rating))
@@ -274,17 +279,31 @@ static const char *condition(const struct saying *s)
     return code;
 }
 
+/* The code of the month that lies so many before the last report's.  A later month has no data. */
+static uint8_t history_at(const struct tl_metro2_summary *before, int64_t months_earlier)
+{
+    const char own = tl_metro2_history_code(before);
+
+    if (months_earlier > (int64_t)TL_METRO2_PHP_MONTHS)
+        return 'B';
+    if (months_earlier > 0)
+        return before->php[months_earlier - 1];
+    return months_earlier == 0 && own != 0 ? (uint8_t)own : 'D';
+}
+
+/* Each place is a calendar month, counted back from the date of account information. */
 static void put_history(uint8_t *base, const struct saying *s)
 {
     uint8_t *php = base + tl_metro2_place(TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE)->start - 1;
-    char code;
+    int64_t since = 1;
 
     memset(php, s->collector && !s->profile->fill_history ? ' ' : 'B', TL_METRO2_PHP_MONTHS);
     if (s->collector || s->before == NULL)
         return;
-    memcpy(php + 1, s->before->php, TL_METRO2_PHP_MONTHS - 1);
-    code = tl_metro2_history_code(s->before);
-    php[0] = code != 0 ? (uint8_t)code : 'D';
+    if (s->before->reported_on != TL_DATE_NONE)
+        since = tl_metro2_months_between(s->before->reported_on, information_date(s));
+    for (uint32_t place = 0; place < TL_METRO2_PHP_MONTHS; place++)
+        php[place] = history_at(s->before, place + 1 - since);
 }
 
 static bool put_account(uint8_t *base, const struct saying *s, const char *ecoa)

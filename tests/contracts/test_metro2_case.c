@@ -320,6 +320,16 @@ static void history_grows_by_what_was_said(void **state)
     before = said();
     assert_int_equal(say(&c, false, &before, "2026-05-29"), TL_OK);
     holds_text(F(PAYMENT_HISTORY_PROFILE), "10BBBBBBBBBBBBBBBBBBBBBB");
+    /* The history moves by calendar months, not by files. */
+    before = said();
+    assert_int_equal(say(&c, false, &before, "2026-05-31"), TL_OK);
+    holds_text(F(PAYMENT_HISTORY_PROFILE), "10BBBBBBBBBBBBBBBBBBBBBB");
+    assert_int_equal(say(&c, false, &before, "2026-08-01"), TL_OK);
+    holds_text(F(PAYMENT_HISTORY_PROFILE), "DD210BBBBBBBBBBBBBBBBBBB");
+    assert_int_equal(say(&c, false, &before, "2026-04-29"), TL_OK);
+    holds_text(F(PAYMENT_HISTORY_PROFILE), "0BBBBBBBBBBBBBBBBBBBBBBB");
+    assert_int_equal(say(&c, false, &before, "2028-06-30"), TL_OK);
+    holds_text(F(PAYMENT_HISTORY_PROFILE), "DDDDDDDDDDDDDDDDDDDDDDDD");
 }
 
 static void some_debts_are_not_reported(void **state)

@@ -37,6 +37,24 @@ def place(consortium):
     consortium.agree()
 
 
+def own_account(owner):
+    """A creditor's first report makes a notice due, and its next file needs the first."""
+    owner.run("invoice", "I2", "900.00", date="2026-08-01", due="2026-08-30", customer="C2", name="Bo Day", street="2 Main St",
+              city="Austin", state="TX", zip="73301")
+    owner.run("vault", "put", "I2", "--add", "--field", "surname=Day", "--field", "first_name=Bo", "--field", "born=1980-01-01")
+    profile = written(owner, "own.yaml", (EXAMPLES / "metro2/creditor.yaml").read_text().replace("report: eligible", "report: all"))
+
+    def export(name, *words):
+        done = owner.run("metro2", "export", f"{owner.consortium.base}/{name}", "--vault", "--only", "I2", *words, profile=profile, check=False)
+        return " ".join((done.stdout + done.stderr).split())
+
+    said = export("own-1", "--record")
+    expect("must still be told of a negative report: 1" in said and "new payment history" not in said, said)
+    has(export("own-2"), "1 accounts that you reported before start a new payment history")
+    said = export("own-3", "--previous", f"{owner.consortium.base}/own-1")
+    expect("new payment history" not in said, said)
+
+
 def metro2_words(build, _rng):
     with Consortium(build, members=MEMBERS, genesis_options=("--first-date", "2026-06-01", "--accept-weak-quorum")) as consortium:
         place(consortium.start())
@@ -63,3 +81,4 @@ def metro2_words(build, _rng):
         code, said = correct("12.00")
         expect(code == 8 and "final" not in said, f"the second correction: {code} {said}")
         has(said, "FURNISH_CORRECT is not recorded", "the file is written, but")
+        own_account(consortium["creditor"])

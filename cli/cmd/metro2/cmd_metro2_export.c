@@ -28,9 +28,12 @@ static const struct tl_opt options[] = {
 
 static const struct tl_hint hints[] = {
     {"file", "give the name of a new file"},
+    {"negative_notice", "list them with: tally work --kind negative_notice"},
     {"previous", "see: tally metro2 check"},
     {"profile", "see docs/METRO2.md"},
     {"record", "the file was written; run the same command with --record again to record the rest"},
+    {"restarts",
+     "give --previous, and export an account that it lacks with --only and an older file"},
     {"side", "see docs/METRO2.md"},
     {"source", "set `reporter` in the profile to your own member, and give no --height"},
     {"unrecorded", "give --record for every file that you send"},

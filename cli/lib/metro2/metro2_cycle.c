@@ -9,10 +9,12 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "book/casebook.h"
 #include "client/names.h"
 #include "mapping/case_name.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
+#include "workspace/inside.h"
 #include "workspace/unrecorded.h"
 
 #include <inttypes.h>
@@ -324,6 +326,40 @@ static void warn_of_waived(const struct cycle *cycle)
                 waived);
 }
 
+/* The bureaus replace an account's history with the one in the file. */
+static void warn_of_restarts(const struct cycle *cycle)
+{
+    const struct tl_metro2_export *export = &cycle->export;
+    size_t restarts = 0;
+
+    for (size_t i = 0; i < export->lines; i++)
+        restarts += export->line[i].left_out == NULL && export->line[i].restarts;
+    if (restarts > 0)
+        tl_warn(tl_workspace_listener(cycle->ws), "restarts",
+                "%zu accounts that you reported before start a new payment history, because no "
+                "previous file has them",
+                restarts);
+}
+
+/* Rule FC-07.  The export skips an account whose notice is overdue. */
+static void warn_of_notices(const struct cycle *cycle)
+{
+    struct tl_casebook *book = NULL;
+    struct tl_why absent = {0};
+    struct tl_why ignored = {0};
+    int64_t due = 0;
+
+    if (!cycle->request->record || cycle->book == NULL || tl_metro2_is_agency(&cycle->export))
+        return;
+    if (tl_workspace_book_if_any(cycle->ws, &book, &absent, &ignored) == TL_OK && book != NULL)
+        due = tl_db_number(
+            book->db, "SELECT count(*) FROM deadline WHERE kind = 'negative_notice' AND member = ?",
+            (struct tl_cell[]){tl_cell_text(cycle->ws->key.member)}, 1, 0);
+    if (due > 0)
+        tl_warn(tl_workspace_listener(cycle->ws), "negative_notice",
+                "consumers who must still be told of a negative report: %" PRId64, due);
+}
+
 static void sum_up(const struct cycle *cycle, size_t left_out)
 {
     const struct tl_listener *listener = tl_workspace_listener(cycle->ws);
@@ -335,6 +371,8 @@ static void sum_up(const struct cycle *cycle, size_t left_out)
     warn_of_absent(cycle);
     warn_of_dropped(cycle);
     warn_of_waived(cycle);
+    warn_of_restarts(cycle);
+    warn_of_notices(cycle);
     if (!cycle->request->record && cycle->book != NULL && tl_metro2_is_agency(export) &&
         export->lines > left_out)
         tl_warn(listener, "unrecorded",

@@ -42,6 +42,7 @@ struct tl_metro2_line {
     char *deleted;     /* why it is a deletion, or NULL; owned */
     bool transferred;  /* the debt has left the reporter */
     bool waived;       /* in the file only because the profile reports all accounts */
+    bool restarts;     /* a creditor reported it before, and the previous file lacks its history */
     bool unrecordable; /* the contract would refuse its FURNISHED entry */
     char buyer[TL_MEMBER_ID_MAX + 1]; /* of a debt that was sold; else empty */
     const char *left_out;             /* why it is not in the file; NULL: it is */

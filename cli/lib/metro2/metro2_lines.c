@@ -413,6 +413,8 @@ static void report_line(struct making *m)
         tl_metro2_from_case(line->base, m->c, &m->account, m->before, line->as_of);
 
     line->balance_minor = tl_case_balance(m->c) + tl_case_pending(m->c, line->as_of);
+    line->restarts = m->before == NULL && stands_on_ledger(m) &&
+                     !tl_metro2_is_collector(m->account.account_type.ptr);
     name_buyer(m);
     if (status == TL_ERR_REFUSED && !has_custody(m))
         delete_line(m, "the debt can no longer be reported");
