@@ -390,6 +390,37 @@ static void each_decrease_is_one_payment_oldest_first(void **state)
     tl_items_free(&all);
 }
 
+static void a_return_goes_by_its_check_number(void **state)
+{
+    static const struct {
+        const char *text;
+        const char *field;
+        int64_t minor;
+        const char *wanted;
+    } rows[] = {{"RETURNED ITEM", "9999", 7700, "check number differs"},
+                {"RETURNED ITEM CHECK 9999", "", 7700, "check number differs"},
+                {"RETURNED ITEM", "000883", 7700, "000815=7700"},
+                {"RETURNED CHECK 77.00", "", 7700, "000815=7700"},
+                {"RETURNED CHECK NO. 7002", "", 5000, "INV-1004=5000"},
+                {"RETURNED CHECK 7002 ALDER CAFE", "", 5000, "check number differs"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct tl_item *item;
+
+        customers();
+        all.first_on = TODAY - 40;
+        world_line(&all, "JOHN SMITH 000815", 7700, 3)->line.check = "883";
+        (void)world_line(&all, "CHECK 7001 ALDER CAFE INV-1001", 5000, 3);
+        (void)world_line(&all, "CHECK 7002 BIRCH TOOLS INV-1004", 5000, 3);
+        item = world_line(&all, rows[i].text, -rows[i].minor, 1);
+        item->line.check = rows[i].field;
+        world_match(&all);
+        check(item, rows[i].wanted);
+        tl_items_free(&all);
+    }
+}
+
 static void a_return_waits_with_its_payment(void **state)
 {
     const struct tl_item *item[4];
@@ -601,6 +632,7 @@ int main(void)
         cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
         cmocka_unit_test(the_amount_alone_decides_nothing_else),
         cmocka_unit_test(each_decrease_is_one_payment_oldest_first),
+        cmocka_unit_test(a_return_goes_by_its_check_number),
         cmocka_unit_test(a_return_waits_with_its_payment),
         cmocka_unit_test(a_deposit_is_offered_the_invoices_that_fell_together),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),

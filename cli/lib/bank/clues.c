@@ -316,6 +316,39 @@ static bool is_something_else(const struct tl_tokens *t, size_t at)
                                                  after->len == 2 && after->mark != ' '));
 }
 
+/* 0: the text is not a number. */
+static uint64_t number_of(struct tl_bytes text)
+{
+    uint64_t number = 0;
+
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.ptr[i] < '0' || text.ptr[i] > '9' || number > UINT64_MAX / 100u)
+            return 0;
+        number = 10u * number + (uint64_t)(text.ptr[i] - '0');
+    }
+    return number;
+}
+
+/* CHK is left out, because it also stands before the end of an account's number. */
+uint64_t tl_clues_check_number(const struct tl_bank_line *line)
+{
+    struct tl_tokens t;
+
+    if (line->check[0] != '\0')
+        return number_of(tl_bytes_str(line->check));
+    tl_tokens_read(&t, line->text);
+    for (size_t at = 1; at < t.count; at++) {
+        const struct tl_token *token = &t.token[at];
+        const bool goes_on = at + 1u < t.count && token[1].digits && token[1].gap == 1 &&
+                             token[1].mark != ' '; /* as an amount or a date */
+
+        if (token->digits && !goes_on &&
+            tl_token_is_among(&t, word_before(&t, at), " CHECK CK CHEQUE CHQ SCHECK "))
+            return number_of(tl_bytes(t.folded + token->at, token->len));
+    }
+    return 0;
+}
+
 static struct tl_places without_zeros(const struct scan *s, size_t at)
 {
     const struct tl_token *token = &s->t->token[at];

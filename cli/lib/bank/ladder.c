@@ -297,7 +297,7 @@ static const char *misfit_of(struct climb *c, int64_t whole)
     if (whole == 0)
         return is_closed;
     if (c->names > 1 && open > 0)
-        return "the invoices that it names do not add up to the amount";
+        return "the named invoices' balances do not add up to the amount";
     if (c->minor > 2 * whole && others.count > 0)
         return "it is far more than the invoice";
     if (open > 0 && tl_fit_sets(&others, found) == 1 && found[0].count == 1 &&

@@ -23,6 +23,8 @@ struct search {
     struct tl_item *item;
     const struct tl_clues *clues;
     struct tl_tokens words;
+    uint64_t check; /* the return's check number, or 0 */
+    size_t checks_read;
     size_t compared;
     size_t read;    /* credits whose clues were found */
     enum sign sign; /* of those in `best` */
@@ -138,6 +140,9 @@ static void consider(struct search *s, struct tl_item *credit)
         (gone && !came_back_elsewhere(s, credit)))
         return;
     sign = sign_of(s, credit);
+    if (sign != NONE && s->check != 0 && s->checks_read++ < WORDS_MOST &&
+        tl_clues_check_number(&credit->line) == s->check)
+        sign = SAME_ID;
     if (sign == NONE || sign < s->sign)
         return;
     if (sign > s->sign)
@@ -202,6 +207,13 @@ static bool names_debt(const struct search *s, const struct tl_item *credit)
            (tl_clues_mention(s->clues, debt) || tl_clues_name(s->clues, &s->all->debts.debt[debt]));
 }
 
+/* It only waits, because some banks list a deposit under the number of its slip. */
+static bool is_other_check(const struct search *s, const struct tl_item *credit)
+{
+    return s->check != 0 && s->sign != SAME_ID && tl_clues_check_number(&credit->line) != 0 &&
+           tl_clues_check_number(&credit->line) != s->check;
+}
+
 static const char *objection_to(const struct search *s)
 {
     const struct tl_bank_debts *d = &s->all->debts;
@@ -218,6 +230,8 @@ static const char *objection_to(const struct search *s)
         return "money went out to a customer: it may be a return or a refund";
     if (s->count > 1)
         return "several payments fit this return";
+    if (is_other_check(s, credit))
+        return "its check number differs from the payment's";
     if (line->booked_on > s->all->today)
         return "it is dated in the future";
     if (s->sign == AMOUNT && (line->booked_on - credit->line.booked_on > SOON_DAYS ||
@@ -332,7 +346,8 @@ const char tl_item_no_payment[] = "named, but has no such payment";
 void tl_return_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
 {
     const struct tl_bank_line *line = &item->line;
-    struct search s = {.all = all, .item = item, .clues = clues};
+    struct search s = {
+        .all = all, .item = item, .clues = clues, .check = tl_clues_check_number(line)};
     const char *objection;
 
     tl_tokens_read(&s.words, line->payer);

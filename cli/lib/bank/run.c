@@ -181,6 +181,17 @@ static enum tl_status connect_if_needed(struct tl_bank_run *run, struct tl_works
     return TL_OK;
 }
 
+static void tell_pending(const struct tl_listener *listener, const struct tl_bank_input *input)
+{
+    size_t pending = 0;
+
+    for (size_t i = 0; i < input->file.totals; i++)
+        pending += input->file.total[i].not_booked;
+    if (pending > 0)
+        tl_inform(listener, NULL, "pending entries of '%s' that were left out: %zu", input->path,
+                  pending);
+}
+
 static enum tl_status verdict(const struct tl_bank_run *run)
 {
     const struct tl_listener *listener = tl_workspace_listener(run->b.ws);
@@ -194,6 +205,7 @@ static enum tl_status verdict(const struct tl_bank_run *run)
         if (input->held != NULL)
             tl_warn(listener, input->accepted ? NULL : field, "'%s' is %s: %s", input->path,
                     input->accepted ? "accepted, although it would be held" : "held", input->held);
+        tell_pending(listener, input);
         held = held || (input->held != NULL && !input->accepted);
     }
     for (size_t i = 0; i < run->b.all.count; i++)
