@@ -239,6 +239,16 @@ def unearned(c):
     c.does("dispute creditor U1", 0, "has not begun")
 
 
+def accrued(c):
+    """At 36.5% a year, 1,000.00 earns 1.00 a day.  The printed balance has it through the last closed day."""
+    c.load(("R1", "C80", 100000))
+    c.node.run("submit", "AGREEMENT_AMEND", "--set", "rate_bp=3650", "--set", "daycount=ACT/365F", "--set", f"from_on={day(-20)}",
+               case=c.case("R1")["case"], date=day(-20))
+    printed = c.node.ask("pay", "R1", "510.00", date=day(-10))
+    shown = c.case("R1")["owed_minor"]
+    expect(printed["entries"][0]["balance_minor"] == printed["customer"][0]["balance_minor"] == shown == 50500, f"{printed}, not {shown}")
+
+
 def everyday(build, rng):
     with Consortium(build, members=(("creditor", "creditor,bureau,admin"), ("agency", "agency"))) as consortium:
         consortium.start()
@@ -252,3 +262,4 @@ def everyday(build, rng):
         lists(c)
         move(c)
         unearned(c)
+        accrued(c)

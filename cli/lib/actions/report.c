@@ -43,14 +43,20 @@ static void set_day(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, text);
 }
 
+/* With the interest that is not booked yet, as the case's page and the reports show it. */
+static int64_t net_of(const struct tl_acting *now, const struct tl_case *c)
+{
+    return tl_case_net(c) + tl_case_owed(c, now->book->closed_on) - tl_case_balance(c);
+}
+
 static int64_t net_now(const struct tl_acting *now, const struct tl_act_debt *debt, uint16_t type)
 {
     for (size_t i = 0; i < now->debts; i++)
         if (memcmp(now->debt[i].c.id.b, debt->c.id.b, TL_ID_BYTES) == 0)
-            return tl_case_net(&now->debt[i].c);
+            return net_of(now, &now->debt[i].c);
     /* The debt is not the member's now: it has ended, or changed hands with its balance. */
     return type >= TL_ENTRY_PLACEMENT_OFFER && type <= TL_ENTRY_PLACEMENT_RETURN
-               ? tl_case_net(&debt->c)
+               ? net_of(now, &debt->c)
                : 0;
 }
 
@@ -102,7 +108,7 @@ static struct tl_json *customer_rows(const struct tl_acting *now)
         seen[currency] = true;
         for (size_t k = i; k < now->debts; k++)
             if (now->debt[k].c.currency == currency && now->debt[k].c.owner == now->debt[i].c.owner)
-                sum[tl_case_net(&now->debt[k].c) < 0] += tl_case_net(&now->debt[k].c);
+                sum[tl_case_net(&now->debt[k].c) < 0] += net_of(now, &now->debt[k].c);
         row = tl_json_object();
         tl_json_set_str(row, "customer", now->customer);
         tl_json_set_int(row, "credit_minor", -sum[1]);

@@ -116,11 +116,12 @@ struct tl_request_standing tl_request_stands(struct tl_request_run *r)
     const struct tl_debtor_facts *debtor = tl_request_debtor(r, r->own);
     const struct tl_dealing *dealing = tl_dealing_of(debtor, (uint8_t)r->a.self);
     const bool begun = c->validation_until_on != TL_DATE_NONE;
+    const int64_t accrued = tl_case_owed(c, r->a.book->closed_on) - tl_case_balance(c);
     struct tl_request_standing s = {.consumer = c->debt_class == TL_DEBT_CONSUMER,
                                     .collector = tl_act_regime(&r->a, c) == TL_REGIME_FDCPA,
                                     .ended = tl_case_ended(c),
                                     .disputed = c->disputes.count > 0,
-                                    .owed_minor = tl_case_net(c),
+                                    .owed_minor = tl_case_net(c) + accrued,
                                     .currency = c->currency,
                                     .paused = (c->holds >> TL_HOLD_HARDSHIP & 1u) != 0,
                                     .ceased = (debtor->d.holds >> TL_HOLD_CEASE & 1u) != 0,
