@@ -83,6 +83,12 @@ static void first_communication_again(struct tl_facets *facets)
     facets->f.collector_on = first;
 }
 
+/* The list has only a collector's messages, and only the newest. */
+static bool lists_all_sent(const struct run *r, const struct tl_facets *facets)
+{
+    return tl_author_is_collector(r) && facets->f.letters.count < TL_LETTERS_MAX;
+}
+
 /* What comes back was not sent: 12 CFR 1006.42(a), comment 34(b)(5)-1. */
 void tl_apply_delivery(struct run *r, struct work *w, const struct tl_entry *e,
                        const struct tl_body_delivery *b)
@@ -108,7 +114,8 @@ void tl_apply_delivery(struct run *r, struct work *w, const struct tl_entry *e,
             first_communication_again(facets);
         return;
     }
-    tl_finding(r, w, TL_DECISION_ALERT, e->type, "nothing of that name was sent");
+    if (!tl_run_has(r, FIX_VERDICT) || lists_all_sent(r, facets))
+        tl_finding(r, w, TL_DECISION_ALERT, e->type, "nothing of that name was sent");
 }
 
 /* Comment 6(d)(4)(iii)-2: the next collector may go on writing to the address that the last one
