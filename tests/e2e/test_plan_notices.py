@@ -20,6 +20,17 @@ def told(m, day):
     return by_customer
 
 
+def told_after_a_reply(m, day):
+    """A stranger's reply pauses each customer that it names, but not the notice of an automatic payment."""
+    m.replies.add("From: law@example.org\nSubject: INV-1\n\nI write about INV-1, INV-2 and INV-3, above all INV-2.\n")
+    sent = told(m, day)
+    replies = m.ask("send", "replies")
+    same((sorted(sent), len(replies)), ([3], 3), "emails and replies while the reply waits")
+    for reply in replies:
+        m.tally("send", "done", reply["id"])
+    return sent | told(m, day)
+
+
 def authorize(portal, processor, number):
     visitor = portal.sign_in(number)
     processor.pay(hosted(visitor.get(visitor.debt + "/autopay"), "Continue", agree="yes"))
@@ -57,7 +68,7 @@ def plan_notices(build, rng):
         same(sorted(sent), [1, 3], "the day after the payment")
         has(sent[1], "not received your agreed payment of $100.00", "June 10, 2070")
         has(sent[3], "automatic payment of $100.00", "was declined")
-        sent = told(m, 10)
+        sent = told_after_a_reply(m, 10)
         same(sorted(sent), [1, 2, 3], "before the second payment")
         has(sent[1], "is $100.00, due on June 17, 2070")
 

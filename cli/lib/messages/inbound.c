@@ -20,6 +20,7 @@ struct receiving {
     struct tl_given given;
     struct tl_journal_row message; /* that it is about; without an id if there is none */
     bool named;                    /* by its id, and not only by the address */
+    bool by_number;                /* by neither, but by an account number in the text */
     struct tl_alias id;
     struct tl_alias address;
     int64_t time_s;
@@ -31,6 +32,8 @@ static bool take_numbered(void *host, const struct tl_label *label)
     struct receiving *r = host;
     char hex[2u * TL_ID_BYTES + 1u];
 
+    if (r->message.id[0] != '\0')
+        return false;
     tl_hex(hex, tl_bytes(label->case_id.b, TL_ID_BYTES));
     return !tl_journal_find(r->records,
                             TL_JOURNAL_SELECT
@@ -39,14 +42,13 @@ static bool take_numbered(void *host, const struct tl_label *label)
                             hex, &r->message);
 }
 
-/* A stranger's words prove nothing, so this only pauses the customer until a person has read them.
- */
-static void find_by_number(struct receiving *r, const char *text)
+/* Shows `take` the debts of each word that may be an account number. */
+static void each_numbered(struct receiving *r, const char *text,
+                          bool (*take)(void *host, const struct tl_label *label))
 {
     static const char breaks[] = " \t\r\n,;:!?#()<>[]\"'";
 
-    for (size_t words = 0; text != NULL && words < NUMBER_WORDS_MAX && r->message.id[0] == '\0';
-         words++) {
+    for (size_t words = 0; text != NULL && words < NUMBER_WORDS_MAX; words++) {
         size_t len;
 
         text += strspn(text, breaks);
@@ -55,7 +57,7 @@ static void find_by_number(struct receiving *r, const char *text)
             return;
         if (len >= 3 && len <= 64 && strcspn(text, "0123456789") < len)
             tl_labels_numbered(r->records, tl_bytes(text, len - (text[len - 1u] == '.')),
-                               &(struct tl_label_visitor){take_numbered, r});
+                               &(struct tl_label_visitor){take, r});
         text += len;
     }
 }
@@ -75,9 +77,11 @@ static void find_message(struct receiving *r)
                                                 "', '" TL_UNSENT "') ORDER BY time_s DESC LIMIT 1",
                               r->address.text, &r->message);
     }
-    if (r->kind == TL_INBOUND_REPLY) {
-        find_by_number(r, r->in->subject);
-        find_by_number(r, r->in->text);
+    /* A stranger's words prove nothing, so this only pauses until a person has read them. */
+    r->by_number = r->kind == TL_INBOUND_REPLY && r->message.id[0] == '\0';
+    if (r->by_number) {
+        each_numbered(r, r->in->subject, take_numbered);
+        each_numbered(r, r->in->text, take_numbered);
     }
 }
 
@@ -193,6 +197,22 @@ static bool keep(struct receiving *r)
     return added == 1;
 }
 
+/* An attorney may write about several customers.  Each gets a copy, and waits for an answer. */
+static bool keep_for_further(void *host, const struct tl_label *label)
+{
+    const struct receiving *first = host;
+    struct receiving r = *first;
+
+    r.message = (struct tl_journal_row){.id = ""};
+    if (take_numbered(&r, label))
+        return true;
+    if (strcmp(r.message.customer.text, first->message.customer.text) != 0) {
+        r.id = tl_alias_of(r.records, first->id.text, r.message.customer.text);
+        (void)keep(&r);
+    }
+    return false;
+}
+
 static void stop(struct receiving *r, const struct tl_alias *address)
 {
     const enum tl_way way = r->in->way;
@@ -239,6 +259,10 @@ static void apply(struct receiving *r)
 {
     struct tl_journal_row *m = &r->message;
 
+    if (r->by_number) {
+        each_numbered(r, r->in->subject, keep_for_further);
+        each_numbered(r, r->in->text, keep_for_further);
+    }
     /* Whatever answers a message proves that it left. */
     if (r->named && m->way != TL_WAY_VOICE &&
         (tl_journal_is(m, TL_UNCLEAR) || tl_journal_is(m, TL_SENDING)))

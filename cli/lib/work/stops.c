@@ -19,6 +19,12 @@ struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct t
     return tl_customer_alias(o->records, due);
 }
 
+/* The law sets the day of a notice, and an automatic payment does not wait for its own. */
+static bool may_wait(const struct tl_due *due)
+{
+    return due->kind != TL_DUE_NOTICE && due->automatic_minor == 0;
+}
+
 bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)
 {
     const enum tl_way way = o->request.way;
@@ -30,8 +36,7 @@ bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)
     alias[0] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.email);
     alias[1] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.phone);
     alias[2] = tl_outgoing_customer(o, tl_outgoing_due(o, step));
-    /* The law sets the day of a notice. */
-    for (size_t i = 0; i < 3 && tl_outgoing_due(o, step)->kind != TL_DUE_NOTICE; i++)
+    for (size_t i = 0; i < 3 && may_wait(tl_outgoing_due(o, step)); i++)
         if (tl_reply_waits(o->records, &alias[i])) {
             tl_outgoing_defer(o, step, "the customer's reply waits for a person", 0);
             return false;
