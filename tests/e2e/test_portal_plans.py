@@ -67,6 +67,8 @@ def move_and_change(portal, maya):
     shown = portal.node.ask("plan", "show", "A-0418")["payments"]
     same([row["amount_minor"] for row in shown], [7000] * 17, "what staff see")
     portal.node.run("plan", "end", "A-0418")
+    portal.node.run("invoice", "TINY", "4.00", customer="T1", name="Tiny Tim", due=today(-1), date=today(-9))
+    expect("too small" in portal.node.run("plan", "show", "TINY").stderr, "a small debt has no offers and no reason")
     review = maya.get(maya.debt + "/plan").submit("Review this plan", plan="6", date=today(3))
     portal.node.run("dispute", "A-0418")
     same(review.submit("Agree to this plan").path, maya.debt, "where a disputed debt's form leads")

@@ -93,18 +93,21 @@ static void emit(struct tl_offering *o, struct tl_sink *sink)
     const struct tl_listener *listener = tl_workspace_listener(o->a.ws);
     struct tl_arranged arranged;
     struct tl_offers offers;
+    struct tl_json *rows;
 
     tl_arranged_read(o, &arranged);
     if (o->a.status != TL_OK)
         return;
     tl_offers_draw(&offers, &o->law, o->c, o->today);
+    rows = offer_rows(&offers);
     if (offers.closed != TL_MENU_OPEN)
         tl_inform(listener, NULL, "no offers: %s", tl_menu_closed_text(offers.closed));
     else if (o->c->segments.count != 0 && offers.count <= 1)
         tl_inform(listener, NULL, "the menu has no plans for a debt on which interest runs");
-    o->a.status =
-        tl_emit(sink, &tl_plan_show_shape,
-                (struct tl_json *[]){offer_rows(&offers), payment_rows(&arranged)}, o->a.why);
+    else if (tl_json_count(rows) == 0)
+        tl_inform(listener, NULL, "no offers: the balance is too small for the menu's plans");
+    o->a.status = tl_emit(sink, &tl_plan_show_shape,
+                          (struct tl_json *[]){rows, payment_rows(&arranged)}, o->a.why);
 }
 
 enum tl_status tl_plan_show(struct tl_workspace *ws, const struct tl_target *target,
