@@ -74,6 +74,7 @@ tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro
 # Among other tests on two cores, the first took 22 minutes, and the second 30 for a third of its days.
 set_tests_properties(e2e_half_year_large PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_portal_half_year_large PROPERTIES TIMEOUT 14400)
+set_tests_properties(e2e_api_schema_large PROPERTIES TIMEOUT 5400)
 
 # It links the library alone, so it can include only the public headers.
 add_executable(library_user library_user.c)

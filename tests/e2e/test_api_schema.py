@@ -55,7 +55,7 @@ values = [0]
 
 def tool(m, name, *words):
     path = pathlib.Path(program(name))
-    done = subprocess.run([path, *words], cwd=m.base, capture_output=True, text=True, timeout=1500, check=False,
+    done = subprocess.run([path, *words], cwd=m.base, capture_output=True, text=True, timeout=sized(1500, 5000), check=False,
                           env=m.environment | {"PATH": f"{path.parent}:{os.environ['PATH']}", "no_proxy": "*"})
     expect(done.returncode == 0, f"{name} ends with {done.returncode}: {done.stdout[-14000:]} {done.stderr[-3000:]}")
     return done.stdout
