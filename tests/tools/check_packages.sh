@@ -80,7 +80,7 @@ fetched() {
 cached() {
     [ "${CMAKE_C_COMPILER_LAUNCHER:-}" = ccache ] || return 0
     fetched "$builder" ccache
-    mkdir -p "$builder/ccache"
+    mkdir -p "$builder/ccache" "$(ccache -k cache_dir)"
     mount --bind "$(ccache -k cache_dir)" "$builder/ccache"
     compiler='CMAKE_C_COMPILER_LAUNCHER=ccache CCACHE_DIR=/ccache'
 }
