@@ -219,16 +219,19 @@ static void deliver(struct tl_vault_store *from, struct tl_vault_store *to, uint
     memcpy(sealed, parcel.sealed.ptr, TL_VAULT_SEALED_BYTES);
 }
 
-static void parcels_share_a_key_exchange_until_the_sync(void **state)
+static void parcels_share_a_key_exchange_until_an_erasure(void **state)
 {
     struct tl_vault_store *from = open_store(state, "o", &owner);
     struct tl_vault_store *to = open_store(state, "g", &agency);
+    const struct tl_id erased = id_of(1);
     uint8_t sealed[3][TL_VAULT_SEALED_BYTES];
+    uint32_t gone;
 
     tl_vault_store_pack(to, !packing); /* members pass a change of rules one after another */
     deliver(from, to, 1, sealed[0]);
-    deliver(from, to, 2, sealed[1]);
     assert_int_equal(tl_vault_store_settle(from), TL_OK);
+    deliver(from, to, 2, sealed[1]);
+    assert_int_equal(tl_vault_store_destroy(from, &erased, NULL, 0, &gone), TL_OK);
     deliver(from, to, 3, sealed[2]);
     assert_int_equal(memcmp(sealed[0], sealed[1], TL_PUBKEY_BYTES) == 0, packing);
     assert_memory_not_equal(sealed[1], sealed[2], TL_PUBKEY_BYTES);
@@ -867,7 +870,7 @@ int main(void)
         ON_DISK(many_people_settle_at_once),
         ON_DISK(what_is_put_comes_back_sealed),
         ON_DISK(a_parcel_is_held_to_its_commitment),
-        ON_DISK(parcels_share_a_key_exchange_until_the_sync),
+        ON_DISK(parcels_share_a_key_exchange_until_an_erasure),
         ON_DISK(the_destroyed_is_gone_from_both_copies),
         ON_DISK(what_the_ledger_never_heard_of_expires),
         ON_DISK(one_old_copy_of_the_keys_is_healed),

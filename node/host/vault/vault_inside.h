@@ -28,7 +28,7 @@ struct tl_vault_store {
     struct tl_packs packs;
     bool packing;                                    /* see tl_vault_store_pack */
     struct tl_vault_shortcut *shortcut;              /* to keys that `key` sealed, by their slots */
-    struct tl_vault_series sending[TL_VAULT_SERIES]; /* until the next sync */
+    struct tl_vault_series sending[TL_VAULT_SERIES]; /* both until the next erasure */
     struct tl_vault_series receiving[TL_VAULT_SERIES];
     uint8_t plain[TL_VAULT_RECORD_BYTES];
     uint8_t box[TL_VAULT_RECORD_BYTES + TL_VAULT_OVERHEAD];

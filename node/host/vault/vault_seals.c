@@ -45,13 +45,23 @@ enum tl_status tl_vault_key_keep(struct tl_vault_store *s, const struct tl_vault
     return tl_vault_keys_put(s->keys, slot, locked);
 }
 
+/* The receiver's series, else an unused one, else any. */
+static struct tl_vault_series *series_to(struct tl_vault_store *s, const struct tl_pubkey *to)
+{
+    for (struct tl_vault_series *at = s->sending; at < s->sending + TL_VAULT_SERIES; at++) {
+        if (!at->begun || memcmp(at->to.b, to->b, sizeof to->b) == 0)
+            return at;
+    }
+    return &s->sending[to->b[0] % TL_VAULT_SERIES];
+}
+
 enum tl_status tl_vault_key_seal(struct tl_vault_store *s, uint8_t out[TL_VAULT_SEALED_BYTES],
                                  const struct tl_vault_data_key *key, struct tl_bytes blob,
                                  const struct tl_pubkey *to)
 {
     if (!s->packing)
         return tl_vault_seal(out, key, to);
-    return tl_vault_seal_next(out, &s->sending[to->b[0] % TL_VAULT_SERIES], key, blob, to);
+    return tl_vault_seal_next(out, series_to(s, to), key, blob, to);
 }
 
 enum tl_status tl_vault_key_unseal(struct tl_vault_store *s, struct tl_bytes sealed,
@@ -118,6 +128,8 @@ enum tl_status tl_vault_key_destroy(struct tl_vault_store *s, const struct tl_va
 {
     if (slot->place.pack == 0)
         tl_wipe(shortcut_of(s, slot), sizeof *s->shortcut);
+    /* They would open parcels of erased data. */
+    tl_wipe(s->sending, sizeof s->sending);
     tl_wipe(s->receiving, sizeof s->receiving);
     return tl_vault_keys_destroy(s->keys, &slot->case_id, slot->mark);
 }

@@ -348,7 +348,6 @@ enum tl_status tl_vault_store_settle(struct tl_vault_store *s)
     const enum tl_status ended = tl_packs_end(&s->packs);
     enum tl_status st = tl_blob_sync_all(&s->unsynced);
 
-    tl_wipe(s->sending, sizeof s->sending); /* they would open parcels of erased data */
     if (st == TL_OK)
         st = ended;
     if (st == TL_OK)
