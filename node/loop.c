@@ -375,6 +375,10 @@ static void after_mail(struct tl_node *node)
         tl_bodies_prune(node);
     }
     tl_durable_flush(node);
+    if (node->vaults != NULL)
+        tl_workers_wake(node->vaults->thread);
+    if (node->net != NULL)
+        tl_net_flush(node->net);
 }
 
 enum tl_status tl_node_run(struct tl_node *node)

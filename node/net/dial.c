@@ -242,19 +242,23 @@ void tl_dial_free(struct dial *dial)
     free(dial);
 }
 
-void tl_dial_send(struct dial *dial, enum tl_message number, struct tl_bytes body)
+void tl_dial_queue(struct dial *dial, enum tl_message number, struct tl_bytes body)
 {
-    bool first;
+    (void)pthread_mutex_lock(&dial->lock);
+    if (!dial->up || !tl_share_admits(dial->waiting.len, body.len, dial->plan.queue_bytes) ||
+        !tl_frames_put(&dial->waiting, number, body))
+        dial->dropped++;
+    (void)pthread_mutex_unlock(&dial->lock);
+}
+
+void tl_dial_flush(struct dial *dial)
+{
+    bool waits;
 
     (void)pthread_mutex_lock(&dial->lock);
-    first = dial->waiting.count == 0;
-    if (!dial->up || !tl_share_admits(dial->waiting.len, body.len, dial->plan.queue_bytes) ||
-        !tl_frames_put(&dial->waiting, number, body)) {
-        dial->dropped++;
-        first = false;
-    }
+    waits = dial->waiting.count != 0;
     (void)pthread_mutex_unlock(&dial->lock);
-    if (first)
+    if (waits)
         (void)pthread_cond_signal(&dial->changed);
 }
 

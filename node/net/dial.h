@@ -37,8 +37,10 @@ TL_MUST_USE enum tl_status tl_dial_new(struct dial **out, const struct dial_plan
                                        struct tl_why *why);
 /* tl_dial_free ends the thread; NULL is fine. */
 void tl_dial_free(struct dial *dial);
-/* tl_dial_send copies a frame into the queue or drops it.  Any thread. */
-void tl_dial_send(struct dial *dial, enum tl_message number, struct tl_bytes body);
+/* tl_dial_queue copies a frame into the queue or drops it.  It may wait there for tl_dial_flush.
+ * Any thread. */
+void tl_dial_queue(struct dial *dial, enum tl_message number, struct tl_bytes body);
+void tl_dial_flush(struct dial *dial);
 /* tl_dial_wake ends the rest before the next try.  Any thread. */
 void tl_dial_wake(struct dial *dial);
 /* tl_dial_seen fills in out, sent, dropped and refused. */

@@ -101,11 +101,26 @@ bool tl_net_knows(struct tl_net *net, uint32_t member, uint32_t level)
 
 /* PROTOCOL A.12-4: A member MUST NOT send a message to a member that has not said the level it came
  * with. */
-void tl_net_send(struct tl_net *net, uint32_t member, enum tl_message number, struct tl_bytes body)
+void tl_net_queue(struct tl_net *net, uint32_t member, enum tl_message number, struct tl_bytes body)
 {
     TL_CHECK(member < net->members && body.len <= TL_FRAME_BYTES_MAX);
     if (net->peer[member].dial != NULL && tl_net_knows(net, member, tl_message_level(number)))
-        tl_dial_send(net->peer[member].dial, number, body);
+        tl_dial_queue(net->peer[member].dial, number, body);
+}
+
+void tl_net_flush(struct tl_net *net)
+{
+    for (uint32_t m = 0; m < net->members; m++) {
+        if (net->peer[m].dial != NULL)
+            tl_dial_flush(net->peer[m].dial);
+    }
+}
+
+void tl_net_send(struct tl_net *net, uint32_t member, enum tl_message number, struct tl_bytes body)
+{
+    tl_net_queue(net, member, number, body);
+    if (net->peer[member].dial != NULL)
+        tl_dial_flush(net->peer[member].dial);
 }
 
 void tl_net_broadcast(struct tl_net *net, enum tl_message number, struct tl_bytes body)

@@ -158,7 +158,7 @@ void tl_vaults_send_parcel(struct tl_node *node, const struct tl_vault_job *job,
     if (!still_wanted(node, *at))
         return;
     tl_record_write(&tl_vault_delivery_record, &body, &out);
-    tl_net_send(node->net, job->member, TL_MSG_VAULT, tl_buf_bytes(&out));
+    tl_net_queue(node->net, job->member, TL_MSG_VAULT, tl_buf_bytes(&out));
 }
 
 void tl_vaults_peer_up(struct tl_node *node, uint32_t member)

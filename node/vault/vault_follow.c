@@ -233,7 +233,7 @@ static void parcel_taken(struct tl_node *node, const struct tl_vault_job *job,
     if (status == TL_OK) {
         tl_vaults_came(node->vaults, &job->case_id);
         tl_record_write(&tl_vault_ack_record, &ack, &out);
-        tl_net_send(node->net, job->member, TL_MSG_VAULT_ACK, tl_buf_bytes(&out));
+        tl_net_queue(node->net, job->member, TL_MSG_VAULT_ACK, tl_buf_bytes(&out));
         /* It may have been revoked meanwhile, and it replaces an older one. */
         tl_vaults_follow_again(node, &job->case_id);
     } else if (tl_status_fault(status) == TL_FAULT_PEER) {

@@ -289,18 +289,25 @@ void tl_vaults_log_failure(const struct tl_vault_job *job, enum tl_status status
                tl_log_str("reason", tl_status_text(status)));
 }
 
-static size_t room_for(const struct tl_vault_job *job)
+static bool comes_again(const struct tl_vault_job *job)
 {
-    const bool in_bulk = job->task == TL_VAULT_TASK_FOLLOW || job->task == TL_VAULT_TASK_WRAP ||
-                         job->task == TL_VAULT_TASK_TAKE;
+    return job->task == TL_VAULT_TASK_FOLLOW || job->task == TL_VAULT_TASK_WRAP ||
+           job->task == TL_VAULT_TASK_TAKE;
+}
 
-    return in_bulk ? BULK_JOBS_MAX : JOBS_MAX;
+/* What comes by the thousand waits for the end of the loop's turn, and so shares a sync. */
+static bool hand_over(struct tl_vaults *v, struct tl_vault_job *job)
+{
+    if (tl_workers_busy(v->thread) >= (comes_again(job) ? BULK_JOBS_MAX : JOBS_MAX))
+        return false;
+    return comes_again(job) || job->task == TL_VAULT_TASK_ACK
+               ? tl_workers_queue(v->thread, &job->job)
+               : tl_workers_give(v->thread, &job->job);
 }
 
 bool tl_vaults_give(struct tl_vaults *v, struct tl_vault_job *job)
 {
-    if (job != NULL && tl_workers_busy(v->thread) < room_for(job) &&
-        tl_workers_give(v->thread, &job->job))
+    if (job != NULL && hand_over(v, job))
         return true;
     tl_vault_job_free(job);
     return false;

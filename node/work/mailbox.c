@@ -93,6 +93,19 @@ bool tl_mailbox_post(struct tl_mailbox *box, struct tl_mail *mail)
     return admitted;
 }
 
+void tl_mailbox_post_all(struct tl_mailbox *box, struct tl_mail *first)
+{
+    struct tl_mail *last = first;
+
+    while (last->next != NULL)
+        last = last->next;
+    (void)pthread_mutex_lock(&box->lock);
+    *box->last = first;
+    box->last = &last->next;
+    (void)pthread_mutex_unlock(&box->lock);
+    (void)pthread_cond_signal(&box->came);
+}
+
 static struct timespec deadline_after(uint64_t wait_ms)
 {
     struct timespec ts;

@@ -46,20 +46,19 @@ static struct tl_job *take(struct tl_workers *w)
 
 static void report(struct tl_workers *w, struct tl_job *jobs, enum tl_status settled)
 {
-    struct tl_job *next;
+    struct tl_mail *first = jobs->mail;
+    size_t count = 0;
 
-    for (struct tl_job *job = jobs; job != NULL; job = next) {
-        struct tl_mail *mail = job->mail;
-
-        next = job->next;
-        mail->status = job->status == TL_OK ? settled : job->status;
-        mail->work = job;
+    for (struct tl_job *job = jobs; job != NULL; job = job->next, count++) {
+        job->mail->status = job->status == TL_OK ? settled : job->status;
+        job->mail->work = job;
+        job->mail->next = job->next != NULL ? job->next->mail : NULL;
         job->mail = NULL;
-        (void)pthread_mutex_lock(&w->lock);
-        w->busy--;
-        (void)pthread_mutex_unlock(&w->lock);
-        TL_CHECK(tl_mailbox_post(w->plan.report_to, mail));
     }
+    (void)pthread_mutex_lock(&w->lock);
+    w->busy -= count;
+    (void)pthread_mutex_unlock(&w->lock);
+    tl_mailbox_post_all(w->plan.report_to, first);
 }
 
 static enum tl_status logged(enum tl_status status, struct tl_why *why)
@@ -151,7 +150,7 @@ void tl_workers_free(struct tl_workers *w)
     free(w);
 }
 
-bool tl_workers_give(struct tl_workers *w, struct tl_job *job)
+bool tl_workers_queue(struct tl_workers *w, struct tl_job *job)
 {
     job->next = NULL;
     job->mail = tl_mail_new(w->plan.report_as, TL_MAIL_OURS, TL_BYTES_NONE);
@@ -162,6 +161,24 @@ bool tl_workers_give(struct tl_workers *w, struct tl_job *job)
     w->last = &job->next;
     w->busy++;
     (void)pthread_mutex_unlock(&w->lock);
+    return true;
+}
+
+void tl_workers_wake(struct tl_workers *w)
+{
+    bool waits;
+
+    (void)pthread_mutex_lock(&w->lock);
+    waits = w->first != NULL;
+    (void)pthread_mutex_unlock(&w->lock);
+    if (waits)
+        (void)pthread_cond_signal(&w->work);
+}
+
+bool tl_workers_give(struct tl_workers *w, struct tl_job *job)
+{
+    if (!tl_workers_queue(w, job))
+        return false;
     (void)pthread_cond_signal(&w->work);
     return true;
 }
@@ -170,6 +187,7 @@ void tl_workers_drain(struct tl_workers *w)
 {
     const struct timespec moment = {0, 200000};
 
+    tl_workers_wake(w);
     while (tl_workers_busy(w) > 0)
         (void)nanosleep(&moment, NULL);
 }

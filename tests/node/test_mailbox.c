@@ -174,6 +174,33 @@ static void test_a_group_settles_once(void **state)
     tl_mailbox_free(box);
 }
 
+static void test_queued_jobs_run_at_a_wake_or_a_drain(void **state)
+{
+    void (*const wakes[])(struct tl_workers *) = {tl_workers_wake, tl_workers_drain};
+    struct tl_mailbox *box = tl_mailbox_new(1u << 20);
+    struct tl_workers *workers =
+        tl_workers_new(&(struct tl_workers_plan){1, box, TL_MAIL_VAULT, settle, NULL});
+    size_t bad = 0;
+    int ran = 0;
+
+    (void)state;
+    for (int round = 0; round < 20; round++) {
+        for (int i = 0; i < 10; i++) {
+            struct count_job *c = calloc(1, sizeof *c);
+
+            assert_non_null(c);
+            *c = (struct count_job){.job = {.run = run}, .number = 10 * round + i, .order = &ran};
+            assert_true(tl_workers_queue(workers, &c->job));
+        }
+        wakes[round % 2](workers);
+        assert_int_equal(collect(box, 10, &bad), 10);
+    }
+    assert_int_equal(ran, 200);
+    assert_int_equal(tl_workers_busy(workers), 0);
+    tl_workers_free(workers);
+    tl_mailbox_free(box);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -182,6 +209,7 @@ int main(void)
         cmocka_unit_test(test_an_empty_share_takes_a_mail_longer_than_it),
         cmocka_unit_test(test_every_job_reports_once),
         cmocka_unit_test(test_a_group_settles_once),
+        cmocka_unit_test(test_queued_jobs_run_at_a_wake_or_a_drain),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

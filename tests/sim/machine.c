@@ -168,6 +168,16 @@ bool tl_workers_give(struct tl_workers *w, struct tl_job *job)
     return true;
 }
 
+bool tl_workers_queue(struct tl_workers *w, struct tl_job *job)
+{
+    return tl_workers_give(w, job);
+}
+
+void tl_workers_wake(struct tl_workers *w)
+{
+    (void)w;
+}
+
 static void run_and_report(struct tl_workers *w, struct tl_job *job)
 {
     struct tl_mail *mail = tl_mail_new(w->plan.report_as, TL_MAIL_OURS, TL_BYTES_NONE);
@@ -278,6 +288,16 @@ void tl_net_send(struct tl_net *net, uint32_t member, enum tl_message number, st
     (void)net;
     if (member != machine()->member && host_knows(machine(), member))
         net_send(machine(), member, (uint32_t)number, body);
+}
+
+void tl_net_queue(struct tl_net *net, uint32_t member, enum tl_message number, struct tl_bytes body)
+{
+    tl_net_send(net, member, number, body);
+}
+
+void tl_net_flush(struct tl_net *net)
+{
+    (void)net;
 }
 
 void tl_net_broadcast(struct tl_net *net, enum tl_message number, struct tl_bytes body)

@@ -58,6 +58,8 @@ void tl_mail_free(struct tl_mail *mail);
 /* tl_mailbox_post takes `mail`.  False: the source is over its share, the mail
  * is still the caller's. */
 TL_MUST_USE bool tl_mailbox_post(struct tl_mailbox *box, struct tl_mail *mail);
+/* tl_mailbox_post_all takes a list of our own mail, which is not empty, and wakes the loop once. */
+void tl_mailbox_post_all(struct tl_mailbox *box, struct tl_mail *first);
 
 /* tl_mailbox_take waits up to `wait_ms` for mail and takes all there is, as a
  * list in order of posting; NULL when none came. */

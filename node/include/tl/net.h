@@ -126,6 +126,11 @@ void tl_net_close(struct tl_net *net);
  * said that it knows the message. */
 void tl_net_send(struct tl_net *net, uint32_t member, enum tl_message number, struct tl_bytes body);
 void tl_net_broadcast(struct tl_net *net, enum tl_message number, struct tl_bytes body);
+/* tl_net_queue is tl_net_send, but the frame may wait for tl_net_flush, so that many leave
+ * together. */
+void tl_net_queue(struct tl_net *net, uint32_t member, enum tl_message number,
+                  struct tl_bytes body);
+void tl_net_flush(struct tl_net *net);
 /* tl_net_farewell sends the members of a bitmap their last frame and gives it a moment to
  * leave, before tl_net_close.  It promises as little as tl_net_send. */
 void tl_net_farewell(struct tl_net *net, uint32_t members, enum tl_message number,

@@ -45,6 +45,10 @@ void tl_workers_free(struct tl_workers *workers);
 
 /* tl_workers_give takes `job`.  False: out of memory, the job is the caller's. */
 TL_MUST_USE bool tl_workers_give(struct tl_workers *workers, struct tl_job *job);
+/* tl_workers_queue does the same, but the job may wait for tl_workers_wake.  So a thread that is
+ * quicker than the caller still gets many jobs at once. */
+TL_MUST_USE bool tl_workers_queue(struct tl_workers *workers, struct tl_job *job);
+void tl_workers_wake(struct tl_workers *workers);
 /* Jobs given and not yet reported. */
 size_t tl_workers_busy(struct tl_workers *workers);
 /* tl_workers_drain waits until none is left: what jobs read may change then. */
