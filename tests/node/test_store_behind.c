@@ -210,6 +210,64 @@ static void a_key_read_ahead_is_never_stale(void **state)
     tl_store_rocksdb_close(store);
 }
 
+static void write_bucket(struct tl_store *store, uint32_t number, const char *value)
+{
+    const struct tl_key key = tl_key_bucket(number);
+
+    assert_int_equal(value != NULL ? tl_store_put(store, tl_key_bytes(&key), tl_bytes_str(value))
+                                   : tl_store_del(store, tl_key_bytes(&key)),
+                     TL_OK);
+}
+
+static void assert_buckets(struct tl_store *store, const char *const value[4])
+{
+    for (uint32_t number = 0; number < 4; number++) {
+        const struct tl_key key = tl_key_bucket(number);
+        struct tl_bytes found;
+
+        assert_int_equal(tl_store_get(store, tl_key_bytes(&key), &found),
+                         value[number] != NULL ? TL_OK : TL_ERR_NOT_FOUND);
+        assert_true(value[number] == NULL || tl_bytes_eq(found, tl_bytes_str(value[number])));
+    }
+}
+
+static bool goes_on(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    (void)key;
+    (void)value;
+    return *(bool *)context;
+}
+
+static void buckets_are_the_committed_ones_before_and_after_a_scan(void **state)
+{
+    static const uint8_t ends[] = {TL_KEY_BUCKET, TL_KEY_BUCKET + 1u};
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+
+    for (uint32_t number = 0; number < 3; number++)
+        write_bucket(store, number, "old");
+    assert_int_equal(tl_store_commit(store, false), TL_OK);
+    assert_int_equal(tl_store_rocksdb_finish(store), TL_OK);
+    tl_store_rocksdb_close(store);
+    store = open_store(state, "db", TL_STORE_BEHIND);
+    write_bucket(store, 0, "newer");
+    assert_int_equal(tl_store_commit(store, false), TL_OK);
+    for (uint32_t whole = 0; whole < 2; whole++) {
+        assert_int_equal(
+            tl_store_scan(store, tl_bytes(ends, 1), tl_bytes(ends + 1, 1), goes_on, &(bool){whole}),
+            TL_OK);
+        assert_buckets(store, (const char *[]){"newer", "old", "old", NULL});
+    }
+    write_bucket(store, 2, "abandoned");
+    tl_store_abandon(store);
+    write_bucket(store, 1, NULL);
+    write_bucket(store, 3, "first");
+    write_bucket(store, 3, "last");
+    assert_buckets(store, (const char *[]){"newer", "old", "old", NULL});
+    assert_int_equal(tl_store_commit(store, false), TL_OK);
+    assert_buckets(store, (const char *[]){"newer", NULL, "old", "last"});
+    tl_store_rocksdb_close(store);
+}
+
 static uint32_t files_at(struct tl_store *store, int level)
 {
     const rocksdb_livefiles_t *files = tl_rocksdb.livefiles(((struct rocks *)store)->db);
@@ -355,6 +413,7 @@ int main(void)
         IN_SCRATCH(a_crash_takes_derived_keys_back_to_one_commit),
         IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
         IN_SCRATCH(a_key_read_ahead_is_never_stale),
+        IN_SCRATCH(buckets_are_the_committed_ones_before_and_after_a_scan),
         IN_SCRATCH(many_leaves_go_below_the_level_where_state_is_merged),
         IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),
         IN_SCRATCH(a_damaged_block_past_the_tip_is_not_passed_over),

@@ -63,10 +63,10 @@ static void land(struct tl_behind *b, struct job *job, char fault[TL_STORE_FAULT
         (void)snprintf(fault, TL_STORE_FAULT_MAX, "not enough memory to write the state");
         return;
     }
+    tl_rocks_note_seen(b->r, &b->writes); /* while they are in the ring's order */
     tl_behind_pause(b);
     tl_land(b->r, &b->writes, &error);
     tl_behind_resume(b);
-    tl_rocks_note_seen(b->r, &b->writes);
     if (error != NULL) {
         (void)snprintf(fault, TL_STORE_FAULT_MAX, "cannot write the state: %s", error);
         tl_rocksdb.free(error);

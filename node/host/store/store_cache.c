@@ -91,6 +91,15 @@ static struct tl_cached cached_of(const struct item *item)
                               item->absent};
 }
 
+/* Eight keys with consecutive numbers, such as leaves, share a line of the processor's cache. */
+static inline uint64_t mix(const struct tl_cache *cache, struct tl_bytes key)
+{
+    const uint8_t last = key.ptr[key.len - 1u];
+    const uint64_t rest = tl_mix(cache->seed, tl_bytes(key.ptr, key.len - 1u));
+
+    return (rest + (last >> 3) * (uint64_t)0x9e3779b97f4a7c18u) ^ (last & 7u);
+}
+
 static uint64_t *bucket_of(const struct tl_cache *cache, uint64_t mixed)
 {
     return &cache->bucket[mixed & (buckets_of(cache) - 1u)];
@@ -108,16 +117,17 @@ struct place {
     uint64_t at;     /* of the key's newest item; 0 if none */
 };
 
-static struct place find(const struct tl_cache *cache, struct tl_bytes key)
+/* It looks at no item below position `from`. */
+static struct place find(const struct tl_cache *cache, struct tl_bytes key, uint64_t from)
 {
-    const uint64_t mixed = tl_mix(cache->seed, key);
+    const uint64_t mixed = mix(cache, key);
     struct place p = {bucket_of(cache, mixed), mark_of(mixed), 0, 0};
     uint64_t at = (*p.bucket >> MARK_BITS) * GRAIN;
 
     if (!is_live(cache, at))
         return p;
     p.newest = at;
-    while ((*p.bucket & p.mark) != 0 && is_live(cache, at)) {
+    while ((*p.bucket & p.mark) != 0 && at >= from && is_live(cache, at)) {
         const struct item *item = item_at(cache, at);
 
         if (tl_bytes_eq(key_of(item), key)) {
@@ -216,7 +226,7 @@ void tl_cache_clear(struct tl_cache *cache)
 
 bool tl_cache_get(struct tl_cache *cache, struct tl_bytes key, struct tl_cached *out)
 {
-    const uint64_t at = cache->used[key.ptr[0]] ? find(cache, key).at : 0;
+    const uint64_t at = cache->used[key.ptr[0]] ? find(cache, key, 0).at : 0;
 
     if (at != 0)
         *out = cached_of(item_at(cache, at));
@@ -229,7 +239,7 @@ bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
     struct item *item = NULL;
 
     if (room_left(cache) > cache->size / 2u && kept->value.len < cache->size / 8u) {
-        const struct place p = find(cache, kept->key);
+        const struct place p = find(cache, kept->key, cache->head);
 
         item = append(cache, &p, kept->key, kept->absent ? 0 : kept->value.len + SPARE_BYTES);
     }
@@ -248,16 +258,28 @@ bool tl_cache_fits(const struct tl_cache *cache, const struct tl_gathered *write
 
 void tl_cache_fetch_place(const struct tl_cache *cache, struct tl_bytes key)
 {
-    __builtin_prefetch(bucket_of(cache, tl_mix(cache->seed, key)));
+    tl_prefetch(bucket_of(cache, mix(cache, key)));
+}
+
+static void fetch_newest(const struct tl_cache *cache, struct tl_bytes key, uint64_t from)
+{
+    const uint64_t mixed = mix(cache, key);
+    const uint64_t bucket = *bucket_of(cache, mixed);
+    const uint64_t at = (bucket >> MARK_BITS) * GRAIN;
+
+    if ((bucket & mark_of(mixed)) != 0 && at >= from)
+        tl_prefetch(item_at(cache, at));
 }
 
 void tl_cache_fetch_item(const struct tl_cache *cache, struct tl_bytes key)
 {
-    const uint64_t mixed = tl_mix(cache->seed, key);
-    const uint64_t bucket = *bucket_of(cache, mixed);
+    fetch_newest(cache, key, 0);
+}
 
-    if ((bucket & mark_of(mixed)) != 0)
-        __builtin_prefetch(item_at(cache, (bucket >> MARK_BITS) * GRAIN));
+/* A write may replace only an item of the open batch. */
+static uint64_t changeable_from(const struct tl_cache *cache)
+{
+    return cache->open != 0 ? cache->open : cache->head;
 }
 
 void tl_cache_expect(const struct tl_cache *cache, const struct tl_gathered *writes, size_t next)
@@ -265,7 +287,7 @@ void tl_cache_expect(const struct tl_cache *cache, const struct tl_gathered *wri
     if (next + 2u * AHEAD < writes->count)
         tl_cache_fetch_place(cache, writes->write[next + 2u * AHEAD].key);
     if (next + AHEAD < writes->count)
-        tl_cache_fetch_item(cache, writes->write[next + AHEAD].key);
+        fetch_newest(cache, writes->write[next + AHEAD].key, changeable_from(cache));
 }
 
 static bool list_room(struct list *list)
@@ -285,10 +307,10 @@ static bool list_room(struct list *list)
 
 bool tl_cache_write(struct tl_cache *cache, const struct tl_cached *written)
 {
-    const struct place p = find(cache, written->key);
+    const struct place p = find(cache, written->key, changeable_from(cache));
     const size_t len = written->value.len;
     struct list *list = &cache->unwritten[written->key.ptr[0]];
-    struct item *item = cache->open != 0 && p.at >= cache->open ? item_at(cache, p.at) : NULL;
+    struct item *item = p.at != 0 ? item_at(cache, p.at) : NULL;
     const bool again = item != NULL && item->written;
 
     if (!list_room(list))

@@ -7,6 +7,9 @@
 /* What is kept between batches. */
 #define KEPT_BYTES ((size_t)32 << 20)
 #define CLASSES    256u
+/* So much of a key is copied beside its place.  That is all of a numbered key, so most of sorting
+ * needs no look at the bytes, which lie all over memory. */
+#define NEAR_BYTES 9u
 
 /* Makes room for `more` items of `unit` bytes behind the first `used`. */
 static bool grow(void **memory, size_t *room, size_t used, size_t more, size_t unit)
@@ -29,25 +32,21 @@ static bool grow(void **memory, size_t *room, size_t used, size_t more, size_t u
     return true;
 }
 
-static uint64_t prefix_of(struct tl_bytes key)
-{
-    uint8_t first[8] = {0};
-
-    if (key.len != 0)
-        memcpy(first, key.ptr, key.len < sizeof first ? key.len : sizeof first);
-    return tl_get_u64be(first);
-}
-
 enum tl_status tl_gathered_borrow(struct tl_gathered *all, struct tl_bytes key,
                                   struct tl_bytes value, bool deletes)
 {
     void *writes = all->write;
+    uint8_t near[NEAR_BYTES] = {0};
 
+    if (key.len >= sizeof near)
+        memcpy(near, key.ptr, sizeof near);
+    for (size_t i = 0; key.len < sizeof near && i < key.len; i++)
+        near[i] = key.ptr[i];
     if (!grow(&writes, &all->room, all->count, 1, sizeof *all->write))
         return TL_ERR_NO_MEMORY;
     all->write = writes;
     all->write[all->count++] =
-        (struct tl_gathered_write){prefix_of(key), all->used, key, value, deletes};
+        (struct tl_gathered_write){tl_get_u64be(near + 1), all->used, key, value, near[0], deletes};
     all->used += key.len + value.len;
     return TL_OK;
 }
@@ -68,16 +67,24 @@ enum tl_status tl_gathered_add(struct tl_gathered *all, struct tl_bytes key, str
     return tl_gathered_borrow(all, key, value, deletes);
 }
 
+static int by_key(const struct tl_gathered_write *a, const struct tl_gathered_write *b)
+{
+    if (a->class_byte != b->class_byte)
+        return a->class_byte < b->class_byte ? -1 : 1;
+    if (a->prefix != b->prefix)
+        return a->prefix < b->prefix ? -1 : 1;
+    if (a->key.len > NEAR_BYTES && b->key.len > NEAR_BYTES)
+        return tl_bytes_cmp(a->key, b->key);
+    return a->key.len < b->key.len ? -1 : a->key.len > b->key.len;
+}
+
 /* By key, then by age. */
 static int compare(const void *left, const void *right)
 {
     const struct tl_gathered_write *a = left;
     const struct tl_gathered_write *b = right;
-    int order;
+    const int order = by_key(a, b);
 
-    if (a->prefix != b->prefix)
-        return a->prefix < b->prefix ? -1 : 1;
-    order = tl_bytes_cmp(a->key, b->key);
     if (order != 0)
         return order;
     return a->at < b->at ? -1 : a->at > b->at;
@@ -92,11 +99,6 @@ void tl_gathered_end(struct tl_gathered *all)
         write->key.ptr = all->bytes + write->at;
         write->value.ptr = write->key.ptr + write->key.len;
     }
-}
-
-static uint32_t class_of(const struct tl_gathered_write *write)
-{
-    return (uint32_t)(write->prefix >> 56);
 }
 
 static void sort_run(struct tl_gathered_write *write, size_t count)
@@ -118,11 +120,11 @@ static bool sort_by_class(struct tl_gathered *all)
     if (sorted == NULL)
         return false;
     for (size_t i = 0; i < all->count; i++)
-        next[class_of(&all->write[i]) + 1u]++;
+        next[all->write[i].class_byte + 1u]++;
     for (size_t c = 1; c < CLASSES; c++)
         next[c] += next[c - 1];
     for (size_t i = 0; i < all->count; i++)
-        sorted[next[class_of(&all->write[i])]++] = all->write[i];
+        sorted[next[all->write[i].class_byte]++] = all->write[i];
     for (size_t c = 0, from = 0; c < CLASSES; from = next[c++])
         sort_run(sorted + from, next[c] - from);
     free(all->write);
@@ -141,8 +143,7 @@ void tl_gathered_sort(struct tl_gathered *all)
     if (all->count < CLASSES || !sort_by_class(all))
         sort_run(all->write, all->count);
     for (size_t i = 0; i < all->count; i++) {
-        if (i + 1 < all->count && all->write[i].prefix == all->write[i + 1].prefix &&
-            tl_bytes_eq(all->write[i].key, all->write[i + 1].key))
+        if (i + 1 < all->count && by_key(&all->write[i], &all->write[i + 1]) == 0)
             continue;
         all->write[kept++] = all->write[i];
     }

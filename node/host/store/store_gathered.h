@@ -18,10 +18,11 @@
 #include <stdbool.h>
 
 struct tl_gathered_write {
-    uint64_t prefix; /* of the key, as a number */
+    uint64_t prefix; /* the eight bytes after the key's first, as a number */
     size_t at;       /* of key and value in the batch's bytes */
     struct tl_bytes key;
     struct tl_bytes value;
+    uint8_t class_byte; /* the key's first */
     bool deletes;
 };
 

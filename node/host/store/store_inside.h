@@ -10,6 +10,7 @@
 
 #include "rocksdb_library.h"
 #include "store_ahead.h"
+#include "store_buckets.h"
 #include "store_cache.h"
 #include "store_gathered.h"
 #include "store_seen.h"
@@ -40,6 +41,7 @@ struct rocks {
     rocksdb_writeoptions_t *write_fast;
     struct tl_gathered gathered;
     struct tl_cache *cache;             /* of derived keys */
+    struct tl_buckets *buckets;         /* or NULL */
     struct tl_seen *seen;               /* state and buckets that RocksDB has; or NULL */
     struct tl_ahead *ahead;             /* or NULL */
     struct tl_key hint[TL_STORE_HINTS]; /* expected, and not looked up yet */

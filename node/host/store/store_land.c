@@ -5,6 +5,7 @@
 #include "store_inside.h"
 
 #include "tl/keys.h"
+#include "tl/pages.h"
 
 #include <ctype.h>
 #include <fcntl.h>
@@ -57,6 +58,13 @@ static void through_log(const struct rocks *r, const struct tl_gathered *all, ch
     tl_rocksdb.writebatch_destroy(batch);
 }
 
+/* Sorted writes lie all over the ring, each value right after its key. */
+static void fetch_early(const struct tl_gathered_write *w)
+{
+    for (size_t at = 0; at < w->key.len + w->value.len && at < 1024u; at += 64u)
+        tl_prefetch(w->key.ptr + at);
+}
+
 /* Finishing syncs the file. */
 static void write_file(const rocksdb_options_t *options, const char *path,
                        const struct tl_gathered_write *w, size_t count, char **error)
@@ -66,9 +74,8 @@ static void write_file(const rocksdb_options_t *options, const char *path,
 
     tl_rocksdb.sstfilewriter_open(file, path, error);
     for (; count > 0 && *error == NULL; count--, w++) {
-        /* Sorted writes lie all over the ring, so the processor fetches each one early. */
-        for (size_t at = 0; count > 4 && at < w[4].value.len && at < 512u; at += 64u)
-            __builtin_prefetch(w[4].value.ptr + at);
+        if (count > 4)
+            fetch_early(w + 4);
         if (w->deletes)
             tl_rocksdb.sstfilewriter_delete(file, (const char *)w->key.ptr, w->key.len, error);
         else
@@ -93,9 +100,9 @@ static void read_ahead(const char *path)
         (void)close(fd);
 }
 
-static bool is_past(size_t part, struct tl_bytes key)
+static bool is_past(size_t part, uint8_t class_byte)
 {
-    return part + 1u < PARTS && key.ptr[0] >= parts[part + 1u].from;
+    return part + 1u < PARTS && class_byte >= parts[part + 1u].from;
 }
 
 /* Hashes do not compress.  A file of keys that are numbered by leaf has all of its range, so a
@@ -116,7 +123,7 @@ static void write_files(const struct rocks *r, const struct tl_gathered *all, st
         size_t to = from;
         size_t bytes = 0;
 
-        for (; to < all->count && !is_past(part, all->write[to].key); to++)
+        for (; to < all->count && !is_past(part, all->write[to].class_byte); to++)
             bytes += all->write[to].key.len + all->write[to].value.len;
         if (to == from || bytes < parts[part].bytes_least)
             continue;

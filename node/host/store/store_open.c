@@ -12,6 +12,8 @@
 
 /* Two batches that wait or land (store_behind.c), and the commit that ends one. */
 #define CACHE_BYTES (256 * TL_MIB)
+/* The buckets of about a million keys. */
+#define BUCKET_BYTES (64 * TL_MIB)
 /* For a store that writes at once. */
 #define SMALL_CACHE_BYTES (128 * TL_MIB)
 /* Address space for all that a node may have left unwritten, which a reader derives in memory. */
@@ -157,6 +159,7 @@ void tl_store_rocksdb_close(struct tl_store *store)
     tl_rocksdb.cache_destroy(r->blocks);
     tl_gathered_free(&r->gathered);
     tl_cache_free(r->cache);
+    tl_buckets_free(r->buckets);
     tl_seen_free(r->seen);
     free(r);
 }
@@ -292,9 +295,11 @@ static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
     if (status != TL_OK)
         return format_failed(r, status, "write", r->path, why);
     r->cache = tl_cache_new(CACHE_BYTES);
+    r->buckets = tl_buckets_new(BUCKET_BYTES);
     r->seen = tl_seen_new();
     r->ahead = tl_ahead_new(r->db, r->family);
-    r->defers = r->cache != NULL && r->ahead != NULL && r->seen != NULL && tl_behind_start(r);
+    r->defers = r->cache != NULL && r->buckets != NULL && r->ahead != NULL && r->seen != NULL &&
+                tl_behind_start(r);
     return r->defers ? TL_OK : no_memory(r->path, why);
 }
 

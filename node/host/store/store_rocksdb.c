@@ -3,6 +3,7 @@
 
 #include "tl/check.h"
 #include "tl/keys.h"
+#include "tl/pages.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -106,9 +107,14 @@ static void follow_hints(struct rocks *r)
 static void rocks_expect(struct tl_store *store, struct tl_bytes key)
 {
     struct rocks *r = rocks_of(store);
+    struct tl_cached bucket = {.key = key};
 
     if (r->ahead == NULL || !tl_key_is_derived(key) || key.len > sizeof r->hint[0].b)
         return;
+    if (tl_buckets_get(r->buckets, &bucket)) {
+        tl_prefetch(bucket.value.ptr);
+        return;
+    }
     if (r->hints == TL_STORE_HINTS)
         follow_hints(r);
     memcpy(r->hint[r->hints].b, key.ptr, key.len);
@@ -132,6 +138,13 @@ static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
     return status;
 }
 
+static bool get_from_memory(struct rocks *r, struct tl_cached *found)
+{
+    return tl_buckets_get(r->buckets, found) ||
+           (r->cache != NULL && tl_key_is_derived(found->key) &&
+            tl_cache_get(r->cache, found->key, found));
+}
+
 static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)
 {
     struct rocks *r = rocks_of(store);
@@ -139,7 +152,7 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
     enum tl_status status = TL_OK;
 
     tl_rocks_unpin(r);
-    if (r->cache == NULL || !tl_key_is_derived(key) || !tl_cache_get(r->cache, key, &found))
+    if (!get_from_memory(r, &found))
         status = get_stored(r, &found);
     *value = found.value;
     return status == TL_OK && found.absent ? TL_ERR_NOT_FOUND : status;
@@ -170,10 +183,9 @@ static void visit_all(rocksdb_iterator_t *it, struct tl_cache_cursor *cursor, tl
     }
 }
 
-static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, struct tl_bytes to,
-                                 tl_store_visit *visit, void *context)
+static enum tl_status scan(struct rocks *r, struct tl_bytes from, struct tl_bytes to,
+                           tl_store_visit *visit, void *context)
 {
-    struct rocks *r = rocks_of(store);
     struct tl_cache_cursor cursor;
     rocksdb_readoptions_t *options;
     rocksdb_iterator_t *it;
@@ -197,6 +209,39 @@ static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, s
     tl_rocksdb.iter_destroy(it);
     tl_rocksdb.readoptions_destroy(options);
     return error == NULL ? TL_OK : store_fault(r, error);
+}
+
+struct bucket_scan {
+    struct tl_buckets *table;
+    tl_store_visit *visit;
+    void *context;
+    bool stopped;
+};
+
+static bool visit_bucket(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    struct bucket_scan *s = context;
+
+    tl_buckets_set(s->table, &(struct tl_cached){key, value, false});
+    s->stopped = !s->visit(s->context, key, value);
+    return !s->stopped;
+}
+
+/* A chain reads all buckets when it opens, which fills the table. */
+static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, struct tl_bytes to,
+                                 tl_store_visit *visit, void *context)
+{
+    struct rocks *r = rocks_of(store);
+    struct bucket_scan all = {r->buckets, visit, context, false};
+    enum tl_status status;
+
+    if (from.len != 1 || from.ptr[0] != TL_KEY_BUCKET || to.len != 1 ||
+        to.ptr[0] != TL_KEY_BUCKET + 1u)
+        return scan(r, from, to, visit, context);
+    status = scan(r, from, to, visit_bucket, &all);
+    if (status == TL_OK && !all.stopped)
+        tl_buckets_complete(r->buckets);
+    return status;
 }
 
 /* ---- writing ---- */
@@ -291,6 +336,17 @@ static enum tl_status defer(struct rocks *r)
     return any && r->behind != NULL ? tl_behind_committed(r) : TL_OK;
 }
 
+static void copy_buckets(struct rocks *r)
+{
+    for (size_t i = 0; i < r->gathered.count; i++) {
+        const struct tl_gathered_write *w = &r->gathered.write[i];
+
+        if (i + 8u < r->gathered.count)
+            tl_buckets_fetch(r->buckets, w[8].key);
+        tl_buckets_set(r->buckets, &(struct tl_cached){w->key, w->value, w->deletes});
+    }
+}
+
 /* A batch ends only between two commits, so one that might not fit goes straight to RocksDB. */
 static enum tl_status commit_behind(struct rocks *r, bool sync)
 {
@@ -327,7 +383,9 @@ static enum tl_status rocks_commit(struct tl_store *store, bool sync)
         status = defer(r);
     else
         status = r->defers ? commit_behind(r, sync) : commit_through(r, sync);
-    if (status != TL_OK)
+    if (status == TL_OK)
+        copy_buckets(r);
+    else
         atomic_store(&r->wounded, true);
     tl_gathered_clear(&r->gathered);
     return status;

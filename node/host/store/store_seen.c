@@ -42,7 +42,7 @@ static uint64_t bits_of(uint64_t mixed)
 
 void tl_seen_fetch(const struct tl_seen *seen, struct tl_bytes key)
 {
-    __builtin_prefetch(&seen->word[tl_mix(seen->seed, key) % WORDS]);
+    tl_prefetch(&seen->word[tl_mix(seen->seed, key) % WORDS]);
 }
 
 void tl_seen_add(struct tl_seen *seen, struct tl_bytes key)

@@ -18,4 +18,12 @@ void tl_pages_give_back(void *memory, size_t len);
  * wait some milliseconds for their next allocation. */
 void tl_pages_trim_heap(void);
 
+/* tl_prefetch has the processor load this address soon.  Without the second statement, gcc drops
+ * the calls of a function that does nothing else. */
+static inline void tl_prefetch(const void *address)
+{
+    __builtin_prefetch(address);
+    __asm__ volatile("");
+}
+
 #endif
