@@ -123,19 +123,27 @@ static enum tl_status decode_parts(struct tl_block_parts *parts, struct tl_bytes
     status = tl_header_decode(&parts->header, parts->block.header);
     if (status != TL_OK)
         return status;
-    status = tl_record_decode(&tl_justification_record, &parts->just, parts->block.justification);
-    if (status != TL_OK)
-        return status;
-    return check_roots(parts);
+    return tl_record_decode(&tl_justification_record, &parts->just, parts->block.justification);
 }
 
-enum tl_status tl_block_decode(struct tl_block_parts *parts, struct tl_bytes bytes)
+enum tl_status tl_block_split(struct tl_block_parts *parts, struct tl_bytes bytes)
 {
     enum tl_status status = decode_parts(parts, bytes);
 
     if (status == TL_OK)
         tl_header_hash(&parts->hash, parts->block.header);
     else
+        memset(parts, 0, sizeof *parts);
+    return status;
+}
+
+enum tl_status tl_block_decode(struct tl_block_parts *parts, struct tl_bytes bytes)
+{
+    enum tl_status status = tl_block_split(parts, bytes);
+
+    if (status == TL_OK)
+        status = check_roots(parts);
+    if (status != TL_OK)
         memset(parts, 0, sizeof *parts);
     return status;
 }

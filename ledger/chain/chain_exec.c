@@ -556,32 +556,48 @@ static enum tl_status check_on_base(struct tl_chain *chain, const struct base *b
     return status;
 }
 
-enum tl_status tl_chain_check(struct tl_chain *chain, struct tl_bytes bytes, const char **why)
+static enum tl_status check_parts(struct tl_chain *chain, const struct tl_block_parts *parts,
+                                  struct tl_bytes bytes, const char **why)
 {
-    struct tl_block_parts parts;
     struct base base;
     enum tl_status status;
 
-    *why = "the block is not in canonical form";
-    status = tl_block_decode(&parts, bytes);
-    if (status != TL_OK)
-        return status;
     *why = NULL;
-    if (tl_chain_slot_find(chain, &parts.hash) != NULL)
+    if (tl_chain_slot_find(chain, &parts->hash) != NULL)
         return TL_OK;
-    if (parts.header.height <= chain->tip.height) {
+    if (parts->header.height <= chain->tip.height) {
         *why = "the block is not above the final height";
         return TL_ERR_STALE;
     }
-    status = find_base(chain, &parts.header.parent_hash, &base);
+    status = find_base(chain, &parts->header.parent_hash, &base);
     *why = "this node does not have the parent block";
     if (status != TL_OK)
         return status;
     *why = "this node has not seen the end of the previous epoch";
-    if (base.ends && !base.final && parts.header.kind == TL_BLOCK_NORMAL &&
-        parts.header.epoch == base.mark.number)
+    if (base.ends && !base.final && parts->header.kind == TL_BLOCK_NORMAL &&
+        parts->header.epoch == base.mark.number)
         return TL_ERR_NOT_FOUND;
-    return check_on_base(chain, &base, &parts, bytes, why);
+    return check_on_base(chain, &base, parts, bytes, why);
+}
+
+static const char not_canonical[] = "the block is not in canonical form";
+
+enum tl_status tl_chain_check(struct tl_chain *chain, struct tl_bytes bytes, const char **why)
+{
+    struct tl_block_parts parts;
+    const enum tl_status status = tl_block_decode(&parts, bytes);
+
+    *why = not_canonical;
+    return status == TL_OK ? check_parts(chain, &parts, bytes, why) : status;
+}
+
+enum tl_status tl_chain_check_known(struct tl_chain *chain, struct tl_bytes bytes, const char **why)
+{
+    struct tl_block_parts parts;
+    const enum tl_status status = tl_block_split(&parts, bytes);
+
+    *why = not_canonical;
+    return status == TL_OK ? check_parts(chain, &parts, bytes, why) : status;
 }
 
 /* ---- refuting ---- */

@@ -3,6 +3,7 @@
 
 #include "tl/block.h"
 #include "tl/check.h"
+#include "tl/hash_batch.h"
 #include "tl/keys.h"
 
 #include <string.h>
@@ -19,22 +20,23 @@ uint32_t tl_twigs_in(uint32_t entries)
 
 /* ---- making ---- */
 
-static void add_envelope(struct tl_twigs *out, struct tl_list entries)
+/* Takes the twig's entries off the list.  The empty domain is a leaf's tag, a zero byte. */
+static void add_twig(struct tl_twigs *out, struct tl_list *entries)
 {
-    uint32_t complete = tl_twigs_in(entries.count) * TWIG_ENTRIES;
+    struct tl_hash_batch batch = {.count = 0};
+    struct tl_hash leaf[TWIG_ENTRIES];
     struct tl_entry_bytes entry;
     struct tl_frontier run;
-    struct tl_hash leaf;
 
-    tl_frontier_init(&run);
-    for (uint32_t i = 0; i < complete && tl_list_next(&entries, &tl_entry_bytes_record, &entry);) {
-        tl_merkle_leaf(&leaf, entry.bytes);
-        tl_frontier_add(&run, &leaf);
-        if (++i % TWIG_ENTRIES != 0)
-            continue;
-        out->root[out->count++] = run.peak[TL_TWIG_LEVEL];
-        tl_frontier_init(&run);
+    for (uint32_t i = 0; i < TWIG_ENTRIES; i++) {
+        TL_CHECK(tl_list_next(entries, &tl_entry_bytes_record, &entry));
+        tl_hash_batch_add(&batch, &(struct tl_hash_job){&leaf[i], "", entry.bytes, TL_BYTES_NONE});
     }
+    tl_hash_batch_end(&batch);
+    tl_frontier_init(&run);
+    for (uint32_t i = 0; i < TWIG_ENTRIES; i++)
+        tl_frontier_add(&run, &leaf[i]);
+    out->root[out->count++] = run.peak[TL_TWIG_LEVEL];
 }
 
 void tl_twigs_of(struct tl_twigs *out, struct tl_bytes block)
@@ -52,7 +54,8 @@ void tl_twigs_of(struct tl_twigs *out, struct tl_bytes block)
             out->count = 0;
             return;
         }
-        add_envelope(out, envelope.entries);
+        for (uint32_t left = tl_twigs_in(envelope.entries.count); left > 0; left--)
+            add_twig(out, &envelope.entries);
     }
 }
 

@@ -11,12 +11,12 @@ static enum tl_status execute(struct tl_node *node, const struct tl_hash *hash, 
 
     if (body == NULL)
         return TL_ERR_NOT_FOUND;
-    st = tl_chain_check(node->chain, body->bytes, why);
+    st = tl_chain_check_known(node->chain, body->bytes, why);
     if (st != TL_ERR_NOT_FOUND || depth == 0)
         return st;
     /* NOLINTNEXTLINE(misc-no-recursion): at most as deep as the chain has slots */
     st = execute(node, &body->block.parent_hash, depth - 1, why);
-    return st == TL_OK ? tl_chain_check(node->chain, body->bytes, why) : st;
+    return st == TL_OK ? tl_chain_check_known(node->chain, body->bytes, why) : st;
 }
 
 enum tl_status tl_agree_execute(struct tl_node *node, const struct tl_hash *hash, const char **why)

@@ -44,7 +44,7 @@ static void settle_through(struct tl_node *node, uint64_t from, uint64_t to)
         struct tl_bytes bytes;
 
         if (tl_chain_block(node->chain, height, &bytes) != TL_OK ||
-            tl_block_decode(&parts, bytes) != TL_OK) {
+            tl_block_split(&parts, bytes) != TL_OK) {
             tl_node_fail(node, TL_ERR_CORRUPT, "reading a final block");
             return;
         }

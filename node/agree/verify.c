@@ -89,12 +89,28 @@ static enum tl_status check_cert(const struct tl_node *node, const struct tl_cer
     return st;
 }
 
+/* It compares no entries with the root that was signed.  The contract does that when it executes
+ * the block, which comes before any vote for it and any write. */
+static bool is_known_envelope(const struct tl_node *node, struct tl_bytes bytes)
+{
+    struct tl_envelope envelope;
+    struct tl_hash id;
+    struct tl_hash mark;
+
+    if (tl_record_decode(&tl_envelope_record, &envelope, bytes) != TL_OK)
+        return false;
+    tl_envelope_id(&id, &envelope, &node->chain_id);
+    mark_of(&mark, &id, &envelope.sig);
+    return tl_known_has(node->known, &mark);
+}
+
 static enum tl_status check_envelopes(struct tl_verify_job *check, struct tl_list envelopes)
 {
     struct tl_envelope_bytes item;
 
     while (tl_list_next(&envelopes, &tl_envelope_bytes_record, &item)) {
-        enum tl_status st = check_envelope(check, item.bytes);
+        enum tl_status st =
+            is_known_envelope(check->node, item.bytes) ? TL_OK : check_envelope(check, item.bytes);
 
         if (st != TL_OK)
             return st;

@@ -1,4 +1,4 @@
-/* A leader ends a block before it overflows, and the others get the same block. */
+/* A leader ends a block before it overflows or is invalid, and the others get the same block. */
 #include "case_world.h"
 
 #include <setjmp.h>
@@ -91,11 +91,39 @@ static void the_first_envelope_is_never_refused(void **state)
         assert_true(taken(*state, kib) >= 1);
 }
 
+/* A node that knows an envelope's signature leaves this check to the contract (PROTOCOL, S). */
+static void entries_that_were_not_signed_are_not_executed(void **state)
+{
+    static uint8_t bytes[2][1u << 16];
+    struct tl_proposal proposal = *(struct tl_proposal *)*state;
+    struct tl_buf one = tl_buf(bytes[0], sizeof bytes[0]);
+    struct tl_buf body = tl_buf(bytes[1], sizeof bytes[1]);
+    struct tl_envelope envelope[2];
+    struct tl_envelope_bytes item;
+    struct tl_built built;
+
+    for (size_t i = 0; i < 2; i++) {
+        assert_true(tl_list_next(&proposal.envelopes, &tl_envelope_bytes_record, &item));
+        assert_int_equal(tl_envelope_decode(&envelope[i], item.bytes), TL_OK);
+    }
+    envelope[0].entries = envelope[1].entries;
+    tl_record_write(&tl_envelope_record, &envelope[0], &one);
+    proposal.envelopes = (struct tl_list){TL_BYTES_NONE, 0};
+    proposal.room_bytes = 0;
+    tl_list_add(&proposal.envelopes, &body, &tl_envelope_bytes_record,
+                &(struct tl_envelope_bytes){tl_buf_bytes(&one)});
+    assert_int_equal(tl_chain_build(leader.chain, &proposal, &built), TL_OK);
+    assert_int_equal(built.refused, TL_ERR_PROOF);
+    assert_int_equal(built.taken, 0);
+    tl_chain_drop(leader.chain, &built.hash);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(more_room_takes_one_more_envelope),
         cmocka_unit_test(the_first_envelope_is_never_refused),
+        cmocka_unit_test(entries_that_were_not_signed_are_not_executed),
     };
 
     return cmocka_run_group_tests(tests, open_both, close_both);

@@ -84,6 +84,9 @@ struct tl_block_parts {
     struct tl_hash hash;
 };
 TL_MUST_USE enum tl_status tl_block_decode(struct tl_block_parts *parts, struct tl_bytes bytes);
+/* tl_block_split does the same without hashing the body.  It is only for bytes in memory that
+ * this program has built, or has passed through tl_block_decode. */
+TL_MUST_USE enum tl_status tl_block_split(struct tl_block_parts *parts, struct tl_bytes bytes);
 
 /* tl_just_verify checks that the justification proves (parent_view, parent_hash)
  * and the nullification of every view between it and header->view, with valid

@@ -167,6 +167,9 @@ TL_MUST_USE enum tl_status tl_chain_seal(struct tl_chain *chain, const struct tl
  * no ancestor of this one is dropped for it. */
 TL_MUST_USE enum tl_status tl_chain_check(struct tl_chain *chain, struct tl_bytes block,
                                           const char **why);
+/* tl_chain_check_known does the same for a block that tl_block_split may be given. */
+TL_MUST_USE enum tl_status tl_chain_check_known(struct tl_chain *chain, struct tl_bytes block,
+                                                const char **why);
 
 /* What a block leads to here, whatever its header says. */
 struct tl_refuted {
