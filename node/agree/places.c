@@ -47,32 +47,51 @@ const struct tl_place *tl_place_find(const struct tl_node *node, const struct tl
     return NULL;
 }
 
-/* Walks the block's leaves once and notes where each envelope's begin and end.  Only those on the
- * disk are worth reading ahead. */
-static enum tl_status place_leaves(struct tl_node *node, uint64_t first_place, uint64_t from,
-                                   const struct tl_header *header)
+static uint32_t entries_of_next(struct tl_list *envelopes)
 {
-    bool on_disk = header->height <= tl_chain_durable_height(node->chain);
+    struct tl_envelope_bytes item;
+    struct tl_envelope envelope;
+
+    while (tl_list_next(envelopes, &tl_envelope_bytes_record, &item)) {
+        if (tl_record_decode(&tl_envelope_record, &envelope, item.bytes) == TL_OK)
+            return envelope.entries.count;
+    }
+    return 0;
+}
+
+/* Notes where each envelope's leaves begin and end.  Every entry has a leaf, so the walk jumps over
+ * as many as the envelope has entries left.  Only leaves on the disk are worth reading ahead. */
+static enum tl_status place_leaves(struct tl_node *node, uint64_t first_place, uint64_t from,
+                                   const struct tl_block_parts *parts)
+{
+    const uint64_t size = parts->header.log_size;
+    const bool on_disk = parts->header.height <= tl_chain_durable_height(node->chain);
+    struct tl_list envelopes = parts->block.envelopes;
     struct tl_leaf_reader reader;
     struct tl_place *at = NULL;
+    uint32_t entries = 0;
 
     tl_leaf_reader_init(&reader);
-    for (uint64_t index = from; index < header->log_size; index++) {
-        uint64_t end = on_disk ? header->log_size : index + 1;
+    for (uint64_t index = from; index < size && first_place < node->places; index++) {
         struct tl_bytes bytes;
         struct tl_leaf leaf;
-        enum tl_status status = tl_leaf_reader_get(&reader, node->chain, index, end, &bytes);
+        enum tl_status status =
+            tl_leaf_reader_get(&reader, node->chain, index, on_disk ? size : index + 1, &bytes);
 
         if (status == TL_OK)
             status = tl_record_decode(&tl_leaf_record, &leaf, bytes);
         if (status != TL_OK)
             return status;
-        if (leaf.kind == TL_LEAF_ENTRY && leaf.position == 0 && first_place < node->places) {
+        if (leaf.kind == TL_LEAF_ENTRY && leaf.position == 0) {
+            if (at != NULL)
+                at->leaves = index - at->first_leaf;
             at = &node->place[first_place++ % TL_NODE_PLACES];
             at->first_leaf = index;
+            at->leaves = size - index;
+            entries = entries_of_next(&envelopes);
         }
-        if (at != NULL)
-            at->leaves = index + 1 - at->first_leaf;
+        if (leaf.kind == TL_LEAF_ENTRY && leaf.position < entries)
+            index += entries - 1u - leaf.position;
     }
     return TL_OK;
 }
@@ -94,7 +113,7 @@ enum tl_status tl_places_note(struct tl_node *node, const struct tl_block_parts 
         add_place(node, &id)->height = parts->header.height;
     }
     if (node->places > first_place)
-        status = place_leaves(node, first_place, first_leaf, &parts->header);
+        status = place_leaves(node, first_place, first_leaf, parts);
     /* With a wrong place, a client would miss the contract's answer, such as a denial. */
     for (uint64_t at = first_place; status != TL_OK && at < node->places; at++)
         forget_place(node, (uint32_t)(at % TL_NODE_PLACES));

@@ -424,6 +424,27 @@ void check_ack(struct sim *sim, const struct host *host, const struct tl_submitt
     sim->result.acked = sim->acks;
 }
 
+/* The acknowledged leaves have no other envelope's entry, and reach to one or to the block's end.
+ */
+static bool ack_has_its_leaves(struct tl_chain *chain, const struct ack *ack)
+{
+    const uint64_t end = ack->first_leaf + ack->leaves;
+    struct tl_bytes bytes;
+    struct tl_leaf leaf;
+    uint64_t height;
+
+    for (uint64_t at = ack->first_leaf; at < tl_chain_tip(chain)->log_size; at++) {
+        if (tl_chain_height_of_leaf(chain, at, &height) != TL_OK ||
+            tl_chain_leaf(chain, at, &bytes) != TL_OK ||
+            tl_record_decode(&tl_leaf_record, &leaf, bytes) != TL_OK)
+            return false;
+        if (height != ack->height ||
+            (leaf.kind == TL_LEAF_ENTRY && !tl_hash_eq(&leaf.envelope, &ack->id)))
+            return at == end;
+    }
+    return tl_chain_tip(chain)->log_size == end;
+}
+
 static bool ack_holds(struct host *host, const struct ack *ack)
 {
     struct tl_overlay *state = tl_chain_state(host->node->chain);
@@ -435,7 +456,7 @@ static bool ack_holds(struct host *host, const struct ack *ack)
            tl_record_decode(&tl_leaf_record, &leaf, bytes) == TL_OK && leaf.kind == TL_LEAF_ENTRY &&
            leaf.position == 0 && tl_hash_eq(&leaf.envelope, &ack->id) &&
            tl_chain_height_of_leaf(host->node->chain, ack->first_leaf, &height) == TL_OK &&
-           height == ack->height;
+           height == ack->height && ack_has_its_leaves(host->node->chain, ack);
 }
 
 struct author_seen {
