@@ -251,6 +251,10 @@ struct tl_cosigns {
     uint64_t size;
     struct tl_hash root;
     bool due; /* the ledger may have grown since */
+    struct tl_block_time {
+        uint64_t height;
+        uint64_t time_ms;
+    } durable;
     size_t len[TL_MEMBERS_MAX];
     uint8_t lines[TL_MEMBERS_MAX][2048];
 };

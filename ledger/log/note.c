@@ -66,18 +66,22 @@ static void key_id(struct tl_note_key *key)
     memcpy(key->id, hash.b, sizeof key->id);
 }
 
+enum tl_status tl_note_key_of_member(struct tl_note_key *out, struct tl_bytes name,
+                                     enum tl_note_type type, const struct tl_pubkey *key)
+{
+    *out = (struct tl_note_key){.type = TL_NOTE_ED25519};
+    if ((type != TL_NOTE_ED25519 && type != TL_NOTE_COSIGNATURE) || !is_name(name))
+        return TL_ERR_RANGE;
+    *out = (struct tl_note_key){.name = name, .type = type, .key = *key};
+    key_id(out);
+    return TL_OK;
+}
+
 enum tl_status tl_note_key_set(struct tl_note_key *out, struct tl_bytes name,
                                enum tl_note_type type, const struct tl_pubkey *key)
 {
-    bool known = type == TL_NOTE_ED25519 || type == TL_NOTE_COSIGNATURE;
-
-    *out = (struct tl_note_key){.name = name, .type = type, .key = *key};
-    if (!known || !is_name(name) || !tl_pubkey_valid(key)) {
-        *out = (struct tl_note_key){.type = TL_NOTE_ED25519};
-        return TL_ERR_RANGE;
-    }
-    key_id(out);
-    return TL_OK;
+    *out = (struct tl_note_key){.type = TL_NOTE_ED25519};
+    return tl_pubkey_valid(key) ? tl_note_key_of_member(out, name, type, key) : TL_ERR_RANGE;
 }
 
 /* Takes what stands before the next `mark` off the front, and the mark. */

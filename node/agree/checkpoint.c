@@ -47,10 +47,10 @@ static enum tl_status keys_of(const struct tl_node *node, uint32_t member, struc
     len = snprintf(keys->cosign_name, sizeof keys->cosign_name, "%.*s/%.*s",
                    (int)node->genesis.name.len, (const char *)node->genesis.name.ptr, (int)m.id.len,
                    (const char *)m.id.ptr);
-    st = tl_note_key_set(&keys->log, node->genesis.name, TL_NOTE_ED25519, &m.log_key);
+    st = tl_note_key_of_member(&keys->log, node->genesis.name, TL_NOTE_ED25519, &m.log_key);
     if (st == TL_OK)
-        st = tl_note_key_set(&keys->cosign, tl_bytes(keys->cosign_name, (size_t)len),
-                             TL_NOTE_COSIGNATURE, &m.cosign_key);
+        st = tl_note_key_of_member(&keys->cosign, tl_bytes(keys->cosign_name, (size_t)len),
+                                   TL_NOTE_COSIGNATURE, &m.cosign_key);
     return st;
 }
 
@@ -129,16 +129,22 @@ static bool header_at(struct tl_node *node, uint64_t height, struct tl_header *h
            tl_header_decode(header, seal.header) == TL_OK;
 }
 
+/* The chain has these blocks in memory until it hears that they are durable.  The one before them
+ * would have to be read whole, so its time is kept. */
 void tl_checkpoint_durable(struct tl_node *node, uint64_t from, uint64_t to)
 {
+    struct tl_cosigns *c = &node->cosigns;
+    const struct tl_block_time kept = c->durable;
     struct tl_header later;
     bool known = header_at(node, to, &later);
 
-    node->cosigns.due = true;
-    for (uint64_t h = to; known && h >= from && h + LOOKED_BACK > to; h--) {
-        struct tl_header header;
+    c->due = true;
+    if (known)
+        c->durable = (struct tl_block_time){to, later.time_ms};
+    for (uint64_t h = to; known && h > 1 && h >= from && h + LOOKED_BACK > to; h--) {
+        struct tl_header header = {.time_ms = kept.time_ms};
 
-        known = header_at(node, h - 1, &header);
+        known = h - 1 == kept.height || header_at(node, h - 1, &header);
         if (known && header.time_ms / CHECKPOINT_MS != later.time_ms / CHECKPOINT_MS) {
             sign_log(node, h, later.log_size, &later.log_root);
             return;

@@ -6,9 +6,9 @@ static void final_durable(struct tl_node *node, uint64_t height)
 {
     uint64_t before = tl_chain_durable_height(node->chain);
 
-    tl_chain_durable(node->chain, height);
     if (height > before)
         tl_checkpoint_durable(node, before + 1, height);
+    tl_chain_durable(node->chain, height);
     if (tl_join_settling(node))
         return;
     tl_agree_recheck(node);

@@ -56,6 +56,10 @@ struct tl_note_key {
  * one tl_pubkey_valid accepts. */
 TL_MUST_USE enum tl_status tl_note_key_set(struct tl_note_key *out, struct tl_bytes name,
                                            enum tl_note_type type, const struct tl_pubkey *key);
+/* The same for a key that tl_pubkey_valid has accepted, as those of an epoch's members. */
+TL_MUST_USE enum tl_status tl_note_key_of_member(struct tl_note_key *out, struct tl_bytes name,
+                                                 enum tl_note_type type,
+                                                 const struct tl_pubkey *key);
 /* tl_vkey_parse reads a verifier key.  TL_ERR_ENCODING: not one;
  * TL_ERR_RANGE: of a type we do not know, or as tl_note_key_set;
  * TL_ERR_PROOF: its key id is not the one of name and key. */
