@@ -11,8 +11,8 @@
 #include <stdlib.h>
 
 /* Both bound what a start after a crash has to execute again.  The larger a batch, the more writes
- * of one key count as one. */
-#define BATCH_BYTES   (96u * TL_MIB)
+ * of one key count as one.  The rest of the cache takes what comes while a batch lands. */
+#define BATCH_BYTES   (160u * TL_MIB)
 #define BATCH_COMMITS 4096u
 /* Batches that may be cut and not landed. */
 #define QUEUE 2u

@@ -233,12 +233,12 @@ bool tl_cache_get(struct tl_cache *cache, struct tl_bytes key, struct tl_cached 
     return at != 0;
 }
 
-/* Half of the ring stays free for writes. */
+/* A quarter of the ring stays free for writes. */
 bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
 {
     struct item *item = NULL;
 
-    if (room_left(cache) > cache->size / 2u && kept->value.len < cache->size / 8u) {
+    if (room_left(cache) > cache->size / 4u && kept->value.len < cache->size / 8u) {
         const struct place p = find(cache, kept->key, cache->head);
 
         item = append(cache, &p, kept->key, kept->absent ? 0 : kept->value.len + SPARE_BYTES);

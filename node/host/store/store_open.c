@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Two batches that wait or land (store_behind.c), and the commit that ends one. */
+/* A batch that lands (store_behind.c), and the start of the next. */
 #define CACHE_BYTES (256 * TL_MIB)
 /* The buckets of about a million keys. */
 #define BUCKET_BYTES (64 * TL_MIB)
@@ -34,10 +34,10 @@ static void tune_table(struct rocks *r)
     tl_rocksdb.block_based_options_set_block_size(table, (size_t)8 << 10);
     /* The indexes grow with the ledger.  Stored as differences, they take less than half. */
     tl_rocksdb.block_based_options_set_index_block_restart_interval(table, 8);
-    tl_rocksdb.block_based_options_set_data_block_index_type(
-        table, rocksdb_block_based_table_data_block_index_type_binary_search_and_hash);
     r->unfiltered = tl_rocksdb.options_create_copy(r->options);
     tl_rocksdb.options_set_block_based_table_factory(r->unfiltered, table);
+    tl_rocksdb.block_based_options_set_data_block_index_type(
+        table, rocksdb_block_based_table_data_block_index_type_binary_search_and_hash);
     tl_rocksdb.block_based_options_set_filter_policy(table,
                                                      tl_rocksdb.filterpolicy_create_bloom(10));
     tl_rocksdb.options_set_block_based_table_factory(r->options, table);

@@ -1,8 +1,8 @@
 /* tl/store_rocksdb.h -- the store door (store.h) over RocksDB.
  *
  * One column family, write-ahead log on, bounded memory: a block cache of 32 MiB, the indexes and
- * filters of at most 512 open files, write buffers of 48 MiB together, and 256 MiB of the newest
- * values of derived keys (keys.h).
+ * filters of at most 512 open files, write buffers of 48 MiB together, 256 MiB of the newest
+ * values of derived keys (keys.h), and 72 MiB for copies of buckets.
  *
  * A node's store writes derived keys behind (ADR 74).  A commit makes them readable at once, but
  * a crash takes them back to an earlier commit, synced or not.  They are never ahead of the other
