@@ -90,7 +90,7 @@ static enum tl_status check_cert(const struct tl_node *node, const struct tl_cer
 }
 
 /* It compares no entries with the root that was signed.  The contract does that when it executes
- * the block, which comes before any vote for it and any write. */
+ * the block, which comes before this node votes for it or applies it. */
 static bool is_known_envelope(const struct tl_node *node, struct tl_bytes bytes)
 {
     struct tl_envelope envelope;

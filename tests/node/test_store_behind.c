@@ -161,11 +161,11 @@ static void a_commit_too_large_for_the_cache_is_written_at_once(void **state)
     struct tl_store *store;
 
 #ifdef __SANITIZE_THREAD__
-    skip(); /* 90 MB take long there */
+    skip(); /* 180 MB take long there */
 #endif
     store = open_store(state, "db", TL_STORE_BEHIND);
     write_round(store, 1, SMALL);
-    write_round(store, 2, 450000);
+    write_round(store, 2, 900000);
     assert_after(store, 2);
     write_round(store, 3, SMALL);
     assert_after(store, 3);

@@ -202,6 +202,36 @@ static void an_unwritten_value_is_never_overwritten(void **state)
     tl_cache_free(cache);
 }
 
+/* Every key is in the open batch and has grown, which takes the most room. */
+static void writes_that_fit_are_all_taken(void **state)
+{
+    static const uint8_t value[1500];
+    struct gen gen = gen_seed(1u + tl_turns(1u << 20).first);
+    struct tl_cache *cache = tl_cache_new(4096);
+    uint8_t key[2];
+
+    (void)state;
+    for (uint32_t round = 0; round < 5000; round++) {
+        const uint32_t count = 1u + (uint32_t)gen_below(&gen, 6);
+        struct tl_gathered writes = {0};
+
+        for (uint32_t i = 0; i < count; i++) {
+            const size_t len = gen_below(&gen, sizeof value);
+
+            assert_true(tl_cache_write(cache, &(struct tl_cached){key_of(i, key), {0}, true}));
+            assert_int_equal(tl_gathered_add(&writes, key_of(i, key), tl_bytes(value, len), false),
+                             TL_OK);
+        }
+        tl_gathered_end(&writes);
+        for (size_t i = tl_cache_fits(cache, &writes) ? 0 : count; i < count; i++)
+            assert_true(tl_cache_write(
+                cache, &(struct tl_cached){writes.write[i].key, writes.write[i].value, false}));
+        tl_cache_landed(cache, tl_cache_cut(cache).to);
+        tl_gathered_free(&writes);
+    }
+    tl_cache_free(cache);
+}
+
 /* Both below and above the count at which it sorts class by class; the last class comes in order.
  */
 static void a_sorted_batch_has_the_last_write_of_each_key(void **state)
@@ -345,6 +375,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_scans_and_batches_have_the_newest_values),
         cmocka_unit_test(an_unwritten_value_is_never_overwritten),
+        cmocka_unit_test(writes_that_fit_are_all_taken),
         cmocka_unit_test(a_changed_value_takes_the_place_of_the_one_read),
         cmocka_unit_test(a_sorted_batch_has_the_last_write_of_each_key),
         cmocka_unit_test(keys_of_any_length_are_sorted_by_their_bytes),

@@ -250,10 +250,11 @@ bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
 
 /* ---- unwritten values ---- */
 
-/* Each write may take half as much again to grow in, and one may skip the ring's end. */
+/* Each write may take half as much again to grow in, and the longest may skip the ring's end. */
 bool tl_cache_fits(const struct tl_cache *cache, const struct tl_gathered *writes)
 {
-    return 3u * (writes->used + writes->count * 2u * GRAIN) <= room_left(cache);
+    return 3u * (writes->used + writes->longest) / 2u + (writes->count + 1u) * 2u * GRAIN <=
+           room_left(cache);
 }
 
 void tl_cache_fetch_place(const struct tl_cache *cache, struct tl_bytes key)

@@ -48,6 +48,8 @@ enum tl_status tl_gathered_borrow(struct tl_gathered *all, struct tl_bytes key,
     all->write[all->count++] =
         (struct tl_gathered_write){tl_get_u64be(near + 1), all->used, key, value, near[0], deletes};
     all->used += key.len + value.len;
+    if (key.len + value.len > all->longest)
+        all->longest = key.len + value.len;
     return TL_OK;
 }
 
@@ -153,6 +155,7 @@ void tl_gathered_sort(struct tl_gathered *all)
 void tl_gathered_clear(struct tl_gathered *all)
 {
     all->used = 0;
+    all->longest = 0;
     all->count = 0;
     if (all->size > KEPT_BYTES)
         tl_gathered_free(all);

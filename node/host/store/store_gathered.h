@@ -30,6 +30,7 @@ struct tl_gathered {
     uint8_t *bytes;
     size_t used;
     size_t size;
+    size_t longest; /* key and value of one write */
     struct tl_gathered_write *write;
     size_t count;
     size_t room;
