@@ -2,7 +2,7 @@
  *
  * A block reads a bucket for every key that it changes, and which one is random.  The store's
  * cache soon loses a bucket among cases and leaves, so they get memory of their own.  It is only a
- * copy: whoever changes a bucket must also set it here.
+ * copy, so the store sets a bucket here whenever it changes one.
  *
  * Other keys are ignored, and so is every call with a NULL table.  One thread.  Private to this
  * room. */
