@@ -116,7 +116,9 @@ static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
         st = tl_chain_open(&node->chain, node->chain_memory, &chain);
     if (st != TL_OK)
         return tl_why_set(why, st, "cannot open the ledger in \"%s\": %s", node->config.data.text,
-                          tl_status_text(st));
+                          st == TL_ERR_STORE && tl_store_rocksdb_fault(node->store)[0] != '\0'
+                              ? tl_store_rocksdb_fault(node->store)
+                              : tl_status_text(st));
     node->log_size = tl_chain_tip(node->chain)->log_size;
     tl_log(TL_LOG_INFO, "ledger-open", tl_log_uint("height", tl_chain_tip(node->chain)->height),
            tl_log_uint("leaves", node->log_size),

@@ -112,7 +112,24 @@ void tl_state_value_hash(struct tl_hash *out, struct tl_bytes value)
     tl_hash_domain(out, value_domain, value);
 }
 
-/* The same in a batch. */
+void tl_state_pair_of(uint8_t pair[TL_STATE_PAIR_BYTES], struct tl_bytes key, struct tl_bytes value)
+{
+    struct tl_hash hash[2];
+
+    tl_state_key_hash(&hash[0], key);
+    tl_state_value_hash(&hash[1], value);
+    memcpy(pair, hash, sizeof hash);
+}
+
+uint32_t tl_state_pair_bucket(const uint8_t pair[TL_STATE_PAIR_BYTES], uint32_t bits)
+{
+    struct tl_hash key_hash;
+
+    memcpy(key_hash.b, pair, TL_HASH_BYTES);
+    return tl_state_bucket_of(&key_hash, bits);
+}
+
+/* Hashes in a batch. */
 
 static void add_bytes(struct tl_hash_batch *batch, struct tl_hash *out, const char *domain,
                       struct tl_bytes bytes)
@@ -168,13 +185,13 @@ static void hash_upper_tree(struct tl_statemap *map)
 
 enum tl_status tl_statemap_load(struct tl_statemap *map, struct tl_store *store)
 {
-    static const uint8_t from = TL_KEY_BUCKET;
-    static const uint8_t to = TL_KEY_BUCKET + 1;
     struct loading loading = {map, false};
     enum tl_status status;
 
     (void)tl_statemap_init(map, map->bits);
-    status = tl_store_scan(store, tl_bytes(&from, 1), tl_bytes(&to, 1), load_bucket, &loading);
+    status = store->ops->buckets != NULL
+                 ? store->ops->buckets(store, map->bits, load_bucket, &loading)
+                 : tl_store_scan_buckets(store, load_bucket, &loading);
     if (status != TL_OK)
         return status;
     if (loading.corrupt)

@@ -4,9 +4,6 @@
 
 #include "tl/statemap.h"
 
-/* A key's hash and its value's, in a bucket. */
-#define TL_STATE_PAIR_BYTES (2u * TL_HASH_BYTES)
-
 uint32_t tl_state_bucket_of(const struct tl_hash *key_hash, uint32_t bits);
 void tl_state_key_hash(struct tl_hash *out, struct tl_bytes key);
 void tl_state_value_hash(struct tl_hash *out, struct tl_bytes value);

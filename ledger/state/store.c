@@ -2,6 +2,7 @@
 #include "tl/store.h"
 
 #include "tl/check.h"
+#include "tl/keys.h"
 
 enum tl_status tl_store_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)
 {
@@ -15,6 +16,13 @@ enum tl_status tl_store_scan(struct tl_store *store, struct tl_bytes from, struc
 {
     TL_CHECK(from.len <= TL_STORE_KEY_MAX && to.len <= TL_STORE_KEY_MAX);
     return store->ops->scan(store, from, to, visit, context);
+}
+
+enum tl_status tl_store_scan_buckets(struct tl_store *store, tl_store_visit *visit, void *context)
+{
+    static const uint8_t ends[] = {TL_KEY_BUCKET, TL_KEY_BUCKET + 1};
+
+    return tl_store_scan(store, tl_bytes(ends, 1), tl_bytes(ends + 1, 1), visit, context);
 }
 
 enum tl_status tl_store_put(struct tl_store *store, struct tl_bytes key, struct tl_bytes value)

@@ -381,7 +381,7 @@ static void mem_abandon(struct tl_store *store)
 }
 
 static const struct tl_store_ops mem_ops = {mem_get,    mem_scan,    mem_put, mem_del,
-                                            mem_commit, mem_abandon, NULL};
+                                            mem_commit, mem_abandon, NULL,    NULL};
 
 struct tl_store *tl_store_mem_init(void *memory, size_t size)
 {

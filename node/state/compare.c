@@ -2,7 +2,7 @@
  *
  * A member whose execution refutes a block says so at once, while the others still
  * vote.  Whoever finds that block to be its tip keeps the state as it is then: the
- * store as a view, which copies nothing, and the tree, some MiB.  Answers are read from
+ * store as a view, and a copy of the tree, up to 140 MiB.  Answers are read from
  * there, whatever the ledger does meanwhile; they prove themselves against the state
  * root in the block's header.  One state is kept, as long as somebody asks for it, and
  * a member can have one kept every ten seconds. */
@@ -65,7 +65,7 @@ static struct kept_state *kept_now(struct tl_node *node)
         tl_statemap_copy(tl_statemap_init(kept->map, bits), tl_chain_map(node->chain));
         if (tl_store_commit(node->store, false) != TL_OK)
             tl_node_fail(node, TL_ERR_STORE, "writing before a state is saved for comparison");
-        else if (tl_store_rocksdb_view(&kept->view, node->store) == TL_OK)
+        else if (tl_store_rocksdb_view_tree(&kept->view, node->store) == TL_OK)
             return kept;
     }
     kept_free(kept);

@@ -210,61 +210,36 @@ static void a_key_read_ahead_is_never_stale(void **state)
     tl_store_rocksdb_close(store);
 }
 
-static void write_bucket(struct tl_store *store, uint32_t number, const char *value)
+/* The ring would otherwise stay pinned by the one write, and keep nothing more. */
+static void long_reading_does_not_fill_the_cache_for_good(void **state)
 {
-    const struct tl_key key = tl_key_bucket(number);
-
-    assert_int_equal(value != NULL ? tl_store_put(store, tl_key_bytes(&key), tl_bytes_str(value))
-                                   : tl_store_del(store, tl_key_bytes(&key)),
-                     TL_OK);
-}
-
-static void assert_buckets(struct tl_store *store, const char *const value[4])
-{
-    for (uint32_t number = 0; number < 4; number++) {
-        const struct tl_key key = tl_key_bucket(number);
-        struct tl_bytes found;
-
-        assert_int_equal(tl_store_get(store, tl_key_bytes(&key), &found),
-                         value[number] != NULL ? TL_OK : TL_ERR_NOT_FOUND);
-        assert_true(value[number] == NULL || tl_bytes_eq(found, tl_bytes_str(value[number])));
-    }
-}
-
-static bool goes_on(void *context, struct tl_bytes key, struct tl_bytes value)
-{
-    (void)key;
-    (void)value;
-    return *(bool *)context;
-}
-
-static void buckets_are_the_committed_ones_before_and_after_a_scan(void **state)
-{
-    static const uint8_t ends[] = {TL_KEY_BUCKET, TL_KEY_BUCKET + 1u};
     struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+    struct rocks *r = (struct rocks *)store;
+    const struct tl_key unwritten = tl_key_single('w');
+    const struct tl_key stored[] = {key_of(2), key_of(5)};
+    static const uint8_t filler[1u << 20];
+    struct tl_cached cached = {tl_bytes_str("filler"), tl_bytes(filler, sizeof filler), false};
+    struct tl_bytes value;
+    char fault[TL_STORE_FAULT_MAX];
 
-    for (uint32_t number = 0; number < 3; number++)
-        write_bucket(store, number, "old");
-    assert_int_equal(tl_store_commit(store, false), TL_OK);
-    assert_int_equal(tl_store_rocksdb_finish(store), TL_OK);
+#ifdef __SANITIZE_THREAD__
     tl_store_rocksdb_close(store);
-    store = open_store(state, "db", TL_STORE_BEHIND);
-    write_bucket(store, 0, "newer");
+    skip(); /* 190 MB take long there */
+#endif
+    write_round(store, 1, SMALL);
+    empty_cache(store);
+    assert_int_equal(tl_store_put(store, tl_key_bytes(&unwritten), tl_bytes_str("new")), TL_OK);
     assert_int_equal(tl_store_commit(store, false), TL_OK);
-    for (uint32_t whole = 0; whole < 2; whole++) {
-        assert_int_equal(
-            tl_store_scan(store, tl_bytes(ends, 1), tl_bytes(ends + 1, 1), goes_on, &(bool){whole}),
-            TL_OK);
-        assert_buckets(store, (const char *[]){"newer", "old", "old", NULL});
-    }
-    write_bucket(store, 2, "abandoned");
-    tl_store_abandon(store);
-    write_bucket(store, 1, NULL);
-    write_bucket(store, 3, "first");
-    write_bucket(store, 3, "last");
-    assert_buckets(store, (const char *[]){"newer", "old", "old", NULL});
-    assert_int_equal(tl_store_commit(store, false), TL_OK);
-    assert_buckets(store, (const char *[]){"newer", NULL, "old", "last"});
+    while (tl_cache_keep(r->cache, &cached))
+        continue;
+    assert_int_equal(tl_store_get(store, tl_key_bytes(&stored[0]), &value), TL_OK);
+    assert_true(tl_behind_await(r->behind, 2, fault));
+    for (uint32_t i = 0; i < 2; i++)
+        assert_int_equal(tl_store_get(store, tl_key_bytes(&stored[i]), &value), TL_OK);
+    assert_true(tl_cache_get(r->cache, tl_key_bytes(&stored[1]), &cached));
+    tl_cache_clear(r->cache);
+    assert_int_equal(tl_store_get(store, tl_key_bytes(&unwritten), &value), TL_OK);
+    assert_true(tl_bytes_eq(value, tl_bytes_str("new")));
     tl_store_rocksdb_close(store);
 }
 
@@ -312,6 +287,32 @@ static void many_leaves_go_below_the_level_where_state_is_merged(void **state)
         assert_int_equal(files_at(store, 6), life + 1u);
         tl_store_rocksdb_close(store);
     }
+}
+
+/* Batches that overlap nothing, span stored keys, replace one, and fall between them. */
+static void a_view_never_gains_state(void **state)
+{
+    static const char *const batches[] = {"mn", "az", "no", "bc"};
+    static const uint8_t large[3u << 20];
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+
+    for (size_t i = 0; i < sizeof batches / sizeof *batches; i++) {
+        const struct tl_bytes last = tl_bytes(batches[i] + 1, 1);
+        struct tl_store *view;
+        struct tl_bytes value;
+
+        assert_int_equal(tl_store_rocksdb_view(&view, store), TL_OK);
+        for (size_t k = 0; k < 2; k++)
+            assert_int_equal(
+                tl_store_put(store, tl_bytes(batches[i] + k, 1), tl_bytes(large, sizeof large)),
+                TL_OK);
+        assert_int_equal(tl_store_commit(store, false), TL_OK);
+        empty_cache(store);
+        assert_int_equal(tl_store_get(store, last, &value), TL_OK);
+        assert_int_equal(tl_store_get(view, last, &value), TL_ERR_NOT_FOUND);
+        tl_store_rocksdb_view_close(view);
+    }
+    tl_store_rocksdb_close(store);
 }
 
 /* ---- under a chain ---- */
@@ -413,8 +414,9 @@ int main(void)
         IN_SCRATCH(a_crash_takes_derived_keys_back_to_one_commit),
         IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
         IN_SCRATCH(a_key_read_ahead_is_never_stale),
-        IN_SCRATCH(buckets_are_the_committed_ones_before_and_after_a_scan),
+        IN_SCRATCH(long_reading_does_not_fill_the_cache_for_good),
         IN_SCRATCH(many_leaves_go_below_the_level_where_state_is_merged),
+        IN_SCRATCH(a_view_never_gains_state),
         IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),
         IN_SCRATCH(a_damaged_block_past_the_tip_is_not_passed_over),
     };

@@ -1,6 +1,5 @@
 /* The store's ring of values against a model, at a size where it comes around all the time. */
 #include "gen.h"
-#include "store/store_buckets.h"
 #include "store/store_cache.h"
 #include "turns.h"
 
@@ -296,59 +295,6 @@ static void keys_of_any_length_are_sorted_by_their_bytes(void **state)
     tl_gathered_free(&all);
 }
 
-static void a_bucket_is_its_newest_value_or_unknown(void **state)
-{
-    struct gen gen = gen_seed(1u + tl_turns(1u << 20).first);
-    struct tl_buckets *table = tl_buckets_new(4096);
-    uint32_t newest[KEYS] = {0};
-    uint8_t value[VALUE_MAX];
-    uint32_t unknown = 0;
-
-    (void)state;
-    tl_buckets_complete(table);
-    for (uint32_t version = 1; version <= 50000; version++) {
-        const uint32_t set = (uint32_t)gen_below(&gen, KEYS - 1u);
-        const uint32_t asked = (uint32_t)gen_below(&gen, KEYS);
-        const struct tl_key key[] = {tl_key_bucket(set * 10007u), tl_key_bucket(asked * 10007u)};
-        struct tl_cached found = {.key = tl_key_bytes(&key[0])};
-
-        newest[set] = gen_below(&gen, 8) == 0 ? 0 : version;
-        tl_buckets_set(
-            table, &(struct tl_cached){found.key, value_of(newest[set], value), newest[set] == 0});
-        assert_true(tl_buckets_get(table, &found));
-        assert_version(&found, newest[set]);
-        found.key = tl_key_bytes(&key[1]);
-        if (tl_buckets_get(table, &found))
-            assert_version(&found, newest[asked]);
-        else
-            unknown++;
-    }
-    assert_in_range(unknown, 10000, 45000);
-    tl_buckets_free(table);
-}
-
-static void a_bucket_that_is_not_kept_is_never_absent(void **state)
-{
-    static const uint8_t pairs[70000];
-    const size_t lengths[] = {0, sizeof pairs};
-    const struct tl_key key = tl_key_bucket(5);
-    const struct tl_key beyond = tl_key_bucket(UINT32_MAX);
-    struct tl_buckets *table = tl_buckets_new(1u << 20);
-    struct tl_cached found = {.key = tl_key_bytes(&key)};
-
-    (void)state;
-    assert_false(tl_buckets_get(table, &found));
-    tl_buckets_complete(table);
-    assert_true(tl_buckets_get(table, &found) && found.absent);
-    for (size_t i = 0; i < 2; i++) {
-        tl_buckets_set(table, &(struct tl_cached){found.key, tl_bytes(pairs, 64), false});
-        tl_buckets_set(table, &(struct tl_cached){found.key, tl_bytes(pairs, lengths[i]), false});
-        assert_false(tl_buckets_get(table, &found));
-    }
-    assert_false(tl_buckets_get(table, &(struct tl_cached){.key = tl_key_bytes(&beyond)}));
-    tl_buckets_free(table);
-}
-
 static void a_changed_value_takes_the_place_of_the_one_read(void **state)
 {
     static const uint8_t pairs[128] = {7};
@@ -379,8 +325,6 @@ int main(void)
         cmocka_unit_test(a_changed_value_takes_the_place_of_the_one_read),
         cmocka_unit_test(a_sorted_batch_has_the_last_write_of_each_key),
         cmocka_unit_test(keys_of_any_length_are_sorted_by_their_bytes),
-        cmocka_unit_test(a_bucket_is_its_newest_value_or_unknown),
-        cmocka_unit_test(a_bucket_that_is_not_kept_is_never_absent),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -259,7 +259,7 @@ static enum tl_status commit(struct tl_store *store, bool sync)
     return sync ? tl_store_rocksdb_sync(store, NULL) : TL_OK;
 }
 
-static const struct tl_store_ops ops = {get, scan, put, del, commit, abandon, NULL};
+static const struct tl_store_ops ops = {get, scan, put, del, commit, abandon, NULL, NULL};
 
 enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why)
 {

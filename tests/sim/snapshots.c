@@ -68,7 +68,7 @@ static enum tl_status commit(struct tl_store *store, bool sync)
     return tl_store_commit(copy_of(store)->inner, sync);
 }
 
-static const struct tl_store_ops ops = {get, scan, put, del, commit, abandon, NULL};
+static const struct tl_store_ops ops = {get, scan, put, del, commit, abandon, NULL, NULL};
 
 static struct sim_copy *copy_new(struct host *host)
 {
@@ -106,6 +106,11 @@ enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *sto
     store_copy(disk->live, copy->inner);
     *out = &copy->door;
     return TL_OK;
+}
+
+enum tl_status tl_store_rocksdb_view_tree(struct tl_store **out, struct tl_store *store)
+{
+    return tl_store_rocksdb_view(out, store);
 }
 
 void tl_store_rocksdb_view_close(struct tl_store *view)

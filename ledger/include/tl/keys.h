@@ -35,7 +35,8 @@
  *   ff                                  -> u32be: the store's format
  *
  * Derived keys (00 .. bf, c2 .. c8) follow from the blocks.  A store may hold them as of an older
- * tip than its last block; tl_chain_open then executes the blocks in between.
+ * tip than its last block; tl_chain_open then executes the blocks in between.  Its buckets may be
+ * older still (store.h).
  *
  * Whatever grows with every entry is numbered, not hashed: sequential keys are
  * four times as fast in an LSM tree as random ones.  Pure. */
@@ -70,6 +71,11 @@ static inline bool tl_key_is_derived(struct tl_bytes key)
 {
     return key.len != 0 &&
            (key.ptr[0] < TL_KEY_BLOCK || (key.ptr[0] >= TL_KEY_LEAF && key.ptr[0] <= TL_KEY_SPAN));
+}
+
+static inline bool tl_key_is_bucket(struct tl_bytes key)
+{
+    return key.len == 5 && key.ptr[0] == TL_KEY_BUCKET;
 }
 
 /* A key of the ledger's own classes, by value. */

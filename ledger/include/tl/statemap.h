@@ -32,6 +32,8 @@
 #include "tl/overlay.h"
 
 #define TL_STATE_KEY_PLAIN 0x80u
+/* A key's hash and its value's, in a bucket. */
+#define TL_STATE_PAIR_BYTES (2u * TL_HASH_BYTES)
 
 struct tl_statemap;
 
@@ -41,6 +43,11 @@ struct tl_statemap_place {
     uint32_t index; /* within its depth */
     uint32_t levels;
 };
+
+/* The pair of an authenticated key, and the number of the bucket that holds it. */
+void tl_state_pair_of(uint8_t pair[TL_STATE_PAIR_BYTES], struct tl_bytes key,
+                      struct tl_bytes value);
+uint32_t tl_state_pair_bucket(const uint8_t pair[TL_STATE_PAIR_BYTES], uint32_t bits);
 
 size_t tl_statemap_bytes(uint32_t bits);
 struct tl_statemap *tl_statemap_init(void *memory, uint32_t bits);

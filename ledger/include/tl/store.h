@@ -29,6 +29,10 @@ struct tl_store_ops {
     void (*abandon)(struct tl_store *store);
     /* A hint that this key will be read soon, which ends no view.  May be NULL. */
     void (*expect)(struct tl_store *store, struct tl_bytes key);
+    /* Visits the buckets of a state tree that has 2^bits of them.  A store with this call may keep
+     * them apart: a get needs this call first, and a scan may show outdated ones.  May be NULL. */
+    enum tl_status (*buckets)(struct tl_store *store, uint32_t bits, tl_store_visit *visit,
+                              void *context);
 };
 
 /* Where a batch is gathered: a store's own (tl_store_sink), or one of the host's
@@ -52,6 +56,9 @@ TL_MUST_USE enum tl_status tl_store_get(struct tl_store *store, struct tl_bytes 
 /* tl_store_scan visits from <= key < to; an empty `to` means to the end. */
 TL_MUST_USE enum tl_status tl_store_scan(struct tl_store *store, struct tl_bytes from,
                                          struct tl_bytes to, tl_store_visit *visit, void *context);
+/* tl_store_scan_buckets is tl_store_scan over the class of buckets. */
+TL_MUST_USE enum tl_status tl_store_scan_buckets(struct tl_store *store, tl_store_visit *visit,
+                                                 void *context);
 TL_MUST_USE enum tl_status tl_store_put(struct tl_store *store, struct tl_bytes key,
                                         struct tl_bytes value);
 TL_MUST_USE enum tl_status tl_store_del(struct tl_store *store, struct tl_bytes key);

@@ -23,7 +23,6 @@ struct want {
     enum stage stage;
     uint8_t key_len;
     uint8_t key[KEY_BYTES];
-    const rocksdb_readoptions_t *options;
     uint8_t *value; /* READ: NULL if the key has none */
     size_t len;
 };
@@ -31,6 +30,7 @@ struct want {
 struct tl_ahead {
     rocksdb_t *db;
     rocksdb_column_family_handle_t *family;
+    const rocksdb_readoptions_t *options;
     /* The owner's. */
     uint64_t seed;
     uint64_t floor;            /* earlier wants are forgotten */
@@ -47,7 +47,7 @@ struct tl_ahead {
     struct want want[WANTS]; /* number n lies at n % WANTS */
 };
 
-/* Wants with the same options, which one thread reads. */
+/* Wants that one thread reads together. */
 struct group {
     size_t count;
     struct want *want[GROUP];
@@ -82,8 +82,8 @@ static void fetch(const struct tl_ahead *a, struct group *g)
         key[i] = (const char *)g->want[i]->key;
         key_len[i] = g->want[i]->key_len;
     }
-    tl_rocksdb.batched_multi_get_cf(a->db, g->want[0]->options, a->family, g->count, key, key_len,
-                                    slice, error, false);
+    tl_rocksdb.batched_multi_get_cf(a->db, a->options, a->family, g->count, key, key_len, slice,
+                                    error, false);
     for (size_t i = 0; i < g->count; i++) {
         failed = failed || error[i] != NULL;
         tl_rocksdb.free(error[i]);
@@ -100,8 +100,7 @@ static void read_group(struct tl_ahead *a)
     do {
         g.want[g.count] = &a->want[a->next++ % WANTS];
         g.want[g.count++]->stage = READING;
-    } while (g.count < GROUP && a->next < a->end &&
-             a->want[a->next % WANTS].options == g.want[0]->options);
+    } while (g.count < GROUP && a->next < a->end);
     (void)pthread_mutex_unlock(&a->lock);
     fetch(a, &g);
     (void)pthread_mutex_lock(&a->lock);
@@ -126,7 +125,8 @@ static void *work(void *arg)
     return NULL;
 }
 
-struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *family)
+struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *family,
+                              const rocksdb_readoptions_t *options)
 {
     struct tl_ahead *a = calloc(1, sizeof *a);
 
@@ -134,6 +134,7 @@ struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *fam
         return NULL;
     a->db = db;
     a->family = family;
+    a->options = options;
     tl_random(&a->seed, sizeof a->seed);
     TL_CHECK(pthread_mutex_init(&a->lock, NULL) == 0);
     TL_CHECK(pthread_cond_init(&a->wanted, NULL) == 0);
@@ -183,7 +184,7 @@ static void wake(struct tl_ahead *a)
         (void)pthread_cond_signal(&a->wanted);
 }
 
-void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key, const rocksdb_readoptions_t *options)
+void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key)
 {
     struct want *w = &a->want[a->end % WANTS];
     bool wakes = false;
@@ -193,7 +194,7 @@ void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key, const rocksdb_readop
     (void)pthread_mutex_lock(&a->lock);
     if (w->stage != READING && a->end - a->next < WANTS) {
         free(w->value);
-        *w = (struct want){.stage = WAITING, .key_len = (uint8_t)key.len, .options = options};
+        *w = (struct want){.stage = WAITING, .key_len = (uint8_t)key.len};
         memcpy(w->key, key.ptr, key.len);
         *place_of(a, key) = (uint16_t)(a->end++ % WANTS);
         wakes = (a->end - a->next) % GROUP == 0;
@@ -203,7 +204,8 @@ void tl_ahead_want(struct tl_ahead *a, struct tl_bytes key, const rocksdb_readop
         wake(a);
 }
 
-/* The value stays for another take: after many reads without a commit, the cache keeps nothing. */
+/* The value stays for another take: the cache keeps nothing while it is full of unwritten values.
+ */
 bool tl_ahead_take(struct tl_ahead *a, struct tl_cached *found)
 {
     struct want *w = find(a, found->key);

@@ -11,13 +11,12 @@
 
 struct tl_ahead;
 
-/* Borrows both until tl_ahead_free.  NULL: no memory. */
-struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *family);
+/* Borrows all three until tl_ahead_free.  NULL: no memory. */
+struct tl_ahead *tl_ahead_new(rocksdb_t *db, rocksdb_column_family_handle_t *family,
+                              const rocksdb_readoptions_t *options);
 void tl_ahead_free(struct tl_ahead *ahead);
-/* RocksDB must have the key's newest value, and keep it until tl_ahead_forget.  `options` must live
- * as long as `ahead`. */
-void tl_ahead_want(struct tl_ahead *ahead, struct tl_bytes key,
-                   const rocksdb_readoptions_t *options);
+/* RocksDB must have the key's newest value, and keep it until tl_ahead_forget. */
+void tl_ahead_want(struct tl_ahead *ahead, struct tl_bytes key);
 /* tl_ahead_take fills in `found` by its key.  The value lives until the next take.  False: the
  * owner has to read it. */
 TL_MUST_USE bool tl_ahead_take(struct tl_ahead *ahead, struct tl_cached *found);

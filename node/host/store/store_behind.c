@@ -79,7 +79,7 @@ static void land(struct tl_behind *b, struct job *job, char fault[TL_STORE_FAULT
 
 static void see_from_start(struct tl_behind *b)
 {
-    static const uint8_t end = TL_KEY_BUCKET + 1u;
+    static const uint8_t end = TL_KEY_INDEX;
 
     b->once = tl_rocksdb.readoptions_create();
     tl_rocksdb.readoptions_set_fill_cache(b->once, 0);
@@ -100,7 +100,6 @@ static void stop_seeing(struct tl_behind *b)
 /* After a failure the filter is never complete, and so never believed. */
 static void see_more(struct tl_behind *b)
 {
-    static const uint8_t buckets = TL_KEY_BUCKET;
     struct tl_cached stored;
 
     for (uint32_t i = 0; i < SEEN_SLICE; i++) {
@@ -109,11 +108,6 @@ static void see_more(struct tl_behind *b)
                 tl_seen_complete(b->r->seen);
             stop_seeing(b);
             return;
-        }
-        if (stored.key.len != 0 && stored.key.ptr[0] >= TL_KEY_INDEX &&
-            stored.key.ptr[0] < buckets) {
-            tl_rocksdb.iter_seek(b->unseen, (const char *)&buckets, 1);
-            continue;
         }
         if (stored.key.len != 0)
             tl_seen_add(b->r->seen, stored.key);
@@ -261,10 +255,16 @@ enum tl_status tl_behind_drain(struct rocks *r)
     return TL_OK;
 }
 
-enum tl_status tl_behind_committed(struct rocks *r)
+enum tl_status tl_behind_make_room(struct rocks *r)
 {
     release_landed(r);
-    if (tl_cache_open_bytes(r->cache) < BATCH_BYTES && ++r->behind->commits < BATCH_COMMITS)
-        return TL_OK;
-    return tl_behind_cut(r, NULL);
+    return tl_cache_open_bytes(r->cache) < BATCH_BYTES ? TL_OK : tl_behind_cut(r, NULL);
+}
+
+enum tl_status tl_behind_committed(struct rocks *r)
+{
+    const enum tl_status status = tl_behind_make_room(r);
+
+    return status == TL_OK && ++r->behind->commits >= BATCH_COMMITS ? tl_behind_cut(r, NULL)
+                                                                    : status;
 }

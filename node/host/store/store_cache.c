@@ -21,7 +21,7 @@
 /* Writes by which a fetch from memory runs ahead. */
 #define AHEAD ((size_t)8)
 /* Most values are read to be changed.  With this much to grow in, the new one takes the old one's
- * place: a bucket gains a pair, or a case a reference. */
+ * place: a case gains a reference. */
 #define SPARE_BYTES 64u
 
 struct item {
@@ -316,7 +316,7 @@ bool tl_cache_write(struct tl_cache *cache, const struct tl_cached *written)
 
     if (!list_room(list))
         return false;
-    /* What has grown within a batch will grow again: a bucket, a case's history. */
+    /* What has grown within a batch will grow again, such as a case's history. */
     if (item == NULL || !has_room(item, len))
         item = append(cache, &p, written->key, again ? len + len / 2u : len);
     if (item == NULL)

@@ -4,6 +4,7 @@
  *   store_rocksdb.c  reads and commits, views, copies
  *   store_behind.c   the thread that writes derived keys in large batches
  *   store_land.c     how one such batch gets into RocksDB
+ *   store_tree.c     the state tree's buckets, which stay out of those batches
  *   store_pairs.c    what they share */
 #ifndef TL_STORE_INSIDE_H
 #define TL_STORE_INSIDE_H
@@ -36,16 +37,17 @@ struct rocks {
     rocksdb_options_t *unfiltered;   /* likewise */
     rocksdb_cache_t *blocks;
     rocksdb_readoptions_t *read;
-    rocksdb_readoptions_t *read_once; /* leaves `blocks` alone */
     rocksdb_writeoptions_t *write_sync;
     rocksdb_writeoptions_t *write_fast;
     struct tl_gathered gathered;
     struct tl_cache *cache;             /* of derived keys */
     struct tl_buckets *buckets;         /* or NULL */
-    struct tl_seen *seen;               /* state and buckets that RocksDB has; or NULL */
+    struct tl_why tree_why;             /* of their last failure */
+    struct tl_seen *seen;               /* state that RocksDB has; or NULL */
     struct tl_ahead *ahead;             /* or NULL */
     struct tl_key hint[TL_STORE_HINTS]; /* expected, and not looked up yet */
     size_t hints;
+    uint32_t scans; /* under way; a visitor may read too */
     rocksdb_writebatch_t *batch;
     rocksdb_pinnableslice_t *pinned; /* what the last get lent out */
     struct tl_behind *behind;        /* a view borrows it */
@@ -54,6 +56,7 @@ struct rocks {
     bool read_only;
     bool defers; /* a commit leaves derived keys in the cache */
     bool filling;
+    bool tree_apart; /* RocksDB's buckets may be outdated */
     /* A write or a sync failed.  RocksDB is asked nothing more that touches its log:
      * it would stop the process. */
     atomic_bool wounded;
@@ -87,7 +90,10 @@ void tl_behind_stop(struct rocks *r);
 TL_MUST_USE enum tl_status tl_behind_cut(struct rocks *r, struct rocks *view);
 /* Cuts, and waits until nothing is unwritten. */
 TL_MUST_USE enum tl_status tl_behind_drain(struct rocks *r);
-/* After a commit of derived keys: cuts if the open batch is large or old. */
+/* Lets the cache reuse what has landed, and cuts if the open batch spans much of it.  Not within a
+ * scan. */
+TL_MUST_USE enum tl_status tl_behind_make_room(struct rocks *r);
+/* After a commit of derived keys: the same, and cuts if the open batch is old. */
 TL_MUST_USE enum tl_status tl_behind_committed(struct rocks *r);
 /* False: the batch will never land.  `fault` then has the reason. */
 TL_MUST_USE bool tl_behind_await(struct tl_behind *behind, uint64_t batch,
@@ -95,6 +101,19 @@ TL_MUST_USE bool tl_behind_await(struct tl_behind *behind, uint64_t batch,
 /* No batch lands between these two; NULL is fine. */
 void tl_behind_pause(struct tl_behind *behind);
 void tl_behind_resume(struct tl_behind *behind);
+
+/* store_tree.c; each failure of the disk is TL_ERR_STORE, with r->fault */
+/* The store's `buckets` (store.h). */
+TL_MUST_USE enum tl_status tl_tree_each(struct tl_store *store, uint32_t bits,
+                                        tl_store_visit *visit, void *context);
+/* Only with r->tree_apart. */
+TL_MUST_USE enum tl_status tl_tree_get(struct rocks *r, struct tl_bytes key,
+                                       struct tl_bytes *pairs);
+void tl_tree_expect(struct rocks *r, struct tl_bytes key);
+/* tl_tree_commit takes the buckets out of what was gathered, once that has ended. */
+TL_MUST_USE enum tl_status tl_tree_commit(struct rocks *r);
+/* tl_tree_save commits the buckets that RocksDB lacks, and clears r->tree_apart if it had them. */
+TL_MUST_USE enum tl_status tl_tree_save(struct rocks *r);
 
 /* store_land.c */
 /* tl_land sorts a batch and writes all of it or nothing.  It never reaches the disk before what was

@@ -12,14 +12,15 @@
 
 /* A batch that lands (store_behind.c), and the start of the next. */
 #define CACHE_BYTES (256 * TL_MIB)
-/* The buckets of about a million keys. */
-#define BUCKET_BYTES (64 * TL_MIB)
 /* For a store that writes at once. */
 #define SMALL_CACHE_BYTES (128 * TL_MIB)
 /* Address space for all that a node may have left unwritten, which a reader derives in memory. */
 #define READER_CACHE_BYTES (1024 * TL_MIB)
 /* A store whose derived keys are all written, as in every store of the first releases. */
 #define FORMAT_WHOLE 1u
+
+/* kBinarySearchWithFirstKey of rocksdb/table.h, which the C API does not name. */
+#define INDEX_WITH_FIRST_KEY 3
 
 /* ---- options ---- */
 
@@ -36,6 +37,9 @@ static void tune_table(struct rocks *r)
     tl_rocksdb.block_based_options_set_index_block_restart_interval(table, 8);
     r->unfiltered = tl_rocksdb.options_create_copy(r->options);
     tl_rocksdb.options_set_block_based_table_factory(r->unfiltered, table);
+    /* Else each scan would unpack a block from every new file that has higher keys, and that may be
+     * a whole block of the ledger. */
+    tl_rocksdb.block_based_options_set_index_type(table, INDEX_WITH_FIRST_KEY);
     tl_rocksdb.block_based_options_set_data_block_index_type(
         table, rocksdb_block_based_table_data_block_index_type_binary_search_and_hash);
     tl_rocksdb.block_based_options_set_filter_policy(table,
@@ -65,7 +69,7 @@ static bool creates(enum tl_store_mode mode)
     return mode != TL_STORE_OPEN && mode != TL_STORE_READ_ONLY;
 }
 
-/* State, indexes and buckets are merged apart.  By default RocksDB would choose the same of them
+/* State, indexes and tiles are merged apart.  By default RocksDB would choose the same of them
  * again and again, each time with fewer new files.  The C API has no setter for this. */
 static rocksdb_options_t *oldest_files_first(void)
 {
@@ -123,8 +127,6 @@ static void tune(struct rocks *r, enum tl_store_mode mode)
     r->uncompressed = tl_rocksdb.options_create_copy(r->options);
     tl_rocksdb.options_set_compression(r->uncompressed, rocksdb_no_compression);
     r->read = tl_rocksdb.readoptions_create();
-    r->read_once = tl_rocksdb.readoptions_create();
-    tl_rocksdb.readoptions_set_fill_cache(r->read_once, 0);
     r->write_fast = tl_rocksdb.writeoptions_create();
     r->write_sync = tl_rocksdb.writeoptions_create();
     tl_rocksdb.writeoptions_set_sync(r->write_sync, 1);
@@ -151,7 +153,6 @@ void tl_store_rocksdb_close(struct tl_store *store)
     tl_rocksdb.writebatch_destroy(r->batch);
     tl_rocksdb.writeoptions_destroy(r->write_sync);
     tl_rocksdb.writeoptions_destroy(r->write_fast);
-    tl_rocksdb.readoptions_destroy(r->read_once);
     tl_rocksdb.readoptions_destroy(r->read);
     tl_rocksdb.options_destroy(r->unfiltered);
     tl_rocksdb.options_destroy(r->uncompressed);
@@ -278,7 +279,8 @@ static enum tl_status check_format(struct rocks *r, const char *path, enum tl_st
                           "supports format %u: run the later release, or move the store away and "
                           "let the node fetch the ledger from the other members",
                           path, (unsigned)format, TL_STORE_FORMAT);
-    r->defers = r->read_only && format != FORMAT_WHOLE;
+    r->tree_apart = format != FORMAT_WHOLE;
+    r->defers = r->read_only && r->tree_apart;
     return TL_OK;
 }
 
@@ -295,11 +297,9 @@ static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
     if (status != TL_OK)
         return format_failed(r, status, "write", r->path, why);
     r->cache = tl_cache_new(CACHE_BYTES);
-    r->buckets = tl_buckets_new(BUCKET_BYTES);
     r->seen = tl_seen_new();
-    r->ahead = tl_ahead_new(r->db, r->family);
-    r->defers = r->cache != NULL && r->buckets != NULL && r->ahead != NULL && r->seen != NULL &&
-                tl_behind_start(r);
+    r->ahead = tl_ahead_new(r->db, r->family, r->read);
+    r->defers = r->cache != NULL && r->ahead != NULL && r->seen != NULL && tl_behind_start(r);
     return r->defers ? TL_OK : no_memory(r->path, why);
 }
 
@@ -308,9 +308,9 @@ enum tl_status tl_store_rocksdb_finish(struct tl_store *store)
     struct rocks *r = (struct rocks *)store;
 
     tl_store_abandon(store);
-    if (atomic_load(&r->wounded) || tl_behind_drain(r) != TL_OK)
+    if (atomic_load(&r->wounded) || tl_tree_save(r) != TL_OK || tl_behind_drain(r) != TL_OK)
         return TL_ERR_STORE;
-    return mark_format(r, FORMAT_WHOLE, true);
+    return mark_format(r, r->tree_apart ? TL_STORE_FORMAT : FORMAT_WHOLE, true);
 }
 
 /* ---- opening ---- */

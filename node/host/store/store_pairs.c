@@ -32,8 +32,7 @@ void tl_rocks_fill(rocksdb_writebatch_t *batch, const struct tl_gathered_write *
 
 bool tl_rocks_is_filtered(const struct rocks *r, struct tl_bytes key)
 {
-    return r->seen != NULL && key.len != 0 &&
-           (key.ptr[0] < TL_KEY_INDEX || key.ptr[0] == TL_KEY_BUCKET);
+    return r->seen != NULL && key.len != 0 && key.ptr[0] < TL_KEY_INDEX;
 }
 
 void tl_rocks_note_seen(const struct rocks *r, const struct tl_gathered *written)

@@ -3,7 +3,6 @@
 
 #include "tl/check.h"
 #include "tl/keys.h"
-#include "tl/pages.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -64,21 +63,14 @@ static bool was_never_stored(const struct rocks *r, struct tl_bytes key)
     return tl_rocks_is_filtered(r, key) && tl_seen_never(r->seen, key);
 }
 
-/* Imports and a day's timers take cases in the order of their ids, so the next one is often in the
- * same block of a file.  Buckets are read at random. */
-static const rocksdb_readoptions_t *options_for(const struct rocks *r, struct tl_bytes key)
-{
-    return is_worth_keeping(r, key) && key.ptr[0] == TL_KEY_BUCKET ? r->read_once : r->read;
-}
-
 static enum tl_status read_now(struct rocks *r, struct tl_cached *found)
 {
     char *error = NULL;
 
     if (!is_ready(r))
         return TL_ERR_STORE;
-    r->pinned = tl_rocksdb.get_pinned(r->db, options_for(r, found->key),
-                                      (const char *)found->key.ptr, found->key.len, &error);
+    r->pinned =
+        tl_rocksdb.get_pinned(r->db, r->read, (const char *)found->key.ptr, found->key.len, &error);
     if (error != NULL)
         return store_fault(r, error);
     found->absent = r->pinned == NULL;
@@ -98,7 +90,7 @@ static void follow_hints(struct rocks *r)
         struct tl_cached cached;
 
         if (!tl_cache_get(r->cache, key, &cached) && !was_never_stored(r, key))
-            tl_ahead_want(r->ahead, key, options_for(r, key));
+            tl_ahead_want(r->ahead, key);
     }
     r->hints = 0;
 }
@@ -107,12 +99,11 @@ static void follow_hints(struct rocks *r)
 static void rocks_expect(struct tl_store *store, struct tl_bytes key)
 {
     struct rocks *r = rocks_of(store);
-    struct tl_cached bucket = {.key = key};
 
     if (r->ahead == NULL || !tl_key_is_derived(key) || key.len > sizeof r->hint[0].b)
         return;
-    if (tl_buckets_get(r->buckets, &bucket)) {
-        tl_prefetch(bucket.value.ptr);
+    if (tl_key_is_bucket(key)) {
+        tl_tree_expect(r, key);
         return;
     }
     if (r->hints == TL_STORE_HINTS)
@@ -133,16 +124,16 @@ static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
     follow_hints(r);
     if (r->ahead == NULL || !tl_ahead_take(r->ahead, found))
         status = read_now(r, found);
-    if (status == TL_OK && is_worth_keeping(r, found->key))
-        (void)tl_cache_keep(r->cache, found);
-    return status;
+    if (status != TL_OK || !is_worth_keeping(r, found->key) || tl_cache_keep(r->cache, found))
+        return status;
+    /* Else the last few writes would block the ring through a long report. */
+    return r->behind != NULL && r->scans == 0 ? tl_behind_make_room(r) : TL_OK;
 }
 
 static bool get_from_memory(struct rocks *r, struct tl_cached *found)
 {
-    return tl_buckets_get(r->buckets, found) ||
-           (r->cache != NULL && tl_key_is_derived(found->key) &&
-            tl_cache_get(r->cache, found->key, found));
+    return r->cache != NULL && tl_key_is_derived(found->key) &&
+           tl_cache_get(r->cache, found->key, found);
 }
 
 static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, struct tl_bytes *value)
@@ -152,9 +143,11 @@ static enum tl_status rocks_get(struct tl_store *store, struct tl_bytes key, str
     enum tl_status status = TL_OK;
 
     tl_rocks_unpin(r);
+    if (r->tree_apart && tl_key_is_bucket(key))
+        return tl_tree_get(r, key, value);
     if (!get_from_memory(r, &found))
         status = get_stored(r, &found);
-    *value = found.value;
+    *value = status == TL_OK ? found.value : TL_BYTES_NONE;
     return status == TL_OK && found.absent ? TL_ERR_NOT_FOUND : status;
 }
 
@@ -183,9 +176,10 @@ static void visit_all(rocksdb_iterator_t *it, struct tl_cache_cursor *cursor, tl
     }
 }
 
-static enum tl_status scan(struct rocks *r, struct tl_bytes from, struct tl_bytes to,
-                           tl_store_visit *visit, void *context)
+static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, struct tl_bytes to,
+                                 tl_store_visit *visit, void *context)
 {
+    struct rocks *r = rocks_of(store);
     struct tl_cache_cursor cursor;
     rocksdb_readoptions_t *options;
     rocksdb_iterator_t *it;
@@ -204,44 +198,13 @@ static enum tl_status scan(struct rocks *r, struct tl_bytes from, struct tl_byte
         tl_rocksdb.iter_seek_to_first(it);
     else
         tl_rocksdb.iter_seek(it, (const char *)from.ptr, from.len);
+    r->scans++;
     visit_all(it, r->defers ? &cursor : NULL, visit, context);
+    r->scans--;
     tl_rocksdb.iter_get_error(it, &error);
     tl_rocksdb.iter_destroy(it);
     tl_rocksdb.readoptions_destroy(options);
     return error == NULL ? TL_OK : store_fault(r, error);
-}
-
-struct bucket_scan {
-    struct tl_buckets *table;
-    tl_store_visit *visit;
-    void *context;
-    bool stopped;
-};
-
-static bool visit_bucket(void *context, struct tl_bytes key, struct tl_bytes value)
-{
-    struct bucket_scan *s = context;
-
-    tl_buckets_set(s->table, &(struct tl_cached){key, value, false});
-    s->stopped = !s->visit(s->context, key, value);
-    return !s->stopped;
-}
-
-/* A chain reads all buckets when it opens, which fills the table. */
-static enum tl_status rocks_scan(struct tl_store *store, struct tl_bytes from, struct tl_bytes to,
-                                 tl_store_visit *visit, void *context)
-{
-    struct rocks *r = rocks_of(store);
-    struct bucket_scan all = {r->buckets, visit, context, false};
-    enum tl_status status;
-
-    if (from.len != 1 || from.ptr[0] != TL_KEY_BUCKET || to.len != 1 ||
-        to.ptr[0] != TL_KEY_BUCKET + 1u)
-        return scan(r, from, to, visit, context);
-    status = scan(r, from, to, visit_bucket, &all);
-    if (status == TL_OK && !all.stopped)
-        tl_buckets_complete(r->buckets);
-    return status;
 }
 
 /* ---- writing ---- */
@@ -336,17 +299,6 @@ static enum tl_status defer(struct rocks *r)
     return any && r->behind != NULL ? tl_behind_committed(r) : TL_OK;
 }
 
-static void copy_buckets(struct rocks *r)
-{
-    for (size_t i = 0; i < r->gathered.count; i++) {
-        const struct tl_gathered_write *w = &r->gathered.write[i];
-
-        if (i + 8u < r->gathered.count)
-            tl_buckets_fetch(r->buckets, w[8].key);
-        tl_buckets_set(r->buckets, &(struct tl_cached){w->key, w->value, w->deletes});
-    }
-}
-
 /* A batch ends only between two commits, so one that might not fit goes straight to RocksDB. */
 static enum tl_status commit_behind(struct rocks *r, bool sync)
 {
@@ -379,13 +331,12 @@ static enum tl_status rocks_commit(struct tl_store *store, bool sync)
     if (r->ahead != NULL)
         tl_ahead_forget(r->ahead);
     tl_gathered_end(&r->gathered);
-    if (r->read_only)
+    status = tl_tree_commit(r);
+    if (status == TL_OK && r->read_only)
         status = defer(r);
-    else
+    else if (status == TL_OK)
         status = r->defers ? commit_behind(r, sync) : commit_through(r, sync);
-    if (status == TL_OK)
-        copy_buckets(r);
-    else
+    if (status != TL_OK)
         atomic_store(&r->wounded, true);
     tl_gathered_clear(&r->gathered);
     return status;
@@ -404,6 +355,7 @@ const struct tl_store_ops tl_rocks_ops = {
     .commit = rocks_commit,
     .abandon = rocks_abandon,
     .expect = rocks_expect,
+    .buckets = tl_tree_each,
 };
 
 enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why)
@@ -521,6 +473,7 @@ enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *sto
         return TL_ERR_NO_MEMORY;
     view->store.ops = &tl_rocks_ops;
     view->read_only = true;
+    view->tree_apart = r->tree_apart;
     view->db = r->db;
     view->behind = r->behind;
     if (r->behind != NULL)
@@ -531,6 +484,22 @@ enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *sto
         *out = &view->store;
     else
         free(view);
+    return status;
+}
+
+enum tl_status tl_store_rocksdb_view_tree(struct tl_store **out, struct tl_store *store)
+{
+    const struct tl_buckets *buckets = rocks_of(store)->buckets;
+    struct tl_buckets *copy = buckets != NULL ? tl_buckets_copy(buckets) : NULL;
+    enum tl_status status = TL_ERR_NO_MEMORY;
+
+    *out = NULL;
+    if (buckets == NULL || copy != NULL)
+        status = tl_store_rocksdb_view(out, store);
+    if (status == TL_OK)
+        rocks_of(*out)->buckets = copy;
+    else
+        tl_buckets_free(copy);
     return status;
 }
 
@@ -545,5 +514,6 @@ void tl_store_rocksdb_view_close(struct tl_store *store)
         tl_rocksdb.readoptions_destroy(view->read);
         tl_rocksdb.release_snapshot(view->db, view->at);
     }
+    tl_buckets_free(view->buckets);
     free(view);
 }

@@ -2,11 +2,12 @@
  *
  * One column family, write-ahead log on, bounded memory: a block cache of 32 MiB, the indexes and
  * filters of at most 512 open files, write buffers of 48 MiB together, 256 MiB of the newest
- * values of derived keys (keys.h), and 72 MiB for copies of buckets.
+ * values of derived keys (keys.h), and 80 MiB for the state tree's buckets.
  *
  * A node's store writes derived keys behind (ADR 74).  A commit makes them readable at once, but
  * a crash takes them back to an earlier commit, synced or not.  They are never ahead of the other
- * keys, and tl_chain_open derives them again.
+ * keys, and tl_chain_open derives them again.  Buckets reach RocksDB only when the store is
+ * finished, and are otherwise derived from the state (ADR 79).
  *
  * Threads: the store belongs to one thread, as store.h says, with one exception
  * for group commit: the owner commits with sync=false, which is visible to its
@@ -28,7 +29,7 @@
 
 /* How a store's keys and values are written; raised when a program of the release before could not
  * go on with what this one leaves behind.  A store of a newer format is refused.  Format 2 may have
- * blocks past its tip; tl_store_rocksdb_finish leaves format 1. */
+ * blocks past its tip, and outdated buckets; tl_store_rocksdb_finish leaves format 1. */
 #define TL_STORE_FORMAT 2u
 
 enum tl_store_mode {
@@ -76,10 +77,13 @@ TL_MUST_USE enum tl_status tl_store_rocksdb_shrink(struct tl_store *store,
 
 /* tl_store_rocksdb_view is the store as it is now, whatever is committed later: to
  * get and to scan, on one other thread, without the owner's waiting for it.  In a store that
- * writes behind, only derived keys are of this moment, and others may be newer.  It keeps
- * old values on the disk as long as it lives; *out is owned by the caller until
+ * writes behind, only the authenticated state is of this moment, and other keys may be newer.  It
+ * keeps old values on the disk as long as it lives; *out is owned by the caller until
  * tl_store_rocksdb_view_close, before the store is closed. */
 TL_MUST_USE enum tl_status tl_store_rocksdb_view(struct tl_store **out, struct tl_store *store);
+/* The same, for a caller that also gets buckets.  It copies those that are in memory. */
+TL_MUST_USE enum tl_status tl_store_rocksdb_view_tree(struct tl_store **out,
+                                                      struct tl_store *store);
 void tl_store_rocksdb_view_close(struct tl_store *view);
 
 /* tl_store_rocksdb_copy makes a store in directory `to`, which must not be there and should be
