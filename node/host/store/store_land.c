@@ -1,7 +1,7 @@
 /* A small batch goes through RocksDB's log like any commit.  A large one is written as finished
  * files, which RocksDB adopts at once: that spares the log and the skip list.  Leaves get a file of
- * their own, which overlaps no other and so goes straight to the last level.  Everything else is
- * merged in the first levels, and leaves them alone. */
+ * their own, and so does their index.  Such a file overlaps no other, and so goes straight to the
+ * last level.  Everything else is merged in the first levels, and leaves them alone. */
 #include "store_inside.h"
 
 #include "tl/keys.h"
@@ -23,8 +23,15 @@
  * RocksDB would have to empty its memory first. */
 static const struct {
     uint8_t from;
-    size_t bytes_least; /* less joins the next part: files that are never merged must be few */
-} parts[] = {{0, 0}, {TL_KEY_BY_LEAF, 0}, {TL_KEY_LEAF, 4u * TL_MIB}, {TL_KEY_TILE, 0}};
+    /* With fewer bytes of this class, it joins the next part: files that are never merged must be
+     * few. */
+    uint8_t counted;
+    size_t bytes_least;
+} parts[] = {{0, TL_KEY_BY_LEAF, TL_MIB / 2u},
+             {TL_KEY_BY_LEAF, TL_KEY_BY_LEAF, TL_MIB / 2u},
+             {TL_KEY_BY_LEAF + 1u, 0, 0},
+             {TL_KEY_LEAF, TL_KEY_LEAF, 4u * TL_MIB},
+             {TL_KEY_TILE, 0, 0}};
 #define PARTS (sizeof parts / sizeof parts[0])
 
 struct files {
@@ -107,33 +114,51 @@ static bool is_past(size_t part, uint8_t class_byte)
 
 /* Hashes do not compress.  A file of keys that are numbered by leaf has all of its range, so a
  * filter would only take memory. */
-static const rocksdb_options_t *options_for(const struct rocks *r, uint8_t first_class)
+static const rocksdb_options_t *options_for(const struct rocks *r, size_t part, uint8_t first_class)
 {
-    if (first_class == TL_KEY_TILE)
+    if (parts[part].from == TL_KEY_TILE)
         return r->uncompressed;
-    return first_class == TL_KEY_LEAF || first_class == TL_KEY_BY_LEAF ? r->unfiltered : r->options;
+    return first_class >= TL_KEY_BY_LEAF ? r->unfiltered : r->options;
 }
 
 static void write_files(const struct rocks *r, const struct tl_gathered *all, struct files *files,
                         char **error)
 {
+    size_t bytes[UINT8_MAX + 1] = {0};
     size_t from = 0;
+    size_t to = 0;
 
+    for (size_t i = 0; i < all->count; i++)
+        bytes[all->write[i].class_byte] += all->write[i].key.len + all->write[i].value.len;
     for (size_t part = 0; part < PARTS && *error == NULL; part++) {
-        size_t to = from;
-        size_t bytes = 0;
-
-        for (; to < all->count && !is_past(part, all->write[to].class_byte); to++)
-            bytes += all->write[to].key.len + all->write[to].value.len;
-        if (to == from || bytes < parts[part].bytes_least)
+        while (to < all->count && !is_past(part, all->write[to].class_byte))
+            to++;
+        if (to == from || bytes[parts[part].counted] < parts[part].bytes_least)
             continue;
         part_path(r, part, files->path[part]);
         files->name[files->count++] = files->path[part];
-        write_file(options_for(r, parts[part].from), files->path[part], all->write + from,
-                   to - from, error);
+        write_file(options_for(r, part, all->write[from].class_byte), files->path[part],
+                   all->write + from, to - from, error);
         read_ahead(files->path[part]);
         from = to;
     }
+}
+
+/* Whether a stored key lies between the batch's first and last key of the state. */
+static bool overlaps_state(const struct rocks *r, const struct tl_gathered *all)
+{
+    rocksdb_iterator_t *it = tl_rocksdb.create_iterator(r->db, r->read);
+    struct tl_cached stored;
+    size_t count = 0;
+    bool overlaps;
+
+    while (count < all->count && all->write[count].class_byte < TL_KEY_INDEX)
+        count++;
+    tl_rocksdb.iter_seek(it, (const char *)all->write[0].key.ptr, all->write[0].key.len);
+    overlaps = count > 0 && tl_rocks_at(it, &stored) &&
+               tl_bytes_cmp(stored.key, all->write[count - 1u].key) <= 0;
+    tl_rocksdb.iter_destroy(it);
+    return overlaps;
 }
 
 static void as_files(const struct rocks *r, const struct tl_gathered *all, char **error)
@@ -142,6 +167,9 @@ static void as_files(const struct rocks *r, const struct tl_gathered *all, char 
     struct files files = {.count = 0};
 
     tl_rocksdb.ingestexternalfileoptions_set_move_files(options, 1);
+    /* RocksDB hides a file from earlier views by a sequence number, and later rewrites the leaves
+     * only to remove it.  Views need only the state hidden, which gets a number if it overlaps. */
+    tl_rocksdb.ingestexternalfileoptions_set_snapshot_consistency(options, !overlaps_state(r, all));
     write_files(r, all, &files, error);
     /* Adopted files are durable at once, and must not outlive the blocks that they come from. */
     if (*error == NULL && !atomic_load(&r->wounded))
