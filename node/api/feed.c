@@ -20,6 +20,8 @@
 /* What looking on costs, until others have their turn: a note 1, a block's notes or a leaf 64. */
 #define WORK_MAX 131072u
 #define WORK_ONE 64u
+/* More leaves in a row than one entry and its decisions. */
+#define SURE_FROM 15u
 
 struct feed {
     struct tl_node *node;
@@ -92,10 +94,15 @@ static enum tl_status add_case(struct feed *f, const struct tl_id *id)
     return TL_OK;
 }
 
-/* How far to read ahead: a key that got many leaves in a row will get as many more. */
+/* How far to read ahead: a key that got many leaves in a row will get several times as many more,
+ * until its page is full. */
 static uint64_t wanted_end(const struct feed *f, uint64_t index)
 {
-    return f->end - index > f->in_a_row ? index + 1 + f->in_a_row : f->end;
+    const uint32_t likely = 1u + (f->in_a_row < SURE_FROM ? f->in_a_row : 16u * f->in_a_row);
+    const uint32_t left = f->limit - f->page.leaves.count;
+    const uint32_t count = likely < left ? likely : left;
+
+    return f->end - index > count ? index + count : f->end;
 }
 
 /* The cases of the leaves that the reader has just read ahead. */

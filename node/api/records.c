@@ -42,6 +42,8 @@ static bool visit(void *context, struct tl_bytes key, struct tl_bytes value)
     if (id.len != TL_ID_BYTES || (event && key.len != 9) ||
         (!event && memcmp(id.ptr, l->page.after.b, TL_ID_BYTES) == 0))
         return true;
+    if (l->count > 0 && memcmp(id.ptr, l->id[l->count - 1u].b, TL_ID_BYTES) == 0)
+        l->count--; /* a case's events often come in a row */
     l->page.more = l->count == CASES_A_PAGE;
     if (l->page.more)
         return false;

@@ -11,7 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define EVENTS_A_TICK 256u
+/* Enough to keep up with an import, whose cases are then still in the cache. */
+#define EVENTS_A_TICK 512u
 #define SWEEP_A_TICK  512u
 #define BLOCKS_APART  256u
 /* How long a node stands with the others before it looks for what the ledger never heard
@@ -98,6 +99,9 @@ static bool visit_event(void *context, struct tl_bytes key, struct tl_bytes valu
         return false;
     if (key.len != 9 || value.len != TL_ID_BYTES)
         return true;
+    /* A job acts on the present state, so one serves a case's events that come in a row. */
+    if (e->count > 0 && memcmp(e->id[e->count - 1u].b, value.ptr, TL_ID_BYTES) == 0)
+        e->count--;
     e->leaf[e->count] = tl_get_u64be(key.ptr + 1);
     memcpy(e->id[e->count++].b, value.ptr, TL_ID_BYTES);
     return true;
