@@ -247,6 +247,11 @@ def accrued(c):
     printed = c.node.ask("pay", "R1", "510.00", date=day(-10))
     shown = c.case("R1")["owed_minor"]
     expect(printed["entries"][0]["balance_minor"] == printed["customer"][0]["balance_minor"] == shown == 50500, f"{printed}, not {shown}")
+    ends(c.node.run("dispute", "R1", "1015.01", check=False), 2, "more than the invoice")
+    c.node.run("dispute", "R1", "1015.00")
+    c.node.run("dispute", "R1", "--reason", "goods")
+    history = " ".join(c.node.run("case", "history", "R1").stdout.split())
+    expect("disputed 1,015.00 " in history and "disputed in full" in history, history)
 
 
 def everyday(build, rng):

@@ -39,7 +39,8 @@ static int64_t invoice_amount(struct tl_acting *a, const struct tl_amount *amoun
     minor = tl_act_amount(a, amount, false);
     if (minor != 0 && a->whole)
         tl_act_fail(a, TL_ERR_USAGE, "amount", "an amount needs one invoice, not a customer");
-    if (a->status == TL_OK && minor > tl_case_balance(&a->debt[0].c) + a->debt[0].c.paid_minor)
+    if (a->status == TL_OK &&
+        minor > tl_case_owed(&a->debt[0].c, a->book->closed_on) + a->debt[0].c.paid_minor)
         tl_act_fail(a, TL_ERR_USAGE, "amount", "%s is more than the invoice",
                     tl_act_money(money, a, minor));
     return minor;

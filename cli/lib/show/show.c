@@ -308,7 +308,9 @@ static bool amount_add(struct summary *summary, const char *key, int64_t minor)
         return false;
     (void)snprintf(name, sizeof name, "%.*s", (int)(len - strlen(unit)), key);
     summary_add(summary->text, name,
-                tl_money_text(amount, minor, summary->currency, TL_MONEY_FULL));
+                minor == 0 && strcmp(name, "disputed") == 0
+                    ? "in full"
+                    : tl_money_text(amount, minor, summary->currency, TL_MONEY_FULL));
     return true;
 }
 
