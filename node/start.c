@@ -21,7 +21,7 @@
 #define MEMPOOL_AHEAD     4096u
 #define ANSWER_LEAVES_MS  50u
 /* What RocksDB keeps (store_rocksdb.h). */
-#define STORE_BYTES (504u << 20)
+#define STORE_BYTES (512u << 20)
 
 static enum tl_status open_genesis(struct tl_node *node, struct tl_why *why)
 {
@@ -98,6 +98,16 @@ static enum tl_status open_memory(struct tl_node *node, struct tl_why *why)
     return TL_OK;
 }
 
+static const char *why_closed(const struct tl_node *node, enum tl_status st)
+{
+    const char *fault = tl_store_rocksdb_fault(node->store);
+
+    if (st == TL_ERR_CORRUPT)
+        return "the store is damaged, because it does not match its blocks; restore this member "
+               "from the other members or a backup";
+    return st == TL_ERR_STORE && fault[0] != '\0' ? fault : tl_status_text(st);
+}
+
 static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
 {
     struct tl_contract_config contract = {.genesis = &node->genesis};
@@ -116,9 +126,7 @@ static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
         st = tl_chain_open(&node->chain, node->chain_memory, &chain);
     if (st != TL_OK)
         return tl_why_set(why, st, "cannot open the ledger in \"%s\": %s", node->config.data.text,
-                          st == TL_ERR_STORE && tl_store_rocksdb_fault(node->store)[0] != '\0'
-                              ? tl_store_rocksdb_fault(node->store)
-                              : tl_status_text(st));
+                          why_closed(node, st));
     node->log_size = tl_chain_tip(node->chain)->log_size;
     tl_log(TL_LOG_INFO, "ledger-open", tl_log_uint("height", tl_chain_tip(node->chain)->height),
            tl_log_uint("leaves", node->log_size),

@@ -142,6 +142,17 @@ static void every_opening_finds_the_root_of_the_stored_state(void **state)
     tree_free(&t);
 }
 
+static void a_start_without_a_commit_leaves_the_store_whole(void **state)
+{
+    struct tree t = tree_new();
+
+    live(&t, state, FINISHES);
+    reopen(&t, state, TL_STORE_BEHIND);
+    assert_loads(&t, t.store, t.root);
+    assert_whole(&t, state);
+    tree_free(&t);
+}
+
 static void a_view_has_the_buckets_of_its_moment_or_none(void **state)
 {
     const struct tl_key key = tl_key_bucket(1);
@@ -177,10 +188,10 @@ static bool count_ascending(void *context, struct tl_bytes key, struct tl_bytes 
     return true;
 }
 
-/* More keys than are derived at a time. */
+/* So many that the piles of pairs need files. */
 static void a_large_state_is_derived_whole(void **state)
 {
-    const uint32_t keys = 540000;
+    const uint32_t keys = 300000;
     struct tree t = tree_new();
     uint32_t found = 0;
 
@@ -204,6 +215,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         IN_SCRATCH(every_opening_finds_the_root_of_the_stored_state),
+        IN_SCRATCH(a_start_without_a_commit_leaves_the_store_whole),
         IN_SCRATCH(a_view_has_the_buckets_of_its_moment_or_none),
         IN_SCRATCH(a_large_state_is_derived_whole),
     };

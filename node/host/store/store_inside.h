@@ -56,6 +56,7 @@ struct rocks {
     bool read_only;
     bool defers; /* a commit leaves derived keys in the cache */
     bool filling;
+    bool marked;     /* as format 2, since it was opened */
     bool tree_apart; /* RocksDB's buckets may be outdated */
     /* A write or a sync failed.  RocksDB is asked nothing more that touches its log:
      * it would stop the process. */

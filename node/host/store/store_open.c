@@ -289,13 +289,8 @@ static enum tl_status no_memory(const char *path, struct tl_why *why)
     return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to open store \"%s\"", path);
 }
 
-/* The mark is in the log before any block whose state may be missing. */
 static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
 {
-    const enum tl_status status = mark_format(r, TL_STORE_FORMAT, false);
-
-    if (status != TL_OK)
-        return format_failed(r, status, "write", r->path, why);
     r->cache = tl_cache_new(CACHE_BYTES);
     r->seen = tl_seen_new();
     r->ahead = tl_ahead_new(r->db, r->family, r->read);

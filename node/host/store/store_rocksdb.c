@@ -299,12 +299,28 @@ static enum tl_status defer(struct rocks *r)
     return any && r->behind != NULL ? tl_behind_committed(r) : TL_OK;
 }
 
+/* The mark is in the log before any block whose state may be missing.  It waits for the first
+ * commit, so that a start that fails leaves the format as it was. */
+static enum tl_status mark_behind(struct rocks *r)
+{
+    static const uint8_t key = TL_KEY_FORMAT;
+    uint8_t format[4];
+    char *error = NULL;
+
+    tl_put_u32be(format, TL_STORE_FORMAT);
+    tl_rocksdb.writebatch_put(r->batch, (const char *)&key, 1, (const char *)format, sizeof format);
+    tl_rocksdb.write(r->db, r->write_fast, r->batch, &error);
+    tl_rocksdb.writebatch_clear(r->batch);
+    r->marked = true;
+    return error == NULL ? TL_OK : store_fault(r, error);
+}
+
 /* A batch ends only between two commits, so one that might not fit goes straight to RocksDB. */
 static enum tl_status commit_behind(struct rocks *r, bool sync)
 {
-    enum tl_status status = TL_OK;
+    enum tl_status status = r->marked ? TL_OK : mark_behind(r);
 
-    if (!tl_cache_fits(r->cache, &r->gathered))
+    if (status == TL_OK && !tl_cache_fits(r->cache, &r->gathered))
         status = tl_behind_drain(r);
     if (status != TL_OK)
         return status;

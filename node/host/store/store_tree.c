@@ -1,6 +1,7 @@
 /* The state tree's buckets leave RocksDB when a chain opens, and go back when the node stops in
  * order.  After any other end, they are derived from the state (ADR 79). */
 #include "store_inside.h"
+#include "store_spill.h"
 
 #include "tl/check.h"
 #include "tl/statemap.h"
@@ -11,24 +12,30 @@
 
 /* The buckets of about a million keys. */
 #define MEMORY_BYTES (64u * TL_MIB)
-/* Derived pairs that join their buckets together, so that a large bucket is seldom rewritten. */
-#define DERIVED_PAIRS ((size_t)1 << 19)
-#define SAVED_BYTES   (8u * TL_MIB)
+/* Derived pairs wait in piles by so many of their first bits, and are sorted a pile at a time. */
+#define PILE_BITS   6u
+#define SAVED_BYTES (8u * TL_MIB)
 /* Writes by which a fetch from memory runs ahead. */
 #define AHEAD 16u
 
-static enum tl_status noted(struct rocks *r, enum tl_status status, const struct tl_why *why)
+static enum tl_status noted(struct rocks *r, enum tl_status status)
 {
     if (status == TL_OK)
         return TL_OK;
-    (void)snprintf(r->fault, sizeof r->fault, "%.*s", (int)sizeof r->fault - 1, why->text);
+    (void)snprintf(r->fault, sizeof r->fault, "%.*s", (int)sizeof r->fault - 1, r->tree_why.text);
     return TL_ERR_STORE;
+}
+
+/* Only a node uses the disk: a tool must work when that is full, or not its own. */
+static const char *spill_folder(const struct rocks *r)
+{
+    return r->behind != NULL ? r->path : NULL;
 }
 
 static enum tl_status get(struct rocks *r, struct tl_buckets *table, uint32_t number,
                           struct tl_bytes *pairs)
 {
-    return noted(r, tl_buckets_get(table, number, pairs, &r->tree_why), &r->tree_why);
+    return noted(r, tl_buckets_get(table, number, pairs, &r->tree_why));
 }
 
 /* At least the table's count: the key is not that of one of its buckets. */
@@ -41,7 +48,7 @@ static enum tl_status set(struct rocks *r, uint32_t number, struct tl_bytes pair
 {
     if (number >= tl_buckets_count(r->buckets) || pairs.len % TL_STATE_PAIR_BYTES != 0)
         return TL_ERR_CORRUPT;
-    return noted(r, tl_buckets_set(r->buckets, number, pairs, changed, &r->tree_why), &r->tree_why);
+    return noted(r, tl_buckets_set(r->buckets, number, pairs, changed, &r->tree_why));
 }
 
 /* ---- reads and commits ---- */
@@ -77,9 +84,9 @@ enum tl_status tl_tree_commit(struct rocks *r)
     for (size_t i = 0; i < all->count && status == TL_OK; i++) {
         const struct tl_gathered_write *w = &all->write[i];
 
-        if (i + AHEAD < all->count && w[AHEAD].class_byte == TL_KEY_BUCKET)
+        if (i + AHEAD < all->count)
             tl_tree_expect(r, w[AHEAD].key);
-        if (w->class_byte == TL_KEY_BUCKET)
+        if (tl_key_is_bucket(w->key))
             status = set(r, number_of(w->key), w->value, true);
         else
             all->write[kept++] = *w;
@@ -96,77 +103,76 @@ struct pair {
 
 struct deriving {
     struct rocks *r;
-    uint32_t bits;
-    struct pair *pair;
-    size_t count;
+    uint32_t pile_bits;
+    struct tl_spill pile[1u << PILE_BITS];
     enum tl_status status;
 };
+
+static bool take_state(void *context, struct tl_bytes key, struct tl_bytes value)
+{
+    struct deriving *d = context;
+    struct tl_spill *pile;
+    struct pair pair;
+
+    tl_state_pair_of(pair.b, key, value);
+    pile = &d->pile[tl_state_pair_bucket(pair.b, d->pile_bits)];
+    d->status = noted(d->r, tl_spill_add(pile, tl_bytes(pair.b, sizeof pair), &d->r->tree_why));
+    return d->status == TL_OK;
+}
 
 static int by_key_hash(const void *a, const void *b)
 {
     return memcmp(a, b, TL_HASH_BYTES);
 }
 
-/* `more` ascend, and the bucket has none of their keys. */
-static enum tl_status join(struct rocks *r, uint32_t number, const struct pair *more, size_t count)
+static enum tl_status set_all(struct rocks *r, uint32_t bits, struct pair *pair, size_t count)
 {
-    struct tl_bytes old;
-    enum tl_status status = get(r, r->buckets, number, &old);
-    const struct pair *had = (const struct pair *)old.ptr;
-    size_t left = old.len / sizeof *had;
-    const size_t len = old.len + count * sizeof *more;
-    struct pair *all = status == TL_OK ? malloc(len) : NULL;
+    enum tl_status status = TL_OK;
 
-    if (all == NULL)
-        return status == TL_OK ? TL_ERR_NO_MEMORY : status;
-    for (size_t at = left + count; at-- > 0;) {
-        const bool is_old =
-            count == 0 || (left > 0 && by_key_hash(&had[left - 1u], &more[count - 1u]) > 0);
+    qsort(pair, count, sizeof *pair, by_key_hash);
+    for (size_t from = 0, to = 0; from < count && status == TL_OK; from = to) {
+        const uint32_t number = tl_state_pair_bucket(pair[from].b, bits);
 
-        all[at] = is_old ? had[--left] : more[--count];
+        while (to < count && tl_state_pair_bucket(pair[to].b, bits) == number)
+            to++;
+        status = set(r, number, tl_bytes(pair + from, (to - from) * sizeof *pair), true);
     }
-    status = set(r, number, tl_bytes(all, len), true);
-    free(all);
     return status;
 }
 
-static void join_all(struct deriving *d)
+static enum tl_status take_pile(struct rocks *r, uint32_t bits, const struct tl_spill *pile)
 {
-    qsort(d->pair, d->count, sizeof *d->pair, by_key_hash);
-    for (size_t from = 0, to = 0; from < d->count && d->status == TL_OK; from = to) {
-        const uint32_t number = tl_state_pair_bucket(d->pair[from].b, d->bits);
+    const size_t len = (size_t)pile->len;
+    void *pairs = malloc(len + 1u);
+    enum tl_status status;
 
-        do
-            to++;
-        while (to < d->count && tl_state_pair_bucket(d->pair[to].b, d->bits) == number);
-        d->status = join(d->r, number, d->pair + from, to - from);
-    }
-    d->count = 0;
+    if (pairs == NULL)
+        return TL_ERR_NO_MEMORY;
+    status = noted(r, tl_spill_read(pile, 0, pairs, len, &r->tree_why));
+    if (status == TL_OK)
+        status = set_all(r, bits, pairs, len / sizeof(struct pair));
+    free(pairs);
+    return status;
 }
 
-static bool take_state(void *context, struct tl_bytes key, struct tl_bytes value)
-{
-    struct deriving *d = context;
-
-    tl_state_pair_of(d->pair[d->count++].b, key, value);
-    if (d->count == DERIVED_PAIRS)
-        join_all(d);
-    return d->status == TL_OK;
-}
-
+/* The piles need no checksums: the chain compares the result with its state root. */
 static enum tl_status derive(struct rocks *r, uint32_t bits)
 {
     static const uint8_t end = TL_STATE_KEY_PLAIN;
-    struct deriving d = {r, bits, malloc(DERIVED_PAIRS * sizeof(struct pair)), 0, TL_OK};
+    struct deriving d = {.r = r, .pile_bits = bits < PILE_BITS ? bits : PILE_BITS};
     enum tl_status status;
 
-    if (d.pair == NULL)
-        return TL_ERR_NO_MEMORY;
+    for (uint32_t i = 0; i < 1u << d.pile_bits; i++)
+        d.pile[i].folder = spill_folder(r);
     status = tl_store_scan(&r->store, TL_BYTES_NONE, tl_bytes(&end, 1), take_state, &d);
     if (status == TL_OK)
-        join_all(&d);
-    free(d.pair);
-    return status == TL_OK ? d.status : status;
+        status = d.status;
+    for (uint32_t i = 0; i < 1u << d.pile_bits; i++) {
+        if (status == TL_OK)
+            status = take_pile(r, bits, &d.pile[i]);
+        tl_spill_clear(&d.pile[i]);
+    }
+    return status;
 }
 
 /* ---- loading ---- */
@@ -193,7 +199,7 @@ static enum tl_status load(struct rocks *r, uint32_t bits)
     struct loading l = {r, TL_OK};
     enum tl_status status;
 
-    r->buckets = tl_buckets_new(1u << bits, MEMORY_BYTES, r->read_only ? NULL : r->path);
+    r->buckets = tl_buckets_new(1u << bits, MEMORY_BYTES, spill_folder(r));
     if (r->buckets == NULL)
         return TL_ERR_NO_MEMORY;
     status = tl_store_scan_buckets(&r->store, take_stored, &l);
