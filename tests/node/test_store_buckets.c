@@ -92,6 +92,19 @@ static uint64_t live_bytes(const struct model *m)
     return bytes;
 }
 
+static uint64_t nameless_bytes(void)
+{
+    uint64_t bytes = 0;
+    struct stat file;
+
+    for (int fd = 3; fd < 64; fd++) {
+        if (fstat(fd, &file) == 0 && S_ISREG(file.st_mode) && file.st_nlink == 0 &&
+            (fcntl(fd, F_GETFD) & FD_CLOEXEC) != 0)
+            bytes += (uint64_t)file.st_size;
+    }
+    return bytes;
+}
+
 static void a_bucket_is_its_newest_value_and_the_files_stay_small(void **state)
 {
     for (uint32_t in_memory = 0; in_memory < 2; in_memory++) {
@@ -100,9 +113,10 @@ static void a_bucket_is_its_newest_value_and_the_files_stay_small(void **state)
         for (uint32_t round = 0; round < 60; round++) {
             assert_int_equal(change(&m, 1000), TL_OK);
             (void)assert_newest(&m, TL_OK);
-            assert_in_range(tl_buckets_file_bytes(m.table), 1, 5u * live_bytes(&m));
+            assert_in_range(nameless_bytes(), round > 5, 5u * live_bytes(&m));
         }
         tl_buckets_free(m.table);
+        assert_int_equal(nameless_bytes(), 0);
     }
 }
 

@@ -100,11 +100,6 @@ uint32_t tl_buckets_count(const struct tl_buckets *t)
     return t->count;
 }
 
-uint64_t tl_buckets_file_bytes(const struct tl_buckets *t)
-{
-    return t->file[0].len + t->file[1].len;
-}
-
 /* ---- reading ---- */
 
 static bool is_in(const struct place *p, uint32_t where)

@@ -21,7 +21,6 @@ struct tl_buckets *tl_buckets_new(uint32_t count, size_t bytes, const char *fold
 struct tl_buckets *tl_buckets_copy(const struct tl_buckets *table);
 void tl_buckets_free(struct tl_buckets *table);
 uint32_t tl_buckets_count(const struct tl_buckets *table);
-uint64_t tl_buckets_file_bytes(const struct tl_buckets *table);
 
 /* `pairs` must not be the result of a get.  `changed` is the caller's mark. */
 TL_MUST_USE enum tl_status tl_buckets_set(struct tl_buckets *table, uint32_t number,
