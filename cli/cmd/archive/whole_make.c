@@ -91,6 +91,25 @@ static enum tl_status stage_running(struct making *m, struct tl_why *why)
     return ask_node(m, m->plan->timeout_ms, why);
 }
 
+/* A node can run on for months with a damaged value that it never reads.  A backup of that would
+ * verify, replace the good ones, and fail at the restore. */
+static enum tl_status check_staged(const struct making *m, const char *stage, struct tl_why *why)
+{
+    struct tl_stopped ledger;
+    enum tl_status status = tl_owner_begin(&m->owner, why);
+
+    if (status == TL_OK)
+        status = tl_stopped_open_at(&ledger, m->config.dir, stage, TL_STORE_READ_ONLY, why);
+    if (status == TL_OK)
+        tl_stopped_close(&ledger);
+    tl_owner_end(&m->owner);
+    if (status != TL_ERR_CORRUPT)
+        return tl_why_wrap(why, status, "cannot check the copy of its ledger");
+    return tl_why_set(why, status,
+                      "its ledger is damaged, so this backup could not be restored; keep the "
+                      "earlier backups, and see docs/operating/repair.md");
+}
+
 /* A node that starts without its data folder creates an empty ledger. */
 static bool was_emptied(const struct tl_stopped *ledger, const char *vault_dir)
 {
@@ -246,6 +265,8 @@ static enum tl_status add_ledger(struct making *m, struct tl_why *why)
     status = tl_whole_books_add(m->writer, m->config.dir, data, &m->made->files, why);
     if (status == TL_OK && m->made->running && m->made->files != files)
         status = stage_running(m, why);
+    if (status == TL_OK && m->made->running)
+        status = check_staged(m, stage, why);
     return status == TL_OK ? add_all(m, "data", data, why) : status;
 }
 
