@@ -2,7 +2,9 @@
 #include "base/mem.h"
 #include "call/process_title.h"
 #include "db/db.h"
+#include "db/db_bundle.h"
 #include "db/db_schema_name.h"
+#include "db/page_pool.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -346,6 +348,154 @@ static void a_queued_failure_prevents_the_commit(void **state)
     tl_db_close(db);
 }
 
+/* ---- rows in bundles ---- */
+
+/* Each table's rows depend on the order of its statements, and `sums` on that of all. */
+static struct tl_db *written(uint32_t seed, bool queued)
+{
+    static const char *const sql[] = {
+        "INSERT INTO a VALUES (?, ?)",
+        "INSERT INTO b VALUES (?, ?) ON CONFLICT (k) DO NOTHING",
+        "INSERT INTO c (k, v) VALUES (?, ?) ON CONFLICT (k) DO UPDATE SET v = excluded.v - c.v",
+        "INSERT INTO a (v, k) VALUES (?, ?)",
+        "INSERT INTO \"a\" VALUES (?, ?)",
+        "INSERT INTO b VALUES (?, NULL) ON CONFLICT (k) DO UPDATE SET v = ?",
+        "UPDATE c SET v = v + ? WHERE k < ?",
+        "DELETE FROM b WHERE k BETWEEN ? AND ?",
+        "INSERT INTO sums VALUES (?, (SELECT count(*) + ? FROM a))"};
+    struct tl_db *db;
+
+    assert_int_equal(tl_db_open(&db, NULL, NULL), TL_OK);
+    tl_db_script(db, "CREATE TABLE a (k, v); CREATE TABLE b (k UNIQUE, v);"
+                     "CREATE TABLE c (k UNIQUE, v); CREATE TABLE sums (k, v)");
+    tl_db_roomy(db, queued);
+    tl_db_begin(db);
+    for (int i = 0; i < 5000; i++) {
+        uint32_t draw[4];
+
+        for (size_t k = 0; k < 4; k++) {
+            seed = seed * 1664525u + 1013904223u;
+            draw[k] = seed >> 16;
+        }
+        tl_db_put(db, sql[draw[0] % (draw[1] % 20 == 0 ? sizeof sql / sizeof sql[0] : 3)],
+                  (const struct tl_cell[]){tl_cell_int(draw[2] % 200), tl_cell_int(draw[3] % 200)},
+                  2);
+    }
+    tl_db_script(db, "COMMIT");
+    assert_int_equal(tl_db_status(db, NULL), TL_OK);
+    return db;
+}
+
+static void bundles_give_the_same_tables(void **state)
+{
+    static const char *const tables[] = {"a", "b", "c", "sums"};
+
+    (void)state;
+    for (uint32_t seed = 1; seed <= 8; seed++) {
+        struct tl_db *plain = written(seed, false);
+        struct tl_db *queued = written(seed, true);
+
+        for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
+            char sql[96];
+
+            (void)snprintf(sql, sizeof sql,
+                           "SELECT sum(rowid * (1009 * k + coalesce(v, 7))) FROM %s", tables[i]);
+            assert_int_equal(tl_db_number(plain, sql, NULL, 0, -1),
+                             tl_db_number(queued, sql, NULL, 0, -2));
+        }
+        tl_db_close(plain);
+        tl_db_close(queued);
+    }
+}
+
+static void count_statement(void *host, const struct tl_db_question *question)
+{
+    (void)question;
+    ++*(int *)host;
+}
+
+static void rows_share_statements(void **state)
+{
+    const struct tl_cell cell = tl_cell_int(1);
+    const struct tl_db_question row = {"INSERT INTO one (a, b) VALUES (?, NULL)", &cell, 1, false};
+    struct tl_db_bundle *bundle = tl_db_bundle_new(row.sql);
+    int statements = 0;
+    struct tl_db_bundles all = {.run = count_statement, .host = &statements};
+
+    (void)state;
+    for (int i = 0; i < 16 + 4 + 1; i++)
+        tl_db_bundles_put(&all, bundle, &row);
+    tl_db_bundles_flush(&all);
+    assert_int_equal(statements, 3);
+    tl_db_bundle_free(bundle);
+}
+
+static void a_statement_that_fails_halfway_changes_nothing(void **state)
+{
+    struct tl_db *db = with_table();
+
+    (void)state;
+    tl_db_script(db, "CREATE UNIQUE INDEX once ON one (a); INSERT INTO one VALUES (1), (2), (12)");
+    for (int in_transaction = 0; in_transaction < 2; in_transaction++) {
+        if (in_transaction)
+            tl_db_begin(db);
+        put_number(db, "UPDATE one SET a = a + ?", 10);
+        put_number(db, "INSERT INTO one VALUES (?)", 100);
+        assert_int_equal(tl_db_status(db, NULL), TL_ERR_STORE);
+        tl_db_reset(db);
+        assert_int_equal(tl_db_number(db, "SELECT sum(a) FROM one", NULL, 0, 0), 15);
+    }
+    tl_db_close(db);
+}
+
+/* ---- the pool of pages ---- */
+
+static void lent_pages_outlast_the_pools_users(void **state)
+{
+    enum { PAGES = 3000 };
+    static const size_t bytes[] = {4096 + 272, 8192 + 272};
+    static uint8_t *page[PAGES];
+
+    (void)state;
+    assert_null(tl_page_pool_take(bytes[0]));
+    assert_int_equal(tl_page_pool_size(page), 0);
+    for (size_t round = 0; round < 3; round++) {
+        tl_page_pool_join();
+        assert_null(tl_page_pool_take(100));
+        for (size_t i = 0; i < PAGES; i++) {
+            if (page[i] == NULL)
+                page[i] = memset(tl_page_pool_take(bytes[i % 2]), (int)(i % 251), bytes[i % 2]);
+        }
+        for (size_t i = 0; i < PAGES; i++) {
+            assert_true(tl_page_pool_size(page[i]) >= bytes[i % 2]);
+            assert_true(page[i][0] == i % 251 && page[i][bytes[i % 2] - 1u] == i % 251);
+            if (round < 2 && i < PAGES / 3 && i % 7 == round)
+                continue;
+            tl_page_pool_give(page[i]);
+            page[i] = NULL;
+        }
+        tl_page_pool_leave();
+    }
+}
+
+/* Some of them begin in the pool, and then grow. */
+static void texts_may_have_the_size_of_a_page(void **state)
+{
+    static char text[4500];
+    struct tl_db *db = with_table();
+
+    (void)state;
+    memset(text, 'a', sizeof text);
+    tl_db_roomy(db, true);
+    for (size_t len = 4000; len < sizeof text; len += 20) {
+        const struct tl_cell cell = tl_cell_bytes(tl_bytes(text, len));
+
+        assert_int_equal(tl_db_number(db, "SELECT length(replace(?, 'a', 'bcd'))", &cell, 1, 0),
+                         3 * len);
+    }
+    tl_db_close(db);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -358,6 +508,11 @@ int main(void)
         cmocka_unit_test(statements_give_way),
         cmocka_unit_test(queued_statements_keep_their_order_and_values),
         cmocka_unit_test(a_queued_failure_prevents_the_commit),
+        cmocka_unit_test(bundles_give_the_same_tables),
+        cmocka_unit_test(rows_share_statements),
+        cmocka_unit_test(a_statement_that_fails_halfway_changes_nothing),
+        cmocka_unit_test(lent_pages_outlast_the_pools_users),
+        cmocka_unit_test(texts_may_have_the_size_of_a_page),
         cmocka_unit_test(a_schema_is_read_from_the_options),
         cmocka_unit_test_setup_teardown(a_writer_that_is_stuck_is_told, make_file, remove_file),
         cmocka_unit_test_setup_teardown(a_writer_that_gets_on_is_waited_for, make_file,

@@ -20,7 +20,7 @@ FORBIDDEN = re.compile(r"(__)?(stdin|stdout|stderr|v?printf|puts|putchar|perror|
 INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*sancov")
 # libpq, libcurl and libzip are loaded, and nng and SQLite are set up, once for the process.
 MAY_KEEP_STATE = {"cli/lib/db/libpq.c", "cli/lib/http/curl_library.c", "cli/lib/intake/zip_file.c",
-                  "cli/lib/client/nng_start.c", "cli/lib/db/sqlite_start.c"}
+                  "cli/lib/client/nng_start.c", "cli/lib/db/sqlite_start.c", "cli/lib/db/page_pool.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.DOTALL)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
 # Text that is not a message: frozen in dossiers, a comment in a file that a person edits, a released JSON value.

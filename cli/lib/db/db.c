@@ -91,16 +91,14 @@ void tl_db_begin(struct tl_db *db)
 
 void tl_db_much(struct tl_db *db, bool much)
 {
-    if (db->library->much != NULL)
-        db->library->much(db, much);
+    if (db->library->room != NULL)
+        db->library->room(db, much ? TL_DB_MUCH : TL_DB_LITTLE);
 }
 
 void tl_db_roomy(struct tl_db *db, bool roomy)
 {
-    if (!roomy)
-        tl_db_much(db, false);
-    else if (!tl_db_is_far(db))
-        tl_db_script(db, "PRAGMA cache_size = -32768");
+    if (db->library->room != NULL)
+        db->library->room(db, roomy ? TL_DB_ROOMY : TL_DB_LITTLE);
 }
 
 void tl_db_snapshot(struct tl_db *db)

@@ -66,7 +66,7 @@ void tl_db_begin(struct tl_db *db);
 /* tl_db_much: until it is called again with false, writing may take 300 MiB of memory and a
  * second thread. */
 void tl_db_much(struct tl_db *db, bool much);
-/* tl_db_roomy: until it is called again with false, many lookups may take 32 MiB of memory. */
+/* tl_db_roomy is the same with 40 MiB, and 64 more while a query sorts. */
 void tl_db_roomy(struct tl_db *db, bool roomy);
 /* tl_db_snapshot saves locking the file for each of many queries, until tl_db_rollback.  They do
  * not see what others write meanwhile, except on a server.  Not in a transaction, and no writes. */

@@ -11,7 +11,9 @@ struct tl_db_question {
     bool few; /* rows in the answer */
 };
 
-/* After a failure only close, rollback and much are called. */
+enum tl_db_room { TL_DB_LITTLE, TL_DB_ROOMY, TL_DB_MUCH };
+
+/* After a failure only close, rollback and room are called. */
 struct tl_db_library {
     void (*script)(struct tl_db *db, const char *sql);
     void (*put)(struct tl_db *db, const struct tl_db_question *question);
@@ -21,9 +23,9 @@ struct tl_db_library {
     void (*close)(struct tl_db *db); /* frees it too */
     void (*begin)(struct tl_db *db); /* a transaction that no other one writes beside */
     void (*rollback)(struct tl_db *db);
-    void (*reconnect)(struct tl_db *db);       /* if the connection is lost; may be NULL */
-    void (*make)(struct tl_db *db);            /* before the first table is there */
-    void (*much)(struct tl_db *db, bool much); /* NULL: nothing to do */
+    void (*reconnect)(struct tl_db *db); /* if the connection is lost; may be NULL */
+    void (*make)(struct tl_db *db);      /* before the first table is there */
+    void (*room)(struct tl_db *db, enum tl_db_room room); /* NULL: nothing to do */
     /* Questions about what is there, tables and views: how many, a certain one, which views. */
     const char *how_many;
     const char *is_there;

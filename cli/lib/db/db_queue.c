@@ -1,6 +1,8 @@
 /* A ring of chunks of statements: the caller fills them, and a thread runs them. */
 #include "db_queue.h"
 
+#include "db_bundle.h"
+
 #include "base/mem.h"
 
 #include <pthread.h>
@@ -12,7 +14,7 @@
 
 /* The bytes of its cells follow them. */
 struct item {
-    const char *sql;
+    const struct text *text;
     size_t size; /* up to the next item */
     size_t count;
     struct tl_cell cell[];
@@ -27,6 +29,7 @@ struct chunk {
 struct text {
     const char *given;
     char *copy;
+    struct tl_db_bundle *bundle;
 };
 
 struct tl_db_queue {
@@ -45,13 +48,17 @@ struct tl_db_queue {
 
 static void run_chunk(const struct tl_db_queue *queue, struct chunk *chunk)
 {
+    struct tl_db_bundles bundles = {.run = queue->run, .host = queue->host};
+
     for (size_t at = 0; at < chunk->len;) {
         const struct item *item = (const void *)(chunk->bytes + at);
 
-        queue->run(queue->host,
-                   &(struct tl_db_question){item->sql, item->cell, item->count, false});
+        tl_db_bundles_put(
+            &bundles, item->text->bundle,
+            &(struct tl_db_question){item->text->copy, item->cell, item->count, false});
         at += item->size;
     }
+    tl_db_bundles_flush(&bundles);
     chunk->len = 0;
 }
 
@@ -102,19 +109,24 @@ void tl_db_queue_drain(struct tl_db_queue *queue)
 static void forget_texts(struct tl_db_queue *queue)
 {
     tl_db_queue_drain(queue);
-    while (queue->texts > 0)
-        tl_mem_free(queue->text[--queue->texts].copy);
+    for (; queue->texts > 0; queue->texts--) {
+        tl_db_bundle_free(queue->text[queue->texts - 1u].bundle);
+        tl_mem_free(queue->text[queue->texts - 1u].copy);
+    }
 }
 
-static const char *text_of(struct tl_db_queue *queue, const char *sql)
+static const struct text *text_of(struct tl_db_queue *queue, const char *sql)
 {
+    char *copy;
+
     for (const struct text *at = queue->text; at < queue->text + queue->texts; at++)
         if (at->given == sql && strcmp(at->copy, sql) == 0)
-            return at->copy;
+            return at;
     if (queue->texts == TEXTS_MAX)
         forget_texts(queue);
-    queue->text[queue->texts] = (struct text){sql, tl_mem_copy(sql, strlen(sql))};
-    return queue->text[queue->texts++].copy;
+    copy = tl_mem_copy(sql, strlen(sql));
+    queue->text[queue->texts] = (struct text){sql, copy, tl_db_bundle_new(copy)};
+    return &queue->text[queue->texts++];
 }
 
 static bool has_bytes(const struct tl_cell *cell)
@@ -148,7 +160,7 @@ static void copy_cells(struct item *item, const struct tl_cell *cells)
 void tl_db_queue_add(struct tl_db_queue *queue, const struct tl_db_question *question)
 {
     const size_t size = size_of(question);
-    const char *sql = text_of(queue, question->sql);
+    const struct text *text = text_of(queue, question->sql);
     struct chunk *chunk;
     struct item *item;
 
@@ -163,7 +175,7 @@ void tl_db_queue_add(struct tl_db_queue *queue, const struct tl_db_question *que
     if (chunk->bytes == NULL)
         chunk->bytes = tl_mem_new(CHUNK_BYTES, 1);
     item = (void *)(chunk->bytes + chunk->len);
-    item->sql = sql;
+    item->text = text;
     item->size = size;
     item->count = question->count;
     copy_cells(item, question->cells);

@@ -1,5 +1,6 @@
-/* db_queue.h -- statements that a second thread runs, in order, while their caller goes on.
+/* db_queue.h -- statements that a second thread runs while their caller goes on.
  *
+ * The result is that of running them in order, although rows are joined (db_bundle.h).
  * One thread calls these functions.  `run` is called on that one or on the queue's own, never on
  * both at once, and not after tl_db_queue_drain until the next tl_db_queue_add.  The queue knows no
  * failures: `run` keeps its own, for the caller to read after a drain. */

@@ -1,6 +1,7 @@
 /* SQLite behind db.h. */
 #include "db_inside.h"
 #include "db_queue.h"
+#include "page_pool.h"
 #include "sqlite_start.h"
 
 #include "base/mem.h"
@@ -11,6 +12,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sqlite3.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -21,7 +23,8 @@
 #define STATEMENTS_MAX 128u
 
 struct statement {
-    const char *sql; /* known by its address and its text */
+    const char *sql; /* known by its address */
+    char *text;      /* and this copy */
     sqlite3_stmt *compiled;
     uint64_t used; /* `uses` when it last was; 0: the place is free */
 };
@@ -31,7 +34,8 @@ struct sqlite {
     sqlite3 *handle;
     struct statement statement[STATEMENTS_MAX];
     uint64_t uses;
-    struct tl_db_queue *queue; /* while much is written */
+    enum tl_db_room room;
+    struct tl_db_queue *queue; /* unless that is little */
     bool queuing;              /* the queue has the handle and the statements */
     struct tl_db queued;       /* takes its failures meanwhile */
     unsigned walks;            /* visitors at work */
@@ -91,33 +95,57 @@ static void script(struct tl_db *db, const char *sql)
         (void)failed(lite, sqlite3_exec(lite->handle, sql, NULL, NULL, NULL));
 }
 
+static void evict(struct statement *statement)
+{
+    (void)sqlite3_finalize(statement->compiled);
+    tl_mem_free(statement->text);
+    *statement = (struct statement){.sql = NULL};
+}
+
 /* A statement whose rows a visitor is reading is neither given out again nor evicted. */
 static struct statement *place_for(struct sqlite *lite, const char *sql)
 {
     struct statement *oldest = NULL;
 
     for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++)
-        if (at->sql == sql && sqlite3_stmt_busy(at->compiled) == 0 &&
-            strcmp(sqlite3_sql(at->compiled), sql) == 0)
+        if (at->sql == sql && sqlite3_stmt_busy(at->compiled) == 0 && strcmp(at->text, sql) == 0)
             return at;
     for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++)
         if (sqlite3_stmt_busy(at->compiled) == 0 && (oldest == NULL || at->used < oldest->used))
             oldest = at;
     TL_CHECK(oldest != NULL); /* visitors nest a few deep */
-    (void)sqlite3_finalize(oldest->compiled);
-    *oldest = (struct statement){.sql = NULL};
+    evict(oldest);
     return oldest;
+}
+
+/* A failure ends the whole transaction (db.h).  Unless SQLite is told so, it copies each page that
+ * a statement of several rows changes, to be able to undo that statement alone. */
+static int prepare(const struct sqlite *lite, const char *sql, sqlite3_stmt **out)
+{
+    const size_t cap = strlen(sql) + sizeof " OR ROLLBACK";
+    char *told = NULL;
+    int code;
+
+    if (strncmp(sql, "INSERT INTO ", 12) == 0 || strncmp(sql, "UPDATE ", 7) == 0) {
+        told = tl_mem_new(cap, 1);
+        (void)snprintf(told, cap, "%.6s OR ROLLBACK%s", sql, sql + 6);
+    }
+    code = sqlite3_prepare_v3(lite->handle, told != NULL ? told : sql, -1,
+                              SQLITE_PREPARE_PERSISTENT, out, NULL);
+    tl_mem_free(told);
+    return code;
 }
 
 static sqlite3_stmt *compiled(struct sqlite *lite, const char *sql)
 {
     struct statement *place = place_for(lite, sql);
 
-    if (place->compiled == NULL &&
-        failed(lite, sqlite3_prepare_v3(lite->handle, sql, -1, SQLITE_PREPARE_PERSISTENT,
-                                        &place->compiled, NULL)))
-        return NULL;
-    place->sql = sql;
+    if (place->sql == NULL) {
+        if (failed(lite, prepare(lite, sql, &place->compiled)))
+            return NULL;
+        place->sql = sql;
+        place->text = tl_mem_copy(sql, strlen(sql));
+    }
     place->used = ++lite->uses;
     return place->compiled;
 }
@@ -289,21 +317,28 @@ static void rollback(struct tl_db *db)
 
 /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
  * read and written again and again. */
-#define MUCH   "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 8192"
-#define LITTLE "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000; PRAGMA shrink_memory"
+static const char *const settings[] = {
+    [TL_DB_LITTLE] = "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000;"
+                     "PRAGMA threads = 0; PRAGMA shrink_memory",
+    [TL_DB_ROOMY] = "PRAGMA cache_size = -32768; PRAGMA threads = 1",
+    [TL_DB_MUCH] = "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 8192"};
 
-static void set_much(struct tl_db *db, bool much)
+static void set_room(struct tl_db *db, enum tl_db_room room)
 {
     struct sqlite *lite = (struct sqlite *)db;
-    const bool had_thread = lite->queue != NULL;
 
     (void)catch_up(lite);
     tl_db_queue_free(lite->queue);
-    lite->queue = much ? tl_db_queue_new(run_queued, lite) : NULL;
-    (void)failed(lite, sqlite3_exec(lite->handle, much ? MUCH : LITTLE, NULL, NULL, NULL));
-    /* Each thread has a heap of its own, where the other cannot use what was freed. */
-    if (had_thread)
+    lite->queue = room != TL_DB_LITTLE ? tl_db_queue_new(run_queued, lite) : NULL;
+    (void)failed(lite, sqlite3_exec(lite->handle, settings[room], NULL, NULL, NULL));
+    if (lite->room != TL_DB_LITTLE)
+        tl_page_pool_leave();
+    if (room != TL_DB_LITTLE)
+        tl_page_pool_join();
+    /* Neither the pool nor another thread can use what a thread's heap has freed. */
+    if (room == TL_DB_MUCH || lite->room == TL_DB_MUCH)
         tl_pages_trim_heap();
+    lite->room = room;
 }
 
 /* ---- opening ---- */
@@ -314,8 +349,10 @@ static void close_file(struct tl_db *db)
 
     tl_db_queue_free(lite->queue);
     for (size_t i = 0; i < STATEMENTS_MAX; i++)
-        (void)sqlite3_finalize(lite->statement[i].compiled);
+        evict(&lite->statement[i]);
     (void)sqlite3_close(lite->handle);
+    if (lite->room != TL_DB_LITTLE)
+        tl_page_pool_leave();
     tl_mem_free(lite);
 }
 
@@ -333,7 +370,7 @@ static const struct tl_db_library library = {
     .begin = begin_writing,
     .rollback = rollback,
     .make = make,
-    .much = set_much,
+    .room = set_room,
     .how_many = "SELECT count(*) FROM sqlite_master",
     .is_there = "SELECT count(*) FROM sqlite_master WHERE name = ?",
     .views = "SELECT name FROM sqlite_master WHERE type = 'view' ORDER BY name",

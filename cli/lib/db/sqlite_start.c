@@ -2,6 +2,8 @@
 #define _GNU_SOURCE /* sync_file_range */
 #include "sqlite_start.h"
 
+#include "page_pool.h"
+
 #include "tl/check.h"
 #include "tl/read_around.h"
 
@@ -9,6 +11,7 @@
 #include <pthread.h>
 #include <sqlite3.h>
 #include <stdint.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -30,6 +33,58 @@ static ssize_t write_early(int fd, const void *bytes, size_t len, off_t at)
     return pwrite(fd, bytes, len, at);
 }
 
+/* SQLite's own allocator, for all that the pool does not take. */
+static sqlite3_mem_methods heap;
+
+static void *allocate(int bytes)
+{
+    void *page = tl_page_pool_take((size_t)bytes);
+
+    return page != NULL ? page : heap.xMalloc(bytes);
+}
+
+static void release(void *memory)
+{
+    if (tl_page_pool_size(memory) != 0)
+        tl_page_pool_give(memory);
+    else
+        heap.xFree(memory);
+}
+
+static int size_of(void *memory)
+{
+    const size_t size = tl_page_pool_size(memory);
+
+    return size != 0 ? (int)size : heap.xSize(memory);
+}
+
+/* A text may happen to have the size of a page. */
+static void *resize(void *memory, int bytes)
+{
+    const size_t size = tl_page_pool_size(memory);
+    void *moved = size != 0 ? heap.xMalloc(bytes) : heap.xRealloc(memory, bytes);
+
+    if (size != 0 && moved != NULL) {
+        memcpy(moved, memory, size < (size_t)bytes ? size : (size_t)bytes);
+        tl_page_pool_give(memory);
+    }
+    return moved;
+}
+
+static void use_pool(void)
+{
+    sqlite3_mem_methods ours;
+
+    if (sqlite3_config(SQLITE_CONFIG_GETMALLOC, &heap) != SQLITE_OK)
+        return;
+    ours = heap;
+    ours.xMalloc = allocate;
+    ours.xFree = release;
+    ours.xRealloc = resize;
+    ours.xSize = size_of;
+    (void)sqlite3_config(SQLITE_CONFIG_MALLOC, &ours);
+}
+
 /* SQLite may refuse any of these, and is then only slower. */
 static void start(void)
 {
@@ -37,6 +92,9 @@ static void start(void)
 
     /* Its count of memory takes a lock for each allocation. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    /* Else each temporary table within a statement begins by allocating 20 pages. */
+    (void)sqlite3_config(SQLITE_CONFIG_PAGECACHE, NULL, 0, 0);
+    use_pool();
     files = sqlite3_vfs_find("unix");
     if (files == NULL || files->iVersion < 3 || files->xSetSystemCall == NULL ||
         sizeof(off_t) != sizeof(int64_t))
