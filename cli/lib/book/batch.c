@@ -13,6 +13,8 @@
 
 /* Of the records in memory at a time. */
 #define BATCH_BYTES (16u << 20)
+/* Cases that go through one table after the other, so that its rows come together. */
+#define GROUP 64u
 
 struct tl_book_batched {
     char id[2 * TL_ID_BYTES + 1];
@@ -135,23 +137,26 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 /* ---- writing ---- */
 
-static void stand(struct tl_casebook *book, const struct tl_book_batched *item)
+static void stand(struct tl_casebook *book, const struct tl_book_batched *item, size_t count,
+                  struct tl_case *c)
 {
-    const struct tl_cell id = tl_cell_text(item->id);
-    struct tl_case c;
+    struct tl_cell id[GROUP];
 
-    if (tl_case_decode(&c, item->record) != TL_OK) {
-        tl_book_damaged(book, "case", id.bytes);
-        return;
+    for (size_t i = 0; i < count; i++) {
+        id[i] = tl_cell_text(item[i].id);
+        if (tl_case_decode(&c[i], item[i].record) != TL_OK) {
+            tl_book_damaged(book, "case", id[i].bytes);
+            return;
+        }
+        if (!item[i].whole)
+            tl_book_put_row(book, &id[i], &c[i], item[i].record, item[i].height);
+        /* Another program is still storing its leaves, and will not store the same record again. */
+        if (book->client != NULL && c[i].last_leaf + 1u > book->next)
+            tl_book_pend(book, TL_BOOK_COUNT, &c[i].id);
     }
-    if (!item->whole)
-        tl_book_put_row(book, &id, &c, item->record, item->height);
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
-        if ((*table)->stand != NULL)
-            (*table)->stand(book, &id, &c);
-    /* Another program is still storing its leaves, and will not store the same record again. */
-    if (book->client != NULL && c.last_leaf + 1u > book->next)
-        tl_book_pend(book, TL_BOOK_COUNT, &c.id);
+        for (size_t i = 0; i < count && (*table)->stand != NULL; i++)
+            (*table)->stand(book, &id[i], &c[i]);
 }
 
 static void write_all(struct tl_book_batch *batch)
@@ -159,15 +164,17 @@ static void write_all(struct tl_book_batch *batch)
     struct tl_casebook *book = batch->book;
     const struct tl_cell range[] = {tl_cell_text(batch->item[0].id),
                                     tl_cell_text(batch->item[batch->count - 1u].id)};
+    struct tl_case *cases = tl_mem_new(GROUP, sizeof *cases);
 
     for (const struct tl_table *const *table = tl_book_tables; *table != NULL; table++)
         if ((*table)->renew != NULL)
             (*table)->renew(book, range);
     TL_BOOK_RUN(book, "DELETE FROM case_pending WHERE task = 0 AND case_id BETWEEN ? AND ?", range);
-    for (size_t i = 0; i < batch->count; i++) {
-        stand(book, &batch->item[i]);
+    for (size_t i = 0; i < batch->count; i += GROUP)
+        stand(book, &batch->item[i], batch->count - i < GROUP ? batch->count - i : GROUP, cases);
+    for (size_t i = 0; i < batch->count; i++)
         tl_book_drop(batch->item[i].record);
-    }
+    tl_mem_free(cases);
     batch->count = batch->bytes = 0;
 }
 

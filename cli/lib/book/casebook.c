@@ -30,6 +30,9 @@ static void make(struct tl_casebook *book)
         return;
     owner_of(book, cells);
     cells[3] = tl_cell_int(TL_BOOK_FORMAT);
+    /* Twice the usual size halves the system calls of a large update. */
+    if (!tl_db_is_far(book->db))
+        tl_db_script(book->db, "PRAGMA page_size = 8192");
     tl_db_make(book->db);
     tl_db_begin(book->db);
     if (tl_db_is_empty(book->db)) {

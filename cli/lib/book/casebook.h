@@ -48,6 +48,7 @@ struct tl_casebook {
     int32_t closed_on;            /* the last day that is over */
     struct tl_book_policy *policies;
     struct tl_book_records *records; /* while much is read */
+    bool unindexed;                  /* a first build dropped indexes; only speed depends on it */
     bool past_missing;               /* the node has not all of a case that came later */
     bool ahead;                      /* it has leaves that the node has not */
     bool unconfirmed;                /* the node was restored, and waits for the other members */

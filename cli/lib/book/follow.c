@@ -167,8 +167,10 @@ static enum tl_status take_pages(struct following *f, bool *over, struct tl_why 
         tl_db_rollback(book->db);
         return status;
     }
-    if (first == 0 && is_much(f))
+    if (first == 0 && is_much(f)) {
         tl_book_indexes_drop(book->db);
+        book->unindexed = true;
+    }
     while (f->height == 0 && f->page.next < f->page.log_size && !tl_db_is_far(book->db) &&
            !tl_book_long(book)) {
         status = turn_page(f, why);
@@ -261,6 +263,7 @@ enum tl_status tl_book_follow(struct tl_casebook *book, struct tl_why *why)
     uint64_t needed = 0;
     enum tl_status status = follow_days(&f, why);
 
+    book->unindexed = false;
     if (status == TL_OK)
         status = tl_book_index(book, why);
     if (status == TL_OK)

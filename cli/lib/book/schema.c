@@ -12,8 +12,10 @@ static const struct tl_table progress = {
         " NOT NULL, closed_on TEXT, closed_day INTEGER, accounts_next INTEGER,"
         " accounts_height INTEGER, block_height INTEGER, block_hash BLOB);"};
 
-static const struct tl_table figures = {.tables = TL_BOOK_NUMBER_INDEX TL_BOOK_PLACED_INDEX,
-                                        .views = tl_book_figures};
+static const struct tl_table figures = {
+    .tables =
+        TL_BOOK_NUMBER_INDEX TL_BOOK_CUSTOMER_INDEX TL_BOOK_PROTECTS_INDEX TL_BOOK_PLACED_INDEX,
+    .views = tl_book_figures};
 
 /* clang-format off */
 const struct tl_table *const tl_book_tables[] = {

@@ -7,11 +7,25 @@
 #include "table.h"
 
 /* Written into the file; a book of another format is made anew, unless it can be upgraded. */
-#define TL_BOOK_FORMAT       20
+#define TL_BOOK_FORMAT       21
 #define TL_BOOK_FORMAT_0_2_0 12
 
 /* Finds a customer by one of its account numbers. */
 #define TL_BOOK_NUMBER_INDEX "CREATE INDEX IF NOT EXISTS name_number ON name (number);"
+
+/* A customer's cases, without a visit to the table. */
+#define TL_BOOK_CUSTOMER_INDEX                                                                     \
+    "CREATE INDEX IF NOT EXISTS name_of_customer ON name (customer, case_id);"
+
+/* Leaves that may protect a person.  A query gets the index only with this very condition.  For a
+ * list after IN, SQLite would fill a temporary table at each INSERT. */
+#define TL_BOOK_PROTECTS                                                                           \
+    "(rule = 'engine.person' OR type = 'DECEASED' OR type = 'BANKRUPTCY_FILED' OR"                 \
+    " type = 'BANKRUPTCY_DISCHARGED' OR type = 'IDTHEFT_REPORT' OR type = 'IDTHEFT_BLOCK' OR"      \
+    " type = 'OPT_OUT' OR type = 'ADDRESS')"
+#define TL_BOOK_PROTECTS_INDEX                                                                     \
+    "CREATE INDEX IF NOT EXISTS leaf_protects ON leaf (case_id, rule, type) "                      \
+    "WHERE " TL_BOOK_PROTECTS ";"
 
 #define TL_BOOK_PLACED_INDEX                                                                       \
     "CREATE INDEX IF NOT EXISTS placement_by_day ON placement (placed_day);"

@@ -220,12 +220,13 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 
 /* An answer is told by its day, as the entry may come before the day is closed that asks for it,
  * or long after; once the same is asked for again it answers that.  What had no effect, or came
- * back, was not done. */
+ * back, was not done.  The sum keeps SQLite in the small index of void records. */
 #define ANSWERED                                                                                   \
     " FROM answer t WHERE t.case_id = action.case_id AND t.date >= action.date AND t.kind ="       \
     " CASE WHEN action.rule = 'engine.correction' THEN '" LETTER "' ELSE action.kind END"          \
     " AND (action.next_leaf IS NULL OR t.leaf < action.next_leaf)"                                 \
-    " AND t.leaf NOT IN (SELECT d.leaf FROM leaf d WHERE d.case_id = t.case_id AND d.void = 1)"    \
+    " AND NOT EXISTS (SELECT 1 FROM leaf d WHERE d.case_id = t.case_id AND d.void = 1 AND"         \
+    " d.leaf + 0 = t.leaf)"                                                                        \
     " AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id AND b.leaf > t.leaf"    \
     " AND (action.next_leaf IS NULL OR b.leaf < action.next_leaf)"                                 \
     " AND b.way = t.way AND (b.ref IS NULL OR b.ref = t.ref))"

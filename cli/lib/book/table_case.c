@@ -52,12 +52,15 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
 
 /* The columns in the indexes of the case list.  SQLite renews an index whenever a statement sets
  * one of its columns, so these have a statement of their own, which runs only if they differ. */
-#define LISTED        "party, undone, ended, stage, holder, currency, strategy, owed_minor, days_past_due"
+#define LISTED        "party" AFTER_PARTY(NAME)
 #define LISTED_VALUES "?, ?, ?, ?, ?, ?, ?, ?, ?"
 #define LISTED_COUNT  9u
 
 /* In the order of the cells of tl_book_put_row. */
 /* clang-format off */
+#define AFTER_PARTY(EACH)                                                                          \
+    EACH(undone) EACH(ended) EACH(stage) EACH(holder) EACH(currency) EACH(strategy)                \
+    EACH(owed_minor) EACH(days_past_due)
 #define OTHERS(EACH)                                                                               \
     EACH(leaves) EACH(record) EACH(debt_class) EACH(product) EACH(jurisdiction) EACH(owner)        \
     EACH(placement) EACH(opened_on) EACH(due_on) EACH(charged_off) EACH(principal_minor)           \
@@ -68,10 +71,13 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
 #define VALUE(column) ", ?"
 #define SET(column)   ", " #column " = excluded." #column
 
-static const char insert_row[] =
-    "INSERT INTO case_now (" LISTED ", case_id, height" OTHERS(NAME) ")"
-    " VALUES (" LISTED_VALUES ", ?, ?" OTHERS(VALUE) ")"
-    " ON CONFLICT (case_id) DO UPDATE SET height = excluded.height" OTHERS(SET) UNLESS_NEWER;
+#define INSERT_ROW                                                                                 \
+    "INSERT INTO case_now (" LISTED ", case_id, height" OTHERS(NAME) ")"                           \
+    " VALUES (" LISTED_VALUES ", ?, ?" OTHERS(VALUE) ")"                                           \
+    " ON CONFLICT (case_id) DO UPDATE SET height = excluded.height" OTHERS(SET)
+
+static const char insert_row[] = INSERT_ROW UNLESS_NEWER;
+static const char insert_unindexed[] = INSERT_ROW SET(party) AFTER_PARTY(SET) UNLESS_NEWER;
 /* clang-format on */
 
 /* `row` begins with the listed columns, the id and the height. */
@@ -128,8 +134,9 @@ void tl_book_put_row(struct tl_casebook *book, const struct tl_cell *id, const s
                                     tl_cell_int(c->credit_minor + c->unapplied_minor),
                                     tl_cell_int(c->unexplained_minor)};
 
-    TL_BOOK_RUN(book, insert_row, cells);
-    put_listed(book, cells);
+    TL_BOOK_RUN(book, book->unindexed ? insert_unindexed : insert_row, cells);
+    if (!book->unindexed)
+        put_listed(book, cells);
 }
 
 void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const struct tl_case *c)

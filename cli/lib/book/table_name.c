@@ -28,5 +28,4 @@ void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_peo
 const struct tl_table tl_table_name = {
     .tables = "CREATE TABLE name (case_id TEXT PRIMARY KEY, number TEXT NOT NULL, customer TEXT,"
               " source TEXT NOT NULL, place INTEGER NOT NULL);"
-              "CREATE INDEX name_source ON name (source, place);"
-              "CREATE INDEX name_customer ON name (customer);" TL_BOOK_MONEY_WAITS_TABLE};
+              "CREATE INDEX name_source ON name (source, place);" TL_BOOK_MONEY_WAITS_TABLE};

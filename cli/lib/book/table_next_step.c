@@ -144,28 +144,33 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
 /* What an ACTION_DUE asks for belongs to its stage: it is dropped when the case leaves that stage,
  * and comes back with it after a dispute or a deal. */
 #define ASKED                                                                                      \
-    "SELECT a.kind, a.date AS due_on, a.case_id, a.rule, a.leaf FROM action a"                     \
-    " JOIN case_now k ON k.case_id = a.case_id LEFT JOIN next_step x ON x.case_id = a.case_id"     \
+    "SELECT a.kind, a.date AS due_on, a.case_id, a.rule, a.leaf, a.stage AS in_stage,"             \
+    " CASE WHEN x.waiting <> 0 AND a.kind = 'predue_reminder' THEN 1 ELSE 0 END"                   \
+    " AS unless_promised"                                                                          \
+    " FROM action a LEFT JOIN next_step x ON x.case_id = a.case_id"                                \
     " CROSS JOIN progress g WHERE a.next_leaf IS NULL AND a.done_leaf IS NULL"                     \
-    " AND (a.tried_on IS NULL OR a.tried_on <= g.closed_on) AND (a.stage IS NULL"                  \
-    " OR a.stage = k.stage OR (a.stage = 'overdue' AND k.stage = 'reminding'))"                    \
-    " AND (coalesce(x.waiting, 0) = 0 OR NOT ((" ASKS_TASK                                         \
-    " AND replace(x.untracked, ',' || a.rule || ',', '') = x.untracked)"                           \
-    " OR (a.kind = 'predue_reminder' AND k.promise_on IS NOT NULL)))"                              \
+    " AND (a.tried_on IS NULL OR a.tried_on <= g.closed_on)"                                       \
+    " AND (coalesce(x.waiting, 0) = 0 OR NOT (" ASKS_TASK                                          \
+    " AND replace(x.untracked, ',' || a.rule || ',', '') = x.untracked))"                          \
     " AND (a.kind <> 'call' OR x.says_paid_until IS NULL)"
+/* The rest of that condition, where the case's row is read anyway. */
+#define STILL_ASKED                                                                                \
+    " AND (w.in_stage IS NULL OR w.in_stage = c.stage OR (w.in_stage = 'overdue' AND"              \
+    " c.stage = 'reminding')) AND (w.unless_promised = 0 OR c.promise_on IS NULL)"
 
 #define NOT_TRIED_TODAY(of_kind)                                                                   \
     " AND NOT EXISTS (SELECT 1 FROM answer t CROSS JOIN progress g WHERE t.case_id = x.case_id"    \
     " AND t.kind = " of_kind " AND t.again <> 0 AND t.date > g.closed_on AND " STANDS ")"
 
 #define TASKS                                                                                      \
-    "SELECT x.step, x.due_on, x.case_id, x.rule, x.ready_leaf FROM next_step x"                    \
+    "SELECT x.step, x.due_on, x.case_id, x.rule, x.ready_leaf, NULL, 0 FROM next_step x"           \
     " WHERE x.ready_leaf IS NOT NULL AND (x.step <> 'call' OR x.says_paid_until IS "               \
     "NULL)" NOT_TRIED_TODAY("x.step")
 
 /* It stands in for any other call that is due. */
 #define SAID_PAID                                                                                  \
-    "SELECT 'call', x.says_paid_until, x.case_id, 'work." TL_SAYS_PAID_ACT "', x.says_paid_leaf"   \
+    "SELECT 'call', x.says_paid_until, x.case_id, 'work." TL_SAYS_PAID_ACT "', x.says_paid_leaf,"  \
+    " NULL, 0"                                                                                     \
     " FROM next_step x WHERE x.says_paid_until IS NOT NULL AND coalesce(x.waits_for, '') NOT IN"   \
     " ('dispute', 'hold', 'promise', 'plan', 'settlement')" NOT_TRIED_TODAY("'call'")
 
@@ -181,6 +186,7 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
     " LEFT JOIN name n ON n.case_id = d.case_id WHERE c.party <> 0 AND d.member = p.member"        \
     " AND d.listed <> 0 AND (d.kind <> 'bureau_update' OR d.due_on <= p.closed_on)"
 
+/* clang-format off */
 #define WORK(MORE, OF_ACTION, OF_STEP, OF_DEADLINE, MONEY_WAITS)                                   \
     "SELECT w.kind, w.due_on, w.case_id, n.number, n.customer,"                                    \
     " c.holder, c.stage, c.currency, c.owed_minor, c.days_past_due, w.rule, w.leaf,"               \
@@ -190,13 +196,12 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
     " JOIN case_now c ON c.case_id = w.case_id CROSS JOIN progress p"                              \
     " LEFT JOIN name n ON n.case_id = w.case_id"                                                   \
     " LEFT JOIN next_step s ON s.case_id = w.case_id"                                              \
-    " WHERE c.party <> 0 AND c.ended = 0 AND c.holder = p.member"                                  \
-    " AND (" NOT_PAUSED(                                                                           \
-        MONEY_WAITS) " OR w.kind NOT IN"                                                           \
-                     " ('reminder', 'predue_reminder', 'call', 'demand', 'campaign', "             \
-                     "'settlement_offer'))"                                                        \
-                     " AND (coalesce(w.rule, '') <> 'engine.correction' OR NOT " MONEY_WAITS ")"   \
-                     " UNION ALL " DEADLINES(MORE) OF_DEADLINE
+    " WHERE c.party <> 0 AND c.ended = 0 AND c.holder = p.member" STILL_ASKED                      \
+    " AND (" NOT_PAUSED(MONEY_WAITS) " OR w.kind NOT IN"                                           \
+    " ('reminder', 'predue_reminder', 'call', 'demand', 'campaign', 'settlement_offer'))"          \
+    " AND (coalesce(w.rule, '') <> 'engine.correction' OR NOT " MONEY_WAITS ")"                    \
+    " UNION ALL " DEADLINES(MORE) OF_DEADLINE
+/* clang-format on */
 
 #define ALL_WORK(MORE) WORK(MORE, "", "", "", TL_BOOK_MONEY_WAITS("w.case_id", "n.customer"))
 

@@ -111,6 +111,8 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     if (from < 16)
         add_deadlines(book);
     tl_db_script(book->db, TL_BOOK_PLACED_INDEX "DROP INDEX IF EXISTS case_changed");
+    tl_db_script(book->db, TL_BOOK_PROTECTS_INDEX TL_BOOK_CUSTOMER_INDEX
+                 "DROP INDEX IF EXISTS name_customer");
     tl_db_script(book->db, tl_table_pending.tables);
     tl_db_keyless(book->db, "case_pending");
     tl_book_indexes_make(book->db);

@@ -164,7 +164,8 @@ static void find_numbers(struct search *s, const char *text)
         if (strcmp(form[i], text) != 0)
             find_filed(s, form[i]);
     s->matched = "customer";
-    tl_db_few(s->book, BY_LABEL "n.customer IN (?, ?, ?) ORDER BY c.ended LIMIT " CANDIDATES, cells,
+    tl_db_few(s->book,
+              BY_LABEL "n.customer IN (?, ?, ?) ORDER BY c.ended, n.place LIMIT " CANDIDATES, cells,
               3, &visitor);
 }
 

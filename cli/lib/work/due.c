@@ -450,7 +450,7 @@ void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)
 void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
 {
     load(&(struct loading){.list = list, .book = book, .credits = true},
-         OF_CUSTOMER " AND c.owed_minor <= 0", customer, NULL);
+         OF_CUSTOMER " AND c.owed_minor <= 0 ORDER BY n.place", customer, NULL);
 }
 
 int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id)

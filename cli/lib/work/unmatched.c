@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "book/schema.h"
 #include "records/labels.h"
 #include "workspace/inside.h"
 
@@ -85,9 +86,6 @@ static bool take_protected(void *host, const struct tl_db_row *row)
 #define PROTECTED_AMONG                                                                            \
     "SELECT c.record, n.customer FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id"        \
     " WHERE c.party <> 0 AND c.case_id IN "
-#define PROTECTS                                                                                   \
-    "(rule = 'engine.person' OR type IN ('DECEASED', 'BANKRUPTCY_FILED', 'BANKRUPTCY_DISCHARGED'," \
-    " 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK', 'OPT_OUT', 'ADDRESS'))"
 
 static bool take_changed(void *host, const struct tl_db_row *row)
 {
@@ -108,7 +106,7 @@ static bool take_changed(void *host, const struct tl_db_row *row)
     "SELECT t.case_id FROM (SELECT DISTINCT case_id FROM (SELECT case_id FROM leaf WHERE leaf >= " \
     "?"                                                                                            \
     " ORDER BY leaf LIMIT 1000000000) l) t WHERE EXISTS (SELECT 1 FROM leaf WHERE case_id ="       \
-    " t.case_id AND " PROTECTS ")"
+    " t.case_id AND " TL_BOOK_PROTECTS ")"
 
 static enum tl_status take_person(struct protected_debt *debt, const struct tl_asks *asks,
                                   size_t number, struct tl_why *why)
@@ -162,7 +160,7 @@ static enum tl_status read_protected(struct tl_outgoing_guard *g, struct tl_why 
     g->next_leaf = g->o->book->next;
     g->facets = tl_mem_new(1, sizeof *g->facets);
     tl_db_each(db,
-               all ? PROTECTED_AMONG "(SELECT case_id FROM leaf WHERE " PROTECTS ")"
+               all ? PROTECTED_AMONG "(SELECT case_id FROM leaf WHERE " TL_BOOK_PROTECTS ")"
                    : PROTECTED_AMONG "(" CHANGED ")",
                &since, !all, &(struct tl_db_visitor){take_protected, g});
     tl_mem_free(g->facets);
