@@ -205,7 +205,7 @@ static bool is_too_small(struct tl_outgoing *o, const struct tl_due *first,
 
 struct looking {
     const struct tl_row_index *index;
-    bool found;
+    size_t found;
 };
 
 static bool see_case(void *host, const struct tl_db_row *one)
@@ -213,19 +213,35 @@ static bool see_case(void *host, const struct tl_db_row *one)
     struct looking *l = host;
     struct tl_id id;
 
-    l->found = !tl_cell_to_case(&id, &one->cell[0]) || !in_letter(l->index, &id);
-    return !l->found;
+    l->found += !tl_cell_to_case(&id, &one->cell[0]) || !in_letter(l->index, &id);
+    return true;
 }
 
 /* Most customers have no debt beside those in the row, and this finds out without reading any. */
-static bool has_more(struct tl_outgoing *o, const struct tl_row_index *index, const char *customer)
+static size_t count_more(struct tl_outgoing *o, const struct tl_row_index *index,
+                         const char *customer)
 {
     const struct tl_cell cell = tl_cell_text(customer);
-    struct looking looking = {index, false};
+    struct looking looking = {index, 0};
 
     tl_db_few(o->book->db, "SELECT case_id FROM name WHERE customer = ?", &cell, 1,
               &(struct tl_db_visitor){see_case, &looking});
     return looking.found;
+}
+
+/* A case that is past due holds no credit, and any other outside the row may. */
+static void load_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
+                        const struct tl_row_index *index, const char *customer)
+{
+    const size_t more = count_more(o, index, customer);
+    const size_t from = row->others.count;
+    size_t past_due = 0;
+
+    if (more > 0)
+        tl_due_beside(&row->others, o->book, customer);
+    for (size_t i = from; i < row->others.count; i++)
+        past_due += !in_letter(index, &row->others.item[i].case_id);
+    row->may_have_credit = row->may_have_credit || past_due != more;
 }
 
 /* Loads the row's `others`: the person's debts for which nothing is due today, under each of their
@@ -238,16 +254,14 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
 
     row->others = (struct tl_due_list){.outlook = o->due.outlook};
     row->reached = reached->count;
-    row->has_more = false;
+    row->may_have_credit = false;
     for (size_t i = 0; i < row->count; i++) {
         const struct tl_due *due = tl_outgoing_due(o, place[i].step);
         const char *customer = new_customer(&index, due);
 
-        row->has_more = row->has_more || due->credit_minor > 0;
-        if (customer == NULL || !has_more(o, &index, customer))
-            continue;
-        row->has_more = true;
-        tl_due_beside(&row->others, o->book, customer);
+        row->may_have_credit = row->may_have_credit || due->credit_minor > 0;
+        if (customer != NULL)
+            load_others(o, row, &index, customer);
     }
     for (size_t i = 0; i < row->others.count; i++) {
         const struct tl_due *other = &row->others.item[i];
@@ -290,6 +304,8 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
     const struct tl_reached *reached = row->asked_ahead != NULL ? row->asked_ahead : &own;
     enum tl_status status = TL_OK;
 
+    if (beside->asks_coming && row->reached == row->reached_end) /* the same steps had none */
+        return TL_OK;
     if (row->asked_ahead == NULL) {
         find_others(o, row, &own);
         status = tl_db_status(o->book->db, why);
@@ -517,7 +533,7 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
             name_beside(beside, tl_outgoing_due(o, row->place[i].step));
     if (!tl_outgoing_is_alone(beside->first)) {
         status = name_others(o, beside, row, why);
-        if (status == TL_OK && row->has_more)
+        if (status == TL_OK && row->may_have_credit)
             status = sum_credit(o, beside, row->place, &index, why);
     }
     tl_row_index_free(&index);

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/links.h"
 #include "records/wording.h"
 #include "workspace/inside.h"
 
@@ -35,6 +36,7 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
     }
     o->due.outlook = tl_outlook_new(o->client);
     o->has_stops = tl_message_tables_exist(o->records);
+    o->unlinked = !tl_links_any(o->records);
     o->limit = o->request.filter.limited ? o->request.filter.limit : UINT64_MAX;
     o->day = o->book->closed_on + 1;
     o->given.book = o->book->db;

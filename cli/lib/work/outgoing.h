@@ -67,7 +67,7 @@ struct tl_outgoing_row {
     size_t reached;
     size_t reached_end;
     const struct tl_reached *asked_ahead;
-    bool has_more; /* the customer has cases that are not in the row, or credit */
+    bool may_have_credit;
 };
 
 /* Recent contacts by person, read when a row first needs them. */
@@ -85,6 +85,7 @@ struct tl_outgoing {
     bool automatic; /* for tl/messages.h */
     int64_t now_s;  /* permission is for this Unix time; 0: for any hour of the day */
     bool has_stops; /* the records have a stop list */
+    bool unlinked;  /* no customer is linked to another */
     bool read;      /* the steps have their people */
     bool packs;     /* see packing.c below */
     uint64_t limit;

@@ -280,38 +280,83 @@ static void search(struct asking *a)
     hours(a);
 }
 
+struct tl_permission_round {
+    struct tl_permission_of *debts;
+    size_t count;
+    size_t open;
+    struct tl_client *client;
+    struct tl_permission_when when;
+    struct tl_asks asks;
+    enum tl_status status;
+    struct tl_why why;
+    struct trail trail[];
+};
+
+/* Takes each debt's search up to its next question. */
+static void search_all(struct tl_permission_round *r)
+{
+    for (size_t i = 0; i < r->count && r->status == TL_OK; i++) {
+        struct asking a = {.out = &r->debts[i].permission,
+                           .due = r->debts[i].due,
+                           .when = &r->when,
+                           .asks = &r->asks,
+                           .trail = &r->trail[i],
+                           .why = &r->why};
+
+        if (a.trail->over)
+            continue;
+        search(&a);
+        a.trail->over = !a.waits;
+        r->open -= a.trail->over;
+        r->status = a.status;
+    }
+}
+
+struct tl_permission_round *tl_permission_begin(struct tl_permission_of *debts, size_t count,
+                                                struct tl_client *client,
+                                                const struct tl_permission_when *when)
+{
+    struct tl_permission_round *r = tl_mem_new(1, sizeof *r + count * sizeof(struct trail));
+
+    r->debts = debts;
+    r->count = r->open = count;
+    r->client = client;
+    r->when = *when;
+    r->asks.method = TL_METHOD_PERMIT;
+    search_all(r);
+    if (r->status == TL_OK)
+        tl_asks_start(&r->asks, client);
+    return r;
+}
+
+enum tl_status tl_permission_finish(struct tl_permission_round *round, struct tl_why *why)
+{
+    while (round->open > 0 && round->status == TL_OK) {
+        round->status = tl_asks_send(&round->asks, round->client, &round->why);
+        search_all(round);
+    }
+    for (size_t i = 0; i < round->count && round->status != TL_OK; i++)
+        round->debts[i].permission.allowed = false;
+    if (round->status != TL_OK && why != NULL)
+        *why = round->why;
+    return round->status;
+}
+
+void tl_permission_round_free(struct tl_permission_round *round)
+{
+    if (round != NULL)
+        tl_asks_clear(&round->asks);
+    tl_mem_free(round);
+}
+
 enum tl_status tl_permission_ask_each(struct tl_permission_of *debts, size_t count,
                                       struct tl_client *client,
                                       const struct tl_permission_when *when, struct tl_why *why)
 {
-    struct trail *trail = tl_mem_new(count + 1u, sizeof *trail);
-    struct tl_asks asks = {.method = TL_METHOD_PERMIT};
-    enum tl_status status = TL_OK;
-    size_t open = count;
+    struct tl_permission_round *round = tl_permission_begin(debts, count, client, when);
+    const enum tl_status status = tl_permission_finish(round, why);
 
-    while (open > 0 && status == TL_OK) {
-        for (size_t i = 0; i < count && status == TL_OK; i++) {
-            struct asking a = {.out = &debts[i].permission,
-                               .due = debts[i].due,
-                               .when = when,
-                               .asks = &asks,
-                               .trail = &trail[i],
-                               .why = why};
-
-            if (trail[i].over)
-                continue;
-            search(&a);
-            trail[i].over = !a.waits;
-            open -= trail[i].over;
-            status = a.status;
-        }
-        if (status == TL_OK)
-            status = tl_asks_send(&asks, client, why);
-    }
-    for (size_t i = 0; i < count && status != TL_OK; i++)
-        debts[i].permission.allowed = false;
-    tl_asks_clear(&asks);
-    tl_mem_free(trail);
+    tl_permission_round_free(round);
     return status;
 }
 

@@ -52,6 +52,15 @@ TL_MUST_USE enum tl_status tl_permission_ask_each(struct tl_permission_of *debts
                                                   struct tl_client *client,
                                                   const struct tl_permission_when *when,
                                                   struct tl_why *why);
+/* The same in two steps, between which the node works on the first questions.  The round borrows
+ * `debts` until it is freed; freeing takes NULL too. */
+struct tl_permission_round;
+struct tl_permission_round *tl_permission_begin(struct tl_permission_of *debts, size_t count,
+                                                struct tl_client *client,
+                                                const struct tl_permission_when *when);
+TL_MUST_USE enum tl_status tl_permission_finish(struct tl_permission_round *round,
+                                                struct tl_why *why);
+void tl_permission_round_free(struct tl_permission_round *round);
 /* Why a rule (enum tl_law) denies a contact, as static text; or NULL. */
 const char *tl_permission_cause(uint8_t law);
 /* That time on the debtor's first clock, or on the member's if none is known. */

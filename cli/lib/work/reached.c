@@ -39,7 +39,8 @@ enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_du
     struct tl_id id;
     enum tl_status status;
 
-    if (due->debtor != 0 || !tl_is_linked(o->records, &due->case_id, due->customer) ||
+    if (due->debtor != 0 || o->unlinked ||
+        !tl_is_linked(o->records, &due->case_id, due->customer) ||
         !tl_first_party(o->records, o->book, due->customer, &id))
         return TL_OK;
     status = tl_outgoing_read_if_any(o, &id, &first, why);
@@ -70,12 +71,21 @@ size_t tl_reached_add(struct tl_reached *r, const struct tl_due *due)
     return r->count++;
 }
 
+void tl_reached_begin(struct tl_reached *r, struct tl_outgoing *o)
+{
+    const struct tl_permission_when when = tl_outgoing_when(o);
+
+    r->round = tl_permission_begin(r->debt, r->count, o->client, &when);
+}
+
 enum tl_status tl_reached_start(struct tl_reached *r, struct tl_outgoing *o, struct tl_why *why)
 {
     const struct tl_bytes purpose = tl_bytes_str(tl_ways[o->request.way].purpose);
-    const struct tl_permission_when when = tl_outgoing_when(o);
-    const enum tl_status status = tl_permission_ask_each(r->debt, r->count, o->client, &when, why);
+    enum tl_status status;
 
+    if (r->round == NULL)
+        tl_reached_begin(r, o);
+    status = tl_permission_finish(r->round, why);
     if (status != TL_OK)
         return status;
     r->data.method = TL_METHOD_VAULT_GET;
@@ -111,6 +121,7 @@ enum tl_status tl_reached_person(const struct tl_reached *r, struct tl_outgoing 
 
 void tl_reached_clear(struct tl_reached *r)
 {
+    tl_permission_round_free(r->round);
     tl_asks_clear(&r->data);
     tl_mem_free(r->number);
     tl_mem_free(r->debt);

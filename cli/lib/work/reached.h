@@ -16,12 +16,15 @@ struct tl_reached {
     struct tl_permission_of *debt;
     size_t count;
     size_t cap;
+    struct tl_permission_round *round;
     size_t *number; /* of each permitted debt's question in `data` */
     struct tl_asks data;
 };
 
 /* tl_reached_add borrows `due` until tl_reached_clear, and returns its place in `debt`. */
 size_t tl_reached_add(struct tl_reached *reached, const struct tl_due *due);
+/* tl_reached_begin lets the node start on the permissions.  Optional, after the last add. */
+void tl_reached_begin(struct tl_reached *reached, struct tl_outgoing *o);
 /* tl_reached_start sets each debt's permission, for the export's way and time, and starts to read
  * the people.  tl_reached_wait completes that.  Once a page. */
 TL_MUST_USE enum tl_status tl_reached_start(struct tl_reached *reached, struct tl_outgoing *o,

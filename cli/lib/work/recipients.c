@@ -203,7 +203,8 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
 /* How far the steps are read, and how many customers get something. */
 struct reading {
     size_t at;
-    bool *served; /* by a customer's first step */
+    size_t planned; /* steps in pages that are not read yet */
+    bool *served;   /* by a customer's first step */
     uint64_t count;
     struct tl_returned_mail *returned;
 };
@@ -231,11 +232,17 @@ static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *pag
     }
 }
 
-static enum tl_status start_page(struct tl_outgoing *o, struct reading *r, struct page *page,
-                                 struct tl_why *why)
+static enum tl_status turn_pages(struct tl_outgoing *o, struct reading *r, struct page *newest,
+                                 struct page *judged, struct tl_why *why)
 {
-    plan_page(o, r, page);
-    return ask_page(o, page, why);
+    enum tl_status status = judged != newest ? ask_page(o, judged, why) : TL_OK;
+
+    if (status != TL_OK)
+        return status;
+    plan_page(o, r, newest);
+    r->planned += newest->count;
+    tl_reached_begin(&newest->reached, o);
+    return judged == newest ? ask_page(o, judged, why) : TL_OK;
 }
 
 static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct page *page,
@@ -252,35 +259,36 @@ static enum tl_status read_page(struct tl_outgoing *o, struct reading *r, struct
         *customer = *customer || !o->step[i].out;
     }
     tl_reached_clear(&page->reached);
+    r->planned -= page->count;
     page->count = 0;
     tl_outgoing_tidy(o);
     return status == TL_OK ? tl_outgoing_packing_status(o, why) : status;
 }
 
-/* The node reads the people of one page while the page before is taken.  Under a limit, though,
- * the next page depends on what this one gives. */
+/* The node judges one page and reads the people of another while a third is taken.  Under a limit,
+ * though, the next page depends on what this one gives. */
 enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
 {
     struct reading r = {.served = tl_mem_new(o->due.count + 1u, sizeof *r.served),
                         .returned = tl_returned_mail_new(o)};
-    const size_t ahead = o->limit == UINT64_MAX && o->due.count > TL_ASKS_PAGE ? 1u : 0u;
-    struct page *page = tl_mem_new(ahead + 1u, sizeof *page);
+    const size_t pages = o->limit == UINT64_MAX && o->due.count > TL_ASKS_PAGE ? 3u : 1u;
+    struct page *page = tl_mem_new(pages, sizeof *page);
     enum tl_status status = TL_OK;
     struct tl_progress progress;
 
     if (o->limit != UINT64_MAX)
         tl_outgoing_persons(o);
     tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);
-    for (size_t n = 0; (r.at < o->due.count || page[n].count > 0) && status == TL_OK; n ^= ahead) {
+    for (size_t n = 0; (r.at < o->due.count || r.planned > 0) && status == TL_OK; n++) {
         tl_outgoing_hold(o);
-        status = start_page(o, &r, &page[n ^ ahead], why);
+        status = turn_pages(o, &r, &page[(n + 2u) % pages], &page[(n + 1u) % pages], why);
         if (status == TL_OK)
-            status = read_page(o, &r, &page[n], why);
+            status = read_page(o, &r, &page[n % pages], why);
         tl_outgoing_release(o);
         tl_progress_step(&progress, r.at);
     }
     tl_progress_end(&progress);
-    for (size_t n = 0; n <= ahead; n++)
+    for (size_t n = 0; n < pages; n++)
         tl_reached_clear(&page[n].reached);
     tl_mem_free(page);
     tl_mem_free(r.served);
