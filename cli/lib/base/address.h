@@ -9,9 +9,9 @@
 
 /* A state or territory of the United States, or a province or territory of Canada. */
 struct tl_region {
-    const char *code;  /* postal */
-    const char *names; /* in capitals, each followed by a bar */
-    const char *zones; /* IANA names, separated by commas */
+    const char *code;      /* postal */
+    const char *names[10]; /* in capitals; NULL ends them */
+    const char *zones;     /* IANA names, separated by commas */
 };
 
 /* NULL where the text does not say. */

@@ -58,6 +58,7 @@ struct tl_submitter {
     struct tl_submitted_span *span;
     size_t spans;
     size_t span_cap;
+    size_t counted; /* spans whose deferrals are in `done` */
 };
 
 static uint64_t patience_ms(const struct tl_submitter *s)
@@ -152,11 +153,11 @@ struct tl_client *tl_submitter_client(const struct tl_submitter *s)
     return s->client;
 }
 
-static void span_add(struct tl_submitter *s, const struct tl_submitted *reply)
+static void span_add(struct tl_submitter *s, const struct tl_submitted *reply, uint32_t entries)
 {
     s->span = tl_mem_grow(s->span, &s->span_cap, s->spans + 1u, sizeof *s->span);
     s->span[s->spans++] =
-        (struct tl_submitted_span){reply->height, reply->first_leaf, reply->leaves};
+        (struct tl_submitted_span){reply->height, reply->first_leaf, reply->leaves, entries};
 }
 
 static uint32_t slot_of(const struct tl_submitter *s, const struct flight *flight)
@@ -236,17 +237,8 @@ static enum tl_status flight_note(struct tl_submitter *s, struct flight *flight,
     s->done.height = reply.height;
     s->done.first_leaf = reply.first_leaf;
     s->done.leaves = reply.leaves;
-    /* Decisions, so perhaps deferrals: asked of slot 0, the answer's bytes are read. */
-    if (s->counts_deferred && reply.leaves > flight->entries) {
-        uint64_t deferred = 0;
-        enum tl_status status =
-            tl_outcome_deferred(s->client, &reply, flight->entries, &deferred, why);
-
-        if (status != TL_OK)
-            return tl_why_wrap(why, status, "the batch is final, but its result cannot be read");
-        s->done.deferred += deferred;
-        span_add(s, &reply);
-    }
+    if (s->counts_deferred && reply.leaves > flight->entries)
+        span_add(s, &reply, flight->entries);
     s->first = (s->first + 1u) % WINDOW;
     s->count--;
     return TL_OK;
@@ -418,6 +410,24 @@ enum tl_status tl_submitter_add(struct tl_submitter *s, struct tl_bytes entry, s
     return s->list.count == s->batch ? envelope_send(s, why) : TL_OK;
 }
 
+/* Only when nothing is under way: a busy node answers between two blocks, and would run out of
+ * envelopes while each question waits. */
+static enum tl_status count_deferred(struct tl_submitter *s, struct tl_why *why)
+{
+    for (; s->counted < s->spans; s->counted++) {
+        const struct tl_submitted_span *span = &s->span[s->counted];
+        const struct tl_submitted reply = {.first_leaf = span->first_leaf, .leaves = span->leaves};
+        uint64_t deferred = 0;
+        const enum tl_status status =
+            tl_outcome_deferred(s->client, &reply, span->entries, &deferred, why);
+
+        if (status != TL_OK)
+            return tl_why_wrap(why, status, "the batch is final, but its result cannot be read");
+        s->done.deferred += deferred;
+    }
+    return TL_OK;
+}
+
 enum tl_status tl_submitter_flush(struct tl_submitter *s, struct tl_why *why)
 {
     enum tl_status status = s->list.count > 0 ? envelope_send(s, why) : TL_OK;
@@ -426,7 +436,7 @@ enum tl_status tl_submitter_flush(struct tl_submitter *s, struct tl_why *why)
         status = oldest_finish(s, why);
     if (status == TL_OK)
         turn_end(s);
-    return status;
+    return status == TL_OK ? count_deferred(s, why) : status;
 }
 
 enum tl_status tl_submit_one(struct tl_client *client, struct tl_bytes entry, const char *promises,

@@ -30,7 +30,7 @@ struct tl_submitted_counts {
     uint64_t height;     /* of the last envelope's block */
     uint64_t first_leaf; /* of the last envelope */
     uint64_t leaves;
-    uint64_t deferred; /* entries without effect, to be sent again; outcome.h */
+    uint64_t deferred; /* entries to be sent again (outcome.h), as of the last flush */
     uint64_t promises; /* that were kept */
     bool refused;      /* the node refused the next envelope for its content, and never took it */
 };
@@ -40,6 +40,7 @@ struct tl_submitted_span {
     uint64_t height;
     uint64_t first_leaf;
     uint64_t leaves;
+    uint32_t entries;
 };
 
 /* tl_submitter_open asks for the key's sequence.  `batch`: entries per envelope,

@@ -48,6 +48,7 @@ void tl_batch_names_add(struct tl_batch_names *names, const struct tl_map_result
     name.creditor_len = put(names, text_of(row, TL_LABEL_CREDITOR));
     names->item = tl_mem_grow(names->item, &names->cap, names->count + 1u, sizeof *names->item);
     names->item[names->count++] = name;
+    names->sorted = false;
 }
 
 struct tl_bytes tl_batch_names_number(const struct tl_batch_names *names, const struct tl_id *id)
@@ -91,8 +92,9 @@ static bool next(struct tl_batch_names *names, size_t *at, struct one *one)
 {
     if (*at == names->count)
         return false;
-    if (*at == 0)
+    if (!names->sorted)
         qsort(names->item, names->count, sizeof *names->item, by_case);
+    names->sorted = true;
     *one = (struct one){.label.case_id = names->item[*at].case_id};
     for (; *at < names->count &&
            memcmp(names->item[*at].case_id.b, one->label.case_id.b, TL_ID_BYTES) == 0;
@@ -111,12 +113,12 @@ static bool next(struct tl_batch_names *names, size_t *at, struct one *one)
     return true;
 }
 
-static void keep(struct tl_labeling *labeling, const struct tl_map *map, struct tl_label *label)
+static const struct tl_label *by_map(const struct tl_map *map, struct tl_label *label)
 {
     label->source = map->source;
     if (map->own_salt)
         label->salt = tl_bytes(map->salt, map->salt_len);
-    tl_label_keep(labeling, label);
+    return label;
 }
 
 enum tl_status tl_batch_names_keep(struct tl_batch_names *names, struct tl_records *records,
@@ -127,7 +129,7 @@ enum tl_status tl_batch_names_keep(struct tl_batch_names *names, struct tl_recor
 
     tl_labels_begin(&labeling, records);
     for (size_t at = 0; next(names, &at, &one);)
-        keep(&labeling, map, &one.label);
+        tl_label_keep(&labeling, by_map(map, &one.label));
     names->fresh = labeling.changed;
     /* Their cases may have been placed long ago. */
     if (labeling.changed > 0)
@@ -171,27 +173,23 @@ enum tl_status tl_batch_names_of_cases(struct tl_batch_names *names, struct tl_c
 
 struct claiming {
     const struct tl_batch_claim *claim;
-    const struct one *one;
+    struct tl_labeling labeling;
+    int64_t time_ms;
+    struct one one;
     bool alone; /* no label has changed since the file's numbers were looked up */
     bool taken; /* another import has the number under another id */
     bool known;
-    uint8_t creditor[TL_VAULT_VALUE_MAX];
-    size_t creditor_len;
 };
 
 static bool look(void *host, const struct tl_label *label)
 {
     struct claiming *c = host;
 
-    if (memcmp(label->case_id.b, c->one->label.case_id.b, TL_ID_BYTES) != 0) {
-        c->taken = c->taken || (label->place > c->claim->map->labels_seen &&
-                                tl_map_shares_numbers(c->claim->map, label));
-        return true;
-    }
-    c->known = true;
-    c->creditor_len = label->creditor.len;
-    if (label->creditor.len > 0)
-        (void)memcpy(c->creditor, label->creditor.ptr, label->creditor.len);
+    if (memcmp(label->case_id.b, c->one.label.case_id.b, TL_ID_BYTES) == 0)
+        c->known = true;
+    else if (label->place > c->claim->map->labels_seen &&
+             tl_map_shares_numbers(c->claim->map, label))
+        c->taken = true;
     return true;
 }
 
@@ -206,48 +204,65 @@ static void add_person(struct tl_people *people, const struct one *one)
                       &(struct tl_vault_text){tl_bytes_str(TL_LABEL_CREDITOR), label->creditor});
 }
 
-static void claim_one(struct claiming *c, struct tl_labeling *labeling, struct one *one)
+static bool claim_over(void *host, const struct tl_label *known)
 {
-    c->one = one;
-    c->taken = c->known = false;
-    c->creditor_len = 0;
-    /* Cases come in the order of their ids, and numbers lie all over their index. */
-    if (one->opens && !c->alone)
-        tl_labels_numbered(labeling->records, one->label.number,
-                           &(struct tl_label_visitor){look, c});
-    else if (one->opens && one->label.creditor.len == 0)
-        tl_label_of(labeling->records, &one->label.case_id, &(struct tl_label_visitor){look, c});
-    if (c->taken && !c->known)
-        tl_db_fail(labeling->records->db, TL_ERR_CONFLICT,
-                   "another import has just opened some of these account numbers; nothing was "
-                   "sent, so run this one again");
-    if (one->opens && one->label.creditor.len == 0)
-        one->label.creditor = c->creditor_len > 0 ? tl_bytes(c->creditor, c->creditor_len)
-                                                  : tl_bytes_str(c->claim->member);
-    keep(labeling, c->claim->map, &one->label);
-    if (one->personal && one->label.number.len <= TL_VAULT_VALUE_MAX)
-        add_person(c->claim->people, one);
+    struct claiming *c = host;
+    struct one one = c->one;
+
+    c->known = known != NULL;
+    one.label.claim = one.opens ? c->time_ms : 0;
+    if (one.opens && one.label.creditor.len == 0)
+        one.label.creditor = known != NULL && known->creditor.len > 0
+                                 ? known->creditor
+                                 : tl_bytes_str(c->claim->member);
+    tl_label_keep_over(&c->labeling, by_map(c->claim->map, &one.label), known);
+    if (one.personal && one.label.number.len <= TL_VAULT_VALUE_MAX)
+        add_person(c->claim->people, &one);
+    return false;
 }
 
+/* False: the case has no label yet. */
+static bool claim_known(struct claiming *c)
+{
+    struct tl_records *records = c->claim->records;
+
+    c->taken = c->known = false;
+    /* Cases come in the order of their ids, and numbers lie all over their index. */
+    if (c->one.opens && !c->alone)
+        tl_labels_numbered(records, c->one.label.number, &(struct tl_label_visitor){look, c});
+    if (c->taken && !c->known)
+        tl_db_fail(records->db, TL_ERR_CONFLICT,
+                   "another import has just opened some of these account numbers; nothing was "
+                   "sent, so run this one again");
+    tl_label_of(records, &c->one.label.case_id, &(struct tl_label_visitor){claim_over, c});
+    return c->known;
+}
+
+/* New labels come last: with no reads between them, the database stores some while the next are
+ * encrypted. */
 enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
                                     const struct tl_batch_claim *claim, struct tl_why *why)
 {
     struct claiming c = {.claim = claim};
-    struct tl_labeling labeling;
+    bool *known = tl_mem_new(names->count + 1u, sizeof *known);
     struct tl_progress progress;
-    struct one one;
 
     tl_progress_start(&progress, claim->listener, "noting account numbers", names->count);
-    tl_labels_begin(&labeling, claim->records);
+    tl_labels_begin(&c.labeling, claim->records);
     c.alone = tl_labels_last(claim->records) == claim->map->labels_seen;
-    names->claim = (int64_t)tl_clock_wall_ms();
-    for (size_t at = 0; next(names, &at, &one);) {
-        one.label.claim = one.opens ? names->claim : 0;
-        claim_one(&c, &labeling, &one);
-        tl_progress_step(&progress, at);
+    c.time_ms = names->claim = (int64_t)tl_clock_wall_ms();
+    for (size_t at = 0; next(names, &at, &c.one);) {
+        known[at] = claim_known(&c);
+        tl_progress_step(&progress, at / 2u);
+    }
+    for (size_t at = 0; next(names, &at, &c.one);) {
+        if (!known[at])
+            (void)claim_over(&c, NULL);
+        tl_progress_step(&progress, (names->count + at) / 2u);
     }
     tl_progress_end(&progress);
-    names->fresh = labeling.changed;
+    tl_mem_free(known);
+    names->fresh = c.labeling.changed;
     return tl_records_commit(claim->records->db, why);
 }
 

@@ -24,6 +24,7 @@ struct tl_batch_names {
     struct tl_batch_name *item;
     size_t count;
     size_t cap;
+    bool sorted; /* by case */
     uint8_t *bytes;
     size_t used;
     size_t room;

@@ -160,7 +160,6 @@ struct draft {
     struct tl_label label; /* its texts are in `sealed` */
     uint8_t memory[PLAIN_BYTES + TL_VAULT_OVERHEAD];
     struct tl_buf sealed;
-    bool known;
     bool changed;
     bool wanted;
 };
@@ -192,16 +191,14 @@ static bool overlay(struct tl_bytes *text, struct tl_bytes known)
     return !tl_bytes_eq(cut(*text), known);
 }
 
-static bool merge(void *host, const struct tl_label *known)
+static void merge(struct draft *d, const struct tl_label *known)
 {
-    struct draft *d = host;
     struct tl_label both = d->label;
     const bool number = overlay(&both.number, known->number);
     const bool customer = overlay(&both.customer, known->customer);
     const bool creditor = overlay(&both.creditor, known->creditor);
     const bool salt = overlay(&both.salt, known->salt);
 
-    d->known = true;
     d->changed = !known->erased && (number || customer || creditor);
     d->label.shared = both.shared || (known->shared && !d->changed);
     d->label.version = both.version > known->version ? both.version : known->version;
@@ -213,7 +210,6 @@ static bool merge(void *host, const struct tl_label *known)
         d->wanted = false;
     if (d->wanted)
         seal(d, &both);
-    return false;
 }
 
 static void store(struct tl_labeling *labeling, const struct draft *d)
@@ -241,21 +237,46 @@ static void store(struct tl_labeling *labeling, const struct draft *d)
               cells, sizeof cells / sizeof cells[0]);
 }
 
-void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label)
+void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *label,
+                        const struct tl_label *known)
 {
     struct draft d;
 
     d.records = labeling->records;
     d.label = *label;
-    d.known = false;
     d.changed = d.wanted = label->number.len > 0;
-    tl_label_of(d.records, &label->case_id, &(struct tl_label_visitor){merge, &d});
+    if (known != NULL)
+        merge(&d, known);
     if (!d.wanted)
         return;
-    if (!d.known)
+    if (known == NULL)
         seal(&d, label);
     store(labeling, &d);
     labeling->changed += d.changed ? 1u : 0u;
+}
+
+struct keeping {
+    struct tl_labeling *labeling;
+    const struct tl_label *label;
+    bool done;
+};
+
+static bool keep_over(void *host, const struct tl_label *known)
+{
+    struct keeping *k = host;
+
+    tl_label_keep_over(k->labeling, k->label, known);
+    k->done = true;
+    return false;
+}
+
+void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label)
+{
+    struct keeping k = {labeling, label, false};
+
+    tl_label_of(labeling->records, &label->case_id, &(struct tl_label_visitor){keep_over, &k});
+    if (!k.done)
+        tl_label_keep_over(labeling, label, NULL);
 }
 
 void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id)

@@ -56,6 +56,9 @@ struct tl_labeling {
 void tl_labels_begin(struct tl_labeling *labeling, struct tl_records *records);
 /* tl_label_keep stores a label.  Where one of its texts is empty, what is known stays. */
 void tl_label_keep(struct tl_labeling *labeling, const struct tl_label *label);
+/* The same after tl_label_of gave `known` in this transaction; NULL: it gave none. */
+void tl_label_keep_over(struct tl_labeling *labeling, const struct tl_label *label,
+                        const struct tl_label *known);
 void tl_label_erase(struct tl_labeling *labeling, const struct tl_id *id);
 
 /* A case id as the records and reporting databases store it.  The cell borrows `hex`. */
