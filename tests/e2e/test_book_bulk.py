@@ -52,6 +52,8 @@ def in_bulk(ledger):
     pay(ledger, 1, "first")
     same(ledger, "steps.db", "bulk.db", "cut.db")
     expect(rows(ledger, "bulk.db", "SELECT count(*) FROM leaf")[0][0] > 8192, "the ledger is too small for a bulk build")
+    stored = rows(ledger, "bulk.db", "SELECT case_id FROM case_now ORDER BY rowid")
+    expect(stored == sorted(stored), "a first build should store the cases in the order of their ids")
     sql(ledger, "cut.db", "DROP INDEX leaf_of_case; DROP INDEX case_by_days; DELETE FROM timer; DELETE FROM next_step;"
                           " DELETE FROM payment; UPDATE progress SET closed_on = NULL;"
                           " INSERT INTO case_pending SELECT 1, case_id FROM case_now")
@@ -72,6 +74,12 @@ def held_up(ledger, name, pause, meanwhile):
             return json.loads(run.communicate(timeout=120)[0])
 
 
+def as_of_one_block(ledger, name):
+    odd = rows(ledger, name, "SELECT case_id FROM case_now c WHERE leaves <> (SELECT count(*) FROM leaf l WHERE l.case_id ="
+                             " c.case_id) OR paid_minor <> (SELECT total(amount_minor) FROM payment p WHERE p.case_id = c.case_id)")
+    expect(not odd and not rows(ledger, name, "SELECT * FROM case_pending"), f"cases are ahead of their records: {odd}")
+
+
 def stops_early(ledger, first, pause):
     """False: the update began too late to show anything."""
     def meanwhile():
@@ -88,10 +96,20 @@ def stops_early(ledger, first, pause):
         return False
     (last,), = rows(ledger, "bulk.db", "SELECT max(height) FROM leaf")
     expect(max(began, last) <= said["height"] < later[0]["height"], f"{said} is not the end of a block from {began} on")
-    odd = rows(ledger, "bulk.db", "SELECT case_id FROM case_now c WHERE leaves <> (SELECT count(*) FROM leaf l WHERE l.case_id ="
-                                  " c.case_id) OR paid_minor <> (SELECT total(amount_minor) FROM payment p WHERE p.case_id = c.case_id)")
-    expect(not odd and not rows(ledger, "bulk.db", "SELECT * FROM case_pending"), f"cases are ahead of their records: {odd}")
+    as_of_one_block(ledger, "bulk.db")
     return True
+
+
+def cases_ahead_of_the_first_page(ledger):
+    """A first build reads all cases after its first page, and so must go on to their last records."""
+    def meanwhile():
+        debts(ledger, 9000, 600)
+        pay(ledger, 2, "meanwhile")
+
+    tables = [name for name, in rows(ledger, "cut.db", "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'progress'")]
+    sql(ledger, "cut.db", "".join(f"DELETE FROM {table}; " for table in tables) + "UPDATE progress SET next = 0, accounts_next = NULL")
+    held_up(ledger, "cut.db", 0.5, meanwhile)
+    as_of_one_block(ledger, "cut.db")
 
 
 def book_bulk(build, rng):
@@ -100,6 +118,7 @@ def book_bulk(build, rng):
     with Ledger(build) as ledger:
         work.begin(ledger)
         in_bulk(ledger)
+        cases_ahead_of_the_first_page(ledger)
         expect(any(stops_early(ledger, 2000 * (attempt + 1), 0.3 * 5 ** attempt) for attempt in range(3)),
                "an update follows an import to its end")
         same(ledger, "steps.db", "bulk.db")

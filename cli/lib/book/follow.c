@@ -153,6 +153,15 @@ static bool is_much(const struct following *f)
     return f->page.log_size > f->book->next && f->page.log_size - f->book->next > MUCH;
 }
 
+/* The node looks at everybody's cases to list the member's, so that pays only if the first page
+ * passed over few leaves.  Nor is such a page the last, so a newer one follows those cases. */
+static enum tl_status begin_build(struct following *f, struct tl_why *why)
+{
+    tl_book_indexes_drop(f->book->db);
+    f->book->unindexed = true;
+    return f->page.next <= MUCH / 2u ? tl_book_put_in_order(f->book, &f->stop.needed, why) : TL_OK;
+}
+
 /* One transaction; *over: that was all.  It begins when the first page is there, which somebody
  * else may have taken meanwhile.  A file takes many pages in it, so that each place of an index is
  * written once; a server takes one, as it must not wait for the node.  Pages before a failure of
@@ -163,13 +172,11 @@ static enum tl_status take_pages(struct following *f, bool *over, struct tl_why 
     uint64_t first = book->next;
     enum tl_status status = tl_book_begin(book, why);
 
+    if (status == TL_OK && first == 0 && book->next == 0 && is_much(f))
+        status = begin_build(f, why);
     if (status != TL_OK || book->next != first) {
         tl_db_rollback(book->db);
         return status;
-    }
-    if (first == 0 && is_much(f)) {
-        tl_book_indexes_drop(book->db);
-        book->unindexed = true;
     }
     while (f->height == 0 && f->page.next < f->page.log_size && !tl_db_is_far(book->db) &&
            !tl_book_long(book)) {

@@ -43,6 +43,11 @@ void tl_book_put_count(struct tl_casebook *book, const struct tl_cell *id, const
 /* Of a case that went on before the book had its record, money needs this much. */
 void tl_book_put_currency(struct tl_casebook *book, const struct tl_cell *id, uint16_t currency);
 
+/* in_order.c: tl_book_put_in_order stores the node's cases until the transaction is long.  It
+ * raises *needed as tl_book_look_again does.  After a failure, the caller rolls back. */
+TL_MUST_USE enum tl_status tl_book_put_in_order(struct tl_casebook *book, uint64_t *needed,
+                                                struct tl_why *why);
+
 /* much.c: tl_book_much prepares for a large update with about so many records of cases; 0 ends it.
  * Meanwhile the other two say whether they were asked the same before, and may forget. */
 void tl_book_much(struct tl_casebook *book, uint64_t records);
