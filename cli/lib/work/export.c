@@ -219,7 +219,7 @@ static enum tl_status finish(struct tl_export *export, bool delivered, struct tl
     if (status == TL_OK)
         status = tl_given_open(&given, records, why);
     if (status == TL_OK) {
-        tl_db_much(given.db, tl_json_count(export->references) > MANY_ROWS);
+        tl_db_roomy(given.db, tl_json_count(export->references) > MANY_ROWS);
         tl_given_begin(&given);
         for (size_t i = 0; i < tl_json_count(export->references); i++) {
             const char *reference = tl_json_chars(tl_json_at(export->references, i));
@@ -230,7 +230,7 @@ static enum tl_status finish(struct tl_export *export, bool delivered, struct tl
                 tl_given_release(&given, reference, export->claimed);
         }
         status = tl_given_end(&given, why);
-        tl_db_much(given.db, false);
+        tl_db_roomy(given.db, false);
     }
     tl_json_free(export->references);
     tl_mem_free(export);

@@ -172,7 +172,7 @@ static enum tl_status record(struct tl_workspace *ws, struct tl_results *results
         return status;
     status = tl_results_open(results, ws, why);
     if (status == TL_OK && one == NULL) /* a file's references lie all over their indexes */
-        tl_db_much(results->given.db, true);
+        tl_db_roomy(results->given.db, true);
     if (status == TL_OK)
         status =
             one != NULL ? tl_results_one(results, one, why) : tl_results_read(results, path, why);
@@ -181,7 +181,7 @@ static enum tl_status record(struct tl_workspace *ws, struct tl_results *results
     if (status == TL_OK)
         status = tl_results_done(results, &done->faults, why);
     if (results->given.db != NULL && one == NULL)
-        tl_db_much(results->given.db, false);
+        tl_db_roomy(results->given.db, false);
     if (one != NULL && status == TL_OK && results->batch.changes > 0 && done->sent == 0)
         return tl_why_set(why, TL_ERR_CONFLICT, "this result is already recorded: %s",
                           results->batch.change[0].what);
