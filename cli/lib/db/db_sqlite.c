@@ -318,8 +318,8 @@ static void rollback(struct tl_db *db)
 /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
  * read and written again and again. */
 static const char *const settings[] = {
-    [TL_DB_LITTLE] = "PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000;"
-                     "PRAGMA threads = 0; PRAGMA shrink_memory",
+    [TL_DB_LITTLE] = ("PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000;"
+                      "PRAGMA threads = 0; PRAGMA shrink_memory"),
     [TL_DB_ROOMY] = "PRAGMA cache_size = -32768; PRAGMA threads = 1",
     [TL_DB_MUCH] = "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 8192"};
 
