@@ -1,9 +1,12 @@
 /* Reads and writes files piece by piece, and keeps the cause of the first failure. */
+#define _GNU_SOURCE /* mkostemp */
 #include "tl/file_stream.h"
 
 #include "tl/check.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -22,6 +25,18 @@ int tl_stream_flush(FILE *stream)
         return 0;
     /* stdio dropped the bytes of an earlier failure and kept no errno; one more byte asks again. */
     return fputc(' ', stream) == EOF || fflush(stream) != 0 ? errno : EIO;
+}
+
+int tl_fd_nameless(const char *folder)
+{
+    char path[TL_PATH_MAX];
+    int fd;
+
+    errno = ENAMETOOLONG;
+    fd = tl_path_join(path, sizeof path, folder, "tally-XXXXXX") ? mkostemp(path, O_CLOEXEC) : -1;
+    if (fd >= 0)
+        (void)unlink(path);
+    return fd;
 }
 
 enum tl_status tl_fd_failed(int fd, const char *verb, struct tl_why *why)

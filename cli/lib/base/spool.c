@@ -4,25 +4,19 @@
 #include "expansion.h"
 #include "write_all.h"
 
+#include "tl/file_stream.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 static int nameless_file(const char *temp_dir)
 {
-    char name[4096];
-    int fd;
-
-    (void)snprintf(name, sizeof name, "%s/tally-XXXXXX", temp_dir != NULL ? temp_dir : "/tmp");
-    fd = mkstemp(name);
-    if (fd >= 0)
-        (void)unlink(name);
-    return fd;
+    return tl_fd_nameless(temp_dir != NULL ? temp_dir : "/tmp");
 }
 
 FILE *tl_spool_file(const char *temp_dir)

@@ -2,6 +2,7 @@
 #include "listings.h"
 
 #include "base/mem.h"
+#include "base/spool.h"
 #include "result/emit.h"
 
 #include "tl/check.h"
@@ -11,7 +12,6 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define LISTINGS_MAX  256u
 #define OF_TOKEN_MAX  32u
@@ -168,17 +168,6 @@ static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
     return tl_emit_begin(p->tree, sink->shape, why);
 }
 
-static FILE *temporary_file(const char *folder)
-{
-    char path[TL_PATH_MAX];
-    const int fd = tl_path_join(path, sizeof path, folder, "tally-XXXXXX") ? mkstemp(path) : -1;
-    FILE *file = fd >= 0 && unlink(path) == 0 ? fdopen(fd, "w+") : NULL;
-
-    if (file == NULL && fd >= 0)
-        (void)close(fd);
-    return file;
-}
-
 static enum tl_status put_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
                               struct tl_why *why)
 {
@@ -188,7 +177,7 @@ static enum tl_status put_row(struct tl_sink *sink, size_t section, const struct
     if (section != p->section || p->room-- > 0)
         return p->tree->row(p->tree, section, row, why);
     if (p->rest == NULL)
-        p->rest = temporary_file(p->r->api->listings->temp_dir);
+        p->rest = tl_spool_file(p->r->api->listings->temp_dir);
     if (p->rest == NULL)
         return tl_why_errno(why, TL_ERR_IO, "cannot make a temporary file");
     part = tl_section_json(&sink->shape->section[section], row);

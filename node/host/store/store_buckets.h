@@ -4,8 +4,9 @@
  * the size of all buckets.  Nothing here outlives the process (ADR 79).
  *
  * A bucket is whole pairs of hashes; without any, it is empty.  A failure is that of store_spill.h,
- * or TL_ERR_CORRUPT if a file gives back other bytes than it got.  After a set has failed, every
- * bucket has its old or its new value.  One thread.  Private to this room. */
+ * TL_ERR_LIMIT if a file would pass 256 GiB, or TL_ERR_CORRUPT if a file gives back other bytes
+ * than it got.  After a set has failed, every bucket has its old or its new value.  One thread.
+ * Private to this room. */
 #ifndef TL_STORE_BUCKETS_H
 #define TL_STORE_BUCKETS_H
 

@@ -1,5 +1,5 @@
 /* Appends through a buffer.  See store_spill.h. */
-#define _GNU_SOURCE /* memfd_create, mkostemp */
+#define _GNU_SOURCE /* memfd_create */
 #include "store_spill.h"
 
 #include "tl/check.h"
@@ -15,24 +15,12 @@
 
 #define TAIL_BYTES ((size_t)256 << 10)
 
-static int nameless_in(const char *folder)
-{
-    char path[TL_PATH_MAX];
-    int fd;
-
-    errno = ENAMETOOLONG;
-    fd = tl_path_join(path, sizeof path, folder, "spill-XXXXXX") ? mkostemp(path, O_CLOEXEC) : -1;
-    if (fd >= 0)
-        (void)unlink(path);
-    return fd;
-}
-
 static enum tl_status write_tail(struct tl_spill *s, struct tl_why *why)
 {
     enum tl_status status;
 
     if (!s->is_open)
-        s->fd = s->folder != NULL ? nameless_in(s->folder) : memfd_create("spill", MFD_CLOEXEC);
+        s->fd = s->folder != NULL ? tl_fd_nameless(s->folder) : memfd_create("spill", MFD_CLOEXEC);
     s->is_open = s->fd >= 0;
     if (!s->is_open)
         return tl_why_errno(why, TL_ERR_IO, "cannot create a temporary file in \"%s\"",

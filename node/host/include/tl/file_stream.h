@@ -64,6 +64,9 @@ TL_MUST_USE enum tl_status tl_file_reader_end(struct tl_file_reader *reader, enu
  * else an errno. */
 int tl_stream_flush(FILE *stream);
 
+/* tl_fd_nameless opens an empty file in `folder` that ends when the caller closes it.  Child
+ * programs do not get it.  -1 with errno set. */
+int tl_fd_nameless(const char *folder);
 /* tl_fd_failed reports errno for a descriptor whose path the caller did not keep:
  * `cannot VERB "PATH": CAUSE`.  Returns TL_ERR_IO. */
 enum tl_status tl_fd_failed(int fd, const char *verb, struct tl_why *why);
