@@ -616,33 +616,6 @@ void tl_serve_head(struct tl_node *node, uint32_t to, struct tl_bytes body);
 void tl_serve_chunks(struct tl_node *node, uint32_t to, struct tl_bytes body);
 void tl_serve_free(struct tl_node *node);
 
-/* snapshot_file.c: the chunks of a snapshot in one unnamed file. */
-struct tl_snapshot_piece; /* where some bytes of a chunk lie */
-struct tl_snapshot_file {
-    int fd;
-    uint32_t chunk_bits;
-    uint64_t bytes; /* of all chunks */
-    struct tl_snapshot_piece *piece;
-    uint32_t pieces;
-    uint32_t piece_cap;
-    struct {
-        uint32_t bytes;
-        uint32_t pairs;
-        uint32_t first; /* its pieces, from 1; 0: none */
-        uint32_t last;
-    } chunk[TL_SNAPSHOT_CHUNKS_MAX];
-};
-/* tl_snapshot_file_make sorts the state of `view` into chunks; any thread that owns
- * the view.  `beside` names the file until it is open. */
-TL_MUST_USE enum tl_status tl_snapshot_file_make(struct tl_snapshot_file **out,
-                                                 struct tl_store *view, uint32_t chunk_bits,
-                                                 const char *beside);
-/* tl_snapshot_file_read puts a chunk's encoded pairs into `out`. */
-TL_MUST_USE enum tl_status tl_snapshot_file_read(const struct tl_snapshot_file *file,
-                                                 uint32_t chunk, struct tl_list *pairs,
-                                                 struct tl_buf *out);
-void tl_snapshot_file_free(struct tl_snapshot_file *file);
-
 /* snapshot_progress.c: how far a snapshot of others is. */
 bool tl_join_active(const struct tl_node *node);
 /* A snapshot is on its way, or about to be: blocks are not caught up meanwhile. */

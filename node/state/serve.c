@@ -5,6 +5,7 @@
  *
  * A snapshot that is being fetched stays until nobody has asked for a minute. */
 #include "node.h"
+#include "snapshot_file.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"

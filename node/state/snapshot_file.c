@@ -2,6 +2,8 @@
  * put at the end of the file piece by piece; where a chunk's pieces lie is kept in
  * memory, some 16 bytes for each 4 KiB.  A chunk's keys stay in their order, since the
  * walk is.  The file has no name, so a crash leaves none behind. */
+#include "snapshot_file.h"
+
 #include "node.h"
 
 #include "tl/check.h"

@@ -1,6 +1,7 @@
 /* tallyd whose snapshots are wrong: instead of every eleventh chunk it gives the next
  * one, and in every seventh it changes a byte of the last value. */
 #include "node.h"
+#include "state/snapshot_file.h"
 
 enum tl_status __real_tl_snapshot_file_read(const struct tl_snapshot_file *file, uint32_t chunk,
                                             struct tl_list *pairs, struct tl_buf *out);

@@ -6,6 +6,7 @@
 #include "node.h"
 #include "scratch.h"
 #include "signer_flush.h"
+#include "state/snapshot_file.h"
 
 #include "tl/memberdir.h"
 #include "tl/store_mem.h"
