@@ -21,7 +21,7 @@
 #define MEMPOOL_AHEAD     4096u
 #define ANSWER_LEAVES_MS  50u
 /* What RocksDB keeps (store_rocksdb.h). */
-#define STORE_BYTES (512u << 20)
+#define STORE_BYTES (576u << 20)
 
 static enum tl_status open_genesis(struct tl_node *node, struct tl_why *why)
 {

@@ -119,6 +119,30 @@ static void too_little_room_is_said(void **state)
     assert_int_equal(tl_pack(tl_bytes(whole, 1), &out), TL_ERR_LIMIT);
 }
 
+/* One that does not fit comes between, and must not spoil the sample. */
+static void a_record_like_its_sample_shrinks_and_comes_back(void **state)
+{
+    static const size_t len = 1000;
+    struct tl_pack_sample *sample;
+    uint8_t back[1000];
+
+    (void)state;
+    fill_at_random();
+    sample = tl_pack_sample_new(tl_bytes(whole, len));
+    assert_non_null(sample);
+    for (size_t i = 0; i < 5; i++) {
+        struct tl_buf out = tl_buf(packed_bytes, 100);
+
+        whole[i * 199u] ^= 0xff;
+        assert_int_equal(tl_pack_like(sample, tl_bytes(whole + len, len), &out), TL_ERR_LIMIT);
+        assert_int_equal(tl_pack_like(sample, tl_bytes(whole, len), &out), TL_OK);
+        assert_int_equal(tl_unpack_like(sample, tl_buf_bytes(&out), back, len), TL_OK);
+        assert_memory_equal(back, whole, len);
+        assert_int_equal(tl_unpack(tl_buf_bytes(&out), back, len), TL_ERR_ENCODING);
+    }
+    tl_pack_sample_free(sample);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -126,6 +150,7 @@ int main(void)
         cmocka_unit_test(another_size_is_refused),
         cmocka_unit_test(damaged_bytes_stay_in_their_room),
         cmocka_unit_test(too_little_room_is_said),
+        cmocka_unit_test(a_record_like_its_sample_shrinks_and_comes_back),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

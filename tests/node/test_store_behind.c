@@ -243,6 +243,38 @@ static void long_reading_does_not_fill_the_cache_for_good(void **state)
     tl_store_rocksdb_close(store);
 }
 
+/* Brings the ring around with a key that is no state. */
+static void push_out(struct tl_store *store)
+{
+    static const uint8_t filler[1u << 20];
+    const struct tl_key key = tl_key_single(TL_KEY_TILE);
+    struct rocks *r = (struct rocks *)store;
+
+    assert_int_equal(tl_behind_drain(r), TL_OK);
+    for (uint32_t i = 0; i < 258; i++)
+        assert_true(
+            tl_cache_keep(r->cache, &(struct tl_cached){tl_key_bytes(&key),
+                                                        tl_bytes(filler, sizeof filler), false}));
+}
+
+/* The second round's values are too large for the overflow, and must still end the first's. */
+static void a_value_that_left_the_ring_is_never_stale(void **state)
+{
+    struct tl_store *store = open_store(state, "db", TL_STORE_BEHIND);
+
+#ifdef __SANITIZE_THREAD__
+    tl_store_rocksdb_close(store);
+    skip(); /* the ring's size takes long there */
+#endif
+    for (uint32_t round = 1; round <= 4; round++) {
+        write_round(store, round, round == 2 ? LARGE + 1000u : round * SMALL);
+        push_out(store);
+        expect_all(store);
+        assert_after(store, round);
+    }
+    tl_store_rocksdb_close(store);
+}
+
 static uint32_t files_at(struct tl_store *store, int level)
 {
     const rocksdb_livefiles_t *files = tl_rocksdb.livefiles(((struct rocks *)store)->db);
@@ -415,6 +447,7 @@ int main(void)
         IN_SCRATCH(a_commit_too_large_for_the_cache_is_written_at_once),
         IN_SCRATCH(a_key_read_ahead_is_never_stale),
         IN_SCRATCH(long_reading_does_not_fill_the_cache_for_good),
+        IN_SCRATCH(a_value_that_left_the_ring_is_never_stale),
         IN_SCRATCH(many_leaves_go_below_the_level_where_state_is_merged),
         IN_SCRATCH(a_view_never_gains_state),
         IN_SCRATCH(whoever_opens_the_chain_has_all_final_blocks),

@@ -1,6 +1,7 @@
 /* The store's ring of values against a model, at a size where it comes around all the time. */
 #include "gen.h"
 #include "store/store_cache.h"
+#include "store/store_overflow.h"
 #include "turns.h"
 
 #include "tl/keys.h"
@@ -26,6 +27,7 @@ struct model {
     struct tl_cache_span cut[2];
     uint32_t cuts;
     uint32_t landed;
+    uint32_t recalled;
 };
 
 /* Keys ascend with their numbers, over several classes. */
@@ -119,8 +121,17 @@ static void read_one(struct model *m)
     struct tl_cached found = {key_of(number, key), value_of(m->stored[number], value),
                               m->stored[number] == 0};
 
-    if (!tl_cache_get(m->cache, found.key, &found))
-        (void)tl_cache_keep(m->cache, &found);
+    if (!tl_cache_get(m->cache, found.key, &found)) {
+        const bool known = tl_cache_knows(m->cache, found.key);
+        bool kept;
+
+        if (tl_cache_recall(m->cache, &found, &kept)) {
+            assert_true(known && found.key.ptr[0] < TL_KEY_INDEX);
+            m->recalled++;
+        } else {
+            (void)tl_cache_keep(m->cache, &found);
+        }
+    }
     assert_version(&found, m->newest[number]);
 }
 
@@ -157,7 +168,7 @@ static void step(struct model *m)
         cut(m);
     } else if (what < 40 && m->landed < m->cuts) {
         land_one(m);
-    } else if (what == 40) {
+    } else if (what == 40 && gen_below(&m->gen, 10) == 0) {
         drain(m);
         tl_cache_clear(m->cache);
     } else if (what < 50) {
@@ -167,21 +178,40 @@ static void step(struct model *m)
     }
 }
 
-static void reads_scans_and_batches_have_the_newest_values(void **state)
+/* Returns how many values came back from the overflow. */
+static uint32_t play(struct tl_overflow *overflow)
 {
-    struct model m = {.gen = gen_seed(1u + tl_turns(1u << 20).first), .cache = tl_cache_new(RING)};
+    struct model m = {.gen = gen_seed(1u + tl_turns(1u << 20).first),
+                      .cache = tl_cache_new(RING, overflow)};
 
-    (void)state;
     assert_non_null(m.cache);
     for (uint32_t i = 0; i < 200000; i++)
         step(&m);
     drain(&m);
     tl_cache_free(m.cache);
+    return m.recalled;
+}
+
+static void reads_scans_and_batches_have_the_newest_values(void **state)
+{
+    (void)state;
+    assert_int_equal(play(NULL), 0);
+}
+
+/* Files this small stay in memory. */
+static void what_comes_back_from_the_overflow_is_the_newest(void **state)
+{
+    struct tl_overflow *overflow = tl_overflow_new(".", &(struct tl_overflow_limits){64, 8192, 0});
+
+    (void)state;
+    assert_non_null(overflow);
+    assert_in_range(play(overflow), 5000, 200000);
+    tl_overflow_free(overflow);
 }
 
 static void an_unwritten_value_is_never_overwritten(void **state)
 {
-    struct tl_cache *cache = tl_cache_new(4096);
+    struct tl_cache *cache = tl_cache_new(4096, NULL);
     uint8_t value[VALUE_MAX];
     uint8_t key[2];
     struct tl_cached found;
@@ -206,7 +236,7 @@ static void writes_that_fit_are_all_taken(void **state)
 {
     static const uint8_t value[1500];
     struct gen gen = gen_seed(1u + tl_turns(1u << 20).first);
-    struct tl_cache *cache = tl_cache_new(4096);
+    struct tl_cache *cache = tl_cache_new(4096, NULL);
     uint8_t key[2];
 
     (void)state;
@@ -298,7 +328,7 @@ static void keys_of_any_length_are_sorted_by_their_bytes(void **state)
 static void a_changed_value_takes_the_place_of_the_one_read(void **state)
 {
     static const uint8_t pairs[128] = {7};
-    struct tl_cache *cache = tl_cache_new(RING);
+    struct tl_cache *cache = tl_cache_new(RING, NULL);
     const struct tl_bytes key = tl_bytes_str("bucket");
     struct tl_gathered writes = {0};
     size_t before;
@@ -320,6 +350,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_scans_and_batches_have_the_newest_values),
+        cmocka_unit_test(what_comes_back_from_the_overflow_is_the_newest),
         cmocka_unit_test(an_unwritten_value_is_never_overwritten),
         cmocka_unit_test(writes_that_fit_are_all_taken),
         cmocka_unit_test(a_changed_value_takes_the_place_of_the_one_read),

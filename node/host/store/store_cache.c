@@ -4,8 +4,11 @@
 #define _GNU_SOURCE /* qsort_r */
 #include "store_cache.h"
 
+#include "store_overflow.h"
+
 #include "tl/check.h"
 #include "tl/file.h"
+#include "tl/keys.h"
 #include "tl/mix.h"
 #include "tl/pages.h"
 
@@ -29,7 +32,8 @@ struct item {
     uint32_t grains;
     uint32_t len;
     uint16_t key_len; /* 0: this fills the ring's end */
-    bool absent;
+    bool absent : 1;
+    bool recalled : 1; /* the overflow gave this very value */
     bool written;
     uint8_t bytes[]; /* the key, then the value */
 };
@@ -46,9 +50,11 @@ struct tl_cache {
     uint8_t *ring;
     size_t size;
     uint64_t *bucket;
+    struct tl_overflow *overflow;
     uint64_t seed;
     uint64_t head;   /* where the next item goes */
     uint64_t floor;  /* what is below was cleared */
+    uint64_t passed; /* what is below needs no move to the overflow */
     uint64_t closed; /* the end of the last closed batch */
     uint64_t pinned; /* no unwritten item is below; 0 if none */
     uint64_t open;   /* the first write of the open batch; 0 if none */
@@ -149,6 +155,26 @@ static size_t room_left(const struct tl_cache *cache)
     return cache->pinned == 0 ? cache->size : (size_t)(cache->pinned + cache->size - cache->head);
 }
 
+/* Indexes are scanned, and leaves are seldom read twice. */
+static bool overflows(const struct tl_cache *cache, struct tl_bytes key)
+{
+    return cache->overflow != NULL && key.len != 0 && key.ptr[0] < TL_KEY_INDEX;
+}
+
+/* Items leave in the order of their age.  So once the ring has none of a key, the overflow has seen
+ * the newest last. */
+static void pass_on(struct tl_cache *cache, uint64_t new_head)
+{
+    while (cache->overflow != NULL && cache->passed + cache->size < new_head) {
+        const struct item *item = item_at(cache, cache->passed);
+        const struct tl_cached leaving = cached_of(item);
+
+        if (!item->recalled && overflows(cache, leaving.key))
+            tl_overflow_put(cache->overflow, &leaving);
+        cache->passed += (uint64_t)item->grains * GRAIN;
+    }
+}
+
 /* NULL: it would overwrite an unwritten item. */
 static struct item *append(struct tl_cache *cache, const struct place *p, struct tl_bytes key,
                            size_t room)
@@ -163,6 +189,7 @@ static struct item *append(struct tl_cache *cache, const struct place *p, struct
     TL_CHECK(key.len > 0 && key.len <= UINT16_MAX);
     if (skipped + bytes > room_left(cache))
         return NULL;
+    pass_on(cache, at + bytes);
     if (skipped != 0)
         *item_at(cache, cache->head) = (struct item){.grains = (uint32_t)(skipped / GRAIN)};
     *item = (struct item){.older = p->newest == 0 ? 0 : (uint32_t)((at - p->newest) / GRAIN),
@@ -186,10 +213,11 @@ static void set(struct item *item, const struct tl_cached *to)
         memcpy(item->bytes + item->key_len, to->value.ptr, to->value.len);
     item->len = (uint32_t)to->value.len;
     item->absent = to->absent;
+    item->recalled = false;
 }
 
 /* The ring begins at its own size, so that position 0 is never live. */
-struct tl_cache *tl_cache_new(size_t bytes)
+struct tl_cache *tl_cache_new(size_t bytes, struct tl_overflow *overflow)
 {
     struct tl_cache *cache = calloc(1, sizeof *cache);
 
@@ -197,7 +225,8 @@ struct tl_cache *tl_cache_new(size_t bytes)
     if (cache == NULL)
         return NULL;
     cache->size = bytes;
-    cache->head = cache->floor = cache->closed = bytes;
+    cache->overflow = overflow;
+    cache->head = cache->floor = cache->passed = cache->closed = bytes;
     tl_random(&cache->seed, sizeof cache->seed);
     cache->ring = tl_pages_new(bytes);
     cache->bucket = tl_pages_new(buckets_of(cache) * sizeof *cache->bucket);
@@ -221,7 +250,9 @@ void tl_cache_free(struct tl_cache *cache)
 void tl_cache_clear(struct tl_cache *cache)
 {
     TL_CHECK(cache->pinned == 0);
-    cache->floor = cache->head;
+    cache->floor = cache->passed = cache->head;
+    if (cache->overflow != NULL)
+        tl_overflow_clear(cache->overflow);
 }
 
 bool tl_cache_get(struct tl_cache *cache, struct tl_bytes key, struct tl_cached *out)
@@ -234,7 +265,7 @@ bool tl_cache_get(struct tl_cache *cache, struct tl_bytes key, struct tl_cached 
 }
 
 /* A quarter of the ring stays free for writes. */
-bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
+static struct item *keep(struct tl_cache *cache, const struct tl_cached *kept)
 {
     struct item *item = NULL;
 
@@ -245,7 +276,31 @@ bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
     }
     if (item != NULL)
         set(item, kept);
-    return item != NULL;
+    return item;
+}
+
+bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept)
+{
+    return keep(cache, kept) != NULL;
+}
+
+bool tl_cache_recall(struct tl_cache *cache, struct tl_cached *found, bool *kept)
+{
+    struct item *item;
+
+    if (!overflows(cache, found->key) || !tl_overflow_get(cache->overflow, found))
+        return false;
+    item = keep(cache, found);
+    if (item != NULL)
+        item->recalled = true;
+    *kept = item != NULL;
+    return true;
+}
+
+bool tl_cache_knows(struct tl_cache *cache, struct tl_bytes key)
+{
+    return (cache->used[key.ptr[0]] && find(cache, key, 0).at != 0) ||
+           (overflows(cache, key) && tl_overflow_knows(cache->overflow, key));
 }
 
 /* ---- unwritten values ---- */
@@ -275,6 +330,8 @@ static void fetch_newest(const struct tl_cache *cache, struct tl_bytes key, uint
 void tl_cache_fetch_item(const struct tl_cache *cache, struct tl_bytes key)
 {
     fetch_newest(cache, key, 0);
+    if (overflows(cache, key))
+        tl_overflow_fetch(cache->overflow, key);
 }
 
 /* A write may replace only an item of the open batch. */

@@ -2,7 +2,8 @@
  *
  * A value is *unwritten* while only this cache has it.  It then lies in a batch, a stretch of the
  * ring, and stays until that batch has landed in the store's files.  All other values go when the
- * ring comes around.  That a key has no value is kept like a value.
+ * ring comes around, and values of the state then move to the overflow, if there is one.  That a
+ * key has no value is kept like a value.
  *
  * One thread, except tl_cache_batch.  Private to this room. */
 #ifndef TL_STORE_CACHE_H
@@ -11,6 +12,7 @@
 #include "store_gathered.h"
 
 struct tl_cache;
+struct tl_overflow;
 
 struct tl_cached {
     struct tl_bytes key;
@@ -24,13 +26,19 @@ struct tl_cache_span {
     uint64_t to;
 };
 
-/* `bytes` is a power of two from 4 KiB to 4 GiB.  NULL: no memory. */
-struct tl_cache *tl_cache_new(size_t bytes);
+/* `bytes` is a power of two from 4 KiB to 4 GiB.  It borrows `overflow`, which may be NULL, and is
+ * the only one to use it.  NULL: no memory. */
+struct tl_cache *tl_cache_new(size_t bytes, struct tl_overflow *overflow);
 void tl_cache_free(struct tl_cache *cache);
 /* tl_cache_clear forgets everything.  Nothing is unwritten. */
 void tl_cache_clear(struct tl_cache *cache);
 
 TL_MUST_USE bool tl_cache_get(struct tl_cache *cache, struct tl_bytes key, struct tl_cached *out);
+/* tl_cache_recall is for a key that tl_cache_get has just missed.  It fills in `found` by its key
+ * from the overflow, and sets *kept as tl_cache_keep would answer. */
+TL_MUST_USE bool tl_cache_recall(struct tl_cache *cache, struct tl_cached *found, bool *kept);
+/* Whether one of these two is likely to find the key.  It reads no file. */
+TL_MUST_USE bool tl_cache_knows(struct tl_cache *cache, struct tl_bytes key);
 /* tl_cache_keep holds what the store's files have, for a key that is not unwritten.  False: no
  * room, and the cache must be cleared if it may hold an older value. */
 bool tl_cache_keep(struct tl_cache *cache, const struct tl_cached *kept);

@@ -14,6 +14,7 @@
 #include "store_buckets.h"
 #include "store_cache.h"
 #include "store_gathered.h"
+#include "store_overflow.h"
 #include "store_seen.h"
 
 #include "tl/file.h"
@@ -41,6 +42,7 @@ struct rocks {
     rocksdb_writeoptions_t *write_fast;
     struct tl_gathered gathered;
     struct tl_cache *cache;             /* of derived keys */
+    struct tl_overflow *overflow;       /* the cache's; or NULL */
     struct tl_buckets *buckets;         /* or NULL */
     struct tl_why tree_why;             /* of their last failure */
     struct tl_seen *seen;               /* state that RocksDB has; or NULL */

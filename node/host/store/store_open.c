@@ -160,6 +160,7 @@ void tl_store_rocksdb_close(struct tl_store *store)
     tl_rocksdb.cache_destroy(r->blocks);
     tl_gathered_free(&r->gathered);
     tl_cache_free(r->cache);
+    tl_overflow_free(r->overflow);
     tl_buckets_free(r->buckets);
     tl_seen_free(r->seen);
     free(r);
@@ -291,7 +292,12 @@ static enum tl_status no_memory(const char *path, struct tl_why *why)
 
 static enum tl_status begin_behind(struct rocks *r, struct tl_why *why)
 {
-    r->cache = tl_cache_new(CACHE_BYTES);
+    /* Room for the state of a million debts and a day's changes to it. */
+    static const struct tl_overflow_limits limits = {
+        .keys = 8 * TL_MIB, .file_bytes = 64 * TL_MIB, .spare_disk = UINT64_C(8) << 30};
+
+    r->overflow = tl_overflow_new(r->path, &limits);
+    r->cache = tl_cache_new(CACHE_BYTES, r->overflow);
     r->seen = tl_seen_new();
     r->ahead = tl_ahead_new(r->db, r->family, r->read);
     r->defers = r->cache != NULL && r->ahead != NULL && r->seen != NULL && tl_behind_start(r);
@@ -316,7 +322,7 @@ static enum tl_status open_cache(struct rocks *r, enum tl_store_mode mode, struc
         return begin_behind(r, why);
     if (mode == TL_STORE_FILL)
         return TL_OK;
-    r->cache = tl_cache_new(r->defers ? READER_CACHE_BYTES : SMALL_CACHE_BYTES);
+    r->cache = tl_cache_new(r->defers ? READER_CACHE_BYTES : SMALL_CACHE_BYTES, NULL);
     return r->cache != NULL ? TL_OK : no_memory(r->path, why);
 }
 

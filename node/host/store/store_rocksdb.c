@@ -87,9 +87,8 @@ static void follow_hints(struct rocks *r)
         tl_cache_fetch_item(r->cache, tl_key_bytes(&r->hint[i]));
     for (size_t i = 0; i < r->hints; i++) {
         const struct tl_bytes key = tl_key_bytes(&r->hint[i]);
-        struct tl_cached cached;
 
-        if (!tl_cache_get(r->cache, key, &cached) && !was_never_stored(r, key))
+        if (!tl_cache_knows(r->cache, key) && !was_never_stored(r, key))
             tl_ahead_want(r->ahead, key);
     }
     r->hints = 0;
@@ -117,17 +116,21 @@ static void rocks_expect(struct tl_store *store, struct tl_bytes key)
 static enum tl_status get_stored(struct rocks *r, struct tl_cached *found)
 {
     enum tl_status status = TL_OK;
+    bool kept;
 
     found->absent = true;
     if (was_never_stored(r, found->key))
         return TL_OK;
     follow_hints(r);
-    if (r->ahead == NULL || !tl_ahead_take(r->ahead, found))
-        status = read_now(r, found);
-    if (status != TL_OK || !is_worth_keeping(r, found->key) || tl_cache_keep(r->cache, found))
-        return status;
+    if (r->cache == NULL || !tl_cache_recall(r->cache, found, &kept)) {
+        if (r->ahead == NULL || !tl_ahead_take(r->ahead, found))
+            status = read_now(r, found);
+        if (status != TL_OK || !is_worth_keeping(r, found->key))
+            return status;
+        kept = tl_cache_keep(r->cache, found);
+    }
     /* Else the last few writes would block the ring through a long report. */
-    return r->behind != NULL && r->scans == 0 ? tl_behind_make_room(r) : TL_OK;
+    return !kept && r->behind != NULL && r->scans == 0 ? tl_behind_make_room(r) : TL_OK;
 }
 
 static bool get_from_memory(struct rocks *r, struct tl_cached *found)

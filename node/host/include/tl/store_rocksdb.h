@@ -2,7 +2,8 @@
  *
  * One column family, write-ahead log on, bounded memory: a block cache of 32 MiB, the indexes and
  * filters of at most 512 open files, write buffers of 48 MiB together, 256 MiB of the newest
- * values of derived keys (keys.h), and 80 MiB for the state tree's buckets.
+ * values of derived keys (keys.h), 64 MiB to find older ones in temporary files (ADR 80), and 80
+ * MiB for the state tree's buckets.
  *
  * A node's store writes derived keys behind (ADR 74).  A commit makes them readable at once, but
  * a crash takes them back to an earlier commit, synced or not.  They are never ahead of the other
