@@ -102,27 +102,33 @@ static size_t person_end(const struct tl_outgoing_place *place, size_t from, siz
 
 void tl_outgoing_group(struct tl_outgoing *o)
 {
+    struct tl_outgoing_place *place;
     size_t count = 0;
     size_t done = 0;
 
     tl_outgoing_persons(o);
-    o->place = tl_mem_new(o->due.count + 1u, sizeof *o->place);
-    o->row = tl_mem_new(o->due.count + 1u, sizeof *o->row);
+    if (o->place == NULL) {
+        o->place = tl_mem_new(o->due.count + 1u, sizeof *o->place);
+        o->row = tl_mem_new(o->due.count + 1u, sizeof *o->row);
+    }
+    place = o->place + o->places;
     for (size_t i = 0; i < o->due.count; i++) {
         if (!o->step[i].out)
-            o->place[count++] =
+            place[count++] =
                 (struct tl_outgoing_place){o->first[i], rank(tl_outgoing_due(o, i)), i};
         tl_outgoing_tidy(o);
     }
     if (count > 1)
-        qsort(o->place, count, sizeof *o->place, by_group);
-    count = join_hours(o, o->place, count);
+        qsort(place, count, sizeof *place, by_group);
+    count = join_hours(o, place, count);
     /* The limit applies again: one customer number may have turned out to be several people. */
-    while (done < count && o->rows < o->limit) {
-        size_t to = person_end(o->place, done, count);
+    for (uint64_t rows = 0; done < count && rows < o->limit; rows++) {
+        size_t to = person_end(place, done, count);
 
-        o->row[o->rows++] = (struct tl_outgoing_row){.place = o->place + done, .count = to - done};
+        o->row[o->rows++] = (struct tl_outgoing_row){.place = place + done, .count = to - done};
         done = to;
     }
-    o->beyond += count - done;
+    o->places += done;
+    for (; done < count; done++)
+        tl_outgoing_leave(o, place[done].step);
 }

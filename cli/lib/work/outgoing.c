@@ -79,14 +79,15 @@ static enum tl_status fill_page(struct tl_outgoing *o, size_t from, size_t to, s
 }
 
 /* The node reads the people of one page while the page before is filled. */
-static enum tl_status fill_rows(struct tl_outgoing *o, struct tl_why *why)
+static enum tl_status fill_rows(struct tl_outgoing *o, size_t first, struct tl_why *why)
 {
     struct tl_reached others[2] = {{.count = 0}, {.count = 0}};
     enum tl_status status = TL_OK;
     struct tl_progress progress;
 
     tl_progress_start(&progress, o->listener, "making rows", o->rows);
-    for (size_t n = 0, from = 0, to = 0, next = 0; from < o->rows && status == TL_OK; n ^= 1u) {
+    for (size_t n = 0, from = first, to = first, next = first; from < o->rows && status == TL_OK;
+         n ^= 1u) {
         tl_outgoing_hold(o);
         status = tl_outgoing_ask_ahead(o, &others[n ^ 1u], to, &next, why);
         if (status == TL_OK)
@@ -105,8 +106,9 @@ static enum tl_status fill_rows(struct tl_outgoing *o, struct tl_why *why)
     return status;
 }
 
-enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why)
+static enum tl_status make_round(struct tl_outgoing *o, struct tl_why *why)
 {
+    const size_t first = o->rows;
     enum tl_status status = status_of(o, why);
 
     if (status == TL_OK)
@@ -114,8 +116,46 @@ enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why)
     if (status == TL_OK)
         tl_outgoing_group(o);
     if (status == TL_OK)
-        status = fill_rows(o, why);
+        status = fill_rows(o, first, why);
     return status == TL_OK ? status_of(o, why) : status;
+}
+
+static uint64_t rows_made(const struct tl_outgoing *o)
+{
+    uint64_t made = 0;
+
+    for (size_t i = 0; i < o->rows; i++)
+        made += o->row[i].json != NULL || o->row[i].packed != 0;
+    return made;
+}
+
+/* The next round sees only the steps that the limit left. */
+static void reopen(struct tl_outgoing *o)
+{
+    for (struct tl_outgoing_step *step = o->step; step < o->step + o->due.count; step++) {
+        step->settled = step->settled || !step->out;
+        step->out = !step->beyond;
+        step->beyond = false;
+    }
+    o->beyond = 0;
+}
+
+/* Some rows are skipped only when they are filled, such as those that a credit covers.  They stay
+ * at the top of the list, so others must get their places under a limit. */
+enum tl_status tl_outgoing_make(struct tl_outgoing *o, struct tl_why *why)
+{
+    const uint64_t limit = o->limit;
+    enum tl_status status = make_round(o, why);
+
+    while (status == TL_OK && o->beyond > 0 && rows_made(o) < limit) {
+        o->limit = limit - rows_made(o);
+        reopen(o);
+        status = make_round(o, why);
+    }
+    o->limit = limit;
+    for (size_t i = 0; i < o->due.count; i++)
+        o->step[i].out = o->step[i].out && !o->step[i].settled;
+    return status;
 }
 
 void tl_outgoing_clear(struct tl_outgoing *o)
@@ -144,7 +184,7 @@ void tl_outgoing_clear(struct tl_outgoing *o)
     o->place = NULL;
     o->row = NULL;
     o->skipped = NULL;
-    o->rows = 0;
+    o->rows = o->places = o->beyond = 0;
     o->read = o->packs = false;
 }
 

@@ -29,6 +29,8 @@ struct tl_addressee {
 struct tl_outgoing_step {
     const char *reason; /* why it is skipped */
     bool out;           /* skipped, or beyond the limit */
+    bool beyond;        /* that limit, so a later round may take it */
+    bool settled;       /* it has its row from an earlier round, and is `out` until the last */
     bool taken;         /* by another export */
     bool waits;         /* the reason passes, so another channel should not take the step */
     int64_t retry_s;    /* then; 0: not today */
@@ -81,14 +83,14 @@ struct tl_spacing {
 struct tl_outgoing {
     struct tl_export_request request;
     bool preview;
-    bool at_once;   /* the claim is confirmed as it is made */
-    bool automatic; /* for tl/messages.h */
-    int64_t now_s;  /* permission is for this Unix time; 0: for any hour of the day */
-    bool has_stops; /* the records have a stop list */
-    bool unlinked;  /* no customer is linked to another */
-    bool read;      /* the steps have their people */
-    bool packs;     /* see packing.c below */
-    uint64_t limit;
+    bool at_once;       /* the claim is confirmed as it is made */
+    bool automatic;     /* for tl/messages.h */
+    int64_t now_s;      /* permission is for this Unix time; 0: for any hour of the day */
+    bool has_stops;     /* the records have a stop list */
+    bool unlinked;      /* no customer is linked to another */
+    bool read;          /* the steps have their people */
+    bool packs;         /* see packing.c below */
+    uint64_t limit;     /* of the rows that are still to make */
     int32_t day;        /* the first open business day */
     int64_t restored_s; /* see restores.h */
     struct tl_workspace *ws;
@@ -103,6 +105,7 @@ struct tl_outgoing {
     size_t *first;                   /* of each step, the first one of the same person */
     struct tl_outgoing_place *place; /* the steps that go out, row by row */
     struct tl_outgoing_row *row;
+    size_t places;
     size_t rows;
     struct tl_shelf *recipients; /* the tl_addressee of each step */
     struct tl_stash packed;      /* rows */
@@ -167,8 +170,11 @@ bool tl_outgoing_is_free(const struct tl_outgoing *o, const struct tl_given_stat
 bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_status *status);
 void tl_outgoing_tell(const struct tl_outgoing *o, size_t rows);
 
+/* tl_outgoing_leave leaves a step for another export, because of the limit. */
+void tl_outgoing_leave(struct tl_outgoing *o, size_t step);
+
 /* grouping.c.  tl_outgoing_persons sets `first`: by customer number, and by the vault's data once
- * it is `read`.  tl_outgoing_group sets `place` and `row`. */
+ * it is `read`.  tl_outgoing_group adds to `place` and `row`. */
 void tl_outgoing_persons(struct tl_outgoing *o);
 /* Each step's identity, and the marks of those that go out; returns how many marks. */
 size_t tl_outgoing_marks(const struct tl_outgoing *o, bool notices, struct tl_mark_of *marks,

@@ -222,8 +222,7 @@ static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *pag
         if (o->step[r->at].out)
             continue;
         if (!served && r->count >= o->limit) {
-            o->step[r->at].out = true;
-            o->beyond++;
+            tl_outgoing_leave(o, r->at);
             continue;
         }
         if (!served && most++ >= o->limit)
@@ -276,6 +275,7 @@ enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
     enum tl_status status = TL_OK;
     struct tl_progress progress;
 
+    o->read = false;
     if (o->limit != UINT64_MAX)
         tl_outgoing_persons(o);
     tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);

@@ -30,6 +30,12 @@ void tl_outgoing_skip(struct tl_outgoing *o, size_t step, const char *reason)
     tl_json_free(row);
 }
 
+void tl_outgoing_leave(struct tl_outgoing *o, size_t step)
+{
+    o->step[step].out = o->step[step].beyond = true;
+    o->beyond++;
+}
+
 void tl_outgoing_defer(struct tl_outgoing *o, size_t step, const char *reason, int64_t retry_s)
 {
     tl_outgoing_skip(o, step, reason);
