@@ -112,6 +112,16 @@ def cases_ahead_of_the_first_page(ledger):
     as_of_one_block(ledger, "cut.db")
 
 
+def report_names_what_others_stored(ledger):
+    """The trigger stands for a program that stores later blocks between a report's update and its query."""
+    warning = "another program updated the reporting database"
+    expect(warning not in ledger.tally("report", "ageing", "--book", "steps.db"), "a report warns without cause")
+    pay(ledger, 3, "before-the-report")
+    sql(ledger, "steps.db", "CREATE TRIGGER other AFTER UPDATE OF next ON progress BEGIN UPDATE progress SET height = 70000; END")
+    said = " ".join(ledger.tally("report", "ageing", "--book", "steps.db").split())
+    expect(warning in said and "blocks up to 70000" in said, f"a report names only its own block: {said}")
+
+
 def book_bulk(build, rng):
     """A reporting database built in bulk equals one built in steps, and an update stops at a block while the ledger grows."""
     del rng
@@ -122,3 +132,4 @@ def book_bulk(build, rng):
         expect(any(stops_early(ledger, 2000 * (attempt + 1), 0.3 * 5 ** attempt) for attempt in range(3)),
                "an update follows an import to its end")
         same(ledger, "steps.db", "bulk.db")
+        report_names_what_others_stored(ledger)

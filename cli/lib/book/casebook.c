@@ -146,3 +146,8 @@ void tl_casebook_close(struct tl_casebook *book)
     book->records = NULL;
     book->db = NULL;
 }
+
+uint64_t tl_casebook_stored_height(struct tl_casebook *book)
+{
+    return (uint64_t)tl_db_number(book->db, "SELECT height FROM progress", NULL, 0, 0);
+}

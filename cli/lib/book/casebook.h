@@ -79,6 +79,8 @@ TL_MUST_USE enum tl_status tl_casebook_status(const struct tl_casebook *book, st
 struct tl_json;
 void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_people);
 
+/* tl_casebook_stored_height is the height of the last records that any program stored. */
+uint64_t tl_casebook_stored_height(struct tl_casebook *book);
 /* tl_casebook_accounts is the height that the members' accounts are as of; -1: the book has them
  * not, as they are too many or too large. */
 int64_t tl_casebook_accounts(struct tl_casebook *book);

@@ -70,8 +70,7 @@ static bool is_complete(struct tl_casebook *book)
 static enum tl_status compare_unmarked(struct tl_casebook *book, struct tl_history *node,
                                        bool *same, struct tl_why *why)
 {
-    const struct tl_block_mark reached = {
-        .height = (uint64_t)tl_db_number(book->db, "SELECT height FROM progress", NULL, 0, 0)};
+    const struct tl_block_mark reached = {.height = tl_casebook_stored_height(book)};
     enum tl_status status = TL_OK;
 
     if (node->tip.height < reached.height || node->log_size < book->next) {
@@ -107,7 +106,7 @@ static enum tl_status stay_ahead(struct tl_casebook *book, const struct tl_histo
     enum tl_status status;
 
     book->ahead = node->log_size < book->next;
-    book->height = (uint64_t)tl_db_number(book->db, "SELECT height FROM progress", NULL, 0, 0);
+    book->height = tl_casebook_stored_height(book);
     book->closed_on =
         (int32_t)tl_db_number(book->db, "SELECT closed_day FROM progress", NULL, 0, 0);
     status = tl_db_status(book->db, why);

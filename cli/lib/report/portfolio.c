@@ -357,7 +357,7 @@ static enum tl_status run_portfolio(const struct tl_report_job *job)
         tl_inform(tl_workspace_listener(job->ws), NULL, "from %s through %s", t.run.date[0],
                   t.run.date[1]);
     else if (status == TL_OK)
-        tl_report_as_of(job, t.run.book->height, t.run.book->closed_on);
+        tl_report_as_of_book(job, t.run.book);
     tl_json_free(t.sums);
     tl_figure_end(&t.run);
     return status;

@@ -146,7 +146,7 @@ enum tl_status tl_report_run_aged(const struct tl_report_job *job)
     if (status == TL_OK && request->has_until)
         say_day(job, book, request->until);
     else if (status == TL_OK)
-        tl_report_as_of(job, book->height, book->closed_on);
+        tl_report_as_of_book(job, book);
     return status;
 }
 
