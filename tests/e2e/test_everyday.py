@@ -249,6 +249,7 @@ def accrued(c):
     expect(printed["entries"][0]["balance_minor"] == printed["customer"][0]["balance_minor"] == shown == 50500, f"{printed}, not {shown}")
     ends(c.node.run("dispute", "R1", "1015.01", check=False), 2, "more than the invoice")
     c.node.run("dispute", "R1", "1015.00")
+    ends(c.node.run("dispute", "resolve", "R1", "rejected", date=day(-1), check=False), 2, "before the day it began")
     c.node.run("dispute", "R1", "--reason", "goods")
     history = " ".join(c.node.run("case", "history", "R1").stdout.split())
     expect("disputed 1,015.00 " in history and "disputed in full" in history, history)

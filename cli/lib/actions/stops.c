@@ -116,6 +116,8 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
             tl_act_add(&a, step, NULL);
         if (!dispute_meant(&a, step.debt, request->dispute, &dispute))
             continue;
+        if (request->target.on.given && a.on < dispute.opened_on)
+            tl_act_fail(&a, TL_ERR_USAGE, "on", "a dispute cannot end before the day it began");
         /* "In full" cancels the whole debt, also where only a part was disputed. */
         if (upheld) {
             step.amount_minor = body.corrected_minor =
