@@ -161,6 +161,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     plan.memory = (size_t)memory_mib << 20;
     status = tl_audit_path(&outcome, &plan, why);
     tl_audit_outcome_free(&outcome);
+    if (status == TL_ERR_NO_MEMORY)
+        return tl_why_wrap(why, status, "the audit of '%s' ran out of memory", plan.path);
     if (status != TL_OK)
         return tl_failed(why, status,
                          status == TL_ERR_CONFLICT

@@ -70,6 +70,14 @@ static int node_down(const char *address, const struct tl_why *why)
     return tl_fail(TL_ERR_UNREACHABLE, hint, "%s", why->text);
 }
 
+static bool takes_memory(const struct tl_call *call)
+{
+    for (const struct tl_opt *opt = call->args.own; opt != NULL && opt->name != NULL; opt++)
+        if (strcmp(opt->name, "memory") == 0)
+            return true;
+    return false;
+}
+
 int tl_call_ended(const struct tl_call *call, enum tl_status status, const struct tl_why *why)
 {
     bool unnamed = names(why, "genesis") || names(why, "key") || names(why, "node");
@@ -82,6 +90,8 @@ int tl_call_ended(const struct tl_call *call, enum tl_status status, const struc
         status = call->context_status;
         why = &call->context_why;
     }
+    if (status == TL_ERR_NO_MEMORY && why->field == NULL && takes_memory(call))
+        return tl_fail(status, tl_say_hint("memory"), "%s", why->text);
     return tl_fail(status, tl_say_hint(why->field), "%s", why->text);
 }
 

@@ -15,6 +15,7 @@ static const struct tl_hint shared[] = {
     {"key", "give --key FILE or set TALLY_KEY, or save it with: tally context add"},
     {"map", "give the mapping with --map FILE"},
     {"member", "try another member's node with --to MEMBER"},
+    {"memory", "give the replayed state more room with --memory MIB"},
     {"metro2_findings", "before you send the file, see: tally metro2 check FILE"},
     {"node", "give --node ADDRESS or set TALLY_NODE, or save it with: tally context add"},
     {"personal_data", "personal data belongs in the vault: tally vault put"},
