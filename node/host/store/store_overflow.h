@@ -1,6 +1,6 @@
 /* store_overflow.h -- values that no longer fit the cache's ring, in nameless files.
  *
- * Reading one back takes a fifth of a read from RocksDB.  The overflow gives the value that was put
+ * Reading one back is quicker than a read from RocksDB.  The overflow gives the value that was put
  * last for a key, or nothing: it forgets the oldest values, large ones, damaged ones, and all of
  * them if the disk fails or has little room.  So no call fails.  Keys are not empty.  One thread.
  * Private to this room. */
