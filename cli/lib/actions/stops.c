@@ -88,6 +88,13 @@ static bool dispute_meant(struct tl_acting *a, size_t debt, const char *name,
     return false;
 }
 
+/* Only a date that was given: the debtor's calendar may be a day ahead of this machine's. */
+static void check_end_date(struct tl_acting *a, const struct tl_open_dispute *dispute)
+{
+    if (a->target->on.given && a->on < dispute->opened_on)
+        tl_act_fail(a, TL_ERR_USAGE, "on", "a dispute cannot end before the day it began");
+}
+
 enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_end_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
@@ -116,8 +123,7 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
             tl_act_add(&a, step, NULL);
         if (!dispute_meant(&a, step.debt, request->dispute, &dispute))
             continue;
-        if (request->target.on.given && a.on < dispute.opened_on)
-            tl_act_fail(&a, TL_ERR_USAGE, "on", "a dispute cannot end before the day it began");
+        check_end_date(&a, &dispute);
         /* "In full" cancels the whole debt, also where only a part was disputed. */
         if (upheld) {
             step.amount_minor = body.corrected_minor =
