@@ -243,7 +243,7 @@ static void long_reading_does_not_fill_the_cache_for_good(void **state)
     tl_store_rocksdb_close(store);
 }
 
-/* Brings the ring around with a key that is no state. */
+/* Brings the ring around with a key outside the state. */
 static void push_out(struct tl_store *store)
 {
     static const uint8_t filler[1u << 20];
