@@ -27,7 +27,8 @@ def invoices():
             invoice(LATER, LATER, **HONOLULU),
             invoice(FIRST, FIRST, "900.00", **NOT_DUE), invoice(SECOND, FIRST, "800.00", **NOT_DUE),
             invoice(OTHER, OTHER, "700.00", **NOT_DUE), invoice(THIRD, THIRD, "600.00", **NOT_DUE),
-            invoice(HAWAII, HAWAII, "950.00", **NOT_DUE, **HONOLULU), invoice(NO_PHONE, NO_PHONE, "990.00", Phone="", **NOT_DUE),
+            invoice(HAWAII, HAWAII, "950.00", **NOT_DUE, Phone=HONOLULU["Phone"]),
+            invoice(NO_PHONE, NO_PHONE, "990.00", Phone="", **NOT_DUE),
             *(invoice(n, n, "2000.00", **NOT_DUE) for n in (DISPUTES, COMPLAINS, OFFERS, LOWBALLS, PLANS))]
 
 

@@ -211,6 +211,21 @@ static struct span awake(const struct tl_due *due)
     return before.to - before.from > after.to - after.from ? before : after;
 }
 
+/* The part of `span` that is daytime in all of the debtor's places.  The node checks that only
+ * where a rule demands it, and none does for a business. */
+static struct span everywhere(struct span span, const struct tl_due *due, int64_t time_s)
+{
+    const int32_t first_min = tl_place_offset_min(due->place[0], time_s);
+
+    for (uint32_t i = 1; i < due->places; i++) {
+        const int32_t ahead = first_min - tl_place_offset_min(due->place[i], time_s);
+
+        span.from = span.from > TL_CALLS_FROM_MIN + ahead ? span.from : TL_CALLS_FROM_MIN + ahead;
+        span.to = span.to < TL_CALLS_TO_MIN + ahead ? span.to : TL_CALLS_TO_MIN + ahead;
+    }
+    return span;
+}
+
 static bool good_at(struct asking *a, int32_t minute)
 {
     struct tl_clock_time time = {.hour = minute / 60, .minute = minute % 60};
@@ -246,7 +261,10 @@ static int32_t reach(struct asking *a, int32_t good, int32_t end)
 
 static void hours(struct asking *a)
 {
-    struct span span = awake(a->due);
+    const int64_t noon_s = (int64_t)a->when->day * 86400 + 43200;
+    const struct span own = awake(a->due);
+    const struct span span = everywhere(
+        own, a->due, noon_s - 60 * (int64_t)tl_place_offset_min(a->due->place[0], noon_s));
     int32_t middle = up((span.from + span.to) / 2);
     bool good = span.from <= span.to && good_at(a, middle);
 
@@ -254,10 +272,25 @@ static void hours(struct asking *a)
         a->out->from_min = reach(a, middle, span.from);
         a->out->to_min = reach(a, middle, span.to);
     } else if (a->out->reason[0] == '\0') {
-        (void)snprintf(a->out->reason, sizeof a->out->reason,
-                       "the consumer refuses calls at all hours");
+        (void)snprintf(a->out->reason, sizeof a->out->reason, "%s",
+                       span.from > span.to && own.from <= own.to
+                           ? "the debtor's time zones have no hour for calls in common"
+                           : "the consumer refuses calls at all hours");
     }
     a->out->allowed = good;
+}
+
+static void deny_at_night(struct asking *a, const struct tl_moment *moment)
+{
+    const struct span span =
+        everywhere((struct span){TL_CALLS_FROM_MIN, TL_CALLS_TO_MIN}, a->due, moment->time_s);
+    const int32_t minute = tl_moment_minute(moment);
+
+    if (!a->out->allowed || (minute >= span.from && minute <= span.to))
+        return;
+    a->out->allowed = false;
+    (void)snprintf(a->out->reason, sizeof a->out->reason,
+                   "it is night in one of the debtor's time zones");
 }
 
 static void search(struct asking *a)
@@ -272,6 +305,8 @@ static void search(struct asking *a)
     /* Email has hours too, also a creditor's. */
     if (when->timed || when->way == TL_WAY_LETTERS || a->due->places == 0) {
         ask(a, &moment);
+        if (when->timed && when->way == TL_WAY_CALLS && a->due->places > 1)
+            deny_at_night(a, &moment);
         return;
     }
     tl_zone_text(zone, a->due->place[0]);
