@@ -32,6 +32,7 @@ static const struct tl_hint hints[] = {
     {"debt_class", "give --class commercial, consumer or public"},
     {"due_on", "give --due DATE; to change it on an invoice that is recorded, use: tally due"},
     {"issued_on", "check --date"},
+    {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {"no_policy", "publish one with: tally policy publish FILE"},
     {"policy", "give --policy NAME; for the names, run: tally policy list"},
     {"rules", "upgrade every voter, then run: tally members propose --rules 15"},

@@ -49,6 +49,7 @@ static const struct tl_hint hints[] = {
     {"lag_days",
      "look each up in the accounting system: it may be missing there, booked for "
      "another customer, returned, or late (see --lag), or an earlier list had already shown it"},
+    {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {"no_policy", "publish one with: tally policy publish FILE"},
     {"policy", "give --policy the name of a published policy"},
     {"rules", "see docs/operating/run.md for how a ledger adopts newer rules"},

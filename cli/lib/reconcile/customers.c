@@ -5,6 +5,7 @@
 #include "plan.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "base/words.h"
 #include "client/requests.h"
 #include "import/own_data.h"
@@ -171,6 +172,38 @@ bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_de
 
     return customer != NULL && !debt->erased &&
            (name_is_due(customer, debt) || address_is_due(customer, debt));
+}
+
+static bool leaves_its_state(const struct tl_reconcile *r, const struct tl_list_customer *customer,
+                             const struct tl_list_debt *debt)
+{
+    char listed[TL_JURISDICTION_TEXT];
+
+    if (!debt->open || debt->erased || !address_is_due(customer, debt) ||
+        customer->row->state[0] == '\0')
+        return false;
+    tl_list_jurisdiction(listed, r, customer);
+    return strncmp(listed, "US-", 3) == 0 && strcmp(listed, debt->jurisdiction) != 0;
+}
+
+/* A mailing address need not be where the debtor lives, so a person decides. */
+void tl_list_moves_warn(const struct tl_reconcile *r)
+{
+    const char *first = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < r->debts; i++) {
+        const struct tl_list_debt *debt = &r->debt[i];
+        const struct tl_list_customer *customer = stays_open(debt) ? find(r, debt) : NULL;
+
+        if (customer != NULL && leaves_its_state(r, customer, debt) && count++ == 0)
+            first = customer->key;
+    }
+    if (count > 0)
+        tl_warn(tl_workspace_listener(r->ws), "moved",
+                "debts whose new address is outside their jurisdiction: %zu, such as one of '%s'; "
+                "the old place's rules apply until you record the move",
+                count, first);
 }
 
 /* ---- sending ---- */

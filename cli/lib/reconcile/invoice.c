@@ -200,6 +200,7 @@ static void warn_of_address(const struct invoicing *v)
     const struct tl_list_customer *customer = tl_list_customer_of(v->r, v->debt);
 
     tl_list_zip_codes_warn(v->r);
+    tl_list_moves_warn(v->r);
     if (customer->address_hash == 0 && customer->addressed == NULL)
         tl_warn(tl_workspace_listener(v->a.ws), NULL,
                 "the invoice has no email, phone or postal address, so no reminder can go out");

@@ -307,6 +307,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     warn_of_rows(r);
     tl_list_receipts_warn(r);
     tl_list_zip_codes_warn(r);
+    tl_list_moves_warn(r);
     tl_list_stops_find(r);
     return TL_OK;
 }

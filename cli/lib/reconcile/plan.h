@@ -239,6 +239,7 @@ void tl_list_customers_find(struct tl_reconcile *r);
 const struct tl_list_customer *tl_list_customer_of(const struct tl_reconcile *r,
                                                    const struct tl_list_debt *debt);
 bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+void tl_list_moves_warn(const struct tl_reconcile *r);
 TL_MUST_USE enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why);
 
 /* lost_people.c */
