@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "import_result.h"
+#include "records/label_index.h"
 #include "records/links.h"
 #include "records/strays.h"
 #include "workspace/customer_holds.h"
@@ -104,6 +105,22 @@ static struct tl_import_plan plan_of(const struct job *job)
     return plan;
 }
 
+/* Each row's number is looked up.  The claim finds those that others add meanwhile. */
+static enum tl_status read_known_rows(struct job *job, const struct tl_batch_source *source,
+                                      struct tl_why *why)
+{
+    struct tl_label_index index = {0};
+    enum tl_status status;
+
+    tl_db_snapshot(job->ws->records.db);
+    tl_workspace_map_index(&job->map, &index);
+    status = tl_batch_read(&job->batch, &job->map, source, why);
+    tl_workspace_map_index(&job->map, NULL);
+    tl_label_index_free(&index);
+    tl_db_rollback(job->ws->records.db);
+    return status;
+}
+
 static enum tl_status read_rows(struct job *job, struct tl_why *why)
 {
     const struct tl_import_request *request = job->request;
@@ -121,12 +138,8 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
                                                  : TL_OK;
     if (status != TL_OK)
         return status;
-    /* Each row's number is looked up.  The claim finds those that others add meanwhile. */
-    if (source.client != NULL)
-        tl_db_snapshot(job->ws->records.db);
-    status = tl_batch_read(&job->batch, &job->map, &source, why);
-    if (source.client != NULL)
-        tl_db_rollback(job->ws->records.db);
+    status = source.client != NULL ? read_known_rows(job, &source, why)
+                                   : tl_batch_read(&job->batch, &job->map, &source, why);
     if (status == TL_OK && request->sheet != NULL && job->batch.found.sheet[0] == '\0')
         return tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
     if (status == TL_OK && job->mode == SEND && job->batch.damaged != 0)

@@ -33,9 +33,8 @@ bool tl_cell_to_case(struct tl_id *id, const struct tl_cell *cell)
     return tl_unhex(id->b, TL_ID_BYTES, hex);
 }
 
-/* Of the number in the form that its case id is made of.  The cell borrows `mark`. */
-static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *records,
-                              struct tl_bytes number)
+struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *records,
+                             struct tl_bytes number)
 {
     uint8_t memory[TL_VAULT_VALUE_MAX];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
@@ -107,7 +106,7 @@ void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
                         const struct tl_label_visitor *visitor)
 {
     struct tl_hash mark;
-    const struct tl_cell cell = mark_of(&mark, records, number);
+    const struct tl_cell cell = tl_label_mark(&mark, records, number);
 
     tl_db_few(records->db, SELECT "mark = ? ORDER BY case_id", &cell, 1,
               &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
@@ -219,7 +218,8 @@ static void store(struct tl_labeling *labeling, const struct draft *d)
     struct tl_hash mark;
     const struct tl_cell cells[] = {
         tl_cell_case(hex, &label->case_id),
-        label->number.len > 0 ? mark_of(&mark, d->records, label->number) : tl_cell_text(NULL),
+        label->number.len > 0 ? tl_label_mark(&mark, d->records, label->number)
+                              : tl_cell_text(NULL),
         tl_cell_blob(tl_buf_bytes(&d->sealed)),
         label->source.len > 0 ? tl_cell_bytes(label->source) : tl_cell_text(""),
         tl_cell_int(label->learned),

@@ -38,6 +38,10 @@ void tl_label_of(struct tl_records *records, const struct tl_id *id,
                  const struct tl_label_visitor *visitor);
 void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
                         const struct tl_label_visitor *visitor);
+/* tl_label_mark is the keyed hash of a number, in the form that its case id is made of.  The cell
+ * borrows `mark`. */
+struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *records,
+                             struct tl_bytes number);
 /* tl_labels_after shows those above a place, in order. */
 void tl_labels_after(struct tl_records *records, int64_t place,
                      const struct tl_label_visitor *visitor);

@@ -4,7 +4,7 @@
 #include "follow.h"
 
 #include "base/mem.h"
-#include "records/labels.h"
+#include "records/label_index.h"
 #include "records/on_ledger.h"
 
 #include <string.h>
@@ -22,7 +22,8 @@ struct rival {
 struct known {
     struct tl_workspace *ws;
     const struct tl_map *map;
-    bool opens;        /* the mapping can open cases */
+    struct tl_label_index *index; /* or NULL */
+    bool opens;                   /* the mapping can open cases */
     struct tl_id made; /* of the last number: most files have the rows of a case together */
     struct tl_map_case found;
     bool has_made;
@@ -109,7 +110,8 @@ static void find(void *host, struct tl_bytes number, struct tl_map_case *found)
         k->found = *found;
         k->has_made = false;
         k->rivals = 0;
-        tl_labels_numbered(&k->ws->records, number, &(struct tl_label_visitor){take, k});
+        if (k->index == NULL || !tl_label_index_alone(k->index, &k->ws->records, number, &k->made))
+            tl_labels_numbered(&k->ws->records, number, &(struct tl_label_visitor){take, k});
         k->found.refusal = decide(k);
         if (tl_db_status(k->ws->records.db, NULL) != TL_OK)
             k->found.refusal = "cannot look up the account number in the member's records";
@@ -190,6 +192,14 @@ enum tl_status tl_workspace_map_for_import(struct tl_workspace *ws, struct tl_ma
     map->labels_seen = tl_labels_last(&ws->records);
     give_cases(ws, map, true);
     return TL_OK;
+}
+
+void tl_workspace_map_index(struct tl_map *map, struct tl_label_index *index)
+{
+    struct known *k = map->known.host;
+
+    if (k != NULL)
+        k->index = index;
 }
 
 /* ---- numbers that the records have lost ---- */

@@ -18,6 +18,9 @@ TL_MUST_USE enum tl_status tl_workspace_map(struct tl_workspace *ws, struct tl_m
  * onto the ledger. */
 TL_MUST_USE enum tl_status tl_workspace_map_for_import(struct tl_workspace *ws, struct tl_map *map,
                                                        struct tl_why *why);
+struct tl_label_index;
+/* tl_workspace_map_index lends the mapping an index for its lookups; NULL takes it back. */
+void tl_workspace_map_index(struct tl_map *map, struct tl_label_index *index);
 
 /* tl_workspace_derived gives up to two cases that the node has and whose ids are made of `number`
  * and a salt that the member has used.  The workspace must be connected and its records open. */
