@@ -1,21 +1,61 @@
 /* SQLite's settings for the whole process.  See sqlite_start.h. */
-#define _GNU_SOURCE /* sync_file_range */
+#define _GNU_SOURCE /* sync_file_range, preadv2 */
 #include "sqlite_start.h"
 
 #include "page_pool.h"
 
 #include "tl/check.h"
+#include "tl/clock.h"
 #include "tl/read_around.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <sqlite3.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #define WRITE_AHEAD_BYTES ((size_t)8 << 20)
+#define WIDE_BYTES        ((off_t)2 << 20)
+/* So many waits for the disk, without such a pause, mean a job that reads most of the file. */
+#define WIDE_AFTER_WAITS 128u
+#define WIDE_PAUSE_MS    5000u
+
+static bool is_long_job(void)
+{
+    static _Thread_local uint64_t waits;
+    static _Thread_local uint64_t last_ms;
+    const uint64_t now_ms = tl_clock_mono_ms();
+
+    waits = now_ms - last_ms > WIDE_PAUSE_MS ? 1u : waits + 1u;
+    last_ms = now_ms;
+    return waits > WIDE_AFTER_WAITS;
+}
+
+/* Of a larger file, what is read early would be dropped again before it is used. */
+static bool fits_in_memory(int fd)
+{
+    struct stat about;
+
+    return fstat(fd, &about) == 0 &&
+           about.st_size / sysconf(_SC_PAGESIZE) < sysconf(_SC_PHYS_PAGES) / 2;
+}
+
+/* Like tl_read_around.  For a long job the disk reads wide pieces, at several times the rate. */
+static ssize_t read_widely(int fd, void *out, size_t len, off_t at)
+{
+    const ssize_t got = preadv2(fd, &(struct iovec){out, len}, 1, at, RWF_NOWAIT);
+
+    if (got == (ssize_t)len)
+        return got;
+    if (got < 0 && errno == EAGAIN && is_long_job() && fits_in_memory(fd))
+        (void)posix_fadvise(fd, at - at % WIDE_BYTES, WIDE_BYTES, POSIX_FADV_WILLNEED);
+    return tl_read_around(fd, out, len, at);
+}
 
 /* Like pwrite.  The disk begins on a large transaction while SQLite still writes it, so the sync at
  * its end is short.  Temporary files have no name, and need never reach the disk. */
@@ -99,7 +139,7 @@ static void start(void)
     if (files == NULL || files->iVersion < 3 || files->xSetSystemCall == NULL ||
         sizeof(off_t) != sizeof(int64_t))
         return;
-    (void)files->xSetSystemCall(files, "pread64", (sqlite3_syscall_ptr)tl_read_around);
+    (void)files->xSetSystemCall(files, "pread64", (sqlite3_syscall_ptr)read_widely);
     (void)files->xSetSystemCall(files, "pwrite64", (sqlite3_syscall_ptr)write_early);
 }
 
