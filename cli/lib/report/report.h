@@ -81,6 +81,8 @@ TL_MUST_USE enum tl_status tl_report_instead(const struct tl_report_job *job, en
 void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t closed_on);
 /* The same after the last query of a book, with a warning if another program has updated it. */
 void tl_report_as_of_book(const struct tl_report_job *job, struct tl_casebook *book);
+/* That warning alone: the report names one height, and after its query the book has another. */
+void tl_report_warn_if_later(const struct tl_report_job *job, uint64_t named, uint64_t stored);
 
 /* ask.c: tl_report_ask sends the answer to the job's question, as a whole result.  It does not use
  * the job's workspace. */

@@ -84,16 +84,19 @@ void tl_report_as_of(const struct tl_report_job *job, uint64_t height, int32_t c
               "as of block %" PRIu64 "; the last closed day is %s", height, date);
 }
 
-void tl_report_as_of_book(const struct tl_report_job *job, struct tl_casebook *book)
+void tl_report_warn_if_later(const struct tl_report_job *job, uint64_t named, uint64_t stored)
 {
-    const uint64_t stored = tl_casebook_stored_height(book);
-
-    tl_report_as_of(job, book->height, book->closed_on);
-    if (stored > book->height)
+    if (stored > named)
         tl_warn(tl_workspace_listener(job->ws), NULL,
                 "another program updated the reporting database meanwhile, so the figures may "
                 "include blocks up to %" PRIu64 "; run the report again",
                 stored);
+}
+
+void tl_report_as_of_book(const struct tl_report_job *job, struct tl_casebook *book)
+{
+    tl_report_as_of(job, book->height, book->closed_on);
+    tl_report_warn_if_later(job, book->height, tl_casebook_stored_height(book));
 }
 
 static enum tl_status answer(const struct tl_report_job *job, struct tl_casebook *book)

@@ -139,6 +139,7 @@ static enum tl_status from_book(const struct tl_report_job *job)
 {
     struct tl_casebook *book;
     int64_t height;
+    int64_t after;
     enum tl_status status = tl_workspace_book(job->ws, &book, job->why);
 
     if (status != TL_OK)
@@ -148,9 +149,12 @@ static enum tl_status from_book(const struct tl_report_job *job)
         return tl_why_field(job->why, TL_ERR_PARTIAL, "book",
                             "the reporting database does not have all accounts");
     status = tl_report_ask(job, book);
-    if (status == TL_OK)
-        tl_report_as_of(job, (uint64_t)height, book->closed_on);
-    return status;
+    if (status != TL_OK)
+        return status;
+    tl_report_as_of(job, (uint64_t)height, book->closed_on);
+    after = tl_casebook_accounts(book);
+    tl_report_warn_if_later(job, (uint64_t)height, after > 0 ? (uint64_t)after : 0);
+    return TL_OK;
 }
 
 static enum tl_status run(const struct tl_report_job *job)
