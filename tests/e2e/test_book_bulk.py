@@ -122,6 +122,12 @@ def report_names_what_others_stored(ledger):
     expect(warning in said and "blocks up to 70000" in said, f"a report names only its own block: {said}")
 
 
+def replay_names_its_memory(ledger):
+    ledger.tally("export", "all.export")
+    said = ledger.tally("audit", "all.export", "--memory", "1", code=10)
+    expect("--memory MIB" in said, f"an audit that runs out of memory names no remedy: {said}")
+
+
 def book_bulk(build, rng):
     """A reporting database built in bulk equals one built in steps, and an update stops at a block while the ledger grows."""
     del rng
@@ -133,3 +139,4 @@ def book_bulk(build, rng):
                "an update follows an import to its end")
         same(ledger, "steps.db", "bulk.db")
         report_names_what_others_stored(ledger)
+        replay_names_its_memory(ledger)
