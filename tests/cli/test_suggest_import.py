@@ -185,6 +185,15 @@ def refused(tally):
     expect("never overwritten" in said, said)
 
 
+def payments_are_not_debts(tally):
+    for heading, warns in (("Payment Date,Payment Amount", True), ("Date,Receipt Amount", True),
+                           ("Due Date,Payment Amount", False), ("Invoice Date,Amount", False)):
+        write("received.csv", f"Invoice Number,{heading}\nINV-1,2026-10-16,524.11\nINV-2,2026-10-17,213.62\n")
+        said = subprocess.run([tally, "import", "received.csv", "--suggest-map", *TOLD], capture_output=True, check=True,
+                              encoding="utf-8").stderr
+        expect(("looks like money received" in said) == warns, f"{heading}: {said}")
+
+
 def no_state(tally):
     """A province, or a state in small letters, is no jurisdiction that a law table knows."""
     rows = [f"INV-80{n},Alder LLC,2026-01-05,2026-02-05,500.00,1 Elm St,Albany,{state},12207\n"
@@ -219,6 +228,7 @@ def main():
             with open(name, "w", encoding="utf-8") as out:
                 out.write(text)
         refused(tally)
+        payments_are_not_debts(tally)
         no_state(tally)
         dry_runs(tally)
         with ledger(build, tally):

@@ -122,6 +122,19 @@ static enum tl_status compare(struct tl_suggest *s, const struct tl_open_list *l
     return TL_OK;
 }
 
+/* With a due date, "Payment Amount" may be an installment that is owed. */
+static void warn_of_payments(const struct tl_suggest *suggest, const struct tl_listener *listener)
+{
+    const struct tl_list_column *amount = tl_suggest_column(suggest, TL_LIST_AMOUNT);
+
+    if (amount != NULL && tl_suggest_column(suggest, TL_LIST_DUE_ON) == NULL &&
+        tl_suggest_column(suggest, TL_LIST_OPEN_AMOUNT) == NULL &&
+        tl_name_has_word(tl_bytes_str(amount->name), "payment|paid|received|receipt|remitted"))
+        tl_warn(listener, "payments_file",
+                "'%s' looks like money received, but the mapping makes a new debt of each row",
+                amount->name);
+}
+
 enum tl_status tl_suggest_check(struct tl_suggest *suggest, const char *path, const char *sheet,
                                 const struct tl_listener *listener, struct tl_why *why)
 {
@@ -135,6 +148,7 @@ enum tl_status tl_suggest_check(struct tl_suggest *suggest, const char *path, co
 
     if (suggest->bank || suggest->headless || suggest->event_column >= 0)
         return TL_OK;
+    warn_of_payments(suggest, listener);
     status = list_read(&list, request, &cause);
     if (status == TL_OK) {
         status = compare(suggest, &list, listener, why);
