@@ -81,6 +81,8 @@ bool tl_step_before_joining(const struct tl_policy *policy, const struct tl_rule
 /* How late a step is in a case that joined late; `late`: by the steps taken since. */
 int32_t tl_step_late_joined(const struct tl_policy *policy, const struct tl_rule *rule,
                             const struct tl_case *c, int32_t late);
+/* A reminder before the due date, or the stage that goes with it. */
+bool tl_rule_announces_due_date(const struct tl_rule *rule);
 /* Its letter or call is not asked for: the debt joined after it, the letter was sent early, or it
  * announces a due date that is over. */
 bool tl_step_is_passed(const struct tl_policy *policy, const struct tl_rule *rule,

@@ -12,6 +12,13 @@
 
 #include "tl/check.h"
 
+/* A late reminder of the due date is no reason to be late with what follows that date. */
+static bool only_leads_up_to(const struct tl_policy *policy, const struct tl_rule *other,
+                             const struct tl_rule *rule)
+{
+    return policy->waiting && rule->days >= 0 && tl_rule_announces_due_date(other);
+}
+
 /* By how many days the nearest step before this one was late, among those of its kind that
  * were taken since the date both count from last moved.  Nothing waits for a fee. */
 static int32_t lateness(const struct tl_policy *policy, const struct tl_rule *rule,
@@ -27,7 +34,8 @@ static int32_t lateness(const struct tl_policy *policy, const struct tl_rule *ru
         if (use[i].taken == 0 || use[i].anchor != anchor || other->anchor != rule->anchor ||
             !tl_rule_is_step(other) || other->action == TL_ACTION_ASSESS_FEE ||
             other->days > rule->days || other->days < nearest ||
-            tl_rule_is_outward(other) != outward || tl_step_before_joining(policy, other, c))
+            tl_rule_is_outward(other) != outward || tl_step_before_joining(policy, other, c) ||
+            only_leads_up_to(policy, other, rule))
             continue;
         late = other->days > nearest ? 0 : late;
         late = later(late, (int32_t)use[i].taken - 1);

@@ -165,23 +165,19 @@ static bool is_demand(const struct tl_rule *rule)
     return rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_DEMAND;
 }
 
-/* A hold kept it until the due date was over.  Taken now, it would only delay the real reminder. */
-static bool announces_the_past(const struct tl_rule *rule, const struct tl_case *c, int32_t on)
+bool tl_rule_announces_due_date(const struct tl_rule *rule)
 {
-    const bool announces =
-        (rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_PREDUE_REMINDER) ||
-        (rule->action == TL_ACTION_SET_STAGE && rule->stage == TL_STAGE_PREDUE);
-
-    return announces && rule->anchor == TL_FEATURE_DUE_ON && rule->days < 0 &&
-           c->due_on != TL_DATE_NONE && on > c->due_on;
+    return rule->anchor == TL_FEATURE_DUE_ON && rule->days < 0 &&
+           ((rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_PREDUE_REMINDER) ||
+            (rule->action == TL_ACTION_SET_STAGE && rule->stage == TL_STAGE_PREDUE));
 }
 
 bool tl_step_is_passed(const struct tl_policy *policy, const struct tl_rule *rule,
                        const struct tl_case *c, const struct tl_rule_use use[TL_RULES_MAX],
                        int32_t on)
 {
-    if (policy->waiting && announces_the_past(rule, c, on))
-        return true;
+    if (policy->waiting && tl_rule_announces_due_date(rule))
+        return c->due_on != TL_DATE_NONE && on > c->due_on; /* a hold kept it too long */
     if (!tl_rule_sets_task(policy, rule))
         return false;
     if (tl_step_before_joining(policy, rule, c))

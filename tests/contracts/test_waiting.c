@@ -212,6 +212,8 @@ static void a_hold_past_the_due_date_drops_the_early_reminder(void **state)
     const struct tl_body_hold hold = {TL_HOLD_MANUAL, TL_BYTES_NONE};
 
     for (size_t i = 0; i < 2; i++) {
+        if (i > 0)
+            (void)end(state);
         begin_under(names[i], -10, 100000);
         enter(TL_ENTRY_HOLD_SET, &hold);
         morning(20);
@@ -220,14 +222,27 @@ static void a_hold_past_the_due_date_drops_the_early_reminder(void **state)
         morning(25);
         assert_task(REMINDER, reminded_on[i], true);
         assert_int_equal(count(TL_DECISION_ACTION_DUE), 1);
-        (void)end(state);
     }
-    begin(-10); /* a hold that ends in time only delays it */
-    enter(TL_ENTRY_HOLD_SET, &hold);
-    morning(-2);
-    enter(TL_ENTRY_HOLD_RELEASE, &hold);
-    morning(0);
-    assert_int_equal(count(TL_DECISION_ACTION_DUE), 1);
+}
+
+static void a_late_early_reminder_delays_nothing(void **state)
+{
+    static const char *const names[] = {"us-commercial", "us-consumer"};
+    static const int32_t reminded_on[] = {5, 3};
+    const struct tl_body_hold hold = {TL_HOLD_MANUAL, TL_BYTES_NONE};
+
+    for (size_t i = 0; i < 2; i++) {
+        if (i > 0)
+            (void)end(state);
+        begin_under(names[i], -10, 100000);
+        enter(TL_ENTRY_HOLD_SET, &hold);
+        morning(0);
+        enter(TL_ENTRY_HOLD_RELEASE, &hold);
+        morning(1);
+        assert_int_equal(count(TL_DECISION_ACTION_DUE), 1);
+        morning(6);
+        assert_task(REMINDER, reminded_on[i], true);
+    }
 }
 
 static void a_person_decides_when_contact_is_forbidden(void **state)
@@ -384,6 +399,7 @@ int main(void)
         TEST(a_late_debt_goes_on_from_its_stated_past),
         TEST(a_returned_demand_has_no_deadline),
         TEST(a_hold_past_the_due_date_drops_the_early_reminder),
+        TEST(a_late_early_reminder_delays_nothing),
         TEST(a_person_decides_when_contact_is_forbidden),
         TEST(the_regulators_charge_off_keeps_its_day_and_the_letter),
         TEST(a_promise_pauses_reminders_and_is_followed_up),

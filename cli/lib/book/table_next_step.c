@@ -156,7 +156,8 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
 /* The rest of that condition, where the case's row is read anyway. */
 #define STILL_ASKED                                                                                \
     " AND (w.in_stage IS NULL OR w.in_stage = c.stage OR (w.in_stage = 'overdue' AND"              \
-    " c.stage = 'reminding')) AND (w.unless_promised = 0 OR c.promise_on IS NULL)"
+    " c.stage = 'reminding') OR (w.in_stage = 'current' AND c.stage = 'predue'))"                  \
+    " AND (w.unless_promised = 0 OR c.promise_on IS NULL)"
 
 #define NOT_TRIED_TODAY(of_kind)                                                                   \
     " AND NOT EXISTS (SELECT 1 FROM answer t CROSS JOIN progress g WHERE t.case_id = x.case_id"    \
