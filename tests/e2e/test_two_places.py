@@ -11,9 +11,10 @@ rules:
 law:
   - {rules: [JU-01, PM-03, US-06], area: US, from: 2000-01-01, reviewed: our own rule}
 """
-ALBANY, BUFFALO, SAN_FRANCISCO = "NY,12207", "NY,14201", "CA,94103"
-PHONES = {"Home": "518-555-0101", "Apart": "212-555-0102"}
-AHEAD_OF_CALIFORNIA = {"America/New_York": 3, "America/Los_Angeles": 0}
+ALBANY, BUFFALO, SAN_FRANCISCO, HONOLULU = "NY,12207", "NY,14201", "CA,94103", "HI,96813"
+PHONES = {"Home": "518-555-0101", "Stays": "518-555-0104", "Apart": "212-555-0102", "Island": "671-555-0103"}
+# Hours ahead of California, or else of Hawaii; Guam is a day further.
+AHEAD = {"America/New_York": 3, "America/Los_Angeles": 0, "Pacific/Honolulu": 0, "Pacific/Guam": -4}
 MOVED = "debts whose new address is outside their jurisdiction"
 
 
@@ -24,22 +25,29 @@ def reconcile(node, day, **places):
     return tally(node, "reconcile", written(node, "items.csv", "\n".join(lines) + "\n"), "--yes", as_of=ago(day))["said"]
 
 
-def hours_in_california(row):
-    return tuple(int(row[key][:2]) - AHEAD_OF_CALIFORNIA[row["time_zone"]] for key in ("call_from", "call_to"))
+def hours(node):
+    """Of each customer's call, by the clocks of California or Hawaii."""
+    calls = tally(node, "work", "--for", "calls")["calls"]
+    return {row["customer"]: tuple(int(row[key][:2]) - AHEAD[row["time_zone"]] for key in ("call_from", "call_to"))
+            for row in calls}
 
 
 def two_places(build, _rng):
     with creditor(build, POLICY) as node:
-        said = reconcile(node, 3, Home=ALBANY, Apart=SAN_FRANCISCO)
+        others = {"Stays": ALBANY, "Apart": SAN_FRANCISCO, "Island": HONOLULU}
+        said = reconcile(node, 3, Home=ALBANY, **others)
         expect(MOVED not in said, f"new debts have not moved: {said}")
-        node.run("day", "close", "--catch-up")
-        calls = tally(node, "work", "--for", "calls")["calls"]
-        same({row["customer"]: hours_in_california(row) for row in calls}, {"Home": (5, 18), "Apart": (8, 18)}, "the hours")
-
-        said = reconcile(node, 2, Home=BUFFALO, Apart=SAN_FRANCISCO)
+        said = reconcile(node, 2, Home=BUFFALO, **others)
         expect(MOVED not in said, f"a move within the state: {said}")
-        said = reconcile(node, 1, Home=SAN_FRANCISCO, Apart=SAN_FRANCISCO)
-        expect(f"{MOVED}: 1, such as one of 'Home'" in said, f"a move to another state: {said}")
+        said = reconcile(node, 1, Home=SAN_FRANCISCO, **others)
+        expect(f"{MOVED}: 1, of 'Home';" in said, f"a move to another state: {said}")
         node.run("person", "moved", "Home", "CA")
-        said = reconcile(node, 0, Home=SAN_FRANCISCO, Apart=SAN_FRANCISCO)
+        said = reconcile(node, 0, Home=SAN_FRANCISCO, **others)
         expect(MOVED not in said, f"the move is recorded: {said}")
+
+        node.run("day", "close", "--catch-up")
+        same(hours(node), {"Home": (8, 18), "Stays": (5, 18), "Apart": (8, 18), "Island": (12, 21)}, "the hours")
+
+        for typed, place in (("New York City", "US-NY-NY"), ("NY", "US-NY"), ("nyc", "US-NY-NY")):
+            node.run("person", "moved", "Apart", typed)
+            same(node.ask("case", "show", "Apart-1")["jurisdiction"], place, f"a move to {typed}")

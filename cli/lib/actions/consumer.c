@@ -4,12 +4,14 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/words.h"
 #include "client/names.h"
 #include "client/person_zones.h"
 #include "records/links.h"
 #include "work/consumer_facts.h"
 
 #include "tl/vault_record.h"
+#include "tl/zones.h"
 
 #include <string.h>
 
@@ -318,33 +320,77 @@ static void zones_of(const char *code, struct tl_buf *out)
     tl_person_zones(fields, out);
 }
 
+static bool has_zone(const struct tl_buf *zones, const uint8_t code[2])
+{
+    for (size_t i = 0; i < zones->len; i += 2)
+        if (memcmp(zones->ptr + i, code, 2) == 0)
+            return true;
+    return false;
+}
+
+/* The zones of a move replace those that were found.  But the person may still be where the phone
+ * number leads (comment 6(b)(1)(i)-2 of 12 CFR 1006), so they have to include those. */
+static void add_found_zones(struct recording *r, struct tl_buf *zones)
+{
+    for (size_t debt = 0; debt < r->a.debts && r->a.status == TL_OK; debt++) {
+        const struct tl_bytes found = debtor_on(r, &r->a.debt[debt].c)->d.found;
+
+        for (size_t i = 0; is_meant(&r->a, debt) && i < found.len; i += TL_FOUND_BYTES)
+            if (!has_zone(zones, found.ptr + i + 1))
+                tl_buf_put(zones, found.ptr + i + 1, 2);
+    }
+    if (zones->len <= 2u * TL_BODY_ZONES_MAX)
+        return;
+    zones->len = (size_t)2 * TL_BODY_ZONES_MAX;
+    tl_warn(tl_workspace_listener(r->a.ws), NULL,
+            "the addresses and phone numbers are in more than %u time zones; the hours for "
+            "contacts suit only the new state's and some of the others",
+            (unsigned)TL_BODY_ZONES_MAX);
+}
+
+/* False: it is no US state.  `place` gets the jurisdiction. */
+static bool place_of(const char *state, char place[9], const char **code)
+{
+    const struct tl_bytes typed = tl_bytes_str(state);
+    const bool whole = strncmp(state, "US-", 3) == 0 && typed.len >= 5 && typed.len <= 8;
+    const bool city = tl_word_same(typed, tl_bytes_str("NYC")) ||
+                      tl_word_same(typed, tl_bytes_str("New York City"));
+
+    *code = tl_state_code(whole ? tl_bytes(state + 3, 2) : typed);
+    if (*code != NULL)
+        (void)snprintf(place, 9, "US-%s", city ? "NY-NY" : whole ? state + 3 : *code);
+    return *code != NULL;
+}
+
 enum tl_status tl_consumer_move(struct tl_workspace *ws,
                                 const struct tl_consumer_move_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
 {
     const char *state = request->state != NULL ? request->state : "";
-    const bool whole = strncmp(state, "US-", 3) == 0 && strlen(state) >= 5 && strlen(state) <= 8;
-    const char *code = tl_state_code(whole ? tl_bytes(state + 3, 2) : tl_bytes_str(state));
     struct tl_act_step step = {.type = TL_ENTRY_MOVED, .what = "moved"};
     struct tl_body_moved body = {.debtor = (uint8_t)request->who.debtor};
     uint8_t room[2u * TL_BODY_FOUND_MAX];
     struct tl_buf zones = tl_buf(room, sizeof room);
+    const char *code;
     char place[9];
     struct recording r;
 
-    if (code == NULL)
+    if (!place_of(state, place, &code))
         return tl_why_field(why, TL_ERR_USAGE, "state", "'%.40s' is not a US state, like NY",
                             state);
-    (void)snprintf(place, sizeof place, "US-%s", whole ? state + 3 : code);
+    begin(&r, ws, &request->who, TL_TARGET_EITHER, why);
     zones_of(code, &zones);
+    add_found_zones(&r, &zones);
     body.jurisdiction = tl_bytes_str(place);
     body.zones = tl_buf_bytes(&zones);
-    begin(&r, ws, &request->who, TL_TARGET_EITHER, why);
-    tl_act_name(&r.a, "moved", code[0] * 256 + code[1]);
+    tl_act_name(&r.a, "moved", code[0] * 256 + code[1] + (strlen(place) > 5 ? 65536 : 0));
     for (; step.debt < r.a.debts; step.debt++)
         if (is_meant(&r.a, step.debt))
             tl_act_add(&r.a, step, &body);
     warn_of_others(&r, true);
+    if (r.a.status == TL_OK && r.debtor == 0 && strcmp(place, "US-NY") == 0)
+        tl_inform(tl_workspace_listener(ws), NULL,
+                  "this applies the state's rules only; for New York City, give NYC");
     if (r.a.status == TL_OK)
         tl_inform(tl_workspace_listener(ws), "address", "letters go to the address in the vault");
     return end(&r, sink);

@@ -16,6 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define MOVES_NAMED 50u
+
 #define AT(member) offsetof(struct tl_open_customer, member)
 
 /* The vault's names are those that work lists prefer. */
@@ -186,24 +188,30 @@ static bool leaves_its_state(const struct tl_reconcile *r, const struct tl_list_
     return strncmp(listed, "US-", 3) == 0 && strcmp(listed, debt->jurisdiction) != 0;
 }
 
-/* A mailing address need not be where the debtor lives, so a person decides. */
+/* A mailing address need not be where the debtor lives, so a person decides.  The next list does
+ * not say it again, so it names many customers. */
 void tl_list_moves_warn(const struct tl_reconcile *r)
 {
-    const char *first = NULL;
-    size_t count = 0;
+    size_t *debts = tl_mem_new(r->list.customer_count + 1u, sizeof *debts);
+    size_t customers = 0;
 
     for (size_t i = 0; i < r->debts; i++) {
         const struct tl_list_debt *debt = &r->debt[i];
         const struct tl_list_customer *customer = stays_open(debt) ? find(r, debt) : NULL;
 
-        if (customer != NULL && leaves_its_state(r, customer, debt) && count++ == 0)
-            first = customer->key;
+        if (customer != NULL && leaves_its_state(r, customer, debt))
+            debts[customer - r->customer]++;
     }
-    if (count > 0)
-        tl_warn(tl_workspace_listener(r->ws), "moved",
-                "debts whose new address is outside their jurisdiction: %zu, such as one of '%s'; "
-                "the old place's rules apply until you record the move",
-                count, first);
+    for (size_t i = 0; i < r->list.customer_count; i++)
+        if (debts[i] > 0 && customers++ < MOVES_NAMED)
+            tl_warn(tl_workspace_listener(r->ws), "moved",
+                    "debts whose new address is outside their jurisdiction: %zu, of '%s'; the old "
+                    "place's rules apply until you record the move",
+                    debts[i], r->customer[i].key);
+    if (customers > MOVES_NAMED)
+        tl_warn(tl_workspace_listener(r->ws), "moved", "and debts of %zu more customers",
+                customers - MOVES_NAMED);
+    tl_mem_free(debts);
 }
 
 /* ---- sending ---- */

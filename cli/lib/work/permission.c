@@ -15,6 +15,7 @@
 #include <string.h>
 
 #define STEP_MIN 30
+#define DAY_MIN  1440
 /* Of one debt: the middle of the day, and the search for each end. */
 #define QUESTIONS_MAX 24u
 
@@ -211,6 +212,12 @@ static struct span awake(const struct tl_due *due)
     return before.to - before.from > after.to - after.from ? before : after;
 }
 
+/* Of one clock before another.  Across the date line, the other's nearest day counts. */
+static int32_t minutes_ahead(int32_t offset_min, int32_t other_min)
+{
+    return (offset_min - other_min + 2 * DAY_MIN + DAY_MIN / 2) % DAY_MIN - DAY_MIN / 2;
+}
+
 /* The part of `span` that is daytime in all of the debtor's places.  The node checks that only
  * where a rule demands it, and none does for a business. */
 static struct span everywhere(struct span span, const struct tl_due *due, int64_t time_s)
@@ -218,7 +225,7 @@ static struct span everywhere(struct span span, const struct tl_due *due, int64_
     const int32_t first_min = tl_place_offset_min(due->place[0], time_s);
 
     for (uint32_t i = 1; i < due->places; i++) {
-        const int32_t ahead = first_min - tl_place_offset_min(due->place[i], time_s);
+        const int32_t ahead = minutes_ahead(first_min, tl_place_offset_min(due->place[i], time_s));
 
         span.from = span.from > TL_CALLS_FROM_MIN + ahead ? span.from : TL_CALLS_FROM_MIN + ahead;
         span.to = span.to < TL_CALLS_TO_MIN + ahead ? span.to : TL_CALLS_TO_MIN + ahead;
@@ -429,7 +436,7 @@ enum tl_status tl_permission_ask_at(struct tl_permission *out, struct tl_client 
 
 bool tl_permission_join(struct tl_permission *permission, const struct tl_permission *other)
 {
-    int32_t later = permission->offset_min - other->offset_min;
+    int32_t later = minutes_ahead(permission->offset_min, other->offset_min);
     int32_t from = other->from_min + later;
     int32_t to = other->to_min + later;
 
