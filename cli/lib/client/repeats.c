@@ -201,6 +201,21 @@ bool tl_repeat_differs(struct tl_bytes earlier, struct tl_bytes later, enum tl_r
     return differs(&a, &b, rule, what);
 }
 
+static bool has_other_debtor(const struct decoded *a, const struct decoded *b)
+{
+    return a->entry.type == TL_ENTRY_AGREEMENT && b->entry.type == TL_ENTRY_AGREEMENT &&
+           a->body.agreement.subject.len > 0 && b->body.agreement.subject.len > 0 &&
+           !tl_bytes_eq(a->body.agreement.subject, b->body.agreement.subject);
+}
+
+bool tl_repeat_other_debtor(struct tl_bytes earlier, struct tl_bytes later)
+{
+    struct decoded a;
+    struct decoded b;
+
+    return decode(&a, earlier) && decode(&b, later) && has_other_debtor(&a, &b);
+}
+
 /* ---- the history of the case, newest leaf first ---- */
 
 struct sought {
@@ -269,6 +284,7 @@ static void see_entry(struct walk *w, struct decoded *earlier, uint64_t leaf)
         repeat->verdict =
             repeat_differs(earlier, sought, repeat, w->rule) ? TL_REPEAT_DIFFERS : TL_REPEAT_SAME;
         repeat->leaf = leaf;
+        repeat->other_debtor = !denied && has_other_debtor(earlier, &sought->entry);
         sought->by_denied = denied;
         w->settled += repeat->verdict == TL_REPEAT_SAME && !denied;
     }

@@ -36,8 +36,11 @@ struct tl_repeat {
     enum tl_repeat_verdict verdict;
     char what[TL_REPEAT_TEXT]; /* a sentence for every verdict but TL_REPEAT_SAME */
     uint64_t leaf;             /* of the earlier entry, with TL_REPEAT_SAME */
+    bool other_debtor;         /* with TL_REPEAT_DIFFERS: as tl_repeat_other_debtor says */
 };
 
+/* tl_repeat_other_debtor: both are agreements that name a debtor, and not the same one. */
+bool tl_repeat_other_debtor(struct tl_bytes earlier, struct tl_bytes later);
 /* tl_repeat_differs compares two encoded entries, and names the fields that differ in `what`. */
 bool tl_repeat_differs(struct tl_bytes earlier, struct tl_bytes later, enum tl_repeat_rule rule,
                        char what[TL_REPEAT_TEXT]);

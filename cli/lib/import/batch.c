@@ -305,8 +305,8 @@ static enum tl_status read_rows(struct reading *r, const char *path, const struc
                                         : status;
 }
 
-void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
-                      enum tl_batch_known known, const char *what)
+struct tl_batch_change *tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
+                                         enum tl_batch_known known, const char *what)
 {
     struct tl_batch_change *change;
 
@@ -315,6 +315,7 @@ void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
     change = &batch->change[batch->changes++];
     *change = (struct tl_batch_change){.line = line, .type = type, .known = (uint8_t)known};
     (void)snprintf(change->what, sizeof change->what, "%s", what);
+    return change;
 }
 
 static int by_ref(const void *a, const void *b)
@@ -340,10 +341,24 @@ static int by_date(const void *a, const void *b)
     return x->order < y->order ? -1 : x->order > y->order ? 1 : 0;
 }
 
+static void compare_in_file(struct tl_batch *batch, size_t first, size_t later)
+{
+    const struct tl_batch_item *item = &batch->item[later];
+    const struct tl_bytes a = tl_batch_entry(batch, first);
+    const struct tl_bytes b = tl_batch_entry(batch, later);
+    struct tl_batch_change *change;
+    char what[TL_REPEAT_TEXT];
+
+    if (!tl_repeat_differs(a, b, TL_REPEAT_OF_FILE, what))
+        return;
+    change = tl_batch_changed(batch, item->line, item->type, TL_BATCH_IN_FILE, what);
+    change->case_id = item->case_id;
+    change->other_debtor = tl_repeat_other_debtor(a, b);
+}
+
 /* Of entries with one reference only the first (by date) is wanted. */
 void tl_batch_order(struct tl_batch *batch)
 {
-    char what[TL_REPEAT_TEXT];
     size_t first = 0;
 
     if (batch->count < 2)
@@ -352,10 +367,7 @@ void tl_batch_order(struct tl_batch *batch)
     for (size_t i = 1; i < batch->count; i++)
         if (memcmp(batch->item[i].ref, batch->item[i - 1u].ref, TL_BATCH_REF_BYTES) == 0) {
             batch->item[i].known = TL_BATCH_IN_FILE;
-            if (tl_repeat_differs(tl_batch_entry(batch, first), tl_batch_entry(batch, i),
-                                  TL_REPEAT_OF_FILE, what))
-                tl_batch_changed(batch, batch->item[i].line, batch->item[i].type, TL_BATCH_IN_FILE,
-                                 what);
+            compare_in_file(batch, first, i);
             batch->repeated++;
         } else {
             first = i;

@@ -41,10 +41,11 @@ struct tl_batch_item {
 
 /* An entry that is not recorded: its reference is known, and it is no true repeat. */
 struct tl_batch_change {
-    struct tl_id case_id; /* where it was compared with the ledger; else zero */
+    struct tl_id case_id; /* where it was compared with an earlier entry; else zero */
     uint32_t line;
     uint16_t type;
-    uint8_t known; /* enum tl_batch_known */
+    uint8_t known;     /* enum tl_batch_known */
+    bool other_debtor; /* it is an agreement with another person than the earlier one */
     char what[TL_REPEAT_TEXT];
 };
 
@@ -104,9 +105,10 @@ uint32_t *tl_batch_by_case(const struct tl_batch *batch);
  * entries that do not affect other cases. */
 void tl_batch_group(struct tl_batch *batch);
 
-/* tl_batch_changed notes an entry that is not recorded, and what differs. */
-void tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
-                      enum tl_batch_known known, const char *what);
+/* tl_batch_changed notes an entry that is not recorded, and what differs.  The note that it returns
+ * lives until the next call. */
+struct tl_batch_change *tl_batch_changed(struct tl_batch *batch, uint32_t line, uint16_t type,
+                                         enum tl_batch_known known, const char *what);
 
 /* An entry that is looked for in the file it came from. */
 struct tl_batch_wanted {

@@ -103,11 +103,13 @@ static bool next(struct tl_batch_names *names, size_t *at, struct one *one)
         const uint8_t *customer = names->bytes + item->at + item->number_len;
 
         one->label.number = tl_bytes(names->bytes + item->at, item->number_len);
+        one->opens = one->opens || item->opens;
+        if (item->doubtful)
+            continue;
         if (item->customer_len > 0)
             one->label.customer = tl_bytes(customer, item->customer_len);
         if (item->creditor_len > 0)
             one->label.creditor = tl_bytes(customer + item->customer_len, item->creditor_len);
-        one->opens = one->opens || item->opens;
         one->personal = one->personal || item->personal;
     }
     return true;

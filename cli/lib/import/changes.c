@@ -9,6 +9,7 @@ void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch,
                        const struct tl_listener *listener)
 {
     struct tl_json *rows;
+    size_t others = 0;
 
     if (batch->changes == 0)
         return;
@@ -22,6 +23,7 @@ void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch,
         tl_json_set_str(row, "about", about);
         tl_json_set_str(row, "what", change->what);
         tl_json_add(rows, row);
+        others += change->other_debtor;
         if (i < SAID_MAX)
             tl_warn(listener, NULL,
                     "line %u: %s is not recorded, its reference or payment id is known: %s",
@@ -30,6 +32,11 @@ void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch,
     if (batch->changes > SAID_MAX)
         tl_warn(listener, NULL, "and %zu more, listed under \"differences\" in the JSON result",
                 batch->changes - SAID_MAX);
+    if (others > 0)
+        tl_warn(listener, "other_debtor",
+                "rows that name another debtor for an account number: %zu; the import stores no "
+                "name, address or customer number for those accounts",
+                others);
     tl_json_set_int(answer, "changed", (int64_t)batch->changes);
     tl_json_set(answer, "differences", rows);
 }

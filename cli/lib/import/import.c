@@ -7,6 +7,7 @@
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "known.h"
+#include "other_debtors.h"
 #include "people_behind.h"
 
 #include "tl/check.h"
@@ -108,6 +109,21 @@ static enum tl_status send_all(struct sending *sending, struct tl_import_result 
     return status;
 }
 
+/* Once, after the first comparison with the ledger and before anything is sent. */
+static enum tl_status prepare(struct sending *sending, struct tl_why *why)
+{
+    const struct tl_import_plan *plan = sending->plan;
+    enum tl_status status = TL_OK;
+
+    tl_other_debtors_drop(sending->batch);
+    if (plan->before_entries != NULL)
+        status = plan->before_entries(plan->host, why);
+    if (status != TL_OK)
+        return status;
+    tl_people_behind_init(&sending->people, sending->batch, plan->client, plan->turns);
+    return plan->run != NULL ? tl_run_note(plan->run, sending->batch, why) : TL_OK;
+}
+
 /* One pass: what the ledger does not have yet. */
 static enum tl_status pass(struct sending *sending, struct tl_import_result *result,
                            struct tl_entry_notes *notes, struct tl_why *why)
@@ -118,8 +134,8 @@ static enum tl_status pass(struct sending *sending, struct tl_import_result *res
 
     if (status == TL_OK)
         status = tl_known_mark(batch, plan->client, result->deferred == 0 ? notes : NULL, why);
-    if (status == TL_OK && plan->run != NULL && result->deferred == 0)
-        status = tl_run_note(plan->run, batch, why);
+    if (status == TL_OK && result->deferred == 0)
+        status = prepare(sending, why);
     if (status == TL_OK)
         status = send_all(sending, result, why);
     result->deferred = tl_submitter_counts(sending->submitter)->deferred;
@@ -219,7 +235,7 @@ static void move_duplicates(struct tl_faults *faults, struct tl_batch *batch)
             faults->item[kept++] = *fault;
             continue;
         }
-        tl_batch_changed(batch, fault->line, fault->about, TL_BATCH_ON_LEDGER, fault->why);
+        (void)tl_batch_changed(batch, fault->line, fault->about, TL_BATCH_ON_LEDGER, fault->why);
         batch->known++;
     }
     faults->count = kept;
@@ -301,7 +317,6 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
 
     TL_CHECK(plan->batch > 0);
     *result = (struct tl_import_result){0};
-    tl_people_behind_init(&s.people, batch, plan->client, plan->turns);
     /* First the sequence: it waits for what an interrupted run left behind. */
     status = tl_submitter_open(&s.submitter, plan->client, plan->batch, why);
     if (status == TL_OK)

@@ -31,6 +31,8 @@ struct tl_import_plan {
     int32_t until;        /* last day to close; without it the last date of the batch */
     int32_t last_close;   /* no day after it is closed, whatever the batch says */
     const char *turns;    /* a folder whose lock imports take to store personal data; or NULL */
+    /* If set, it is called before anything is sent, and may add personal data to the batch. */
+    enum tl_status (*before_entries)(void *host, struct tl_why *why);
     /* If set, personal data waits for all entries, and then for this call. */
     void (*before_people)(void *host);
     void *host;

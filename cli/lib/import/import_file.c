@@ -25,6 +25,7 @@ struct job {
     const struct tl_import_request *request;
     enum mode mode;
     bool connected; /* a dry run has reached the node */
+    bool claim_failed;
     struct tl_map map;
     struct tl_batch batch;
     struct tl_json *next;
@@ -180,19 +181,22 @@ static enum tl_status map_prepare(struct job *job, struct tl_why *why)
     return TL_OK;
 }
 
-static enum tl_status claim_names(struct job *job, struct tl_why *why)
+static enum tl_status claim_names(void *host, struct tl_why *why)
 {
+    struct job *job = host;
     struct tl_batch_claim claim = {.map = &job->map,
                                    .member = job->ws->key.member,
                                    .people = &job->batch.people,
                                    .listener = tl_workspace_listener(job->ws)};
-    const enum tl_status status = tl_workspace_records(job->ws, &claim.records, why);
+    enum tl_status status = tl_workspace_records(job->ws, &claim.records, why);
 
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(job->ws, "colleagues and backups get these account numbers only "
                                      "through the vault");
-    return tl_batch_names_claim(&job->batch.names, &claim, why);
+    status = tl_batch_names_claim(&job->batch.names, &claim, why);
+    job->claim_failed = status != TL_OK;
+    return status;
 }
 
 /* A claim also ends by itself, so the import has done its work in any event. */
@@ -222,7 +226,8 @@ static void excuse_erased(struct job *job)
     for (size_t i = 0; i < batch->changes; i++) {
         bool erased = false;
 
-        if (strcmp(batch->change[i].what, "subject differs") == 0)
+        if (batch->change[i].known == TL_BATCH_ON_LEDGER &&
+            strcmp(batch->change[i].what, "subject differs") == 0)
             tl_label_of(&job->ws->records, &batch->change[i].case_id,
                         &(struct tl_label_visitor){take_erased, &erased});
         if (!erased)
@@ -258,9 +263,11 @@ static enum tl_status stopped(enum tl_status status, const char *file, uint64_t 
                         file, cause.text[0] != '\0' ? cause.text : tl_status_text(status), final);
 }
 
-static void extend_holds(void *ws)
+static void extend_holds(void *host)
 {
-    tl_customer_holds_extend(ws);
+    const struct job *job = host;
+
+    tl_customer_holds_extend(job->ws);
 }
 
 static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct tl_why *why)
@@ -270,8 +277,6 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     enum tl_status status = tl_workspace_client(job->ws, &plan.client, why);
 
     if (status == TL_OK)
-        status = tl_why_wrap(why, claim_names(job, why), "cannot import '%s'", job->request->file);
-    if (status == TL_OK)
         status = run_prepare(job, why);
     if (status != TL_OK)
         return status;
@@ -279,10 +284,13 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     plan.turns = job->ws->place.folder;
     /* The holds come first: without an address, nothing can be sent in between. */
     plan.before_people = tl_customer_holds_any(&job->ws->records) ? extend_holds : NULL;
-    plan.host = job->ws;
+    plan.before_entries = claim_names;
+    plan.host = job;
     if (job->next != NULL)
         tl_ahead_note(job->next, tl_workspace_listener(job->ws));
     status = tl_import_run(&result, &job->batch, &plan, why);
+    if (job->claim_failed)
+        return tl_why_wrap(why, status, "cannot import '%s'", job->request->file);
     excuse_erased(job);
     release_names(job, status == TL_OK && result.people > 0);
     if (status == TL_OK)

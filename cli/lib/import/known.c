@@ -174,9 +174,11 @@ static enum tl_status compare_case(struct tl_client *client, struct tl_batch *ba
         if (repeats[count].verdict == TL_REPEAT_SAME) {
             item->effect = TL_BATCH_SEEN;
         } else {
-            tl_batch_changed(batch, item->line, item->type, TL_BATCH_ON_LEDGER,
-                             repeats[count].what);
-            batch->change[batch->changes - 1u].case_id = item->case_id;
+            struct tl_batch_change *change = tl_batch_changed(
+                batch, item->line, item->type, TL_BATCH_ON_LEDGER, repeats[count].what);
+
+            change->case_id = item->case_id;
+            change->other_debtor = repeats[count].other_debtor;
         }
         count++;
     }

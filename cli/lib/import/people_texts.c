@@ -72,6 +72,18 @@ void tl_people_repeat(struct tl_people *people, const struct tl_id *case_id,
     add(people, case_id, text, true);
 }
 
+void tl_people_drop(struct tl_people *people,
+                    bool (*goes)(const void *host, const struct tl_id *id), const void *host)
+{
+    size_t kept = 0;
+
+    close_run(people);
+    for (size_t i = 0; i < people->count; i++)
+        if (!goes(host, &people->run[i].case_id))
+            people->run[kept++] = people->run[i];
+    people->count = kept;
+}
+
 void tl_people_free(struct tl_people *people)
 {
     if (people->open.ptr != NULL)

@@ -28,6 +28,9 @@ void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
 void tl_people_repeat(struct tl_people *people, const struct tl_id *case_id,
                       const struct tl_vault_text *text);
 /* tl_people_free wipes them. */
+/* tl_people_drop forgets all that was added for the cases of which `goes` says so. */
+void tl_people_drop(struct tl_people *people,
+                    bool (*goes)(const void *host, const struct tl_id *id), const void *host);
 void tl_people_free(struct tl_people *people);
 
 /* tl_people_order brings the runs of each case together, after the last text.  tl_people_case_end
