@@ -35,7 +35,7 @@ static const struct tl_hint hints[] = {
     {"map_file", "check the mapping that --map names; see docs/MAPPING.md"},
     {"open_items", "'tally reconcile FILE' reads such lists whole; see docs/LISTS.md"},
     {"bank_file", "'tally bank FILE' reads it without a mapping; see docs/BANK.md"},
-    {"other_debtor", "give a new debt its own number; correct a person with: tally vault put"},
+    {"other_debtor", "give a new debt a new number; correct a person with: tally vault put"},
     {"payments_file", "to record payments, write a mapping with PAYMENT; see docs/MAPPING.md"},
     {"take_over", "check the date of --take-over"},
     {"currency", "give --currency a code such as USD or EUR"},
