@@ -12,7 +12,7 @@
 
 #include "tl/check.h"
 
-/* A late reminder of the due date is no reason to be late with what follows that date. */
+/* A late reminder of the due date does not delay the steps after that date. */
 static bool only_leads_up_to(const struct tl_policy *policy, const struct tl_rule *other,
                              const struct tl_rule *rule)
 {

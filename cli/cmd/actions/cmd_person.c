@@ -166,8 +166,9 @@ const struct tl_cmd tl_cmd_person_moved = {
     .usage = "NUMBER STATE",
     .summary = "record a move to another state",
     .more =
-        "The new state's rules, licenses and time zones apply to all of the person's debts that "
-        "you own or hold.",
+        "The new state's rules and licenses apply to all of the person's debts that you own or "
+        "hold.  For New York City, give NYC.  Store the new address first: the hours for contacts "
+        "then suit the new state and the phone numbers in the vault.",
     .example = "tally person moved C-204 NY",
     .options = plain_options,
     .hints = hints,

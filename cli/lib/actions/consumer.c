@@ -348,7 +348,7 @@ static void add_found_zones(struct recording *r, struct tl_buf *zones)
             (unsigned)TL_BODY_ZONES_MAX);
 }
 
-/* False: it is no US state.  `place` gets the jurisdiction. */
+/* Returns false unless `state` names a US state.  `place` gets the jurisdiction. */
 static bool place_of(const char *state, char place[9], const char **code)
 {
     const struct tl_bytes typed = tl_bytes_str(state);

@@ -69,7 +69,7 @@ TL_MUST_USE enum tl_status tl_consumer_hours(struct tl_workspace *ws,
 
 struct tl_consumer_move_request {
     struct tl_consumer_target who;
-    const char *state; /* NY, New York, or a jurisdiction such as US-NY */
+    const char *state; /* NY, New York, NYC, or a jurisdiction such as US-NY */
 };
 TL_MUST_USE enum tl_status tl_consumer_move(struct tl_workspace *ws,
                                             const struct tl_consumer_move_request *request,
