@@ -444,7 +444,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally person moved* NUMBER STATE
 	Record a move to another state.
 
-	The new state's rules and licenses apply to all of the person's debts that you own or hold.  For New York City, give NYC.  Store the new address first: the hours for contacts then suit the new state and the phone numbers in the vault.
+	The new state's rules and licenses apply to all of the person's debts that you own or hold. For New York City,
+	give NYC. Store the new address first: the hours for contacts then suit the new state and the phone numbers in
+	the vault.
 
 *tally person locate* NUMBER LABEL RESULT --at MOMENT
 	Record a call to a third party to find the consumer.
