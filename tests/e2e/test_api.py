@@ -146,9 +146,14 @@ def events(api):
     entry = {"type": "PAYMENT", "case": "INV-21", "date": today(), "ref": "E-1", "body": {"payment": "E-1", "amount_minor": 700}}
     same([api.post("/v1/entries", **entry)["repeated"] for _ in range(2)], [False, True], "a repeated entry")
     api.post("/v1/entries", 422, type="PLACEMENT_RECALL", case="INV-21", date=today())
+    api.post("/v1/entries", 207, **entry | {"case": "0" * 31 + "7"})
+    for ref, payment, status in (("E-2", "E-0", 207), ("E-3", "E-1", 201), ("E-4", "E-1", 207)):
+        api.post("/v1/entries", status, **entry | {"type": "PAYMENT_REVERSAL", "ref": ref, "body": {"payment": payment}})
     whole = api.get(start)
+    denied = ("tallystick.no_effect", "denied")
     same([(one["type"], one["data"].get("no_effect")) for one in whole if one["data"]["kind"] == "entry"],
-         [("tallystick.payment", None), ("tallystick.no_effect", "duplicate"), ("tallystick.no_effect", "denied")], "events")
+         [("tallystick.payment", None), ("tallystick.no_effect", "duplicate"), denied, denied, denied,
+          ("tallystick.payment_reversal", None), denied], "events")
     same([api.get("/v1/events", lastEventId=one["id"], limit=1)[0] for one in whole[:-1]], whole[1:], "events one by one")
 
 

@@ -56,16 +56,35 @@ enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t 
     return TL_OK;
 }
 
+/* Ledgers replay bit for bit, so these words never change. */
+bool tl_violation_voids(struct tl_bytes why)
+{
+    static const char *const voiding[] = {TL_NO_CASE_SAYS,
+                                          TL_STRANGER_SAYS,
+                                          "the case's amounts are out of range",
+                                          "no payment of this name is recorded",
+                                          "the payment is reversed already",
+                                          "the payment is another member's to take back",
+                                          "this member never had the debtor's money",
+                                          "a case has four debtors at most",
+                                          "no suit is at that step",
+                                          "a judgment without a suit before it",
+                                          "there is no judgment to satisfy",
+                                          "there is no judgment to vacate",
+                                          "there is no suit to dismiss"};
+
+    for (size_t i = 0; i < sizeof voiding / sizeof voiding[0]; i++)
+        if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
+            return true;
+    return false;
+}
+
 typedef bool decision_test(uint16_t type, const union tl_body *body);
 
-/* Most violations flag a fact that takes effect all the same.  These leave the entry without any.
- */
 static bool is_refusal(uint16_t type, const union tl_body *body)
 {
-    if (type != TL_DECISION_VIOLATION)
-        return type == TL_DECISION_DENIED;
-    return tl_bytes_eq(body->finding.why, tl_bytes_str(TL_NO_CASE_SAYS)) ||
-           tl_bytes_eq(body->finding.why, tl_bytes_str(TL_STRANGER_SAYS));
+    return type == TL_DECISION_DENIED ||
+           (type == TL_DECISION_VIOLATION && tl_violation_voids(body->finding.why));
 }
 
 static bool is_duplicate(uint16_t type, const union tl_body *body)

@@ -1,6 +1,8 @@
 /* An entry's decisions follow it at once, in the same block. */
 #include "effect.h"
 
+#include "client/outcome.h"
+
 #include "tl/entry.h"
 
 #include <string.h>
@@ -83,20 +85,33 @@ static bool is_about(const struct tl_json *decision, const struct tl_json *entry
            number_of(tl_json_get(decision, "body"), "about") == type->code;
 }
 
-const char *tl_effect_lacks(const struct tl_json *leaves, size_t index)
+static const char *word_for(const struct tl_json *decision)
 {
     static const char *const words[][2] = {
         {"DENIED", "denied"}, {"DUPLICATE", "duplicate"}, {"DEFERRED", "deferred"}};
+    const char *type = text_of(decision, "type");
+
+    if (strcmp(type, "VIOLATION") == 0 &&
+        tl_violation_voids(tl_bytes_str(text_of(tl_json_get(decision, "body"), "why"))))
+        type = "DENIED";
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(type, words[i][0]) == 0)
+            return words[i][1];
+    return NULL;
+}
+
+const char *tl_effect_lacks(const struct tl_json *leaves, size_t index)
+{
     const struct tl_json *entry = tl_json_at(leaves, index);
 
     if (strcmp(text_of(entry, "kind"), "entry") != 0)
         return NULL;
     while (follows(tl_json_at(leaves, ++index), entry)) {
         const struct tl_json *decision = tl_json_at(leaves, index);
+        const char *word = word_for(decision);
 
-        for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-            if (strcmp(text_of(decision, "type"), words[i][0]) == 0 && is_about(decision, entry))
-                return words[i][1];
+        if (word != NULL && is_about(decision, entry))
+            return word;
     }
     return NULL;
 }
