@@ -182,6 +182,19 @@ def april(office):
     expect(office.sees("PAID") and not office.sees("RECALLED"), "only a paid case is needed for its report")
 
 
+def unconfirmed(office, previous):
+    """A hold is only somebody's word, so it neither deletes a tradeline nor reports a death."""
+    holds = {"OWING": "deceased", "VERIFIED": "bankruptcy_stay"}
+    for name, hold in holds.items():
+        office.post(office.agency, "HOLD_SET", name, "2026-05-01", f"hold={hold}")
+    done = office.agency.run("metro2", "export", str(office.base / "held.txt"), profile=EXAMPLES / "metro2" / "agency.yaml",
+                             vault=True, side=office.side, map=office.map, previous=previous, json=True, check=False)
+    skipped = {row["number"]: row["left_out"] for row in json.loads(done.stdout) if "left_out" in row}
+    expect(done.returncode == 8 and all("not confirmed" in skipped.get(name, "") for name in holds), f"under holds: {done.stdout}")
+    for name, hold in holds.items():
+        office.post(office.agency, "HOLD_RELEASE", name, "2026-05-01", f"hold={hold}")
+
+
 def reverse(office):
     """The payment in full ended custody, and the report of it ended access."""
     for outcome in ("recorded", "unchanged"):
@@ -220,6 +233,7 @@ def furnisher(build, _rng):
         april(office)
         last = office.export(1, last)
         expect(not any(office.reads(n, "metro2") or office.sees(n) for n in ("PAID", "RECALLED")), "access outlasts the last report")
+        unconfirmed(office, last)
         reverse(office)
         office.post(office.agency, "BANKRUPTCY_DISCHARGED", "FILED", "2026-05-01", "in_scope=true")
         office.post(office.agency, "BANKRUPTCY_DISMISSED", "COFILED", "2026-05-01", "debtor=1")

@@ -22,6 +22,7 @@ struct making {
     struct tl_metro2_profile account;
     char number[31];
     uint8_t furnisher; /* the last one on the ledger; UINT8_MAX: none */
+    bool unconfirmed;  /* `c` lacks a hold that the case has */
     struct tl_metro2_line line;
 };
 
@@ -216,6 +217,27 @@ static const char *theft_of(const struct tl_case *c)
     if ((c->fact_holds >> TL_HOLD_FRAUD_INVESTIGATION & 1u) != 0)
         return "the consumer reported identity theft on another debt";
     return NULL;
+}
+
+/* A hold alone says that somebody reported a death or bankruptcy, as a debtor can on the portal.  A
+ * deletion is final, and the code for a death locks a living person out of credit.  A creditor's
+ * bankruptcy indicator waits for the chapter anyway. */
+static void drop_unconfirmed(struct making *m, struct tl_case *copy)
+{
+    uint32_t holds = 1u << TL_HOLD_DECEASED;
+
+    if (m->c == NULL)
+        return;
+    if (tl_metro2_is_collector(m->account.account_type.ptr))
+        holds |= 1u << TL_HOLD_BANKRUPTCY_STAY;
+    holds &= m->c->manual_holds & ~m->c->fact_holds;
+    if (holds == 0)
+        return;
+    *copy = *m->c;
+    copy->holds &= ~holds;
+    copy->manual_holds &= ~holds;
+    m->c = copy;
+    m->unconfirmed = true;
 }
 
 static void note_debtors(struct making *m)
@@ -442,6 +464,9 @@ static enum tl_status judge_line(struct making *m, const struct tl_metro2_judge 
     m->line.waived = verdict.waived;
     if (verdict.denied && stands(m) && must_go(m, &verdict))
         delete_line(m, theft_of(m->c) != NULL ? theft_of(m->c) : verdict.reason);
+    else if (m->unconfirmed && !tl_case_ended(m->c))
+        m->line.left_out = "blocked: a death or bankruptcy is on hold but not confirmed; record it "
+                           "with `tally person report`, or release the hold";
     else if (verdict.denied)
         tl_metro2_leave_out(&m->line, "%s%s", verdict.reason,
                             stands(m) ? "; the bureaus keep its last report" : "");
@@ -457,9 +482,11 @@ enum tl_status tl_metro2_offer(struct tl_metro2_export *export, const struct tl_
 {
     struct making m = {.export = export, .line = {.case_id = one->id}};
     enum tl_status status = TL_OK;
+    struct tl_case confirmed;
     const char *reason;
 
     begin(&m, export, one);
+    drop_unconfirmed(&m, &confirmed);
     export->continued += tl_metro2_is_open(m.before);
     note_debtors(&m);
     reason = withdrawn(&m);
