@@ -91,6 +91,11 @@ def typed_by_hand(node):
     same([entry["state"] for entry in result["entries"]], ["recorded", "waiting"], "payments that were typed")
     node.run("bank", "assign", result["entries"][1]["entry"], candidate=1)
     same(balances(node)["INV-1010"], 700, "each counts once")
+    node.run("pay", "INV-1004", "50", method="cash", date=ago(35))
+    deposit, = bank(node, [(35, "BIRCH TOOLS INV-1004", 50)])["entries"]
+    same(deposit["state"], "waiting", "a credit like a payment in cash")
+    node.run("bank", "assign", deposit["entry"], candidate=1)
+    same(balances(node)["INV-1004"], 200, "the cash counts once")
 
 
 def later_list(node):
@@ -264,4 +269,4 @@ def bank_day(build, _):
     with banker(build, INVOICES) as node:
         for part in (first_day, decisions, returns, typed_by_hand, later_list, held, privacy):
             part(node)
-        same(collected(node), 64000 + 25000 + 41050 + 9990 + 90000 + 30000 + 2000 + 7700 + 70000 + 5555, "money collected")
+        same(collected(node), 64000 + 25000 + 41050 + 9990 + 90000 + 30000 + 2000 + 7700 + 70000 + 5555 + 5000, "money collected")

@@ -29,7 +29,14 @@ void tl_recorded_claim(struct tl_item *item, struct tl_item *foreign)
 
 static bool is_free(const struct tl_item *foreign)
 {
-    return foreign->state == TL_ITEM_FOREIGN && foreign->line.method != TL_PAY_CASH;
+    return foreign->state == TL_ITEM_FOREIGN;
+}
+
+/* Only a person can tell the deposit of a cash payment from a second payment by transfer. */
+static bool came_alike(const struct tl_item *item, const struct tl_item *foreign)
+{
+    return foreign->line.booked_on == item->line.booked_on &&
+           (foreign->line.method != TL_PAY_CASH || item->line.method == TL_PAY_CASH);
 }
 
 /* The text names other invoices than those that the payment went to. */
@@ -51,8 +58,8 @@ static void look_at(struct tl_items *all, struct tl_item *item, const struct tl_
 
         if (!is_free(foreign) || item->state != TL_ITEM_WAITING)
             continue;
-        if (foreign->line.booked_on == item->line.booked_on && !item->manual &&
-            !is_elsewhere(clues, foreign) && (clues->strong || clues->payers == 1))
+        if (came_alike(item, foreign) && !item->manual && !is_elsewhere(clues, foreign) &&
+            (clues->strong || clues->payers == 1))
             tl_recorded_claim(item, foreign);
         else if (!foreign->reversed)
             tl_item_suggest(item, tl_recorded_choice(foreign, tl_item_is_earlier, true));
