@@ -86,9 +86,17 @@ def person(node, *words, code=0):
     return done.stdout + done.stderr
 
 
+def permit(node, number, *fields, at="12:00", channel="call"):
+    sets = [word for field in (f"channel={channel}", *fields) for word in ("--set", field)]
+    return node.run("permit", number, *sets, act="contact", at=f"{DAY}T{at}-05:00", check=False)
+
+
 def permitted(node, number, *fields, at="12:00"):
-    sets = [word for field in ("channel=call", *fields) for word in ("--set", field)]
-    return node.run("permit", number, *sets, act="contact", at=f"{DAY}T{at}-05:00", check=False).returncode == 0
+    return permit(node, number, *fields, at=at).returncode == 0
+
+
+def cites(done, law):
+    return law in done.stdout + done.stderr
 
 
 def stayed(node, number):
@@ -138,6 +146,29 @@ def hours_and_third_parties(agency):
     expect("under the law of NY" in warned, f"an address in another state: {warned}")
 
 
+def moves_keep_zones(agency):
+    """A phone in California still counts after a move: on the person's other debt, and for a joint debtor."""
+    agency.consortium["creditor"].run("submit", "JOINT_DEBTOR", "--set", "ecoa=2", case="A1", date=DAY)
+    for number, field, debtor in (("A2", "phone", 0), ("A1", "joint_phone", 1)):
+        privacy.put(agency, number, {field: "415-555-0100"}, "--add")
+        agency.consortium.agree()
+        person(agency, "moved", "A1", "NY", *(("--debtor", "1") if debtor else ()))
+        early = [cites(permit(agency, number, f"debtor={debtor}", at=at), "1006.6(b)(1)") for at in ("09:00", "12:00")]
+        expect(early == [True, False], f"calls to debtor {debtor} of {number} at 7 and 10 in California are too early: {early}")
+
+
+def stop_by_text(agency):
+    """STOP closes texts and recorded calls, and its undo opens both, on all of the person's debts."""
+    def refused():
+        return [cites(permit(agency, number, channel=way), "1006.14(h)") for number in ("F1", "F2") for way in ("sms", "voice")]
+
+    for channel in ("sms", "voice"):
+        agency.run("submit", "OPT_OUT", "--set", f"channel={channel}", case="F1", date=DAY)
+    expect(all(refused()), f"after STOP: {refused()}")
+    person(agency, "undo", "F1", "stop-texts", "ended")
+    expect(not any(refused()), f"after its undo: {refused()}")
+
+
 def across_members(consortium):
     """With the agency's keys gone, only the consortium's key ties the two creditors' debts."""
     creditor, lender = consortium["creditor"], consortium["lender"]
@@ -168,4 +199,6 @@ def one_person(build, _rng):
         stop_calling(agency)
         results(agency)
         hours_and_third_parties(agency)
+        moves_keep_zones(agency)
+        stop_by_text(agency)
         across_members(consortium)

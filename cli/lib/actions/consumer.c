@@ -68,6 +68,14 @@ static bool is_meant(const struct tl_acting *a, size_t debt)
     return !any_open && debt + 1u == a->debts;
 }
 
+static bool are_tied(struct recording *r, const struct tl_case *one, const struct tl_case *other)
+{
+    const struct tl_ties ties = tl_ties_of(debtor_on(r, one));
+    const struct tl_ties others = tl_ties_of(debtor_on(r, other));
+
+    return tl_ties_meet(&ties, &others);
+}
+
 /* The contract brings the fact to this debt from one that has an entry already. */
 static bool is_covered(struct recording *r, size_t debt)
 {
@@ -82,25 +90,31 @@ static bool is_covered(struct recording *r, size_t debt)
     return false;
 }
 
+/* The debts of the customer whose invoice is the target, if the first debtor is meant.  The caller
+ * gives the result to tl_act_free. */
+static struct tl_acting customers_debts(const struct recording *r)
+{
+    const struct tl_acting *a = &r->a;
+    struct tl_acting all = {.book = a->book, .why = a->why, .self = a->self, .status = a->status};
+
+    if (!a->whole && a->customer != NULL && r->debtor == 0)
+        tl_act_load(&all, "n.customer = ?", a->customer);
+    return all;
+}
+
 /* Says so if the customer has open debts that the entry on one invoice does not reach. */
 static void warn_of_others(struct recording *r, bool by_contract)
 {
     struct tl_acting *a = &r->a;
-    struct tl_acting all = {.book = a->book, .why = a->why, .self = a->self};
-    struct tl_ties ties;
+    struct tl_acting all = customers_debts(r);
     size_t missed = 0;
 
-    if (a->status != TL_OK || a->whole || a->customer == NULL || r->debtor != 0)
-        return;
-    ties = tl_ties_of(debtor_on(r, &a->debt[0].c));
-    tl_act_load(&all, "n.customer = ?", a->customer);
     for (size_t i = 0; i < all.debts; i++) {
         const struct tl_case *c = &all.debt[i].c;
-        const struct tl_ties other = tl_ties_of(debtor_on(r, c));
 
         missed += tl_act_owes(&all.debt[i]) && c->owner == a->debt[0].c.owner &&
                   memcmp(c->id.b, a->debt[0].c.id.b, TL_ID_BYTES) != 0 &&
-                  !(by_contract && tl_ties_meet(&ties, &other));
+                  !(by_contract && are_tied(r, c, &a->debt[0].c));
     }
     a->status = tl_act_free(&all);
     if (missed > 0)
@@ -226,6 +240,19 @@ static bool undo_spreads(const struct tl_consumer_undo_request *request)
     return tl_consumer_fact_spreads(request->fact);
 }
 
+/* STOP by text closes recorded calls too.  They stay closed if the consumer refused all calls. */
+static void undo_recorded_calls(struct recording *r, struct tl_act_step step, union tl_body body)
+{
+    const uint32_t closed = debtor_on(r, &r->a.debt[step.debt].c)->d.closed;
+
+    if ((closed & tl_channels_refused(TL_CHANNEL_CALL)) != 1u << TL_CHANNEL_VOICE)
+        return;
+    step.what = "undo stop of recorded calls";
+    (void)snprintf(step.ref, sizeof step.ref, "calls-%.*s", (int)TL_EXT_REF_MAX - 6, r->a.ref);
+    body.protection_end.channel = TL_CHANNEL_VOICE;
+    tl_act_add(&r->a, step, &body);
+}
+
 enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                 const struct tl_consumer_undo_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
@@ -251,8 +278,11 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
 
         if ((has_fact(c, &debtor_on(&r, c)->d, request->fact) ||
              tl_act_has_ref(&r.a, step.debt, step.type, r.a.ref)) &&
-            !(undo_spreads(request) && is_covered(&r, step.debt)))
+            !(undo_spreads(request) && is_covered(&r, step.debt))) {
             tl_act_add(&r.a, step, &body);
+            if (request->fact == TL_FACT_STOP_TEXTS)
+                undo_recorded_calls(&r, step, body);
+        }
     }
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'", what + 5,
@@ -328,17 +358,32 @@ static bool has_zone(const struct tl_buf *zones, const uint8_t code[2])
     return false;
 }
 
-/* The zones of a move replace those that were found.  But the person may still be where the phone
- * number leads (comment 6(b)(1)(i)-2 of 12 CFR 1006), so they have to include those. */
+/* The vault notes the zones of all debtors on the first. */
+static void add_zones_of(struct recording *r, const struct tl_case *c, struct tl_buf *zones)
+{
+    struct tl_bytes found = debtor_on(r, c)->d.found;
+
+    if (found.len == 0)
+        found = r->facets->debtor[0].d.found;
+    for (size_t i = 0; i < found.len; i += TL_FOUND_BYTES)
+        if (!has_zone(zones, found.ptr + i + 1))
+            tl_buf_put(zones, found.ptr + i + 1, 2);
+}
+
+/* The zones of a move replace those that were found, also on the debts that the contract brings it
+ * to.  But the person may still be where the phone number leads (comment 6(b)(1)(i)-2 of 12 CFR
+ * 1006), so they have to include those. */
 static void add_found_zones(struct recording *r, struct tl_buf *zones)
 {
-    for (size_t debt = 0; debt < r->a.debts && r->a.status == TL_OK; debt++) {
-        const struct tl_bytes found = debtor_on(r, &r->a.debt[debt].c)->d.found;
+    struct tl_acting all = customers_debts(r);
 
-        for (size_t i = 0; is_meant(&r->a, debt) && i < found.len; i += TL_FOUND_BYTES)
-            if (!has_zone(zones, found.ptr + i + 1))
-                tl_buf_put(zones, found.ptr + i + 1, 2);
-    }
+    for (size_t i = 0; i < r->a.debts; i++)
+        if (is_meant(&r->a, i))
+            add_zones_of(r, &r->a.debt[i].c, zones);
+    for (size_t i = 0; i < all.debts; i++)
+        if (!tl_case_ended(&all.debt[i].c) && are_tied(r, &all.debt[i].c, &r->a.debt[0].c))
+            add_zones_of(r, &all.debt[i].c, zones);
+    r->a.status = tl_act_free(&all);
     if (zones->len <= 2u * TL_BODY_ZONES_MAX)
         return;
     zones->len = (size_t)2 * TL_BODY_ZONES_MAX;
