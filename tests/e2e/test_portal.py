@@ -96,6 +96,16 @@ def guessing_is_slowed(ledger, portal):
     portaling.answer(paging.Visitor(portal).get(links[1]))
 
 
+def revoking_covers_the_person(portal):
+    """A link for one debt shows the others."""
+    links = {number: portal.link(number) for number in ("F-1111", "S-3333")}
+    father = portal.sign_in("F-1111")
+    portal.link("F-2222", revoke=True)
+    father.get("/account").has("You are signed out")
+    father.get(links["F-1111"]).has("expired")
+    paging.Visitor(portal).get(links["S-3333"]).has("Confirm it’s you")
+
+
 def things_end(ledger, portal):
     link = portal.link("X-4444")
     idle = portaling.answer(paging.Visitor(portal).get(link)).visitor
@@ -148,6 +158,7 @@ def portal(build, rng):
             before_the_second_fact(running)
             each_sees_their_own(running, {row["number"]: row["case"] for row in ledger.ask(AGENCY, "query")})
             guessing_is_slowed(ledger, running)
+            revoking_covers_the_person(running)
             after_custody(ledger, running)
             things_end(ledger, running)
             log = running.log.read_text()

@@ -2,6 +2,7 @@
 #include "links.h"
 
 #include "base/ascii.h"
+#include "base/tell.h"
 #include "base/today.h"
 #include "records/debtors.h"
 #include "records/labels.h"
@@ -229,23 +230,46 @@ static const struct tl_column invite_columns[] = {
 const struct tl_shape tl_debtor_invite_shape = {
     "portal.link", "A debtor's link", {{.columns = invite_columns}}};
 
-static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id, bool revoke,
-                                 struct tl_why *why)
+#define NAMED_WITH_IT                                                                              \
+    " WHERE case_id IN (SELECT b.case_id FROM message_case a JOIN message_case b ON b.message ="   \
+    " a.message WHERE a.case_id = ?)"
+
+static void revoke_debt(struct tl_records *records, const struct tl_id *id)
 {
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
-    struct tl_records *records;
-    const enum tl_status status = tl_debtor_records(ws, &records, why);
 
+    tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
+    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ?", &cell, 1);
+    if (!tl_message_tables_exist(records))
+        return;
+    tl_db_put(records->db, "DELETE FROM debtor_session" NAMED_WITH_IT, &cell, 1);
+    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0" NAMED_WITH_IT, &cell, 1);
+}
+
+/* Any link shows all of the person's debts, so a revocation has to cover them. */
+static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_debtor_link *link,
+                                 bool revoke, struct tl_why *why)
+{
+    struct tl_debtor_visitor who = {.case_id = link->case_id, .debtor = link->debtor};
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, &link->case_id);
+    struct tl_records *records;
+    enum tl_status status = revoke ? tl_debtor_find(ws, &who, why) : TL_OK;
+
+    if (status == TL_OK)
+        status = tl_debtor_records(ws, &records, why);
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "the portal will not know this link");
+    if (who.has_more)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the customer has more than %u debts; links for the newest may still work",
+                TL_DEBTOR_DEBTS_MAX);
     tl_db_begin(records->db);
     tl_db_put(records->db, "DELETE FROM debtor_try WHERE case_id = ?", &cell, 1);
-    if (revoke) {
-        tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
-        tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0 WHERE case_id = ?", &cell, 1);
-    }
+    for (uint32_t i = 0; i < who.debts; i++)
+        revoke_debt(records, &who.debt[i]);
     return tl_records_commit(records->db, why);
 }
 
@@ -281,7 +305,7 @@ enum tl_status tl_debtor_invite(struct tl_workspace *ws,
     if (status == TL_OK)
         status = choose_question(ws, &link, why);
     if (status == TL_OK)
-        status = start_anew(ws, &link.case_id, request->revoke, why);
+        status = start_anew(ws, &link, request->revoke, why);
     if (status == TL_OK)
         status = tl_debtor_link_new(ws, &link, secret, why);
     if (status != TL_OK)

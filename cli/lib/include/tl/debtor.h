@@ -131,9 +131,9 @@ TL_MUST_USE enum tl_status tl_debtor_session(struct tl_workspace *ws, const char
 TL_MUST_USE enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session,
                                               struct tl_why *why);
 
-/* For staff: ends the debt's pauses, and makes a link.  With `revoke`, its sessions end, and
- * earlier links can then only opt out.  One record, with the code, its question and its last day.
- */
+/* For staff: ends the debt's pauses, and makes a link.  With `revoke`, the sessions for all of the
+ * person's debts end, and earlier links can then only opt out.  One record, with the code, its
+ * question and its last day. */
 struct tl_debtor_invite_request {
     struct tl_case_name case_name;
     uint32_t debtor;
