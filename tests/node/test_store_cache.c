@@ -13,7 +13,7 @@
 #include <cmocka.h>
 
 #define KEYS      96u
-#define VALUE_MAX 200u
+#define VALUE_MAX 400u
 #define RING      16384u
 
 /* A version gives a value; 0 is none. */
@@ -58,7 +58,7 @@ static void land_one(struct model *m)
     struct tl_gathered writes = {0};
     struct tl_cache_span span = m->cut[m->landed++ % 2u];
 
-    assert_int_equal(tl_cache_batch(m->cache, span, &writes), TL_OK);
+    assert_int_equal(tl_cache_batch(m->cache, &span, &writes), TL_OK);
     tl_gathered_sort(&writes);
     for (size_t i = 0; i < writes.count; i++) {
         const struct tl_gathered_write *w = &writes.write[i];
@@ -305,12 +305,12 @@ static void keys_of_any_length_are_sorted_by_their_bytes(void **state)
     size_t len[2000];
 
     (void)state;
+    assert_int_equal(tl_gathered_begin(&all, 2000), TL_OK);
     for (size_t i = 0; i < 2000; i++) {
         len[i] = 1u + gen_below(&gen, sizeof key[i]);
         for (uint32_t ones = 0; ones < 2; ones++)
             key[i][gen_below(&gen, sizeof key[i])] = (uint8_t)(gen_below(&gen, 2) * 0xffu);
-        assert_int_equal(tl_gathered_borrow(&all, tl_bytes(key[i], len[i]), TL_BYTES_NONE, true),
-                         TL_OK);
+        tl_gathered_borrow(&all, i, tl_bytes(key[i], len[i]), TL_BYTES_NONE, true);
     }
     tl_gathered_sort(&all);
     for (size_t at = 1; at < all.count; at++)
@@ -331,6 +331,7 @@ static void a_changed_value_takes_the_place_of_the_one_read(void **state)
     struct tl_cache *cache = tl_cache_new(RING, NULL);
     const struct tl_bytes key = tl_bytes_str("bucket");
     struct tl_gathered writes = {0};
+    struct tl_cache_span span;
     size_t before;
 
     (void)state;
@@ -339,7 +340,8 @@ static void a_changed_value_takes_the_place_of_the_one_read(void **state)
     before = tl_cache_open_bytes(cache);
     assert_true(tl_cache_write(cache, &(struct tl_cached){key, tl_bytes(pairs, 128), false}));
     assert_int_equal(tl_cache_open_bytes(cache), before);
-    assert_int_equal(tl_cache_batch(cache, tl_cache_cut(cache), &writes), TL_OK);
+    span = tl_cache_cut(cache);
+    assert_int_equal(tl_cache_batch(cache, &span, &writes), TL_OK);
     assert_int_equal(writes.count, 2);
     assert_true(tl_bytes_eq(writes.write[1].value, tl_bytes(pairs, 128)));
     tl_gathered_free(&writes);

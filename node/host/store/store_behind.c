@@ -59,11 +59,11 @@ static void land(struct tl_behind *b, struct job *job, char fault[TL_STORE_FAULT
 {
     char *error = NULL;
 
-    if (tl_cache_batch(b->r->cache, job->span, &b->writes) != TL_OK) {
+    if (tl_cache_batch(b->r->cache, &job->span, &b->writes) != TL_OK) {
         (void)snprintf(fault, TL_STORE_FAULT_MAX, "not enough memory to write the state");
         return;
     }
-    tl_rocks_note_seen(b->r, &b->writes); /* while they are in the ring's order */
+    tl_rocks_note_seen(b->r, &b->writes); /* before the sort scatters them over the ring */
     tl_behind_pause(b);
     tl_land(b->r, &b->writes, &error);
     tl_behind_resume(b);

@@ -26,6 +26,8 @@
 /* Most values are read to be changed.  With this much to grow in, the new one takes the old one's
  * place: a case gains a reference. */
 #define SPARE_BYTES 64u
+/* From this size on, a value's move to the overflow costs more than a look for a newer one. */
+#define COSTLY_BYTES 256u
 
 struct item {
     uint32_t older; /* the next of the chain lies so many grains back; 0: none */
@@ -58,6 +60,7 @@ struct tl_cache {
     uint64_t closed; /* the end of the last closed batch */
     uint64_t pinned; /* no unwritten item is below; 0 if none */
     uint64_t open;   /* the first write of the open batch; 0 if none */
+    uint32_t open_writes[CLASSES];
     struct list unwritten[CLASSES];
     bool used[CLASSES]; /* by any item, ever */
 };
@@ -161,6 +164,11 @@ static bool overflows(const struct tl_cache *cache, struct tl_bytes key)
     return cache->overflow != NULL && key.len != 0 && key.ptr[0] < TL_KEY_INDEX;
 }
 
+static bool is_outdated(const struct tl_cache *cache, const struct item *item, uint64_t at)
+{
+    return item->len >= COSTLY_BYTES && find(cache, key_of(item), at + GRAIN).at != 0;
+}
+
 /* Items leave in the order of their age.  So once the ring has none of a key, the overflow has seen
  * the newest last. */
 static void pass_on(struct tl_cache *cache, uint64_t new_head)
@@ -169,7 +177,8 @@ static void pass_on(struct tl_cache *cache, uint64_t new_head)
         const struct item *item = item_at(cache, cache->passed);
         const struct tl_cached leaving = cached_of(item);
 
-        if (!item->recalled && overflows(cache, leaving.key))
+        if (!item->recalled && overflows(cache, leaving.key) &&
+            !is_outdated(cache, item, cache->passed))
             tl_overflow_put(cache->overflow, &leaving);
         cache->passed += (uint64_t)item->grains * GRAIN;
     }
@@ -378,8 +387,10 @@ bool tl_cache_write(struct tl_cache *cache, const struct tl_cached *written)
         item = append(cache, &p, written->key, again ? len + len / 2u : len);
     if (item == NULL)
         return false;
-    if (!item->written)
+    if (!item->written) {
         list->item[list->count++] = item;
+        cache->open_writes[written->key.ptr[0]]++;
+    }
     item->written = true;
     set(item, written);
     if (cache->open == 0)
@@ -396,26 +407,39 @@ size_t tl_cache_open_bytes(const struct tl_cache *cache)
 
 struct tl_cache_span tl_cache_cut(struct tl_cache *cache)
 {
-    const struct tl_cache_span batch = {cache->head - tl_cache_open_bytes(cache), cache->head};
+    struct tl_cache_span batch = {.from = cache->head - tl_cache_open_bytes(cache),
+                                  .to = cache->head};
 
+    memcpy(batch.writes, cache->open_writes, sizeof batch.writes);
+    memset(cache->open_writes, 0, sizeof cache->open_writes);
     cache->closed = cache->head;
     cache->open = 0;
     return batch;
 }
 
-enum tl_status tl_cache_batch(const struct tl_cache *cache, struct tl_cache_span batch,
+/* Each write goes straight to its class, because fresh memory for a copy of the list is slow. */
+enum tl_status tl_cache_batch(const struct tl_cache *cache, const struct tl_cache_span *batch,
                               struct tl_gathered *out)
 {
-    enum tl_status status = TL_OK;
+    size_t next[CLASSES];
+    size_t count = 0;
 
-    for (uint64_t at = batch.from; at < batch.to && status == TL_OK;) {
+    for (uint32_t c = 0; c < CLASSES; count += batch->writes[c++])
+        next[c] = count;
+    if (tl_gathered_begin(out, count) != TL_OK)
+        return TL_ERR_NO_MEMORY;
+    for (uint64_t at = batch->from; at < batch->to;) {
         const struct item *item = item_at(cache, at);
 
-        if (item->written)
-            status = tl_gathered_borrow(out, key_of(item), cached_of(item).value, item->absent);
+        if (item->written) {
+            tl_gathered_borrow(out, next[item->bytes[0]]++, key_of(item), cached_of(item).value,
+                               item->absent);
+            count--;
+        }
         at += (uint64_t)item->grains * GRAIN;
     }
-    return status;
+    TL_CHECK(count == 0);
+    return TL_OK;
 }
 
 void tl_cache_landed(struct tl_cache *cache, uint64_t to)

@@ -20,10 +20,10 @@ struct tl_cached {
     bool absent;
 };
 
-/* Positions in the ring, which only grow. */
 struct tl_cache_span {
-    uint64_t from;
+    uint64_t from; /* positions in the ring, which only grow */
     uint64_t to;
+    uint32_t writes[UINT8_MAX + 1]; /* by their key's first byte */
 };
 
 /* `bytes` is a power of two from 4 KiB to 4 GiB.  It borrows `overflow`, which may be NULL, and is
@@ -57,8 +57,10 @@ void tl_cache_expect(const struct tl_cache *cache, const struct tl_gathered *wri
 size_t tl_cache_open_bytes(const struct tl_cache *cache);
 /* tl_cache_cut closes the open batch, which never changes again. */
 struct tl_cache_span tl_cache_cut(struct tl_cache *cache);
-/* tl_cache_batch lists the writes of a closed batch; they borrow the ring.  Any thread. */
-TL_MUST_USE enum tl_status tl_cache_batch(const struct tl_cache *cache, struct tl_cache_span batch,
+/* tl_cache_batch lists the writes of a closed batch in an empty `out`, by their key's first byte
+ * and then by age; they borrow the ring.  Any thread. */
+TL_MUST_USE enum tl_status tl_cache_batch(const struct tl_cache *cache,
+                                          const struct tl_cache_span *batch,
                                           struct tl_gathered *out);
 /* The store's files have all batches up to the one that ends here. */
 void tl_cache_landed(struct tl_cache *cache, uint64_t to);

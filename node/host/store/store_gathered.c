@@ -1,6 +1,8 @@
 /* A gathered batch: bytes in one place, their order in another. */
 #include "store_gathered.h"
 
+#include "tl/check.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,25 +34,38 @@ static bool grow(void **memory, size_t *room, size_t used, size_t more, size_t u
     return true;
 }
 
-enum tl_status tl_gathered_borrow(struct tl_gathered *all, struct tl_bytes key,
-                                  struct tl_bytes value, bool deletes)
+static bool add_places(struct tl_gathered *all, size_t more)
 {
     void *writes = all->write;
+
+    if (!grow(&writes, &all->room, all->count, more, sizeof *all->write))
+        return false;
+    all->write = writes;
+    all->count += more;
+    return true;
+}
+
+enum tl_status tl_gathered_begin(struct tl_gathered *all, size_t count)
+{
+    TL_CHECK(all->count == 0);
+    return add_places(all, count) ? TL_OK : TL_ERR_NO_MEMORY;
+}
+
+void tl_gathered_borrow(struct tl_gathered *all, size_t place, struct tl_bytes key,
+                        struct tl_bytes value, bool deletes)
+{
     uint8_t near[NEAR_BYTES] = {0};
 
+    TL_CHECK(place < all->count);
     if (key.len >= sizeof near)
         memcpy(near, key.ptr, sizeof near);
     for (size_t i = 0; key.len < sizeof near && i < key.len; i++)
         near[i] = key.ptr[i];
-    if (!grow(&writes, &all->room, all->count, 1, sizeof *all->write))
-        return TL_ERR_NO_MEMORY;
-    all->write = writes;
-    all->write[all->count++] =
+    all->write[place] =
         (struct tl_gathered_write){tl_get_u64be(near + 1), all->used, key, value, near[0], deletes};
     all->used += key.len + value.len;
     if (key.len + value.len > all->longest)
         all->longest = key.len + value.len;
-    return TL_OK;
 }
 
 enum tl_status tl_gathered_add(struct tl_gathered *all, struct tl_bytes key, struct tl_bytes value,
@@ -62,11 +77,14 @@ enum tl_status tl_gathered_add(struct tl_gathered *all, struct tl_bytes key, str
     if (!grow(&bytes, &all->size, at, key.len + value.len, 1))
         return TL_ERR_NO_MEMORY;
     all->bytes = bytes;
+    if (!add_places(all, 1))
+        return TL_ERR_NO_MEMORY;
     if (key.len != 0)
         memcpy(all->bytes + at, key.ptr, key.len);
     if (value.len != 0)
         memcpy(all->bytes + at + key.len, value.ptr, value.len);
-    return tl_gathered_borrow(all, key, value, deletes);
+    tl_gathered_borrow(all, all->count - 1u, key, value, deletes);
+    return TL_OK;
 }
 
 static int by_key(const struct tl_gathered_write *a, const struct tl_gathered_write *b)
@@ -113,25 +131,39 @@ static void sort_run(struct tl_gathered_write *write, size_t count)
         qsort(write, count, sizeof *write, compare);
 }
 
+/* `first` has the place of each class.  False: no memory. */
+static bool group(struct tl_gathered *all, const size_t first[CLASSES])
+{
+    struct tl_gathered_write *grouped = malloc(all->count * sizeof *grouped);
+    size_t next[CLASSES];
+
+    if (grouped == NULL)
+        return false;
+    memcpy(next, first, sizeof next);
+    for (size_t i = 0; i < all->count; i++)
+        grouped[next[all->write[i].class_byte]++] = all->write[i];
+    free(all->write);
+    all->write = grouped;
+    all->room = all->count;
+    return true;
+}
+
 /* Most keys are numbered, and come in order within their class.  False: no memory. */
 static bool sort_by_class(struct tl_gathered *all)
 {
-    struct tl_gathered_write *sorted = malloc(all->count * sizeof *sorted);
-    size_t next[CLASSES + 1] = {0};
+    size_t first[CLASSES + 1] = {0};
+    bool grouped = true;
 
-    if (sorted == NULL)
+    for (size_t i = 0; i < all->count; i++) {
+        first[all->write[i].class_byte + 1u]++;
+        grouped = grouped && (i == 0 || all->write[i - 1u].class_byte <= all->write[i].class_byte);
+    }
+    for (size_t c = 1; c <= CLASSES; c++)
+        first[c] += first[c - 1];
+    if (!grouped && !group(all, first))
         return false;
-    for (size_t i = 0; i < all->count; i++)
-        next[all->write[i].class_byte + 1u]++;
-    for (size_t c = 1; c < CLASSES; c++)
-        next[c] += next[c - 1];
-    for (size_t i = 0; i < all->count; i++)
-        sorted[next[all->write[i].class_byte]++] = all->write[i];
-    for (size_t c = 0, from = 0; c < CLASSES; from = next[c++])
-        sort_run(sorted + from, next[c] - from);
-    free(all->write);
-    all->write = sorted;
-    all->room = all->count;
+    for (size_t c = 0; c < CLASSES; c++)
+        sort_run(all->write + first[c], first[c + 1] - first[c]);
     return true;
 }
 

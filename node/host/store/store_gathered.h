@@ -39,9 +39,11 @@ struct tl_gathered {
 /* tl_gathered_add copies a write.  TL_ERR_NO_MEMORY: it is not in the batch. */
 TL_MUST_USE enum tl_status tl_gathered_add(struct tl_gathered *all, struct tl_bytes key,
                                            struct tl_bytes value, bool deletes);
-/* The same without a copy.  A batch has only writes of one kind. */
-TL_MUST_USE enum tl_status tl_gathered_borrow(struct tl_gathered *all, struct tl_bytes key,
-                                              struct tl_bytes value, bool deletes);
+/* For a batch without copies: tl_gathered_begin gives an empty batch so many places, and
+ * tl_gathered_borrow fills each of them once, the oldest write first. */
+TL_MUST_USE enum tl_status tl_gathered_begin(struct tl_gathered *all, size_t count);
+void tl_gathered_borrow(struct tl_gathered *all, size_t place, struct tl_bytes key,
+                        struct tl_bytes value, bool deletes);
 /* After tl_gathered_end, `write` may be read until something is added.  tl_gathered_sort also
  * orders it by key, and keeps the last write of each. */
 void tl_gathered_end(struct tl_gathered *all);
