@@ -1,5 +1,5 @@
 /* SQLite's settings for the whole process.  See sqlite_start.h. */
-#define _GNU_SOURCE /* sync_file_range, preadv2 */
+#define _GNU_SOURCE /* sync_file_range */
 #include "sqlite_start.h"
 
 #include "page_pool.h"
@@ -8,7 +8,6 @@
 #include "tl/clock.h"
 #include "tl/read_around.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <sqlite3.h>
@@ -16,11 +15,9 @@
 #include <stdint.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
 #define WRITE_AHEAD_BYTES ((size_t)8 << 20)
-#define WIDE_BYTES        ((off_t)2 << 20)
 /* So many waits for the disk, without such a pause, mean a job that reads most of the file. */
 #define WIDE_AFTER_WAITS 128u
 #define WIDE_PAUSE_MS    5000u
@@ -45,16 +42,15 @@ static bool fits_in_memory(int fd)
            about.st_size / sysconf(_SC_PAGESIZE) < sysconf(_SC_PHYS_PAGES) / 2;
 }
 
-/* Like tl_read_around.  For a long job the disk reads wide pieces, at several times the rate. */
+static bool reads_most_of(int fd)
+{
+    return is_long_job() && fits_in_memory(fd);
+}
+
+/* Like pread.  For a long job the disk reads wide pieces, at several times the rate. */
 static ssize_t read_widely(int fd, void *out, size_t len, off_t at)
 {
-    const ssize_t got = preadv2(fd, &(struct iovec){out, len}, 1, at, RWF_NOWAIT);
-
-    if (got == (ssize_t)len)
-        return got;
-    if (got < 0 && errno == EAGAIN && is_long_job() && fits_in_memory(fd))
-        (void)posix_fadvise(fd, at - at % WIDE_BYTES, WIDE_BYTES, POSIX_FADV_WILLNEED);
-    return tl_read_around(fd, out, len, at);
+    return tl_read_widely(fd, out, len, at, reads_most_of);
 }
 
 /* Like pwrite.  The disk begins on a large transaction while SQLite still writes it, so the sync at

@@ -5,9 +5,12 @@
 #ifndef TL_READ_AROUND_H
 #define TL_READ_AROUND_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 /* Like pread.  If it must wait for the disk, the kernel also caches the 128 KiB around `at`. */
 ssize_t tl_read_around(int fd, void *out, size_t len, off_t at);
+/* The same with 2 MiB, if `is_worth_it` says so; it is asked before each wait. */
+ssize_t tl_read_widely(int fd, void *out, size_t len, off_t at, bool (*is_worth_it)(int fd));
 
 #endif
