@@ -9,8 +9,8 @@ processor time by part of the program, syncs, signatures.  Then an import, start
 its export.  With --full the rows again on a ledger that has so many cases, and each rate as a ratio to
 that on an empty one.  The bounds of the machine (a sync, a signature, a hash) are measured in the same run.
 
-A row is the median of --rounds, by its rate.  The empty ledger is a new one in each round, and takes turns with the
-full one, so that both meet the machine in the same mood.
+A row is the median of --rounds, by its rate.  Each round has new ledgers, and the empty one takes turns with the full
+one, so that a busy host slows both.
 
 Absolute figures hold for this machine and this run only; the ratios travel.
 """
@@ -54,6 +54,8 @@ def with_keys(consortium):
 
 
 PIECE = 20000  # cases that are imported at a time to fill a ledger
+# A copy of the log takes about so long to import.  A short import meets a write of the state or misses it by chance.
+COPY_SECONDS = 4
 TICKS = os.sysconf("SC_CLK_TCK")
 PARTS = ("loop", "pool, disk", "network, TLS", "store")
 
@@ -113,11 +115,11 @@ def drive(consortium, build, seconds):
     return rows
 
 
-def import_row(consortium, copy=0):
-    path, name = events.log(consortium, [copy])
+def import_row(consortium, seconds):
+    path, name = events.log(consortium, range(max(1, seconds // COPY_SECONDS)))
 
     def work():
-        said = json.loads(small.import_log(consortium, path, json=True).stdout)
+        said = json.loads(small.import_log(consortium, path, json=True, seconds=3600).stdout)
         return {"entries": said["sent"], "seconds": said["time_ms"] / 1e3}
 
     row = watched(consortium, work)
@@ -136,11 +138,11 @@ def measure(build, seconds):
     return rows, agreed, memory
 
 
-def measure_import(build):
+def measure_import(build, seconds):
     with Consortium(build) as consortium:
         consortium.start()
         small.prepare(consortium)
-        row = import_row(consortium)
+        row = import_row(consortium, seconds)
         path = os.path.join(consortium.base, "bench.export")
         small.export(consortium, path)
         return {**row, "audit_rate": audit_rate(consortium, path)}
@@ -168,16 +170,22 @@ def medians(rounds):
     return [sorted(rows, key=lambda row: row["rate"])[len(rows) // 2] for rows in zip(*rounds)]
 
 
+def measure_full(args):
+    with Consortium(args.build, after_keys=with_keys) as consortium:
+        full = fill(consortium, args.full)
+        rows = drive(consortium, args.build, args.seconds)
+        settle(consortium)
+        return full, [*rows, import_row(consortium, args.seconds)]
+
+
 def measure_all(args):
-    on_empty, on_full = [], []
-    with Consortium(args.build, after_keys=with_keys) as filled:
-        full = fill(filled, args.full) if args.full > 0 else None
-        for number in range(args.rounds):
-            rows, agreed, memory = measure(args.build, args.seconds)
-            on_empty.append([*rows, measure_import(args.build)])
-            if full:
-                on_full.append([*drive(filled, args.build, args.seconds), import_row(filled, number)])
-                settle(filled)
+    on_empty, on_full, full = [], [], None
+    for _ in range(args.rounds):
+        rows, agreed, memory = measure(args.build, args.seconds)
+        on_empty.append([*rows, measure_import(args.build, args.seconds)])
+        if args.full > 0:
+            full, rows = measure_full(args)
+            on_full.append(rows)
     *rows, imported = medians(on_empty)
     return rows, imported, agreed, memory, full and {**full, "rows": medians(on_full)}
 
