@@ -216,7 +216,7 @@ void tl_apply_placement(struct run *r, struct work *w, const struct tl_entry *e,
         tl_placement_end(r, w, &why);
 }
 
-/* A standing acceptance binds from tomorrow: what timers of days that are over
+/* A standing acceptance binds from the open day: what timers of days that are over
  * still decide must not depend on when they get to run. */
 void tl_apply_standing(struct run *r, const struct tl_entry *e, const struct tl_body_standing *b)
 {

@@ -11,8 +11,7 @@ static bool any(const struct tl_entry *e, const union tl_body *b)
 /* It has a name, so that a chargeback or a person can take it back. */
 static bool is_processed(const struct tl_entry *e, struct tl_bytes name, uint8_t method)
 {
-    return (method == TL_PAY_CARD || method == TL_PAY_TRANSFER || method == TL_PAY_TRANSFER ||
-            method == TL_PAY_DIRECT_DEBIT) &&
+    return (method == TL_PAY_CARD || method == TL_PAY_TRANSFER || method == TL_PAY_DIRECT_DEBIT) &&
            (name.len != 0 || e->ext_ref.len != 0);
 }
 

@@ -188,9 +188,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally law propose* FILE... [--accept-unreviewed]
 	Publish state rule tables and propose adopting them.
 
-	The tables apply to every case in their jurisdictions, including open cases, from the day after a quorum of
-	the members approves the change's hash. Proposing counts as your approval. A table can only add to the
-	compliance rules in a case's policy.
+	The tables apply to every case in their jurisdictions, including open cases, from the business day on which a
+	quorum of the members approves the change's hash. Proposing counts as your approval. A table can only add to
+	the compliance rules in a case's policy.
 
 *tally law approve* CHANGE
 	Approve proposed state rule tables.

@@ -49,6 +49,7 @@ DOORS = {
     "nng/": {"node/net/stream.c", "node/net/hangup.h", "node/net/hangup.c", "node/net/earshot.h", "node/net/earshot.c",
              "node/net/api_socket.c", "cli/lib/client/client.c", "cli/lib/client/nng_start.c",
              "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
+    "lz4.h": {"node/host/packing.c"},
     "jansson": {"cli/lib/base/json.c"},
     "sqlite3.h": {"cli/lib/db/db_sqlite.c", "cli/lib/db/sqlite_start.c"},
     "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},

@@ -325,9 +325,10 @@ const struct tl_cmd tl_cmd_law_propose = {
     .name = "law propose",
     .usage = "FILE... [--accept-unreviewed]",
     .summary = "publish state rule tables and propose adopting them",
-    .more = "The tables apply to every case in their jurisdictions, including open cases, from the "
-            "day after a quorum of the members approves the change's hash. Proposing counts as "
-            "your approval. A table can only add to the compliance rules in a case's policy.",
+    .more =
+        "The tables apply to every case in their jurisdictions, including open cases, from the "
+        "business day on which a quorum of the members approves the change's hash. Proposing "
+        "counts as your approval. A table can only add to the compliance rules in a case's policy.",
     .example = "tally law propose us-tx.yaml us-ca.yaml --accept-unreviewed",
     .options = propose_options,
     .act = run_propose};

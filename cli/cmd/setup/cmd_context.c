@@ -14,7 +14,7 @@ static const struct tl_opt add_options[] = {
     {"dir", "DIR", "use the socket, genesis file and main key of this member directory"},
     TL_OPT_TO,
     {"book", "FILE",
-     "the reporting database; see tally book (default: a file in your data folder)"},
+     "the reporting database; see tally book (default: beside the member's records)"},
     {"machine", NULL, "for all users of this machine; stored in /etc/tallystick"},
     TL_OPT_END};
 static const struct tl_opt use_options[] = {
