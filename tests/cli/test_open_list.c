@@ -177,6 +177,11 @@ static void doubts_are_questions(void **state)
          "void 1 500;"},
         {HEAD "Balance,Type\n1,Oak,2026-03-04,5.00,RV\n2,Oak,2026-03-04,1.00,ZK\n", "type ZK",
          "credit", "1 Oak 500;2 Oak -100;"},
+        {HEAD "Balance,Status\n1,Oak,2026-03-04,5.00,Deposit Paid\n", "status Deposit Paid", "open",
+         "1 Oak 500;"},
+        {HEAD
+         "Balance,Type\n1,Oak,2026-03-04,5.00,Invoice\n2,Oak,2026-03-04,1.00,Late Payment Fee\n",
+         "type Late Payment Fee", "invoice", "1 Oak 500;2 Oak 100;"},
         {HEAD "Balance\nCM2,Oak,2026-03-04,1.00\n", "type CM", "credit", "CM2 Oak -100;"},
         {HEAD "Balance\n1,Oak,2026-03-04,5.00\n1,Oak,2026-03-04,5.00\n", "repeated_rows", "add",
          "1 Oak 1000;line item 1 500;"},
@@ -227,6 +232,8 @@ static void refusals_name_the_cause(void **state)
         {HEAD "Balance\n1.2E+11,Oak,2026-03-04,5.00\n", "rounded"},
         {HEAD "Balance\n1,Oak,2026-03-04,1,250.00\n", "5 cells"},
         {HEAD "Balance\n1,Oak,2026-03-04,5.00\n1,Elm,2026-03-04,1.00\n", "lines 2 and 3"},
+        {HEAD "Balance\nUSD\n1,Oak,2026-03-04,5.00\nEUR\n2,Oak,2026-03-04,1.00\n",
+         "line 5 is under the heading EUR"},
         {HEAD "Balance,Currency\n1,Oak,2026-03-04,5.00,Euros\n", "not a known currency"},
         {HEAD "Balance,Currency\n1,Oak,2026-03-04,$5.00,EUR\n", "is not in EUR"}};
 
@@ -310,6 +317,9 @@ static void currencies_are_the_files_own(void **state)
     assert_int_equal(list.items[2].currency, 826);
     assert_int_equal(list.items[3].currency, 840);
     assert_int_equal(list.totals.tie, TL_TIE_AGREES);
+    assert_int_equal(
+        read_text("Aged Receivables (EUR)\n" HEAD "Balance\n1,Oak,2026-03-04,5.00\n", NULL), TL_OK);
+    assert_int_equal(list.items[0].currency, 978);
 }
 
 /* Keys are stored, so a release must make the same ones as the last. */

@@ -136,9 +136,12 @@ static const struct tl_currency *list_currency(struct tl_open_reader *r)
         currency = tl_says_currency(r->cells.column[column].name);
     for (size_t i = 0; i < r->cells.titles && currency == NULL; i++) {
         const char *text = title_text(r, &r->cells.all[i]);
+        const char *aside = strrchr(text, '(');
 
         if (tl_says(text, "currency|amounts|wahrung|betrage|devise|moneda"))
             currency = tl_says_currency(text);
+        else if (aside != NULL && strlen(aside) == sizeof "(EUR)" - 1u)
+            currency = tl_says_currency(aside);
     }
     return currency != NULL ? currency : tl_currency_numbered(r->request->currency);
 }

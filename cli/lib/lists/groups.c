@@ -24,6 +24,7 @@ struct walk {
     size_t above;     /* the item before this row; SIZE_MAX: none */
     bool repeats;     /* items name the customer even when it is the one above */
     size_t sums;
+    const struct tl_currency *section; /* that the last such heading names; or NULL */
 };
 
 static bool same(const char *a, struct tl_bytes b)
@@ -128,10 +129,18 @@ static bool is_totaled(const struct walk *w, const char *text)
     return tl_index_get(&w->totals, tl_digest_of(text, "")) > 0;
 }
 
+/* Of a heading such as "EUR" or "Currency: EUR". */
+static const struct tl_currency *currency_headed(const char *text)
+{
+    return strlen(text) == 3 ||
+                   (tl_says(text, "currency") && strlen(text) <= sizeof "Currency: EUR")
+               ? tl_says_currency(text)
+               : NULL;
+}
+
 static bool is_section(const char *text)
 {
-    return (tl_says_band(text) && !is_number(text)) ||
-           (strlen(text) == 3 && tl_says_currency(text) != NULL) ||
+    return (tl_says_band(text) && !is_number(text)) || currency_headed(text) != NULL ||
            (tl_says(text, "receivable|receivables|invoices|currency|debtors") &&
             tl_name_only_words(tl_bytes_str(text), "accounts|account|receivable|receivables|aged|"
                                                    "trade|open|invoices|currency|debtors|a|r"));
@@ -161,6 +170,8 @@ static void heading_open(struct walk *w, size_t row)
 
     if (!is_section(group.label))
         heading_names(r, &group);
+    if (currency_headed(group.label) != NULL)
+        w->section = currency_headed(group.label);
     if (group.name != NULL && !is_totaled(w, group.label) && is_totaled(w, group.name))
         group.label = group.name;
     group.totaled = is_totaled(w, group.label);
@@ -313,6 +324,20 @@ static enum tl_status one_person(const struct tl_open_reader *r, size_t row)
                       r->cells.rows[row].line);
 }
 
+/* The heading could also be a customer's name, or its rows could be converted. */
+static enum tl_status section_check(const struct walk *w, size_t row)
+{
+    const struct tl_open_reader *r = w->r;
+    const struct tl_currency *currency = r->entries[row].currency;
+
+    if (w->section == NULL || currency == w->section || tl_open_has(r, TL_LIST_CURRENCY))
+        return TL_OK;
+    return tl_why_set(r->why, TL_ERR_ENCODING,
+                      "line %u is under the heading %s, but would be read as %s; export the list "
+                      "with a currency column",
+                      r->cells.rows[row].line, w->section->code, currency->code);
+}
+
 static enum tl_status item_place(struct walk *w, size_t row)
 {
     struct tl_open_reader *r = w->r;
@@ -336,6 +361,8 @@ static enum tl_status item_place(struct walk *w, size_t row)
         status = blank_customer(w, row);
     if (status == TL_OK)
         status = one_person(r, row);
+    if (status == TL_OK)
+        status = section_check(w, row);
     if (status == TL_OK)
         tl_addresses_take(&r->cells, row, &r->list->customers[r->entries[row].customer]);
     w->above = row;

@@ -17,6 +17,15 @@ static const char *key_of(struct tl_open_reader *r, const char *what, const char
     return tl_texts_print(&r->list->texts, "%s %s", what, text);
 }
 
+static enum tl_row_status sure_status(const char *text)
+{
+    const enum tl_row_status status = tl_says_status(text);
+    const bool ends =
+        status == TL_ROW_PAID || status == TL_ROW_VOID || status == TL_ROW_WRITTEN_OFF;
+
+    return ends && tl_says_not_yet(text) ? TL_ROW_UNKNOWN : status;
+}
+
 /* A type or a status, with ANSWERED where the layout says so. */
 static size_t meaning(struct meanings *m, const char *what, const char *text)
 {
@@ -32,7 +41,7 @@ static size_t meaning(struct meanings *m, const char *what, const char *text)
     if (*at == 0) {
         const char *key = key_of(m->r, what, text);
 
-        *at = 1u + (what[0] == 't' ? (size_t)tl_says_type(text) : (size_t)tl_says_status(text));
+        *at = 1u + (what[0] == 't' ? (size_t)tl_says_type(text) : (size_t)sure_status(text));
         for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++)
             if (tl_layout_is(m->r, key, answers[i].word))
                 *at = 1u + (answers[i].value | ANSWERED);
@@ -146,7 +155,7 @@ static enum tl_status type_read(struct meanings *m, size_t row)
         return TL_OK;
     if (tl_says(tl_open_cell(r, row, TL_LIST_SIDE), "h|haben|c|cr|credit|haber") ||
         (entry->original_minor < 0 && entry->type != TL_TYPE_INVOICE) ||
-        (credit && ((found & ANSWERED) != 0 || (typed && !m->signs)))) {
+        (credit && ((found & ANSWERED) != 0 || (typed && !m->signs && !tl_says_charge(text))))) {
         entry->signed_minor = -entry->written_minor;
         return TL_OK;
     }

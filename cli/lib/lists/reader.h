@@ -114,6 +114,10 @@ bool tl_says(const char *text, const char *words);
 bool tl_says_band(const char *text);
 enum tl_row_type tl_says_type(const char *text);
 enum tl_row_status tl_says_status(const char *text);
+/* A word that casts doubt on a credit's type, as in "Late Payment Fee". */
+bool tl_says_charge(const char *text);
+/* A word that casts doubt on a status that ends a debt, as in "Deposit Paid". */
+bool tl_says_not_yet(const char *text);
 /* Whether the text labels a total; `of` is what is left: "Alder" of "Total for Alder". */
 bool tl_says_total(const char *text, struct tl_bytes *of);
 /* The currency that a sign or code in the text names, or NULL. */

@@ -72,6 +72,19 @@ enum tl_row_status tl_says_status(const char *text)
     return TL_ROW_UNKNOWN;
 }
 
+bool tl_says_charge(const char *text)
+{
+    return tl_says(text, "fee|fees|charge|charges|surcharge|interest|penalty|invoice|inv|request|"
+                         "reminder|*rechnung|*gebuhr|facture|frais|factura|cargo");
+}
+
+bool tl_says_not_yet(const char *text)
+{
+    return tl_says(text, "to|be|being|will|if|when|once|soon|pending|await*|request*|expect*|"
+                         "promis*|propos*|recommend*|review|says|claim*|deposit|advance|down|first|"
+                         "half|some|install*|instalment|retainer|anzahlung|acompte|anticipo");
+}
+
 static bool is_gap(uint8_t c)
 {
     return c == ' ' || c == ':' || c == '*' || c == '-';
