@@ -98,12 +98,12 @@ def guessing_is_slowed(ledger, portal):
 
 def revoking_covers_the_person(portal):
     """A link for one debt shows the others."""
-    links = {number: portal.link(number) for number in ("F-1111", "S-3333")}
+    links = {number: portal.link(number) for number in ("F-1111", "X-4444")}
     father = portal.sign_in("F-1111")
     portal.link("F-2222", revoke=True)
     father.get("/account").has("You are signed out")
     father.get(links["F-1111"]).has("expired")
-    paging.Visitor(portal).get(links["S-3333"]).has("Confirm it’s you")
+    paging.Visitor(portal).get(links["X-4444"]).has("Confirm it’s you")
 
 
 def things_end(ledger, portal):

@@ -24,7 +24,7 @@ const struct tl_cmd tl_cmd_portal = {
 
 static const struct tl_opt link_options[] = {
     {"debtor", "N", "a joint debtor, counted from 1 (default: the first debtor)"},
-    {"revoke", NULL, "also end the person's earlier links and sessions"},
+    {"revoke", NULL, "also end the customer's earlier links and sessions"},
     CONFIG_OPTION,
     TL_OPT_END};
 

@@ -2,7 +2,6 @@
 #include "links.h"
 
 #include "base/ascii.h"
-#include "base/tell.h"
 #include "base/today.h"
 #include "records/debtors.h"
 #include "records/labels.h"
@@ -247,30 +246,41 @@ static void revoke_debt(struct tl_records *records, const struct tl_id *id)
     tl_db_put(records->db, "UPDATE debtor_link SET ends_s = 0" NAMED_WITH_IT, &cell, 1);
 }
 
-/* Any link shows all of the person's debts, so a revocation has to cover them. */
-static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_debtor_link *link,
-                                 bool revoke, struct tl_why *why)
+static bool revoke_listed(void *host, const struct tl_db_row *row)
 {
-    struct tl_debtor_visitor who = {.case_id = link->case_id, .debtor = link->debtor};
+    struct tl_id id;
+
+    if (tl_cell_to_case(&id, &row->cell[0]))
+        revoke_debt(host, &id);
+    return true;
+}
+
+/* A link shows the debts of its message and of its customer number, so a revocation covers both. */
+static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id, bool revoke,
+                                 struct tl_why *why)
+{
     char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, &link->case_id);
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    struct tl_casebook *book = NULL;
     struct tl_records *records;
-    enum tl_status status = revoke ? tl_debtor_find(ws, &who, why) : TL_OK;
+    enum tl_status status = revoke ? tl_workspace_book(ws, &book, why) : TL_OK;
 
     if (status == TL_OK)
         status = tl_debtor_records(ws, &records, why);
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "the portal will not know this link");
-    if (who.has_more)
-        tl_warn(tl_workspace_listener(ws), NULL,
-                "the customer has more than %u debts; links for the newest may still work",
-                TL_DEBTOR_DEBTS_MAX);
     tl_db_begin(records->db);
     tl_db_put(records->db, "DELETE FROM debtor_try WHERE case_id = ?", &cell, 1);
-    for (uint32_t i = 0; i < who.debts; i++)
-        revoke_debt(records, &who.debt[i]);
-    return tl_records_commit(records->db, why);
+    if (revoke) {
+        revoke_debt(records, id);
+        tl_db_each(book->db,
+                   "SELECT b.case_id FROM name a JOIN name b ON b.customer = a.customer WHERE"
+                   " a.case_id = ? AND a.customer <> '' AND b.case_id <> a.case_id",
+                   &cell, 1, &(struct tl_db_visitor){revoke_listed, records});
+    }
+    status = tl_records_commit(records->db, why);
+    return status == TL_OK && revoke ? tl_casebook_status(book, why) : status;
 }
 
 static struct tl_json *invitation(const char *url, const struct tl_debtor_link *link,
@@ -305,7 +315,7 @@ enum tl_status tl_debtor_invite(struct tl_workspace *ws,
     if (status == TL_OK)
         status = choose_question(ws, &link, why);
     if (status == TL_OK)
-        status = start_anew(ws, &link, request->revoke, why);
+        status = start_anew(ws, &link.case_id, request->revoke, why);
     if (status == TL_OK)
         status = tl_debtor_link_new(ws, &link, secret, why);
     if (status != TL_OK)

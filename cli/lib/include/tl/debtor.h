@@ -132,7 +132,7 @@ TL_MUST_USE enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const cha
                                               struct tl_why *why);
 
 /* For staff: ends the debt's pauses, and makes a link.  With `revoke`, the sessions for all of the
- * person's debts end, and earlier links can then only opt out.  One record, with the code, its
+ * customer's debts end, and earlier links can then only opt out.  One record, with the code, its
  * question and its last day. */
 struct tl_debtor_invite_request {
     struct tl_case_name case_name;

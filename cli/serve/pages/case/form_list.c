@@ -207,7 +207,7 @@ static const struct tl_form_field document_fields[] = {
 
 static const struct tl_form_field code_fields[] = {
     DEBTOR,
-    {"revoke", "End all earlier links and codes of this person", .look = TL_INPUT_TICK,
+    {"revoke", "End all earlier links and codes of this customer", .look = TL_INPUT_TICK,
      .note = "If somebody else may have one."},
     {.name = NULL}};
 
