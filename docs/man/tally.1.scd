@@ -477,8 +477,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Record that an invoice is disputed.
 
 	Collection of the invoice stops until \`tally dispute resolve\`. With a customer number, every open invoice is
-	disputed. The default regime is commercial for such a debt, fdcpa for a consumer's debt at an agency, and
-	otherwise contract.
+	disputed. The default regime is commercial for such a debt, fdcpa for a consumer's debt at an agency or debt
+	buyer, and otherwise contract.
 
 *tally dispute resolve* NUMBER rejected|withdrawn|upheld [AMOUNT]
 	End a dispute.

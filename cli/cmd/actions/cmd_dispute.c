@@ -31,7 +31,7 @@ const struct tl_cmd tl_cmd_dispute = {
     .summary = "record that an invoice is disputed",
     .more = "Collection of the invoice stops until `tally dispute resolve`. With a customer "
             "number, every open invoice is disputed. The default regime is commercial for such a "
-            "debt, fdcpa for a consumer's debt at an agency, and otherwise contract.",
+            "debt, fdcpa for a consumer's debt at an agency or debt buyer, and otherwise contract.",
     .example = "tally dispute INV-1001 200.00 --reason goods",
     .options = dispute_options,
     .hints = tl_target_hints,

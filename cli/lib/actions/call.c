@@ -181,8 +181,8 @@ static void add_replies(struct tl_acting *a, const struct tl_call_request *reque
         struct tl_entry entry = {.value_date = a->on, .ext_ref = tl_bytes_str(a->ref)};
         union tl_body body;
 
-        if (tl_work_reply_entry(&reply, &a->debt[i].c, tl_names(a->ws->client)->rules,
-                                TL_SAYS_PAID_DAYS, &entry, &body))
+        if (tl_work_reply_entry(&reply, &a->debt[i].c, tl_names(a->ws->client), TL_SAYS_PAID_DAYS,
+                                &entry, &body))
             tl_act_add(a,
                        (struct tl_act_step){
                            .debt = i, .type = entry.type, .what = results[request->result]},

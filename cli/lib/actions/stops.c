@@ -3,16 +3,14 @@
 
 #include "base/tell.h"
 #include "records/links.h"
+#include "work/consumer_facts.h"
 #include "workspace/customer_holds.h"
 
 /* ---- disputes ---- */
 
 uint8_t tl_act_regime(const struct tl_acting *a, const struct tl_case *c)
 {
-    if (c->debt_class == TL_DEBT_COMMERCIAL)
-        return TL_REGIME_COMMERCIAL;
-    return c->debt_class == TL_DEBT_CONSUMER && c->owner != a->self ? TL_REGIME_FDCPA
-                                                                    : TL_REGIME_CONTRACT;
+    return tl_dispute_regime(a->book->names, c, a->self);
 }
 
 /* A written dispute may stop more than the oral one before it. */

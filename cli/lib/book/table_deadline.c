@@ -51,13 +51,15 @@ static void put_duty(const struct duties *d, const struct duty *duty)
                 cells);
 }
 
+static bool is_party(const struct duties *d, uint8_t member)
+{
+    return member < TL_MEMBERS_MAX && (tl_case_parties(d->c, 0) >> member & 1u) != 0;
+}
+
 /* A furnisher that can no longer read the case leaves the answer to the holder. */
 static uint8_t furnisher_of(const struct duties *d)
 {
-    const uint8_t member = d->facets.f.furnisher;
-
-    return member < TL_MEMBERS_MAX && (tl_case_parties(d->c, 0) >> member & 1u) != 0 ? member
-                                                                                     : d->c->holder;
+    return is_party(d, d->facets.f.furnisher) ? d->facets.f.furnisher : d->c->holder;
 }
 
 /* A creditor's disputes with other businesses have no term, and stay off the list. */
@@ -82,7 +84,7 @@ static void put_dispute(const struct duties *d, const struct tl_open_dispute *di
     if (dispute->regime == TL_REGIME_FCRA_ACDV)
         duty.kind = "bureau_dispute";
     if (dispute->regime == TL_REGIME_FCRA_ACDV || dispute->regime == TL_REGIME_FCRA_DIRECT)
-        duty.member = furnisher_of(d);
+        duty.member = is_party(d, dispute->answerer) ? dispute->answerer : furnisher_of(d);
     if (dispute->regime == TL_REGIME_FCBA || dispute->regime == TL_REGIME_FCBA_TOLD)
         duty.member = d->c->owner;
     put_duty(d, &duty);

@@ -76,6 +76,17 @@ bool tl_consumer_fact_spreads(enum tl_consumer_fact fact)
     return fact != TL_FACT_CEASE && fact != TL_FACT_ATTORNEY;
 }
 
+uint8_t tl_dispute_regime(const struct tl_genesis *names, const struct tl_case *c, uint32_t member)
+{
+    struct tl_member owner;
+    const bool collector = member != c->owner || (tl_genesis_member(names, member, &owner) &&
+                                                  (owner.roles & TL_ROLE_DEBT_BUYER) != 0);
+
+    if (c->debt_class == TL_DEBT_COMMERCIAL)
+        return TL_REGIME_COMMERCIAL;
+    return c->debt_class == TL_DEBT_CONSUMER && collector ? TL_REGIME_FDCPA : TL_REGIME_CONTRACT;
+}
+
 struct tl_ties tl_ties_of(const struct tl_debtor_facts *debtor)
 {
     struct tl_ties ties = {.count = debtor->d.ties.count};

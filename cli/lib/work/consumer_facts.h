@@ -3,8 +3,10 @@
 #ifndef TL_WORK_CONSUMER_FACTS_H
 #define TL_WORK_CONSUMER_FACTS_H
 
+#include "tl/case.h"
 #include "tl/consumer.h"
 #include "tl/facets.h"
+#include "tl/genesis.h"
 
 /* tl_consumer_fact_entry fills in the body, and returns the type. */
 uint16_t tl_consumer_fact_entry(const struct tl_consumer_report_request *request, uint32_t rules,
@@ -13,6 +15,9 @@ uint16_t tl_consumer_fact_entry(const struct tl_consumer_report_request *request
 bool tl_consumer_fact_channel(enum tl_consumer_fact fact, uint8_t *channel);
 /* Whether the contract takes the fact to the person's other debts. */
 bool tl_consumer_fact_spreads(enum tl_consumer_fact fact);
+/* The regime of a dispute that reaches this member.  A debt buyer is a collector although it owns
+ * the debt. */
+uint8_t tl_dispute_regime(const struct tl_genesis *names, const struct tl_case *c, uint32_t member);
 
 /* The keys by which the contract knows a debtor (tl/person.h). */
 struct tl_ties {

@@ -237,16 +237,9 @@ static int64_t share_of(const struct tl_work_reply *reply, const struct tl_case 
     return late < reply->left_minor ? late : reply->left_minor;
 }
 
-static uint8_t regime_of(const struct tl_case *c)
-{
-    if (c->debt_class == TL_DEBT_COMMERCIAL)
-        return TL_REGIME_COMMERCIAL;
-    return c->debt_class == TL_DEBT_CONSUMER && c->holder != c->owner ? TL_REGIME_FDCPA
-                                                                      : TL_REGIME_CONTRACT;
-}
-
-bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c, uint32_t rules,
-                         uint32_t says_paid_days, struct tl_entry *entry, union tl_body *body)
+bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
+                         const struct tl_genesis *names, uint32_t says_paid_days,
+                         struct tl_entry *entry, union tl_body *body)
 {
     char until[TL_DATE_TEXT];
 
@@ -260,10 +253,11 @@ bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c, u
     } else if (reply->kind == TL_WORK_REPLY_FACT) {
         entry->type = tl_consumer_fact_entry(
             &(struct tl_consumer_report_request){.who.debtor = reply->debtor, .fact = reply->fact},
-            rules, body);
+            names->rules, body);
     } else if (reply->kind == TL_WORK_REPLY_DISPUTE) {
         entry->type = TL_ENTRY_DISPUTE_OPENED;
-        body->dispute = (struct tl_body_dispute){.dispute = entry->ext_ref, .regime = regime_of(c)};
+        body->dispute = (struct tl_body_dispute){.dispute = entry->ext_ref,
+                                                 .regime = tl_dispute_regime(names, c, c->holder)};
     } else {
         tl_date_text(until, entry->value_date + (int32_t)says_paid_days);
         (void)snprintf(reply->note, sizeof reply->note, TL_SAYS_PAID_NOTE "%s", until);

@@ -50,7 +50,8 @@ TL_MUST_USE enum tl_status tl_work_reply_begin(struct tl_work_reply *reply, cons
 /* tl_work_reply_entry sets the type and body of an entry that has its date and reference.  Debts
  * take a promise in turn, each up to what is late.  False: nothing is to be recorded for this one.
  */
-bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c, uint32_t rules,
-                         uint32_t says_paid_days, struct tl_entry *entry, union tl_body *body);
+bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
+                         const struct tl_genesis *names, uint32_t says_paid_days,
+                         struct tl_entry *entry, union tl_body *body);
 
 #endif

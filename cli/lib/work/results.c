@@ -338,7 +338,7 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     r->said.reply.debtor = s->entry.type == TL_ENTRY_CONTACT_ATTEMPT     ? s->body.contact.debtor
                            : s->entry.type == TL_ENTRY_VALIDATION_NOTICE ? s->body.validation.debtor
                                                                          : 0;
-    if (tl_work_reply_entry(&r->said.reply, c, tl_names(r->results->client)->rules,
+    if (tl_work_reply_entry(&r->said.reply, c, tl_names(r->results->client),
                             r->results->says_paid_days, &entry, &body))
         add_entry(r, &entry, &body, ref);
 }
