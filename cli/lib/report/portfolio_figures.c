@@ -14,9 +14,10 @@
 #define OPEN_DEBT        "c.party <> 0 AND a.me IN (c.owner, c.holder) AND c.ended = 0 AND c.owed_minor > 0"
 /* A case brings its past to an agency or a buyer.  Those records have no height. */
 #define IN_OUR_TIME(id)  "EXISTS (SELECT 1 FROM leaf k WHERE k.leaf = " id " AND k.height IS NOT NULL)"
-#define OWNED_ONCE \
-    "(" OWNED " OR EXISTS (SELECT 1 FROM leaf k WHERE k.case_id = c.case_id AND k.type =" \
-    " 'DEBT_SALE' AND k.void = 0 AND k.author = a.me))"
+#define SOLD_BY(member) \
+    "EXISTS (SELECT 1 FROM leaf k WHERE k.case_id = c.case_id AND k.type = 'DEBT_SALE' AND" \
+    " k.void = 0 AND k.author = " member ")"
+#define OWNED_ONCE       "(" OWNED " OR " SOLD_BY("a.me") ")"
 /* Of a case that has left an agency, the agency has only the days. */
 #define LAST_DAY(column, test) \
     "(SELECT d." column " FROM day d WHERE d.case_id = c.case_id" test " ORDER BY d.day DESC LIMIT 1)"
@@ -25,13 +26,14 @@ static const char asked[] =
     "WITH a AS MATERIALIZED (SELECT CAST(? AS TEXT) AS since, CAST(? AS TEXT) AS until,"
     " CAST(? AS BIGINT) AS since_day, CAST(? AS BIGINT) AS until_day, member AS me FROM progress)";
 
-/* The member's payments in the period. */
+/* The member's payments in the period.  Others collect for an owner too, such as a processor. */
 static const char ours[] =
     ", ours AS NOT MATERIALIZED (SELECT p.*, c.currency, c.strategy, a.me, a.since_day,"
     " CASE WHEN c.party <> 0 THEN c.stage ELSE " LAST_DAY("stage", "") " END AS stage"
     " FROM a CROSS JOIN payment p JOIN case_now c ON c.case_id = p.case_id"
     " WHERE p.amount_minor <> 0 AND " IN_PERIOD("p.paid_day")
-    " AND (a.me IN (p.agency, p.received_by) OR ((p.agency IS NOT NULL OR p.received_by IS NULL)"
+    " AND (a.me IN (p.agency, p.received_by) OR ((p.agency IS NOT NULL OR p.received_by IS NULL"
+    " OR (" OWNED " AND NOT " SOLD_BY("p.received_by") "))"
     " AND " IN_OUR_TIME("p.entry") " AND " OWNED_ONCE ")))";
 
 #define NOT_BY_PORTAL " AND NOT EXISTS (SELECT 1 FROM self_service s WHERE s.leaf = t.leaf)"
