@@ -3,6 +3,7 @@ import json
 import os
 import subprocess
 
+import one_member
 from consortium import Consortium, expect
 
 MAP = """format: 1
@@ -20,7 +21,7 @@ events:
 AGREEMENT = ("{debt_class: commercial, product: trade, jurisdiction: US-NY, currency: 840, policy: \"{policy}\", "
              "opened_on: {column: day}, due_on: {column: day}, principal_minor: {column: amount}}")
 PAYMENT = "{payment: \"{ref}\", amount_minor: {column: amount}, method: check}"
-MEMBERS = (("creditor", "creditor,servicer"), ("rival", "creditor"), ("agency-a", "agency"), ("bureau", "bureau"))
+MEMBERS = (("creditor", "creditor,servicer"), ("rival", "creditor,debt_buyer"), ("agency-a", "agency"), ("bureau", "bureau,processor"))
 POLICY = "policy: known\nversion: 1\ntitle: known\nrules: []\n"
 
 
@@ -124,6 +125,30 @@ def anothers_case(consortium):
     expect(done.returncode == 6 and "not this member's" in done.stderr, f"an erasure of another member's case: {done}")
 
 
+def reversal_without_effect(consortium):
+    """A reversal that came before its payment does not keep the right one from being sent."""
+    creditor, case = consortium["creditor"], consortium["creditor"].ask("query")[0]["case"]
+    owed = creditor.ask("case", "show", case)["principal_minor"]
+    creditor.run("submit", "PAYMENT_REVERSAL", "--set", "payment=late", case=case, date="2000-01-06", ref="early", check=False)
+    creditor.run("pay", case, "1.00", ref="late", date="2000-01-06")
+    creditor.run("pay", "reverse", case, ref="late", reason="bounced", date="2000-01-06")
+    expect(creditor.ask("case", "show", case)["principal_minor"] == owed, "the returned payment still counts")
+
+
+def other_roles(consortium):
+    """A debt buyer is a collector, and a processor collects for the owner."""
+    buyer, case = consortium["rival"], "b" * 32
+    buyer.run("policy", "publish", written(consortium, "plain.yaml", one_member.POLICY))
+    one_member.open_case(buyer, case)
+    buyer.run("dispute", case, "--written", date="2000-01-06")
+    regimes = [row["body"]["regime"] for row in buyer.ask("case", "history", case) if row["type"] == "DISPUTE_OPENED"]
+    expect(regimes == ["fdcpa"], f"the regimes of a buyer's disputes: {regimes}")
+    consortium["bureau"].run("submit", "PAYMENT", *one_member.fields(payment="p", amount_minor=700), case=case, date="2000-01-06")
+    consortium.agree()
+    weeks = buyer.ask("report", "portfolio", by="week", since="2000-01-01", until="2000-01-06")
+    expect([row["collected_minor"] for row in weeks if row.get("total")] == [700], f"collected: {weeks}")
+
+
 def with_clerk(consortium):
     """A key without the right to audit sees only its own cases, and is told the same."""
     for member in ("creditor", "rival"):
@@ -141,5 +166,7 @@ def outcome(build, _rng):
         others(consortium)
         unknown_case(creditor)
         anothers_case(consortium)
+        reversal_without_effect(consortium)
+        other_roles(consortium)
         second_tries(consortium)
         listens(consortium)

@@ -9,6 +9,7 @@
 #include "tl/replay.h"
 
 #include "base/mem.h"
+#include "client/outcome.h"
 #include "show/show.h"
 
 #include <stdio.h>
@@ -82,11 +83,21 @@ static bool show(struct tl_casebook *book, const struct tl_feed_leaf *fed, struc
     return true;
 }
 
+static bool is_voiding(const struct tl_json *violation)
+{
+    const char *why = tl_json_chars(tl_json_get(violation, "why"));
+
+    return why != NULL && tl_violation_voids(tl_bytes_str(why));
+}
+
+/* It is a decision that says that its entry had no effect. */
 static bool voids(const struct tl_book_leaf *leaf)
 {
-    static const char *const findings[] = {TL_BOOK_VOIDS, NULL};
+    static const char *const findings[] = {"DENIED", "DUPLICATE", "DEFERRED", NULL};
 
-    return !leaf->entry && leaf->cause.kind == TL_CELL_INT && tl_book_is(leaf->type, findings);
+    return !leaf->entry && leaf->cause.kind == TL_CELL_INT &&
+           (tl_book_is(leaf->type, findings) ||
+            (strcmp(leaf->type, "VIOLATION") == 0 && is_voiding(leaf->body)));
 }
 
 static bool undoes_debt(const struct tl_book_leaf *leaf)
@@ -255,6 +266,18 @@ static bool put_again(void *host, const struct tl_db_row *row)
     return true;
 }
 
+/* body, leaf, cause */
+static bool void_by_violation(void *host, const struct tl_db_row *row)
+{
+    struct tl_casebook *book = host;
+    struct tl_json *body = tl_book_body(book, &row->cell[0], row->cell[1].number);
+
+    if (is_voiding(body))
+        tl_db_put(book->db, "UPDATE leaf SET void = 1 WHERE leaf = ?", &row->cell[2], 1);
+    tl_json_free(body);
+    return body != NULL;
+}
+
 void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id)
 {
     char hex[2 * TL_ID_BYTES + 1];
@@ -269,6 +292,10 @@ void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id)
                 "UPDATE leaf SET void = 1 WHERE case_id = ? AND leaf IN (SELECT cause FROM leaf"
                 " WHERE case_id = ? AND type IN ('DENIED', 'DUPLICATE', 'DEFERRED'))",
                 cells);
+    tl_db_each(book->db,
+               "SELECT body, leaf, cause FROM leaf WHERE case_id = ? AND type = 'VIOLATION' AND"
+               " cause IS NOT NULL",
+               cells, 1, &(struct tl_db_visitor){void_by_violation, book});
     tl_db_each(book->db, STORED_LEAVES "case_id = ? ORDER BY leaf", cells, 1,
                &(struct tl_db_visitor){put_again, &(struct again){book, tl_book_tables}});
 }

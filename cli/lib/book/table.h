@@ -19,7 +19,7 @@ struct tl_book_leaf {
     uint64_t index;
     const char *type;
     bool entry;
-    bool is_void; /* denied, a repeat, deferred: it had no effect */
+    bool is_void; /* it had no effect: denied, a repeat, deferred, or a fact that cannot apply */
     const struct tl_json *body;
     struct tl_bytes stood; /* a tl_case_stood, where the feed has one */
     struct tl_cell leaf;
@@ -95,9 +95,6 @@ void tl_book_unreadable_leaf(struct tl_casebook *book, uint64_t index);
 void tl_book_damaged(struct tl_casebook *book, const char *what, struct tl_bytes which);
 /* tl_book_body parses the stored body of a leaf, to be freed; NULL: it is damaged, and said so. */
 struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *body, int64_t leaf);
-
-/* Decisions behind an entry that had no effect. */
-#define TL_BOOK_VOIDS "DENIED", "DUPLICATE", "DEFERRED"
 
 /* Values of a leaf's body, or of another object; none where it has none. */
 struct tl_cell tl_book_word(const struct tl_json *object, const char *key);

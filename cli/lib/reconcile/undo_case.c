@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "client/outcome.h"
 #include "client/requests.h"
 
 #include "tl/check.h"
@@ -20,7 +21,7 @@ struct past {
     size_t len;
     struct tl_entry entry;
     bool ours;
-    bool is_void; /* denied, a duplicate, or deferred */
+    bool is_void; /* it had no effect */
     bool flagged;
     bool undone;
     uint32_t tries; /* reversals of it that had no effect */
@@ -34,7 +35,7 @@ struct history {
     size_t cap;
     struct finding {
         uint64_t leaf;
-        uint16_t type;
+        bool voids;
     } * finding;
     size_t findings;
     size_t finding_cap;
@@ -56,6 +57,15 @@ struct tl_undo_step *tl_undo_step_add(struct tl_undo *undo, const struct tl_id *
 
 /* ---- reading ---- */
 
+static bool voids(const struct tl_decision *finding)
+{
+    struct tl_body_violation body;
+
+    return finding->type != TL_DECISION_VIOLATION ||
+           (tl_record_decode(&tl_body_violation_record, &body, finding->body) == TL_OK &&
+            tl_violation_voids(body.why));
+}
+
 static bool take_decision(struct history *h, struct tl_bytes bytes)
 {
     struct tl_decision decision;
@@ -67,7 +77,7 @@ static bool take_decision(struct history *h, struct tl_bytes bytes)
          decision.type == TL_DECISION_DEFERRED || decision.type == TL_DECISION_VIOLATION) &&
         tl_list_next(&decision.inputs, &tl_input_record, &cause)) {
         h->finding = tl_mem_grow(h->finding, &h->finding_cap, h->findings + 1u, sizeof *h->finding);
-        h->finding[h->findings++] = (struct finding){cause.leaf, decision.type};
+        h->finding[h->findings++] = (struct finding){cause.leaf, voids(&decision)};
     }
     return true;
 }
@@ -90,7 +100,7 @@ static bool take_leaf(struct history *h, const struct tl_leaf_item *item)
                       .len = leaf.bytes.len};
     for (size_t i = 0; i < h->findings; i++)
         if (h->finding[i].leaf == past->leaf)
-            *(h->finding[i].type == TL_DECISION_VIOLATION ? &past->flagged : &past->is_void) = true;
+            *(h->finding[i].voids ? &past->is_void : &past->flagged) = true;
     return tl_entry_decode(&past->entry, NULL, NULL, tl_bytes(past->bytes, past->len)) == TL_OK;
 }
 
