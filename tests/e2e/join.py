@@ -353,6 +353,8 @@ def restore(build, rng):
 def change_keys(consortium, member, **out):
     """The others agree on a new log key and TLS certificate of a member; whether it runs is its affair."""
     node = consortium[member]
+    if node.running():  # one that has not connected yet misses the change, like one that is down
+        wait_until(lambda: (status := node.status()) and all(m["up"] for m in status["members"]), 60, f"{member} to connect")
     consortium.tool("keygen", node.dir, "--rotate", "log,tls")
     voters = [n for n in consortium.nodes if n.member != member]
     return governance.change(consortium, voters[0], voters[1:], replace=node.dir, **out)
