@@ -465,8 +465,8 @@ static enum tl_status judge_line(struct making *m, const struct tl_metro2_judge 
     if (verdict.denied && stands(m) && must_go(m, &verdict))
         delete_line(m, theft_of(m->c) != NULL ? theft_of(m->c) : verdict.reason);
     else if (m->unconfirmed && !tl_case_ended(m->c))
-        m->line.left_out = "blocked: a death or bankruptcy is on hold but not confirmed; record it "
-                           "with `tally person report`, or release the hold";
+        m->line.left_out = "blocked: a death or bankruptcy is on hold but not confirmed; record "
+                           "it, or release the hold";
     else if (verdict.denied)
         tl_metro2_leave_out(&m->line, "%s%s", verdict.reason,
                             stands(m) ? "; the bureaus keep its last report" : "");
