@@ -80,9 +80,10 @@ bool tl_says_charge(const char *text)
 
 bool tl_says_not_yet(const char *text)
 {
-    return tl_says(text, "to|be|being|will|if|when|once|soon|pending|await*|request*|expect*|"
-                         "promis*|propos*|recommend*|review|says|claim*|deposit|advance|down|first|"
-                         "half|some|install*|instalment|retainer|anzahlung|acompte|anticipo");
+    return tl_says(text,
+                   "to|be|being|will|if|when|once|soon|pending|await*|request*|expect*|"
+                   "promise*|propos*|recommend*|review|says|claim*|deposit|advance|down|first|"
+                   "half|some|install*|instalment|retainer|anzahlung|acompte|anticipo");
 }
 
 static bool is_gap(uint8_t c)
