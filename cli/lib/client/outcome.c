@@ -56,7 +56,8 @@ enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t 
     return TL_OK;
 }
 
-/* Ledgers replay bit for bit, so these words never change. */
+/* These are the contract's words, which never change because ledgers replay bit for bit.  A dossier
+ * has a list of its own, which is fixed for each edition. */
 bool tl_violation_voids(struct tl_bytes why)
 {
     static const char *const voiding[] = {TL_NO_CASE_SAYS,

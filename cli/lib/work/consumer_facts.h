@@ -1,5 +1,5 @@
-/* consumer_facts.h -- the entry for each fact of tl/consumer.h, and the keys that tie debts.  Pure.
- */
+/* consumer_facts.h -- the entry for each fact of tl/consumer.h, a dispute's regime, and the keys
+ * that tie debts.  Pure. */
 #ifndef TL_WORK_CONSUMER_FACTS_H
 #define TL_WORK_CONSUMER_FACTS_H
 
