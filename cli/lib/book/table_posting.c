@@ -114,6 +114,36 @@ static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
         posting->kind = "sale";
 }
 
+static bool take_undone(void *host, const struct tl_db_row *row)
+{
+    static const char *const kinds[] = {"refund", "fee", "interest", "cost", "adjustment"};
+
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+        if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kinds[i])))
+            *(const char **)host = kinds[i];
+    return false;
+}
+
+/* An undo takes the kind of its entry's row, so that sums by kind lose the mistake.  The undo of a
+ * sale, a credit note or a void is a `correction`, which counts toward sales. */
+static const char *undone_kind(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                               const struct tl_json *undo)
+{
+    const struct tl_type_info *about = tl_type_find((uint16_t)tl_book_amount(undo, "about"));
+    const char *ref = tl_json_chars(tl_json_get(undo, "entry_ref"));
+    const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(about != NULL ? about->name : ""),
+                                    tl_cell_text(ref != NULL ? ref : ""),
+                                    tl_cell_int(tl_book_amount(undo, "amount_minor"))};
+    const char *kind = "correction";
+
+    tl_db_few(book->db,
+              "SELECT p.kind FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE p.case_id = ? AND"
+              " l.type = ? AND coalesce(l.ref, '') = ? ORDER BY CASE WHEN p.amount_minor = ? THEN 0"
+              " ELSE 1 END, p.leaf DESC LIMIT 1",
+              cells, 4, &(struct tl_db_visitor){take_undone, (void *)&kind});
+    return kind;
+}
+
 /* The entry states a credit note and a refund in full, and credit that is used changes nothing. */
 static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                         struct tl_posting *posting)
@@ -132,11 +162,11 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
         tl_book_amount(leaf->body, "owed_minor") - tl_book_amount(leaf->body, "credit_minor");
     posting->on = tl_book_date(tl_book_word(leaf->body, "from_on"), TL_DATE_NONE);
     if (sold || again)
-        posting->kind = sold ? "sale" : "correction";
+        posting->kind = sold ? "sale" : "recalculation";
     if (!undo && !moved)
         return;
     tl_book_entry_of(book, leaf, &entry);
-    posting->kind = undo ? "correction" : "credit_applied";
+    posting->kind = undo ? undone_kind(book, leaf, entry.body) : "credit_applied";
     posting->on = undo ? tl_book_date(tl_book_word(entry.body, "entry_on"), posting->on) : entry.on;
     tl_book_entry_free(&entry);
 }

@@ -51,7 +51,7 @@ const char *tl_posting_words(const char *kind, int64_t amount)
         {"credit_note", "Credit note", "Credit note"},
         {"credit_applied", "Credit moved", "Credit applied"},
         {"unexplained", "Adjustment", "Payment or credit"},
-        {"refund", "Refund", "Refund"},
+        {"refund", "Refund", "Refund reversed"},
         {"fee", "Fee", "Fee reversed"},
         {"interest", "Interest", "Interest reversed"},
         {"accrual", "Interest", "Interest reversed"},
@@ -67,6 +67,7 @@ const char *tl_posting_words(const char *kind, int64_t amount)
         {"sale", "Adjustment", "Account sold"},
         {"judgment", "Judgment", "Judgment"},
         {"correction", "Correction", "Correction"},
+        {"recalculation", "Correction", "Correction"},
         {"opening", "Opening balance", "Opening balance"},
         {"closing", "Closing balance", "Closing balance"}};
 

@@ -50,13 +50,18 @@ static const char ours[] =
     " AND t.placed_day <= p.paid_day))" \
     " OR EXISTS (SELECT 1 FROM day t WHERE t.case_id = p.case_id AND t.day <= p.paid_day AND" \
     " t.stage = 'legal')"
-/* The last payment that went to the debt.  An overpayment after it resolves nothing, and credit
- * that is used later is no payment. */
+#define TO_DEBT(p) \
+    p ".principal_minor + " p ".interest_minor + " p ".fee_minor + " p ".cost_minor + " p ".tax_minor"
+#define REVERSAL(test) \
+    "EXISTS (SELECT 1 FROM payment r WHERE r.case_id = q.case_id AND r.leaf > q.leaf AND" \
+    " r.amount_minor + r.earlier_minor < 0 AND " test ")"
+/* The last payment that stands and went to the debt.  An overpayment resolves a debt only by taking
+ * the place of a payment that was reversed after it. */
 #define RESOLVES \
     "p.amount_minor > 0 AND p.stage IN ('paid', 'settled') AND p.leaf = (SELECT max(q.leaf) FROM" \
-    " payment q WHERE q.case_id = p.case_id AND q.amount_minor + q.earlier_minor <> 0" \
-    " AND q.principal_minor + q.interest_minor +" \
-    " q.fee_minor + q.cost_minor + q.tax_minor <> 0)"
+    " payment q WHERE q.case_id = p.case_id AND q.amount_minor + q.earlier_minor > 0" \
+    " AND NOT " REVERSAL("r.entry = q.entry") \
+    " AND (" TO_DEBT("q") " <> 0 OR " REVERSAL(TO_DEBT("r") " <> 0") "))"
 
 static const char paid[] =
     ", paid AS MATERIALIZED (SELECT p.case_id, p.currency, p.strategy, p.paid_on, p.amount_minor,"
