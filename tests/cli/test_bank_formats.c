@@ -312,6 +312,22 @@ static void a_running_balance_settles_the_order_and_stays_out_of_the_text(void *
                 file.line[2].statement == 1);
 }
 
+static void an_american_layout_outranks_the_currency_of_the_debts(void **state)
+{
+    const char *const american = "Date,Description,Amount,Running Bal.\n03/25/2026,a,5.00,15.00\n";
+
+    (void)state;
+    request = (struct tl_bank_file_request){.usual_currency = 978};
+    taken("Date,Memo,Amount\n2026-03-25,a,5.00\n", 1);
+    assert_int_equal(file.line[0].currency, 978);
+    taken(american, 1);
+    assert_int_equal(file.line[0].currency, 840);
+    request.currency = 124;
+    taken(american, 1);
+    assert_int_equal(file.line[0].currency, 124);
+    request = (struct tl_bank_file_request){0};
+}
+
 static void a_table_is_never_guessed_at(void **state)
 {
     static const char text[] = "Date,Memo,Amount\n03/04/2026,a,5.00\n";
@@ -458,6 +474,7 @@ int main(void)
         TEST(a_table_is_read_with_its_titles_oldest_first),
         TEST(a_table_may_tell_the_direction_in_many_ways),
         TEST(a_running_balance_settles_the_order_and_stays_out_of_the_text),
+        TEST(an_american_layout_outranks_the_currency_of_the_debts),
         TEST(a_table_is_never_guessed_at),
         TEST(returns_are_told_by_their_words),
         TEST(a_correction_of_a_deposit_is_left_to_a_person),

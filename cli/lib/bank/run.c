@@ -29,10 +29,8 @@ static enum tl_status request_check(const struct tl_bank_request *r, struct tl_w
 
 /* ---- files ---- */
 
-static uint32_t currency_of(const struct tl_bank_run *run)
+static uint32_t debts_currency(const struct tl_bank_run *run)
 {
-    if (run->request->currency != NULL)
-        return tl_currency_find(tl_bytes_str(run->request->currency))->number;
     if (!run->matched)
         return 0;
     return (uint32_t)tl_db_number(run->b.book->db,
@@ -75,7 +73,8 @@ static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
     const struct tl_bank_request *r = run->request;
     struct tl_bank_file_request request = {
         .sheet = r->sheet,
-        .currency = currency_of(run),
+        .currency = r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency))->number : 0,
+        .usual_currency = debts_currency(run),
         .date_order = r->date_order,
         .near_on =
             run->matched && run->b.book->closed_on != TL_DATE_NONE ? run->b.book->closed_on + 1 : 0,

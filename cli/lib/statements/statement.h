@@ -101,8 +101,10 @@ struct tl_bank_file {
 struct tl_bank_file_request {
     const char *path;  /* also gzipped; can be a pipe */
     const char *sheet; /* of a workbook; NULL: the one with the table */
-    /* For a file that states none.  Without it: the one that the file leaves no doubt about. */
+    /* For a file that states none.  Without it: the one that the file's layout implies, and then
+     * the usual one. */
     uint32_t currency;
+    uint32_t usual_currency;
     /* For a table whose dates can be read in two ways: 'm' or 'd' comes first.  0: not known. */
     char date_order;
     int32_t near_on; /* the business day, which recent entries lie before; 0: not known */

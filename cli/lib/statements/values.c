@@ -104,6 +104,8 @@ uint32_t tl_bank_currency_asked(struct tl_bank_reading *r)
 {
     if (tl_currency_numbered(r->request->currency) != NULL)
         return r->request->currency;
+    if (tl_currency_numbered(r->request->usual_currency) != NULL)
+        return r->request->usual_currency;
     tl_bank_ask(r, "currency", "the file does not state its currency");
     return 0;
 }
