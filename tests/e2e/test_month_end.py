@@ -140,6 +140,21 @@ def compare(creditor):
     expect(rows == [(agency, 0, 0, 1, 25000, 0, 0, 0, 0, 0) for agency in ("agency-a", "agency-b")], f"February: {rows}")
 
 
+def refund_under_gross(consortium, south):
+    """A refund is in the net row and a returned payment in the gross one, so the invoice has two parts."""
+    pay(south, B1, "2000-02-01", 22000, "p5")
+    close(consortium, "2000-02-29")
+    south.submit("REFUND_PAID", B1, "2000-03-01", "amount_minor=2000", ref="r1")
+    south.submit("PAYMENT_REVERSAL", B1, "2000-03-01", "payment=p3", "reason=bounced")
+    close(consortium, "2000-03-31")
+    rows = south.ask("remittance", "--record")["statements"]
+    expect(sorted(row["open_minor"] for row in rows) == [2000, 4000], f"the invoice: {rows}")
+    south.refused(6, "only 60.00 EUR", "remittance", "--invoice-paid", "60.01")
+    for total, left in (("55.00", 500), ("55.00", 500), ("2.00", 5800), ("60.00", 0)):
+        rows = south.ask("remittance", "--invoice-paid", total)["statements"]
+        expect(sum(row["open_minor"] for row in rows) == left, f"after {total}: {rows}")
+
+
 def before_rules_15(build):
     with Consortium(build, members=MEMBERS[:3], after_keys=privacy.with_clerks, rules=14) as consortium:
         consortium.start()
@@ -190,6 +205,7 @@ def month_end(build, _rng):
         statement(creditor, north)
         record(consortium, creditor, north, south)
         compare(creditor)
+        refund_under_gross(consortium, south)
     if sized(False, True):
         before_rules_15(build)
         several_pages(build)

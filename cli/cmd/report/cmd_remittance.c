@@ -20,7 +20,7 @@ static const struct tl_hint hints[] = {
     {"bank_ref", "add --record or --invoice-paid"},
     {"record", "add --record"},
     {"invoice_paid", "check --invoice-paid"},
-    {"invoices", "choose one with --currency, or use: tally submit INVOICE_PAID"},
+    {"invoices", "choose one with --currency"},
     {"not_over", "it ends when its last day is closed; see: tally day close --help"},
     {"not_personal", "if it is not, add --not-personal"},
     {NULL, NULL}};

@@ -94,10 +94,20 @@ static enum tl_status amount_read(const struct tl_month_end *m, uint16_t number,
     return TL_OK;
 }
 
+/* One currency has a statement for each mode.  A refund under `gross` terms is on the `net` one, so
+ * the month's invoice can have several parts. */
+#define PARTS_MAX (TL_REMIT_COMBINED + 1u)
+
 struct invoice {
-    const struct tl_month *month;
+    struct {
+        const struct tl_month *month;
+        int64_t total_minor;
+    } part[PARTS_MAX];
+    size_t parts;
     int64_t total_minor;
+    int64_t recorded_minor;
     int64_t paid_minor;
+    bool unsettled;
 };
 
 static enum tl_status invoice_find(const struct tl_month_end *m, struct invoice *out)
@@ -111,9 +121,15 @@ static enum tl_status invoice_find(const struct tl_month_end *m, struct invoice 
             return status;
         if (at->receiver != m->self || due.invoice_minor == 0)
             continue;
-        if (out->month != NULL)
-            return tl_why_field(m->why, TL_ERR_USAGE, "invoices", "the month has several invoices");
-        *out = (struct invoice){.month = at, .total_minor = due.invoice_minor};
+        if (out->parts == PARTS_MAX ||
+            (out->parts > 0 && out->part[0].month->currency != at->currency))
+            return tl_why_field(m->why, TL_ERR_USAGE, "invoices",
+                                "the month has invoices in several currencies");
+        out->part[out->parts].month = at;
+        out->part[out->parts++].total_minor = due.invoice_minor;
+        out->total_minor += due.invoice_minor;
+        out->recorded_minor += at->sums.invoice_paid_minor;
+        out->unsettled = out->unsettled || !at->sums.settled;
     }
     return TL_OK;
 }
@@ -122,42 +138,59 @@ static enum tl_status invoice_check(const struct tl_month_end *m, struct invoice
 {
     char total[TL_MONEY_TEXT];
     enum tl_status status = invoice_find(m, invoice);
+    uint16_t currency;
 
     if (status != TL_OK)
         return status;
-    if (invoice->month == NULL)
+    if (invoice->parts == 0)
         return tl_why_set(m->why, TL_ERR_NOT_FOUND,
                           "nothing is invoiced by you for this month; the agency records the "
                           "payments of its invoice");
-    if (!invoice->month->sums.settled && !m->request->record)
+    if (invoice->unsettled && !m->request->record)
         return tl_why_field(m->why, TL_ERR_REFUSED, "record", "the remittance is not recorded yet");
-    status = amount_read(m, invoice->month->currency, &invoice->paid_minor);
+    currency = invoice->part[0].month->currency;
+    status = amount_read(m, currency, &invoice->paid_minor);
     if (status == TL_OK && invoice->paid_minor > invoice->total_minor)
-        return tl_why_field(
-            m->why, TL_ERR_REFUSED, "invoice_paid", "the invoice is for only %s",
-            tl_money_text(total, invoice->total_minor, invoice->month->currency, TL_MONEY_FULL));
+        return tl_why_field(m->why, TL_ERR_REFUSED, "invoice_paid", "the invoice is for only %s",
+                            tl_money_text(total, invoice->total_minor, currency, TL_MONEY_FULL));
     return status;
 }
 
-static enum tl_status invoice_record(const struct tl_month_end *m, const struct invoice *invoice)
+static enum tl_status part_record(const struct tl_month_end *m, const struct tl_month *at,
+                                  int64_t amount, int64_t open)
 {
-    const struct tl_month *at = invoice->month;
     char creditor[TL_MEMBER_ID_MAX + 1];
 
-    if (invoice->paid_minor == at->sums.invoice_paid_minor) {
-        tl_inform(tl_workspace_listener(m->ws), NULL, "that total is already recorded as paid");
-        return TL_OK;
-    }
     tl_balances_member(&m->balances, at->owner, creditor);
-    return post(
-        m, TL_ENTRY_INVOICE_PAID,
-        &(struct tl_body_invoice){.creditor = tl_bytes_str(creditor),
-                                  .currency = at->currency,
-                                  .period = at->period,
-                                  .mode = (uint8_t)at->mode,
-                                  .amount_minor = invoice->paid_minor - at->sums.invoice_paid_minor,
-                                  .open_minor = invoice->total_minor - invoice->paid_minor,
-                                  .bank_ref = bank_ref(m)});
+    return post(m, TL_ENTRY_INVOICE_PAID,
+                &(struct tl_body_invoice){.creditor = tl_bytes_str(creditor),
+                                          .currency = at->currency,
+                                          .period = at->period,
+                                          .mode = (uint8_t)at->mode,
+                                          .amount_minor = amount,
+                                          .open_minor = open,
+                                          .bank_ref = bank_ref(m)});
+}
+
+/* Each part takes as much of the change as it can.  After a failure, a repeat records the rest. */
+static enum tl_status invoice_record(const struct tl_month_end *m, const struct invoice *invoice)
+{
+    int64_t left = invoice->paid_minor - invoice->recorded_minor;
+    enum tl_status status = TL_OK;
+
+    if (left == 0)
+        tl_inform(tl_workspace_listener(m->ws), NULL, "that total is already recorded as paid");
+    for (size_t i = 0; i < invoice->parts && status == TL_OK; i++) {
+        const struct tl_month *at = invoice->part[i].month;
+        const int64_t paid = at->sums.invoice_paid_minor;
+        const int64_t open = invoice->part[i].total_minor - paid;
+        const int64_t amount = left > open ? open : left < -paid ? -paid : left;
+
+        if (amount != 0)
+            status = part_record(m, at, amount, open - amount);
+        left -= amount;
+    }
+    return status;
 }
 
 /* ---- both ---- */
@@ -185,14 +218,14 @@ static enum tl_status selection_check(const struct tl_month_end *m)
 
 enum tl_status tl_month_end_record(const struct tl_month_end *m)
 {
-    struct invoice invoice = {.month = NULL};
+    struct invoice invoice = {.parts = 0};
     enum tl_status status = selection_check(m);
 
     if (status == TL_OK && m->request->invoice_paid != NULL)
         status = invoice_check(m, &invoice);
     for (size_t i = 0; status == TL_OK && m->request->record && i < m->balances.statements; i++)
         status = remit(m, &m->balances.statement[i]);
-    if (status == TL_OK && invoice.month != NULL)
+    if (status == TL_OK && invoice.parts > 0)
         status = invoice_record(m, &invoice);
     return tl_why_wrap(m->why, status, "cannot record %04u-%02u", (unsigned)(m->period / 100),
                        (unsigned)(m->period % 100));
