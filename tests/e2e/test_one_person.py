@@ -165,6 +165,9 @@ def stop_by_text(agency):
     for channel in ("sms", "voice"):
         agency.run("submit", "OPT_OUT", "--set", f"channel={channel}", case="F1", date=DAY)
     expect(all(refused()), f"after STOP: {refused()}")
+    person(agency, "report", "F1", "stop-calling")
+    person(agency, "undo", "F1", "stop-calling", "ended")
+    expect(all(refused()) and not cites(permit(agency, "F2"), "1006.14(h)"), f"after calls by staff resumed: {refused()}")
     person(agency, "undo", "F1", "stop-texts", "ended")
     expect(not any(refused()), f"after its undo: {refused()}")
 

@@ -253,6 +253,18 @@ static void undo_recorded_calls(struct recording *r, struct tl_act_step step, un
     tl_act_add(&r->a, step, &body);
 }
 
+/* The contract reopens recorded calls along with all calls.  While a STOP by text stands, it covers
+ * them too: 47 CFR 64.1200(a)(10). */
+static void keep_recorded_calls_closed(struct recording *r, struct tl_act_step step, uint8_t debtor)
+{
+    if ((debtor_on(r, &r->a.debt[step.debt].c)->d.closed >> TL_CHANNEL_SMS & 1u) == 0)
+        return;
+    step.type = TL_ENTRY_OPT_OUT;
+    step.what = "recorded calls stay stopped";
+    (void)snprintf(step.ref, sizeof step.ref, "calls-%.*s", (int)TL_EXT_REF_MAX - 6, r->a.ref);
+    tl_act_add(&r->a, step, &(union tl_body){.opt_out = {debtor, TL_CHANNEL_VOICE}});
+}
+
 enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                 const struct tl_consumer_undo_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
@@ -282,6 +294,8 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
             tl_act_add(&r.a, step, &body);
             if (request->fact == TL_FACT_STOP_TEXTS)
                 undo_recorded_calls(&r, step, body);
+            if (request->fact == TL_FACT_STOP_CALLING)
+                keep_recorded_calls_closed(&r, step, body.protection_end.debtor);
         }
     }
     if (r.a.steps == 0)
