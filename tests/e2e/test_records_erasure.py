@@ -1,5 +1,6 @@
 """After an erasure, no file of the member or its users has anything of the person."""
 import contextlib
+import pathlib
 import sqlite3
 
 from consortium import expect, wait_until
@@ -29,6 +30,14 @@ def leave_stray(clerk):
     clerk.run(*words, code=8)
 
 
+def leave_request(office, case):
+    """What a debtor asked on the portal during an outage, with the columns that an erasure reads."""
+    path, = pathlib.Path(office.base).rglob("records.db")
+    with contextlib.closing(sqlite3.connect(path)) as records, records:
+        records.execute("CREATE TABLE request (case_id TEXT, sealed BLOB, result INTEGER)")
+        records.execute("INSERT INTO request VALUES (?, ?, 0)", (case, b"123 Mill Road"))
+
+
 def records_erasure(build, rng):
     with Office(build, ERASABLE) as office:
         office.start()
@@ -44,6 +53,7 @@ def records_erasure(build, rng):
         (ann.home / "a.csv").unlink()
         person = (b"CUSTOMER123X", b"INV-123", b"Example Works 123", b"123 Mill Road")
         expect(len(holding(office.base, person)) == 3, f"the search misses files: {holding(office.base, person)}")
+        leave_request(office, case)
         # A connection that stays open keeps the log file.
         with contextlib.closing(sqlite3.connect(bob.home / "named.db")) as reader:
             reader.execute("SELECT count(*) FROM name").fetchall()

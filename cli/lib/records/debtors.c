@@ -3,6 +3,8 @@
 
 #include "labels.h"
 
+#include "tl/requests.h"
+
 static const char *const steps[] = {
     /* `id` is the alias of a secret. */
     "CREATE TABLE debtor_link (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER NOT NULL,"
@@ -40,6 +42,11 @@ void tl_debtor_tables_erase(struct tl_records *records, const struct tl_id *id)
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
 
+    /* A request that waits for the ledger would bring the person's words and addresses back. */
+    if (tl_db_has(records->db, "request"))
+        tl_db_put(records->db,
+                  "UPDATE request SET sealed = NULL, result = ? WHERE case_id = ? AND result = 0",
+                  (const struct tl_cell[]){tl_cell_int(TL_REQUEST_REFERRED), cell}, 2);
     if (!tl_debtor_tables_exist(records))
         return;
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE case_id = ?", &cell, 1);
