@@ -72,7 +72,13 @@ bool tl_violation_voids(struct tl_bytes why)
                                           "a judgment without a suit before it",
                                           "there is no judgment to satisfy",
                                           "there is no judgment to vacate",
-                                          "there is no suit to dismiss"};
+                                          "there is no suit to dismiss",
+                                          "too many members found time zones",
+                                          "the case has no personal data",
+                                          "attested without an order",
+                                          "attested for another version of the data",
+                                          "attested without a copy of the key overwritten",
+                                          "attested already, or never a holder"};
 
     for (size_t i = 0; i < sizeof voiding / sizeof voiding[0]; i++)
         if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
