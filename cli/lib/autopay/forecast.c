@@ -42,6 +42,7 @@ struct forecasting {
     int32_t noticed_on; /* notices up to this day have been used */
     int32_t used_on;
     int64_t pending_minor; /* of debits that the balance does not show yet */
+    int64_t waiting_minor; /* of receipts in the bank inbox */
 };
 
 static int32_t later(int64_t a, int64_t b)
@@ -193,6 +194,11 @@ static void schedule(struct forecasting *f, struct tl_debit debit, int32_t from_
     }
     if (f->stop != NULL || coming.debit.settle_on > until_on) {
         refuse(f, debit, f->stop != NULL ? f->stop : "it is too late to debit this installment");
+        return;
+    }
+    if (f->waiting_minor > 0 &&
+        debit.amount_minor > tl_case_net(&f->debt.c) - f->pending_minor - f->waiting_minor) {
+        refuse(f, debit, "a receipt that may pay this debt off waits in the bank inbox");
         return;
     }
     tell(f, &coming);
@@ -350,6 +356,8 @@ static const char *stop_of(const struct forecasting *f)
         return "a return stopped the debits until they are authorized again";
     if (f->facets.f.bounces > 2 && f->facets.f.debited_on == TL_DATE_NONE)
         return "three debits in a row were returned, so they must be authorized again";
+    if (f->authority.plan_ended)
+        return "its plan was ended, so the debits must be authorized again";
     if (f->debt.c.disputes.count > 0)
         return "the debt is disputed";
     if (tl_policy_blocked(f->policy, &f->debt.c, TL_CLASS_CONTACT))
@@ -399,6 +407,9 @@ static void forecast_case(struct forecasting *f)
     f->stop = f->authority.ours ? stop_of(f) : "the debtor authorized another member";
     if (f->stop == NULL && tl_json_get(f->in_doubt, hex) != NULL)
         f->stop = "a return that may be this debtor's waits in the bank inbox";
+    if (f->stop == NULL && tl_debit_portal_pays(f->d, &id))
+        f->stop = "a payment on the portal is on its way";
+    f->waiting_minor = tl_debit_receipts_wait(f->d, &id);
     f->rows = tl_debits_where(f->d, "case_id = ?", &id, 1);
     f->parts = tl_installments_of(f->d->book, c);
     take_rows(f);
@@ -427,7 +438,8 @@ static bool take_authority(void *host, const struct tl_db_row *row)
     struct tl_authorization one = {.leaf = row->cell[1].number,
                                    .ours =
                                        tl_bytes_eq(row->cell[3].bytes, tl_bytes_str(all->member)),
-                                   .by_card = row->cell[4].number != 0};
+                                   .by_card = row->cell[4].number != 0,
+                                   .plan_ended = row->cell[5].number != 0};
 
     if (!tl_cell_to_case(&one.case_id, &row->cell[0]) ||
         !tl_date_parse(row->cell[2].bytes, &one.on))
@@ -442,7 +454,8 @@ static bool take_authority(void *host, const struct tl_db_row *row)
 
 #define AUTHORITIES(condition)                                                                     \
     "SELECT l.case_id, l.leaf, l.date, l.author, CASE WHEN l.ref LIKE '" TL_CARD_PREFIX            \
-    "%' THEN 1 ELSE 0 END"                                                                         \
+    "%' THEN 1 ELSE 0 END, (SELECT count(*) FROM leaf e WHERE e.case_id = l.case_id AND e.leaf >"  \
+    " l.leaf AND e.type = 'PLAN_END' AND e.void = 0)"                                              \
     " FROM case_now c JOIN leaf l ON l.case_id ="                                                  \
     " c.case_id WHERE l.type = 'AUTOPAY_AUTHORISE' AND l.void = 0 AND " condition                  \
     " ORDER BY l.case_id, l.leaf"

@@ -39,7 +39,8 @@ struct tl_authorization {
     int64_t leaf; /* 0: there is none */
     int32_t on;
     bool ours;
-    bool by_card; /* it is for a saved card, so no bank account is debited */
+    bool plan_ended; /* a person has ended a plan since */
+    bool by_card;    /* it is for a saved card, so no bank account is debited */
 };
 struct tl_authorization tl_authorization_of(struct tl_debiting *d, const struct tl_id *case_id);
 

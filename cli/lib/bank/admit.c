@@ -85,6 +85,37 @@ static void id_of(char out[TL_ITEM_ID + 1u], const struct admitting *a, const st
     tl_bank_line_id(out, &a->b->records->key, &e->hash, e->alike, e->line[line].detail);
 }
 
+static struct tl_item *item_of(const struct admitting *a, const struct entry *e)
+{
+    char id[TL_ITEM_ID + 1u];
+
+    id_of(id, a, e, 0);
+    return tl_banking_item(a->b, id);
+}
+
+static bool is_other_check(const struct entry *e)
+{
+    return e->known != NULL && e->line->check[0] != '\0' && e->known->line.check[0] != '\0' &&
+           strcmp(e->line->check, e->known->line.check) != 0;
+}
+
+/* The identity leaves out the check number.  An entry whose identity another check has takes a free
+ * one, past those of the file's like entries, and may then still find its twin. */
+static void identify(const struct admitting *a, struct entry *alike, size_t count)
+{
+    uint64_t next = count;
+
+    for (struct entry *e = alike; e < alike + count; e++) {
+        e->known = item_of(a, e);
+        for (bool taken = is_other_check(e); taken; taken = e->known != NULL) {
+            e->alike = next++;
+            e->known = item_of(a, e);
+        }
+        if (e->known != NULL)
+            e->known->in_file = true;
+    }
+}
+
 /* Lists the register's entries that the file does not have as they are. */
 static void known_list(struct admitting *a)
 {
@@ -93,13 +124,10 @@ static void known_list(struct admitting *a)
     tl_banking_order_ids(a->b);
     for (size_t i = 0; i < all->count; i++)
         all->item[i]->in_file = false;
-    for (size_t i = 0; i < a->own; i++) {
-        char id[TL_ITEM_ID + 1u];
-
-        id_of(id, a, &a->entry[i], 0);
-        a->entry[i].known = tl_banking_item(a->b, id);
-        if (a->entry[i].known != NULL)
-            a->entry[i].known->in_file = true;
+    for (size_t from = 0, to = 1; from < a->own; from = to++) {
+        while (to < a->own && a->entry[to].alike > 0)
+            to++;
+        identify(a, &a->entry[from], to - from);
     }
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];

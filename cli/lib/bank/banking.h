@@ -116,6 +116,9 @@ TL_MUST_USE enum tl_status tl_banking_post(struct tl_banking *b, struct tl_why *
 bool tl_bank_is_report(const char *format);
 /* The payment is one of the member's own debits. */
 bool tl_banking_is_debit(const struct tl_banking *b, const struct tl_share *share);
+/* For the undo of an entry that confirmed or returned debits: they forget it.  True: it alone has
+ * reversed a debit's payment, which is now its share, so that the reversal can be undone. */
+bool tl_banking_release_debits(struct tl_banking *b, struct tl_item *item, struct tl_why *why);
 /* In the register's transaction, the debits follow the returns that were matched, assigned or
  * undone.  After it, tl_banking_settle_debits makes the ledger follow the debits. */
 TL_MUST_USE enum tl_status tl_banking_follow_returns(struct tl_banking *b, struct tl_why *why);

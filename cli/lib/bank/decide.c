@@ -195,7 +195,7 @@ static void undo(struct tl_deciding *d)
     if (d->status != TL_OK || item->state == TL_ITEM_UNDOING)
         return;
     tl_db_put(d->b.records->db, "DELETE FROM bank_payer WHERE entry = ?", &id, 1);
-    if (posted)
+    if (posted || tl_banking_release_debits(&d->b, item, d->why))
         tl_item_end(item, TL_ITEM_UNDOING, item->chosen.reason);
     else
         reopen(item);

@@ -57,6 +57,37 @@ enum tl_status tl_banking_follow_returns(struct tl_banking *b, struct tl_why *wh
     return a.d.status;
 }
 
+static void give_share(struct tl_banking *b, struct tl_item *item, const struct tl_debit *debit)
+{
+    item->chosen = tl_choice_new(&b->all, 1, item->chosen.reason, true);
+    item->chosen.share[item->chosen.count++] =
+        (struct tl_share){.id = debit->case_id,
+                          .debt = tl_bank_debt_find(&b->all.debts, &debit->case_id),
+                          .minor = debit->amount_minor,
+                          .payment = tl_pool_text(&b->all.debts.pool, tl_bytes_str(debit->id))};
+}
+
+bool tl_banking_release_debits(struct tl_banking *b, struct tl_item *item, struct tl_why *why)
+{
+    const struct tl_cell id = tl_cell_text(item->id);
+    struct tl_debiting d;
+    struct tl_debits list;
+    bool reversed;
+
+    if (item->state != TL_ITEM_RECORDED || !tl_debits_in_use(b->records->db))
+        return false;
+    tl_debiting_join(&d, b->ws, b->book, why);
+    list = tl_debits_where(&d, "charged = ? AND state = 1", &id, 1);
+    reversed = list.count == 1 && list.item->posted &&
+               tl_debit_returned_only_by(list.item, &item->line, item->chosen.reason);
+    if (reversed)
+        give_share(b, item, list.item);
+    tl_mem_free(list.item);
+    tl_db_put(b->records->db, "UPDATE debit SET charged = '' WHERE charged = ?", &id, 1);
+    tl_db_put(b->records->db, "UPDATE debit SET credit = '' WHERE credit = ?", &id, 1);
+    return reversed;
+}
+
 enum tl_status tl_banking_settle_debits(struct tl_banking *b, struct tl_why *why)
 {
     struct tl_debiting d;

@@ -62,10 +62,11 @@ struct tl_item {
     const struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
     bool stored;                       /* the register had it, in this state: */
     enum tl_item_state was;
-    bool seen;    /* a file of this run has it */
-    bool in_file; /* the file at hand has it */
-    bool echoed;  /* it is a report's, and a statement of this run has it too */
-    bool dirty;   /* to be written */
+    bool seen;      /* a file of this run has it */
+    bool in_file;   /* the file at hand has it */
+    bool echoed;    /* it is a report's, and a statement of this run has it too */
+    bool dirty;     /* to be written */
+    bool own_debit; /* a foreign payment that one of the member's debits has made */
 };
 
 struct tl_items {

@@ -236,6 +236,7 @@ static void add_foreign(struct joining *j, size_t from, size_t to)
     item->chosen = choice_of(j, from, to);
     item->place = paid->party;
     item->reversed = paid->reversed;
+    item->own_debit = tl_banking_is_debit(j->b, &paid->share);
     item->line.currency = j->b->all.debts.debt[paid->share.debt].currency;
     item->line.booked_on = paid->on;
     item->line.amount_minor = tl_choice_sum(&item->chosen);

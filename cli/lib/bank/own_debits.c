@@ -84,13 +84,18 @@ struct naming {
     const struct tl_clues *clues;
 };
 
-static bool names(const void *host, const struct tl_id *case_id)
+static enum tl_answer_tie tie(const void *host, const struct tl_id *case_id)
 {
     const struct naming *n = host;
     const uint32_t debt = tl_bank_debt_find(n->debts, case_id);
 
-    return debt != TL_NO_DEBT &&
-           (tl_clues_mention(n->clues, debt) || tl_clues_name(n->clues, &n->debts->debt[debt]));
+    if (debt != TL_NO_DEBT && tl_clues_mention(n->clues, debt))
+        return TL_TIE_ITS;
+    if (n->clues->strong)
+        return TL_TIE_OTHER_INVOICE;
+    if (debt != TL_NO_DEBT && tl_clues_name(n->clues, &n->debts->debt[debt]))
+        return TL_TIE_ITS;
+    return n->clues->named ? TL_TIE_OTHER_CUSTOMER : TL_TIE_NONE;
 }
 
 static void settle_items(struct tl_answering *a, const struct tl_banking *b)
@@ -99,14 +104,14 @@ static void settle_items(struct tl_answering *a, const struct tl_banking *b)
     enum turn *turns = tl_mem_new(b->all.count + 1u, sizeof *turns);
     const struct naming naming = {&b->all.debts, clues};
 
-    a->names = names;
     a->host = &naming;
     for (size_t i = 0; i < b->all.count; i++)
         turns[i] = is_open(b->all.item[i]) ? turn_of(b, b->all.item[i], clues) : TURNS;
     for (enum turn turn = REPORTS; turn < TURNS; turn++) {
         a->nameless = turn == NAMELESS;
+        a->tie = turn == CREDITS || turn == NAMED ? tie : NULL;
         for (size_t i = 0; i < b->all.count; i++) {
-            if (turns[i] == turn && turn == NAMED)
+            if (turns[i] == turn && a->tie != NULL)
                 tl_clues_find(clues, &b->all.debts, &b->all.item[i]->line);
             if (turns[i] == turn)
                 settle_item(a, b->all.item[i]);

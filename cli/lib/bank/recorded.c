@@ -32,10 +32,11 @@ static bool is_free(const struct tl_item *foreign)
     return foreign->state == TL_ITEM_FOREIGN;
 }
 
-/* Only a person can tell the deposit of a cash payment from a second payment by transfer. */
+/* Only a person can tell the deposit of a cash payment from a second payment by transfer.  The same
+ * holds for an own debit: what is certain about those has been settled before. */
 static bool came_alike(const struct tl_item *item, const struct tl_item *foreign)
 {
-    return foreign->line.booked_on == item->line.booked_on &&
+    return foreign->line.booked_on == item->line.booked_on && !foreign->own_debit &&
            (foreign->line.method != TL_PAY_CASH || item->line.method == TL_PAY_CASH);
 }
 

@@ -68,6 +68,7 @@ enum tl_status tl_debit_account_read(struct tl_debit_account *out, struct tl_cli
     if (status == TL_OK) {
         tl_work_person_take(&person, &data);
         tl_scheme_text(out->holder, sizeof out->holder, tl_bytes_str(person.name));
+        memcpy(out->debtor, out->holder, sizeof out->debtor);
         tl_wipe(&person, sizeof person);
     }
     while (status == TL_OK && tl_list_next(&data.fields, &tl_personal_field_record, &field))

@@ -18,6 +18,7 @@ struct tl_debit_account {
     char holder[71];
     char mandate[40];
     char signed_on[12];
+    char debtor[71]; /* the holder unless another is named; not stored */
 };
 
 /* tl_debit_account_read fills in defaults, and leaves `number` empty if the vault has no account

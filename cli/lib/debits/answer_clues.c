@@ -15,36 +15,63 @@
 #define NAME_MOST  15u /* that every bank shows */
 
 /* Capitals and digits only, because banks break lines inside words. */
-static void fold(char out[TEXT_BYTES], const char *text)
+struct folded {
+    char text[TEXT_BYTES];
+    bool edge[TEXT_BYTES]; /* a word or a number begins here, or the text ends */
+};
+
+static void fold(struct folded *out, const char *text)
 {
     size_t len = 0;
+    bool gap = true;
 
-    tl_scheme_text(out, TEXT_BYTES, tl_bytes_str(text));
-    for (const char *at = out; *at != '\0'; at++)
-        if (*at >= 'a' && *at <= 'z')
-            out[len++] = (char)(*at - 'a' + 'A');
-        else if ((*at >= 'A' && *at <= 'Z') || tl_is_digit((uint8_t)*at))
-            out[len++] = *at;
-    out[len] = '\0';
+    tl_scheme_text(out->text, TEXT_BYTES, tl_bytes_str(text));
+    for (const char *at = out->text; *at != '\0'; at++) {
+        const char c = *at >= 'a' && *at <= 'z' ? (char)(*at - 'a' + 'A') : *at;
+        const bool digit = tl_is_digit((uint8_t)c);
+        const bool kept = digit || (c >= 'A' && c <= 'Z');
+
+        if (kept) {
+            out->edge[len] = gap || digit != tl_is_digit((uint8_t)out->text[len - 1u]);
+            out->text[len++] = c;
+        }
+        gap = !kept;
+    }
+    out->edge[len] = true;
+    out->text[len] = '\0';
+}
+
+/* The first that begins a word, since "LTD" may stand before it; else the first. */
+static const char *id_at(const struct folded *in, const char *prefix)
+{
+    const char *found = NULL;
+
+    for (const char *at = strstr(in->text, prefix); at != NULL; at = strstr(at + 1, prefix)) {
+        if (strspn(at, TL_DEBIT_ID_LETTERS) < TL_DEBIT_ID_LENGTH)
+            continue;
+        if (in->edge[at - in->text])
+            return at;
+        found = found != NULL ? found : at;
+    }
+    return found;
 }
 
 static bool id_in(char out[TL_DEBIT_ID], const char *text, const char *prefix)
 {
-    char folded[TEXT_BYTES];
+    struct folded folded;
+    const char *at;
     const char *whole;
 
-    fold(folded, text);
-    for (const char *at = strstr(folded, prefix); at != NULL; at = strstr(at + 1, prefix)) {
-        if (strspn(at, TL_DEBIT_ID_LETTERS) < TL_DEBIT_ID_LENGTH)
-            continue;
-        (void)snprintf(out, TL_DEBIT_ID, "%.13s", at);
-        whole = strstr(text, out);
-        if (prefix[1] == 'F' && whole != NULL && whole[TL_DEBIT_ID_LENGTH] == '-' &&
-            tl_is_digit((uint8_t)whole[TL_DEBIT_ID_LENGTH + 1u]))
-            (void)snprintf(out, TL_DEBIT_ID, "%.15s", whole); /* a file has under ten batches */
-        return true;
-    }
-    return false;
+    fold(&folded, text);
+    at = id_at(&folded, prefix);
+    if (at == NULL)
+        return false;
+    (void)snprintf(out, TL_DEBIT_ID, "%.13s", at);
+    whole = strstr(text, out);
+    if (prefix[1] == 'F' && whole != NULL && whole[TL_DEBIT_ID_LENGTH] == '-' &&
+        tl_is_digit((uint8_t)whole[TL_DEBIT_ID_LENGTH + 1u]))
+        (void)snprintf(out, TL_DEBIT_ID, "%.15s", whole); /* a file has under ten batches */
+    return true;
 }
 
 bool tl_answer_id(char out[TL_DEBIT_ID], const struct tl_bank_line *line, const char *prefix)
@@ -53,46 +80,64 @@ bool tl_answer_id(char out[TL_DEBIT_ID], const struct tl_bank_line *line, const 
            id_in(out, line->reference, prefix) || id_in(out, line->text, prefix);
 }
 
-static bool has(const struct tl_bank_line *line, const char *folded)
-{
-    char text[TEXT_BYTES];
+enum fit { ANYWHERE, AT_WORD, WHOLE_WORDS };
 
-    fold(text, line->payer);
-    if (strstr(text, folded) != NULL)
-        return true;
-    fold(text, line->text);
-    return strstr(text, folded) != NULL;
+static bool text_has(const char *text, const char *part, enum fit fit)
+{
+    struct folded in;
+
+    fold(&in, text);
+    for (const char *at = strstr(in.text, part); at != NULL; at = strstr(at + 1, part)) {
+        const bool *edge = &in.edge[at - in.text];
+
+        if (fit == ANYWHERE || (edge[0] && (fit == AT_WORD || edge[strlen(part)])))
+            return true;
+    }
+    return false;
 }
 
-bool tl_answer_says(const struct tl_bank_line *line, const char *words)
+static bool has(const struct tl_bank_line *line, const char *part, enum fit fit)
+{
+    return text_has(line->payer, part, fit) || text_has(line->text, part, fit);
+}
+
+static bool has_any(const struct tl_bank_line *line, const char *words, enum fit fit)
 {
     char word[TEXT_BYTES];
-    char folded[TEXT_BYTES];
+    struct folded folded;
 
     while (*words != '\0') {
         const size_t len = strcspn(words, "|");
 
         (void)snprintf(word, sizeof word, "%.*s", (int)len, words);
-        fold(folded, word);
-        if (folded[0] != '\0' && has(line, folded))
+        fold(&folded, word);
+        if (folded.text[0] != '\0' && has(line, folded.text, fit))
             return true;
         words += len + (words[len] == '|');
     }
     return false;
 }
 
+bool tl_answer_says(const struct tl_bank_line *line, const char *words)
+{
+    return has_any(line, words, ANYWHERE);
+}
+
+bool tl_answer_begins_word(const struct tl_bank_line *line, const char *words)
+{
+    return has_any(line, words, AT_WORD);
+}
+
 static void read_holder(struct tl_answering *a, const struct tl_id *id, const char *key)
 {
     struct tl_debit_account account = {.holder = ""};
     struct tl_debit_case debt;
-    char name[TEXT_BYTES];
 
     if (tl_debit_case_load(&debt, &a->d, id) && a->d.status == TL_OK)
         a->d.status = tl_debit_account_read(&account, a->d.ws->client, &debt.c, a->d.why);
     tl_debit_case_free(&debt);
     account.holder[NAME_MOST] = '\0';
-    fold(name, account.holder);
-    tl_json_set_str(a->holders, key, name);
+    tl_json_set_str(a->holders, key, account.holder);
     tl_wipe(&account, sizeof account);
 }
 
@@ -100,13 +145,22 @@ bool tl_answer_names(struct tl_answering *a, const struct tl_bank_line *line,
                      const struct tl_debit *debit)
 {
     char key[2u * TL_ID_BYTES + 1u];
-    const char *name;
+    const char *holder;
+    struct folded name;
 
     tl_hex(key, tl_bytes(debit->case_id.b, TL_ID_BYTES));
     if (tl_json_get(a->holders, key) == NULL)
         read_holder(a, &debit->case_id, key);
-    name = tl_json_chars(tl_json_get(a->holders, key));
-    return strlen(name) >= NAME_LEAST && has(line, name);
+    holder = tl_json_chars(tl_json_get(a->holders, key));
+    fold(&name, holder);
+    /* Ann Lee is not Joann Leeds.  A long name is cut, so more of it may follow. */
+    return strlen(name.text) >= NAME_LEAST &&
+           has(line, name.text, strlen(holder) < NAME_MOST ? WHOLE_WORDS : AT_WORD);
+}
+
+enum tl_answer_tie tl_answer_tie(const struct tl_answering *a, const struct tl_debit *debit)
+{
+    return a->tie != NULL ? a->tie(a->host, &debit->case_id) : TL_TIE_NONE;
 }
 
 static bool take_last(struct tl_debit *out, struct tl_debits list)

@@ -20,6 +20,9 @@
 /* These say that the file was at fault, and not the debtor's account. */
 #define OUR_FAULTS "||FF01|FF05|DT01|TM01|BE05|AM10|AM18|NARR|"
 
+static const char is_return[] = "it is the return of a debit";
+static const char is_known_return[] = "it is the return of a debit that is reversed already";
+
 static bool is_among(const char *code, const char *codes)
 {
     char barred[16];
@@ -99,6 +102,15 @@ void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
         note_charged(a, debit, entry);
 }
 
+bool tl_debit_returned_only_by(const struct tl_debit *debit, const struct tl_bank_line *line,
+                               const char *reason)
+{
+    char code[8];
+
+    code_of(code, line);
+    return strcmp(reason, is_return) == 0 && strcmp(code, debit->code) == 0;
+}
+
 static void note_doubt(struct tl_answering *a, const struct tl_debit *debit)
 {
     if (a->item != NULL)
@@ -140,7 +152,8 @@ static struct tl_debit_answer judge(struct tl_answering *a, const struct tl_debi
         return TL_DOUBT("it names a debit that another entry has reversed");
     if (entry == NULL && went_to_another(a, debit, line->booked_on))
         return TL_DOUBT("it may be the return that a person assigned to another debit");
-    return TL_TAKEN("it is the return of a debit");
+    return TL_TAKEN(entry != NULL && debit->state == TL_DEBIT_RETURNED ? is_known_return
+                                                                       : is_return);
 }
 
 static struct tl_debit_answer take(struct tl_answering *a, const struct tl_debit *debit,
@@ -172,6 +185,35 @@ static int rank_of(const struct tl_debit *debit, const struct tl_bank_line *line
     return line->booked_on - debit->settle_on <= PROMPT_DAYS ? 1 : 2;
 }
 
+static bool is_payers(struct tl_answering *a, const struct tl_bank_line *line,
+                      const struct tl_debit *debit)
+{
+    return tl_answer_tie(a, debit) != TL_TIE_OTHER_INVOICE && tl_answer_names(a, line, debit);
+}
+
+/* A person or a report has reversed a later debit of the payer, and no entry has charged it. */
+static bool has_uncharged(struct tl_answering *a, const struct tl_bank_line *line,
+                          const struct tl_debits *list, const struct tl_debit *found)
+{
+    for (const struct tl_debit *debit = found + 1; debit < list->item + list->count; debit++)
+        if (debit->state == TL_DEBIT_RETURNED && debit->charged[0] == '\0' &&
+            is_payers(a, line, debit))
+            return true;
+    return false;
+}
+
+/* An old debit is certain only if the bank says that it returns a debit. */
+static bool is_certain(struct tl_answering *a, const struct tl_bank_line *line, const char *entry,
+                       const struct tl_debits *list, const struct tl_debit *found)
+{
+    if (found->state == TL_DEBIT_RETURNED)
+        return true;
+    if (line->doubt[0] != '\0' || tl_answer_tie(a, found) == TL_TIE_OTHER_CUSTOMER ||
+        (entry != NULL && has_uncharged(a, line, list, found)))
+        return false;
+    return rank_of(found, line, entry) < 2 || line->method == TL_PAY_DIRECT_DEBIT;
+}
+
 static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
@@ -188,16 +230,17 @@ static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_ba
 
     for (int rank = 0; rank <= 2 && count == 0; rank++)
         for (const struct tl_debit *debit = list.item; debit < list.item + list.count; debit++)
-            if (rank_of(debit, line, entry) == rank && tl_answer_names(a, line, debit)) {
+            if (rank_of(debit, line, entry) == rank && is_payers(a, line, debit)) {
                 found = debit;
                 count++;
                 note_doubt(a, debit);
             }
     if (count > 1 && entry != NULL && found->state == TL_DEBIT_RETURNED)
         count = 1; /* each is reversed already, so any will do */
-    /* An old debit is certain only if the bank says that it returns a debit. */
-    if (count == 1 && (rank_of(found, line, entry) < 2 || line->method == TL_PAY_DIRECT_DEBIT))
+    if (count == 1 && is_certain(a, line, entry, &list, found))
         answer = take(a, found, line, entry);
+    else if (count > 0 && line->doubt[0] != '\0')
+        answer = TL_DOUBT(line->doubt);
     else if (count > 0)
         answer = TL_DOUBT("it may return one of this payer's debits; reverse that payment");
     tl_mem_free(list.item);
@@ -214,7 +257,7 @@ static const struct tl_debit *one_of(const struct tl_answering *a, const struct 
     for (const struct tl_debit *debit = list->item; debit < list->item + list->count; debit++)
         if (debit->amount_minor == -line->amount_minor &&
             (code[0] == '\0' || strcmp(code, debit->code) == 0) &&
-            (a->nameless || a->names(a->host, &debit->case_id)))
+            (a->nameless || tl_answer_tie(a, debit) == TL_TIE_ITS))
             return debit;
     return NULL;
 }
@@ -249,7 +292,7 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
     if (one != NULL) {
         note_charged(a, one, entry);
         tl_mem_free(list.item);
-        return TL_TAKEN("it is the return of a debit that is reversed already");
+        return TL_TAKEN(is_known_return);
     }
     for (int32_t on = -CHARGE_DAYS; on <= CHARGE_DAYS && a->nameless && !fits; on++) {
         day = line->booked_on + on;
@@ -274,7 +317,7 @@ struct tl_debit_answer tl_answer_return(struct tl_answering *a, const struct tl_
         return take(a, &debit, line, entry);
     if (line->check[0] != '\0' || line->method == TL_PAY_CHECK || line->method == TL_PAY_CARD ||
         !tl_scheme_of(&scheme, line->currency) ||
-        (line->kind != TL_LINE_RETURN && !tl_answer_says(line, RETURN_WORDS)))
+        (line->kind != TL_LINE_RETURN && !tl_answer_begins_word(line, RETURN_WORDS)))
         return TL_NO_ANSWER;
     answer = by_name(a, line, entry, scheme);
     return answer.kind == TL_ANSWER_NONE && entry != NULL ? by_lump(a, line, entry, scheme)

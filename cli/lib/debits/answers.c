@@ -122,15 +122,19 @@ static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct
         TL_TAKEN("it is the sum of debits, which are posted one by one");
     bool live = false;
     bool open = true;
+    bool foreign = true; /* the line names a customer or an invoice, and none of these */
 
     for (size_t i = 0; i < list.count; i++) {
         live = live || list.item[i].state != TL_DEBIT_CANCELED;
         open = open && list.item[i].credit[0] == '\0';
+        foreign = foreign && tl_answer_tie(a, &list.item[i]) > TL_TIE_ITS;
     }
     if (!named && !is_collection(a, line, lump->scheme))
         answer = !live || !open || is_another(a, line, lump->scheme)
                      ? TL_NO_ANSWER
                      : TL_DOUBT("it may be the sum of that day's debits, which are posted already");
+    else if (!named && foreign)
+        answer = TL_DOUBT("it is the sum of that day's debits, but names another debt");
     else if (!live)
         answer = TL_DOUBT("it fits debits that were canceled here, and may be debited again");
     else if (!open)
@@ -194,11 +198,17 @@ static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_ba
                                             cells, 4);
     struct tl_debit_answer answer = TL_NO_ANSWER;
 
-    for (size_t i = 0; i < list.count && answer.kind == TL_ANSWER_NONE; i++)
-        if (tl_answer_names(a, line, &list.item[i]))
-            answer = is_collection(a, line, scheme)
-                         ? by_id(a, &list.item[i], line, entry)
-                         : TL_DOUBT("it may be this payer's debit, which is posted already");
+    for (const struct tl_debit *debit = list.item; debit < list.item + list.count; debit++) {
+        const enum tl_answer_tie tie = tl_answer_tie(a, debit);
+
+        if (tie != TL_TIE_ITS && !tl_answer_names(a, line, debit))
+            continue;
+        if (tie != TL_TIE_OTHER_INVOICE && is_collection(a, line, scheme)) {
+            answer = by_id(a, debit, line, entry);
+            break;
+        }
+        answer = TL_DOUBT("it may be this payer's debit, which is posted already");
+    }
     tl_mem_free(list.item);
     return answer;
 }

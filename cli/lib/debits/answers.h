@@ -17,7 +17,15 @@ enum tl_debit_answer_kind {
 
 struct tl_debit_answer {
     enum tl_debit_answer_kind kind;
-    const char *reason; /* static text */
+    const char *reason; /* static text, or the line's own doubt */
+};
+
+/* What a line's words say about a case. */
+enum tl_answer_tie {
+    TL_TIE_NONE,           /* they name no customer and no invoice */
+    TL_TIE_ITS,            /* they name its invoice, or its customer and no other invoice */
+    TL_TIE_OTHER_CUSTOMER, /* who may still be its account's holder */
+    TL_TIE_OTHER_INVOICE
 };
 
 struct tl_answering {
@@ -25,8 +33,8 @@ struct tl_answering {
     bool dry_run;
     const char *item; /* the register's entry for the line at hand; or NULL */
     bool nameless;    /* that line names no customer and no invoice */
-    /* Otherwise: it names the customer or the invoice of this case. */
-    bool (*names)(const void *host, const struct tl_id *case_id);
+    /* Of that line; NULL for a report's. */
+    enum tl_answer_tie (*tie)(const void *host, const struct tl_id *case_id);
     const void *host;
     struct tl_originator originator[TL_SCHEMES];
     struct tl_lump *lump; /* answers.c */
@@ -47,12 +55,19 @@ void tl_answering_end(struct tl_answering *a);
 void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
                           const struct tl_bank_line *line, const char *entry);
 
+/* Only this line's entry says that the debit came back: no report has added a code. */
+bool tl_debit_returned_only_by(const struct tl_debit *debit, const struct tl_bank_line *line,
+                               const char *reason);
+
 /* ---- for answer_*.c ---- */
 
 /* Finds an id with the prefix in the line's references or text.  A file's may be a batch's. */
 bool tl_answer_id(char out[TL_DEBIT_ID], const struct tl_bank_line *line, const char *prefix);
 /* The line's payer or text has one of the words, which are capitals between bars. */
 bool tl_answer_says(const struct tl_bank_line *line, const char *words);
+/* The same, where a word of the line begins with it: RTN is in "Courtney" too. */
+bool tl_answer_begins_word(const struct tl_bank_line *line, const char *words);
+enum tl_answer_tie tl_answer_tie(const struct tl_answering *a, const struct tl_debit *debit);
 /* It names the debit's account holder.  This reads the vault. */
 bool tl_answer_names(struct tl_answering *a, const struct tl_bank_line *line,
                      const struct tl_debit *debit);

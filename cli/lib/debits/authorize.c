@@ -69,6 +69,7 @@ static void take_number(char *out, size_t cap, const char *text, size_t len)
 static void take_typed(struct tl_debit_account *account, const struct authorizing *z)
 {
     const char *text = z->request->account + strspn(z->request->account, SEPARATORS);
+    char number[sizeof account->number];
 
     if (z->scheme == TL_SCHEME_ACH) {
         const size_t len = strcspn(text, SEPARATORS);
@@ -77,7 +78,11 @@ static void take_typed(struct tl_debit_account *account, const struct authorizin
         text += len + strspn(text + len, SEPARATORS);
         (void)snprintf(account->kind, sizeof account->kind, "CHECKING");
     }
-    take_number(account->number, sizeof account->number, text, strlen(text));
+    take_number(number, sizeof number, text, strlen(text));
+    if (account->number[0] != '\0' && strcmp(number, account->number) != 0)
+        memcpy(account->holder, account->debtor, sizeof account->holder);
+    (void)snprintf(account->number, sizeof account->number, "%s", number);
+    tl_wipe(number, sizeof number);
 }
 
 /* A mandate keeps its day of signing until it gets another reference. */
@@ -180,7 +185,7 @@ static bool holds_already(struct authorizing *z, const struct tl_case *c,
     return f.autopay && !f.debits_stopped && f.bounces <= 2 &&
            f.autopay_minor == body->amount_minor && f.autopay_varies == body->varies &&
            (!z->request->first_on.given || f.autopay_from_on == body->first_on) && last.ours &&
-           !last.by_card;
+           !last.by_card && !last.plan_ended;
 }
 
 static void warn_of_grace(const struct authorizing *z, const struct tl_act_debt *debt)
@@ -220,6 +225,25 @@ static void check_sent(struct authorizing *z, const struct tl_act_debt *debt)
                 "a debit of '%s' settles on %s, before the first day of this authorization; "
                 "record it on that day or later",
                 debt->number, day);
+}
+
+/* The contract takes the entry that comes last, whatever its date. */
+static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
+{
+    char hex[TL_ACT_HEX];
+    char day[11];
+
+    tl_date_text(day, z->a.on);
+    if (z->request->target.on.given &&
+        tl_db_number(
+            z->a.book->db,
+            "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_REVOKE' AND"
+            " void = 0 AND date > ?",
+            (const struct tl_cell[]){tl_cell_text(tl_act_hex(hex, debt)), tl_cell_text(day)}, 2,
+            0) > 0)
+        tl_act_fail(&z->a, TL_ERR_REFUSED, NULL,
+                    "the debtor of '%s' revoked the debits after %s; get a new authorization",
+                    debt->number, day);
 }
 
 static void authorize(struct authorizing *z, size_t at)
@@ -300,8 +324,10 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
     if (a->status == TL_OK)
         choose_debts(&z);
     for (size_t i = 0; i < a->debts && a->status == TL_OK; i++)
-        if (a->debt[i].share > 0)
+        if (a->debt[i].share > 0) {
             check_sent(&z, &a->debt[i]);
+            check_revoked(&z, &a->debt[i]);
+        }
     tl_act_name(a, "autopay", z.amount);
     for (size_t i = 0; i < a->debts && a->status == TL_OK; i++)
         if (a->debt[i].share > 0)

@@ -92,16 +92,35 @@ static void send_entries(struct settling *s)
                    &(struct tl_body_return_code){.payment = name, .code = code});
 }
 
+static bool take_day(void *host, const struct tl_db_row *row)
+{
+    return !tl_date_parse(row->cell[0].bytes, host);
+}
+
+/* The bank's entry for the return is looked for around this day. */
+static int32_t reversed_on(const struct settling *s)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &s->debit->case_id),
+                                    tl_cell_text(s->debit->id)};
+    int32_t day = s->d->today;
+
+    tl_db_few(s->d->book->db,
+              "SELECT date FROM leaf WHERE case_id = ? AND ref = ? AND type = 'PAYMENT_REVERSAL'"
+              " AND void = 0 ORDER BY leaf DESC",
+              cells, 2, &(struct tl_db_visitor){take_day, &day});
+    return day;
+}
+
 static void note_reversed_by_hand(struct settling *s)
 {
-    const struct tl_cell cells[] = {tl_cell_int(TL_DEBIT_RETURNED), tl_cell_int(s->d->today),
-                                    tl_cell_text(s->debit->id), tl_cell_int(TL_DEBIT_SENT)};
-
     if (s->debit->state == TL_DEBIT_SENT &&
         tl_debit_on_ledger(s->d, s->c, TL_ENTRY_PAYMENT_REVERSAL, s->debit))
-        tl_db_put(s->d->db,
-                  "UPDATE debit SET state = ?, returned_on = ? WHERE id = ? AND state = ?", cells,
-                  4);
+        tl_db_put(
+            s->d->db, "UPDATE debit SET state = ?, returned_on = ? WHERE id = ? AND state = ?",
+            (const struct tl_cell[]){tl_cell_int(TL_DEBIT_RETURNED), tl_cell_int(reversed_on(s)),
+                                     tl_cell_text(s->debit->id), tl_cell_int(TL_DEBIT_SENT)},
+            4);
 }
 
 static void send_all(struct settling *s, const struct tl_debits *list)
