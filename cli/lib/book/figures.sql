@@ -40,6 +40,8 @@ SELECT substr(p.paid_on, 1, 7) AS month,
 -- The same money by who received it.  Refunds and what the owner's lists left unexplained stand
 -- beside it.  Credit memos are no decrease, nor is the list that brought an invoice.  Credit that
 -- leaves a list was applied, as far as that customer's invoices fall on the same list.
+-- A list brings an invoice in two entries that follow each other.  A block may end between them,
+-- and the past that a case brings along has no heights.
 CREATE VIEW collected AS
 SELECT substr(m.date, 1, 7) AS month,
        coalesce(m.member, '(before you)') AS received_by,
@@ -70,9 +72,17 @@ SELECT substr(m.date, 1, 7) AS month,
           FROM (SELECT r.case_id, r.date, o.owner, o.currency, sum(r.amount_minor) AS net,
                        max(CASE WHEN o.charged_minor <> 0 THEN 1 ELSE 0 END) AS debt,
                        sum(CASE WHEN r.amount_minor < 0 AND EXISTS (
-                                     SELECT 1 FROM leaf g JOIN leaf l ON l.height = g.height
+                                     SELECT 1 FROM leaf g JOIN leaf l ON l.leaf = r.leaf
                                       WHERE g.case_id = r.case_id AND g.type = 'AGREEMENT'
-                                        AND g.void = 0 AND l.leaf = r.leaf)
+                                        AND g.void = 0
+                                        AND (l.height = g.height
+                                             OR (g.date = r.date AND l.rule = 'engine.listed'
+                                                 AND (g.ref LIKE 'list/%' OR g.height IS NULL)
+                                                 AND NOT EXISTS (
+                                                     SELECT 1 FROM leaf x
+                                                      WHERE x.leaf > g.leaf AND x.leaf < l.cause
+                                                        AND x.author = g.author
+                                                        AND x.ref LIKE 'list/%'))))
                                 THEN r.amount_minor ELSE 0 END) AS brought
                   FROM posting r JOIN case_now o ON o.case_id = r.case_id
                  WHERE r.kind = 'unexplained' AND o.party <> 0
@@ -128,12 +138,11 @@ SELECT substr(placed_on, 1, 7) AS month, agency, currency,
 -- an invoice that got one.  A reversal counts where its payment did, which is no first payment then.
 CREATE VIEW payment_time AS
 SELECT p.leaf, p.case_id, p.date, c.debt_class, c.product, c.currency, p.amount_minor,
-       p.paid_day - (SELECT CASE WHEN count(*) = 1 AND min(d.due_day) <> c.due_day
-                                  AND EXISTS (SELECT 1 FROM leaf l
-                                               WHERE l.case_id = p.case_id AND l.void = 0
-                                                 AND l.type IN ('DUE_DATE', 'LISTED'))
-                                 THEN c.due_day ELSE min(d.due_day) END
-                       FROM charge d WHERE d.case_id = p.case_id AND d.amount_minor > 0) AS days,
+       p.paid_day - coalesce((SELECT m.due_day FROM due_date m
+                               WHERE m.case_id = p.case_id AND m.due_day IS NOT NULL
+                               ORDER BY m.leaf DESC LIMIT 1),
+                             (SELECT min(d.due_day) FROM charge d
+                               WHERE d.case_id = p.case_id AND d.amount_minor > 0)) AS days,
        CASE WHEN p.leaf = (SELECT f.leaf FROM payment f
                             WHERE f.case_id = p.case_id AND f.amount_minor > 0
                               AND f.paid_on BETWEEN a.since AND a.until

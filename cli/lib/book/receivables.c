@@ -10,21 +10,31 @@
 enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE };
 
 /* The due date on a day is today's, unless an entry dated later may have moved it.  Then it is the
- * last one noted before that entry, or the first charge's. */
+ * last one noted before that entry, if that note has just the new due dates given up to the day.
+ * Otherwise it is the last of those, or the first charge's. */
 #define MOVER                                                                                      \
     "(SELECT min(l.leaf) FROM leaf l WHERE l.case_id = c.case_id AND l.date > a.date AND l.void =" \
     " 0 AND l.type IN ('DUE_DATE', 'LISTED', 'REAGE', 'CHARGE', 'SCHEDULE', 'INSTALMENT_DUE',"     \
     " 'PAYMENT', 'PAYMENT_SHARE', 'PAYMENT_REVERSAL', 'PLAN_ACCEPT', 'PLAN_CHOSEN',"               \
     " 'JUDGMENT'))"
 #define FIRST_DUE "(SELECT min(h.due_day) FROM charge h WHERE h.case_id = c.case_id)"
+#define MOVES     "FROM due_date m WHERE m.case_id = c.case_id AND m.due_day IS NOT NULL"
+#define MOVED_DUE "(SELECT m.due_day " MOVES " AND m.day <= a.day ORDER BY m.leaf DESC LIMIT 1)"
+/* clang-format off */
+#define NOTED_DUE                                                                                  \
+    "(SELECT d.due_day FROM day d WHERE d.case_id = c.case_id"                                     \
+    " AND (d.day <= a.day OR d.leaf < " MOVER ") AND " TL_BOOK_OF_THIS_DEBT("d")                   \
+    " AND NOT EXISTS (SELECT 1 " MOVES " AND (m.day <= a.day) <> (m.leaf <= d.leaf))"              \
+    " ORDER BY d.day DESC LIMIT 1)"
+/* clang-format on */
 #define ON_A_DAY                                                                                   \
     "(SELECT CAST(sum(p.amount_minor) AS BIGINT) FROM posting p WHERE p.case_id = c.case_id AND"   \
     " p.day > a.day),"                                                                             \
     " (SELECT CAST(sum(p.amount_minor) AS BIGINT) FROM posting p WHERE p.case_id = c.case_id AND"  \
     " p.day > a.day AND p.kind = 'accrual'),"                                                      \
-    " CASE WHEN c.due_day = " FIRST_DUE " OR " MOVER " IS NULL THEN c.due_day ELSE coalesce("      \
-    "(SELECT d.due_day FROM day d WHERE d.case_id = c.case_id AND (d.day <= a.day OR d.leaf "      \
-    "< " MOVER ") ORDER BY d.day DESC LIMIT 1), " FIRST_DUE ", c.due_day) END"
+    " CASE WHEN (c.due_day = " FIRST_DUE " AND NOT EXISTS (SELECT 1 " MOVES ")) OR " MOVER         \
+    " IS NULL THEN c.due_day ELSE coalesce(" NOTED_DUE ", " MOVED_DUE ", " FIRST_DUE               \
+    ", c.due_day) END"
 #define LAST_CONTACT                                                                               \
     "(SELECT max(t.day) FROM contact t WHERE t.case_id = c.case_id AND t.outcome IS DISTINCT FROM" \
     " 'bounced')"
@@ -89,7 +99,8 @@ static const char *cases_of(const struct tl_receivables_query *query)
         return "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND n.customer = ? AND";
     return query->case_id != NULL
                ? "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND"
-               : "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE";
+               : "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE " TL_RECEIVABLE_OURS
+                 " AND";
 }
 
 static const char *nonzero_of(const struct tl_receivables_query *query)
@@ -109,7 +120,7 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
     char date[11];
     const struct tl_cell cells[] = {tl_book_date_cell(date, day), tl_cell_int(day),
                                     tl_cell_text(only)};
-    char sql[3072];
+    char sql[4096];
 
     (void)snprintf(sql, sizeof sql,
                    "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"

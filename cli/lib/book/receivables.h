@@ -10,6 +10,10 @@
 
 #include "tl/case.h"
 
+/* A condition on `case_now c`.  A key with the audit right also sees other members' cases, which
+ * count only where a customer or a case is asked for by name. */
+#define TL_RECEIVABLE_OURS "(SELECT member FROM progress) IN (c.owner, c.holder)"
+
 /* It lives until the visitor returns. */
 struct tl_receivable {
     const char *customer;

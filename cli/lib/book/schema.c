@@ -28,6 +28,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_promise, /* after payment: says whether a debt was paid as promised */
     &tl_table_posting,
     &tl_table_charge,
+    &tl_table_due_date,
     &tl_table_contact,
     &tl_table_day,
     &tl_table_dispute,

@@ -60,6 +60,12 @@ struct tl_table {
 #define TL_BOOK_IN_BATCH                                                                           \
     "case_id IN (SELECT case_id FROM case_pending WHERE task = 0 AND case_id BETWEEN ? AND ?)"
 
+/* A condition on the row `d` of the table `day`: it is not of an agreement that was undone and
+ * then made anew.  The table `charge` has only the present agreement. */
+#define TL_BOOK_OF_THIS_DEBT(d)                                                                    \
+    "NOT EXISTS (SELECT 1 FROM charge h CROSS JOIN leaf g WHERE h.case_id = " d ".case_id AND"     \
+    " h.leaf > " d ".leaf AND g.leaf = h.leaf AND g.type = 'AGREEMENT')"
+
 extern const struct tl_table tl_table_leaf;
 extern const struct tl_table tl_table_case;
 extern const struct tl_table tl_table_pending;
@@ -67,6 +73,7 @@ extern const struct tl_table tl_table_placement;
 extern const struct tl_table tl_table_payment;
 extern const struct tl_table tl_table_posting;
 extern const struct tl_table tl_table_charge;
+extern const struct tl_table tl_table_due_date;
 extern const struct tl_table tl_table_contact;
 extern const struct tl_table tl_table_day;
 extern const struct tl_table tl_table_dispute;
@@ -109,6 +116,8 @@ struct tl_cell tl_book_day(const struct tl_cell *date);
 int32_t tl_book_date(struct tl_cell date, int32_t unless);
 /* YYYY-MM-DD, written into `room`; none for TL_DATE_NONE. */
 struct tl_cell tl_book_date_cell(char room[11], int32_t date);
+/* The leaf is an ALERT about an entry, and its text begins so. */
+bool tl_book_alerts(const struct tl_book_leaf *leaf, const char *begins);
 /* The word is one of a list that ends with NULL. */
 bool tl_book_is(const char *word, const char *const *list);
 

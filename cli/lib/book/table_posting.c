@@ -2,8 +2,9 @@
  *
  * A case's rows add up to its net balance (tl_case_net), so the rows up to a day give that day's
  * balance with every backdated entry in it.  Most leaves state their amount.  A void, a settlement
- * and the like do not: their rows are loose, and posting_settle.c works out the amounts.  Payments
- * come from table_payment.c. */
+ * and the like do not: their rows are loose, and posting_settle.c works out the amounts.  It can
+ * do so for only one row in a business day, so a loose row still states what it can.  Payments come
+ * from table_payment.c. */
 #include "posting.h"
 
 #include <string.h>
@@ -85,9 +86,13 @@ static void by_adjustment(struct tl_casebook *book, const struct tl_book_leaf *l
                           struct tl_posting *posting)
 {
     (void)book;
-    if (posting->amount_minor < 0 && says(leaf, "bucket", "principal") &&
-        !says(leaf, "reason", "waiver") && !says(leaf, "reason", "court"))
+    if (posting->amount_minor >= 0 || says(leaf, "reason", "waiver") ||
+        says(leaf, "reason", "court"))
+        return;
+    if (says(leaf, "bucket", "principal"))
         posting->kind = "credit_note";
+    else if (says(leaf, "bucket", "tax"))
+        posting->kind = "tax";
 }
 
 static void by_cancel(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -103,6 +108,8 @@ static void by_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf
 {
     (void)book;
     posting->loose = says(leaf, "outcome", "upheld_part") || says(leaf, "outcome", "upheld_full");
+    if (says(leaf, "outcome", "upheld_part"))
+        posting->amount_minor = -tl_book_amount(leaf->body, "corrected_minor");
 }
 
 static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -125,7 +132,7 @@ static bool take_undone(void *host, const struct tl_db_row *row)
 }
 
 /* An undo takes the kind of its entry's row, so that sums by kind lose the mistake.  The undo of a
- * sale, a credit note or a void is a `correction`, which counts toward sales. */
+ * sale or a credit note is a `correction`, which counts toward sales. */
 static const char *undone_kind(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                                const struct tl_json *undo)
 {
@@ -142,6 +149,23 @@ static const char *undone_kind(struct tl_casebook *book, const struct tl_book_le
               " ELSE 1 END, p.leaf DESC LIMIT 1",
               cells, 4, &(struct tl_db_visitor){take_undone, (void *)&kind});
     return kind;
+}
+
+#define LAST_VOID                                                                                  \
+    "kind = 'void' AND leaf = (SELECT max(leaf) FROM posting WHERE case_id = ? AND kind = 'void')"
+
+/* The undo brings back just what the void took, which gives the void its amount.  The two cancel
+ * out on the void's day. */
+static void undo_void(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                      struct tl_posting *posting)
+{
+    const struct tl_cell cells[] = {tl_cell_int(-posting->amount_minor), leaf->case_id};
+
+    posting->kind = "void";
+    posting->on = (int32_t)tl_db_number(book->db, "SELECT day FROM posting WHERE " LAST_VOID,
+                                        &leaf->case_id, 1, posting->on);
+    TL_BOOK_RUN(book, "UPDATE posting SET amount_minor = ?, stated_minor = NULL WHERE " LAST_VOID,
+                cells);
 }
 
 /* The entry states a credit note and a refund in full, and credit that is used changes nothing. */
@@ -168,6 +192,9 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     tl_book_entry_of(book, leaf, &entry);
     posting->kind = undo ? undone_kind(book, leaf, entry.body) : "credit_applied";
     posting->on = undo ? tl_book_date(tl_book_word(entry.body, "entry_on"), posting->on) : entry.on;
+    if (undo && posting->amount_minor > 0 &&
+        tl_book_amount(entry.body, "about") == TL_ENTRY_CANCEL_DEBT)
+        undo_void(book, leaf, posting);
     tl_book_entry_free(&entry);
 }
 
@@ -222,6 +249,10 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                   "UPDATE posting SET stated_minor = amount_minor WHERE leaf = ? AND stated_minor"
                   " IS NULL",
                   &leaf->cause, 1);
+    /* Both parties may record one answer to a dispute; the second takes nothing off. */
+    if (tl_book_alerts(leaf, "no dispute of that name is open"))
+        tl_db_put(book->db, "DELETE FROM posting WHERE leaf = ? AND kind = 'dispute'", &leaf->cause,
+                  1);
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
         if (strcmp(leaf->type, sources[i].type) == 0)
             put_source(book, leaf, &sources[i]);

@@ -93,6 +93,16 @@ static void add_deadlines(struct tl_casebook *book)
                            " VALUES ('', 0, '', 0) ON CONFLICT DO NOTHING");
 }
 
+/* The next update makes these cases' postings and due dates again. */
+static void pend_moved(struct tl_casebook *book)
+{
+    tl_db_script(
+        book->db,
+        "INSERT INTO case_pending (task, case_id) SELECT DISTINCT 1, case_id FROM leaf"
+        " WHERE case_id IS NOT NULL AND void = 0 AND type IN ('DUE_DATE', 'LISTED', 'UNDO',"
+        " 'ADJUSTMENT', 'DISPUTE_RESOLVED')");
+}
+
 void tl_book_upgrade(struct tl_casebook *book, int64_t from)
 {
     const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
@@ -115,6 +125,9 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
                  "DROP INDEX IF EXISTS name_customer");
     tl_db_script(book->db, tl_table_pending.tables);
     tl_db_keyless(book->db, "case_pending");
+    tl_db_script(book->db, tl_table_due_date.tables);
+    if (from >= 14 && from < 22)
+        pend_moved(book);
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);
