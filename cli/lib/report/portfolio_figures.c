@@ -3,6 +3,7 @@
 #include "portfolio.h"
 
 #include "book/signers.h"
+#include "book/table.h"
 
 #include "tl/portfolio.h"
 
@@ -55,13 +56,14 @@ static const char ours[] =
 #define REVERSAL(test) \
     "EXISTS (SELECT 1 FROM payment r WHERE r.case_id = q.case_id AND r.leaf > q.leaf AND" \
     " r.amount_minor + r.earlier_minor < 0 AND " test ")"
-/* The last payment that stands and went to the debt.  An overpayment resolves a debt only by taking
- * the place of a payment that was reversed after it. */
+/* The last payment by date that stands and went to the debt.  An overpayment resolves a debt only by
+ * taking the place of a payment that was reversed after it. */
 #define RESOLVES \
-    "p.amount_minor > 0 AND p.stage IN ('paid', 'settled') AND p.leaf = (SELECT max(q.leaf) FROM" \
+    "p.amount_minor > 0 AND p.stage IN ('paid', 'settled') AND p.leaf = (SELECT q.leaf FROM" \
     " payment q WHERE q.case_id = p.case_id AND q.amount_minor + q.earlier_minor > 0" \
     " AND NOT " REVERSAL("r.entry = q.entry") \
-    " AND (" TO_DEBT("q") " <> 0 OR " REVERSAL(TO_DEBT("r") " <> 0") "))"
+    " AND (" TO_DEBT("q") " <> 0 OR " REVERSAL(TO_DEBT("r") " <> 0") ")" \
+    " ORDER BY q.paid_day DESC, q.leaf DESC LIMIT 1)"
 
 static const char paid[] =
     ", paid AS MATERIALIZED (SELECT p.case_id, p.currency, p.strategy, p.paid_on, p.amount_minor,"
@@ -148,6 +150,7 @@ static const struct tl_figure by_move = {
                " WHEN e.charged_off <> 0 THEN 8 ELSE " BAND("a.until_day - e.due_day") " END AS later"
                " FROM a CROSS JOIN case_now c" DAY_OF("s", "a.since_day - 1") DAY_OF("e", "a.until_day")
                " WHERE coalesce(c.undone, 0) = 0 AND s.stage NOT IN " ENDED
+               " AND " TL_BOOK_OF_THIS_DEBT("s")
                " AND (" OWNED " OR " PLACED_ON(">= a.since") "))"
                " SELECT moved.*, " BAND_NAME " AS grp, 1 AS cases, " ONE_IF("later = 9") " AS paid,"
                ONE_IF("later < place") " AS better, " ONE_IF("later = place") " AS same,"

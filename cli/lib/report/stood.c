@@ -71,6 +71,41 @@ static enum tl_status see_day(void *host, int32_t on, struct tl_overlay *state)
     return tl_past_cases(state, put_case, &replay, NULL);
 }
 
+static bool withdraws(const struct tl_decision *decision)
+{
+    struct tl_body_stage body;
+
+    return decision->type == TL_DECISION_STAGE_CHANGED &&
+           tl_bytes_eq(decision->rule, tl_bytes_str("engine.undo")) &&
+           tl_record_decode(&tl_body_stage_record, &body, decision->body) == TL_OK &&
+           body.to == TL_STAGE_CANCELLED;
+}
+
+/* On the days that were watched, an agreement that was undone later still stood. */
+static void drop_undone(struct tl_db *db, const struct tl_shadow_run *run, int32_t on)
+{
+    char id[2 * TL_ID_BYTES + 1];
+    char date[11];
+    struct tl_cell cells[3];
+    struct tl_decision decision;
+    struct tl_input undo;
+
+    for (size_t i = 0; i < run->decisions; i++) {
+        const struct tl_shadow_decision *made = &run->decision[i];
+
+        if (tl_record_decode(&tl_decision_record, &decision,
+                             tl_bytes(run->bytes + made->at, made->len)) != TL_OK ||
+            !withdraws(&decision) || !tl_list_next(&decision.inputs, &tl_input_record, &undo))
+            continue;
+        tl_hex(id, tl_bytes(made->case_id.b, TL_ID_BYTES));
+        cells[0] = tl_book_date_cell(date, on);
+        cells[1] = tl_cell_text(id);
+        cells[2] = tl_cell_int((int64_t)undo.leaf);
+        tl_db_put(db, "DELETE FROM stood WHERE date = ? AND case_id = ? AND opened_leaf < ?", cells,
+                  3);
+    }
+}
+
 enum tl_status tl_stood_replay(struct tl_casebook *stood, const struct tl_shadow_history *history,
                                const int32_t *days, size_t count, struct tl_why *why)
 {
@@ -83,6 +118,8 @@ enum tl_status tl_stood_replay(struct tl_casebook *stood, const struct tl_shadow
     for (size_t i = 0; i < count; i++)
         watch[i] = (struct tl_shadow_watch){days[i], see_day, stood->db};
     status = tl_shadow_play(&run, history, &plan, why);
+    for (size_t i = 0; i < count && status == TL_OK; i++)
+        drop_undone(stood->db, &run, days[i]);
     tl_shadow_run_free(&run);
     return tl_why_wrap(why, status, "cannot replay the ledger");
 }
@@ -99,10 +136,11 @@ static const char last_changes[] =
     "sees_all,"
     " member FROM progress) a CROSS JOIN case_now c JOIN day d ON d.case_id = c.case_id AND d.day ="
     " (SELECT max(e.day) FROM day e WHERE e.case_id = c.case_id AND e.day <= a.day)"
-    " WHERE (c.party <> 0"
+    " WHERE coalesce(c.undone, 0) = 0 AND (c.party <> 0"
     " OR EXISTS (SELECT 1 FROM leaf l WHERE l.case_id = c.case_id AND l.date > a.date))"
     " AND (a.sees_all <> 0 OR d.holder = a.member OR NOT EXISTS (SELECT 1 FROM placement p"
-    " WHERE p.case_id = c.case_id AND p.agency = a.member AND p.ended_on <= a.date))";
+    " WHERE p.case_id = c.case_id AND p.agency = a.member AND p.ended_on <= a.date))"
+    " AND " TL_BOOK_OF_THIS_DEBT("d");
 
 struct copying {
     struct tl_casebook *book;
