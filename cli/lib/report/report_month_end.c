@@ -169,11 +169,43 @@ static const struct tl_column dso_columns[] = {
     TL_COLUMN_END};
 static const struct tl_shape dso_shape =
     TL_REPORT_SHAPE("dso", "Days sales outstanding", dso_columns);
+
+#define OURS     "c.party <> 0 AND " TL_RECEIVABLE_OURS
+#define OF_SALES "('invoice', 'tax', 'credit_note', 'void', 'correction')"
+
 static const struct tl_question dso = {
     "SELECT c.currency, CAST(sum(p.amount_minor) AS BIGINT) FROM posting p JOIN case_now c ON"
-    " c.case_id = p.case_id WHERE c.party <> 0 AND p.day BETWEEN ? AND ? AND p.kind IN ('invoice',"
-    " 'tax', 'credit_note', 'void', 'correction') GROUP BY c.currency",
+    " c.case_id = p.case_id WHERE " OURS " AND p.day BETWEEN ? AND ? AND p.kind IN " OF_SALES
+    " GROUP BY c.currency",
     &dso_shape};
+
+/* The credit memos that lists brought, by their own dates.  What a memo's case does afterward is
+ * the use of the credit.  A credit note of the same amount on one of the customer's invoices is the
+ * same memo, if a list then showed that invoice without it or the note explained its decrease. */
+static const char listed_memos[] =
+    "SELECT currency, CAST(sum(amount) AS BIGINT) FROM (SELECT c.currency, n.customer, p.day,"
+    " sum(p.amount_minor) AS amount FROM case_now c CROSS JOIN name n CROSS JOIN posting p"
+    " WHERE " OURS " AND c.charged_minor = 0 AND c.opened_on BETWEEN ? AND ?"
+    " AND n.case_id = c.case_id AND substr(n.number, 1, 8) <> 'payment-'"
+    " AND p.case_id = c.case_id AND p.kind = 'unexplained'"
+    " AND p.date = (SELECT min(h.date) FROM charge h WHERE h.case_id = c.case_id)"
+    " GROUP BY c.case_id, c.currency, n.customer, p.day) m"
+    " WHERE amount < 0 AND NOT EXISTS (SELECT 1 FROM name n CROSS JOIN posting q CROSS JOIN"
+    " case_now i CROSS JOIN posting u WHERE n.customer = m.customer"
+    " AND q.case_id = n.case_id AND q.kind = 'credit_note' AND q.amount_minor = m.amount"
+    " AND i.case_id = n.case_id AND i.charged_minor <> 0 AND i.currency = m.currency"
+    " AND u.case_id = n.case_id AND u.kind = 'unexplained' AND u.day >= m.day"
+    " AND u.amount_minor >= -m.amount) GROUP BY currency";
+
+/* Each invoice whose void is in the period and stands, with its sales of all time. */
+static const char voided_invoices[] =
+    "SELECT c.case_id, c.record, (SELECT CAST(sum(s.amount_minor) AS BIGINT) FROM posting s"
+    " WHERE s.case_id = c.case_id AND s.kind IN " OF_SALES ")"
+    " FROM case_now c CROSS JOIN posting p WHERE " OURS " AND c.stage = 'cancelled'"
+    " AND p.case_id = c.case_id AND p.kind = 'void' AND p.day BETWEEN ? AND ?"
+    " AND p.stated_minor IS NOT NULL AND p.leaf = (SELECT max(v.leaf) FROM posting v"
+    " WHERE v.case_id = c.case_id AND v.kind = 'void')";
+
 static const char dso_method[] = "net receivables at the end / net sales in the period * days";
 
 struct outstanding {
@@ -188,9 +220,59 @@ static bool add_sales(void *host, const struct tl_db_row *row)
     struct outstanding *of =
         (struct outstanding *)host + (uint64_t)row->cell[0].number % CURRENCIES;
 
-    of->sales = row->cell[1].number;
+    of->sales += row->cell[1].number;
     of->any = true;
     return true;
+}
+
+static int64_t voided_charges(const struct tl_case *c)
+{
+    struct tl_list voided = c->voided;
+    struct tl_body_fee part;
+    int64_t sum = 0;
+
+    while (tl_list_next(&voided, &tl_body_fee_record, &part))
+        if (part.bucket != TL_BUCKET_PRINCIPAL && part.bucket != TL_BUCKET_TAX)
+            sum += part.amount_minor;
+    return sum;
+}
+
+struct voids {
+    struct tl_casebook *book;
+    struct outstanding *of;
+};
+
+/* Fees, interest and costs were never sales, so what a void took of them is added back.  The void
+ * of a partly paid invoice is a credit note that includes them, and shows as sales below zero. */
+static bool add_voided(void *host, const struct tl_db_row *row)
+{
+    const struct voids *voids = host;
+    const int64_t excess = -row->cell[2].number;
+    struct tl_case c;
+    int64_t charges;
+
+    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
+        tl_book_damaged(voids->book, "case", row->cell[0].bytes);
+        return false;
+    }
+    charges = voided_charges(&c);
+    voids->of[c.currency % CURRENCIES].sales +=
+        c.principal_charged_minor != 0 && excess > charges ? excess : charges;
+    return true;
+}
+
+static void read_sales(struct tl_casebook *book, int32_t since, int32_t until,
+                       struct outstanding *of)
+{
+    char text[2][11];
+    const struct tl_cell days[] = {tl_cell_int(since), tl_cell_int(until)};
+    const struct tl_cell dates[] = {tl_book_date_cell(text[0], since),
+                                    tl_book_date_cell(text[1], until)};
+
+    tl_db_each(book->db, dso.sql, days, 2, &(struct tl_db_visitor){add_sales, of});
+    tl_db_each(book->db, listed_memos, dates, 2, &(struct tl_db_visitor){add_sales, of});
+    tl_db_each(book->db, voided_invoices, days, 2,
+               &(struct tl_db_visitor){add_voided, &(struct voids){book, of}});
 }
 
 static bool add_receivable(void *host, const struct tl_receivable *item)
@@ -232,11 +314,10 @@ static struct tl_json *dso_row(const struct outstanding *of, int32_t since, int3
 static struct tl_json *dso_rows(struct tl_casebook *book, int32_t since, int32_t until)
 {
     const struct tl_receivables_query query = {.has_day = true, .day = until, .nonzero = true};
-    const struct tl_cell days[] = {tl_cell_int(since), tl_cell_int(until)};
     struct outstanding *of = tl_mem_new(CURRENCIES, sizeof *of);
     struct tl_json *rows = tl_json_array();
 
-    tl_db_each(book->db, dso.sql, days, 2, &(struct tl_db_visitor){add_sales, of});
+    read_sales(book, since, until, of);
     tl_receivables_each(book, &query, add_receivable, of);
     for (uint32_t currency = 0; currency < CURRENCIES; currency++) {
         struct tl_json *row = of[currency].any ? dso_row(&of[currency], since, until) : NULL;
