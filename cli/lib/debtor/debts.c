@@ -1,4 +1,5 @@
 /* Tells a debtor how each debt stands, and how its balance came about. */
+#include "left.h"
 #include "links.h"
 
 #include "base/mem.h"
@@ -214,6 +215,7 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
         return row;
     if (has_left) {
         tl_json_set_int(row, "owed_minor", 0);
+        set_amount(row, "credit_minor", tl_left_credit(t->book, &c->id));
         tl_report_set_date(row, "owed_on", tl_today());
         return row;
     }
