@@ -1,4 +1,5 @@
-"""An agency's card payment, its chargeback and its reinstatement reach the ledger after the debt was recalled."""
+"""An agency's card payment, its chargeback and its reinstatement reach the ledger after the debt was recalled.
+An overpayment on it shows, and can be refunded."""
 import portaling
 from agencies import Agencies, after, same
 from carding import Processor, hosted
@@ -14,6 +15,9 @@ def portal_recall(build, rng):
             ledger.level(AGENCY, "creditor")
             same(ledger.ask("creditor", "case", "show", "A1")["principal_minor"], minor, f"the balance; {portal.log.read_text()}")
 
+        def notes():
+            return [row["note"] for row in ledger.ask(AGENCY, "card", "list", "--waiting")["payments"]]
+
         ledger.environment["TZ"] = "UTC"
         ledger.begin("US-TX")
         ledger.load([{"number": "A1", "customer_number": "C1", "first_name": "Maya", "surname": "Able", "street": "1 Elm St", "city": "Austin",
@@ -27,6 +31,7 @@ def portal_recall(build, rng):
             p.endpoint = portal.url + "/events/stripe"
             maya = portal.sign_in("A1")
             url = hosted(maya.get("/pay").submit("Review payment", amount="200"), "Continue to pay")
+            more = hosted(maya.get("/pay").submit("Review payment", amount="500"), "Continue to pay")
             ledger.enter("creditor", "placement", "recall", "A1")
             ledger.level("creditor", AGENCY)
             payment = p.pay(url)
@@ -38,3 +43,21 @@ def portal_recall(build, rng):
             total, = ledger.ask(AGENCY, "card", "list")["totals"]
             same((total["ledger_minor"], total["waiting_minor"]), (20000, 0), "the agency's totals")
             maya.get(p.session(url)["success_url"].removeprefix(portal.url)).has("We received your payment")
+
+            payment, name = p.pay(more), p.session(more)["client_reference_id"]
+            same(notes(), ["200.00 USD was overpaid on a debt that has left you"], "the notes")
+            maya.get("/account").has("credit of $200.00")
+            ledger.run(AGENCY, "card", "refund", name, "50")
+            for _ in range(2):  # the portal's stop waits for its chores
+                portal.stop()
+                portal.start(portal.port)
+                maya.get("/account")
+            wait_until(lambda: notes() == ["150.00 USD was overpaid on a debt that has left you"], 60, "the refund")
+            p.refund(payment, 5000)
+            same(notes(), ["100.00 USD was overpaid on a debt that has left you"], "the notes after a refund at the processor")
+            ledger.level(AGENCY, "creditor")
+            ledger.enter("creditor", "customer", "refund", "A1", "100")
+            ledger.level("creditor", AGENCY)
+            p.refund(payment, 10000)
+            same(notes(), ["100.00 USD was refunded, and is owed again"], "the notes when the owner has refunded it too")
+            owes(10000)

@@ -8,6 +8,8 @@
 
 #include "actions/act.h"
 
+#include "tl/asks.h"
+
 #define TL_CARD_NOTE   320u
 #define TL_CARD_DEED   33u
 #define TL_CARD_PAGE_S 3600 /* how long a hosted page is open; the balance may change meanwhile */
@@ -92,6 +94,10 @@ enum tl_course_outcome tl_card_entry_find(struct tl_acting *a, const struct tl_i
 enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_step step,
                                           const void *body, uint64_t *leaf);
 
+/* Fills in what the ledger made of a share's entries. */
+void tl_card_effects(struct tl_acting *a, const struct tl_act_debt *debt, struct tl_course *c,
+                     size_t share);
+
 /* ---- settle.c ---- */
 
 /* The reference of an entry, which is also the name of a payment. */
@@ -103,6 +109,9 @@ int64_t tl_checkout_credit(const struct tl_course *c, size_t share);
 /* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */
 int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
                           struct tl_id *holder);
+/* Puts a note into the staff's queue, once for each key.  `message` may be "". */
+void tl_card_ask(struct tl_carding *k, const struct tl_id *case_id, const char *message,
+                 const char *key, const char *text, enum tl_urgency urgency);
 /* What a person must know, or "". */
 void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout);
 /* Brings the ledger into line with the facts, unless another program is at it.  Only for the
@@ -111,7 +120,8 @@ void tl_checkout_settle(struct tl_carding *k, const char *id);
 
 /* ---- checkout.c ---- */
 
-int64_t tl_card_coming_of(struct tl_carding *k, const struct tl_id *case_id);
+/* What the debtor has paid, or is paying, by card or bank debit, and the ledger lacks. */
+int64_t tl_card_unposted(struct tl_carding *k, const struct tl_id *case_id);
 
 /* ---- hosted.c ---- */
 

@@ -1,7 +1,9 @@
 /* Charges a saved card for the installment that is due.
  *
- * The checkout's id follows from the debt and the due date, and is the idempotency key.  It is
- * stored before the request, so each due date is charged at most once, by whichever card. */
+ * The checkout's id follows from the debt, the due date and the number of the try, and is the
+ * idempotency key.  It is stored before the request, so each try is made at most once, by whichever
+ * card.  Only a new authorization or a changed plan gets a new try, once the last has its result.
+ */
 #include "mandate.h"
 
 #include "base/mem.h"
@@ -15,34 +17,92 @@
 /* A day has begun for every debtor once it has begun in American Samoa. */
 #define LAST_ZONE_MIN (-11 * 60)
 
+/* Far to the east, that is on the next day here, when the payment would be late.  So the charge
+ * waits no longer than these hours of the member's day; the later one is for American debts. */
+#define LATEST_HOUR          12
+#define LATEST_AMERICAN_HOUR 21
+#define USD                  840
+#define CAD                  124
+
+/* `charges` and `unposted` are read before the debt.  So a payment that is posted meanwhile counts
+ * twice rather than not at all, and a charge that another program makes meanwhile is noticed. */
+struct charging {
+    const struct tl_mandate *m;
+    int64_t charges;
+    int64_t unposted;
+    struct tl_autopay_debt *debt;
+};
+
 static int64_t lesser(int64_t a, int64_t b)
 {
     return a < b ? a : b;
 }
 
-/* Only the latest: a card is never charged for arrears. */
-static const struct tl_arranged_payment *due_of(const struct tl_carding *k,
-                                                const struct tl_mandate *m,
-                                                const struct tl_arranged *plan)
+static int64_t day_begun(const struct tl_carding *k, uint16_t currency)
 {
-    const int64_t today = lesser(tl_today(), tl_moment_of(k->now_s, LAST_ZONE_MIN).date);
+    const int32_t hour = currency == USD || currency == CAD ? LATEST_AMERICAN_HOUR : LATEST_HOUR;
+    const int32_t here = tl_moment_of(k->now_s, tl_local_offset_min(k->now_s) - hour * 60).date;
+    const int32_t everywhere = tl_moment_of(k->now_s, LAST_ZONE_MIN).date;
 
+    return lesser(tl_today(), here > everywhere ? here : everywhere);
+}
+
+/* Only the latest: a card is never charged for arrears. */
+static const struct tl_arranged_payment *due_of(const struct tl_mandate *m,
+                                                const struct tl_arranged *plan, int64_t today)
+{
     for (uint32_t i = plan->count; i-- > 0;) {
         const struct tl_arranged_payment *part = &plan->payment[i];
 
-        if (part->due_on > today)
-            continue;
-        return part->due_on >= m->first_on && part->due_on + TL_MANDATE_LATE_DAYS >= today &&
-                       part->state != TL_PAYMENT_DEFERRED
-                   ? part
-                   : NULL;
+        if (part->due_on <= today)
+            return part->due_on >= m->first_on && part->state != TL_PAYMENT_DEFERRED ? part : NULL;
     }
     return NULL;
 }
 
-/* A stop that was stored before this transaction wins. */
-static void intend(struct tl_carding *k, const struct tl_mandate *m, const char *id, int64_t amount)
+static int64_t charges_of(struct tl_carding *k, const struct tl_mandate *m)
 {
+    char hex[TL_ACT_HEX];
+
+    return tl_db_number(
+        k->db,
+        "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
+        " WHERE s.case_id = ? AND c.automatic = 1",
+        TL_CELLS(tl_cell_case(hex, &m->case_id)), 0);
+}
+
+/* It has its result, and was made under another authorization or other terms. */
+static bool is_past(struct tl_carding *k, const struct charging *ch, const char *id)
+{
+    return tl_db_number(
+               k->db,
+               "SELECT count(*) FROM card_checkout c JOIN card_basis b ON b.id = c.id WHERE"
+               " c.id = ? AND c.due = c.done AND c.state IN (?, ?) AND (b.mandate <> ? OR"
+               " b.terms_leaf <> ?)",
+               TL_CELLS(tl_cell_text(id), tl_cell_int(TL_COURSE_FAILED),
+                        tl_cell_int(TL_COURSE_PAID), tl_cell_text(ch->m->id),
+                        tl_cell_int(ch->debt->terms_leaf)),
+               0) > 0;
+}
+
+static void find_try(struct tl_carding *k, const struct charging *ch, int32_t due_on,
+                     char id[TL_CARD_ID])
+{
+    const struct tl_bytes debt = tl_bytes(ch->m->case_id.b, TL_ID_BYTES);
+    char key[40];
+
+    (void)snprintf(key, sizeof key, "charge %d", (int)due_on);
+    tl_carding_id(k, id, key, debt);
+    for (unsigned nth = 2; is_past(k, ch, id); nth++) {
+        (void)snprintf(key, sizeof key, "charge %d %u", (int)due_on, nth);
+        tl_carding_id(k, id, key, debt);
+    }
+}
+
+/* A stop that was stored before this transaction wins. */
+static void intend(struct tl_carding *k, const struct charging *ch, const char *id, int64_t amount)
+{
+    const struct tl_mandate *m = ch->m;
     struct tl_checkout checkout = {.debtor = m->debtor, .automatic = true, .live = m->live};
 
     (void)memcpy(checkout.id, id, TL_CARD_ID);
@@ -51,9 +111,12 @@ static void intend(struct tl_carding *k, const struct tl_mandate *m, const char 
     checkout.course.share[checkout.course.shares++] =
         (struct tl_course_share){.case_id = m->case_id, .amount_minor = amount};
     tl_db_begin(k->db);
-    if (tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?",
-                     TL_CELLS(tl_cell_text(m->id)), -1) == TL_MANDATE_ACTIVE)
+    if (charges_of(k, m) == ch->charges &&
+        tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?",
+                     TL_CELLS(tl_cell_text(m->id)), -1) == TL_MANDATE_ACTIVE) {
         tl_checkout_insert(k, &checkout);
+        tl_basis_insert(k, id, m->id, ch->debt->terms_leaf);
+    }
     tl_carding_commit(k);
 }
 
@@ -98,54 +161,88 @@ static bool is_to_send(struct tl_carding *k, const struct tl_mandate *m,
                         TL_CELLS(tl_cell_text(checkout->id), tl_cell_text(m->id)), 0) == 1;
 }
 
-/* `coming` was read before the plan, so a payment that was posted between the two counts twice
- * rather than not at all. */
-static void charge(struct tl_carding *k, const struct tl_mandate *m, const struct tl_arranged *plan,
-                   int64_t coming)
+/* A pause, a hold or an outage outlasted the days that the authorization allows.  The debtor counts
+ * on the charge, and nothing excuses the installment. */
+static void tell_uncharged(struct tl_carding *k, const struct tl_mandate *m, const char *id,
+                           int32_t due_on)
 {
-    const struct tl_arranged_payment *part = due_of(k, m, plan);
+    char text[TL_CARD_NOTE];
+    char day[11];
+
+    tl_date_text(day, due_on);
+    (void)snprintf(text, sizeof text,
+                   "The installment of %s was not charged to the card, and it is too late to "
+                   "charge it. Ask the debtor to pay it, or move it.",
+                   day);
+    tl_card_ask(k, &m->case_id, m->message, id, text, TL_URGENCY_TODAY);
+}
+
+static void charge(struct tl_carding *k, const struct charging *ch)
+{
+    const struct tl_mandate *m = ch->m;
+    const int64_t today = day_begun(k, m->currency);
+    const struct tl_arranged_payment *part = due_of(m, &ch->debt->plan, today);
     struct tl_checkout checkout;
-    char key[24];
     char id[TL_CARD_ID];
     int64_t open;
+    int64_t amount;
+    bool in_time;
 
-    if (part == NULL || tl_autopay_debit_sent(k, &m->case_id))
+    if (part == NULL)
         return;
-    open = lesser(part->open_minor, plan->owed_minor);
-    (void)snprintf(key, sizeof key, "charge %d", (int)part->due_on);
-    tl_carding_id(k, id, key, tl_bytes(m->case_id.b, TL_ID_BYTES));
-    if (!tl_checkout_load(k, id, &checkout) && tl_carding_ok(k) &&
-        lesser(open - coming, m->most_minor) >= TL_CARD_LEAST_MINOR) {
-        intend(k, m, id, lesser(open - coming, m->most_minor));
+    open = lesser(part->open_minor, ch->debt->plan.owed_minor);
+    amount = lesser(open - ch->unposted, m->most_minor);
+    in_time = part->due_on + TL_MANDATE_LATE_DAYS >= today;
+    find_try(k, ch, part->due_on, id);
+    if (!tl_checkout_load(k, id, &checkout) && tl_carding_ok(k) && amount >= TL_CARD_LEAST_MINOR) {
+        if (in_time)
+            intend(k, ch, id, amount);
+        else
+            tell_uncharged(k, m, id, part->due_on);
         (void)tl_checkout_load(k, id, &checkout);
     }
-    if (checkout.id[0] != '\0' && tl_carding_ok(k) && is_to_send(k, m, &checkout, open))
+    if (in_time && checkout.id[0] != '\0' && tl_carding_ok(k) && is_to_send(k, m, &checkout, open))
         send_charge(k, m, &checkout);
     tl_checkout_free(&checkout);
 }
 
+/* Only this one: the debtor may be entering a card for the next arrangement. */
+static void end(struct tl_carding *k, const struct tl_mandate *m)
+{
+    char hex[TL_ACT_HEX];
+    char stop[TL_CARD_ID];
+
+    if (!tl_carding_ok(k))
+        return;
+    tl_carding_id(k, stop, "ended", tl_bytes_str(m->id));
+    tl_db_begin(k->db);
+    tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
+              TL_CELLS(tl_cell_text(stop), tl_cell_case(hex, &m->case_id), tl_cell_int(k->now_s)));
+    tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE id = ? AND state < 2",
+              TL_CELLS(tl_cell_text(m->id)));
+    tl_carding_commit(k);
+}
+
 void tl_mandate_charge(struct tl_carding *k, const char *id)
 {
-    struct tl_autopay_debt *debt;
     struct tl_mandate m;
-    char stop[TL_CARD_ID];
-    int64_t coming;
+    struct charging ch = {.m = &m};
     bool live = false;
 
     if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ACTIVE)
         return;
     k->status = k->processor->kind->is_live(k->processor, &live, k->why);
-    coming = tl_card_coming_of(k, &m.case_id);
-    debt = tl_autopay_debt_new(k, &m.case_id);
-    tl_carding_id(k, stop, "ended", tl_bytes_str(id));
-    if (!debt->authorized || strcmp(debt->mandate, id) != 0) /* revoked or replaced */
+    ch.charges = charges_of(k, &m);
+    ch.unposted = tl_card_unposted(k, &m.case_id);
+    ch.debt = tl_autopay_debt_new(k, &m.case_id);
+    if (!ch.debt->authorized || strcmp(ch.debt->mandate, id) != 0) /* revoked or replaced */
         (void)tl_carding_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
                                TL_CELLS(tl_cell_text(id)));
-    else if (!debt->ours || debt->plan.count == 0 || debt->broken != m.broken)
-        tl_stop_keep(k, &m.case_id, stop);
-    else if (!debt->held && live == m.live && tl_carding_ok(k))
-        charge(k, &m, &debt->plan, coming);
-    tl_mem_free(debt);
+    else if (!ch.debt->ours || tl_mandate_is_outlived(&m, ch.debt))
+        end(k, &m);
+    else if (!ch.debt->held && live == m.live && tl_carding_ok(k))
+        charge(k, &ch);
+    tl_mem_free(ch.debt);
     (void)tl_carding_write(k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
                            TL_CELLS(tl_cell_int(k->now_s + LOOK_S), tl_cell_text(id)));
 }

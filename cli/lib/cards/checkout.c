@@ -1,6 +1,7 @@
 /* Opens the hosted page for a payment, and tells the debtor what became of it. */
 #include "mandate.h"
 
+#include "autopay/store.h"
 #include "records/labels.h"
 #include "work/due.h"
 
@@ -140,7 +141,7 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
 }
 
 /* Facts that are not posted yet, bank payments that are pending, and charges without an answer. */
-int64_t tl_card_coming_of(struct tl_carding *k, const struct tl_id *case_id)
+static int64_t coming_of(struct tl_carding *k, const struct tl_id *case_id)
 {
     char hex[TL_ACT_HEX];
 
@@ -160,46 +161,79 @@ enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_
     struct tl_carding k;
 
     tl_carding_open(&k, ws, NULL, why);
-    *minor = tl_card_coming_of(&k, case_id);
+    *minor = coming_of(&k, case_id);
     return tl_carding_end(&k);
 }
 
-/* What waits goes to the shares in their order, as it will be posted. */
-static int64_t held_of(const struct tl_course *c, const struct tl_id *case_id)
+int64_t tl_autopay_debits_coming(struct tl_carding *k, const struct tl_id *case_id)
 {
-    int64_t waits = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+    char hex[TL_ACT_HEX];
 
-    for (size_t i = 0; i < c->shares && waits > 0; i++) {
-        const int64_t room = c->share[i].amount_minor - tl_course_posted(c, i);
-        const int64_t part = room < waits && i + 1u < c->shares ? room : waits;
+    if (!tl_carding_ok(k) || !tl_debits_in_use(k->db))
+        return 0;
+    return tl_db_number(k->db,
+                        "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit WHERE"
+                        " case_id = ? AND state = ? AND (posted = 0 OR synced <> version)",
+                        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(TL_DEBIT_SENT)), 0);
+}
 
+enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws, const struct tl_id *case_id,
+                                       int64_t *minor, struct tl_why *why)
+{
+    struct tl_carding k;
+
+    tl_carding_open(&k, ws, NULL, why);
+    *minor = coming_of(&k, case_id) + tl_autopay_debits_coming(&k, case_id);
+    return tl_carding_end(&k);
+}
+
+/* What no share has room for counts for the last. */
+static int64_t held_in(const struct tl_course *c, const struct tl_id *case_id)
+{
+    int64_t parts[TL_CARD_DEBTS_MAX];
+    const int64_t rest = tl_course_waiting(c, parts);
+
+    for (size_t i = 0; i < c->shares; i++)
         if (memcmp(c->share[i].case_id.b, case_id->b, TL_ID_BYTES) == 0)
-            return part;
-        waits -= part;
-    }
+            return parts[i] + (i + 1u == c->shares ? rest : 0);
     return 0;
+}
+
+static int64_t held_of(struct tl_carding *k, const struct tl_id *case_id)
+{
+    char hex[TL_ACT_HEX];
+    struct tl_json *ids = tl_carding_texts(
+        k,
+        "SELECT c.id FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id ="
+        " ? AND (c.again_s > 0 OR (c.state = ? AND c.due <> c.done))",
+        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(TL_COURSE_PAID)));
+    int64_t minor = 0;
+
+    for (size_t i = 0; i < tl_json_count(ids); i++) {
+        struct tl_checkout checkout;
+
+        if (tl_checkout_load(k, tl_json_chars(tl_json_at(ids, i)), &checkout))
+            minor += held_in(&checkout.course, case_id);
+        tl_checkout_free(&checkout);
+    }
+    tl_json_free(ids);
+    return minor;
 }
 
 enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id, int64_t *minor,
                             struct tl_why *why)
 {
-    char hex[TL_ACT_HEX];
-    struct tl_json *ids;
     struct tl_carding k;
 
     tl_carding_open(&k, ws, NULL, why);
-    ids = tl_carding_texts(&k,
-                           "SELECT c.id FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
-                           " WHERE s.case_id = ? AND c.again_s > 0",
-                           TL_CELLS(tl_cell_case(hex, case_id)));
-    *minor = 0;
-    for (size_t i = 0; i < tl_json_count(ids); i++) {
-        struct tl_checkout checkout;
-
-        if (tl_checkout_load(&k, tl_json_chars(tl_json_at(ids, i)), &checkout))
-            *minor += held_of(&checkout.course, case_id);
-        tl_checkout_free(&checkout);
-    }
-    tl_json_free(ids);
+    *minor = held_of(&k, case_id);
     return tl_carding_end(&k);
+}
+
+/* Money is on its way before it is held, so it is read in that order. */
+int64_t tl_card_unposted(struct tl_carding *k, const struct tl_id *case_id)
+{
+    const int64_t coming = coming_of(k, case_id) + tl_autopay_debits_coming(k, case_id);
+
+    return coming + held_of(k, case_id);
 }

@@ -147,19 +147,61 @@ int64_t tl_course_posted(const struct tl_course *c, size_t share)
     return sum;
 }
 
-/* What the entries have not yet taken back of the refunds; below zero after a refund failed. */
-static int64_t refunds_left(const struct tl_course *c)
+static int64_t posted_for(const struct tl_course *c, size_t share, enum tl_course_cause cause)
 {
-    int64_t left = c->back_minor[TL_CAUSE_REFUND];
+    int64_t sum = 0;
 
     for (size_t i = 0; i < c->entries; i++)
-        if (c->entry[i].cause == TL_CAUSE_REFUND)
-            left += effect(&c->entry[i]);
-    return left;
+        if (c->entry[i].cause == cause && (share == TL_COURSE_ALL || c->entry[i].share == share))
+            sum += effect(&c->entry[i]);
+    return sum;
 }
 
-/* The contract denied one of its entries, so a person must go on. */
-static bool is_stuck(const struct tl_course *c, size_t share)
+/* What no entry has taken of the money that went back; below zero once that was undone. */
+static int64_t left_of(const struct tl_course *c, enum tl_course_cause cause)
+{
+    return c->back_minor[cause] + posted_for(c, TL_COURSE_ALL, cause);
+}
+
+/* Money that returns has room only where its cause took it. */
+static int64_t room_of(const struct tl_course *c, size_t share, enum tl_course_cause cause)
+{
+    const int64_t amount = c->share[share].amount_minor;
+    const int64_t room = (cause == TL_CAUSE_PAYMENT ? amount : 0) - posted_for(c, share, cause);
+
+    return greater(0, lesser(room, amount - tl_course_posted(c, share)));
+}
+
+/* Divides what the entries lack: failed refunds, won chargebacks, and what was never posted. */
+static void divide_lack(const struct tl_course *c, int64_t lacks[TL_CAUSES])
+{
+    int64_t rest = greater(0, tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL));
+
+    for (enum tl_course_cause cause = TL_CAUSE_REFUND; cause <= TL_CAUSE_CHARGEBACK; cause++) {
+        lacks[cause] = lesser(rest, greater(0, -left_of(c, cause)));
+        rest -= lacks[cause];
+    }
+    lacks[TL_CAUSE_PAYMENT] = rest;
+}
+
+int64_t tl_course_waiting(const struct tl_course *c, int64_t parts[TL_CARD_DEBTS_MAX])
+{
+    int64_t lacks[TL_CAUSES];
+
+    divide_lack(c, lacks);
+    for (size_t i = 0; i < c->shares; i++) {
+        parts[i] = 0;
+        for (enum tl_course_cause cause = TL_CAUSE_PAYMENT; cause <= TL_CAUSE_CHARGEBACK; cause++) {
+            const int64_t part = lesser(lacks[cause], room_of(c, i, cause));
+
+            parts[i] += part;
+            lacks[cause] -= part;
+        }
+    }
+    return lacks[TL_CAUSE_PAYMENT] + lacks[TL_CAUSE_REFUND] + lacks[TL_CAUSE_CHARGEBACK];
+}
+
+bool tl_course_is_stuck(const struct tl_course *c, size_t share)
 {
     for (size_t i = 0; i < c->entries; i++)
         if (c->entry[i].share == share && c->entry[i].outcome == TL_OUTCOME_DENIED)
@@ -188,34 +230,28 @@ static void add(struct tl_course *c, struct tl_course_entry entry)
         tl_course_append(c, entry);
 }
 
-static bool has_entries(const struct tl_course *c, size_t share)
-{
-    for (size_t i = 0; i < c->entries; i++)
-        if (c->entry[i].share == share)
-            return true;
-    return false;
-}
-
-/* A share that was held counts from the day of the payment. */
+/* A share that was held counts from the day of the payment.  So does money that returns after an
+ * arrangement was missed for want of it. */
 static void give(struct tl_course *c, int64_t amount, enum tl_course_cause cause)
 {
     for (size_t i = 0; i < c->shares && amount > 0 && !c->unexpected; i++) {
-        const int64_t part = lesser(amount, c->share[i].amount_minor - tl_course_posted(c, i));
-        const enum tl_course_cause why = has_entries(c, i) ? cause : TL_CAUSE_PAYMENT;
+        const int64_t part = lesser(amount, room_of(c, i, cause));
 
-        if (c->share[i].held != NULL || is_stuck(c, i))
+        if (c->share[i].held != NULL || tl_course_is_stuck(c, i))
             continue;
-        add(c, (struct tl_course_entry){.share = i,
-                                        .type = TL_ENTRY_PAYMENT,
-                                        .amount_minor = part,
-                                        .at_s = c->at_s[why],
-                                        .cause = why});
+        add(c,
+            (struct tl_course_entry){.share = i,
+                                     .type = TL_ENTRY_PAYMENT,
+                                     .amount_minor = part,
+                                     .at_s = c->at_s[c->share[i].missed ? TL_CAUSE_PAYMENT : cause],
+                                     .cause = cause});
         amount -= part;
     }
 }
 
 /* A reversal has no amount, so it takes whole payments and the rest is paid again.  The rest keeps
- * its day, so that it costs no interest; but a list would take that for a second payment. */
+ * its day, so that it costs no interest; but a list would take that for a second payment.
+ * Still, a later day must not void a settlement. */
 static void reverse(struct tl_course *c, size_t share, int64_t amount, enum tl_course_cause cause)
 {
     struct tl_course_entry entry = {.share = share, .cause = cause};
@@ -234,7 +270,7 @@ static void reverse(struct tl_course *c, size_t share, int64_t amount, enum tl_c
     }
     entry.type = TL_ENTRY_PAYMENT;
     entry.amount_minor = -amount;
-    entry.at_s = c->share[share].listed ? entry.at_s : paid_s;
+    entry.at_s = c->share[share].listed && !c->share[share].settled ? entry.at_s : paid_s;
     add(c, entry);
 }
 
@@ -245,7 +281,7 @@ static int64_t reverse_some(struct tl_course *c, int64_t amount, enum tl_course_
 {
     for (size_t i = c->shares; i-- > 0;) {
         const int64_t most = covered ? lesser(amount, c->share[i].spare_minor) : amount;
-        const int64_t part = is_stuck(c, i) ? 0 : lesser(most, tl_course_posted(c, i));
+        const int64_t part = tl_course_is_stuck(c, i) ? 0 : lesser(most, tl_course_posted(c, i));
 
         if (part > 0)
             reverse(c, i, part, cause);
@@ -254,40 +290,77 @@ static int64_t reverse_some(struct tl_course *c, int64_t amount, enum tl_course_
     return amount;
 }
 
-static void take(struct tl_course *c, int64_t amount, enum tl_course_cause cause)
+/* Gives the rest. */
+static int64_t take_credit(struct tl_course *c, int64_t amount)
 {
-    for (size_t i = c->shares; i-- > 0 && cause == TL_CAUSE_REFUND;) {
+    for (size_t i = c->shares; i-- > 0;) {
         const int64_t room = lesser(c->share[i].credit_minor, tl_course_posted(c, i));
-        const int64_t part = is_stuck(c, i) ? 0 : greater(0, lesser(amount, room));
+        const int64_t part = tl_course_is_stuck(c, i) ? 0 : greater(0, lesser(amount, room));
 
         add(c, (struct tl_course_entry){.share = i,
                                         .type = TL_ENTRY_REFUND_PAID,
                                         .amount_minor = part,
-                                        .at_s = c->at_s[cause],
-                                        .cause = cause});
+                                        .at_s = c->at_s[TL_CAUSE_REFUND],
+                                        .cause = TL_CAUSE_REFUND});
         amount -= part;
     }
+    return amount;
+}
+
+static void take_refund(struct tl_course *c, int64_t amount)
+{
+    amount = take_credit(c, amount);
     /* What is left after that waits for the next plan, so that no entry is reversed as it comes. */
-    if (cause != TL_CAUSE_REFUND || reverse_some(c, amount, cause, true) == amount)
-        (void)reverse_some(c, amount, cause, false);
+    if (reverse_some(c, amount, TL_CAUSE_REFUND, true) == amount)
+        (void)reverse_some(c, amount, TL_CAUSE_REFUND, false);
+}
+
+/* Money that was never posted covers whichever went back first, so entries are for the later. */
+static void take(struct tl_course *c, int64_t amount)
+{
+    const int64_t charged = c->at_s[TL_CAUSE_CHARGEBACK] >= c->at_s[TL_CAUSE_REFUND]
+                                ? greater(0, left_of(c, TL_CAUSE_CHARGEBACK))
+                                : 0;
+    const int64_t refunded = lesser(amount - charged, left_of(c, TL_CAUSE_REFUND));
+
+    if (refunded > 0)
+        take_refund(c, refunded);
+    else
+        (void)reverse_some(c, amount, TL_CAUSE_CHARGEBACK, false);
+}
+
+/* A new refund takes credit before a held share, unless it has just the amount that waited.  True:
+ * it added entries. */
+static bool spare_held(struct tl_course *c, int64_t lacks)
+{
+    const size_t before = c->entries;
+    const int64_t fresh = c->back_minor[TL_CAUSE_REFUND] - c->seen_refunded_minor;
+    const int64_t taken = greater(0, c->seen_posted_minor - tl_course_posted(c, TL_COURSE_ALL));
+    const int64_t left = lesser(fresh - taken, left_of(c, TL_CAUSE_REFUND));
+    bool held = false;
+
+    for (size_t i = 0; i < c->shares; i++)
+        held = held || c->share[i].held != NULL;
+    if (held && left > 0 && lacks + left != fresh)
+        (void)take_credit(c, left);
+    return c->entries > before;
 }
 
 bool tl_course_plan(struct tl_course *c)
 {
     const size_t before = c->entries;
     const int64_t lacks = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
-    const int64_t refunds = refunds_left(c);
+    int64_t by_cause[TL_CAUSES];
 
+    divide_lack(c, by_cause);
     /* The payment is recorded even if it has been taken back by now. */
     if (before == 0 && c->aside_minor == 0)
-        give(c, c->paid_minor, TL_CAUSE_PAYMENT);
-    else if (lacks > 0 && refunds < 0)
-        give(c, lesser(lacks, -refunds), TL_CAUSE_REFUND);
-    else if (lacks > 0)
-        give(c, lacks, TL_CAUSE_CHARGEBACK);
-    else if (lacks < 0 && refunds > 0)
-        take(c, lesser(-lacks, refunds), TL_CAUSE_REFUND);
+        by_cause[TL_CAUSE_PAYMENT] = c->paid_minor;
+    else if (spare_held(c, lacks))
+        return true;
     else if (lacks < 0)
-        take(c, -lacks, TL_CAUSE_CHARGEBACK);
+        take(c, -lacks);
+    for (enum tl_course_cause cause = TL_CAUSE_PAYMENT; cause <= TL_CAUSE_CHARGEBACK; cause++)
+        give(c, by_cause[cause], cause);
     return c->entries > before;
 }

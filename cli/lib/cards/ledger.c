@@ -111,3 +111,62 @@ enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_ste
         tl_act_fail(a, TL_ERR_TIMEOUT, NULL, "the ledger does not show '%s' yet", step.ref);
     return outcome;
 }
+
+/* ---- effects ---- */
+
+/* The debt's last record of such a type after a leaf, or 0. */
+#define LAST(types)                                                                                \
+    "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND leaf > ? AND type IN (" types ")"
+
+static int64_t about(struct tl_acting *a, const struct tl_act_debt *debt, const char *sql,
+                     uint64_t leaf)
+{
+    char hex[TL_ACT_HEX];
+
+    return leaf == 0
+               ? 0
+               : tl_db_number(a->book->db, sql,
+                              TL_CELLS(tl_cell_case(hex, &debt->c.id), tl_cell_int((int64_t)leaf)),
+                              0);
+}
+
+static uint64_t first_leaf(const struct tl_course *c, size_t share, uint16_t type)
+{
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].share == share && c->entry[i].type == type)
+            return c->entry[i].leaf;
+    return 0;
+}
+
+/* Only entries with the payment's own day: a later one goes with a reversal, or undoes one. */
+static bool was_absorbed(struct tl_acting *a, const struct tl_act_debt *debt,
+                         const struct tl_course *c, size_t share)
+{
+    for (size_t i = 0; i < c->entries; i++) {
+        const struct tl_course_entry *e = &c->entry[i];
+
+        if (e->share == share && e->type == TL_ENTRY_PAYMENT && e->at_s <= c->entry[0].at_s &&
+            about(a, debt,
+                  "SELECT count(*) FROM leaf WHERE case_id = ? AND cause = ? AND type ="
+                  " 'BALANCE_ADJUSTED' AND rule = 'engine.explained'",
+                  e->leaf) > 0)
+            return true;
+    }
+    return false;
+}
+
+void tl_card_effects(struct tl_acting *a, const struct tl_act_debt *debt, struct tl_course *c,
+                     size_t share)
+{
+    struct tl_course_share *out = &c->share[share];
+    const uint64_t paid = first_leaf(c, share, TL_ENTRY_PAYMENT);
+    const uint64_t reversed = first_leaf(c, share, TL_ENTRY_PAYMENT_REVERSAL);
+    const int64_t ended = about(a, debt, LAST("'SETTLEMENT_VOID', 'PLAN_BROKEN'"), reversed);
+
+    out->settled = about(a, debt, LAST("'SETTLEMENT_COMPLETED'"), paid) != 0;
+    out->missed = ended != 0 || about(a, debt, LAST("'INSTALMENT_MISSED'"), reversed) != 0;
+    out->lost =
+        ended != 0 && debt->c.deal != TL_DEAL_PLAN && debt->c.deal != TL_DEAL_SETTLEMENT &&
+        about(a, debt, LAST("'SETTLEMENT_COMPLETED', 'PLAN_COMPLETED'"), (uint64_t)ended) == 0;
+    out->absorbed = was_absorbed(a, debt, c, share);
+}

@@ -1,7 +1,6 @@
 /* Offers, stores and records the authorization of automatic payments by card. */
 #include "mandate.h"
 
-#include "autopay/store.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
@@ -33,6 +32,7 @@ static bool take_mandate(void *host, const struct tl_db_row *row)
     tl_cell_copy(m->customer, sizeof m->customer, &row->cell[13]);
     tl_cell_copy(m->card, sizeof m->card, &row->cell[14]);
     m->saved_s = row->cell[15].number;
+    m->terms_leaf = row->cell[16].number;
     return false;
 }
 
@@ -43,7 +43,8 @@ bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *ou
         tl_db_few(k->db,
                   "SELECT m.id, m.case_id, m.message, m.debtor, m.live, m.most_minor, m.currency,"
                   " m.first_on, m.broken, m.words, m.made_s, m.state, m.deed, f.payment, f.object,"
-                  " coalesce(f.at_s, 0) FROM card_mandate m LEFT JOIN card_fact f ON f.ours = m.id"
+                  " coalesce(f.at_s, 0), coalesce(b.terms_leaf, 0) FROM card_mandate m LEFT JOIN"
+                  " card_basis b ON b.id = m.id LEFT JOIN card_fact f ON f.ours = m.id"
                   " AND f.kind = ? AND f.live = m.live WHERE m.id = ? ORDER BY f.object",
                   TL_CELLS(tl_cell_int(TL_FACT_CARD_SAVED), tl_cell_text(id)),
                   &(struct tl_db_visitor){take_mandate, out});
@@ -56,10 +57,15 @@ static bool take_authority(void *host, const struct tl_db_row *row)
     char ref[TL_ACT_REF];
 
     tl_cell_copy(ref, sizeof ref, &row->cell[0]);
+    debt->mandate_leaf = row->cell[1].number;
     if (strncmp(ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
         (void)snprintf(debt->mandate, sizeof debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
     return false;
 }
+
+#define LAST_DEAL(more)                                                                            \
+    "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND void = 0 AND type IN (" more    \
+    "'PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_END', 'SETTLEMENT_ACCEPT', 'SETTLEMENT_CHOSEN')"
 
 static void read_debt(struct tl_acting *a, const struct tl_case *c, struct tl_autopay_debt *debt)
 {
@@ -72,9 +78,13 @@ static void read_debt(struct tl_acting *a, const struct tl_case *c, struct tl_au
     debt->broken = c->deals_broken;
     debt->authorized = tl_list_next(&facets, &tl_facet_record, &facet) && facet.autopay;
     tl_db_few(a->book->db,
-              "SELECT ref FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_AUTHORISE' AND void = 0"
-              " ORDER BY leaf DESC LIMIT 1",
+              "SELECT ref, leaf FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_AUTHORISE' AND"
+              " void = 0 ORDER BY leaf DESC LIMIT 1",
               TL_CELLS(tl_cell_case(hex, &c->id)), &(struct tl_db_visitor){take_authority, debt});
+    debt->deal_leaf =
+        tl_db_number(a->book->db, LAST_DEAL(""), TL_CELLS(tl_cell_case(hex, &c->id)), 0);
+    debt->terms_leaf = tl_db_number(a->book->db, LAST_DEAL("'PLAN_CHANGE', "),
+                                    TL_CELLS(tl_cell_case(hex, &c->id)), 0);
 }
 
 struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct tl_id *case_id)
@@ -94,17 +104,17 @@ struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct t
     return debt;
 }
 
-bool tl_autopay_debit_sent(struct tl_carding *k, const struct tl_id *case_id)
+/* The arrangement may also be replaced between the debtor's consent and the saving of the card. */
+bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_debt *debt)
 {
-    char hex[TL_ACT_HEX];
+    return debt->plan.count == 0 || debt->broken != m->broken ||
+           debt->deal_leaf > (m->terms_leaf != 0 ? m->terms_leaf : debt->mandate_leaf);
+}
 
-    return tl_carding_ok(k) && tl_debits_in_use(k->db) &&
-           tl_db_number(k->db,
-                        "SELECT count(*) FROM debit WHERE case_id = ? AND state = ? AND (settle_on"
-                        " >= ? OR synced <> version)",
-                        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(TL_DEBIT_SENT),
-                                 tl_cell_int(tl_today())),
-                        0) > 0;
+void tl_basis_insert(struct tl_carding *k, const char *id, const char *mandate, int64_t terms_leaf)
+{
+    tl_db_put(k->db, "INSERT INTO card_basis VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+              TL_CELLS(tl_cell_text(id), tl_cell_text(mandate), tl_cell_int(terms_leaf)));
 }
 
 /* ---- offering ---- */
@@ -124,12 +134,9 @@ static void read_plan(struct tl_autopay *out, const struct tl_arranged *plan)
     }
 }
 
-/* Gives the debt's broken plans. */
-static uint32_t show(struct tl_carding *k, const struct tl_autopay_request *request, bool anew,
-                     struct tl_autopay *out)
+static void show(struct tl_carding *k, const struct tl_autopay_request *request, bool anew,
+                 const struct tl_autopay_debt *debt, struct tl_autopay *out)
 {
-    struct tl_autopay_debt *debt = tl_autopay_debt_new(k, &request->case_id);
-    const uint32_t broken = debt->broken;
     struct tl_mandate m;
 
     *out = (struct tl_autopay){.state = TL_AUTOPAY_OFF};
@@ -141,23 +148,24 @@ static uint32_t show(struct tl_carding *k, const struct tl_autopay_request *requ
     if (debt->authorized && debt->mandate[0] == '\0')
         out->state = TL_AUTOPAY_BY_BANK;
     if (!anew && debt->authorized && tl_mandate_load(k, debt->mandate, &m) &&
-        m.state == TL_MANDATE_ACTIVE) {
+        m.state == TL_MANDATE_ACTIVE && !tl_mandate_is_outlived(&m, debt)) {
         out->state = TL_AUTOPAY_BY_CARD;
         out->too_low = out->most_minor > m.most_minor;
         out->most_minor = m.most_minor;
         (void)memcpy(out->text, m.words, sizeof out->text);
     }
-    tl_mem_free(debt);
-    return broken;
 }
 
 enum tl_status tl_autopay_show(struct tl_workspace *ws, const struct tl_autopay_request *request,
                                struct tl_autopay *out, struct tl_why *why)
 {
+    struct tl_autopay_debt *debt;
     struct tl_carding k;
 
     tl_carding_open(&k, ws, NULL, why);
-    (void)show(&k, request, request->anew, out);
+    debt = tl_autopay_debt_new(&k, &request->case_id);
+    show(&k, request, request->anew, debt, out);
+    tl_mem_free(debt);
     return tl_carding_end(&k);
 }
 
@@ -172,12 +180,16 @@ void tl_autopay_digest(char out[TL_CARD_ID], const char *text)
 static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
                      const struct tl_autopay_request *request, const char *id)
 {
+    struct tl_autopay_debt *debt = tl_autopay_debt_new(k, &request->case_id);
+    const uint32_t broken = debt->broken;
+    const int64_t terms_leaf = debt->terms_leaf;
     struct tl_autopay terms;
-    const uint32_t broken = show(k, request, true, &terms);
     char digest[TL_CARD_ID];
     char hex[TL_ACT_HEX];
     bool live = false;
 
+    show(k, request, true, debt, &terms);
+    tl_mem_free(debt);
     tl_autopay_digest(digest, terms.text);
     if (!terms.possible)
         tl_carding_fail(k, TL_ERR_REFUSED, "debt", "the debt has no installments for a card");
@@ -185,8 +197,12 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
         tl_carding_fail(k, TL_ERR_STALE, "agreed", "the terms have changed since they were shown");
     if (tl_carding_ok(k))
         k->status = k->processor->kind->is_live(k->processor, &live, k->why);
-    (void)tl_carding_write(
-        k,
+    if (!tl_carding_ok(k))
+        return;
+    tl_db_begin(k->db);
+    tl_basis_insert(k, id, id, terms_leaf);
+    tl_db_put(
+        k->db,
         "INSERT INTO card_mandate (id, case_id, message, debtor, live, most_minor, currency,"
         " first_on, broken, words, made_s) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO"
         " NOTHING",
@@ -195,6 +211,7 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
                  tl_cell_int(visit->debtor), tl_cell_int(live), tl_cell_int(terms.most_minor),
                  tl_cell_int(terms.currency), tl_cell_int(tl_today()), tl_cell_int(broken),
                  tl_cell_text(terms.text), tl_cell_int(k->now_s)));
+    tl_carding_commit(k);
 }
 
 enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_processor *processor,

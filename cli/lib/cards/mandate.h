@@ -1,7 +1,10 @@
 /* mandate.h -- a debtor's authorization of automatic payments by card.
  *
  * A card is charged only while the records say that its authorization is active, and the ledger's
- * latest authorization of the debt is this one and stands.  Either can stop it alone. */
+ * latest authorization of the debt is this one and stands.  Either can stop it alone.
+ *
+ * The table card_basis has, for an authorization and for each automatic charge, the authorization
+ * and the debt's `terms_leaf` when it was made.  Older ones have no row. */
 #ifndef TL_CARDS_MANDATE_H
 #define TL_CARDS_MANDATE_H
 
@@ -29,7 +32,8 @@ struct tl_mandate {
     int64_t most_minor;
     uint16_t currency;
     int32_t first_on;
-    uint32_t broken; /* the debt's broken plans then: it does not cover a plan after another */
+    uint32_t broken;    /* the debt's broken plans then: it does not cover a plan after another */
+    int64_t terms_leaf; /* the debt's when the debtor agreed; 0: not known */
     char words[TL_AUTOPAY_TEXT];
     int64_t made_s;
     enum tl_mandate_state state;
@@ -45,6 +49,9 @@ struct tl_autopay_debt {
     bool held;                /* by a hold or a dispute */
     bool authorized;          /* on the ledger */
     char mandate[TL_CARD_ID]; /* of the ledger's latest authorization; "": it is not for a card */
+    int64_t mandate_leaf;
+    int64_t terms_leaf; /* of the last entry that began, changed or ended an arrangement */
+    int64_t deal_leaf;  /* the same without changes */
     uint32_t broken;
     struct tl_arranged plan;
 };
@@ -54,13 +61,20 @@ struct tl_autopay_debt {
 bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *out);
 /* The caller frees it with tl_mem_free.  It is all zero for a debt that the member cannot read. */
 struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct tl_id *case_id);
+/* The arrangement for which the debtor gave the authorization is over. */
+bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_debt *debt);
+/* In a transaction. */
+void tl_basis_insert(struct tl_carding *k, const char *id, const char *mandate, int64_t terms_leaf);
 /* Stops the debt's cards, and notes that the ledger is to be told. */
 void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id);
 /* Records the authorization if its card is saved.  Any other id is ignored. */
 void tl_mandate_activate(struct tl_carding *k, const char *id);
 void tl_mandate_forget(struct tl_carding *k, const char *id);
-/* A bank debit of the debt is in a file, and has not settled. */
-bool tl_autopay_debit_sent(struct tl_carding *k, const struct tl_id *case_id);
+
+/* ---- checkout.c ---- */
+
+/* The debt's bank debits that are in a file and not posted. */
+int64_t tl_autopay_debits_coming(struct tl_carding *k, const struct tl_id *case_id);
 
 /* ---- terms.c ---- */
 

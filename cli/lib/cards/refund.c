@@ -53,6 +53,31 @@ static void check_no_refund(struct tl_carding *k, const char *id)
         tl_carding_fail(k, TL_ERR_REFUSED, "portal", "a refund of this payment is on its way");
 }
 
+/* Counts the other payments `c` on a debt of this one that meet a condition. */
+#define OTHERS(condition)                                                                          \
+    "SELECT count(*) FROM card_share mine JOIN card_share s ON s.case_id = mine.case_id AND"       \
+    " s.checkout <> mine.checkout JOIN card_checkout c ON c.id = s.checkout WHERE mine.checkout =" \
+    " ? AND (" condition ")"
+#define REFUNDING "SELECT 1 FROM card_refund r WHERE r.checkout = c.id AND r.done = 0"
+
+/* Each payment on a debt counts the debt's credit as its own until a refund of it is posted. */
+static void check_no_rival(struct tl_carding *k, const char *id)
+{
+    check_no_refund(k, id);
+    if (tl_db_number(k->db, OTHERS("EXISTS (" REFUNDING ")"), TL_CELLS(tl_cell_text(id)), 0) > 0)
+        tl_carding_fail(k, TL_ERR_REFUSED, "portal",
+                        "a refund of another payment on the same debt is on its way");
+}
+
+/* Money of another payment may have gone back, and the ledger would not show it yet. */
+static bool is_credit_in_doubt(struct tl_carding *k, const char *id)
+{
+    return tl_db_number(k->db,
+                        OTHERS("(c.state = ? AND c.due <> c.done) OR EXISTS (" REFUNDING
+                               " AND r.tried_s <> 0)"),
+                        TL_CELLS(tl_cell_text(id), tl_cell_int(TL_COURSE_PAID)), 0) > 0;
+}
+
 /* What waits, and the credit that it left on its debts.  It reads `amount`, if there is one. */
 static int64_t refundable(struct tl_carding *k, struct tl_checkout *checkout,
                           const struct tl_amount *amount, int64_t *minor)
@@ -80,7 +105,7 @@ static void keep_request(struct tl_carding *k, const char *id, int64_t minor)
     char key[32];
 
     tl_db_begin(k->db);
-    check_no_refund(k, id);
+    check_no_rival(k, id);
     (void)snprintf(key, sizeof key, "refund %d",
                    (int)tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ?",
                                      &checkout, 1, 0));
@@ -104,7 +129,7 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
     load_quiet(&k, id, &checkout);
     room = refundable(&k, &checkout, amount, &minor);
     if (tl_carding_ok(&k))
-        check_no_refund(&k, checkout.id);
+        check_no_rival(&k, checkout.id);
     if (tl_carding_ok(&k) && (minor == 0 || minor > room))
         room += tl_checkout_bring_back(&k, &checkout, minor != 0 ? minor - room : 0);
     if (tl_carding_ok(&k) && (room == 0 || minor > room))
@@ -120,28 +145,62 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
     return k.status;
 }
 
-static void keep_closed(struct tl_carding *k, struct tl_checkout *checkout)
+/* What the portal would post by itself, once no dispute is open. */
+static int64_t to_be_posted(const struct tl_course *c)
+{
+    int64_t parts[TL_CARD_DEBTS_MAX];
+    int64_t sum = 0;
+
+    (void)tl_course_waiting(c, parts);
+    for (size_t i = 0; i < c->shares && !c->unexpected; i++)
+        if ((c->share[i].held == NULL || c->share[i].for_dispute) && !tl_course_is_stuck(c, i))
+            sum += parts[i];
+    return sum;
+}
+
+/* A person who deals with another part of the note does not mean the money that needs nobody.
+ * Gives that money, which still waits. */
+static int64_t set_aside(struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
     const int64_t waits = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
+    const int64_t kept = to_be_posted(c);
     char note[TL_CARD_NOTE];
 
     c->aside_minor = tl_course_aside(c) + (waits > 0 ? waits : 0);
     c->aside_after_minor = tl_course_back(c);
     tl_checkout_note(note, checkout);
+    if (note[0] == '\0')
+        return 0;
+    c->aside_minor -= kept;
+    return kept;
+}
+
+static void keep_closed(struct tl_carding *k, struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    const int64_t kept = set_aside(checkout);
+    char money[TL_MONEY_TEXT];
+    char note[TL_CARD_NOTE];
+
+    tl_checkout_note(note, checkout);
     tl_db_begin(k->db);
     check_no_refund(k, checkout->id);
     if (tl_db_run(k->db,
                   "UPDATE card_checkout SET aside_minor = ?, closed_minor = ?, aside_after_minor ="
-                  " ?, note = ?, closed = ?, again_s = 0 WHERE id = ? AND due = ? AND posted_minor"
+                  " ?, note = ?, closed = ?, again_s = ? WHERE id = ? AND due = ? AND posted_minor"
                   " = ? AND busy_s = 0",
                   TL_CELLS(tl_cell_int(c->aside_minor), tl_cell_int(c->aside_minor),
                            tl_cell_int(c->aside_after_minor), tl_cell_text(note),
-                           tl_cell_text(note), tl_cell_text(checkout->id),
-                           tl_cell_int(checkout->due),
+                           tl_cell_text(note), tl_cell_int(kept > 0 ? k->now_s : 0),
+                           tl_cell_text(checkout->id), tl_cell_int(checkout->due),
                            tl_cell_int(tl_course_posted(c, TL_COURSE_ALL)))) != 1)
         tl_carding_fail(k, TL_ERR_CONFLICT, "portal", "the payment is being posted");
     tl_carding_commit(k);
+    if (kept > 0 && tl_carding_ok(k))
+        tl_warn(tl_workspace_listener(k->ws), NULL,
+                "%s still waits, and is posted when no dispute is open",
+                tl_money_text(money, kept, c->currency, TL_MONEY_FULL));
 }
 
 enum tl_status tl_card_close(struct tl_workspace *ws, const char *id, struct tl_sink *sink,
@@ -155,6 +214,7 @@ enum tl_status tl_card_close(struct tl_workspace *ws, const char *id, struct tl_
     load_quiet(&k, id, &checkout);
     /* The answer needs the node.  If that fails, it must do so before the payment is closed. */
     tl_card_debts_open(&k, &a);
+    tl_checkout_look(&a, &checkout);
     tl_card_debts_close(&k, &a);
     if (tl_carding_ok(&k))
         keep_closed(&k, &checkout);
@@ -217,7 +277,8 @@ void tl_refund_send(struct tl_carding *k, const char *refund)
     tl_db_few(k->db, "SELECT checkout, amount_minor, tried_s FROM card_refund WHERE id = ?",
               TL_CELLS(tl_cell_text(refund)), &(struct tl_db_visitor){take_request, &r});
     tl_checkout_settle(k, r.checkout);
-    if (tl_checkout_load(k, r.checkout, &checkout) && checkout.due == checkout.done) {
+    if (tl_checkout_load(k, r.checkout, &checkout) && checkout.due == checkout.done &&
+        (r.tried_s != 0 || !is_credit_in_doubt(k, r.checkout))) {
         fact.live = checkout.live;
         alarm = send_refund(k, &r, &checkout, &fact);
         if (alarm != NULL)

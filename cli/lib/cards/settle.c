@@ -4,9 +4,9 @@
  * So after a crash the same entry is sent again, and has no second effect. */
 #include "carding.h"
 
+#include "debtor/left.h"
 #include "work/due.h"
 
-#include "tl/asks.h"
 #include "tl/debtor.h"
 #include "tl/listing.h"
 
@@ -28,6 +28,17 @@ static const char *held_by(const struct tl_act_debt *debt, size_t shares)
     return shares > 1 && debt->c.disputes.count > 0 ? "one of its debts is disputed" : NULL;
 }
 
+/* Of a debt whose balance the member cannot read. */
+static int64_t reowed_of(struct tl_acting *a, const struct tl_course *c, size_t share)
+{
+    int64_t applied = 0;
+
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].share == share && c->entry[i].cause == TL_CAUSE_REFUND)
+            applied += tl_left_applied(a->book, &c->share[share].case_id, c->entry[i].leaf);
+    return applied < 0 ? -applied : 0;
+}
+
 void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
@@ -38,10 +49,16 @@ void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout)
         share->held = at == SIZE_MAX ? "the debt is gone" : held_by(&a->debt[at], c->shares);
         if (at == SIZE_MAX)
             continue;
+        share->left = a->debt[at].hidden;
+        share->for_dispute = share->held != NULL && a->debt[at].c.stage != TL_STAGE_SOLD;
         share->credit_minor = a->debt[at].c.unapplied_minor;
-        share->spare_minor = a->debt[at].c.credit_minor;
-        share->paid = !a->debt[at].hidden && tl_case_balance(&a->debt[at].c) == 0;
+        /* The member would not see its own REFUND_PAID on a debt that has left it. */
+        share->spare_minor =
+            share->left ? tl_left_credit(a->book, &share->case_id) : a->debt[at].c.credit_minor;
+        share->reowed_minor = share->left ? reowed_of(a, c, (size_t)(share - c->share)) : 0;
+        share->paid = !share->left && tl_case_balance(&a->debt[at].c) == 0;
         share->listed = a->debt[at].c.list_rows.count > 0;
+        tl_card_effects(a, &a->debt[at], c, (size_t)(share - c->share));
     }
 }
 
@@ -209,15 +226,45 @@ static const char *why_held(const struct tl_course *c)
 static int64_t owed_again(const struct tl_course *c)
 {
     int64_t sum = 0;
+    int64_t elsewhere = 0;
     bool owed = false;
 
+    for (size_t i = 0; i < c->shares; i++)
+        elsewhere += c->share[i].reowed_minor;
     for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
-        if (e->cause != TL_CAUSE_REFUND || e->type == TL_ENTRY_REFUND_PAID)
+        if (e->cause != TL_CAUSE_REFUND || e->type == TL_ENTRY_REFUND_PAID ||
+            c->share[e->share].left)
             continue;
         sum += e->type == TL_ENTRY_PAYMENT ? -e->amount_minor : e->amount_minor;
         owed = owed || !c->share[e->share].paid;
     }
-    return sum < 0 || owed ? sum : 0; /* or the debt's credit has paid it */
+    return elsewhere + (sum < 0 || owed ? sum : 0); /* or the debt's credit has paid it */
+}
+
+/* The member's work list and reports have nothing on such a debt. */
+static int64_t credit_left_behind(const struct tl_course *c)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < c->shares; i++)
+        sum += c->share[i].left ? tl_checkout_credit(c, i) : 0;
+    return sum;
+}
+
+static bool was_absorbed(const struct tl_course *c)
+{
+    for (size_t i = 0; i < c->shares; i++)
+        if (c->share[i].absorbed && tl_course_posted(c, i) > 0)
+            return true;
+    return false;
+}
+
+static bool lost_a_deal(const struct tl_course *c)
+{
+    for (size_t i = 0; i < c->shares; i++)
+        if (c->share[i].lost && tl_course_posted(c, i) > 0)
+            return true;
+    return false;
 }
 
 void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout)
@@ -232,7 +279,8 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
                  {-waits, " went back, but the contract denied the entry", ""},
                  {c->back_minor[TL_CAUSE_CHARGEBACK], " was charged back", ""},
                  {owed_again(c), " was refunded, and is owed again", ""},
-                 {-owed_again(c), " is credit again, because its refund failed", ""}};
+                 {-owed_again(c), " is credit again, because its refund failed", ""},
+                 {credit_left_behind(c), " was overpaid on a debt that has left you", ""}};
     char money[TL_MONEY_TEXT];
 
     note[0] = '\0';
@@ -240,6 +288,10 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
         if (parts[i].minor > 0)
             say(note, tl_money_text(money, parts[i].minor, c->currency, TL_MONEY_FULL),
                 parts[i].words, parts[i].cause);
+    if (was_absorbed(c))
+        say(note, "", "it was taken for a decrease on a list, so the balance may be too high", "");
+    if (lost_a_deal(c))
+        say(note, "", "a plan or settlement ended after money went back", "");
     if (c->foreign)
         say(note, "", "money in another currency is not posted", "");
     if (has_outcome(c, TL_OUTCOME_FLAGGED))
@@ -248,25 +300,32 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
         say(note, "", checkout->alarm, "");
 }
 
+void tl_card_ask(struct tl_carding *k, const struct tl_id *case_id, const char *message,
+                 const char *key, const char *text, enum tl_urgency urgency)
+{
+    const enum tl_status status =
+        tl_debtor_asks(k->ws,
+                       &(struct tl_ask){.case_id = *case_id,
+                                        .message = message[0] != '\0' ? message : NULL,
+                                        .key = key,
+                                        .topic = "card payment",
+                                        .note = text,
+                                        .urgency = urgency},
+                       NULL, k->why);
+
+    /* A debt that has left the member has no queue, but the list of card payments shows it. */
+    k->status = status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
 static void ask_person(struct tl_carding *k, const struct tl_checkout *checkout, const char *note)
 {
     char key[TL_CARD_ID];
     char text[TL_CARD_NOTE + 48u];
-    enum tl_status status;
 
     tl_carding_id(k, key, checkout->id, tl_bytes_str(note));
     (void)snprintf(text, sizeof text, "Card payment %.8s: %s.", checkout->id, note);
-    status = tl_debtor_asks(
-        k->ws,
-        &(struct tl_ask){.case_id = checkout->course.share[0].case_id,
-                         .message = checkout->message[0] != '\0' ? checkout->message : NULL,
-                         .key = key,
-                         .topic = "card payment",
-                         .note = text,
-                         .urgency = TL_URGENCY_NEXT_DAY},
-        NULL, k->why);
-    /* A debt that has left the member has no queue, but the list of card payments shows it. */
-    k->status = status == TL_ERR_NOT_FOUND ? TL_OK : status;
+    tl_card_ask(k, &checkout->course.share[0].case_id, checkout->message, key, text,
+                TL_URGENCY_NEXT_DAY);
 }
 
 static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)
@@ -288,6 +347,7 @@ static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)
     tl_json_set(facts, "automatic", tl_json_bool(checkout->automatic));
     tl_json_set(facts, "several", tl_json_bool(c->shares > 1));
     tl_json_set(facts, "partly", tl_json_bool(tl_json_count(entries) < c->shares));
+    tl_json_set(facts, "absorbed", tl_json_bool(was_absorbed(c)));
     if (tl_json_count(entries) > 0)
         k->status = tl_debtor_did(
             k->ws,

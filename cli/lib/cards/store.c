@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
- * to, for lists.  card_mandate, card_stop: mandate.h. */
+ * to, for lists.  card_mandate, card_stop, card_basis: mandate.h. */
 static const char *const steps[] = {
     "CREATE TABLE card_checkout (id TEXT PRIMARY KEY, message TEXT NOT NULL, debtor INTEGER NOT"
     " NULL, automatic INTEGER NOT NULL, live INTEGER NOT NULL, currency INTEGER NOT NULL, made_s"
@@ -47,7 +47,9 @@ static const char *const steps[] = {
     " TEXT NOT NULL DEFAULT '');"
     "CREATE INDEX card_mandate_case ON card_mandate (case_id);"
     "CREATE TABLE card_stop (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, made_s INTEGER NOT NULL,"
-    " was_on INTEGER NOT NULL, done INTEGER NOT NULL);"};
+    " was_on INTEGER NOT NULL, done INTEGER NOT NULL);",
+    "CREATE TABLE card_basis (id TEXT PRIMARY KEY, mandate TEXT NOT NULL, terms_leaf INTEGER NOT"
+    " NULL);"};
 static const struct tl_records_part part = {"cards", steps, sizeof steps / sizeof steps[0]};
 
 /* ---- an operation ---- */
@@ -221,6 +223,8 @@ static bool take_checkout(void *host, const struct tl_db_row *row)
     tl_cell_copy(out->alarm, sizeof out->alarm, &row->cell[11]);
     tl_cell_copy(out->deed, sizeof out->deed, &row->cell[12]);
     out->course.aside_after_minor = row->cell[13].number;
+    out->course.seen_refunded_minor = row->cell[14].number;
+    out->course.seen_posted_minor = row->cell[15].number;
     return false;
 }
 
@@ -279,7 +283,8 @@ bool tl_checkout_load(struct tl_carding *k, const char *id, struct tl_checkout *
         return false;
     tl_db_few(k->db,
               "SELECT id, message, debtor, automatic, live, currency, made_s, due, done,"
-              " aside_minor, note, alarm, deed, aside_after_minor FROM card_checkout WHERE id = ?",
+              " aside_minor, note, alarm, deed, aside_after_minor, refunded_minor, posted_minor"
+              " FROM card_checkout WHERE id = ?",
               &cell, 1, &(struct tl_db_visitor){take_checkout, out});
     tl_db_few(k->db,
               "SELECT case_id, amount_minor FROM card_share WHERE checkout = ? ORDER BY place",

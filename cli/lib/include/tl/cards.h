@@ -73,9 +73,14 @@ TL_MUST_USE enum tl_status tl_card_checkout(struct tl_workspace *ws,
  * or paid; for a card to save, open, saved or stopped.  It needs no node.  TL_ERR_NOT_FOUND. */
 TL_MUST_USE enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id,
                                            struct tl_json **out, struct tl_why *why);
-/* tl_card_coming gives a debt's part of the payments that are on their way to the ledger. */
+/* tl_card_coming gives a debt's part of the portal's payments that are on their way to the ledger.
+ */
 TL_MUST_USE enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_id,
                                           int64_t *minor, struct tl_why *why);
+/* tl_card_or_debit_coming adds its bank debits that are in a file and not posted. */
+TL_MUST_USE enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws,
+                                                   const struct tl_id *case_id, int64_t *minor,
+                                                   struct tl_why *why);
 /* tl_card_held gives its part of the money that was received and is not posted. */
 TL_MUST_USE enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id,
                                         int64_t *minor, struct tl_why *why);
@@ -158,11 +163,13 @@ TL_MUST_USE enum tl_status tl_card_list(struct tl_workspace *ws,
 extern const struct tl_shape tl_card_shape;
 /* tl_card_refund has tl_cards_follow return money that no debt took: credit, or money that waits.
  * The default is all of it.  Credit that a list moved goes back to its debt first.
- * TL_ERR_REFUSED: there is less, another refund is on its way, or that list is of today. */
+ * TL_ERR_REFUSED: there is less, another refund on its debts is on its way, or that list is of
+ * today. */
 TL_MUST_USE enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
                                           const struct tl_amount *amount, struct tl_sink *sink,
                                           struct tl_why *why);
-/* tl_card_close records that a person has dealt with it.  Money that waits is then never posted. */
+/* tl_card_close records that a person has dealt with it.  Money that waits is then never posted,
+ * except a share that waits for a dispute while the note is also about something else. */
 TL_MUST_USE enum tl_status tl_card_close(struct tl_workspace *ws, const char *id,
                                          struct tl_sink *sink, struct tl_why *why);
 
