@@ -13,12 +13,23 @@ from machine import HEAD
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/send/demo"))
 from processor import Processor, signature
 
-__all__ = ["Processor", "hosted", "shop", "signature"]
+__all__ = ["Processor", "hosted", "page_for", "shop", "signature"]
 
 
 def hosted(page, button, /, **values):
     """Presses the button that leaves for the processor, and gives the address of its page."""
     return page.submit(button, 303, **values).headers["Location"]
+
+
+def page_for(s, **amounts):
+    """The processor's page for a payment of these amounts, by account number."""
+    visitor = s.portal.sign_in(next(iter(amounts)))
+    if len(amounts) == 1:
+        review = visitor.get(f"/pay?debt={visitor.debt[7:]}").submit("Review payment", amount=next(iter(amounts.values())))
+    else:
+        fields = {"amount-" + s.node.ask("case", "show", number)["case"]: amount for number, amount in amounts.items()}
+        review = visitor.get("/pay").submit("Review payment", **fields)
+    return hosted(review, "Continue to pay")
 
 
 class Shop:

@@ -45,7 +45,7 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
         !tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))
         return words;
-    if (tl_card_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
+    if (tl_card_or_debit_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
         tl_json_set(words, "coming", tl_say_money(minor, currency));
     if (tl_card_held(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
         tl_json_set(words, "held", tl_say_money(minor, currency));

@@ -182,6 +182,7 @@ static void set_fact(struct tl_page *page, const struct tl_json *deed, const cha
 static void show_paid(struct tl_page *page, const struct tl_json *deed)
 {
     set_fact(page, deed, "automatic");
+    set_fact(page, deed, "absorbed");
     set_fact(page, deed, "partly");
     set_fact(page, deed, "several");
     tl_page_show(page, "cards/paid", TL_IN(page, "We received your payment", "Recibimos su pago"));

@@ -17,6 +17,7 @@
 struct choice {
     struct tl_page *page;
     const struct tl_json *debt[TL_DEBTOR_DEBTS_MAX];
+    int64_t settles[TL_DEBTOR_DEBTS_MAX]; /* what is left of a debt's settlement; 0: it has none */
     size_t debts;
     int64_t currency;
     bool others; /* in another currency */
@@ -44,6 +45,35 @@ static struct tl_id id_of(const struct tl_json *debt)
     struct tl_id id;
 
     return tl_unhex(id.b, TL_ID_BYTES, hex_of(debt)) ? id : (struct tl_id){{0}};
+}
+
+/* False: the page shows the failure.  Going on would ask for the full balance. */
+static bool find_settlements(struct choice *c)
+{
+    struct tl_arranged *plan = tl_mem_new(1, sizeof *plan);
+    enum tl_status status = TL_OK;
+    struct tl_why why = {0};
+
+    for (size_t i = 0; i < c->debts && status == TL_OK; i++) {
+        const char *deal = tl_json_chars(tl_json_get(c->debt[i], "deal"));
+        const struct tl_id id = id_of(c->debt[i]);
+        int64_t left = 0;
+
+        if (deal == NULL || strcmp(deal, "settlement") != 0)
+            continue;
+        status = tl_arranged_of(c->page->ws, &id, plan, &why);
+        for (uint32_t part = 0; status == TL_OK && part < plan->count; part++)
+            left += plan->payment[part].open_minor;
+        c->settles[i] = left < number_of(c->debt[i], "payable_minor") ? left : 0;
+    }
+    tl_mem_free(plan);
+    return status == TL_OK || tl_page_fail(c->page, status, &why);
+}
+
+/* What it takes to be done with a debt. */
+static int64_t all_of(const struct choice *c, size_t debt)
+{
+    return c->settles[debt] > 0 ? c->settles[debt] : number_of(c->debt[debt], "payable_minor");
 }
 
 /* False: nothing can be paid here, and the page says so. */
@@ -76,7 +106,7 @@ static bool begin(struct choice *c, struct tl_page *page)
     }
     tl_json_set(page->data, "apart", apart);
     if (c->debts > 0 && tl_portal_settings(page)->processor != NULL)
-        return true;
+        return find_settlements(c);
     tl_json_set(page->data, "asked", tl_json_bool(asked));
     tl_page_show(page, "cards/elsewhere",
                  asked ? TL_IN(page, "How to pay", "Cómo pagar")
@@ -112,7 +142,7 @@ static void warn_of_coming(struct choice *c)
         const struct tl_id id = id_of(c->debt[i]);
         int64_t minor = 0;
 
-        if (tl_card_coming(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
+        if (tl_card_or_debit_coming(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
             sum += minor;
         if (tl_card_held(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
             held += minor;
@@ -165,8 +195,12 @@ static void show_several(struct choice *c)
         tl_json_set(row, "debt", tl_portal_debt_words(page, c->debt[i]));
         tl_json_set_str(row, "typed", typed != NULL ? typed : "");
         tl_json_set(row, "wrong", tl_json_bool(c->debt[i] == c->wrong));
+        if (c->settles[i] > 0) {
+            tl_json_set(row, "settles", tl_say_money(c->settles[i], c->currency));
+            tl_json_set(page->data, "settling", tl_json_bool(true));
+        }
         tl_json_add(rows, row);
-        total += number_of(c->debt[i], "payable_minor");
+        total += all_of(c, i);
     }
     tl_json_set(page->data, "rows", rows);
     tl_json_set(page->data, "others", tl_json_bool(c->others));
@@ -279,6 +313,9 @@ static void show_review(struct choice *c)
 
         tl_json_set(row, "debt", tl_portal_debt_words(page, c->chosen[i]));
         tl_json_set(row, "amount", tl_say_money(minor, c->currency));
+        for (size_t at = 0; at < c->debts; at++)
+            if (c->debt[at] == c->chosen[i] && minor > all_of(c, at))
+                tl_json_set(row, "settles", tl_say_money(c->settles[at], c->currency));
         tl_json_set(row, "share", tl_say("%s:%" PRId64, hex_of(c->chosen[i]), minor));
         tl_json_add(rows, row);
     }
@@ -301,7 +338,7 @@ static void review(struct tl_page *page)
         read_one(&c, pick);
     for (size_t i = 0; c.debts > 1 && i < c.debts; i++) {
         if (strcmp(pick, "all") == 0)
-            add(&c, c.debt[i], number_of(c.debt[i], "payable_minor"));
+            add(&c, c.debt[i], all_of(&c, i));
         else if (typed_for(&c, c.debt[i]) != NULL)
             add_typed(&c, c.debt[i], typed_for(&c, c.debt[i]));
     }

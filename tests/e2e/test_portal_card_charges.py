@@ -1,0 +1,106 @@
+"""A saved card is charged as its authorization says: not for another arrangement, not for what is paid, and not a day late."""
+import subprocess
+
+from carding import hosted, page_for, shop
+from consortium import expect
+
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "B1", "C1", "D1", "D2", "E1", "F1", "G1", "H1")]
+
+
+def consent(s, number):
+    visitor = s.portal.sign_in(number)
+    return hosted(visitor.get(visitor.debt + "/autopay?card=new"), "Continue", agree="yes")
+
+
+def authorize(s, number):
+    return s.processor.pay(consent(s, number))
+
+
+def charged(s, **wanted):
+    s.chores("A1", resend=True)
+    found = {number: [(row["state"], row["amount_minor"] // 100) for row in s.cards()["payments"] if row["number"] == number and row["automatic"]]
+             for number in wanted}
+    expect(found == wanted, f"on day {s.day} the charges are {found}, not {wanted}: {s.portal.log.read_text()}")
+
+
+def replace_plans(s):
+    """A1's after the card was saved, and E1's while it was being entered."""
+    authorize(s, "A1")
+    url = consent(s, "E1")
+    for number in ("A1", "E1"):
+        s.node.run("plan", "end", number)
+        s.node.run("settle", number, "300", str(s.date(1)))
+    s.processor.pay(url)
+    visitor = s.portal.sign_in("A1")
+    visitor.get(visitor.debt + "/autopay").lacks("They are on")
+
+
+def hold_a_share(s):
+    """It is looked at again in an hour, so it is still held when the card is next looked at."""
+    url = page_for(s, D1="10", D2="100")
+    s.node.run("dispute", "D2")
+    s.processor.pay(url)
+    s.node.run("dispute", "resolve", "D2", "withdrawn")
+
+
+def counts_a_debit_in_a_file(s):
+    s.node.run("debit", "setup", "ach", name="Hollis", company_id="1234567890", routing="123456780", bank="First")
+    s.node.run("plan", "G1", installments=4, first=str(s.date(s.day + 3)), grace=21)
+    subprocess.run(s.node.command("debit", "authorize", "G1"), input="123456780 5550123\n", env=s.lender.environment, capture_output=True,
+                   text=True, check=True)
+    s.go(s.day + 2)
+    s.node.run("bank", "debit", out=str(s.lender.home))
+    visitor = s.portal.sign_in("G1")
+    for path in ("/pay", "/account"):
+        visitor.get(path).has("$100.00 is on its way")
+    authorize(s, "G1")
+    s.go(s.day + 2)
+    charged(s, G1=[])
+
+
+def is_on_time_in_new_zealand(s):
+    """At UTC+13, the day is over when it begins in Samoa."""
+    s.node.run("plan", "H1", installments=4, first=str(s.date(s.day + 2)))
+    authorize(s, "H1")
+    s.node.environment["TZ"] = s.lender.environment["TZ"] = "NZDT-13"
+    s.go(s.day + 2, 7)
+    charged(s, H1=[])
+    s.go(s.day, 9)
+    charged(s, H1=[("paid", 100)])
+    expect([row["date"] for row in s.entries("H1", "PAYMENT")] == [str(s.date(s.day))], "the payment is late")
+
+
+def portal_card_charges(build, rng):
+    with shop(build, DEBTS) as s:
+        for number in ("A1", "B1", "C1", "D2", "E1", "F1"):
+            s.node.run("plan", "choose", number, "100", first=str(s.date(1)))
+        replace_plans(s)
+        for number in ("B1", "C1", "F1"):
+            authorize(s, number)
+        s.node.run("hold", "F1")
+        s.node.run("hold", "C1")
+        s.processor.declines = lambda payment: True
+        s.go(1, 12)
+        hold_a_share(s)
+        authorize(s, "D2")
+        charged(s, A1=[], E1=[], D2=[], B1=[("failed", 100)])
+        s.processor.declines = lambda payment: False
+        s.node.run("hold", "release", "C1")
+        s.go(1, 14)
+        charged(s, B1=[("failed", 100)], C1=[("paid", 100)])
+        expect(len(s.entries("A1", "AUTOPAY_REVOKE")) == 1, "the authorization outlives its plan")
+
+        authorize(s, "B1")
+        s.node.run("plan", "change", "C1", "100", first=str(s.date(1)))
+        for hour in (16, 18):
+            s.go(1, hour)
+            charged(s, B1=[("failed", 100), ("paid", 100)], C1=[("paid", 100)] * 2, D2=[])
+            authorize(s, "C1")
+
+        s.go(5)
+        s.node.run("hold", "release", "F1")
+        charged(s, F1=[])
+        asked = [reply["number"] for reply in s.node.ask("send", "replies")]
+        expect(sorted(asked) == ["D1", "F1"], f"the installment that was not charged goes unnoticed: {asked}")
+        counts_a_debit_in_a_file(s)
+        is_on_time_in_new_zealand(s)
