@@ -4,7 +4,7 @@ import subprocess
 from carding import hosted, page_for, shop
 from consortium import expect
 
-DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "B1", "C1", "D1", "D2", "E1", "F1", "G1", "H1")]
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "B1", "C1", "D1", "D2", "E1", "F1", "G1", "H1", "I1")]
 
 
 def consent(s, number):
@@ -45,11 +45,15 @@ def hold_a_share(s):
 
 def counts_a_debit_in_a_file(s):
     s.node.run("debit", "setup", "ach", name="Hollis", company_id="1234567890", routing="123456780", bank="First")
-    s.node.run("plan", "G1", installments=4, first=str(s.date(s.day + 3)), grace=21)
-    subprocess.run(s.node.command("debit", "authorize", "G1"), input="123456780 5550123\n", env=s.lender.environment, capture_output=True,
-                   text=True, check=True)
+    for number in ("G1", "I1"):
+        s.node.run("plan", number, installments=4, first=str(s.date(s.day + 3)), grace=21)
+        subprocess.run(s.node.command("debit", "authorize", number), input="123456780 5550123\n", env=s.lender.environment,
+                       capture_output=True, text=True, check=True)
+    s.processor.pay(page_for(s, I1="100"), by_bank=True)
     s.go(s.day + 2)
-    s.node.run("bank", "debit", out=str(s.lender.home))
+    result = s.node.ask("bank", "debit", out=str(s.lender.home))
+    expect([row["number"] for row in result["debits"]] == ["G1"] and "on its way" in result["waiting"][0]["reason"],
+           f"a debt that is being paid on the portal is debited: {result}")
     visitor = s.portal.sign_in("G1")
     for path in ("/pay", "/account"):
         visitor.get(path).has("$100.00 is on its way")

@@ -72,8 +72,9 @@ const struct tl_cmd tl_cmd_card_close = {
     .name = "card close",
     .usage = "ID",
     .summary = "record that you have dealt with a card payment's note",
-    .more = "Money that waits is then never posted. First record it with tally pay, or pass it on "
-            "to the debt's owner.",
+    .more = "Money that waits is then never posted, so first record it with tally pay, or pass it "
+            "on to the debt's owner. If the note is about something else, such as a chargeback, a "
+            "disputed share goes on waiting.",
     .example = "tally card close 4f2a91c0",
     .options = options,
     .hints = hints,

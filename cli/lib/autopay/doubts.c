@@ -74,12 +74,15 @@ int64_t tl_debit_receipts_wait(struct tl_debiting *d, const struct tl_cell *case
         case_id, 1, 0);
 }
 
+/* It is pending, has facts that are not posted yet, or is paid while this debt's share is held. */
 bool tl_debit_portal_pays(struct tl_debiting *d, const struct tl_cell *case_id)
 {
     return tl_db_has(d->db, "card_share") &&
            tl_db_number(
                d->db,
-               "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
-               " WHERE s.case_id = ? AND (c.state = 1 OR (c.state = 0 AND c.due <> c.done))",
+               "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE"
+               " s.case_id = ? AND (c.state = 1 OR (c.state = 0 AND c.due <> c.done) OR"
+               " (c.paid_minor > 0 AND c.again_s > 0 AND NOT EXISTS (SELECT 1 FROM card_entry e"
+               " WHERE e.checkout = c.id AND e.place = s.place)))",
                case_id, 1, 0) > 0;
 }
