@@ -8,6 +8,7 @@
 #include "intake/table.h"
 #include "mapping/case_name.h"
 #include "mapping/map.h"
+#include "metro2/metro2_history.h"
 #include "show/entry_text.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -90,6 +91,24 @@ static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_cal
     return status;
 }
 
+/* The contract only raises an alert, and the dispute that was meant would run out unanswered. */
+static enum tl_status asked_check(struct tl_client *client, const struct tl_submitted_counts *done,
+                                  struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (uint64_t i = 1; i < done->leaves && status == TL_OK; i++) {
+        union tl_body body;
+        uint16_t type;
+
+        status = tl_outcome_at(client, done->first_leaf + i, &type, &body, why);
+        if (tl_metro2_is_unasked(type, &body))
+            return tl_failed(why, TL_ERR_REFUSED, "see: tally metro2 acdv list",
+                             "the case has no open dispute with that control number");
+    }
+    return status;
+}
+
 static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes entry,
                                  struct tl_why *why)
 {
@@ -104,6 +123,8 @@ static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes ent
     status = tl_submit_one(call->ws->client, entry, NULL, &done, why);
     if (status == TL_OK)
         status = tl_outcome_denied(call->ws->client, &done, why);
+    if (status == TL_OK)
+        status = asked_check(call->ws->client, &done, why);
     if (status != TL_OK) {
         (void)tl_why_wrap(why, status, "cannot record the entry");
     } else {

@@ -31,7 +31,8 @@ static const struct tl_hint hints[] = {
     {"negative_notice", "list them with: tally work --kind negative_notice"},
     {"previous", "see: tally metro2 check"},
     {"profile", "see docs/METRO2.md"},
-    {"record", "the file was written; run the same command with --record again to record the rest"},
+    {"record", "the file was written; keep it, export to a new file with --record to record the "
+               "rest, and send both in that order"},
     {"restarts",
      "give --previous, and export an account that it lacks with --only and an older file"},
     {"side", "see docs/METRO2.md"},

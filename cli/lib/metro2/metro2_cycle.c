@@ -51,11 +51,26 @@ struct cycle {
 
 /* ---- inputs ------------------------------------------------------------ */
 
+static void previous_take(struct cycle *cycle, const struct tl_metro2_record *record)
+{
+    struct tl_metro2_summary summary;
+    int32_t date;
+
+    if (tl_metro2_summarize(record, &summary)) {
+        (void)tl_metro2_index_add(&cycle->before, &summary);
+    } else if (record->kind == TL_METRO2_HEADER &&
+               tl_metro2_date(record->first, TL_METRO2_HEADER_ACTIVITY_DATE, &date) &&
+               date != TL_DATE_NONE) {
+        const struct tl_civil month = tl_date_to_civil(date);
+
+        cycle->export.before_cycle = (uint32_t)(month.year * 100 + month.month);
+    }
+}
+
 static enum tl_status previous_read(struct cycle *cycle, struct tl_why *why)
 {
     const char *path = cycle->request->previous;
     struct tl_metro2_record *record;
-    struct tl_metro2_summary summary;
     struct tl_metro2_file file;
     enum tl_status status = tl_metro2_file_open(&file, path, tl_workspace_listener(cycle->ws), why);
 
@@ -64,8 +79,7 @@ static enum tl_status previous_read(struct cycle *cycle, struct tl_why *why)
     record = tl_mem_new(1, sizeof *record);
     cycle->before.by_next = true;
     while ((status = tl_metro2_file_next(&file, record, why)) == TL_OK)
-        if (tl_metro2_summarize(record, &summary))
-            (void)tl_metro2_index_add(&cycle->before, &summary);
+        previous_take(cycle, record);
     if (status == TL_ERR_PARTIAL)
         (void)tl_why_field(why, status, "previous", "cannot read a record of '%s'", path);
     tl_metro2_file_close(&file);
@@ -301,15 +315,13 @@ static void warn_of_absent(const struct cycle *cycle)
 /* The bureaus would keep such an account as it is, for years. */
 static void warn_of_dropped(const struct cycle *cycle)
 {
-    size_t open = 0;
+    const size_t dropped = tl_metro2_dropped(&cycle->export);
 
-    for (size_t i = 0; i < cycle->before.count; i++)
-        open += tl_metro2_is_open(&cycle->before.item[i]);
-    if (cycle->only == NULL && open > cycle->export.continued)
+    if (cycle->only == NULL && dropped > 0)
         tl_warn(tl_workspace_listener(cycle->ws), NULL,
                 "%zu unpaid accounts of '%s' are not in this file: their numbers match no case "
                 "of this reporter, or a later file was recorded",
-                open - cycle->export.continued, cycle->request->previous);
+                dropped, cycle->request->previous);
 }
 
 static void warn_of_waived(const struct cycle *cycle)
@@ -418,6 +430,8 @@ static enum tl_status run(struct cycle *cycle, struct tl_sink *sink, struct tl_w
         status = files_read(cycle, why);
     if (status == TL_OK)
         status = gather(cycle, why);
+    if (status == TL_OK)
+        tl_metro2_numbers_check(&cycle->export);
     if (status == TL_OK && cycle->request->vault)
         status = people_read(cycle, why);
     if (status != TL_OK)

@@ -1,4 +1,4 @@
-/* Puts each debtor's death and bankruptcy into that debtor's segment of a record. */
+/* Puts each debtor's liability, death and bankruptcy into that debtor's segment of a record. */
 #include "metro2_export.h"
 
 #include "tl/check.h"
@@ -72,6 +72,8 @@ const char *tl_metro2_debtors_mark(const struct tl_metro2_line *line,
     wrong = mark(&person[0], debtors.dead[0], debtors.indicator[0]);
     if (wrong != NULL || count == 1)
         return wrong;
+    if (count == 2 && line->joint_ecoa != '\0' && !person[1].own_ecoa)
+        put(&person[1], fields[person[1].kind].ecoa, line->joint_ecoa);
     if (count == 2 && debtors.count == 2)
         return mark(&person[1], debtors.dead[1], debtors.indicator[1]);
     return line->deleted != NULL ? NULL : check_several(&debtors, person, count);

@@ -1,11 +1,13 @@
 /* Keeps the leaves that tradelines rest on, and writes the file. */
 #include "metro2_export.h"
+#include "metro2_history.h"
 #include "metro2_words.h"
 
 #include "tl/hash.h"
 #include "tl/merkle.h"
 
 #include "base/mem.h"
+#include "client/outcome.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -34,6 +36,44 @@ static bool moves_money(uint16_t type)
            type == TL_DECISION_FEE_ASSESSED || type == TL_DECISION_ALLOCATION;
 }
 
+/* A reversal names its own entry, then the payment's. */
+static uint64_t reversed_by(const struct tl_decision *decision)
+{
+    struct tl_list inputs = decision->inputs;
+    struct tl_input input;
+    uint64_t first = UINT64_MAX;
+
+    while (tl_list_next(&inputs, &tl_input_record, &input))
+        first = input.leaf < first ? input.leaf : first;
+    return first;
+}
+
+static bool voids_answer(uint16_t type, const union tl_body *body)
+{
+    const bool voids = type == TL_DECISION_DENIED || type == TL_DECISION_DUPLICATE ||
+                       type == TL_DECISION_DEFERRED || tl_metro2_is_unasked(type, body) ||
+                       (type == TL_DECISION_VIOLATION && tl_violation_voids(body->finding.why));
+
+    return voids && body->finding.about == TL_ENTRY_ACDV_RESPONSE;
+}
+
+static void note_reporting(struct tl_metro2_leaf *item, const struct tl_past_leaf *leaf)
+{
+    const struct tl_bytes aud = tl_bytes_str(TL_METRO2_AUD_REF);
+
+    item->voids_answer = voids_answer(item->type, &leaf->body);
+    item->correction =
+        item->type == TL_ENTRY_FURNISH_CORRECT ||
+        (item->type == TL_ENTRY_FURNISH_DELETE && leaf->entry.ext_ref.len > aud.len &&
+         memcmp(leaf->entry.ext_ref.ptr, aud.ptr, aud.len) == 0);
+    if (item->type == TL_ENTRY_FURNISHED)
+        item->cycle = leaf->body.furnished.cycle;
+    if (item->type == TL_ENTRY_ACDV_RESPONSE) {
+        item->fraud = leaf->body.acdv_answer.outcome == TL_ACDV_DELETE_FRAUD;
+        item->deletes = item->fraud || leaf->body.acdv_answer.outcome == TL_ACDV_DELETE;
+    }
+}
+
 void tl_metro2_leaf_add(struct tl_metro2_export *export, const struct tl_past_leaf *leaf)
 {
     bool decided = leaf->leaf.kind == TL_LEAF_DECISION;
@@ -56,8 +96,9 @@ void tl_metro2_leaf_add(struct tl_metro2_export *export, const struct tl_past_le
     item->bankruptcy =
         item->type == TL_ENTRY_BANKRUPTCY_FILED ||
         (item->type == TL_DECISION_ALERT && leaf->body.finding.about == TL_ENTRY_BANKRUPTCY_FILED);
-    item->fraud = item->type == TL_ENTRY_ACDV_RESPONSE &&
-                  leaf->body.acdv_answer.outcome == TL_ACDV_DELETE_FRAUD;
+    if (item->received_minor < 0)
+        item->reverses = reversed_by(&leaf->decision);
+    note_reporting(item, leaf);
     if (item->type == TL_DECISION_PLACEMENT_ACCEPTED) {
         item->agency = leaf->body.placement.agency;
         item->placed_minor = leaf->body.placement.balance_minor;
@@ -81,44 +122,15 @@ void tl_metro2_leaves_sort(struct tl_metro2_export *export, size_t first)
         qsort(export->leaf + first, export->leaves - first, sizeof *export->leaf, by_case);
 }
 
-const struct tl_metro2_leaf *tl_metro2_export_leaves(const struct tl_metro2_export *export,
-                                                     const struct tl_id *id, size_t *count)
-{
-    size_t low = 0;
-    size_t high = export->leaves;
-
-    *count = 0;
-    while (low < high) {
-        size_t mid = low + (high - low) / 2u;
-
-        if (memcmp(export->leaf[mid].case_id.b, id->b, TL_ID_BYTES) < 0)
-            low = mid + 1u;
-        else
-            high = mid;
-    }
-    while (low + *count < export->leaves &&
-           memcmp(export->leaf[low + *count].case_id.b, id->b, TL_ID_BYTES) == 0)
-        ++*count;
-    return &export->leaf[low];
-}
-
 /* ---- a tradeline ------------------------------------------------------- */
 
-/* What came in since the first of the month, whole dollars. */
+/* Whole dollars. */
 static bool put_received(const struct tl_metro2_export *export, struct tl_metro2_line *line)
 {
-    struct tl_civil month = tl_date_to_civil(export->point.closed_on);
-    const struct tl_metro2_leaf *leaf;
-    size_t count;
-    int64_t sum = 0;
+    const int64_t sum = tl_metro2_received(export, &line->case_id, line->since_on, line->as_of);
 
-    month.day = 1;
-    leaf = tl_metro2_export_leaves(export, &line->case_id, &count);
-    for (size_t i = 0; i < count; i++)
-        if (leaf[i].date >= tl_date_from_civil(month) && leaf[i].date <= line->as_of)
-            sum += leaf[i].received_minor;
     return tl_metro2_set_number(line->base, TL_METRO2_BASE_ACTUAL_PAYMENT_AMOUNT,
-                                sum > 0 ? (uint64_t)(sum / 100) : 0);
+                                (uint64_t)(sum / 100));
 }
 
 static bool put_stamp(const struct tl_metro2_export *export, struct tl_metro2_line *line)
@@ -211,6 +223,7 @@ struct writing {
     const struct tl_metro2_sink *sink;
     struct tl_metro2_line *line; /* being written */
     struct tl_why *why;
+    bool own_ecoa[TL_METRO2_SEGMENTS_MAX];
     uint8_t behind[TL_METRO2_SEGMENTS_MAX][256];
     uint8_t out[TL_METRO2_RECORD_MAX];
 };
@@ -269,7 +282,40 @@ static enum tl_status put_header(struct writing *w)
     return put_record(w, true, NULL);
 }
 
-/* A segment behind a base: the profile's fields, then those of a side row. */
+static bool gives(const struct tl_metro2_side *side, const struct tl_metro2_side_row *row,
+                  enum tl_metro2_field of_j1, enum tl_metro2_field of_j2)
+{
+    return tl_metro2_side_gives(side, row, of_j1) || tl_metro2_side_gives(side, row, of_j2);
+}
+
+/* The vault's row that a row of the side file adds to.  One with a full name may be about another
+ * person, who must not get this one's numbers. */
+static const struct tl_metro2_side_row *row_below(const struct tl_metro2_export *export,
+                                                  const struct tl_metro2_side_row *row)
+{
+    if (gives(export->side, row, TL_METRO2_J1_SURNAME, TL_METRO2_J2_SURNAME) &&
+        gives(export->side, row, TL_METRO2_J1_FIRST_NAME, TL_METRO2_J2_FIRST_NAME))
+        return NULL;
+    if (row != tl_metro2_side_row(export->side, &row->case_id, row->kind))
+        return NULL;
+    return tl_metro2_side_row(&export->people, &row->case_id, row->kind);
+}
+
+static enum tl_status put_row(struct writing *w, const struct tl_metro2_side *side,
+                              const struct tl_metro2_side_row *row)
+{
+    const char *field = "";
+
+    if (row != NULL && !tl_metro2_side_set(w->behind[w->record.count], side, row, &field))
+        return tl_why_set(w->why, TL_ERR_RANGE,
+                          "%s in the side file does not fit its Metro 2 field", field);
+    tl_metro2_tell_row(w->line, side, row);
+    w->own_ecoa[w->record.count] |=
+        gives(side, row, TL_METRO2_J1_ECOA_CODE, TL_METRO2_J2_ECOA_CODE);
+    return TL_OK;
+}
+
+/* A segment behind a base: the profile's fields, then the vault's, then those of a side row. */
 static enum tl_status add_segment(struct writing *w, enum tl_metro2_kind kind,
                                   const struct tl_yaml_node *node,
                                   const struct tl_metro2_side *side,
@@ -277,7 +323,6 @@ static enum tl_status add_segment(struct writing *w, enum tl_metro2_kind kind,
 {
     const struct tl_metro2_export *export = w->export;
     uint8_t *segment = w->behind[w->record.count];
-    const char *field = "";
     enum tl_status status = TL_OK;
 
     if (w->record.count + 2u > TL_METRO2_SEGMENTS_MAX)
@@ -286,10 +331,11 @@ static enum tl_status add_segment(struct writing *w, enum tl_metro2_kind kind,
     tl_metro2_blank(segment, kind);
     if (node != NULL)
         status = tl_metro2_fill(segment, kind, &export->profile->doc, node, w->why);
-    if (status == TL_OK && row != NULL && !tl_metro2_side_set(segment, side, row, &field))
-        status = tl_why_set(w->why, TL_ERR_RANGE,
-                            "%s in the side file does not fit its Metro 2 field", field);
-    tl_metro2_tell_row(w->line, side, row);
+    w->own_ecoa[w->record.count] = false;
+    if (status == TL_OK && row != NULL && side == export->side)
+        status = put_row(w, &export->people, row_below(export, row));
+    if (status == TL_OK)
+        status = put_row(w, side, row);
     tl_metro2_tell_zip(w->line, segment, kind);
     if (status == TL_OK && !tl_metro2_append(&w->record, kind, segment))
         status = tl_why_set(w->why, TL_ERR_LIMIT, "a record has too many segments");
@@ -372,7 +418,7 @@ static enum tl_status add_buyer(struct writing *w, const struct tl_metro2_line *
 static enum tl_status mark_debtors(struct writing *w)
 {
     struct tl_metro2_person person[TL_METRO2_SEGMENTS_MAX + 1u] = {
-        {TL_METRO2_BASE, w->record.first}};
+        {TL_METRO2_BASE, w->record.first, true}};
     size_t count = 1;
     const char *wrong;
 
@@ -380,7 +426,7 @@ static enum tl_status mark_debtors(struct writing *w)
         const enum tl_metro2_kind kind = w->record.behind[i].kind;
 
         if (kind == TL_METRO2_J1 || kind == TL_METRO2_J2)
-            person[count++] = (struct tl_metro2_person){kind, w->behind[i]};
+            person[count++] = (struct tl_metro2_person){kind, w->behind[i], w->own_ecoa[i]};
     }
     wrong = tl_metro2_debtors_mark(w->line, person, count);
     return wrong != NULL ? tl_why_set(w->why, TL_ERR_RANGE, "%s", wrong) : TL_OK;

@@ -18,6 +18,9 @@
 #include "replay/past.h"
 #include "tl/json.h"
 
+/* How the reference of an entry for a correction begins. */
+#define TL_METRO2_AUD_REF "aud"
+
 struct tl_metro2_leaf {
     struct tl_id case_id;
     uint64_t index;
@@ -25,19 +28,37 @@ struct tl_metro2_leaf {
     bool decided;
     int32_t date;
     int64_t received_minor; /* by this leaf; taken back below zero */
+    uint64_t reverses;      /* of money taken back: the leaf of its payment */
     bool moves_money;
     bool bankruptcy;      /* a filing, recorded on this debt or on another of the person's */
+    bool deletes;         /* an answer to a bureau: delete the tradeline */
     bool fraud;           /* an answer to a bureau that confirms it */
+    bool voids_answer;    /* a decision that leaves such an answer without effect */
+    bool correction;      /* a report or deletion outside the cycle (AUD) */
+    uint32_t cycle;       /* of a report: yyyymm */
     uint8_t agency;       /* of a placement */
     int64_t placed_minor; /* likewise */
     struct tl_hash hash;  /* RFC 6962 leaf hash */
 };
 
+/* The account as the bureaus know it. */
+struct tl_metro2_account {
+    uint8_t key[TL_METRO2_KEY_BYTES];
+    bool from_side;     /* the side file gives its number */
+    bool continues;     /* the previous file has that number */
+    bool recorded;      /* the ledger shows the reporter's tradeline */
+    bool in_last_cycle; /* and a report in the previous file's cycle */
+};
+
 struct tl_metro2_line {
     struct tl_id case_id;
+    struct tl_metro2_account account;
     uint8_t base[TL_METRO2_MAIN_BYTES];
     int64_t balance_minor;
     struct tl_metro2_debtors debtors;
+    char joint_ecoa;   /* how the only joint debtor is liable; 0: the ledger does not say */
+    int32_t since_on;  /* the first day whose payments it reports */
+    bool finished;     /* a file after the previous one recorded its last report */
     int32_t as_of;     /* the last closed day, or later if money has moved since */
     char *deleted;     /* why it is a deletion, or NULL; owned */
     bool transferred;  /* the debt has left the reporter */
@@ -58,6 +79,7 @@ struct tl_metro2_export {
     struct tl_metro2_side people; /* out of the vault */
     bool asked_vault;
     const struct tl_metro2_index *before; /* the file sent last */
+    uint32_t before_cycle;                /* its yyyymm; 0: unknown */
     enum tl_metro2_form form;
     bool has_created;
     int32_t created_on;
@@ -85,7 +107,7 @@ TL_MUST_USE enum tl_status tl_metro2_export_at(struct tl_metro2_export *export,
  * `first` on, which must come before tl_metro2_export_leaves. */
 void tl_metro2_leaf_add(struct tl_metro2_export *export, const struct tl_past_leaf *leaf);
 void tl_metro2_leaves_sort(struct tl_metro2_export *export, size_t first);
-/* tl_metro2_export_finish sets what nobody else may: the month's receipts, the
+/* tl_metro2_export_finish sets what nobody else may: the period's receipts, the
  * stamp.  False: an amount does not fit. */
 TL_MUST_USE bool tl_metro2_export_finish(const struct tl_metro2_export *export,
                                          struct tl_metro2_line *line);
@@ -97,11 +119,12 @@ struct tl_metro2_sink {
 TL_MUST_USE enum tl_status tl_metro2_export_write(struct tl_metro2_export *export,
                                                   const struct tl_metro2_sink *sink,
                                                   struct tl_why *why);
-/* tl_metro2_debtors_mark writes deaths and bankruptcies into a record's segments about people, of
- * which the base is the first.  It returns why the record must be skipped, or NULL. */
+/* tl_metro2_debtors_mark writes liability, deaths and bankruptcies into a record's segments about
+ * people, of which the base is the first.  It returns why the record must be skipped, or NULL. */
 struct tl_metro2_person {
     enum tl_metro2_kind kind;
     uint8_t *segment;
+    bool own_ecoa; /* the side file or the vault gives its ECOA code */
 };
 const char *tl_metro2_debtors_mark(const struct tl_metro2_line *line,
                                    const struct tl_metro2_person *person, size_t count);

@@ -24,6 +24,7 @@ struct reading {
     struct tl_metro2_case one;
     int32_t offered_on;
     int64_t offered_minor;
+    bool blocked; /* by a bureau, for identity theft */
 };
 
 /* ---- the node ---------------------------------------------------------- */
@@ -106,7 +107,7 @@ static bool add_fed(void *host, const struct tl_db_row *row)
 #define OF_TRADELINE                                                                               \
     OF_CASE " AND type IN ('PLACEMENT_ACCEPTED', 'PLACEMENT_RECALLED', 'FURNISHED',"               \
             " 'FURNISH_CORRECT', 'FURNISH_DELETE', 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK',"             \
-            " 'IDTHEFT_RESCIND') ORDER BY leaf"
+            " 'IDTHEFT_RESCIND', 'PROTECTION_ENDED', 'ACDV_RESPONSE', 'ALERT') ORDER BY leaf"
 
 static void add_leaves(struct reading *r, const struct tl_cell *id)
 {
@@ -144,6 +145,21 @@ static void see_report(struct reading *r, const struct tl_cell *type, const stru
     r->one.placed_minor = r->offered_minor;
 }
 
+/* Only a bureau lifts its block. */
+static void see_theft(struct reading *r, const struct tl_cell *type, const struct tl_json *body)
+{
+    const char *ended = tl_json_chars(tl_json_get(body, "protection"));
+
+    if (is(type, "IDTHEFT_REPORT"))
+        r->one.fraud = true;
+    else if (is(type, "IDTHEFT_BLOCK"))
+        r->one.fraud = r->blocked = true;
+    else if (is(type, "IDTHEFT_RESCIND"))
+        r->one.fraud = r->blocked = false;
+    else if (is(type, "PROTECTION_ENDED") && ended != NULL && strcmp(ended, "identity_theft") == 0)
+        r->one.fraud = r->blocked;
+}
+
 static bool see_record(void *host, const struct tl_db_row *row)
 {
     struct reading *r = host;
@@ -155,11 +171,10 @@ static bool see_record(void *host, const struct tl_db_row *row)
     if (is(type, "PLACEMENT_ACCEPTED")) {
         r->offered_on = tl_book_date(row->cell[2], TL_DATE_NONE);
         r->offered_minor = tl_book_amount(body, "balance_minor");
-    } else if (is(type, "IDTHEFT_REPORT") || is(type, "IDTHEFT_BLOCK")) {
-        r->one.fraud = true;
-    } else if (is(type, "IDTHEFT_RESCIND")) {
-        r->one.fraud = false;
-    } else if (!is(type, "PLACEMENT_RECALLED") && row->cell[3].kind == TL_CELL_TEXT &&
+    } else if (!is(type, "FURNISHED") && !is(type, "FURNISH_CORRECT") &&
+               !is(type, "FURNISH_DELETE")) {
+        see_theft(r, type, body);
+    } else if (row->cell[3].kind == TL_CELL_TEXT &&
                tl_bytes_eq(row->cell[3].bytes, r->export->profile->reporter)) {
         see_report(r, type, body);
     }
@@ -170,6 +185,7 @@ static bool see_record(void *host, const struct tl_db_row *row)
 static void read_former(struct reading *r, const struct tl_cell *id)
 {
     r->one.placed_on = r->offered_on = TL_DATE_NONE;
+    r->blocked = false;
     tl_db_each(r->book->db, "SELECT leaf, type, date, author, body " OF_TRADELINE, id, 1,
                &(struct tl_db_visitor){see_record, r});
     if (r->one.placed_on == TL_DATE_NONE) {

@@ -1,7 +1,10 @@
 /* Decides for each case whether the file reports it, deletes it or skips it. */
 #include "metro2_lines.h"
+#include "metro2_history.h"
 #include "metro2_words.h"
 
+#include "tl/bureaus.h"
+#include "tl/check.h"
 #include "tl/product.h"
 #include "tl/tradeline.h"
 
@@ -28,13 +31,14 @@ struct making {
 
 /* ---- what the bureaus have --------------------------------------------- */
 
-/* The side file's, or the case's id as far as it fits. */
-static void account_number(const struct tl_metro2_export *export, const struct tl_id *id,
+/* The side file's, or the case's id as far as it fits.  True: the side file's. */
+static bool account_number(const struct tl_metro2_export *export, const struct tl_id *id,
                            char out[31])
 {
     static const char digits[] = "0123456789ABCDEF";
     size_t count;
     const struct tl_metro2_side_row *row = tl_metro2_side_find(export->side, id, &count);
+    bool given = false;
 
     for (size_t i = 0; i < 30; i++)
         out[i] = digits[((uint32_t)id->b[i / 2u] >> (i % 2u == 0 ? 4u : 0u)) & 15u];
@@ -42,16 +46,19 @@ static void account_number(const struct tl_metro2_export *export, const struct t
     for (size_t i = 0; row != NULL && i < row->pairs; i++) {
         const struct tl_metro2_pair *pair = &export->side->pair[row->first + i];
 
-        if (row->kind == TL_METRO2_BASE && pair->field == TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER)
+        if (row->kind == TL_METRO2_BASE && pair->field == TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER) {
             (void)snprintf(out, 31, "%.30s", (const char *)pair->text.ptr);
+            given = true;
+        }
     }
+    return given;
 }
 
 static const struct tl_metro2_summary *before_of(const struct tl_metro2_export *export,
-                                                 const char *account)
+                                                 const char *account,
+                                                 uint8_t key[TL_METRO2_KEY_BYTES])
 {
     uint8_t base[TL_METRO2_MAIN_BYTES];
-    uint8_t key[TL_METRO2_KEY_BYTES];
     struct tl_bytes identification;
     struct tl_bytes number;
 
@@ -163,8 +170,8 @@ static void begin(struct making *m, const struct tl_metro2_export *export,
     m->one = one;
     m->c = one->c;
     m->furnisher = furnisher_of(one->c);
-    account_number(export, &one->id, m->number);
-    m->before = before_of(export, m->number);
+    m->line.account.from_side = account_number(export, &one->id, m->number);
+    m->before = before_of(export, m->number, m->line.account.key);
     m->account = export->profile->account;
     m->account.account = tl_bytes_str(m->number);
 }
@@ -177,7 +184,7 @@ bool tl_metro2_wants(const struct tl_metro2_export *export, const struct tl_metr
         return false;
     begin(&m, export, one);
     if (!has_custody(&m))
-        return tl_metro2_is_agency(export) && owes_report(&m);
+        return tl_metro2_is_agency(export) && (owes_report(&m) || tl_metro2_is_open(m.before));
     return export->profile->all || stands(&m) ||
            (one->c->reporting != TL_REPORTING_NONE && !was_deleted(&m));
 }
@@ -199,12 +206,81 @@ static const struct tl_metro2_leaf *last_of(const struct making *m, uint16_t typ
 
 static bool is_fraud(const struct making *m)
 {
-    const struct tl_metro2_leaf *answer = last_of(m, TL_ENTRY_ACDV_RESPONSE);
+    const struct tl_metro2_leaf *answer = tl_metro2_delete_answer(m->export, &m->one->id);
 
+    if (answer != NULL && answer->fraud)
+        return true;
     if (m->c == NULL)
         return m->one->fraud;
-    return m->c->idtheft_on != TL_DATE_NONE || (m->c->holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) != 0 ||
-           (answer != NULL && answer->fraud);
+    return m->c->idtheft_on != TL_DATE_NONE || (m->c->holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) != 0;
+}
+
+static bool follows(const struct tl_metro2_leaf *leaf, const struct tl_metro2_leaf *earlier)
+{
+    return leaf != NULL && leaf->index > earlier->index;
+}
+
+/* The answer `delete` only ends eligibility on the ledger.  `report: all` ignores that, and a
+ * policy may grant it again before the deletion has gone out. */
+static bool answered_delete(const struct making *m)
+{
+    const struct tl_metro2_leaf *answer = tl_metro2_delete_answer(m->export, &m->one->id);
+
+    if (answer == NULL || follows(last_of(m, TL_DECISION_PLACEMENT_ACCEPTED), answer))
+        return false;
+    return m->c->reporting == TL_REPORTING_NONE ||
+           !follows(last_of(m, TL_ENTRY_FURNISH_DELETE), answer);
+}
+
+/* The last report of an account that the previous file still shows as open, or NULL.  Recording it
+ * ended the agency's access, so a second export of the cycle cannot write it again. */
+static const struct tl_metro2_leaf *final_report(const struct making *m)
+{
+    const struct tl_metro2_leaf *last = tl_metro2_last_report(m->export, &m->one->id);
+
+    if (has_custody(m) || !tl_metro2_is_open(m->before) || last == NULL)
+        return NULL;
+    return !owes_report(m) || (last->type == TL_ENTRY_FURNISH_DELETE && !stands_on_ledger(m))
+               ? last
+               : NULL;
+}
+
+static void note_account(struct making *m)
+{
+    struct tl_metro2_account *account = &m->line.account;
+
+    account->continues = m->before != NULL;
+    account->recorded = stands_on_ledger(m);
+    account->in_last_cycle = tl_metro2_reported_in(m->export, &m->one->id, m->export->before_cycle);
+}
+
+/* The first of the month, or the day after an earlier report, so that no payment is missed. */
+static int32_t period_start(const struct making *m)
+{
+    struct tl_civil month = tl_date_to_civil(m->export->point.closed_on);
+    int32_t first;
+
+    month.day = 1;
+    first = tl_date_from_civil(month);
+    if (m->before == NULL || m->before->reported_on == TL_DATE_NONE ||
+        m->before->reported_on >= first)
+        return first;
+    return m->before->reported_on + 1;
+}
+
+/* The codes 2, 3, 5 and 7: a joint debtor, an authorized user, a cosigner and a maker. */
+static char joint_ecoa(const struct tl_case *c)
+{
+    struct tl_list facets = c->facets;
+    struct tl_facet facet;
+    struct tl_debtor debtor;
+
+    if (!tl_list_next(&facets, &tl_facet_record, &facet) || facet.debtors.count != 2 ||
+        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor) ||
+        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor) ||
+        strchr("2357", '0' + debtor.ecoa) == NULL)
+        return '\0';
+    return (char)('0' + debtor.ecoa);
 }
 
 /* Why a report of identity theft bars the tradeline, or NULL.  15 USC 1681s-2(a)(6)(B) bars what
@@ -248,8 +324,10 @@ static void note_debtors(struct making *m)
 
     for (size_t i = 0; i < count; i++)
         filed = filed || leaf[i].bankruptcy;
-    if (m->c != NULL)
-        tl_metro2_debtors(&m->line.debtors, m->c, m->before, filed);
+    if (m->c == NULL)
+        return;
+    tl_metro2_debtors(&m->line.debtors, m->c, m->before, filed);
+    m->line.joint_ecoa = joint_ecoa(m->c);
 }
 
 /* A case includes money that moved after the last closed day, so its tradeline bears that date. */
@@ -314,6 +392,8 @@ static const char *withdrawn(const struct making *m)
 
     if (!has_custody(m) && (c == NULL || !tl_tradeline_paid(c) || c->agency != m->export->member))
         return "the debt is no longer with this agency";
+    if (answered_delete(m))
+        return "the answer to a bureau's dispute was to delete it";
     if (c->reporting == TL_REPORTING_NONE && (!m->export->profile->all || stands_on_ledger(m) ||
                                               last_of(m, TL_ENTRY_FURNISH_DELETE) != NULL))
         return "the debt is not eligible for reporting";
@@ -427,12 +507,83 @@ static void name_buyer(struct making *m)
         (void)snprintf(m->line.buyer, sizeof m->line.buyer, "%.*s", SHOWN(buyer.id));
 }
 
+/* A sold debt keeps its last status.  Without one it would be current, because nothing is owed. */
+static bool lacks_status(const struct making *m)
+{
+    return m->c->stage == TL_STAGE_SOLD && m->before == NULL && !m->c->charged_off;
+}
+
+/* The status of the last recorded report, without a history. */
+static struct tl_metro2_summary recorded_report(const struct making *m)
+{
+    const uint8_t status = m->c->account_status;
+    struct tl_metro2_summary summary = {
+        .status = {(uint8_t)('0' + status / 10), (uint8_t)('0' + status % 10)},
+        .dofd = TL_DATE_NONE,
+        .reported_on = m->line.as_of};
+
+    memset(summary.php, 'B', sizeof summary.php);
+    return summary;
+}
+
+/* A debt that a credit or a correction brought to zero closed on that day.  On the day of its last
+ * payment it was still owed, and the bureaus may have later reports that say so. */
+static enum tl_status date_by_credit(struct making *m)
+{
+    static const enum tl_metro2_field dated[] = {TL_METRO2_BASE_DATE_ACCOUNT_INFORMATION,
+                                                 TL_METRO2_BASE_DATE_CLOSED,
+                                                 TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE};
+    uint8_t base[TL_METRO2_MAIN_BYTES];
+    struct tl_case closed;
+    enum tl_status status;
+
+    if (m->c->stage != TL_STAGE_PAID || m->c->paid_up_on <= m->c->paid_on ||
+        m->c->paid_up_on > m->line.as_of || !tl_metro2_ended_by_credit(m->export, &m->one->id))
+        return TL_OK;
+    closed = *m->c;
+    closed.paid_on = closed.paid_up_on;
+    status = tl_metro2_from_case(base, &closed, &m->account, m->before, m->line.as_of);
+    for (size_t i = 0; i < sizeof dated / sizeof dated[0] && status == TL_OK; i++) {
+        const struct tl_bytes text = tl_metro2_text(base, dated[i]);
+
+        memcpy(m->line.base + (text.ptr - base), text.ptr, text.len);
+    }
+    return status;
+}
+
+/* 15 USC 1681s-2(a)(4).  The closure shares its field with the dispute codes. */
+static void mark_closed(struct making *m)
+{
+    const enum tl_metro2_field field = TL_METRO2_BASE_COMPLIANCE_CONDITION_CODE;
+    const uint8_t dispute = tl_metro2_text(m->line.base, field).ptr[1];
+    const char *code = dispute == 'B' ? "XD" : dispute == 'F' ? "XJ" : "XA";
+    struct tl_list facets = m->c->facets;
+    struct tl_facet facet;
+
+    if (tl_list_next(&facets, &tl_facet_record, &facet) && facet.closed_on != TL_DATE_NONE) {
+        const bool fits = tl_metro2_set_text(m->line.base, field, tl_bytes_str(code));
+
+        TL_CHECK(fits);
+    }
+}
+
+static enum tl_status fill_base(struct making *m)
+{
+    const struct tl_metro2_summary recorded = recorded_report(m);
+    enum tl_status status = tl_metro2_from_case(
+        m->line.base, m->c, &m->account, lacks_status(m) ? &recorded : m->before, m->line.as_of);
+
+    if (status != TL_OK)
+        return status;
+    mark_closed(m);
+    return date_by_credit(m);
+}
+
 static void report_line(struct making *m)
 {
     const struct tl_metro2_export *export = m->export;
     struct tl_metro2_line *line = &m->line;
-    enum tl_status status =
-        tl_metro2_from_case(line->base, m->c, &m->account, m->before, line->as_of);
+    enum tl_status status = fill_base(m);
 
     line->balance_minor = tl_case_balance(m->c) + tl_case_pending(m->c, line->as_of);
     line->restarts = m->before == NULL && stands_on_ledger(m) &&
@@ -472,6 +623,8 @@ static enum tl_status judge_line(struct making *m, const struct tl_metro2_judge 
                             stands(m) ? "; the bureaus keep its last report" : "");
     else if (!stands(m) && m->furnisher != UINT8_MAX && m->furnisher != m->export->member)
         m->line.left_out = "blocked: another member reports this debt and has not deleted it";
+    else if (lacks_status(m) && !stands_on_ledger(m))
+        m->line.left_out = "blocked: the debt was sold, and no earlier report gives its status";
     else
         report_line(m);
     return TL_OK;
@@ -482,15 +635,24 @@ enum tl_status tl_metro2_offer(struct tl_metro2_export *export, const struct tl_
 {
     struct making m = {.export = export, .line = {.case_id = one->id}};
     enum tl_status status = TL_OK;
+    const struct tl_metro2_leaf *final;
     struct tl_case confirmed;
     const char *reason;
 
     begin(&m, export, one);
     drop_unconfirmed(&m, &confirmed);
     export->continued += tl_metro2_is_open(m.before);
+    final = final_report(&m);
+    m.line.finished = final != NULL && !final->correction;
+    if (!has_custody(&m) && !owes_report(&m) && !m.line.finished)
+        return TL_OK;
+    note_account(&m);
     note_debtors(&m);
+    m.line.since_on = period_start(&m);
     reason = withdrawn(&m);
-    if (reason != NULL && stands(&m))
+    if (m.line.finished && !owes_report(&m))
+        m.line.left_out = TL_BUREAU_FINISHED;
+    else if (reason != NULL && stands(&m))
         delete_line(&m, reason);
     else if (reason != NULL || was_deleted(&m))
         tl_metro2_leave_out(&m.line, "blocked: %s",

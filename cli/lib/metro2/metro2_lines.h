@@ -60,6 +60,11 @@ TL_MUST_USE enum tl_status tl_metro2_offer(struct tl_metro2_export *export,
 /* tl_metro2_is_open: this record of the previous file was neither a deletion nor final. */
 bool tl_metro2_is_open(const struct tl_metro2_summary *before);
 
+/* After the last offer.  tl_metro2_dropped counts the previous file's open accounts that match no
+ * case.  tl_metro2_numbers_check skips the lines whose account number is lost or shared. */
+size_t tl_metro2_dropped(const struct tl_metro2_export *export);
+void tl_metro2_numbers_check(struct tl_metro2_export *export);
+
 /* The two sources. */
 TL_MUST_USE enum tl_status tl_metro2_from_book(struct tl_metro2_export *export,
                                                struct tl_casebook *book);

@@ -2,6 +2,7 @@
 #include "metro2_people.h"
 #include "metro2_words.h"
 
+#include "tl/bureaus.h"
 #include "tl/check.h"
 #include "tl/file.h"
 
@@ -106,7 +107,10 @@ static enum tl_status read_person(struct tl_metro2_export *export, const struct 
     const enum tl_status status = tl_asks_take(asks, number, &tl_personal_record, &data, &said);
 
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
-        tl_metro2_leave_out(line, "the vault: %s", said.text);
+        if (line->finished)
+            line->left_out = TL_BUREAU_FINISHED;
+        else
+            tl_metro2_leave_out(line, "the vault: %s", said.text);
         return TL_OK;
     }
     if (status != TL_OK)

@@ -9,6 +9,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 /* ---- files ------------------------------------------------------------- */
 
@@ -97,9 +98,13 @@ static uint32_t cycle_of(const struct tl_metro2_export *export)
     return (uint32_t)(month.year * 100 + month.month);
 }
 
-static bool flagged(const struct tl_metro2_line *line)
+/* `letters`: those that follow the X of a compliance condition code. */
+static bool flagged(const struct tl_metro2_line *line, const char *letters)
 {
-    return tl_metro2_trimmed(line->base, TL_METRO2_BASE_COMPLIANCE_CONDITION_CODE).len > 0;
+    const struct tl_bytes code =
+        tl_metro2_trimmed(line->base, TL_METRO2_BASE_COMPLIANCE_CONDITION_CODE);
+
+    return code.len == 2 && strchr(letters, code.ptr[1]) != NULL;
 }
 
 static bool deletion_encode(struct tl_buf *out, struct tl_entry *entry,
@@ -127,7 +132,8 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
     char date[11];
     struct tl_body_furnished body = {.cycle = cycle_of(export),
                                      .balance_minor = line->balance_minor,
-                                     .flagged_disputed = flagged(line)};
+                                     .flagged_disputed = flagged(line, "BDFHJ"),
+                                     .flagged_closed = flagged(line, "ADJ")};
     struct tl_entry entry = {.type =
                                  export->correction ? TL_ENTRY_FURNISH_CORRECT : TL_ENTRY_FURNISHED,
                              .case_id = line->case_id,
@@ -138,7 +144,8 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
         body.account_status = (uint8_t)((status.ptr[0] - '0') * 10 + (status.ptr[1] - '0'));
     /* The same report is a repeat; a second file in one month is not. */
     tl_date_text(date, line->as_of);
-    (void)snprintf(ref, sizeof ref, "%s %s %.2s%s", export->correction ? "aud" : "metro2", date,
+    (void)snprintf(ref, sizeof ref, "%s %s %.2s%s",
+                   export->correction ? TL_METRO2_AUD_REF : "metro2", date,
                    (const char *)status.ptr, body.flagged_disputed ? " X" : "");
     entry.ext_ref = tl_bytes_str(ref);
     if (deleted ? !deletion_encode(&out, &entry, line, status)

@@ -1,0 +1,151 @@
+/* Reads payments, answers and reports out of a case's leaves. */
+#include "metro2_history.h"
+
+#include <string.h>
+
+const struct tl_metro2_leaf *tl_metro2_export_leaves(const struct tl_metro2_export *export,
+                                                     const struct tl_id *id, size_t *count)
+{
+    size_t low = 0;
+    size_t high = export->leaves;
+
+    *count = 0;
+    while (low < high) {
+        size_t mid = low + (high - low) / 2u;
+
+        if (memcmp(export->leaf[mid].case_id.b, id->b, TL_ID_BYTES) < 0)
+            low = mid + 1u;
+        else
+            high = mid;
+    }
+    while (low + *count < export->leaves &&
+           memcmp(export->leaf[low + *count].case_id.b, id->b, TL_ID_BYTES) == 0)
+        ++*count;
+    return &export->leaf[low];
+}
+
+/* The entry that a decision follows from. */
+static const struct tl_metro2_leaf *entry_before(const struct tl_metro2_leaf *leaf, size_t at)
+{
+    while (at-- > 0) {
+        if (!leaf[at].decided)
+            return &leaf[at];
+    }
+    return NULL;
+}
+
+/* ---- payments ---------------------------------------------------------- */
+
+static bool came_back(const struct tl_metro2_leaf *leaf, size_t count, uint64_t payment)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (leaf[i].received_minor < 0 && leaf[i].reverses == payment)
+            return true;
+    }
+    return false;
+}
+
+/* The entry that first told of the money that leaf[at] brings back by undoing its reversal. */
+static const struct tl_metro2_leaf *first_told(const struct tl_metro2_leaf *leaf, size_t at)
+{
+    const int64_t amount = leaf[at].received_minor;
+    uint64_t wanted = UINT64_MAX;
+
+    while (at-- > 0) {
+        if (wanted == UINT64_MAX && leaf[at].received_minor == -amount)
+            wanted = leaf[at].reverses;
+        else if (leaf[at].index == wanted && leaf[at].type != TL_ENTRY_UNDO)
+            return &leaf[at];
+        else if (leaf[at].index == wanted)
+            wanted = UINT64_MAX;
+    }
+    return NULL;
+}
+
+/* An allocation bears the day on which the ledger learned of the money, so the entry's date counts.
+ * A take-over gives only the sum of all earlier payments. */
+int64_t tl_metro2_received(const struct tl_metro2_export *export, const struct tl_id *id,
+                           int32_t from_on, int32_t until_on)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        const struct tl_metro2_leaf *entry =
+            leaf[i].received_minor > 0 ? entry_before(leaf, i) : NULL;
+
+        if (entry == NULL || came_back(leaf, count, entry->index))
+            continue;
+        if (entry->type == TL_ENTRY_UNDO)
+            entry = first_told(leaf, i);
+        if (entry != NULL && entry->type != TL_ENTRY_TAKEN_OVER && entry->date >= from_on &&
+            entry->date <= until_on)
+            sum += leaf[i].received_minor;
+    }
+    return sum;
+}
+
+bool tl_metro2_ended_by_credit(const struct tl_metro2_export *export, const struct tl_id *id)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
+
+    while (count > 0 && leaf[count - 1u].type != TL_DECISION_STAGE_CHANGED)
+        count--;
+    while (count > 0 && leaf[count - 1u].decided && leaf[count - 1u].received_minor <= 0)
+        count--;
+    return count > 0 && !leaf[count - 1u].decided;
+}
+
+/* ---- answers and reports ----------------------------------------------- */
+
+/* The contract's words never change, because ledgers replay bit for bit. */
+bool tl_metro2_is_unasked(uint16_t type, const union tl_body *body)
+{
+    return type == TL_DECISION_ALERT &&
+           tl_bytes_eq(body->finding.why, tl_bytes_str("the bureau asked no such thing"));
+}
+
+const struct tl_metro2_leaf *tl_metro2_delete_answer(const struct tl_metro2_export *export,
+                                                     const struct tl_id *id)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
+    bool voided = false;
+
+    while (count-- > 0) {
+        if (leaf[count].deletes && !voided)
+            return &leaf[count];
+        voided = leaf[count].decided && (voided || leaf[count].voids_answer);
+    }
+    return NULL;
+}
+
+const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export *export,
+                                                   const struct tl_id *id)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
+
+    while (count-- > 0) {
+        if (leaf[count].type == TL_ENTRY_FURNISHED ||
+            leaf[count].type == TL_ENTRY_FURNISH_CORRECT ||
+            leaf[count].type == TL_ENTRY_FURNISH_DELETE)
+            return &leaf[count];
+    }
+    return NULL;
+}
+
+bool tl_metro2_reported_in(const struct tl_metro2_export *export, const struct tl_id *id,
+                           uint32_t cycle)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
+
+    for (size_t i = 0; i < count; i++) {
+        if (leaf[i].type == TL_ENTRY_FURNISHED && leaf[i].cycle == cycle)
+            return true;
+    }
+    return false;
+}

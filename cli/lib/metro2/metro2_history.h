@@ -1,0 +1,27 @@
+/* metro2_history.h -- what a case's leaves say and its record does not.
+ *
+ * Each function reads the leaves that the export has for one case.  A result that points to a leaf
+ * lives until the export gets more; NULL: there is none. */
+#ifndef TL_METRO2_HISTORY_H
+#define TL_METRO2_HISTORY_H
+
+#include "metro2_export.h"
+
+/* tl_metro2_is_unasked: this decision says that an answer matched no open dispute of a bureau. */
+bool tl_metro2_is_unasked(uint16_t type, const union tl_body *body);
+/* tl_metro2_received adds up the payments that are dated on these days and have not come back. */
+int64_t tl_metro2_received(const struct tl_metro2_export *export, const struct tl_id *id,
+                           int32_t from_on, int32_t until_on);
+/* tl_metro2_delete_answer finds the last answer `delete` or `delete_fraud` that took effect. */
+const struct tl_metro2_leaf *tl_metro2_delete_answer(const struct tl_metro2_export *export,
+                                                     const struct tl_id *id);
+/* tl_metro2_last_report finds the last report, correction or deletion. */
+const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export *export,
+                                                   const struct tl_id *id);
+/* tl_metro2_reported_in: a report was recorded for that cycle (yyyymm). */
+bool tl_metro2_reported_in(const struct tl_metro2_export *export, const struct tl_id *id,
+                           uint32_t cycle);
+/* tl_metro2_ended_by_credit: the last change of stage did not come from a payment. */
+bool tl_metro2_ended_by_credit(const struct tl_metro2_export *export, const struct tl_id *id);
+
+#endif
