@@ -1,19 +1,26 @@
 /* Writes each month's credit reporting file once.
  *
  * The command writes into a hidden folder.  Only when it has recorded every tradeline do the
- * records note the month, and only then does the file appear where people take it from. */
+ * records note the month, and only then does the file appear where people take it from.
+ *
+ * A run that was cut off may have recorded an account's last report, which no later run can write
+ * again.  So its file is kept until a whole run shows whether the bureaus need it. */
 #include "jobs.h"
 
 #include "base/tree.h"
 
+#include "tl/bureaus.h"
 #include "tl/entry.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* Its period is the month of the last file that the routine wrote. */
 #define LAST_FILE   "metro2 file"
 #define MONTHS_BACK 24
 #define WORK        "/.writing"
+#define CUT_OFF     "/.cut-off"
+#define EARLIER     ".earlier"
 #define WHAT        "cannot write the Metro 2 file"
 
 /* Months since the year 0: that of the last reporting day. */
@@ -35,12 +42,12 @@ static const char *path_of(char out[TL_PATH_MAX], const struct tl_round *round, 
 
 static enum tl_status publish(const struct tl_round *round, int64_t month, struct tl_why *why)
 {
-    static const char *const endings[] = {".notes.txt", ".sources.csv", ""};
+    static const char *const endings[] = {EARLIER, ".notes.txt", ".sources.csv", ""};
     char from[TL_PATH_MAX];
     char to[TL_PATH_MAX];
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < 3 && status == TL_OK; i++)
+    for (size_t i = 0; i < sizeof endings / sizeof endings[0] && status == TL_OK; i++)
         if (tl_file_exists(path_of(from, round, WORK, month, endings[i])))
             status = tl_file_rename(from, path_of(to, round, "", month, endings[i]), why);
     return status;
@@ -49,6 +56,7 @@ static enum tl_status publish(const struct tl_round *round, int64_t month, struc
 struct counts {
     int64_t written;
     int64_t left_out;
+    int64_t finished; /* of those left out, by a run that was cut off */
     FILE *notes;
 };
 
@@ -62,6 +70,7 @@ static void see(void *host, const char *list, const struct tl_json *row)
         return;
     }
     counts->left_out++;
+    counts->finished += strcmp(tl_run_text(row, "left_out"), TL_BUREAU_FINISHED) == 0;
     (void)fprintf(counts->notes, "case %s is left out: %s\n", tl_run_text(row, "case"),
                   tl_run_text(row, "left_out"));
 }
@@ -91,6 +100,9 @@ static void tell(const struct tl_round *round, int64_t month, const struct count
     char text[TL_ROUTINE_TEXT] = "";
     char command[TL_ROUTINE_TEXT] = "tally metro2 check";
 
+    if (tl_file_exists(path_of(path, round, WORK, month, EARLIER)))
+        tl_run_append(text, "first send the files in '%s', by number; then ",
+                      path_of(path, round, "", month, EARLIER));
     tl_run_append(
         text, "send '%s' to the bureaus, and leave it in that folder: %" PRId64 " tradeline%s",
         path_of(path, round, "", month, ""), counts->written, tl_run_plural(counts->written));
@@ -106,18 +118,61 @@ static void tell(const struct tl_round *round, int64_t month, const struct count
                                                    .command = command});
 }
 
+/* Empties the work folder.  If a run got as far as its file, the folder joins those cut off. */
+static enum tl_status work_clear(const struct tl_round *round, int64_t month, struct tl_why *why)
+{
+    char work[TL_PATH_MAX];
+    char path[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+    bool written = false;
+    unsigned number = 0;
+
+    (void)snprintf(work, sizeof work, "%s/metro2" WORK, round->plan->out);
+    for (int64_t at = month; at >= month - MONTHS_BACK && !written; at--)
+        written = tl_file_exists(path_of(path, round, WORK, at, ""));
+    if (written) {
+        (void)snprintf(path, sizeof path, "%s/metro2" CUT_OFF, round->plan->out);
+        status = tl_dir_make(path, TL_FILE_SECRET, why);
+        while (tl_file_exists(path))
+            (void)snprintf(path, sizeof path, "%s/metro2" CUT_OFF "/%u", round->plan->out,
+                           ++number);
+        if (status == TL_OK)
+            status = tl_file_rename(work, path, why);
+    }
+    if (status != TL_OK)
+        return status;
+    tl_tree_remove(work);
+    return tl_dir_make(work, TL_FILE_SECRET, why);
+}
+
+static enum tl_status month_finish(const struct tl_round *round, int64_t month,
+                                   const struct counts *counts, const struct tl_child *child,
+                                   struct tl_why *why)
+{
+    char cut_off[TL_PATH_MAX];
+    char path[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    (void)snprintf(cut_off, sizeof cut_off, "%s/metro2" CUT_OFF, round->plan->out);
+    if (counts->finished > 0 && tl_file_exists(cut_off))
+        status = tl_file_rename(cut_off, path_of(path, round, WORK, month, EARLIER), why);
+    if (status != TL_OK)
+        return status;
+    tl_tree_remove(cut_off);
+    tell(round, month, counts, child);
+    tl_round_done(round, LAST_FILE, month);
+    return tl_db_status(round->records->db, why);
+}
+
 static enum tl_status write_month(const struct tl_round *round, int64_t month, const char *previous,
                                   struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    struct counts counts = {0, 0, NULL};
+    struct counts counts = {.notes = NULL};
     struct tl_run_words words;
     struct tl_run_result *result;
-    enum tl_status status;
+    enum tl_status status = work_clear(round, month, why);
 
-    (void)snprintf(path, sizeof path, "%s/metro2" WORK, round->plan->out);
-    tl_tree_remove(path);
-    status = tl_dir_make(path, TL_FILE_SECRET, why);
     if (status != TL_OK)
         return status;
     counts.notes =
@@ -130,9 +185,7 @@ static enum tl_status write_month(const struct tl_round *round, int64_t month, c
     if (fclose(counts.notes) != 0) {
         status = tl_why_errno(why, TL_ERR_IO, "cannot write the notes of '%s'", path);
     } else if (tl_result_is_whole(result)) {
-        tell(round, month, &counts, &result->child);
-        tl_round_done(round, LAST_FILE, month);
-        status = tl_db_status(round->records->db, why);
+        status = month_finish(round, month, &counts, &result->child, why);
     } else {
         tl_round_failed(round, TL_JOB_METRO2, WHAT, result);
     }
