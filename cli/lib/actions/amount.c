@@ -202,13 +202,27 @@ static int64_t give_installment(struct tl_acting *a, int64_t amount)
     return given;
 }
 
+/* More than its settlement would only pay what is to be forgiven. */
+static int64_t within_settlement(const struct tl_acting *a, const struct tl_act_debt *debt,
+                                 int64_t amount)
+{
+    const struct tl_case *c = &debt->c;
+    const int64_t rest = c->deal_minor - paid_in_plan(debt);
+
+    if (c->deal != TL_DEAL_SETTLEMENT || (a->on > c->deal_next_on && a->on > c->deal_due_on))
+        return amount;
+    return rest < amount ? rest : amount;
+}
+
 int64_t tl_act_divide(struct tl_acting *a, int64_t amount)
 {
     amount -= give_installment(a, amount);
     for (size_t i = 0; i < a->debts; i++) {
         for (int64_t given = a->debt[i].c.deal == TL_DEAL_PLAN; given > 0; amount -= given)
             given = give_installment(a, amount);
-        amount -= give(a, &a->debt[i], amount);
+        amount -= give(a, &a->debt[i], within_settlement(a, &a->debt[i], amount));
     }
+    for (size_t i = 0; i < a->debts; i++)
+        amount -= give(a, &a->debt[i], amount);
     return amount;
 }
