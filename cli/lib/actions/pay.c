@@ -53,6 +53,21 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
 
 /* ---- reversing ---- */
 
+/* One check may have paid several invoices.  On another day, its number may be another check's. */
+static bool is_same(const struct tl_act_entry *one, const struct tl_act_entry *other)
+{
+    return one->on == other->on && strcmp(one->name, other->name) == 0;
+}
+
+static int64_t whole_of(const struct tl_act_entries *entries, const struct tl_act_entry *one)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < entries->count; i++)
+        sum += is_same(&entries->item[i], one) ? entries->item[i].amount_minor : 0;
+    return sum;
+}
+
 static bool is_meant(const struct tl_pay_reverse_request *request,
                      const struct tl_act_entries *entries, const struct tl_act_entry *one,
                      int64_t amount)
@@ -60,27 +75,23 @@ static bool is_meant(const struct tl_pay_reverse_request *request,
     return one->name[0] != '\0' &&
            (request->target.ref == NULL || strcmp(one->name, request->target.ref) == 0) &&
            (!request->paid_on.given || one->on == request->paid_on.days) &&
-           (amount == 0 || tl_act_entries_sum(entries, one) == amount);
+           (amount == 0 || whole_of(entries, one) == amount);
 }
 
 /* A payment for several invoices has an entry on each, and is listed once. */
-static bool is_listed(const char *choices, const char *name)
+static bool is_listed(const struct tl_act_entries *entries, size_t at)
 {
-    const size_t len = strlen(name);
-
-    for (const char *at = choices; len != 0 && (at = strstr(at, name)) != NULL; at++) {
-        if ((at == choices || at[-1] == ' ') && strncmp(at + len, " (", 2) == 0)
+    for (size_t i = at + 1u; i < entries->count; i++)
+        if (is_same(&entries->item[i], &entries->item[at]))
             return true;
-    }
     return false;
 }
 
-/* One check may have paid several invoices, and a part of it may have been reversed alone. */
+/* A part of a payment may have been reversed alone. */
 static const char *state_of(const struct tl_act_entries *entries, const struct tl_act_entry *one)
 {
     for (size_t i = 0; i < entries->count; i++)
-        if (entries->item[i].reversed != one->reversed &&
-            strcmp(entries->item[i].name, one->name) == 0)
+        if (entries->item[i].reversed != one->reversed && is_same(&entries->item[i], one))
             return ", partly reversed";
     return one->reversed ? ", reversed" : "";
 }
@@ -102,15 +113,14 @@ static const struct tl_act_entry *choose(struct tl_acting *a,
 
         if (!is_meant(request, entries, one, amount))
             continue;
-        several = several || (found != NULL && strcmp(found->name, one->name) != 0);
+        several = several || (found != NULL && !is_same(found, one));
         found = one;
-        if (is_listed(choices, one->name))
+        if (is_listed(entries, i))
             continue;
         tl_date_text(day, one->on);
         (void)snprintf(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
                        len > 0 ? ", " : "", one->name,
-                       tl_act_money(money, a, tl_act_entries_sum(entries, one)), day,
-                       state_of(entries, one));
+                       tl_act_money(money, a, whole_of(entries, one)), day, state_of(entries, one));
     }
     if (found == NULL)
         tl_act_fail(a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment", a->target->name);
@@ -119,8 +129,49 @@ static const struct tl_act_entry *choose(struct tl_acting *a,
     return a->status == TL_OK ? found : NULL;
 }
 
-/* `name` is the payment that was reversed on one invoice. */
-static void warn_of_rest(const struct tl_acting *a, const char *name)
+/* The usual currency is that of the open debts, but a payment may have closed its debt. */
+static void check_one_currency(struct tl_acting *a, const struct tl_pay_reverse_request *request)
+{
+    struct tl_act_entries entries;
+    uint16_t found = 0;
+    bool several = false;
+
+    for (size_t i = 1; i < a->debts; i++)
+        several = several || a->debt[i].c.currency != a->debt[0].c.currency;
+    if (!several || request->target.currency != NULL || request->amount.text != NULL ||
+        request->amount.minor != 0)
+        return;
+    entries = tl_act_entries(a, TL_ENTRY_PAYMENT);
+    for (size_t i = 0; i < entries.count; i++) {
+        const uint16_t currency = a->debt[entries.item[i].debt].c.currency;
+
+        if (!is_meant(request, &entries, &entries.item[i], 0))
+            continue;
+        if (found != 0 && found != currency)
+            tl_act_fail(a, TL_ERR_USAGE, "currency", "payments in several currencies fit");
+        found = currency;
+    }
+    tl_mem_free(entries.item);
+}
+
+static void warn_of_other_days(const struct tl_acting *a, const struct tl_act_entries *entries,
+                               const struct tl_act_entry *meant)
+{
+    for (size_t i = 0; i < entries->count; i++) {
+        const struct tl_act_entry *one = &entries->item[i];
+        char day[11];
+
+        if (one->reversed || one->on == meant->on || strcmp(one->name, meant->name) != 0)
+            continue;
+        tl_date_text(day, one->on);
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "a payment '%s' of another day, %s, still stands on %s", one->name, day,
+                a->debt[one->debt].number);
+    }
+}
+
+/* `meant` is the payment that was reversed on one invoice. */
+static void warn_of_rest(const struct tl_acting *a, const struct tl_act_entry *meant)
 {
     struct tl_why why = {0};
     struct tl_acting all = {.ws = a->ws, .book = a->book, .why = &why, .self = a->self};
@@ -132,12 +183,12 @@ static void warn_of_rest(const struct tl_acting *a, const char *name)
         const struct tl_act_entry *one = &entries.item[i];
         const char *number = all.debt[one->debt].number;
 
-        if (!one->reversed && strcmp(one->name, name) == 0 &&
-            strcmp(number, a->debt[0].number) != 0)
+        if (!one->reversed && is_same(one, meant) && strcmp(number, a->debt[0].number) != 0)
             tl_warn(tl_workspace_listener(a->ws), NULL,
                     "payment '%s' still stands on %s; to reverse all of it, name the customer, %s",
-                    name, number, a->customer);
+                    meant->name, number, a->customer);
     }
+    warn_of_other_days(&all, &entries, meant);
     tl_mem_free(entries.item);
     (void)tl_act_free(&all);
 }
@@ -155,6 +206,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     a.former =
         a.status == TL_OK && tl_rules_have_type(tl_names(ws->client)->rules, TL_ENTRY_RETURN_CODE);
     tl_act_find(&a, TL_TARGET_EITHER);
+    check_one_currency(&a, request);
     amount = tl_act_amount(&a, &request->amount, false);
     entries = tl_act_entries(&a, TL_ENTRY_PAYMENT);
     meant = choose(&a, request, &entries, amount);
@@ -168,13 +220,14 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
                                               .reason = (uint8_t)request->reason};
 
         (void)memcpy(step.ref, one->name, sizeof step.ref);
-        if (strcmp(one->name, meant->name) == 0)
+        if (is_same(one, meant))
             tl_act_add(&a, step, one->reversed ? NULL : &body);
     }
     tl_act_send(&a);
-    if (a.status == TL_OK && meant != NULL && meant->name[0] != '\0' && !a.whole &&
-        a.customer != NULL)
-        warn_of_rest(&a, meant->name);
+    if (a.status == TL_OK && meant != NULL && a.whole)
+        warn_of_other_days(&a, &entries, meant);
+    else if (a.status == TL_OK && meant != NULL && a.customer != NULL)
+        warn_of_rest(&a, meant);
     tl_mem_free(entries.item);
     if (a.status == TL_OK) /* a paid invoice may be open again */
         tl_customer_holds_extend(ws);

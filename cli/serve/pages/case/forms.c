@@ -330,6 +330,17 @@ static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
     tl_json_free(balance);
 }
 
+/* Several of a customer's payments can have one reference. */
+static void set_paid_on(const struct tl_open_case *c, struct tl_json *args)
+{
+    const struct tl_json *payments = tl_json_get(c->standing, "payments");
+    const char *chosen = tl_page_value(c->page, "payment");
+
+    for (size_t i = 0; chosen != NULL && i < tl_json_count(payments); i++)
+        if (strcmp(tl_row_text(tl_json_at(payments, i), "payment"), chosen) == 0)
+            tl_json_set_str(args, "paid_on", tl_row_text(tl_json_at(payments, i), "date"));
+}
+
 static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_case_form *form,
                                  bool whole)
 {
@@ -340,8 +351,12 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
                     whole ? tl_row_text(c->standing, "customer") : c->id);
     if (form->step != NULL)
         tl_json_set_str(args, "step", form->step);
-    /* A customer may owe in several currencies, and the amount was read in this case's. */
-    if (whole && tl_param_named(form->operation->params, "currency") != NULL)
+    if (form->operation == &tl_op_pay_reverse)
+        set_paid_on(c, args);
+    /* A customer may owe in several currencies, and the amount was read in this case's.  A
+     * customer's dispute has no amount, and covers all of them. */
+    if (whole && form->operation != &tl_op_dispute &&
+        tl_param_named(form->operation->params, "currency") != NULL)
         tl_json_set_str(args, "currency",
                         tl_cell_words(room, &tl_standing_shape.section[0],
                                       &(struct tl_column)TL_COLUMN("currency", "", CURRENCY),
