@@ -1,9 +1,27 @@
 /* Changes what is owed when: a void, a due date, a promise, a plan. */
 #include "act.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 
 #include "tl/arrangement.h"
+
+/* The credit note that leaves what was paid as credit, or 0.  The contract books the interest up to
+ * its day first, but not past the open business day. */
+static int64_t void_credit(struct tl_acting *a)
+{
+    const struct tl_case *c = &a->debt[0].c;
+    const int32_t on = a->on <= a->book->closed_on ? a->on : a->book->closed_on + 1;
+    const int64_t paid = tl_act_put_in(a);
+
+    if (paid <= 0)
+        return 0;
+    if (c->segments.count != 0 && a->on < c->accrued_on)
+        tl_act_fail(a, TL_ERR_USAGE, "on",
+                    "interest is booked past that day; give the void a later date");
+    return paid + tl_case_net(c) + tl_case_pending(c, on);
+}
 
 enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *request,
                        struct tl_sink *sink, struct tl_why *why)
@@ -11,14 +29,13 @@ enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *re
     const struct tl_act_step step = {.type = TL_ENTRY_CANCEL_DEBT, .what = "void"};
     const struct tl_case *c;
     struct tl_acting a;
-    int64_t paid;
+    int64_t credit = 0;
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
     (void)tl_act_amount(&a, &(struct tl_amount){0}, false);
     if (a.status != TL_OK)
         return tl_act_free(&a);
     c = &a.debt[0].c;
-    paid = tl_act_put_in(&a);
     tl_act_name(&a, "void", 0);
     /* Without the void, the credit note alone would be wrong. */
     if (c->owner != a.self)
@@ -26,13 +43,17 @@ enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *re
     if (tl_case_ended(c) && c->stage != TL_STAGE_PAID && c->stage != TL_STAGE_CANCELLED)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the debt has ended: it is %s",
                     tl_name_of(&tl_stage_names, c->stage));
-    if (paid > 0 && paid + tl_case_net(c) > 0 && !request->keep_payments &&
-        c->stage != TL_STAGE_CANCELLED)
-        tl_act_add(&a,
-                   (struct tl_act_step){0, TL_ENTRY_ADJUSTMENT, "credit note",
-                                        .amount_minor = paid + tl_case_net(c)},
-                   &(struct tl_body_adjustment){.reason = TL_ADJUST_RETURNED_GOODS,
-                                                .amount_minor = -paid - tl_case_net(c)});
+    if (c->stage != TL_STAGE_CANCELLED && c->principal_charged_minor == 0 && tl_case_net(c) < 0)
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL,
+                    "'%s' is a credit, not an invoice, and a void would not take it back",
+                    a.debt[0].number);
+    if (!request->keep_payments && c->stage != TL_STAGE_CANCELLED)
+        credit = void_credit(&a);
+    if (credit > 0)
+        tl_act_add(
+            &a, (struct tl_act_step){0, TL_ENTRY_ADJUSTMENT, "credit note", .amount_minor = credit},
+            &(struct tl_body_adjustment){.reason = TL_ADJUST_RETURNED_GOODS,
+                                         .amount_minor = -credit});
     tl_act_add(&a, step,
                c->stage == TL_STAGE_CANCELLED ? NULL : &(struct tl_body_cancel){TL_CANCEL_ERROR});
     return tl_act_end(&a, sink);
@@ -105,6 +126,32 @@ struct planning {
     int64_t sum[TL_DEAL_PARTS_MAX];
 };
 
+static void accept_plan(struct tl_acting *a, size_t debt)
+{
+    tl_act_add(a, (struct tl_act_step){.debt = debt, .type = TL_ENTRY_PLAN_ACCEPT},
+               &(union tl_body){0});
+}
+
+/* If the contract denied the new offer, an acceptance would take this one. */
+static bool has_older_offer(const struct tl_acting *a, size_t debt)
+{
+    return a->debt[debt].c.deal == TL_DEAL_PLAN_OFFERED;
+}
+
+/* Sends what is planned, and plans the acceptances that had to wait for that. */
+static void accept_later(struct tl_acting *a)
+{
+    const size_t sent = a->steps;
+
+    tl_act_send(a);
+    for (size_t i = 0; i < sent; i++) {
+        tl_mem_free(a->step[i].bytes);
+        a->step[i].bytes = NULL;
+        if (has_older_offer(a, a->step[i].debt) && a->step[i].outcome != TL_STEP_DENIED)
+            accept_plan(a, a->step[i].debt);
+    }
+}
+
 static void plan_debt(struct tl_acting *a, size_t debt, struct planning *p)
 {
     const struct tl_case *c = &a->debt[debt].c;
@@ -119,6 +166,11 @@ static void plan_debt(struct tl_acting *a, size_t debt, struct planning *p)
     else if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
         tl_act_fail(a, TL_ERR_CONFLICT, NULL, "'%s' already has a plan or settlement",
                     a->debt[debt].number);
+    else if (a->on < tl_today() && a->on < c->paid_on) /* it would count for the plan too */
+        tl_act_fail(a, TL_ERR_USAGE, "on",
+                    "'%s' has a payment after that day; record a plan for the rest, with a date "
+                    "that is not before the payment",
+                    a->debt[debt].number);
     if (c->segments.count != 0)
         tl_act_fail(a, TL_ERR_REFUSED, "interest",
                     "interest runs on '%s', so fixed installments would not add up to it",
@@ -128,8 +180,8 @@ static void plan_debt(struct tl_acting *a, size_t debt, struct planning *p)
     while (a->status == TL_OK && tl_plan_next(&plan, &row))
         p->sum[row.number - 1u] += row.payment_minor;
     tl_act_add(a, step, &p->body);
-    tl_act_add(a, (struct tl_act_step){.debt = debt, .type = TL_ENTRY_PLAN_ACCEPT},
-               &(union tl_body){0});
+    if (!has_older_offer(a, debt))
+        accept_plan(a, debt);
 }
 
 static void list_installments(struct tl_acting *a, const struct planning *p)
@@ -170,6 +222,25 @@ static void plan_debts(struct tl_acting *a, struct planning *p)
                     a->target->name);
 }
 
+static size_t count_owing(const struct tl_acting *a)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < a->debts; i++)
+        count += tl_act_owes(&a->debt[i]);
+    return count;
+}
+
+static void choose_currency(struct tl_acting *a)
+{
+    const size_t owing = count_owing(a);
+
+    (void)tl_act_amount(a, &(struct tl_amount){0}, false);
+    if (a->status == TL_OK && count_owing(a) < owing)
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "the plan does not cover the customer's invoices in other currencies");
+}
+
 enum tl_status tl_payment_plan(struct tl_workspace *ws,
                                const struct tl_payment_plan_request *request, struct tl_sink *sink,
                                struct tl_why *why)
@@ -185,7 +256,7 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
         p.body.step = request->every == TL_PLAN_WEEKLY ? TL_STEP_WEEK : TL_STEP_FORTNIGHT;
     p.periods = (const uint32_t[]){52, 26, 12}[p.body.step];
     tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
-    (void)tl_act_amount(&a, &(struct tl_amount){0}, false);
+    choose_currency(&a);
     if (request->installments == 0 || request->installments > TL_DEAL_PARTS_MAX)
         tl_act_fail(&a, TL_ERR_USAGE, "installments", "a plan has 1 to %u installments",
                     TL_DEAL_PARTS_MAX);
@@ -195,5 +266,6 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
     tl_act_name(&a, "plan", request->installments);
     plan_debts(&a, &p);
     list_installments(&a, &p);
+    accept_later(&a);
     return tl_act_end(&a, sink);
 }
