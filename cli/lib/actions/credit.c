@@ -244,6 +244,29 @@ static struct tl_act_debt *named(struct tl_acting *a, const char *number)
     return NULL;
 }
 
+static bool is_named(struct tl_acting *a, const struct tl_credit_use_request *request, size_t debt)
+{
+    struct tl_id id;
+
+    for (size_t i = 0; a->status == TL_OK && i < request->invoice_count; i++) {
+        a->status = tl_workspace_case(a->ws, &(struct tl_case_name){.name = request->invoices[i]},
+                                      &id, a->why);
+        if (a->status == TL_OK && memcmp(a->debt[debt].c.id.b, id.b, TL_ID_BYTES) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* The steps so far are a repeat's.  It is none if the credit went to other invoices then. */
+static void check_same_invoices(struct tl_acting *a, const struct tl_credit_use_request *request)
+{
+    for (size_t i = 0; request->invoice_count > 0 && i < a->steps; i++)
+        if (!is_named(a, request, a->step[i].debt))
+            tl_act_fail(a, TL_ERR_CONFLICT, "ref",
+                        "reference '%s' is already recorded, for credit applied to '%s'", a->ref,
+                        a->debt[a->step[i].debt].number);
+}
+
 enum tl_status tl_apply_credit(struct tl_workspace *ws, const struct tl_credit_use_request *request,
                                struct tl_sink *sink, struct tl_why *why)
 {
@@ -256,6 +279,7 @@ enum tl_status tl_apply_credit(struct tl_workspace *ws, const struct tl_credit_u
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_CUSTOMER, why);
     amount = begin_use(&a, request, step);
+    check_same_invoices(&a, request);
     for (size_t i = 0; amount > 0 && i < request->invoice_count; i++) {
         struct tl_act_debt *taker = named(&a, request->invoices[i]);
 

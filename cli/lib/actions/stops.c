@@ -2,9 +2,13 @@
 #include "act.h"
 
 #include "base/tell.h"
+#include "book/rows.h"
+#include "book/table.h"
 #include "records/links.h"
 #include "work/consumer_facts.h"
 #include "workspace/customer_holds.h"
+
+#include <string.h>
 
 /* ---- disputes ---- */
 
@@ -93,6 +97,45 @@ static void check_end_date(struct tl_acting *a, const struct tl_open_dispute *di
         tl_act_fail(a, TL_ERR_USAGE, "on", "a dispute cannot end before the day it began");
 }
 
+struct ending {
+    struct tl_acting *a;
+    const char *outcome; /* or the beginning of the ledger's words for it */
+    int64_t amount;      /* 0 equals any */
+};
+
+static bool compare_end(void *host, const struct tl_db_row *row)
+{
+    const struct ending *e = host;
+    struct tl_json *body = tl_book_body(e->a->book, &row->cell[0], row->cell[1].number);
+    const char *outcome = tl_json_chars(tl_json_get(body, "outcome"));
+    int64_t corrected = 0;
+
+    (void)tl_json_number(tl_json_get(body, "corrected_minor"), &corrected);
+    if (outcome == NULL || strncmp(outcome, e->outcome, strlen(e->outcome)) != 0 ||
+        (e->amount != 0 && e->amount != corrected))
+        tl_act_fail(e->a, TL_ERR_CONFLICT, "ref",
+                    "reference '%s' is already recorded, with another outcome or amount",
+                    e->a->ref);
+    tl_json_free(body);
+    return false;
+}
+
+/* The dispute is gone, so the entry cannot be made again and compared. */
+static void repeat_end(struct ending e, struct tl_act_step step)
+{
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &e.a->debt[step.debt])),
+                                    tl_cell_text(e.a->ref), tl_cell_text(e.a->ws->key.member)};
+
+    tl_db_few(e.a->book->db,
+              "SELECT body, leaf FROM leaf WHERE case_id = ? AND ref = ? AND author = ? AND"
+              " type = 'DISPUTE_RESOLVED' AND void = 0 ORDER BY leaf DESC",
+              cells, 3, &(struct tl_db_visitor){compare_end, &e});
+    if (e.a->status == TL_OK)
+        e.a->status = tl_casebook_status(e.a->book, e.a->why);
+    tl_act_add(e.a, step, NULL);
+}
+
 enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_end_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
@@ -118,7 +161,10 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
         step.amount_minor = 0;
         if (tl_act_has_ref(&a, step.debt, step.type, a.ref) &&
             a.debt[step.debt].c.disputes.count == 0)
-            tl_act_add(&a, step, NULL);
+            repeat_end(
+                (struct ending){&a, upheld ? "upheld" : tl_name_of(&tl_outcome_names, body.outcome),
+                                amount},
+                step);
         if (!dispute_meant(&a, step.debt, request->dispute, &dispute))
             continue;
         check_end_date(&a, &dispute);
@@ -156,13 +202,22 @@ static void hold_debts(struct tl_acting *a, bool release, enum tl_hold kind)
     }
 }
 
-static bool only_repeats(const struct tl_acting *a)
+/* A debt has this reference, and its hold has changed since.  Then it is a repeat for all debts, or
+ * it fails. */
+static bool is_overtaken(struct tl_acting *a, bool release, enum tl_hold kind)
 {
-    bool known = false;
+    const uint16_t type = release ? TL_ENTRY_HOLD_RELEASE : TL_ENTRY_HOLD_SET;
+    const char *number = NULL;
 
     for (size_t i = 0; i < a->debts; i++)
-        known = known || (a->steps > 0 && tl_act_has_ref(a, i, a->step[0].type, a->ref));
-    return known;
+        if (((a->debt[i].c.manual_holds >> kind & 1u) != 0) == release &&
+            tl_act_has_ref(a, i, type, a->ref))
+            number = a->debt[i].number;
+    for (size_t i = 0; number != NULL && i < a->steps; i++)
+        if (a->step[i].outcome != TL_STEP_REPEAT)
+            tl_act_fail(a, TL_ERR_CONFLICT, "ref", "reference '%s' is already used on '%s'", a->ref,
+                        number);
+    return number != NULL;
 }
 
 enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *request,
@@ -187,7 +242,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     tl_act_name(&a, request->release ? "release" : "hold", kind);
     hold_debts(&a, request->release, kind);
     /* The records come first: after a crash, the next import completes a hold. */
-    if (a.status == TL_OK && a.whole && !only_repeats(&a)) {
+    if (a.status == TL_OK && a.whole && !is_overtaken(&a, request->release, kind)) {
         tl_workspace_warn_apart(ws, "the hold will not cover invoices that colleagues import");
         a.status =
             tl_customer_holds_set(a.records, a.customer,
