@@ -4,8 +4,10 @@ import io
 
 from consortium import expect
 from mailserver import MailServer
+from paging import sign_in
 from portaling import Portal
 from sending import Sender, invoice, recipients, text_of
+from serving import Server
 from test_portal_rights import entries, same, send
 
 CONTROL, HOURS, DAYS, NO_EMAIL, SPANISH, NEW_EMAIL, MOVED, PAUSED, CEASED, DISPUTED, BACK = range(1, 12)
@@ -61,6 +63,27 @@ def consents(acme, debtor):
     same(vault(acme, "INV-1")["phone"], "+15125550188", "the phone number")
 
 
+def calls_again(acme, portal):
+    """A debtor with two debts allows calls again.  A STOP by text still covers recorded calls."""
+    day = acme.ask("case", "history", "INV-20")[-1]["date"]
+    for channel in ("sms", "voice", "call"):
+        acme.tally("submit", "OPT_OUT", "--set", f"channel={channel}", "--case", "INV-20", "--date", day)
+    send(portal.sign_in("INV-20"), "/contact/channels", allow_call="yes").lacks("could not apply")
+    for number in ("INV-20", f"INV-{NEW_EMAIL}"):
+        last = [row for row in acme.ask("case", "history", number) if row["type"] in ("OPT_OUT", "PROTECTION_ENDED")][-1]
+        same((last["type"], last["body"]["channel"]), ("OPT_OUT", "voice"), f"the last word on {number}")
+
+
+def move_on_page(acme):
+    """The hours after a move suit the new address and the new phone number."""
+    with Server(acme.node) as server:
+        form = sign_in(server, "clerk").get(f"/cases/{acme.ask('case', 'show', 'INV-2')['case']}/address")
+        form.submit("Save details", 422, state="Nowhere", moved="true").has("needs a US state")
+        form.submit("Save details", state="NY", city="Albany", zip="12207", phone="415-555-0100", moved="true").lacks("under the law of")
+    moved, = entries(acme.node, "INV-2", "MOVED")
+    same(moved["body"]["zones"], "America/New_York,America/Los_Angeles", "the time zones")
+
+
 def portal_contact(build, rng):
     with MailServer(None) as server, Sender(build, server, ("--policy", "us-consumer")) as acme:
         acme.morning(0)
@@ -86,3 +109,6 @@ def portal_contact(build, rng):
         acme.morning(1)
         same(recipients(acme.send()), [], "emails on Tuesday")
         same(acme.ask("report", "violations"), [], "violations")
+        with Portal(acme.node) as portal:
+            calls_again(acme, portal)
+        move_on_page(acme)

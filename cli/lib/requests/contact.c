@@ -43,6 +43,18 @@ static void reopen(struct tl_request_run *r, uint8_t channel)
                            &body);
 }
 
+/* The contract reopens recorded calls along with all calls.  While a STOP by text stands, it covers
+ * them too: 47 CFR 64.1200(a)(10). */
+static void keep_recorded_calls_closed(struct tl_request_run *r)
+{
+    const uint32_t both = 1u << TL_CHANNEL_SMS | 1u << TL_CHANNEL_VOICE;
+    const struct tl_body_opt_out body = {.debtor = r->request->debtor, .channel = TL_CHANNEL_VOICE};
+
+    for (size_t i = 0; i < r->a.debts; i++)
+        if (tl_request_reaches(r, i) && (tl_request_debtor(r, i)->d.closed & both) == both)
+            tl_request_add(r, i, TL_ENTRY_OPT_OUT, "voice", &body);
+}
+
 static void channels(struct tl_request_run *r)
 {
     const struct tl_debtor_request *q = r->request;
@@ -53,6 +65,8 @@ static void channels(struct tl_request_run *r)
         if ((q->allow >> channel & 1u) != 0)
             reopen(r, channel);
     }
+    if ((q->allow >> TL_CHANNEL_CALL & 1u) != 0)
+        keep_recorded_calls_closed(r);
     if ((q->allow >> TL_CHANNEL_EMAIL & 1u) != 0)
         consent(r, TL_CONSENT_EMAIL, true);
     if (q->not_at_work)

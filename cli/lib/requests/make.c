@@ -104,12 +104,20 @@ static void add_leaves(struct tl_request_run *r, size_t debt)
               2, &(struct tl_db_visitor){take_leaf, r->out});
 }
 
+/* The contract may have ended an opt-out here already, along with that of another debt. */
+static bool has_failed(const struct tl_act_step *step)
+{
+    return step->outcome == TL_STEP_DENIED &&
+           (step->type != TL_ENTRY_PROTECTION_ENDED ||
+            strcmp(step->reason, "no such protection is on record") != 0);
+}
+
 static void take_results(struct tl_request_run *r)
 {
     const struct tl_request_outcome documents = *r->out;
 
     for (size_t i = 0; i < r->a.steps; i++) {
-        if (r->a.step[i].outcome != TL_STEP_DENIED)
+        if (!has_failed(&r->a.step[i]))
             continue;
         r->referred = true;
         r->note = "The contract denied an entry for this request. See the case, and record it.";
