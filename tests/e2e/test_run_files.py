@@ -117,6 +117,17 @@ def killed(m, rng):
     same(m.owed()[20], 5 + rounds, "the last list")
 
 
+def older_list(m):
+    """It is saved later and can be recorded, but lacks the payments of the failed one."""
+    m.drop("lists/west/monday.csv", open_items({30 + n: 100 for n in range(8)}, "2070-06-02"))
+    m.drop("lists/west/tuesday.csv", open_items({30: 60}, "2070-06-03"))
+    holds(m, "failed/lists/west/tuesday.csv")
+    m.drop("lists/west/again.csv", open_items({30 + n: 100 for n in range(8)}, "2070-06-02"))
+    holds(m, "failed/lists/west/tuesday.csv")
+    same(m.files("failed"), ["tuesday.csv"], "failed/")
+    (m.inbox / "failed/lists/west/tuesday.csv").unlink()
+
+
 def summary(m):
     m.go(2, 10)
     m.round()
@@ -139,4 +150,5 @@ def run_files(build, rng):
         for step in (in_order, stopped_list, failed_bank_file, waiting_files, files_that_come_meanwhile):
             step(m)
         killed(m, rng)
+        older_list(m)
         summary(m)

@@ -96,6 +96,16 @@ static bool replaces(const struct tl_inbox_file *file, const struct tl_inbox_fil
             (file->kind == TL_INBOX_LIST && file->saved_ns >= failed->saved_ns));
 }
 
+/* A list of an earlier day lacks the payments of the failed one, whenever it was saved. */
+static bool is_older_list(const struct taking *t, const struct tl_inbox_file *file,
+                          const struct tl_inbox_file *failed)
+{
+    const int32_t day =
+        file->kind == TL_INBOX_LIST ? tl_take_list_day(t->round, TL_INBOX_FAILED, failed) : 0;
+
+    return day != 0 && tl_take_list_day(t->round, TL_INBOX_TAKING, file) < day;
+}
+
 static enum tl_status replaced_clear(struct taking *t, const struct tl_inbox_file *file)
 {
     static const char other[] = "it had failed, and a file of the same name replaced it; if that "
@@ -106,7 +116,7 @@ static enum tl_status replaced_clear(struct taking *t, const struct tl_inbox_fil
     enum tl_status status = tl_inbox_list(&failed, t->top, TL_INBOX_FAILED, &t->why);
 
     for (size_t i = 0; i < failed.count && status == TL_OK; i++) {
-        if (!replaces(file, &failed.file[i]))
+        if (!replaces(file, &failed.file[i]) || is_older_list(t, file, &failed.file[i]))
             continue;
         tell(t, &failed.file[i], whole ? TOLD_REPLACED : TOLD_TO_REVIEW, whole ? list : other);
         status = move(t, &failed.file[i], TL_INBOX_FAILED, t->done, whole ? list : other);
@@ -287,7 +297,7 @@ static void put_in_order(struct taking *t)
         if (file->kind == TL_INBOX_IMPORT)
             file->rank = tl_take_import(t->round->plan, file);
         if (file->kind == TL_INBOX_LIST && lists > 1)
-            file->rank = tl_take_list_day(t->round, file);
+            file->rank = tl_take_list_day(t->round, "", file);
     }
     tl_inbox_sort(&t->files);
 }

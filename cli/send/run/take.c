@@ -51,9 +51,10 @@ void tl_take_typed(char out[TL_ROUTINE_TEXT], const struct tl_round *round, cons
     }
 }
 
-int32_t tl_take_list_day(const struct tl_round *round, const struct tl_inbox_file *file)
+int32_t tl_take_list_day(const struct tl_round *round, const char *tree,
+                         const struct tl_inbox_file *file)
 {
-    struct tl_run_words words = words_for(round, "", file);
+    struct tl_run_words words = words_for(round, tree, file);
     struct tl_run_result *result;
     int32_t day = 0;
 

@@ -21,8 +21,9 @@ struct tl_taken {
 /* tl_take reads claimed files.  `customers` is NULL, or goes with a list. */
 void tl_take(struct tl_taken *taken, const struct tl_round *round, const struct tl_inbox_file *file,
              const struct tl_inbox_file *customers);
-/* tl_take_list_day is the day of a list that is not claimed; 0: it cannot be told. */
-int32_t tl_take_list_day(const struct tl_round *round, const struct tl_inbox_file *file);
+/* tl_take_list_day is the day of a list in that tree; 0: it cannot be told. */
+int32_t tl_take_list_day(const struct tl_round *round, const char *tree,
+                         const struct tl_inbox_file *file);
 /* tl_take_typed writes the command with which a person loads the file from that tree. */
 void tl_take_typed(char out[TL_ROUTINE_TEXT], const struct tl_round *round, const char *tree,
                    const struct tl_inbox_file *file);
