@@ -44,8 +44,9 @@ struct attaching {
     size_t bytes;
 };
 
-/* An account number is the user's text, and must not lead out of the folder. */
-static bool add_invoice(struct attaching *a, const char *folder, const char *number)
+/* An account number is the user's text, and must not lead out of the folder.  Each source and each
+ * creditor has its own numbers, so a shared one may name another customer's file. */
+static bool add_invoice(struct attaching *a, struct tl_office *office, const char *number)
 {
     struct tl_file_bytes *invoice = &a->invoice[a->invoices];
     char *name = a->name[a->invoices];
@@ -53,7 +54,8 @@ static bool add_invoice(struct attaching *a, const char *folder, const char *num
 
     if (number == NULL || strchr(number, '/') != NULL ||
         snprintf(name, sizeof a->name[0], "%s.pdf", number) >= (int)sizeof a->name[0] ||
-        !tl_path_join(path, sizeof path, folder, name) ||
+        !tl_path_join(path, sizeof path, office->settings.invoices, name) ||
+        !tl_office_number_is_unique(office, number) ||
         tl_file_read(path, INVOICES_BYTES_MAX - a->bytes, invoice, NULL) != TL_OK)
         return false;
     a->invoices++;
@@ -78,8 +80,7 @@ static enum tl_status attach(struct tl_office *office, const struct tl_outbound 
 
     for (size_t i = 0; !letter && settings->email.attach == TL_ATTACH_INVOICES && i < count; i++)
         if (i >= INVOICES_MAX ||
-            !add_invoice(a, settings->invoices,
-                         tl_json_chars(tl_json_get(tl_json_at(debts, i), "number"))))
+            !add_invoice(a, office, tl_json_chars(tl_json_get(tl_json_at(debts, i), "number"))))
             statement = true;
     if (!statement || office->composed.page == NULL)
         return TL_OK;

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "call/owner.h"
+#include "records/labels.h"
 #include "records/wording.h"
 #include "workspace/inside.h"
 
@@ -78,4 +79,22 @@ void tl_office_close(struct tl_office *office)
         tl_wording_close(office->wording);
     tl_json_free(office->letterhead);
     tl_send_settings_close(&office->settings);
+}
+
+static bool count_debt(void *count, const struct tl_label *label)
+{
+    (void)label;
+    return ++*(size_t *)count < 2;
+}
+
+bool tl_office_number_is_unique(struct tl_office *office, const char *number)
+{
+    struct tl_records *records;
+    size_t count = 0;
+
+    if (tl_workspace_records(office->ws, &records, NULL) != TL_OK)
+        return false;
+    tl_labels_numbered(records, tl_bytes_str(number),
+                       &(struct tl_label_visitor){count_debt, &count});
+    return count < 2 && tl_db_status(records->db, NULL) == TL_OK;
 }
