@@ -76,12 +76,11 @@ static void check_age(struct tl_pass *p, enum tl_source source)
 
 static void check_unfinished(struct tl_pass *p)
 {
-    if (tl_db_has(p->records->db, "run") &&
-        tl_db_number(p->records->db,
-                     "SELECT CASE WHEN state = '" TL_RUN_UNFINISHED "' THEN 1 ELSE 0 END FROM run"
-                     " WHERE kind = '" TL_RUN_RECONCILE "' ORDER BY number DESC LIMIT 1",
-                     NULL, 0, 0) != 0)
-        hold(p, "the last list of open items is only partly recorded");
+    const int64_t run = tl_runs_unfinished(p->records);
+
+    if (run != 0)
+        hold(p, "the list or import of run %" PRId64 " is only partly recorded; load it again",
+             run);
 }
 
 static void check_restore(struct tl_pass *p)
