@@ -94,6 +94,7 @@ REPLIES = [
     (mail(QUOTE, subject="unsubscribe"), event("opt-out")),
     (mail("This message was automatically generated.", subject=f"unsubscribe {ID}", more=""), event("opt-out")),
     (mail("And I dispute it.", subject=f"unsubscribe {ID}", more=""), event("opt-out"), reply("And I dispute it.")),
+    (mail("STOP", subject="I have a lawyer"), event("opt-out"), reply("STOP", subject="I have a lawyer")),
     (mail("I have a lawyer.", subject="STOP"), reply("I have a lawyer.", subject="STOP")),
     (mail("STOP\n" + QUOTE + "I paid in May.\n"), reply("STOP\n\nI paid in May.")),
     (mail(QUOTE), reply("")),

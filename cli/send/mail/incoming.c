@@ -251,6 +251,15 @@ static bool says_more(const struct reading *reading, const struct tl_reply_parts
               tl_mail_has(typed, "automatically generated|sent this email to unsubscribe")));
 }
 
+/* Beside a stop word in the text, a subject that is not ours may hold a dispute. */
+static bool has_own_subject(const struct tl_mime *mime, const struct tl_reply_parts *parts)
+{
+    const struct tl_bytes subject = tl_trimmed(tl_mail_bytes(&mime->subject), " ", " ");
+
+    return parts->typed.len > 0 && subject.len > 0 && !tl_mail_begins(subject, "Re:") &&
+           !tl_mail_has(subject, "] Re:") && !tl_reply_is_stop(mime->subject.chars);
+}
+
 static enum tl_status show_written(struct reading *reading, struct tl_why *why)
 {
     const struct tl_mime *mime = &reading->mime;
@@ -270,7 +279,8 @@ static enum tl_status show_written(struct reading *reading, struct tl_why *why)
         event.kind = TL_INBOUND_OPT_OUT;
     else if (whole && is_automatic(reading))
         event.kind = TL_INBOUND_AUTOMATIC;
-    if (unsubscribe && (!whole || says_more(reading, &parts))) {
+    if (unsubscribe ? !whole || says_more(reading, &parts)
+                    : event.kind == TL_INBOUND_OPT_OUT && has_own_subject(mime, &parts)) {
         status =
             show(reading, (struct tl_inbound){.kind = event.kind, .address = event.address}, why);
         event.kind = TL_INBOUND_REPLY;
