@@ -1,6 +1,7 @@
 /* What staff and the sender decide about messages: unclear ones, replies, addresses, and the
  * switch. */
 #include "asks.h"
+#include "pass.h"
 
 #include "records/loading.h"
 #include "work/restores.h"
@@ -107,13 +108,13 @@ enum tl_status tl_address_stop(struct tl_workspace *ws, const char *address, boo
         return lift_stop(ws, address, why);
     tl_random(random, sizeof random);
     tl_hex(key, tl_bytes(random, sizeof random));
-    return tl_message_receive(ws,
-                              &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
-                                                   .way = at != NULL ? TL_WAY_EMAIL : TL_WAY_TEXTS,
-                                                   .key = key,
-                                                   .address = address,
-                                                   .text = "An opt-out that staff entered."},
-                              why);
+    return tl_opt_out_enter(ws,
+                            &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
+                                                 .way = at != NULL ? TL_WAY_EMAIL : TL_WAY_TEXTS,
+                                                 .key = key,
+                                                 .address = address,
+                                                 .text = "An opt-out that staff entered."},
+                            why);
 }
 
 enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *why)

@@ -298,7 +298,7 @@ static void claim(struct handing *h)
     if (h->outbound.secret != NULL)
         keep_link(h);
     if (h->message.way == TL_WAY_LETTERS)
-        tl_letter_note(h->o, h->row, h->message.id, h->written.place);
+        tl_letter_note(h->o, h->row, &h->message, h->written.place);
 }
 
 /* The switch and the stop list are read under the lock that their writers take. */

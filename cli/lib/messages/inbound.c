@@ -1,11 +1,14 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
-#include "journal.h"
+#include "pass.h"
+#include "reply_intents.h"
 
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/tell.h"
 #include "base/today.h"
 #include "debtor/secrets.h"
+#include "workspace/inside.h"
 
 #include <string.h>
 
@@ -21,6 +24,8 @@ struct receiving {
     struct tl_journal_row message; /* that it is about; without an id if there is none */
     bool named;                    /* by its id, and not only by the address */
     bool by_number;                /* by neither, but by an account number in the text */
+    struct tl_json *customers;     /* that the text names, and that have the reply */
+    bool has_debt;                 /* no message was found, but a debt that the text names */
     struct tl_alias id;
     struct tl_alias address;
     int64_t time_s;
@@ -77,7 +82,11 @@ static void find_message(struct receiving *r)
                                                 "', '" TL_UNSENT "') ORDER BY time_s DESC LIMIT 1",
                               r->address.text, &r->message);
     }
-    /* A stranger's words prove nothing, so this only pauses until a person has read them. */
+}
+
+/* A stranger's words prove nothing, so this only pauses until a person has read them. */
+static void find_by_number(struct receiving *r)
+{
     r->by_number = r->kind == TL_INBOUND_REPLY && r->message.id[0] == '\0';
     if (r->by_number) {
         each_numbered(r, r->in->subject, take_numbered);
@@ -197,6 +206,19 @@ static bool keep(struct receiving *r)
     return added == 1;
 }
 
+static struct tl_alias customer_of(const struct tl_records *records, const struct tl_label *label)
+{
+    char key[2u * TL_VAULT_VALUE_MAX + 2u];
+
+    if (label->customer.len == 0)
+        tl_hex(key, tl_bytes(label->case_id.b, TL_ID_BYTES));
+    else
+        (void)snprintf(key, sizeof key, "%.*s\n%.*s", (int)label->customer.len,
+                       (const char *)label->customer.ptr, (int)label->source.len,
+                       label->source.len > 0 ? (const char *)label->source.ptr : "");
+    return tl_alias_of(records, "named", key);
+}
+
 /* An attorney may write about several customers.  Each gets a copy, and waits for an answer. */
 static bool keep_for_further(void *host, const struct tl_label *label)
 {
@@ -206,11 +228,59 @@ static bool keep_for_further(void *host, const struct tl_label *label)
     r.message = (struct tl_journal_row){.id = ""};
     if (take_numbered(&r, label))
         return true;
+    tl_json_set_int(first->customers, customer_of(r.records, label).text, 1);
     if (strcmp(r.message.customer.text, first->message.customer.text) != 0) {
         r.id = tl_alias_of(r.records, first->id.text, r.message.customer.text);
         (void)keep(&r);
     }
-    return false;
+    return true;
+}
+
+static void note_debt(struct tl_records *records, const char *id, const struct tl_id *case_id)
+{
+    struct tl_reply_reader reader = {.records = records};
+    struct tl_stored_reply reply;
+
+    if (tl_stored_reply_find(&reply, &reader, id)) {
+        struct tl_ask_row ask = {
+            .has_case = true, .case_id = *case_id, .due_on = reply.ask.due_on, .unread = true};
+
+        (void)memcpy(ask.id, reply.id, sizeof ask.id);
+        tl_ask_row_keep(records, &ask);
+    }
+    tl_stored_reply_fini(&reply);
+    tl_recognizer_free(reader.recognizer);
+}
+
+/* Without a message, only the reporting database knows the customer: see tl_replies_assign. */
+static bool keep_for_unwritten(void *host, const struct tl_label *label)
+{
+    struct receiving *first = host;
+    const struct tl_alias customer = customer_of(first->records, label);
+    struct receiving r = *first;
+
+    if (label->erased || tl_json_get(first->customers, customer.text) != NULL)
+        return true;
+    tl_json_set_int(first->customers, customer.text, 1);
+    if (first->message.id[0] != '\0' || first->has_debt) {
+        r.message = (struct tl_journal_row){.id = ""};
+        r.id = tl_alias_of(r.records, first->id.text, customer.text);
+        (void)keep(&r);
+    }
+    first->has_debt = true;
+    note_debt(r.records, r.id.text, &label->case_id);
+    return true;
+}
+
+static void keep_for_all_named(struct receiving *r)
+{
+    r->customers = tl_json_object();
+    each_numbered(r, r->in->subject, keep_for_further);
+    each_numbered(r, r->in->text, keep_for_further);
+    each_numbered(r, r->in->subject, keep_for_unwritten);
+    each_numbered(r, r->in->text, keep_for_unwritten);
+    tl_json_free(r->customers);
+    r->customers = NULL;
 }
 
 static void stop(struct receiving *r, const struct tl_alias *address)
@@ -259,10 +329,8 @@ static void apply(struct receiving *r)
 {
     struct tl_journal_row *m = &r->message;
 
-    if (r->by_number) {
-        each_numbered(r, r->in->subject, keep_for_further);
-        each_numbered(r, r->in->text, keep_for_further);
-    }
+    if (r->by_number)
+        keep_for_all_named(r);
     /* Whatever answers a message proves that it left. */
     if (r->named && m->way != TL_WAY_VOICE &&
         (tl_journal_is(m, TL_UNCLEAR) || tl_journal_is(m, TL_SENDING)))
@@ -289,8 +357,36 @@ static void apply(struct receiving *r)
     }
 }
 
-enum tl_status tl_message_receive(struct tl_workspace *ws, const struct tl_inbound *inbound,
-                                  struct tl_why *why)
+/* It stops only the address that it came from, and our messages may reach that person through
+ * another.  One without words comes with a reply of its own. */
+static void pass_on_stray_stop(struct receiving *r)
+{
+    if (r->in->text == NULL && r->in->detail == NULL)
+        return;
+    r->kind = TL_INBOUND_REPLY;
+    r->id = tl_alias_of(r->records, "stray stop", r->in->key);
+    find_by_number(r);
+    if (keep(r))
+        keep_for_all_named(r);
+}
+
+static void take_event(struct receiving *r, bool by_staff, const struct tl_listener *listener)
+{
+    if (!keep(r))
+        return;
+    apply(r);
+    if (r->kind != TL_INBOUND_OPT_OUT || r->message.id[0] != '\0')
+        return;
+    if (by_staff)
+        tl_warn(listener, NULL,
+                "no automatic message has gone to that address, so check it; the ledger gets no "
+                "opt-out");
+    else
+        pass_on_stray_stop(r);
+}
+
+static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *inbound,
+                              bool by_staff, struct tl_why *why)
 {
     struct receiving r = {.in = inbound, .kind = inbound->kind, .time_s = tl_now_s()};
     const bool misdirected_letter =
@@ -309,13 +405,73 @@ enum tl_status tl_message_receive(struct tl_workspace *ws, const struct tl_inbou
     r.address = tl_address_alias(r.records, inbound->address);
     tl_given_begin(&r.given);
     find_message(&r);
+    find_by_number(&r);
     /* A sender's clock can be wrong, but nothing answers a message before it leaves. */
     if (inbound->time_s > 0 && inbound->time_s < r.time_s && inbound->time_s >= r.message.time_s)
         r.time_s = inbound->time_s;
     settle_kind(&r);
-    if (keep(&r))
-        apply(&r);
+    take_event(&r, by_staff, tl_workspace_listener(ws));
     return tl_given_end(&r.given, why);
+}
+
+enum tl_status tl_message_receive(struct tl_workspace *ws, const struct tl_inbound *inbound,
+                                  struct tl_why *why)
+{
+    return receive(ws, inbound, false, why);
+}
+
+enum tl_status tl_opt_out_enter(struct tl_workspace *ws, const struct tl_inbound *inbound,
+                                struct tl_why *why)
+{
+    return receive(ws, inbound, true, why);
+}
+
+/* ---- replies about debts that no message has named ---- */
+
+static bool take_unassigned(void *found, const struct tl_db_row *row)
+{
+    tl_json_add(found, tl_json_text(row->cell[0].bytes));
+    tl_json_add(found, tl_json_text(row->cell[1].bytes));
+    return true;
+}
+
+static void assign(struct tl_records *records, struct tl_casebook *book, const char *id,
+                   const char *hex)
+{
+    const struct tl_cell debt = tl_cell_text(hex);
+    struct tl_due_list list = {.outlook = NULL};
+    const struct tl_due *due;
+    struct tl_id case_id;
+
+    due = tl_cell_to_case(&case_id, &debt) ? tl_due_add_case(&list, book, &case_id) : NULL;
+    if (due != NULL) {
+        const struct tl_alias customer = tl_customer_alias(records, due);
+
+        tl_db_put(records->db, "UPDATE inbound SET customer = ? WHERE id = ?",
+                  (const struct tl_cell[]){tl_cell_text(customer.text), tl_cell_text(id)}, 2);
+    }
+    tl_due_free(&list);
+}
+
+enum tl_status tl_replies_assign(struct tl_workspace *ws, struct tl_records *records,
+                                 struct tl_why *why)
+{
+    struct tl_json *found = tl_json_array();
+    struct tl_casebook *book = NULL;
+    enum tl_status status;
+
+    tl_db_each(records->db,
+               "SELECT i.id, a.case_id FROM inbound i JOIN ask a ON a.id = i.id WHERE i.handled_s "
+               "IS NULL AND i.customer = '' AND a.case_id <> ''",
+               NULL, 0, &(struct tl_db_visitor){take_unassigned, found});
+    status = tl_json_count(found) > 0 ? tl_workspace_book(ws, &book, why) : TL_OK;
+    for (size_t i = 0; i < tl_json_count(found) && status == TL_OK; i += 2) {
+        assign(records, book, tl_json_chars(tl_json_at(found, i)),
+               tl_json_chars(tl_json_at(found, i + 1u)));
+        status = tl_db_status(book->db, why);
+    }
+    tl_json_free(found);
+    return status == TL_OK ? tl_db_status(records->db, why) : status;
 }
 
 /* ---- what providers have yet to tell ---- */

@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "book/money_waits.h"
 #include "book/table.h"
+#include "work/first_party.h"
 #include "workspace/inside.h"
 
 #include <string.h>
@@ -17,14 +18,29 @@
 
 /* ---- how a debt stands ---- */
 
-/* Bits above those of the holds, in the order of the query's columns. */
-enum { MARK_GONE = 32, MARK_DISPUTED, MARK_ARRANGED, MARK_SAYS_PAID, MARK_MONEY, MARKS_END };
+/* Bits above those of the holds.  Those before MARK_NOT_LATE are the query's columns, in order. */
+enum {
+    MARK_GONE = 32,
+    MARK_DISPUTED,
+    MARK_ARRANGED,
+    MARK_SAYS_PAID,
+    MARK_MONEY,
+    MARK_DISPUTED_AGAIN,
+    MARK_NOT_LATE,
+    MARK_NO_LETTERS,
+    MARKS_END
+};
+/* The bits from here on count the changes of the personal data. */
+#define CHANGES_AT   48u
+#define CHANGES_MASK 0x7fffu
 
 struct standing {
     struct tl_casebook *book;
     int64_t owed_minor;
-    int64_t paid_minor;
+    uint8_t debtor;
+    int64_t paid_minor; /* and credited */
     uint64_t marks;
+    uint64_t changes;
 };
 
 /* record, case_id, then the marks */
@@ -45,8 +61,11 @@ static bool take_standing(void *host, const struct tl_db_row *row)
     tl_facets_read(facets, c.facets);
     for (uint32_t i = 0; facets->used && i < tl_facets_debtors(facets); i++)
         s->marks |= facets->debtor[i].d.holds;
+    if (facets->used && s->debtor < tl_facets_debtors(facets) &&
+        (facets->debtor[s->debtor].d.closed >> TL_CHANNEL_LETTER & 1u) != 0)
+        s->marks |= 1ull << MARK_NO_LETTERS;
     tl_mem_free(facets);
-    for (uint32_t mark = MARK_GONE; mark < MARKS_END; mark++)
+    for (uint32_t mark = MARK_GONE; mark < MARK_NOT_LATE; mark++)
         s->marks |= (uint64_t)(row->cell[2u + mark - MARK_GONE].number != 0) << mark;
     return false;
 }
@@ -56,54 +75,123 @@ static bool take_standing(void *host, const struct tl_db_row *row)
 #define STANDING                                                                                   \
     "SELECT c.record, c.case_id" FLAG("c.ended <> 0 OR c.holder <> p.member")                      \
         FLAG("c.disputes > 0") FLAG("x.waits_for IN ('promise', 'plan', 'settlement')")            \
-            FLAG("x.says_paid_until IS NOT NULL") FLAG(MONEY_WAITS)
+            FLAG("x.says_paid_until IS NOT NULL") FLAG(MONEY_WAITS) FLAG("c.disputes > 1")
 
-static struct standing standing_of(struct tl_casebook *book, const struct tl_cell *case_id)
+/* A credit memo or an overpayment is on another case of the customer. */
+static int64_t credit_of(struct tl_casebook *book, const struct tl_due *due)
 {
-    struct standing s = {.book = book, .owed_minor = INT64_MAX, .marks = 1ull << MARK_GONE};
+    struct tl_due_list list = {.outlook = NULL};
+    int64_t sum = 0;
+
+    if (due->customer != NULL)
+        tl_due_credits(&list, book, due->customer);
+    for (size_t i = 0; i < list.count; i++)
+        if (list.item[i].currency == due->currency && list.item[i].owner == due->owner)
+            sum += list.item[i].credit_minor;
+    tl_due_free(&list);
+    return sum;
+}
+
+#define CHANGES "SELECT count(*) - count(DISTINCT l.case_id) FROM "
+#define OF_DATA " AND l.type = 'VAULT_PUT' AND l.void = 0"
+
+/* The ledger does not say which field changed, and asking the vault would log a read in every pass.
+ * A linked customer's letter has the address of the first party's cases. */
+static uint64_t changes_of(struct tl_records *records, struct tl_casebook *book,
+                           const struct tl_due *due)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const bool linked = tl_is_linked(records, &due->case_id, due->customer);
+    const struct tl_cell key =
+        linked ? tl_cell_text(due->customer) : tl_cell_case(hex, &due->case_id);
+
+    return CHANGES_MASK &
+           (uint64_t)tl_db_number(
+               book->db,
+               linked ? CHANGES
+                   "name n CROSS JOIN leaf l WHERE n.customer = ? AND l.case_id = n.case_id" OF_DATA
+                      : CHANGES "leaf l WHERE l.case_id = ?" OF_DATA,
+               &key, 1, 0);
+}
+
+/* The debt that the letter is about also stands for its customer. */
+static void add_beside(struct standing *s, struct tl_records *records,
+                       const struct tl_journal_row *letter, const struct tl_cell *case_id)
+{
+    struct tl_due_list list = {.outlook = NULL};
+    struct tl_id id;
+    const struct tl_due *due =
+        tl_cell_to_case(&id, case_id) ? tl_due_add_case(&list, s->book, &id) : NULL;
+
+    if (due != NULL) {
+        s->paid_minor += due->sums.credits_minor;
+        s->marks |= (uint64_t)!due->late << MARK_NOT_LATE;
+    }
+    if (due != NULL && memcmp(id.b, letter->case_id.b, TL_ID_BYTES) == 0) {
+        s->paid_minor += credit_of(s->book, due);
+        s->changes = changes_of(records, s->book, due);
+    }
+    tl_due_free(&list);
+}
+
+static struct standing standing_of(struct tl_records *records, struct tl_casebook *book,
+                                   const struct tl_journal_row *letter,
+                                   const struct tl_cell *case_id)
+{
+    struct standing s = {.book = book,
+                         .debtor = letter->debtor,
+                         .owed_minor = INT64_MAX,
+                         .marks = 1ull << MARK_GONE};
 
     tl_db_few(book->db,
               STANDING " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id ="
                        " c.case_id LEFT JOIN next_step x ON x.case_id = c.case_id WHERE"
                        " c.party <> 0 AND c.case_id = ?",
               case_id, 1, &(struct tl_db_visitor){take_standing, &s});
+    if (s.owed_minor != INT64_MAX)
+        add_beside(&s, records, letter, case_id);
     return s;
 }
 
-void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *id,
-                    uint32_t place)
+void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                    const struct tl_journal_row *letter, uint32_t place)
 {
     char hex[2u * TL_ID_BYTES + 1u];
 
     for (size_t i = 0; i < row->tolds; i++) {
         const struct tl_cell debt = tl_cell_case(hex, &row->told[i].due.case_id);
-        const struct standing s = standing_of(o->book, &debt);
+        const struct standing s = standing_of(o->records, o->book, letter, &debt);
 
-        tl_db_put(o->records->db,
-                  "INSERT INTO letter_debt VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_text(id), debt, tl_cell_int(place),
-                                           tl_cell_int(s.owed_minor), tl_cell_int(s.paid_minor),
-                                           tl_cell_int((int64_t)s.marks)},
-                  6);
+        tl_db_put(
+            o->records->db,
+            "INSERT INTO letter_debt VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+            (const struct tl_cell[]){tl_cell_text(letter->id), debt, tl_cell_int(place),
+                                     tl_cell_int(s.owed_minor), tl_cell_int(s.paid_minor),
+                                     tl_cell_int((int64_t)(s.marks | s.changes << CHANGES_AT))},
+            6);
     }
 }
 
 /* ---- outdated letters ---- */
 
 struct comparing {
+    struct tl_records *records;
     struct tl_casebook *book;
+    const struct tl_journal_row *letter;
     const char *news;
+    bool replied; /* about one of its debts */
 };
 
 /* case_id, owed_minor, paid_minor, marks */
 static bool compare_debt(void *host, const struct tl_db_row *row)
 {
     static const char *const words[] = {
-        "a debt has ended or left your member", "a debt is disputed",
+        "a debt has ended or left your member",   "a debt is disputed",
         "there is a promise, plan or settlement", "the customer says that a debt is paid",
-        "a payment waits in the bank inbox"};
+        "a payment waits in the bank inbox",      "a debt is disputed",
+        "a debt is no longer past due",           "the customer refuses letters"};
     struct comparing *c = host;
-    const struct standing now = standing_of(c->book, &row->cell[0]);
+    const struct standing now = standing_of(c->records, c->book, c->letter, &row->cell[0]);
     const uint64_t marks = now.marks & ~(uint64_t)row->cell[3].number;
 
     if (now.paid_minor > row->cell[2].number || now.owed_minor < row->cell[1].number)
@@ -113,6 +201,9 @@ static bool compare_debt(void *host, const struct tl_db_row *row)
             c->news = words[mark - MARK_GONE];
     if (c->news == NULL && marks != 0)
         c->news = "a debt has a new hold";
+    if (c->news == NULL && now.changes != (uint64_t)row->cell[3].number >> CHANGES_AT)
+        c->news = "the name, the address or other personal data changed";
+    c->replied = c->replied || tl_debt_has_reply(c->records, &row->cell[0]);
     return c->news == NULL;
 }
 
@@ -124,14 +215,14 @@ static const char *news_of(struct tl_records *records, struct tl_casebook *book,
     const bool notice = strstr(letter->step, "notice") != NULL ||
                         strcmp(letter->step, "validation") == 0 ||
                         strcmp(letter->step, "correction") == 0;
-    struct comparing c = {.book = book};
+    struct comparing c = {.records = records, .book = book, .letter = letter};
 
     tl_db_few(records->db,
               "SELECT case_id, owed_minor, paid_minor, marks FROM letter_debt WHERE message = ?"
               " ORDER BY case_id",
               &id, 1, &(struct tl_db_visitor){compare_debt, &c});
-    if (c.news == NULL && !notice && tl_reply_waits(records, &letter->customer))
-        return "the customer's reply waits for a person";
+    if (c.news == NULL && !notice && (c.replied || tl_reply_waits(records, &letter->customer)))
+        return TL_REPLY_WAITS;
     return c.news;
 }
 

@@ -94,6 +94,17 @@ struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl
 int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                        const struct tl_journal_row *message, int64_t now_s);
 
+/* Whether a reply to any message that named the debt waits for a person. */
+bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id);
+#define TL_REPLY_WAITS "the customer's reply waits for a person"
+
+/* inbound.c.  tl_opt_out_enter takes an opt-out that staff have read already.  tl_replies_assign
+ * pauses the customers of replies that name a debt about which no message went out. */
+TL_MUST_USE enum tl_status tl_opt_out_enter(struct tl_workspace *ws,
+                                            const struct tl_inbound *inbound, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_replies_assign(struct tl_workspace *ws, struct tl_records *records,
+                                             struct tl_why *why);
+
 /* facts.c.  The tree is the caller's. */
 struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing_row *row);
 /* The address as a carrier takes it, or "" for a letter.  False: the number cannot be dialed. */
@@ -113,8 +124,8 @@ struct tl_alias tl_person_alias(const struct tl_records *records,
 /* letters.c.  tl_letter_note stores how a letter's debts stand, in the transaction of its claim.
  * tl_letters_review compares, and sets the `detail` of each letter that waits to be mailed.
  * tl_letters_withdraw then takes the outdated ones out of a batch, and gives the batch's name. */
-void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *id,
-                    uint32_t place);
+void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                    const struct tl_journal_row *letter, uint32_t place);
 TL_MUST_USE enum tl_status tl_letters_review(struct tl_workspace *ws, struct tl_records *records,
                                              struct tl_why *why);
 TL_MUST_USE enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,

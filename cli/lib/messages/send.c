@@ -84,6 +84,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
     if (status == TL_OK && !p->request->dry_run)
         status = recover(p, why);
     if (status == TL_OK && !p->request->dry_run)
+        status = tl_replies_assign(p->ws, p->records, why);
+    if (status == TL_OK && !p->request->dry_run)
         status = tl_ledger_record(p->ws, &p->flagged, why);
     if (status == TL_OK && p->request->helper != NULL)
         status = p->request->helper->read(p, why);

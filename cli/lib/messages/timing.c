@@ -6,6 +6,8 @@
 #define DEMAND_DAYS 14 /* without a figure in the policy */
 #define WEEK_DAYS   7
 #define REST_DAYS   3
+/* The messages that named a debt.  CROSS JOIN keeps SQLite from reading all recent ones. */
+#define NAMING " FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND m.id = c.message"
 
 static int64_t time_at(int32_t day, int64_t minute, int32_t offset_min)
 {
@@ -41,18 +43,52 @@ struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *du
                                  now_s < to_s ? NULL : "the sending hours are over for today"};
 }
 
-static int64_t messages_since(const struct tl_pass *p, const struct tl_journal_row *message,
-                              int32_t day)
-{
-    const struct tl_cell cells[] = {tl_cell_text(message->customer.text), tl_cell_int(day),
-                                    tl_cell_text(message->person.text), tl_cell_int(day)};
+/* The person's messages of the last 7 days. */
+struct week {
+    struct tl_json *ids;
+    int64_t count;
+    int64_t last_day;
+};
 
-    return tl_db_number(
-        p->records->db,
-        "SELECT count(*) FROM (SELECT id FROM message WHERE customer = ? AND day >= ?"
-        " AND" TL_COUNTS " UNION SELECT id FROM message WHERE person = ? AND day >= ?"
-        " AND" TL_COUNTS ") AS recent",
-        cells, 4, 0);
+/* id, day */
+static bool take_message(void *host, const struct tl_db_row *row)
+{
+    struct week *week = host;
+    char id[TL_MESSAGE_ID_TEXT];
+
+    tl_cell_copy(id, sizeof id, &row->cell[0]);
+    week->count += tl_json_get(week->ids, id) == NULL;
+    tl_json_set_int(week->ids, id, 1);
+    if (row->cell[1].number > week->last_day)
+        week->last_day = row->cell[1].number;
+    return true;
+}
+
+/* A message is stored under one customer number, though it may name the debts of several, and a
+ * link changes that number.  So the debts count too. */
+static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row *row,
+                           const struct tl_journal_row *message)
+{
+    const struct tl_cell since = tl_cell_int(p->day - WEEK_DAYS + 1);
+    struct week week = {.ids = tl_json_object(), .last_day = INT64_MIN};
+    const struct tl_db_visitor visitor = {take_message, &week};
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_few(p->records->db,
+              "SELECT id, day FROM message WHERE customer = ? AND day >= ? AND" TL_COUNTS
+              " UNION ALL SELECT id, day FROM message WHERE person = ? AND day >= ? AND" TL_COUNTS,
+              (const struct tl_cell[]){tl_cell_text(message->customer.text), since,
+                                       tl_cell_text(message->person.text), since},
+              4, &visitor);
+    for (size_t i = 0; i < row->tolds; i++)
+        tl_db_few(p->records->db,
+                  "SELECT m.id, m.day" NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
+                  (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id), since,
+                                           tl_cell_int(message->debtor)},
+                  3, &visitor);
+    tl_json_free(week.ids);
+    week.ids = NULL;
+    return week;
 }
 
 /* A reminder asks for payment now, which would contradict a demand that names the same debt. */
@@ -61,21 +97,41 @@ static bool is_under_demand(const struct tl_pass *p, const struct tl_outgoing_ro
 {
     const uint32_t days = row->told[0].due.demand_days;
     char hex[2u * TL_ID_BYTES + 1u];
-    struct tl_cell cells[] = {tl_cell_text(message->customer.text),
+    struct tl_cell cells[] = {tl_cell_text(NULL),
                               tl_cell_int(p->day - (days != 0 ? (int32_t)days : DEMAND_DAYS)),
-                              tl_cell_text(NULL)};
+                              tl_cell_int(message->debtor)};
     bool under = false;
 
     for (size_t i = 0; i < row->tolds && !under; i++) {
-        cells[2] = tl_cell_case(hex, &row->told[i].due.case_id);
-        under =
-            tl_db_number(p->records->db,
-                         "SELECT 1 FROM message m JOIN message_case c ON c.message = m.id WHERE"
-                         " m.customer = ? AND m.day >= ? AND m.step = 'demand' AND c.case_id = ?"
-                         " AND" TL_COUNTS " LIMIT 1",
-                         cells, 3, 0) != 0;
+        cells[0] = tl_cell_case(hex, &row->told[i].due.case_id);
+        under = tl_db_number(p->records->db,
+                             "SELECT 1" NAMING
+                             " AND m.day >= ? AND m.debtor = ? AND m.step = 'demand' AND" TL_COUNTS
+                             " LIMIT 1",
+                             cells, 3, 0) != 0;
     }
     return under;
+}
+
+bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id)
+{
+    return tl_db_number(records->db,
+                        "SELECT 1 FROM message_case c CROSS JOIN inbound i WHERE c.case_id = ? AND "
+                        "i.message = c.message AND i.handled_s IS NULL LIMIT 1",
+                        case_id, 1, 0) != 0;
+}
+
+static bool has_reply(const struct tl_pass *p, const struct tl_outgoing_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    for (size_t i = 0; i < row->tolds; i++) {
+        const struct tl_cell debt = tl_cell_case(hex, &row->told[i].due.case_id);
+
+        if (tl_debt_has_reply(p->records, &debt))
+            return true;
+    }
+    return false;
 }
 
 /* The law sets the day of a notice, and an automatic payment must be announced. */
@@ -84,21 +140,22 @@ struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing
 {
     const struct tl_due *due = &row->told[0].due;
     const bool reminds = tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS;
-    int64_t week;
+    struct week week;
 
     if (due->kind == TL_DUE_NOTICE || due->automatic_minor > 0)
         return (struct tl_delay){.reason = NULL};
-    week = messages_since(p, message, p->day - WEEK_DAYS + 1);
+    if (has_reply(p, row))
+        return (struct tl_delay){.reason = TL_REPLY_WAITS};
+    week = week_of(p, row, message);
     if (tl_json_get(p->served, message->customer.text) != NULL ||
-        tl_json_get(p->served, message->person.text) != NULL ||
-        (week > 0 && messages_since(p, message, p->day) > 0))
+        tl_json_get(p->served, message->person.text) != NULL || week.last_day >= p->day)
         return (struct tl_delay){.reason = "the person gets another message today"};
     /* The steps of two debts can be a day apart, and each message asks for both. */
-    if (reminds && week > 0 && messages_since(p, message, p->day - REST_DAYS) > 0)
+    if (reminds && week.last_day >= p->day - REST_DAYS)
         return (struct tl_delay){.reason = "the person had a message in the last 3 days"};
     if (reminds && is_under_demand(p, row, message))
         return (struct tl_delay){.reason = "the deadline of a demand to the person has not passed"};
-    if (p->rules->weekly_cap > 0 && week >= p->rules->weekly_cap)
+    if (p->rules->weekly_cap > 0 && week.count >= p->rules->weekly_cap)
         return (struct tl_delay){.reason = "the person's weekly cap is reached"};
     return (struct tl_delay){.reason = NULL};
 }
