@@ -189,15 +189,26 @@ static const char *refusal(const struct saying *s)
 
 /* ---- dates ------------------------------------------------------------- */
 
+/* A history that is late throughout may have had a current month before it. */
+static bool was_current(const struct tl_metro2_summary *before)
+{
+    const uint8_t oldest = before->php[TL_METRO2_PHP_MONTHS - 1u];
+    bool current = tl_metro2_in(tl_bytes(before->status, 2), "11") ||
+                   (oldest != 'B' && oldest != 'D' && oldest != ' ');
+
+    for (uint32_t i = 0; i < TL_METRO2_PHP_MONTHS; i++)
+        current = current || before->php[i] == '0' || before->php[i] == 'E';
+    return current;
+}
+
 int32_t tl_metro2_dofd(const struct tl_case *c, const struct tl_metro2_summary *before)
 {
     bool same_run = before != NULL && before->dofd != TL_DATE_NONE &&
                     !tl_metro2_in(tl_bytes(before->status, 2), "11");
-    bool was_current = before != NULL && tl_metro2_in(tl_bytes(before->status, 2), "11");
     int32_t dofd = c->commenced_on;
 
     /* cured and late again: a new run begins with the demand now unpaid */
-    if (was_current && dofd != TL_DATE_NONE && c->due_on > dofd)
+    if (before != NULL && was_current(before) && dofd != TL_DATE_NONE && c->due_on > dofd)
         dofd = c->due_on;
     if (dofd != TL_DATE_NONE)
         dofd += DOFD_DAYS;

@@ -291,7 +291,13 @@ static void first_delinquency_stays(void **state)
     c.commenced_on = day("2026-03-01");
     c.due_on = day("2026-06-01");
     assert_int_equal(tl_metro2_dofd(&c, &before), day("2026-07-01"));
-    c.commenced_on = TL_DATE_NONE;
+    memcpy(before.status, "71", 2); /* the second month of the new run */
+    before.dofd = day("2026-07-01");
+    before.php[0] = '0';
+    assert_int_equal(tl_metro2_dofd(&c, &before), day("2026-07-01"));
+    memset(before.php, '6', sizeof before.php); /* and two years on */
+    assert_int_equal(tl_metro2_dofd(&c, &before), day("2026-07-01"));
+    before.dofd = c.commenced_on = TL_DATE_NONE;
     assert_int_equal(tl_metro2_dofd(&c, &before), TL_DATE_NONE);
 }
 
