@@ -8,7 +8,7 @@ from test_everyday import POLICY, TERMS, Clerk, day
 
 DEBTS = [("S1", "C11", 100000), ("S2", "C11", 30000), ("R1", "C12", 10000), ("R2", "C12", 10000), ("R3", "C12", 10000, 978),
          ("P1", "C13", 90000), ("P2", "C14", 90000), ("V1", "C15", 100000), ("A1", "C16", 10000), ("A2", "C16", 10000),
-         ("D1", "C17", 10000), ("D2", "C17", 10000, 978)]
+         ("D1", "C17", 10000), ("D2", "C17", 10000, 978), ("L1", "C18", 10000), ("L2", "C18", 10000)]
 
 
 def owed(result):
@@ -70,6 +70,20 @@ def references(c):
     refused(c, "hold C16 --ref T1", 6, "already used")
 
 
+def another_members_payment(c, agency):
+    c.node.run("pay", "P1", "10", ref="ours")
+    wait_until(lambda: agency.height() >= c.node.height(), 30, "the payment")
+    ends(agency.run("pay", "reverse", c.case("P1")["case"], ref="ours", reason="bounced", check=False), 6, "another member's")
+
+
+def lawyers(c):
+    """One for all of a customer's debts has ended, so the next is only for the invoice that it names."""
+    for line in ("person report C18 attorney", "person undo C18 attorney ended", "person report L1 attorney"):
+        c.node.run(*line.split())
+    c.load(("L3", "C18", 100))
+    same(c.held("C18"), ["L1"], "the invoices with a lawyer")
+
+
 def currencies(c, manager):
     path = f"/cases/{c.case('D1')['case']}"
     manager.get(path + "/plan").submit("Save plan", installments="2", first_on=day(3), scope="customer").has("in other currencies")
@@ -86,6 +100,8 @@ def meant_debts(build, _):
         c.node.run("day", "close", until=day(-3))
         settled(c)
         plans(c, consortium["agency"])
+        another_members_payment(c, consortium["agency"])
+        lawyers(c)
         voids(c)
         references(c)
         with Server(c.node) as server:

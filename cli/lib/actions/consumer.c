@@ -126,6 +126,12 @@ static void warn_of_others(struct recording *r, bool by_contract)
 
 /* ---- facts ---- */
 
+/* Of a fact that the contract does not spread. */
+static uint32_t carry_of(enum tl_consumer_fact fact)
+{
+    return fact == TL_FACT_CEASE ? TL_CARRIES_CEASE : TL_CARRIES_ATTORNEY;
+}
+
 static void check_report(struct tl_acting *a, const struct tl_consumer_report_request *request)
 {
     const uint32_t chapters = 1u << 7 | 1u << 9 | 1u << 11 | 1u << 12 | 1u << 13 | 1u << 15;
@@ -173,9 +179,7 @@ enum tl_status tl_consumer_report(struct tl_workspace *ws,
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_REFUSED, "on", "the customer has no debt from before the filing");
     if (r.a.status == TL_OK && r.a.whole && !tl_consumer_fact_spreads(request->fact))
-        r.a.status = tl_customer_holds_add(
-            r.a.records, r.a.customer,
-            request->fact == TL_FACT_CEASE ? TL_CARRIES_CEASE : TL_CARRIES_ATTORNEY, why);
+        r.a.status = tl_customer_holds_add(r.a.records, r.a.customer, carry_of(request->fact), why);
     warn_of_others(&r, tl_consumer_fact_spreads(request->fact));
     return end(&r, sink);
 }
@@ -265,6 +269,21 @@ static void keep_recorded_calls_closed(struct recording *r, struct tl_act_step s
     tl_act_add(&r->a, step, &(union tl_body){.opt_out = {debtor, TL_CHANNEL_VOICE}});
 }
 
+/* Otherwise the same fact, recorded later for one invoice, would spread to all. */
+static enum tl_status end_for_customer(struct recording *r, uint32_t carry, struct tl_sink *sink)
+{
+    struct tl_records *records = r->a.records;
+    struct tl_why *why = r->a.why;
+    char *customer = tl_mem_copy(r->a.customer, strlen(r->a.customer));
+    enum tl_status status = end(r, sink);
+
+    if (status == TL_OK)
+        status = tl_customer_holds_set(records, customer,
+                                       tl_customer_holds(records, customer) & ~carry, why);
+    tl_mem_free(customer);
+    return status;
+}
+
 enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                 const struct tl_consumer_undo_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
@@ -301,6 +320,8 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'", what + 5,
                     request->who.target.name);
+    if (r.a.status == TL_OK && r.a.whole && !tl_consumer_fact_spreads(request->fact))
+        return end_for_customer(&r, carry_of(request->fact), sink);
     return end(&r, sink);
 }
 

@@ -155,12 +155,14 @@ static void take_finding(struct judging *j, const struct tl_db_row *row)
         (!alert && !violation && strcmp(type, "DENIED") != 0 && strcmp(type, "DUPLICATE") != 0 &&
          strcmp(type, "DEFERRED") != 0))
         return;
-    if (violation || !alert || alert_voids(j->step->type))
-        j->step->outcome = violation ? TL_STEP_FLAGGED : TL_STEP_DENIED;
     body = tl_book_body(j->a->book, &row->cell[2], row->cell[3].number);
     reason = tl_json_chars(tl_json_get(body, "why"));
     if (reason == NULL)
         reason = "the block was full; try again";
+    if (violation && !tl_violation_voids(tl_bytes_str(reason)))
+        j->step->outcome = TL_STEP_FLAGGED;
+    else if (!alert || alert_voids(j->step->type))
+        j->step->outcome = TL_STEP_DENIED;
     if (!alert)
         tl_cell_copy(j->step->rule, sizeof j->step->rule, &row->cell[5]);
     tl_mem_free(j->step->reason);

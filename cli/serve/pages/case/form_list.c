@@ -163,7 +163,7 @@ static const struct tl_form_field report_fields[] = {
      .note = "Leave it empty for chapter 7."},
     {"since", "Day of death, or first day of duty", .look = TL_INPUT_DAY, .rare = true},
     {"until", "Last day of duty", .look = TL_INPUT_DAY, .rare = true},
-    RARE_DATE("Learned on"),
+    RARE_DATE("Learned on, or bankruptcy filed on"),
     END};
 
 static const struct tl_form_field report_end_fields[] = {
