@@ -155,16 +155,6 @@ static int64_t coming_of(struct tl_carding *k, const struct tl_id *case_id)
         TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(k->now_s - TL_CARD_REPEAT_S)), 0);
 }
 
-enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_id, int64_t *minor,
-                              struct tl_why *why)
-{
-    struct tl_carding k;
-
-    tl_carding_open(&k, ws, NULL, why);
-    *minor = coming_of(&k, case_id);
-    return tl_carding_end(&k);
-}
-
 int64_t tl_autopay_debits_coming(struct tl_carding *k, const struct tl_id *case_id)
 {
     char hex[TL_ACT_HEX];

@@ -73,11 +73,8 @@ TL_MUST_USE enum tl_status tl_card_checkout(struct tl_workspace *ws,
  * or paid; for a card to save, open, saved or stopped.  It needs no node.  TL_ERR_NOT_FOUND. */
 TL_MUST_USE enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id,
                                            struct tl_json **out, struct tl_why *why);
-/* tl_card_coming gives a debt's part of the portal's payments that are on their way to the ledger.
- */
-TL_MUST_USE enum tl_status tl_card_coming(struct tl_workspace *ws, const struct tl_id *case_id,
-                                          int64_t *minor, struct tl_why *why);
-/* tl_card_or_debit_coming adds its bank debits that are in a file and not posted. */
+/* tl_card_or_debit_coming gives a debt's part of the portal's payments that are on their way to the
+ * ledger, and its bank debits that are in a file and not posted. */
 TL_MUST_USE enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws,
                                                    const struct tl_id *case_id, int64_t *minor,
                                                    struct tl_why *why);
