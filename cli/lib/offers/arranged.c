@@ -1,6 +1,7 @@
 /* The running plan or settlement with every date and amount, and what is due next. */
 #include "offers.h"
 
+#include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
 #include "book/rows.h"
@@ -131,10 +132,30 @@ static void take_deal(struct tl_offering *o, struct tl_arranged *out)
     o->a.status = tl_casebook_status(o->a.book, o->a.why);
 }
 
+/* The case keeps an authorization that takes nothing anymore (autopay/forecast.c). */
+static void take_autopay(struct tl_offering *o, struct tl_arranged *out)
+{
+    const struct tl_facet *f = &o->law.facets->f;
+    const bool returned = f->debits_stopped || (f->bounces > 2 && f->debited_on == TL_DATE_NONE);
+    struct tl_authorization given;
+    struct tl_debiting d;
+
+    tl_debiting_join(&d, o->a.ws, o->a.book, o->a.why);
+    given = tl_authorization_of(&d, &o->c->id);
+    out->autopay_by_card = given.by_card;
+    out->autopay_lapsed =
+        given.ours &&
+        (given.plan_ended || (given.by_card ? out->kind == TL_ARRANGED_NONE : returned));
+    /* What another member does with its authorization is not known here. */
+    if (given.ours && !out->autopay_lapsed)
+        out->autopay_minor = f->autopay_varies ? INT64_MAX : f->autopay_minor;
+    if (o->a.status == TL_OK)
+        o->a.status = tl_casebook_status(o->a.book, o->a.why);
+}
+
 void tl_arranged_read(struct tl_offering *o, struct tl_arranged *arranged)
 {
     const struct tl_policy *policy = o->law.policy;
-    const struct tl_facet *f = &o->law.facets->f;
     const struct tl_case *c = o->c;
 
     *arranged = (struct tl_arranged){
@@ -150,13 +171,13 @@ void tl_arranged_read(struct tl_offering *o, struct tl_arranged *arranged)
         .promise_until_on =
             o->today + (policy->has_menu ? policy->menu.first_within_days : PROMISE_DAYS)};
     /* An open promise holds back a waiting policy's steps, so promises must not go on forever. */
-    if (c->promise_on != TL_DATE_NONE ||
+    if (arranged->barrier != TL_MENU_OPEN || c->promise_on != TL_DATE_NONE ||
         c->promises_broken >= (policy->has_menu ? policy->menu.tries : 2u))
         arranged->promise_until_on = TL_DATE_NONE;
-    if (f->autopay)
-        arranged->autopay_minor = f->autopay_varies ? INT64_MAX : f->autopay_minor;
     if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
         take_deal(o, arranged);
+    if (o->law.facets->f.autopay)
+        take_autopay(o, arranged);
 }
 
 enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,

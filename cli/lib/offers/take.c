@@ -1,6 +1,11 @@
 /* Records a choice from the menu, a move, the end of a plan, and a debtor's promise. */
 #include "offers.h"
 
+#include "book/rows.h"
+#include "book/table.h"
+
+#include <string.h>
+
 static enum tl_status finish(struct tl_offering *o, struct tl_sink *sink)
 {
     tl_act_send(&o->a);
@@ -8,13 +13,68 @@ static enum tl_status finish(struct tl_offering *o, struct tl_sink *sink)
     return tl_offering_free(o);
 }
 
+/* ---- repeats ---- */
+
+/* What a request asks for, by the fields of its entry.  A NULL key or period is not compared. */
+struct terms {
+    const char *day_key;
+    int32_t day;
+    const char *amount_key;
+    int64_t amount_minor;
+    const char *period;
+};
+
+struct comparing {
+    struct tl_casebook *book;
+    const struct terms *terms;
+    bool same;
+};
+
+static bool compare(void *host, const struct tl_db_row *row)
+{
+    struct comparing *c = host;
+    const struct terms *t = c->terms;
+    struct tl_json *body = tl_book_body(c->book, &row->cell[0], row->cell[1].number);
+    const char *period = tl_json_chars(tl_json_get(body, "step"));
+    int64_t amount = 0;
+
+    c->same =
+        (t->day_key == NULL ||
+         tl_book_date(tl_book_word(body, t->day_key), TL_DATE_NONE) == t->day) &&
+        (t->amount_key == NULL || (tl_json_number(tl_json_get(body, t->amount_key), &amount) &&
+                                   amount == t->amount_minor)) &&
+        (t->period == NULL || (period != NULL && strcmp(period, t->period) == 0));
+    tl_json_free(body);
+    return false;
+}
+
+static void check_repeat(struct tl_acting *a, uint16_t type, const struct terms *terms)
+{
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cells[] = {
+        tl_cell_text(tl_act_hex(hex, &a->debt[0])), tl_cell_text(a->target->ref),
+        tl_cell_text(tl_type_find(type)->name), tl_cell_text(a->ws->key.member)};
+    struct comparing c = {.book = a->book, .terms = terms};
+
+    tl_db_few(a->book->db,
+              "SELECT body, leaf FROM leaf WHERE case_id = ? AND ref = ? AND type = ? AND author ="
+              " ? ORDER BY void, leaf",
+              cells, 4, &(struct tl_db_visitor){compare, &c});
+    if (a->status == TL_OK)
+        a->status = tl_casebook_status(a->book, a->why);
+    if (!c.same)
+        tl_act_fail(a, TL_ERR_CONFLICT, "ref",
+                    "reference '%s' is already recorded, with other terms", a->target->ref);
+}
+
 /* The first time changed the debt, so a repeat cannot be checked against the menu again. */
-static bool is_repeat(struct tl_offering *o, struct tl_act_step step)
+static bool is_repeat(struct tl_offering *o, struct tl_act_step step, struct terms terms)
 {
     const char *ref = o->a.target->ref;
 
     if (ref == NULL || !tl_act_has_ref(&o->a, 0, step.type, ref))
         return false;
+    check_repeat(&o->a, step.type, &terms);
     tl_act_add(&o->a, step, NULL);
     return true;
 }
@@ -87,6 +147,14 @@ static void choose(struct tl_offering *o, const struct tl_offer_request *request
     tl_act_add(&o->a, step, &body);
 }
 
+static struct terms terms_of(const struct tl_offer_request *request, int64_t part_minor)
+{
+    if (request->settle)
+        return (struct terms){.day_key = "pay_by_on", .day = request->first_on.days};
+    return (struct terms){"first_on", request->first_on.days, "part_minor", part_minor,
+                          tl_name_of(&tl_step_names, request->step)};
+}
+
 enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_request *request,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -102,7 +170,7 @@ enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_requ
         check_request(&o.a, request);
     if (!request->settle)
         part_minor = tl_act_amount(&o.a, &request->amount, true);
-    if (o.a.status == TL_OK && !is_repeat(&o, step))
+    if (o.a.status == TL_OK && !is_repeat(&o, step, terms_of(request, part_minor)))
         choose(&o, request, step, part_minor);
     return finish(&o, sink);
 }
@@ -141,7 +209,8 @@ enum tl_status tl_plan_move(struct tl_workspace *ws, const struct tl_plan_move_r
 
     if (tl_offering_begin(&o, ws, &request->target, why) && !request->due_on.given)
         tl_act_fail(&o.a, TL_ERR_USAGE, "due_on", "the payment needs a new date");
-    if (o.a.status == TL_OK && !is_repeat(&o, step))
+    if (o.a.status == TL_OK &&
+        !is_repeat(&o, step, (struct terms){.day_key = "due_on", .day = step.due.days}))
         move(&o, step);
     return finish(&o, sink);
 }
@@ -152,7 +221,7 @@ enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *targ
     const struct tl_act_step step = {.type = TL_ENTRY_PLAN_END, .what = "plan end"};
     struct tl_offering o;
 
-    if (tl_offering_begin(&o, ws, target, why) && !is_repeat(&o, step)) {
+    if (tl_offering_begin(&o, ws, target, why) && !is_repeat(&o, step, (struct terms){0})) {
         if (o.c->deal != TL_DEAL_PLAN)
             tl_act_fail(&o.a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(TL_MENU_NO_PLAN));
         tl_act_name(&o.a, "end", 0);
@@ -168,11 +237,14 @@ enum tl_status tl_offer_promise(struct tl_workspace *ws,
                                 struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_act_step step = {.type = TL_ENTRY_PROMISE_TO_PAY, .what = "promise"};
+    struct terms terms = {"pay_by_on", request->pay_by.days, "amount_minor", 0, NULL};
     struct tl_arranged now;
     struct tl_offering o;
     enum tl_status status;
 
-    if (!tl_offering_begin(&o, ws, &request->target, why) || is_repeat(&o, step))
+    if (tl_offering_begin(&o, ws, &request->target, why))
+        terms.amount_minor = tl_act_amount(&o.a, &request->amount, true);
+    if (o.a.status != TL_OK || is_repeat(&o, step, terms))
         return finish(&o, sink);
     tl_arranged_read(&o, &now);
     if (now.barrier != TL_MENU_OPEN)

@@ -90,7 +90,9 @@ struct tl_arranged {
     uint32_t moves_left;   /* moves and changes together */
     int32_t move_from_on;  /* where the next payment may move; both TL_DATE_NONE: nowhere */
     int32_t move_until_on;
-    int64_t autopay_minor; /* the most that a bank debit may take; 0: none; INT64_MAX: any */
+    int64_t autopay_minor; /* the most that an automatic payment takes; 0: none; INT64_MAX: any */
+    bool autopay_by_card;  /* and not by bank debit; it then ends with the running arrangement */
+    bool autopay_lapsed;   /* one was authorized, and takes nothing until that is done again */
     int32_t promise_on;    /* an open promise to pay, or TL_DATE_NONE */
     int64_t promise_minor;
     int32_t promise_until_on; /* the latest day that a debtor may promise; TL_DATE_NONE: none */
@@ -108,7 +110,7 @@ TL_MUST_USE enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct 
  *
  * These work on one invoice, as the operations of tl/actions.h do, and give the same result.  What
  * the contract would deny is not sent: that is TL_ERR_REFUSED with a sentence.  With a reference, a
- * repeat has no effect and returns TL_OK. */
+ * repeat has no effect and returns TL_OK; with other terms, it is TL_ERR_CONFLICT. */
 
 /* A plan of `amount` each period, or the settlement, with its first payment on `first_on`. */
 struct tl_offer_request {

@@ -43,6 +43,7 @@ static void set_common(struct tl_page *page, const struct tl_offers *offers)
     tl_json_set(page->data, "terms",
                 tl_plan_page_terms(terms->grace_days, terms->misses - 1u, terms->moves));
     tl_plan_page_days(page, (struct tl_days){offers->today, offers->first_until_on});
+    tl_portal_credit_show(page);
 }
 
 /* ---- the menu ---- */
@@ -185,6 +186,8 @@ static void show_review(struct tl_page *page, const struct tl_offers *offers,
     set_common(page, offers);
     tl_json_set(page->data, "offer", tl_plan_page_offer(page, offer, offers->currency, true));
     tl_json_set(page->data, "debits", tl_json_bool(before.autopay_minor > 0));
+    tl_json_set(page->data, "by_card", tl_json_bool(before.autopay_by_card));
+    tl_json_set(page->data, "lapsed", tl_json_bool(before.autopay_lapsed));
     if (before.autopay_minor > 0 && before.autopay_minor < offer->part_minor)
         tl_json_set(page->data, "debit_cap", tl_say_money(before.autopay_minor, offers->currency));
     tl_page_show(page, "plans/review",

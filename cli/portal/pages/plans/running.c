@@ -178,6 +178,7 @@ static void show_promise(struct tl_page *page)
         const struct tl_days days = {plan.today, plan.promise_until_on};
 
         tl_plan_page_days(page, days);
+        tl_json_set(page->data, "debits", tl_json_bool(plan.autopay_minor > 0));
         if (tl_page_value(page, "review") != NULL)
             review_promise(page, &plan, days);
     }
