@@ -12,6 +12,7 @@
 #include "workspace/inside.h"
 
 #include "tl/cards.h"
+#include "tl/clock.h"
 #include "tl/post.h"
 #include "tl/requests.h"
 
@@ -144,6 +145,21 @@ static void add_stop(struct planning *p, const char *act)
                 : TL_ACT_PLANNED);
 }
 
+/* Another pause would also put off the call that is due if the first payment never comes. */
+static bool awaits_payment(const struct planning *p)
+{
+    for (size_t i = 0; i < tl_json_count(p->h->about); i++) {
+        const struct tl_cell debt = tl_cell_text(tl_heard_text(tl_json_at(p->h->about, i), "case"));
+
+        if (tl_db_number(
+                p->book->db,
+                "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL", &debt,
+                1, 0) != 0)
+            return true;
+    }
+    return false;
+}
+
 static void add_requests(struct planning *p)
 {
     const struct tl_hearing *h = p->h;
@@ -162,7 +178,7 @@ static void add_requests(struct planning *p)
         add_for_each(p, TL_DID_DISPUTE, h->about);
     if (creditor)
         add_for_each(p, TL_DID_CREDITOR, h->about);
-    if (TL_HAS(intents, PAYMENT_SENT) && tl_answer_is_routine(h))
+    if (TL_HAS(intents, PAYMENT_SENT) && tl_answer_is_routine(h) && !awaits_payment(p))
         add_for_each(p, TL_DID_SAYS_PAID, h->about);
 }
 
@@ -184,8 +200,10 @@ enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why)
     status = tl_db_status(p.book->db, why);
     if (status == TL_OK)
         status = tl_db_status(h->records->db, why);
-    if (status == TL_OK)
+    if (status == TL_OK) {
         tl_json_set(h->reply.ask.notes, "did", tl_json_keep(p.did));
+        tl_json_set_int(h->reply.ask.notes, TL_ACTS_PLANNED_MS, (int64_t)tl_clock_wall_ms());
+    }
     tl_json_free(p.did);
     tl_json_free(p.held);
     return status;
@@ -257,20 +275,22 @@ static bool take_entry(void *host, const struct tl_db_row *row)
     return false;
 }
 
-/* The debtor keeps a receipt, as from the form. */
+/* The debtor keeps a receipt for each debt, as from the form. */
 static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct tl_why *why)
 {
     const struct tl_stored_reply *reply = &d->h->reply;
     struct tl_json *result = tl_json_object();
     const bool disputes = tl_heard_is(d->act, "act", TL_DID_DISPUTE);
+    char ref[REF_TEXT + 2u * TL_ID_BYTES + 1u];
     char id[TL_DEED_ID_TEXT];
     enum tl_status status;
 
+    (void)snprintf(ref, sizeof ref, "%s %.32s", d->ref, tl_heard_text(d->act, "case"));
     tl_json_set_int(result, "leaf", (int64_t)leaf);
     status =
         tl_debtor_did(d->h->ws,
                       &(struct tl_deed){.kind = disputes ? "dispute_message" : "creditor_message",
-                                        .ref = d->ref,
+                                        .ref = ref,
                                         .case_id = d->case_id,
                                         .debtor = reply->ask.debtor,
                                         .message = d->h->origin.id,

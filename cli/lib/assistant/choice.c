@@ -23,6 +23,7 @@
 #define UNANSWERED (BIT(CEASE) | BIT(REFUSE) | BIT(WRONG_PERSON))
 #define DEBTS_MAX  10u /* in one answer */
 #define YEAR_DAYS  366
+#define DOLLARS    840
 
 bool tl_heard_words(const struct tl_hearing *h, const char *letters)
 {
@@ -86,7 +87,8 @@ bool tl_answer_is_routine(const struct tl_hearing *h)
     if (TL_HAS(intents, UPDATE_CONTACT) &&
         strpbrk(tl_heard_text(h->reply.words, "text"), "0123456789@") != NULL)
         return false;
-    return may_prompt(h->about) || (h->page && (intents->found & PROMPTING) == 0);
+    return may_prompt(h->about) ||
+           (h->page && (intents->found & (PROMPTING | BIT(PAYMENT_SENT))) == 0);
 }
 
 /* ---- links ---- */
@@ -155,26 +157,62 @@ static bool is_named_day(const struct tl_named_day *named, int32_t day, int32_t 
     return false;
 }
 
+static int32_t promised_on(const struct tl_hearing *h)
+{
+    const int32_t from = received_on(h);
+
+    for (int32_t day = from; day <= from + YEAR_DAYS; day++)
+        if (is_named_day(&h->reply.intents.day, day, from))
+            return day;
+    return TL_DATE_NONE;
+}
+
 /* The recognizer reads hundredths, and cannot tell which of two currencies is meant. */
+static int64_t promised_cents(const struct tl_hearing *h)
+{
+    for (size_t i = 0; i < tl_json_count(h->about); i++)
+        if (tl_heard_number(tl_json_at(h->about, i), "currency") != DOLLARS)
+            return 0;
+    return h->reply.intents.amount_cents;
+}
+
+static bool takes_promise(const struct tl_arranged *debt, int32_t day)
+{
+    return debt->kind == TL_ARRANGED_NONE && debt->promise_until_on != TL_DATE_NONE &&
+           (day == TL_DATE_NONE || (day >= debt->today && day <= debt->promise_until_on));
+}
+
+/* A promise that the portal would not take would reach nobody.  Under a plan or settlement, the
+ * debtor would also think that the day is accepted. */
+static bool may_confirm(const struct tl_hearing *h)
+{
+    const int32_t day = promised_on(h);
+    struct tl_arranged *debt = tl_mem_new(1, sizeof *debt);
+    int64_t left = promised_cents(h);
+    bool takes = true;
+
+    for (size_t i = 0; takes && i < tl_json_count(h->about); i++) {
+        const struct tl_id id = tl_heard_case(tl_json_at(h->about, i));
+
+        takes = tl_arranged_of(h->ws, &id, debt, &(struct tl_why){0}) == TL_OK &&
+                takes_promise(debt, day);
+        left -= takes && left > 0 ? debt->owed_minor : 0;
+    }
+    tl_mem_free(debt);
+    return takes && left <= 0;
+}
+
 static void read_back(const struct tl_hearing *h, struct tl_json *answer)
 {
-    const struct tl_intents *intents = &h->reply.intents;
-    const int64_t currency = tl_heard_number(tl_json_at(h->about, 0), "currency");
-    struct tl_json *link = add_link(h, answer, "promise");
-    struct tl_json *both[] = {link, answer};
-    bool dollars = currency == 840;
-    int32_t day = received_on(h);
+    struct tl_json *both[] = {add_link(h, answer, "promise"), answer};
+    const int64_t cents = promised_cents(h);
 
-    for (size_t i = 0; i < tl_json_count(h->about); i++)
-        dollars = dollars && tl_heard_number(tl_json_at(h->about, i), "currency") == currency;
-    while (day <= received_on(h) + YEAR_DAYS && !is_named_day(&intents->day, day, received_on(h)))
-        day++;
     for (size_t i = 0; i < 2; i++) {
-        if (dollars && intents->amount_cents > 0) {
-            tl_json_set_int(both[i], "amount_minor", intents->amount_cents);
-            tl_json_set_int(both[i], "currency", currency);
+        if (cents > 0) {
+            tl_json_set_int(both[i], "amount_minor", cents);
+            tl_json_set_int(both[i], "currency", DOLLARS);
         }
-        set_day(both[i], "day", day <= received_on(h) + YEAR_DAYS ? day : TL_DATE_NONE);
+        set_day(both[i], "day", promised_on(h));
     }
 }
 
@@ -254,7 +292,7 @@ static bool answer_routine(const struct tl_hearing *h, struct tl_json *answer)
 
     if (!tl_answer_is_routine(h) ||
         (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
-        !set_debts(h, answer))
+        (TL_HAS(intents, PROMISE) && !may_confirm(h)) || !set_debts(h, answer))
         return false;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);

@@ -24,6 +24,9 @@
 /* In the sender's table: whether its settings turn the assistant off. */
 #define TL_ASSISTANT_OFF "assistant_off"
 
+/* In a reply's notes: when its acts were planned. */
+#define TL_ACTS_PLANNED_MS "did_ms"
+
 /* What is older is a person's: an automatic answer would come too late. */
 #define TL_ANSWER_WITHIN_S (5 * 86400)
 

@@ -12,38 +12,118 @@ struct undoing {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_stored_reply reply;
-    struct tl_json *relied; /* the cases whose hold another reply needs */
+    struct tl_json *relied; /* by need_of: what a later request needs too */
     struct tl_sink *unseen;
     size_t undone;
 };
 
+/* ---- what later requests need ----
+ *
+ * A request that finds its protection in effect records no second one, so it lives on the first. */
+
+#define NEED_TEXT 100u
+
+/* `of` is a case, or for a stop the address. */
+static const char *need_of(char out[NEED_TEXT], const char *act, const char *of)
+{
+    (void)snprintf(out, NEED_TEXT, "%.20s %.70s",
+                   strcmp(act, TL_DID_CLOSE) == 0 ? TL_DID_OPT_OUT : act, of);
+    return out;
+}
+
+static const char *act_need(char out[NEED_TEXT], const struct tl_json *act, const char *address)
+{
+    return need_of(out, tl_heard_text(act, "act"),
+                   tl_json_get(act, "case") != NULL ? tl_heard_text(act, "case") : address);
+}
+
+/* A dispute that is done has a name of its own on the ledger. */
+static void add_acts(struct undoing *u, const struct tl_json *did, const char *address)
+{
+    char need[NEED_TEXT];
+
+    for (size_t i = 0; i < tl_json_count(did); i++) {
+        const struct tl_json *act = tl_json_at(did, i);
+
+        if (tl_heard_is(act, "state", TL_ACT_FOUND) ||
+            (tl_heard_is(act, "state", TL_ACT_DONE) && !tl_heard_is(act, "act", TL_DID_DISPUTE)))
+            tl_json_set_int(u->relied, act_need(need, act, address), 1);
+    }
+}
+
+static void add_form(struct undoing *u, const struct tl_ask_row *form)
+{
+    const char *act = tl_heard_is(form->notes, "topic", "dispute")             ? TL_DID_DISPUTE
+                      : tl_heard_is(form->notes, "topic", "original creditor") ? TL_DID_CREDITOR
+                                                                               : NULL;
+    char hex[2u * TL_ID_BYTES + 1u];
+    char need[NEED_TEXT];
+
+    tl_hex(hex, tl_bytes(form->case_id.b, TL_ID_BYTES));
+    if (act != NULL)
+        tl_json_set_int(u->relied, need_of(need, act, hex), 1);
+}
+
+/* An email may be read after a question that came later, so the order is that of the acts. */
+static int64_t acted_ms(const struct tl_json *notes, int64_t time_s)
+{
+    const int64_t did_ms = tl_heard_number(notes, TL_ACTS_PLANNED_MS);
+    const int64_t asked_ms = tl_heard_number(notes, "time_ms");
+
+    return did_ms != 0 ? did_ms : asked_ms != 0 ? asked_ms : time_s * 1000;
+}
+
+/* id, address, time_s */
 static bool take_other(void *host, const struct tl_db_row *row)
 {
     struct undoing *u = host;
-    const struct tl_json *did;
     struct tl_ask_row other;
+    struct tl_alias address;
     char id[33];
 
     tl_cell_copy(id, sizeof id, &row->cell[0]);
+    tl_cell_copy(address.text, sizeof address.text, &row->cell[1]);
     (void)tl_ask_row_read(u->records, id, &other);
-    did = tl_json_get(other.notes, "did");
-    for (size_t i = 0; i < tl_json_count(did); i++)
-        if (tl_heard_is(tl_json_at(did, i), "act", TL_DID_HOLD) &&
-            tl_heard_is(tl_json_at(did, i), "state", TL_ACT_FOUND))
-            tl_json_set_int(u->relied, tl_heard_text(tl_json_at(did, i), "case"), 1);
+    if (acted_ms(other.notes, row->cell[2].number) >=
+        acted_ms(u->reply.ask.notes, u->reply.time_s)) {
+        add_acts(u, tl_json_get(other.notes, "did"), address.text);
+        add_form(u, &other);
+    }
     tl_json_free(other.notes);
     return true;
 }
 
+/* Of any customer, because holds and stops reach all of a person's. */
 static void find_relied(struct undoing *u)
 {
-    const struct tl_cell cells[] = {tl_cell_text(u->reply.customer.text), tl_cell_text(u->reply.id),
-                                    tl_cell_int(u->reply.time_s)};
+    const struct tl_cell cells[] = {tl_cell_text(u->reply.id),
+                                    tl_cell_int(u->reply.time_s - TL_ANSWER_WITHIN_S)};
 
     tl_db_each(u->records->db,
-               "SELECT id FROM inbound WHERE customer = ? AND id <> ? AND time_s >= ?", cells, 3,
-               &(struct tl_db_visitor){take_other, u});
+               "SELECT i.id, i.address, i.time_s FROM inbound i JOIN ask a ON a.id = i.id WHERE"
+               " i.id <> ? AND i.time_s >= ?",
+               cells, 2, &(struct tl_db_visitor){take_other, u});
 }
+
+/* NULL: no later request needs the act. */
+static const char *needed(const struct undoing *u, const struct tl_json *act)
+{
+    char need[NEED_TEXT];
+
+    if (tl_json_get(u->relied, act_need(need, act, u->reply.address.text)) == NULL)
+        return NULL;
+    if (tl_heard_is(act, "act", TL_DID_HOLD))
+        return "the hold stays, because a later reply needs it too; undo that one first";
+    if (tl_json_get(act, "case") == NULL)
+        return "the address stays stopped, because a later reply needs that too; undo that one "
+               "first";
+    return tl_json_get(act, "name") != NULL
+               ? "the dispute stays, because the debtor has asked the same since; undo that reply "
+                 "first, or end the dispute on the case"
+               : NULL;
+}
+
+/* ---- undoing ---- */
 
 static enum tl_status undo_opt_out(struct undoing *u, const struct tl_journal_row *origin,
                                    struct tl_why *why)
@@ -107,8 +187,8 @@ static enum tl_status undo_one(struct undoing *u, const struct tl_json *act, con
         *stays = "automatic payments stay stopped: only the debtor can authorize them again";
     else if (tl_heard_is(act, "act", TL_DID_SAYS_PAID))
         *stays = "the pause for a payment that is on its way ends by itself";
-    else if (tl_heard_is(act, "act", TL_DID_HOLD) && tl_json_get(u->relied, target.name) != NULL)
-        *stays = "the hold stays, because a later reply needs it too; undo that one first";
+    else if (needed(u, act) != NULL)
+        *stays = needed(u, act);
     else if (tl_heard_is(act, "act", TL_DID_HOLD))
         status = tl_hold(u->ws, &(struct tl_hold_request){.target = target, .release = true},
                          u->unseen, why);
