@@ -149,6 +149,9 @@ def queue(m, ann, bob, eve):
             "--set", "outcome=conversation", "--set", "person=debtor")
     bob.post("/next/release")
     take(m, eve).has("2 calls: on a dialer’s list, or called today")
+    m.tally("pay", f"INV-{FIRST}", "900.00")
+    found = take(m, eve)
+    expect(found != SECOND, "a customer who paid one debt in a call is called about the other")
 
     results = f"reference,result,time\n{calls[0]['reference']},conversation,10:00\nnonsense,busy,10:00\n"
     page = eve.get("/lists").submit("Record results", file=("dialer.csv", results.encode())).has("Some rows need")

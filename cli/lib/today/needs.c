@@ -27,6 +27,7 @@ static const struct {
 } kinds[] = {{"dispute_answer", DEADLINE},
              {"bureau_dispute", DEADLINE},
              {"negative_notice", DEADLINE},
+             {"bureau_update", DEADLINE},
              {TL_BROKEN_PROMISE, PROMISE},
              {"review", REVIEW},
              {"call", CALL},

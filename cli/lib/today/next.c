@@ -79,7 +79,7 @@ static void release(struct tl_db *db, const char *collector, int64_t skip_s)
 #define OF_PERSON                                                                                  \
     "SELECT CAST(? AS TEXT) AS case_id UNION SELECT o.case_id FROM name n JOIN name o ON"          \
     " o.customer = n.customer JOIN case_now a ON a.case_id = n.case_id JOIN case_now b ON"         \
-    " b.case_id = o.case_id WHERE n.case_id = ? AND a.owner = b.owner AND b.ended = 0"
+    " b.case_id = o.case_id WHERE n.case_id = ? AND a.owner = b.owner"
 
 static bool load_other(void *host, const struct tl_db_row *row)
 {
@@ -93,7 +93,8 @@ static bool load_other(void *host, const struct tl_db_row *row)
 }
 
 /* Loads the calls that are due on the case, then those on the customer's other debts.  A call is
- * recorded on one debt, and must not be followed at once by a call about the next. */
+ * recorded on one debt, which it may end, and must not be followed at once by a call about the
+ * next. */
 static enum verdict load(struct tl_outgoing *o, const struct tl_id *id)
 {
     char hex[2u * TL_ID_BYTES + 1u];
@@ -109,7 +110,8 @@ static enum verdict load(struct tl_outgoing *o, const struct tl_id *id)
                      " 'inbound') LIMIT 1",
                      cells, 3, 0) != 0)
         return EXPORTED;
-    tl_db_each(o->book->db, OF_PERSON, cells, 2, &(struct tl_db_visitor){load_other, o});
+    tl_db_each(o->book->db, OF_PERSON " AND b.ended = 0", cells, 2,
+               &(struct tl_db_visitor){load_other, o});
     return SERVED;
 }
 

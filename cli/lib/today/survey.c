@@ -8,6 +8,7 @@
 #include "work/work_words.h"
 #include "workspace/inside.h"
 
+#include "tl/compliance.h"
 #include "tl/reports.h"
 
 #include <stdlib.h>
@@ -59,15 +60,18 @@ static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const s
     return TL_OK;
 }
 
+/* Counted apart, as on the Compliance page. */
 static enum tl_status sum_violations(struct tl_sink *sink, size_t section,
                                      const struct tl_json *row, struct tl_why *why)
 {
     const struct summing *s = (const struct summing *)sink;
+    const bool misfit = strcmp(tl_survey_text(row, "rule"), TL_RULE_OF_MISFITS) == 0;
 
     (void)section;
     (void)why;
     if (strcmp(tl_survey_text(row, "party"), s->member) == 0)
-        tl_survey_add(s->survey, "violations", tl_survey_number(row, "violations"));
+        tl_survey_add(s->survey, misfit ? "misfits" : "violations",
+                      tl_survey_number(row, "violations"));
     return TL_OK;
 }
 

@@ -33,6 +33,9 @@ static struct tl_json *figures_of(const struct tl_json *survey)
                 tl_desk_count(tl_desk_number(survey, "promises"), "promise", "promises"));
     tl_json_set(figures, "violations", tl_say_number(tl_desk_number(survey, "violations")));
     tl_json_set(figures, "violated", tl_json_bool(tl_desk_number(survey, "violations") > 0));
+    tl_json_set(figures, "misfits",
+                tl_desk_count(tl_desk_number(survey, "misfits"), "record did not fit",
+                              "records did not fit"));
     tl_json_set(figures, "contacts",
                 tl_desk_count(tl_desk_number(survey, "contacts"), "contact", "contacts"));
     return figures;
