@@ -136,9 +136,9 @@ static struct tl_cell date_cell(char room[TL_DATE_TEXT], int32_t day)
 
 /* What an agency did is for it and for the case's owner, not for the next agency. */
 #define NO_RIVALS                                                                                  \
-    " NOT EXISTS (SELECT 1 FROM placement p JOIN case_now o ON o.case_id = p.case_id JOIN "        \
-    "placement m ON m.case_id = p.case_id JOIN progress g ON g.member = m.agency"                  \
-    " WHERE p.case_id = v.case_id AND p.agency = v.party AND g.member NOT IN (p.agency, o.owner))"
+    " NOT EXISTS (SELECT 1 FROM placement p JOIN case_now o ON o.case_id = p.case_id CROSS JOIN"   \
+    " progress g WHERE p.case_id = v.case_id AND p.agency = v.party AND g.member <> p.agency AND"  \
+    " g.member IS DISTINCT FROM o.owner)"
 #define VIOLATIONS(RULE)                                                                           \
     "SELECT v.date, v.case_id AS \"case\", n.number, v.party AS member, lower(v.about) AS about,"  \
     " v.rule, v.why, v.leaf FROM violation v LEFT JOIN name n ON n.case_id = v.case_id"            \
