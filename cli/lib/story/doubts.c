@@ -20,7 +20,7 @@ struct doubting {
 static struct tl_json *rows_of(const struct doubting *d, const char *columns, const char *join,
                                const char *rest, struct tl_cell *cells, size_t count)
 {
-    const bool whole = d->request->customer && d->t.customer != NULL;
+    const bool whole = d->request->customer && d->t.customer != NULL && !d->t.shared;
     char from[200];
     char sql[700];
 
@@ -67,11 +67,11 @@ static bool doubt_by_payments(struct doubting *d)
     cells[2] = tl_cell_text(paid_on);
     cells[3] = tl_cell_text(today);
     rows = rows_of(d,
-                   "p.payment, max(p.paid_on) AS paid_on, CAST(sum(p.amount_minor) AS BIGINT) AS"
+                   "p.payment, p.paid_on, CAST(sum(p.amount_minor) AS BIGINT) AS"
                    " amount_minor",
                    " CROSS JOIN payment p CROSS JOIN leaf l",
-                   " AND p.case_id = c.case_id AND l.leaf = p.leaf GROUP BY p.payment HAVING"
-                   " sum(p.amount_minor) > 0 AND (max(p.paid_on) = ? OR max(l.recorded) >= ?)"
+                   " AND p.case_id = c.case_id AND l.leaf = p.leaf GROUP BY p.payment, p.paid_on"
+                   " HAVING sum(p.amount_minor) > 0 AND (p.paid_on = ? OR max(l.recorded) >= ?)"
                    " ORDER BY max(p.leaf) DESC",
                    cells, 4);
     for (size_t i = 0; d->request->ref != NULL && i < tl_json_count(rows); i++)

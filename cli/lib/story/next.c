@@ -235,6 +235,36 @@ static void flag_deals(struct flagging *f, const struct tl_case *c)
     flag(f, plan ? "plan" : "settlement", NULL);
 }
 
+/* The next step names one thing to do, and the law may want several. */
+static void flag_deadlines(struct flagging *f, const struct tl_telling *t)
+{
+    static const char *const duties[][2] = {
+        {"dispute_answer", "Answer the dispute by {deadline_on}"},
+        {"bureau_dispute", "Answer the credit bureau by {deadline_on}"},
+        {"notice", "Send the validation notice by {deadline_on}"},
+        {"negative_notice", "Tell of the negative report by {deadline_on}"},
+        {"bureau_update", "Update the credit bureaus by {deadline_on}"},
+        {NULL, NULL}};
+    struct tl_json *rows = tl_db_json_rows(
+        t->book->db,
+        "SELECT d.kind, d.deadline_on FROM deadline d CROSS JOIN progress p WHERE d.case_id = ? AND"
+        " d.member = p.member AND d.deadline_on IS NOT NULL AND (d.kind <> 'bureau_update' OR"
+        " d.due_on <= p.closed_on) ORDER BY d.deadline_on, d.kind",
+        (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+
+        tl_line_fill(&f->line,
+                     pattern_of(duties, tl_text_of(row, "kind"), "{kind} by {deadline_on}"), row);
+        flag(f, "deadline", NULL);
+    }
+    tl_json_free(rows);
+    if (!tl_case_ended(&t->c) && t->c.legal == TL_LEGAL_RELEASED &&
+        t->c.sue_until_on != TL_DATE_NONE)
+        flag_dated(f, "deadline", "Last day to sue: ", t->c.sue_until_on);
+}
+
 /* An erasure takes the account number with it. */
 static void flag_erasure(struct flagging *f, const struct tl_telling *t)
 {
@@ -267,6 +297,7 @@ struct tl_json *tl_standing_flags(struct tl_telling *t)
         flag(&f, "complaint", complaints.item[i].ref);
     }
     tl_mem_free(complaints.item);
+    flag_deadlines(&f, t);
     if (tl_case_ended(&t->c))
         return f.rows;
     flag_deals(&f, &t->c);

@@ -20,6 +20,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("number", "account number", TEXT),
     PERSONAL("customer", "customer"),
     TL_COLUMN("cases", "the customer's cases", NUMBER),
+    TL_COLUMN("shared_number", "several creditors use the customer number", FLAG),
     TL_COLUMN("creditor", "creditor", TEXT),
     TL_COLUMN("stage", "stage", WORD),
     TL_COLUMN("ended", "closed", FLAG),
@@ -121,12 +122,13 @@ static void set_parties(const struct tl_telling *t, struct tl_json *row)
     tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_creditor, row});
 }
 
+/* The name of an undone payment is free for one with another date. */
 static void set_money(const struct tl_telling *t, struct tl_json *row)
 {
     struct tl_json *payments = rows_of(
-        t, "SELECT payment, max(paid_on) AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor"
-           " FROM payment WHERE case_id = ? AND payment IS NOT NULL GROUP BY payment HAVING"
-           " sum(amount_minor) > 0 ORDER BY 2 DESC, max(leaf) DESC LIMIT 50");
+        t, "SELECT payment, paid_on AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor"
+           " FROM payment WHERE case_id = ? AND payment IS NOT NULL GROUP BY payment, paid_on"
+           " HAVING sum(amount_minor) > 0 ORDER BY 2 DESC, max(leaf) DESC LIMIT 50");
     int64_t days;
 
     tl_json_set_int(row, "currency", t->c.currency);
@@ -187,6 +189,24 @@ static void set_placed(struct tl_telling *t, struct tl_json *row)
     tl_json_free(chosen);
 }
 
+#define CASES_OF_CUSTOMER                                                                          \
+    "SELECT count(*) FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND c.party <>" \
+    " 0 AND c.undone = 0 AND n.customer = ?"
+
+static int64_t cases_of_customer(const struct tl_telling *t)
+{
+    const struct tl_cell cells[] = {tl_cell_text(t->customer), tl_cell_text(t->hex)};
+
+    if (t->customer == NULL)
+        return 1;
+    if (!t->shared)
+        return tl_db_number(t->book->db, CASES_OF_CUSTOMER, cells, 1, 1);
+    return tl_db_number(t->book->db,
+                        CASES_OF_CUSTOMER
+                        " AND c.owner = (SELECT owner FROM case_now WHERE case_id = ?)",
+                        cells, 2, 1);
+}
+
 static struct tl_json *case_row(struct tl_telling *t, bool personal)
 {
     struct tl_json *row = tl_json_object();
@@ -196,14 +216,8 @@ static struct tl_json *case_row(struct tl_telling *t, bool personal)
     tl_json_set_str(row, "case", t->hex);
     set_text(row, "number", t->number);
     set_text(row, "customer", personal ? t->customer : NULL);
-    tl_json_set_int(row, "cases",
-                    t->customer == NULL
-                        ? 1
-                        : tl_db_number(t->book->db,
-                                       "SELECT count(*) FROM name n CROSS JOIN case_now c WHERE"
-                                       " c.case_id = n.case_id AND c.party <> 0 AND c.undone = 0"
-                                       " AND n.customer = ?",
-                                       (const struct tl_cell[]){tl_cell_text(t->customer)}, 1, 1));
+    tl_json_set_int(row, "cases", cases_of_customer(t));
+    tl_json_set(row, "shared_number", tl_json_bool(t->shared));
     tl_json_set_str(row, "stage", tl_name_of(&tl_stage_names, t->c.stage));
     tl_json_set(row, "ended", tl_json_bool(tl_case_ended(&t->c)));
     tl_json_set(row, "consumer", tl_json_bool(t->c.debt_class == TL_DEBT_CONSUMER));

@@ -13,7 +13,8 @@ const struct tl_names tl_story_part_words = {parts, sizeof parts / sizeof parts[
 
 static const struct tl_column columns[] = {
     TL_COLUMN("date", "date", DATE, .rank = 2),
-    TL_COLUMN("title", "what", TEXT, .rank = 1),
+    TL_COLUMN("title", "what", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("headline", "what", TEXT, .rank = 1, .in = TL_IN_TABLE),
     TL_COLUMN("detail", "detail", TEXT, .rank = 4),
     TL_COLUMN("reason", "reason", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("rule", "rule", TEXT, .in = TL_IN_DATA),
@@ -135,7 +136,7 @@ static void keep_extras(struct story *s, const struct tl_json *extras)
 
 static enum tl_status gather(struct story *s, struct tl_why *why)
 {
-    const bool whole = s->request->customer && s->t.customer != NULL;
+    const bool whole = s->request->customer && s->t.customer != NULL && !s->t.shared;
     const struct tl_cell key = tl_cell_text(whole ? s->t.customer : s->t.hex);
     struct tl_json *extras = tl_json_array();
     enum tl_status status = TL_OK;
@@ -185,10 +186,23 @@ static int newest_first(const void *left, const void *right)
     return order;
 }
 
+/* A column of its own would be lost on a narrow screen. */
+static void set_headline(struct tl_json *event)
+{
+    struct tl_line line = {.currency = 0};
+    bool is_void = false;
+
+    (void)tl_json_truth(tl_json_get(event, "void"), &is_void);
+    tl_line_add(&line, is_void ? "Had no effect: " : "");
+    tl_line_add(&line, tl_text_of(event, "title"));
+    tl_line_set(&line, event, "headline");
+}
+
 static void finish(struct story *s, struct tl_json *event)
 {
     struct tl_json *own = tl_json_object();
 
+    set_headline(event);
     tl_event_explain(&s->t, event);
     if (s->request->purpose != NULL)
         tl_story_words(&s->t, event);

@@ -50,6 +50,17 @@ static bool take_case(void *host, const struct tl_db_row *row)
     return false;
 }
 
+/* A sold case goes on as the buyer's, and is the same person's. */
+static bool is_shared(const struct tl_telling *t)
+{
+    return t->customer != NULL &&
+           tl_db_number(t->book->db,
+                        "SELECT count(DISTINCT c.owner) FROM name n CROSS JOIN case_now c WHERE"
+                        " c.case_id = n.case_id AND c.party <> 0 AND c.stage <> 'sold' AND"
+                        " c.undone = 0 AND n.customer = ?",
+                        (const struct tl_cell[]){tl_cell_text(t->customer)}, 1, 0) > 1;
+}
+
 enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
                                const struct tl_case_name *name, struct tl_why *why)
 {
@@ -74,6 +85,7 @@ enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
               "SELECT c.record, n.number, n.customer FROM case_now c LEFT JOIN name n ON n.case_id"
               " = c.case_id WHERE c.case_id = ? AND c.party <> 0 AND c.record IS NOT NULL",
               &cell, 1, &(struct tl_db_visitor){take_case, t});
+    t->shared = is_shared(t);
     status = tl_casebook_status(t->book, why);
     if (status == TL_OK && t->record == NULL)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "name", "your member has no such case");
@@ -155,6 +167,31 @@ static void say_unknown(struct tl_line *line, struct tl_json *event, struct tl_j
     tl_json_free(shown);
 }
 
+/* The sentences tell entries apart by their type's name. */
+static void name_undone(const struct tl_json *event, struct tl_json *body)
+{
+    const struct tl_type_info *type = tl_type_find((uint16_t)tl_number_of(body, "about"));
+
+    if (strcmp(tl_text_of(event, "type"), "UNDO") == 0 && type != NULL)
+        tl_json_set_str(body, "about", type->name);
+}
+
+/* A title's "the customer" is the first debtor. */
+static void name_joint_debtor(struct tl_line *title, int64_t debtor)
+{
+    static const char first[] = "the customer";
+    const struct tl_line was = *title;
+    const char *at = was.text[0] != '\0' ? strstr(was.text + 1, &first[1]) : NULL;
+
+    if (debtor == 0)
+        return;
+    if (at != NULL)
+        title->text[at - 1 - was.text] = '\0';
+    tl_line_add(title, at != NULL ? "joint debtor " : " (joint debtor ");
+    tl_line_number(title, debtor);
+    tl_line_add(title, at != NULL ? at - 1 + strlen(first) : ")");
+}
+
 struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *row,
                             enum tl_topic *topic)
 {
@@ -165,7 +202,7 @@ struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *
     struct tl_line line = {.currency = row->cell[CURRENCY].number};
     char fault[80];
     struct tl_json *body = tl_json_parse(row->cell[BODY].bytes, fault, sizeof fault);
-    const struct tl_sentence *sentence = tl_sentence_of(tl_text_of(event, "type"), body);
+    const struct tl_sentence *sentence;
 
     if (strcmp(tl_text_of(event, "type"), "COMMISSION_DUE") == 0 &&
         tl_telling_rival(t, tl_text_of(body, "agency"))) {
@@ -173,6 +210,8 @@ struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *
         tl_json_free(event);
         return NULL;
     }
+    name_undone(event, body);
+    sentence = tl_sentence_of(tl_text_of(event, "type"), body);
     name_members(t, body);
     hide_author(t, event);
     *topic = sentence != NULL ? sentence->topic : TL_TOPIC_OTHER;
@@ -180,6 +219,7 @@ struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *
     tl_json_set(event, "void", tl_json_bool(row->cell[VOID].number != 0));
     if (sentence != NULL) {
         tl_line_fill(&line, sentence->title, body);
+        name_joint_debtor(&line, tl_number_of(body, "debtor"));
         tl_line_set(&line, event, "title");
         tl_line_fill(&line, sentence->detail, body);
         tl_line_set(&line, event, "detail");

@@ -22,6 +22,7 @@ struct tl_telling {
     char *record;
     char *number; /* NULL: none */
     char *customer;
+    bool shared; /* several creditors use that customer number, each for a person of its own */
     struct tl_json *members; /* their names (tl/member_names.h) */
 };
 

@@ -17,8 +17,9 @@ struct tl_standing_request {
     bool brief; /* leave out the sums and the channels */
 };
 /* The case with its next step, and why it is with an agency; the person; "flags", which are holds,
- * disputes and arrangements; "sums", which add up to "net_minor"; and "channels", which say whether
- * the member may contact the first debtor at this minute.  Days past due count to today. */
+ * disputes, deadlines and arrangements; "sums", which add up to "net_minor"; and "channels", which
+ * say whether the member may contact the first debtor at this minute.  Days past due count to
+ * today. */
 extern const struct tl_shape tl_standing_shape;
 TL_MUST_USE enum tl_status tl_case_standing(struct tl_workspace *ws,
                                             const struct tl_standing_request *request,
@@ -36,7 +37,7 @@ extern const struct tl_names tl_story_part_words;
 
 struct tl_story_request {
     struct tl_case_name name;
-    bool customer; /* of all the cases of that case's customer */
+    bool customer; /* of all the cases of that case's customer, unless creditors share its number */
     enum tl_story_part part;
     /* For the vault's log.  NULL: leave out notes and the words of messages. */
     const char *purpose;

@@ -23,6 +23,8 @@ struct tl_open_case {
 enum tl_case_depth { TL_CASE_ANONYMOUS, TL_CASE_BRIEF, TL_CASE_WHOLE };
 /* False: it has answered.  Otherwise the template has "head"; close it. */
 bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth);
+/* For a page about the case's customer.  It also fails if that number stands for several people. */
+bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth);
 void tl_case_close(struct tl_open_case *c);
 /* For the vault's log; NULL if the person may not see personal data. */
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose);

@@ -102,7 +102,7 @@ void tl_customer_page(struct tl_page *page)
     enum tl_status status;
     char path[48];
 
-    if (!tl_case_open(&c, page, TL_CASE_BRIEF))
+    if (!tl_case_open_customer(&c, page, TL_CASE_BRIEF))
         return;
     sink = tl_sink_tree();
     status = tl_customer_show(

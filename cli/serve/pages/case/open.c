@@ -157,6 +157,19 @@ bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_dep
     return true;
 }
 
+bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
+{
+    if (!tl_case_open(c, page, depth))
+        return false;
+    if (!tl_row_is(c->standing, "shared_number"))
+        return true;
+    tl_page_warn(page,
+                 "several creditors use this customer number, so it has no page or statement");
+    tl_page_go(page, "%s", c->path);
+    tl_case_close(c);
+    return false;
+}
+
 void tl_case_close(struct tl_open_case *c)
 {
     tl_sink_free(c->sink);

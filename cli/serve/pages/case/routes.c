@@ -51,7 +51,7 @@ static void give_statement(struct tl_page *page)
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
+    if (!tl_case_open_customer(&c, page, TL_CASE_ANONYMOUS))
         return;
     sender = sender_of(page);
     request.customer.text = c.id;
