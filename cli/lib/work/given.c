@@ -166,6 +166,85 @@ bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         cells, 2, 0) > 0;
 }
 
+struct matching {
+    struct tl_given *given;
+    const struct tl_due *due;
+    struct tl_bytes ref; /* of a return on the ledger */
+    bool known;
+};
+
+/* reference, leaf, given_on */
+static bool match_export(void *host, const struct tl_db_row *row)
+{
+    struct matching *m = host;
+    char reference[TL_GIVEN_REFERENCE];
+    char sent[TL_GIVEN_ENTRY_REF];
+    char back[sizeof sent + sizeof TL_GIVEN_BACK];
+    int32_t day;
+
+    if (!tl_date_parse(row->cell[2].bytes, &day))
+        return true;
+    copy_text(reference, row->cell[0].bytes);
+    tl_given_entry_ref(sent, (uint64_t)row->cell[1].number, reference, day);
+    (void)snprintf(back, sizeof back, "%s" TL_GIVEN_BACK, sent);
+    m->known = tl_bytes_eq(m->ref, tl_bytes_str(back));
+    return !m->known;
+}
+
+/* Rows of 0.2.0 have no claim, and their checksums may cover less of the address. */
+static bool match_return(void *host, const struct tl_db_row *row)
+{
+    struct matching *m = host;
+    const struct tl_cell id = case_of(m->due);
+
+    m->ref = row->cell[0].bytes;
+    m->known = false;
+    tl_db_few(m->given->db,
+              "SELECT reference, leaf, given_on FROM given_mark JOIN given USING (reference, leaf)"
+              " JOIN given_claim USING (reference, leaf) WHERE case_id = ? AND address <> 0"
+              " AND result = 'returned'",
+              &id, 1, &(struct tl_db_visitor){match_export, m});
+    return m->known;
+}
+
+bool tl_given_knows_returns(struct tl_given *given, const struct tl_due *due, enum tl_way way)
+{
+    struct matching m = {.given = given, .due = due};
+    char id[2u * TL_ID_BYTES + 1u];
+
+    tl_hex(id, tl_bytes(due->case_id.b, TL_ID_BYTES));
+    tl_db_few(given->book,
+              "SELECT coalesce(l.ref, '') FROM returned r JOIN leaf l ON l.leaf = r.leaf WHERE"
+              " r.case_id = ? AND r.way = ? AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id ="
+              " r.case_id AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)",
+              (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(tl_ways[way].in_book)}, 2,
+              &(struct tl_db_visitor){match_return, &m});
+    return m.known;
+}
+
+bool tl_given_overtaken(struct tl_given *given, const struct tl_id *id, const char *reference)
+{
+    const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(id->b, TL_ID_BYTES)),
+                                    tl_cell_text(reference)};
+
+    return tl_db_number(
+               given->db,
+               "SELECT count(*) FROM given_mark m JOIN given g USING (reference, leaf)"
+               " WHERE m.case_id = ? AND m.written <> 0 AND EXISTS (SELECT 1 FROM given t"
+               " WHERE t.reference = ? AND t.reference <> g.reference AND t.way = g.way"
+               " AND (t.given_on < g.given_on OR (t.given_on = g.given_on AND g.result = 'sent')))",
+               cells, 2, 0) > 0;
+}
+
+bool tl_given_is_returned(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cell = tl_cell_text(reference);
+
+    return tl_db_number(given->db,
+                        "SELECT count(*) FROM given WHERE reference = ? AND result = 'returned'",
+                        &cell, 1, 0) > 0;
+}
+
 bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int32_t day)
 {
     char since[11];

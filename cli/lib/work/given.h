@@ -52,6 +52,13 @@ bool tl_given_was_sent(struct tl_given *given, const struct tl_due *due);
 /* Whether mail about this debt was returned from this address. */
 bool tl_given_came_back(struct tl_given *given, const struct tl_due *due,
                         const struct tl_hash *address);
+/* Whether that covers every return since the vault was last written, so that the address decides.
+ */
+bool tl_given_knows_returns(struct tl_given *given, const struct tl_due *due, enum tl_way way);
+/* Whether other mail about this debt was exported the same way after that row, or on its day and
+ * sent. */
+bool tl_given_overtaken(struct tl_given *given, const struct tl_id *id, const char *reference);
+bool tl_given_is_returned(struct tl_given *given, const char *reference);
 
 /* Whether a letter or email that was exported since that day named this debt beside another. */
 bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int32_t day);
@@ -63,6 +70,7 @@ bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struc
                    char reference[TL_GIVEN_REFERENCE]);
 /* The reference of the entry that records a step as done. */
 #define TL_GIVEN_ENTRY_REF 48u
+#define TL_GIVEN_BACK      "-back" /* behind it, in the reference of a return */
 void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char *reference,
                         int32_t day);
 

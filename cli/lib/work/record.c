@@ -152,6 +152,7 @@ enum tl_status tl_results_open(struct tl_results *results, struct tl_workspace *
     struct tl_records *records;
     enum tl_status status = tl_workspace_client(ws, &results->client, why);
 
+    results->ws = ws;
     results->listener = tl_workspace_listener(ws);
     if (status == TL_OK)
         status = is_collector(results->client, &results->collector, why);

@@ -225,16 +225,43 @@ enum tl_status tl_work_reply_begin(struct tl_work_reply *reply, const struct tl_
 }
 
 /* What was paid toward this promise counts, so that the same file later gives the same shares. */
-static int64_t share_of(const struct tl_work_reply *reply, const struct tl_case *c)
+struct tl_promise_share tl_promise_share_of(const struct tl_work_reply *reply,
+                                            const struct tl_case *c, int32_t day)
 {
-    int64_t late = tl_case_past_due(c) > 0 ? tl_case_past_due(c) : tl_case_balance(c);
+    struct tl_promise_share share = {
+        .case_id = c->id, .paid_on = TL_DATE_NONE, .recorded_leaf = INT64_MAX};
 
     if (c->currency != reply->currency)
-        return 0;
+        return share;
+    share.due = c->due_on <= day;
+    share.paid_on = c->paid_on;
+    share.scheduled = c->instalments > 0;
+    share.late_minor = tl_case_past_due(c);
+    share.most_minor = share.late_minor > 0 ? share.late_minor : tl_case_balance(c);
     if (reply->pay_on == c->promise_on || reply->pay_on == c->promise_kept_on ||
-        reply->pay_on == c->broken_promise_on)
-        late += c->paid_minor - c->promise_base_minor;
-    return late < reply->left_minor ? late : reply->left_minor;
+        reply->pay_on == c->broken_promise_on) {
+        share.paid_minor = c->paid_minor - c->promise_base_minor;
+        share.recorded_leaf = (int64_t)c->promise_leaf;
+    }
+    return share;
+}
+
+static void raise_to(struct tl_work_reply *reply, struct tl_promise_share *share, int64_t most)
+{
+    const int64_t wanted = most - share->amount_minor;
+    const int64_t part = wanted < 0 ? 0 : wanted < reply->left_minor ? wanted : reply->left_minor;
+
+    share->amount_minor += part;
+    reply->left_minor -= part;
+}
+
+void tl_promise_divide(struct tl_work_reply *reply, struct tl_promise_share *share, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (share[i].due || (share[i].scheduled && share[i].paid_minor > 0))
+            raise_to(reply, &share[i], share[i].late_minor + share[i].paid_minor);
+    for (size_t i = 0; i < count; i++)
+        raise_to(reply, &share[i], share[i].most_minor + share[i].paid_minor);
 }
 
 bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
@@ -244,13 +271,9 @@ bool tl_work_reply_entry(struct tl_work_reply *reply, const struct tl_case *c,
     char until[TL_DATE_TEXT];
 
     (void)memset(body, 0, sizeof *body);
-    if (reply->kind == TL_WORK_REPLY_PROMISE) {
-        entry->type = TL_ENTRY_PROMISE_TO_PAY;
-        body->promise = (struct tl_body_promise){share_of(reply, c), reply->pay_on};
-        if (body->promise.amount_minor <= 0)
-            return false;
-        reply->left_minor -= body->promise.amount_minor;
-    } else if (reply->kind == TL_WORK_REPLY_FACT) {
+    if (reply->kind == TL_WORK_REPLY_PROMISE)
+        return false;
+    if (reply->kind == TL_WORK_REPLY_FACT) {
         entry->type = tl_consumer_fact_entry(
             &(struct tl_consumer_report_request){.who.debtor = reply->debtor, .fact = reply->fact},
             names->rules, body);

@@ -11,7 +11,9 @@
 #include "base/today.h"
 #include "client/names.h"
 #include "client/requests.h"
+#include "records/labels.h"
 #include "tl/json.h"
+#include "workspace/inside.h"
 
 #include "tl/check.h"
 
@@ -69,16 +71,22 @@ static void add_entry(struct reading *r, struct tl_entry *entry, const union tl_
 
 /* It came back on the row's day; that it was sent may not be recorded yet.  A bounce that is
  * entered as an attempt is judged and counted as one, so an automatic message is returned by name.
- */
+ * So is mail that newer mail has followed: a return without a name is about the last one. */
 static void add_return(struct reading *r, const struct step *s, const char sent[REF_MAX])
 {
-    const bool by_name = r->results->collector || r->said.moment.time_s != 0;
+    struct tl_given *given = &r->results->given;
+    const bool always = r->results->collector || r->said.moment.time_s != 0;
+    const bool overtaken =
+        !always && tl_given_overtaken(given, &s->entry.case_id, r->said.reference);
+    const bool by_name = always || overtaken;
     struct tl_entry entry = {.case_id = s->entry.case_id, .value_date = r->said.when.date};
     union tl_body body;
     char ref[MORE_MAX];
 
+    if (overtaken && tl_given_is_returned(given, r->said.reference))
+        return; /* it may be on the ledger without a name */
     (void)memset(&body, 0, sizeof body);
-    (void)snprintf(ref, sizeof ref, "%.47s-back", sent);
+    (void)snprintf(ref, sizeof ref, "%.47s" TL_GIVEN_BACK, sent);
     if (!s->letter && !by_name) {
         entry.type = TL_ENTRY_CONTACT_ATTEMPT;
         body.contact = s->body.contact;
@@ -319,6 +327,83 @@ static enum tl_status ask_case(struct reading *r, const struct step *s, struct t
     return status;
 }
 
+static void keep_share(struct reading *r, const struct tl_case *c, const char *ref)
+{
+    struct tl_promise_share *share;
+
+    r->share = tl_mem_grow(r->share, &r->shares_cap, r->shares + 1u, sizeof *r->share);
+    share = &r->share[r->shares++];
+    *share = tl_promise_share_of(&r->said.reply, c, r->said.when.date);
+    (void)snprintf(share->ref, sizeof share->ref, "%s", ref);
+}
+
+/* Few files need the reporting database.  Its update may write to the records. */
+static enum tl_status open_payments(struct reading *r)
+{
+    enum tl_status status;
+
+    if (r->payments != NULL)
+        return TL_OK;
+    tl_db_rollback(r->results->given.db);
+    status = tl_workspace_book(r->results->ws, &r->payments, r->why);
+    tl_db_snapshot(r->results->given.db);
+    return status;
+}
+
+#define PAID_AFTER                                                                                 \
+    "SELECT CAST(coalesce(sum(principal_minor + interest_minor + fee_minor + cost_minor +"         \
+    " tax_minor), 0) AS BIGINT) FROM payment WHERE case_id = ? AND paid_day > ? AND leaf < ?"
+
+/* A payment that was dated ahead of the open day took effect on that day, before the promise. */
+static enum tl_status find_paid_since(struct reading *r, struct tl_promise_share *share)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell day = tl_cell_int(r->said.when.date);
+    const struct tl_cell cells[] = {tl_cell_case(hex, &share->case_id), day,
+                                    tl_cell_int(share->recorded_leaf), day};
+    const enum tl_status status = open_payments(r);
+
+    if (status != TL_OK)
+        return status;
+    share->uncounted_minor = tl_db_number(r->payments->db, PAID_AFTER " AND day <= ?", cells, 4, 0);
+    share->paid_minor += share->recorded_leaf != INT64_MAX
+                             ? share->uncounted_minor
+                             : tl_db_number(r->payments->db, PAID_AFTER, cells, 3, 0);
+    return tl_db_status(r->payments->db, r->why);
+}
+
+static void add_promise(struct reading *r, const struct tl_promise_share *share)
+{
+    const union tl_body body = {
+        .promise = {share->amount_minor - share->uncounted_minor, r->said.reply.pay_on}};
+    struct tl_entry entry = {.type = TL_ENTRY_PROMISE_TO_PAY,
+                             .case_id = share->case_id,
+                             .value_date = r->said.when.date};
+
+    if (body.promise.amount_minor <= 0)
+        return;
+    add_entry(r, &entry, &body, share->ref);
+    if (share->paid_on == entry.value_date && share->recorded_leaf == INT64_MAX)
+        tl_warn(r->results->listener, NULL,
+                "line %zu: a payment of the same day does not count toward this promise; if it"
+                " should, record a promise of the rest",
+                r->said.line);
+}
+
+/* Once all of the row's debts are known. */
+static enum tl_status add_promises(struct reading *r)
+{
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < r->shares && status == TL_OK; i++)
+        if (r->share[i].paid_on > r->said.when.date)
+            status = find_paid_since(r, &r->share[i]);
+    tl_promise_divide(&r->said.reply, r->share, r->shares);
+    for (size_t i = 0; i < r->shares && status == TL_OK; i++)
+        add_promise(r, &r->share[i]);
+    return status;
+}
+
 static void add_reply(struct reading *r, const struct step *s, const struct tl_case *c)
 {
     struct tl_entry entry = {.case_id = s->entry.case_id, .value_date = r->said.when.date};
@@ -338,8 +423,10 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     r->said.reply.debtor = s->entry.type == TL_ENTRY_CONTACT_ATTEMPT     ? s->body.contact.debtor
                            : s->entry.type == TL_ENTRY_VALIDATION_NOTICE ? s->body.validation.debtor
                                                                          : 0;
-    if (tl_work_reply_entry(&r->said.reply, c, tl_names(r->results->client),
-                            r->results->says_paid_days, &entry, &body))
+    if (r->said.reply.kind == TL_WORK_REPLY_PROMISE)
+        keep_share(r, c, ref);
+    else if (tl_work_reply_entry(&r->said.reply, c, tl_names(r->results->client),
+                                 r->results->says_paid_days, &entry, &body))
         add_entry(r, &entry, &body, ref);
 }
 
@@ -460,7 +547,7 @@ enum tl_status tl_results_take(struct reading *r)
 {
     const struct tl_cell reference = tl_cell_text(r->said.reference);
 
-    r->found = r->replies = 0;
+    r->found = r->replies = r->shares = 0;
     r->left = false;
     r->sent_before = is_after_sending(&r->said) && sent_day(r, TL_DATE_NONE) != TL_DATE_NONE;
     r->replied = tl_json_object();
@@ -472,6 +559,8 @@ enum tl_status tl_results_take(struct reading *r)
                " ORDER BY CASE WHEN reference LIKE leaf || '-%' THEN 0 ELSE 1 END, leaf",
                &reference, 1, &(struct tl_db_visitor){take_step, r});
     tl_json_free(r->replied);
+    if (r->status == TL_OK)
+        r->status = add_promises(r);
     if (r->status != TL_OK)
         return r->status;
     if (r->found == 0)
@@ -508,6 +597,7 @@ void tl_results_end(struct reading *r)
     tl_json_free(r->attempts);
     tl_json_free(r->sent_on);
     tl_mem_free(r->back);
+    tl_mem_free(r->share);
     tl_mem_free(r);
 }
 

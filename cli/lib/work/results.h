@@ -24,6 +24,7 @@ struct tl_results {
     enum tl_results_order order;
     uint32_t says_paid_days;
     bool single; /* no file can count the attempts of a day, so a call needs its date and time */
+    struct tl_workspace *ws;
     struct tl_client *client; /* for the debts that a reply is about */
     const struct tl_listener *listener;
     struct tl_given given;

@@ -45,8 +45,12 @@ struct reading {
     bool told_of_day; /* that a mailing date stays */
     bool told_of_notice;
     bool has_calls;
-    struct tl_db *book; /* only for results that a program knows */
+    struct tl_db *book;           /* only for results that a program knows */
+    struct tl_casebook *payments; /* opened when a promise needs them */
     /* Of the row: */
+    struct tl_promise_share *share;
+    size_t shares;
+    size_t shares_cap;
     int64_t promise_minor; /* only without a file */
     bool left;             /* one of its debts has left the member */
     bool sent_before;      /* by an earlier row or file */

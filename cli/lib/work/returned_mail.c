@@ -49,7 +49,8 @@ static enum tl_status look(struct tl_outgoing *o, const char *customer,
         struct tl_hash its;
 
         *returned = tl_given_came_back(&o->given, &back.item[k], address);
-        if (*returned || !back.item[k].came_back)
+        if (*returned || !back.item[k].came_back ||
+            tl_given_knows_returns(&o->given, &back.item[k], o->request.way))
             continue;
         status = tl_outgoing_read_if_any(o, &back.item[k].case_id, &person, why);
         tl_outgoing_address(&its, &person, o->request.way);
