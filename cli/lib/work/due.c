@@ -22,7 +22,7 @@ struct loading {
     int32_t closed_on;
     bool credits; /* only cases that hold some */
     bool capped;  /* only those with contacts that a state's limit counts */
-    bool told;    /* only those that the consumer has been told of */
+    bool beside;  /* only those without an agreement, that the consumer has been told of */
 };
 
 static char *copy(const struct tl_cell *cell)
@@ -254,6 +254,7 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
     due->sums = sums_of(&c, l->closed_on);
     due->asked_minor = asked_of(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
     due->disputed = c.disputes.count > 0;
+    due->agreed = c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT;
     due->credit_minor = tl_case_net(&c) < 0 && !c.undone ? -tl_case_net(&c) : 0;
     due->owner = c.owner;
     tl_facets_read(l->facets, c.facets);
@@ -341,7 +342,7 @@ static bool take_due(void *host, const struct tl_db_row *row)
     }
     if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
-    if ((l->credits && due.credit_minor == 0) || (l->told && due.untold) ||
+    if ((l->credits && due.credit_minor == 0) || (l->beside && (due.untold || due.agreed)) ||
         (l->capped && due.cap.contacts == 0))
         return true;
     due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;
@@ -425,12 +426,12 @@ void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const stru
 /* By the bare column, SQLite may sort by reading its index over all customers. */
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
 {
-    load(&(struct loading){.list = list, .book = book, .told = true},
+    load(&(struct loading){.list = list, .book = book, .beside = true},
          OF_CUSTOMER " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
                      " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
                      " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
                      " c.case_id AND (x.says_paid_until > p.closed_on OR (x.waiting <> 0 AND"
-                     " x.waits_for IN ('promise', 'plan', 'settlement')))) ORDER BY n.number || ''",
+                     " x.waits_for = 'promise'))) ORDER BY n.number || ''",
          customer, NULL);
 }
 

@@ -75,6 +75,7 @@ struct tl_due {
      * disputed.  A notice states the whole debt. */
     int64_t asked_minor;
     bool disputed;
+    bool agreed;   /* a plan or settlement is running */
     bool business; /* not a consumer's debt */
     struct tl_ties ties;
     struct tl_contact_cap cap;
@@ -129,7 +130,8 @@ void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum t
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
                   uint8_t kind);
 /* tl_due_beside adds the customer's other debts that are late and with the member, due or not,
- * unless their reminders are paused, or a collector has yet to send their validation notice. */
+ * unless they have a plan or settlement, their reminders are paused, or a collector has yet to send
+ * their validation notice. */
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
 /* tl_due_capped adds the cases, paid or not, that had a contact lately under a state's limit. */
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book);

@@ -20,6 +20,12 @@ struct named {
     size_t more; /* for which there is no room in the text */
 };
 
+/* One creditor's part of a row, in the currency of its first debt. */
+struct creditor_part {
+    int64_t asked_minor;
+    int64_t credit_minor;
+};
+
 /* What stands in a letter beside the debt it is about. */
 struct beside {
     const struct tl_due *first;
@@ -29,9 +35,10 @@ struct beside {
     const char *disclosure;       /* for them; NULL: none */
     bool asks_coming;             /* nothing late is left to ask for */
     struct named others;
-    struct named coming; /* mentioned, and not asked for */
-    int64_t asked_minor; /* of the first debt and the others in its currency */
-    int64_t credit_minor;
+    struct named coming;  /* mentioned, and not asked for */
+    int64_t asked_minor;  /* of the first debt and the others in its currency */
+    int64_t credit_minor; /* that goes against it */
+    struct creditor_part of[TL_MEMBERS_MAX];
 };
 
 static void name_debt(struct named *named, const struct tl_due *due)
@@ -95,6 +102,12 @@ void tl_outgoing_row_untell(struct tl_outgoing_row *row)
         tl_mem_free(row->told[row->tolds - 1u].due.number);
 }
 
+static void ask_for(struct beside *beside, const struct tl_due *due)
+{
+    beside->asked_minor += due->asked_minor;
+    beside->of[due->owner].asked_minor += due->asked_minor;
+}
+
 static void name_beside(struct beside *beside, const struct tl_due *due)
 {
     bool asked = is_asked(beside, due);
@@ -103,7 +116,7 @@ static void name_beside(struct beside *beside, const struct tl_due *due)
     note_barred(beside, due);
     name_debt(asked ? &beside->others : &beside->coming, due);
     if (asked && due->currency == beside->first->currency)
-        beside->asked_minor += due->asked_minor;
+        ask_for(beside, due);
 }
 
 static bool in_letter(const struct tl_row_index *index, const struct tl_id *case_id)
@@ -269,7 +282,8 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
         if (other->asked_minor != 0 && !is_left_alone(other) &&
             !tl_outgoing_lacks_words(o, other) && !in_letter(&index, &other->case_id) &&
             !tl_hold_gaps_has(&o->gaps, other->customer, &other->case_id) &&
-            belongs(o, &index, other) && !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
+            !tl_outgoing_guards(o, place[0].step, other) && belongs(o, &index, other) &&
+            !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
             (void)tl_reached_add(reached, other);
     }
     row->reached_end = reached->count;
@@ -346,6 +360,28 @@ static enum tl_status is_theirs(struct tl_outgoing *o, const struct tl_due *cred
     return TL_OK;
 }
 
+static bool has_account(const struct tl_row_index *index, const struct tl_due *credit)
+{
+    size_t count;
+    const struct tl_row_step *same = tl_row_of_customer(index, credit, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (same[i].due->owner == credit->owner)
+            return true;
+    return false;
+}
+
+/* A credit with one creditor pays nothing to another. */
+static void add_credit(struct beside *beside, const struct tl_due *credit)
+{
+    struct creditor_part *part = &beside->of[credit->owner];
+    const int64_t left = part->asked_minor - part->credit_minor;
+    const int64_t used = credit->credit_minor < left ? credit->credit_minor : left;
+
+    part->credit_minor += used;
+    beside->credit_minor += used;
+}
+
 static enum tl_status sum_credit(struct tl_outgoing *o, struct beside *beside,
                                  const struct tl_outgoing_place *place,
                                  const struct tl_row_index *index, struct tl_why *why)
@@ -364,9 +400,10 @@ static enum tl_status sum_credit(struct tl_outgoing *o, struct beside *beside,
         const struct tl_due *credit = &credits.item[i];
         bool theirs = false;
 
-        if (credit->currency == beside->first->currency && credit->owner == beside->first->owner)
+        if (credit->currency == beside->first->currency && has_account(index, credit))
             status = is_theirs(o, credit, tl_outgoing_to(o, place[0].step), &theirs, why);
-        beside->credit_minor += theirs ? credit->credit_minor : 0;
+        if (theirs)
+            add_credit(beside, credit);
     }
     tl_due_free(&credits);
     return status;
@@ -525,7 +562,7 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     keep_told(beside, beside->first);
     note_barred(beside, beside->first);
     if (is_asked(beside, beside->first))
-        beside->asked_minor = beside->first->asked_minor;
+        ask_for(beside, beside->first);
     else
         name_debt(&beside->coming, beside->first);
     for (size_t i = 1; i < row->count; i++) /* two steps of one debt are one debt */
@@ -540,16 +577,23 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     return status;
 }
 
-/* The row goes on with the steps in other currencies, if it has any. */
+/* The row goes on with the steps of other creditors and currencies, if it has any. */
 static bool skip_covered(struct tl_outgoing *o, const struct tl_outgoing_row *row,
                          const struct beside *beside)
 {
-    if (beside->credit_minor == 0 || beside->credit_minor < beside->asked_minor)
-        return false;
-    for (size_t i = 0; i < row->count; i++)
-        if (tl_outgoing_due(o, row->place[i].step)->currency == beside->first->currency)
-            tl_outgoing_skip(o, row->place[i].step, "the customer's credit covers what is due");
-    return true;
+    bool skipped = false;
+
+    for (size_t i = 0; i < row->count && beside->credit_minor > 0; i++) {
+        const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
+        const struct creditor_part *part = &beside->of[due->owner];
+
+        if (due->currency != beside->first->currency || part->credit_minor == 0 ||
+            part->credit_minor < part->asked_minor)
+            continue;
+        tl_outgoing_skip(o, row->place[i].step, "the customer's credit covers what is due");
+        skipped = true;
+    }
+    return skipped;
 }
 
 static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct beside *beside)
@@ -582,15 +626,18 @@ static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct b
     out->json = row;
 }
 
-/* Keeps the steps that are not skipped, in their order. */
-static void drop_skipped(const struct tl_outgoing *o, struct tl_outgoing_row *row)
+/* Keeps the steps that are not skipped, in their order, and the hours that suit them all. */
+static void drop_skipped(struct tl_outgoing *o, struct tl_outgoing_row *row)
 {
+    const struct tl_permission hours = tl_outgoing_to(o, row->place[0].step)->permission;
     size_t kept = 0;
 
     for (size_t i = 0; i < row->count; i++)
         if (!o->step[row->place[i].step].out)
             row->place[kept++] = row->place[i];
     row->count = kept;
+    if (kept > 0)
+        (void)tl_permission_join(&tl_outgoing_edit_to(o, row->place[0].step)->permission, &hours);
 }
 
 enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *out,

@@ -34,6 +34,7 @@ struct tl_outgoing_step {
     bool taken;         /* by another export */
     bool waits;         /* the reason passes, so another channel should not take the step */
     int64_t retry_s;    /* then; 0: not today */
+    size_t guarded;     /* the person's first protected debt in the guard, from 1; 0: none */
 };
 
 struct tl_outgoing_place {
@@ -185,6 +186,8 @@ bool tl_outgoing_is_alone(const struct tl_due *due);
 /* unmatched.c: skips the steps of consumers who are protected on a debt that is not tied to them.
  */
 TL_MUST_USE enum tl_status tl_outgoing_guard(struct tl_outgoing *o, struct tl_why *why);
+/* The same check, for another debt of the person whom a step reaches. */
+bool tl_outgoing_guards(const struct tl_outgoing *o, size_t step, const struct tl_due *other);
 /* For one call after another: after a success, tl_outgoing_guard_keep leaves what was read with the
  * workspace, and tl_outgoing_guard_resume reads only what has changed since. */
 void tl_outgoing_guard_keep(struct tl_outgoing *o);

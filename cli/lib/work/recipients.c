@@ -48,7 +48,8 @@ enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *du
 static bool is_uncorrected(struct tl_outgoing *o, const struct tl_due *due)
 {
     return due->came_back && tl_outgoing_heeds_returns(o, due) &&
-           !tl_is_linked(o->records, &due->case_id, due->customer);
+           !tl_is_linked(o->records, &due->case_id, due->customer) &&
+           !tl_given_knows_returns(&o->given, due, o->request.way);
 }
 
 /* Why a step is skipped without asking for permission; or NULL. */
@@ -56,6 +57,8 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
 {
     if (due->asked_minor == 0 && !tl_outgoing_is_alone(due))
         return due->disputed ? "the debt is disputed" : "nothing is past due";
+    if (due->kind == TL_DUE_SETTLEMENT_OFFER && (due->disputed || due->agreed))
+        return due->disputed ? "the debt is disputed" : "the debt has a plan or settlement";
     if (o->request.way == TL_WAY_TEXTS ? !due->takes_texts
                                        : o->request.way == TL_WAY_VOICE && !due->takes_voice)
         return "no consent is on record";
@@ -154,6 +157,26 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
     tl_outgoing_skip(o, plan->step, reason);
 }
 
+/* The debt's own return goes before the stop list as the reason, because it says what to do. */
+static enum tl_status check_address(struct tl_outgoing *o, const struct planned *plan,
+                                    struct tl_returned_mail *returned, struct tl_why *why)
+{
+    const size_t i = plan->step;
+    enum tl_status status = TL_OK;
+    bool old = false;
+
+    if (!plan->due.came_back && !tl_outgoing_may_reach(o, i))
+        return TL_OK;
+    if (tl_outgoing_heeds_returns(o, &plan->due))
+        status =
+            tl_returned_mail_find(returned, &plan->due, &tl_outgoing_to(o, i)->person, &old, why);
+    if (old)
+        tl_outgoing_skip(o, i, came_back);
+    else if (plan->due.came_back)
+        (void)tl_outgoing_may_reach(o, i);
+    return status;
+}
+
 static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
                                const struct planned *plan, struct tl_returned_mail *returned,
                                struct tl_why *why)
@@ -161,7 +184,6 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     const size_t i = plan->step;
     struct tl_addressee *one;
     const char *lacks;
-    bool old = false;
     char reason[TL_WHY_MAX + 16u];
     enum tl_status status;
 
@@ -192,11 +214,8 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     o->unreachable += lacks != NULL;
     if (lacks != NULL)
         tl_outgoing_skip(o, i, lacks);
-    else if (status == TL_OK && tl_outgoing_may_reach(o, i) &&
-             tl_outgoing_heeds_returns(o, &plan->due))
-        status = tl_returned_mail_find(returned, &plan->due, &one->person, &old, why);
-    if (old)
-        tl_outgoing_skip(o, i, came_back);
+    else if (status == TL_OK)
+        status = check_address(o, plan, returned, why);
     return status;
 }
 

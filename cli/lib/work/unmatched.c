@@ -192,19 +192,21 @@ static void find_people(struct tl_outgoing_guard *g, size_t *first)
     tl_mem_free(marks);
 }
 
-static bool is_protected(const struct tl_outgoing_guard *g, size_t step, size_t from)
+bool tl_outgoing_guards(const struct tl_outgoing *o, size_t step, const struct tl_due *other)
 {
-    const struct tl_due *due = tl_outgoing_due(g->o, step);
-    const struct tl_hash *phone = &tl_outgoing_to(g->o, step)->person.key[TL_PERSON_KEY_PHONE];
+    const struct tl_hash *phone;
 
-    for (size_t i = from; i != SIZE_MAX; i = g->debt[i].next) {
-        const struct protected_debt *debt = &g->debt[i];
+    if (o->step[step].guarded == 0)
+        return false;
+    phone = &tl_outgoing_to(o, step)->person.key[TL_PERSON_KEY_PHONE];
+    for (size_t i = o->step[step].guarded - 1u; i != SIZE_MAX; i = o->guard->debt[i].next) {
+        const struct protected_debt *debt = &o->guard->debt[i];
         const bool same_number = debt->wrong_number && !tl_hash_eq(phone, &(struct tl_hash){{0}}) &&
                                  tl_hash_eq(phone, &debt->phone);
 
-        if (memcmp(debt->id.b, due->case_id.b, TL_ID_BYTES) != 0 &&
-            !tl_ties_meet(&due->ties, &debt->ties) &&
-            (due->opened_on <= debt->covers_until || same_number))
+        if (memcmp(debt->id.b, other->case_id.b, TL_ID_BYTES) != 0 &&
+            !tl_ties_meet(&other->ties, &debt->ties) &&
+            (other->opened_on <= debt->covers_until || same_number))
             return true;
     }
     return false;
@@ -223,7 +225,9 @@ static void skip_protected(struct tl_outgoing_guard *g, const size_t *first)
     }
     for (size_t i = 0; i < o->due.count; i++) {
         tl_outgoing_tidy(o);
-        if (o->step[i].out || head[first[i]] == SIZE_MAX || !is_protected(g, i, head[first[i]]))
+        o->step[i].guarded = head[first[i]] != SIZE_MAX ? head[first[i]] + 1u : 0;
+        if (o->step[i].out || o->step[i].guarded == 0 ||
+            !tl_outgoing_guards(o, i, tl_outgoing_due(o, i)))
             continue;
         tl_outgoing_skip(o, i, "the consumer is protected on another debt");
         skipped++;
