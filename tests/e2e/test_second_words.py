@@ -3,7 +3,7 @@ import portaling
 from mailserver import MailServer
 from receivables import same
 from routine import has
-from sending import invoice
+from sending import invoice, text_of
 from test_assistant_answers import MANUAL, PORTAL, Desk
 
 PROMISES = {7: "I will pay $40 on Friday", 8: "I will pay $40 on December 20", 9: "I will pay 5000 tomorrow",
@@ -77,6 +77,10 @@ def automatic_payments(m, portal):
     review(13, "/plan/change").has("to your card will follow", "at most $104.00")
     m.tally("plan", "end", "INV-12")
     review(12).has("do not cover").lacks("will follow")
+    m.tally("plan", "choose", "INV-12", "104", "--first", "2070-06-06")
+    notice, = (text_of(one) for one in m.send() if "ap12@" in one.recipients[0] and "June 6" in text_of(one))
+    same("automatically" in notice, False, f"a notice promises a debit under an ended authorization: {notice}")
+    m.tally("plan", "end", "INV-12")
     m.tally("submit", "AUTOPAY_AUTHORISE", "--case", "INV-12", "--set", "amount_minor=10400", "--set", "first_on=2070-06-10",
             "--date", "2070-06-02")
     case = m.ask("case", "show", "INV-12")["case"]

@@ -65,6 +65,8 @@ def replies(m, sent):
     same(recipients(m.send()), ["ap1", "ap10", "ap9", "east"], "recipients while the replies wait")
     waiting = m.waiting()
     expect(all("reply waits" in waiting[f"INV-{n}"] for n in range(2, 9)), f"not every debt is paused: {waiting}")
+    exported = m.tally("work", "--for", "letters", "--csv")
+    same([n for n in range(2, 9) if f"INV-{n}," in exported], [], "paused debts in an export")
 
 
 def rest_after_link(m):

@@ -428,7 +428,6 @@ struct authorities {
     struct tl_authorization *item;
     size_t count;
     size_t cap;
-    const char *member;
 };
 
 /* A case's rows come in order, so its last one stays. */
@@ -436,8 +435,7 @@ static bool take_authority(void *host, const struct tl_db_row *row)
 {
     struct authorities *all = host;
     struct tl_authorization one = {.leaf = row->cell[1].number,
-                                   .ours =
-                                       tl_bytes_eq(row->cell[3].bytes, tl_bytes_str(all->member)),
+                                   .ours = row->cell[3].number != 0,
                                    .by_card = row->cell[4].number != 0,
                                    .plan_ended = row->cell[5].number != 0};
 
@@ -453,21 +451,22 @@ static bool take_authority(void *host, const struct tl_db_row *row)
 }
 
 #define AUTHORITIES(condition)                                                                     \
-    "SELECT l.case_id, l.leaf, l.date, l.author, CASE WHEN l.ref LIKE '" TL_CARD_PREFIX            \
+    "SELECT l.case_id, l.leaf, l.date, CASE WHEN l.author = (SELECT member FROM progress) THEN 1"  \
+    " ELSE 0 END, CASE WHEN l.ref LIKE '" TL_CARD_PREFIX                                           \
     "%' THEN 1 ELSE 0 END, (SELECT count(*) FROM leaf e WHERE e.case_id = l.case_id AND e.leaf >"  \
     " l.leaf AND e.type = 'PLAN_END' AND e.void = 0)"                                              \
     " FROM case_now c JOIN leaf l ON l.case_id ="                                                  \
     " c.case_id WHERE l.type = 'AUTOPAY_AUTHORISE' AND l.void = 0 AND " condition                  \
     " ORDER BY l.case_id, l.leaf"
 
-struct tl_authorization tl_authorization_of(struct tl_debiting *d, const struct tl_id *case_id)
+struct tl_authorization tl_authorization_of(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    struct authorities all = {.member = d->ws->key.member};
+    struct authorities all = {.count = 0};
     struct tl_authorization found = {.leaf = 0};
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell id = tl_cell_case(hex, case_id);
 
-    tl_db_few(d->book->db, AUTHORITIES("c.case_id = ?"), &id, 1,
+    tl_db_few(book->db, AUTHORITIES("c.case_id = ?"), &id, 1,
               &(struct tl_db_visitor){take_authority, &all});
     if (all.count > 0)
         found = all.item[0];
@@ -475,9 +474,18 @@ struct tl_authorization tl_authorization_of(struct tl_debiting *d, const struct 
     return found;
 }
 
+int64_t tl_authorization_most(const struct tl_authorization *given, const struct tl_facet *f)
+{
+    const bool returned = f->debits_stopped || (f->bounces > 2 && f->debited_on == TL_DATE_NONE);
+
+    if (!f->autopay || !given->ours || given->plan_ended || (returned && !given->by_card))
+        return 0;
+    return f->autopay_varies ? INT64_MAX : f->autopay_minor;
+}
+
 void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visitor *visitor)
 {
-    struct authorities all = {.member = d->ws->key.member};
+    struct authorities all = {.count = 0};
     struct forecasting *f;
 
     if (!tl_debiting_ok(d) || !tl_debits_in_use(d->db))

@@ -42,6 +42,10 @@ struct tl_authorization {
     bool plan_ended; /* a person has ended a plan since */
     bool by_card;    /* it is for a saved card, so no bank account is debited */
 };
-struct tl_authorization tl_authorization_of(struct tl_debiting *d, const struct tl_id *case_id);
+struct tl_authorization tl_authorization_of(struct tl_casebook *book, const struct tl_id *case_id);
+/* The most that one automatic payment takes under it; INT64_MAX: any installment.  0: the case has
+ * no authorization, another member's, or one that takes nothing anymore. */
+struct tl_facet;
+int64_t tl_authorization_most(const struct tl_authorization *given, const struct tl_facet *f);
 
 #endif

@@ -74,7 +74,7 @@ struct tl_debit_answer tl_answer_change(struct tl_answering *a, const struct tl_
         return TL_NO_ANSWER;
     tl_answer_proves(a, &debit);
     if (tl_debit_case_load(&debt, &a->d, &debit.case_id) &&
-        tl_authorization_of(&a->d, &debit.case_id).leaf == debit.authority)
+        tl_authorization_of(a->d.book, &debit.case_id).leaf == debit.authority)
         answer = change(a, &debt.c, line);
     tl_debit_case_free(&debt);
     return answer;

@@ -180,7 +180,7 @@ static bool holds_already(struct authorizing *z, const struct tl_case *c,
                           const struct tl_body_autopay *body)
 {
     const struct tl_facet f = facet_of(c);
-    const struct tl_authorization last = tl_authorization_of(&z->d, &c->id);
+    const struct tl_authorization last = tl_authorization_of(z->d.book, &c->id);
 
     return f.autopay && !f.debits_stopped && f.bounces <= 2 &&
            f.autopay_minor == body->amount_minor && f.autopay_varies == body->varies &&

@@ -94,10 +94,6 @@ struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl
 int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                        const struct tl_journal_row *message, int64_t now_s);
 
-/* Whether a reply to any message that named the debt waits for a person. */
-bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id);
-#define TL_REPLY_WAITS "the customer's reply waits for a person"
-
 /* inbound.c.  tl_opt_out_enter takes an opt-out that staff have read already.  tl_replies_assign
  * pauses the customers of replies that name a debt about which no message went out. */
 TL_MUST_USE enum tl_status tl_opt_out_enter(struct tl_workspace *ws,

@@ -113,14 +113,6 @@ static bool is_under_demand(const struct tl_pass *p, const struct tl_outgoing_ro
     return under;
 }
 
-bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id)
-{
-    return tl_db_number(records->db,
-                        "SELECT 1 FROM message_case c CROSS JOIN inbound i WHERE c.case_id = ? AND "
-                        "i.message = c.message AND i.handled_s IS NULL LIMIT 1",
-                        case_id, 1, 0) != 0;
-}
-
 static bool has_reply(const struct tl_pass *p, const struct tl_outgoing_row *row)
 {
     char hex[2u * TL_ID_BYTES + 1u];

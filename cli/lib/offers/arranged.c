@@ -132,23 +132,16 @@ static void take_deal(struct tl_offering *o, struct tl_arranged *out)
     o->a.status = tl_casebook_status(o->a.book, o->a.why);
 }
 
-/* The case keeps an authorization that takes nothing anymore (autopay/forecast.c). */
+/* A card's authorization ends with its arrangement. */
 static void take_autopay(struct tl_offering *o, struct tl_arranged *out)
 {
-    const struct tl_facet *f = &o->law.facets->f;
-    const bool returned = f->debits_stopped || (f->bounces > 2 && f->debited_on == TL_DATE_NONE);
-    struct tl_authorization given;
-    struct tl_debiting d;
+    const struct tl_authorization given = tl_authorization_of(o->a.book, &o->c->id);
 
-    tl_debiting_join(&d, o->a.ws, o->a.book, o->a.why);
-    given = tl_authorization_of(&d, &o->c->id);
     out->autopay_by_card = given.by_card;
-    out->autopay_lapsed =
-        given.ours &&
-        (given.plan_ended || (given.by_card ? out->kind == TL_ARRANGED_NONE : returned));
+    if (!given.by_card || out->kind != TL_ARRANGED_NONE)
+        out->autopay_minor = tl_authorization_most(&given, &o->law.facets->f);
     /* What another member does with its authorization is not known here. */
-    if (given.ours && !out->autopay_lapsed)
-        out->autopay_minor = f->autopay_varies ? INT64_MAX : f->autopay_minor;
+    out->autopay_lapsed = given.ours && out->autopay_minor == 0;
     if (o->a.status == TL_OK)
         o->a.status = tl_casebook_status(o->a.book, o->a.why);
 }

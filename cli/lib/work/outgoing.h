@@ -161,6 +161,9 @@ TL_MUST_USE enum tl_status tl_outgoing_row_unpack(struct tl_outgoing *o,
 bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step);
 /* False: the step is not skipped for returned mail. */
 bool tl_outgoing_heeds_returns(struct tl_outgoing *o, const struct tl_due *due);
+/* Whether a reply to any message that named the debt waits for a person. */
+bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id);
+#define TL_REPLY_WAITS "the customer's reply waits for a person"
 struct tl_alias tl_customer_alias(const struct tl_records *records, const struct tl_due *due);
 struct tl_alias tl_outgoing_customer(const struct tl_outgoing *o, const struct tl_due *due);
 

@@ -2,6 +2,7 @@
  * that was missed or declined, and the end of the agreement. */
 #include "outgoing.h"
 
+#include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
 #include "book/rows.h"
@@ -53,6 +54,17 @@ static bool has_card(const struct finding *f, const struct tl_case *c, const cha
     return tl_db_has(db, "card_share") && tl_db_number(db, sql, cells, 2, 0) > 0;
 }
 
+/* The debtor must not be told to send nothing, unless the payment will be taken. */
+static int64_t automatic_most(const struct finding *f, const struct tl_case *c)
+{
+    struct tl_authorization given;
+
+    if (!f->facets->f.autopay)
+        return 0;
+    given = tl_authorization_of(f->o->book, &c->id);
+    return tl_authorization_most(&given, &f->facets->f);
+}
+
 /* Of a payment whose day has come. */
 static enum tl_plan_news news_of(const struct finding *f, const struct tl_case *c, int32_t due_on)
 {
@@ -60,14 +72,13 @@ static enum tl_plan_news news_of(const struct finding *f, const struct tl_case *
         return TL_PLAN_NO_NEWS;
     if (has_card(f, c, DECLINED, due_on))
         return TL_PLAN_DECLINED;
-    return due_on + (f->facets->f.autopay ? CHARGE_DAYS : 0) < f->today ? TL_PLAN_MISSED
-                                                                        : TL_PLAN_NO_NEWS;
+    return due_on + (automatic_most(f, c) > 0 ? CHARGE_DAYS : 0) < f->today ? TL_PLAN_MISSED
+                                                                            : TL_PLAN_NO_NEWS;
 }
 
 /* False: there is nothing to tell, or it was told. */
 static bool add(const struct finding *f, const struct tl_case *c, struct notice notice)
 {
-    const struct tl_facet *facet = &f->facets->f;
     const bool failed = notice.news == TL_PLAN_MISSED || notice.news == TL_PLAN_DECLINED;
     struct tl_due key = {.case_id = c->id};
     struct tl_hasher hasher;
@@ -91,9 +102,8 @@ static bool add(const struct finding *f, const struct tl_case *c, struct notice 
     due->asked_minor = notice.minor;
     due->due_on = notice.on;
     due->late = false;
-    if (notice.news == TL_PLAN_COMING && facet->autopay)
-        due->automatic_minor =
-            facet->autopay_varies ? notice.minor : within(facet->autopay_minor, notice.minor);
+    if (notice.news == TL_PLAN_COMING)
+        due->automatic_minor = within(automatic_most(f, c), notice.minor);
     return true;
 }
 

@@ -1,6 +1,8 @@
 /* Keeps every export to the stop list, and to the pause after a reply. */
 #include "outgoing.h"
 
+#include "records/labels.h"
+
 #define REST_DAYS 7
 
 struct tl_alias tl_customer_alias(const struct tl_records *records, const struct tl_due *due)
@@ -25,6 +27,26 @@ static bool may_wait(const struct tl_due *due)
     return due->kind != TL_DUE_NOTICE && due->automatic_minor == 0;
 }
 
+bool tl_debt_has_reply(struct tl_records *records, const struct tl_cell *case_id)
+{
+    return tl_db_number(records->db,
+                        "SELECT 1 FROM message_case c CROSS JOIN inbound i WHERE c.case_id = ? AND "
+                        "i.message = c.message AND i.handled_s IS NULL LIMIT 1",
+                        case_id, 1, 0) != 0;
+}
+
+static bool reply_waits(const struct tl_outgoing *o, const struct tl_due *due,
+                        const struct tl_alias alias[3])
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell debt = tl_cell_case(hex, &due->case_id);
+
+    for (size_t i = 0; i < 3; i++)
+        if (tl_reply_waits(o->records, &alias[i]))
+            return true;
+    return tl_debt_has_reply(o->records, &debt);
+}
+
 bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)
 {
     const enum tl_way way = o->request.way;
@@ -36,11 +58,10 @@ bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)
     alias[0] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.email);
     alias[1] = tl_address_alias(o->records, tl_outgoing_to(o, step)->person.phone);
     alias[2] = tl_outgoing_customer(o, tl_outgoing_due(o, step));
-    for (size_t i = 0; i < 3 && may_wait(tl_outgoing_due(o, step)); i++)
-        if (tl_reply_waits(o->records, &alias[i])) {
-            tl_outgoing_defer(o, step, "the customer's reply waits for a person", 0);
-            return false;
-        }
+    if (may_wait(tl_outgoing_due(o, step)) && reply_waits(o, tl_outgoing_due(o, step), alias)) {
+        tl_outgoing_defer(o, step, TL_REPLY_WAITS, 0);
+        return false;
+    }
     stop = way == TL_WAY_LETTERS
                ? TL_STOP_NONE
                : tl_address_stopped(o->records, &alias[tl_ways[way].by_phone], way);
