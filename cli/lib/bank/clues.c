@@ -469,6 +469,37 @@ bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt)
     return false;
 }
 
+static bool has_rival(const struct tl_clues *clues, const struct tl_bank_debts *d,
+                      const struct tl_mention *mention, const struct tl_bank_debt *debt)
+{
+    bool mentioned = false;
+    bool rival = false;
+
+    for (size_t i = 0; i < mention->options; i++) {
+        const struct tl_bank_debt *other = &d->debt[mention->option[i]];
+
+        if (other == debt)
+            mentioned = true;
+        else if (other->former || debt->former || other->owner != debt->owner)
+            rival = rival || !tl_clues_name(clues, debt) || tl_clues_name(clues, other);
+    }
+    return mentioned && rival;
+}
+
+bool tl_clues_shared(const struct tl_clues *clues, const struct tl_bank_debts *d, uint32_t debt)
+{
+    bool shared = false;
+
+    for (size_t i = 0; debt != TL_NO_DEBT && i < clues->mentions; i++) {
+        const struct tl_mention *mention = &clues->mention[i];
+
+        if (mention->reference && d->debt[mention->option[0]].party == d->debt[debt].party)
+            return false;
+        shared = shared || has_rival(clues, d, mention, &d->debt[debt]);
+    }
+    return shared;
+}
+
 void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
                    const struct tl_bank_line *line)
 {

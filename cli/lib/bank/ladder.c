@@ -392,6 +392,15 @@ static size_t parties_of(const struct climb *c, uint32_t out[PARTIES_MAX])
     return count;
 }
 
+/* The amount cannot tell: the other debtor may be paying a part. */
+static bool is_shared(const struct climb *c, const struct tl_choice *choice)
+{
+    for (size_t i = 0; i < choice->count; i++)
+        if (tl_clues_shared(c->clues, c->d, choice->share[i].debt))
+            return true;
+    return false;
+}
+
 /* False: the numbers settle nothing. */
 static bool by_numbers(struct climb *c)
 {
@@ -415,9 +424,9 @@ static bool by_numbers(struct climb *c)
             certain = r.choice;
     }
     c->names = 0;
-    if (found > 1)
+    if (found > 1 || (found == 1 && is_shared(c, &certain)))
         c->waits = "the number fits several customers";
-    if (found == 1)
+    else if (found == 1)
         (void)settle(c, certain);
     return found > 0;
 }

@@ -40,9 +40,13 @@ static bool came_alike(const struct tl_item *item, const struct tl_item *foreign
            (foreign->line.method != TL_PAY_CASH || item->line.method == TL_PAY_CASH);
 }
 
-/* The text names other invoices than those that the payment went to. */
-static bool is_elsewhere(const struct tl_clues *clues, const struct tl_item *foreign)
+/* The text names other invoices than those that the payment went to, or it may. */
+static bool is_elsewhere(const struct tl_items *all, const struct tl_clues *clues,
+                         const struct tl_item *foreign)
 {
+    for (size_t i = 0; i < foreign->chosen.count; i++)
+        if (tl_clues_shared(clues, &all->debts, foreign->chosen.share[i].debt))
+            return true;
     for (size_t i = 0; i < foreign->chosen.count; i++)
         if (tl_clues_mention(clues, foreign->chosen.share[i].debt))
             return false;
@@ -59,7 +63,7 @@ static void look_at(struct tl_items *all, struct tl_item *item, const struct tl_
 
         if (!is_free(foreign) || item->state != TL_ITEM_WAITING)
             continue;
-        if (came_alike(item, foreign) && !item->manual && !is_elsewhere(clues, foreign) &&
+        if (came_alike(item, foreign) && !item->manual && !is_elsewhere(all, clues, foreign) &&
             (clues->strong || clues->payers == 1))
             tl_recorded_claim(item, foreign);
         else if (!foreign->reversed)
