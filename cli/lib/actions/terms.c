@@ -23,6 +23,27 @@ static int64_t void_credit(struct tl_acting *a)
     return paid + tl_case_net(c) + tl_case_pending(c, on);
 }
 
+/* An upheld dispute cancels only the rest, so "unchanged" would hide that what was paid stays. */
+static void check_canceled(struct tl_acting *a)
+{
+    char hex[TL_ACT_HEX];
+    char money[TL_MONEY_TEXT];
+    const struct tl_cell id = tl_cell_text(tl_act_hex(hex, &a->debt[0]));
+    int64_t kept;
+
+    if (tl_db_number(a->book->db,
+                     "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'CANCEL_DEBT' AND"
+                     " void = 0",
+                     &id, 1, 0) > 0)
+        return;
+    kept = tl_act_put_in(a) + tl_case_net(&a->debt[0].c);
+    if (kept > 0)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "'%s' is already canceled, and the %s that was paid stays on it; if that is "
+                    "owed back, give the customer a credit",
+                    a->debt[0].number, tl_act_money(money, a, kept));
+}
+
 enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *request,
                        struct tl_sink *sink, struct tl_why *why)
 {
@@ -49,6 +70,8 @@ enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *re
                     a.debt[0].number);
     if (!request->keep_payments && c->stage != TL_STAGE_CANCELLED)
         credit = void_credit(&a);
+    else if (!request->keep_payments)
+        check_canceled(&a);
     if (credit > 0)
         tl_act_add(
             &a, (struct tl_act_step){0, TL_ENTRY_ADJUSTMENT, "credit note", .amount_minor = credit},
@@ -77,6 +100,14 @@ enum tl_status tl_due_date(struct tl_workspace *ws, const struct tl_due_date_req
                    (struct tl_act_step){0, TL_ENTRY_DUE_DATE, "due date", .due = request->due_on},
                    a.debt[0].c.due_on == due_on ? NULL : &(struct tl_body_reage){due_on});
     return tl_act_end(&a, sink);
+}
+
+/* After a payment, the same words promise new money, unless they are dated before it. */
+static bool is_promised(const struct tl_acting *a, const struct tl_case *c,
+                        const struct tl_body_promise *body)
+{
+    return c->promise_on == body->pay_by_on && c->promise_minor == body->amount_minor &&
+           (c->paid_minor <= c->promise_base_minor || a->on < c->paid_on);
 }
 
 enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
@@ -110,10 +141,7 @@ enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
 
         step.amount_minor = body.amount_minor;
         if (body.amount_minor > 0)
-            tl_act_add(&a, step,
-                       c->promise_on == body.pay_by_on && c->promise_minor == body.amount_minor
-                           ? NULL
-                           : &body);
+            tl_act_add(&a, step, is_promised(&a, c, &body) ? NULL : &body);
     }
     return tl_act_end(&a, sink);
 }
