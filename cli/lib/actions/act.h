@@ -20,7 +20,7 @@ struct tl_act_debt {
     char *number;  /* or else its id */
     int64_t share; /* of the amount that is being divided */
     bool former;   /* it was placed with the member, and has left it */
-    bool hidden;   /* and the member may not read it: `c` has only the id and the currency */
+    bool hidden;   /* and the member may not read it: `c` has only id, currency and owner */
 };
 
 struct tl_act_step {
@@ -45,10 +45,12 @@ struct tl_acting {
     struct tl_why *why;
     enum tl_status status;
     uint32_t self;
-    char *customer; /* NULL: the invoice has none */
-    bool whole;     /* the target is the customer */
-    bool offers;    /* debts that are only offered to the member count too */
-    bool former;    /* and those that were placed with it */
+    char *customer;  /* NULL: the invoice has none */
+    bool whole;      /* the target is the customer */
+    bool offers;     /* debts that are only offered to the member count too */
+    bool former;     /* and those that were placed with it */
+    bool shared;     /* another creditor has a customer with the whole customer's number */
+    uint32_t owners; /* as bits: tl_act_load takes only their debts; 0: anybody's */
     uint16_t currency;
     int32_t on;
     int64_t time_s; /* of the entries; 0: not known */

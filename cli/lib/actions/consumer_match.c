@@ -7,6 +7,7 @@
 #include "result/emit.h"
 #include "work/consumer_facts.h"
 #include "work/same_person.h"
+#include "workspace/customer_holds.h"
 
 #include "tl/file.h"
 
@@ -239,6 +240,8 @@ enum tl_status tl_consumer_match(struct tl_workspace *ws, const char *key_file,
     tl_mem_free(m.identity);
     tl_mem_free(m.marks);
     tl_act_send(&m.a);
+    if (m.a.status == TL_OK) /* a placed debt's customer number arrives after its acceptance */
+        tl_customer_holds_extend(ws);
     report(&m, sink);
     return tl_act_free(&m.a);
 }

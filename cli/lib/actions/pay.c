@@ -177,6 +177,7 @@ static void warn_of_rest(const struct tl_acting *a, const struct tl_act_entry *m
     struct tl_acting all = {.ws = a->ws, .book = a->book, .why = &why, .self = a->self};
     struct tl_act_entries entries;
 
+    all.owners = UINT32_C(1) << a->debt[0].c.owner;
     tl_act_load(&all, "n.customer = ?", a->customer);
     entries = tl_act_entries(&all, TL_ENTRY_PAYMENT);
     for (size_t i = 0; i < entries.count; i++) {

@@ -5,6 +5,7 @@
 #include "base/tell.h"
 #include "client/names.h"
 #include "show/outlook.h"
+#include "workspace/customer_holds.h"
 
 #include "tl/agency.h"
 #include "tl/policy.h"
@@ -127,13 +128,24 @@ static void check_terms(struct tl_acting *a, const struct tl_placement_request *
                 lacking, request->agency);
 }
 
+/* A second notice would begin the period again. */
+static void keep_notice(struct tl_acting *a, struct tl_act_step step)
+{
+    char day[11];
+
+    tl_date_text(day, a->debt[step.debt].c.recall_notice_on);
+    tl_inform(tl_workspace_listener(a->ws), NULL, "the recall of '%s' was announced on %s",
+              a->debt[step.debt].number, day);
+    tl_act_add(a, step, NULL);
+}
+
 enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
     union tl_body body = {.answer = {TL_BYTES_NONE}};
     struct tl_act_step step = {0};
     struct tl_acting a;
-    const enum tl_status status = check(request, why);
+    enum tl_status status = check(request, why);
 
     if (status != TL_OK)
         return status;
@@ -149,9 +161,12 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
     tl_act_name(&a, "placement", step.type);
     for (; step.debt < a.debts; step.debt++) {
         const struct tl_body_return returned = {(uint8_t)request->reason};
+        const bool fit = fits(&a, &a.debt[step.debt], request->step);
 
-        if (fits(&a, &a.debt[step.debt], request->step) ||
-            tl_act_has_ref(&a, step.debt, step.type, a.ref))
+        if (fit && request->step == TL_PLACE_ANNOUNCE && a.status == TL_OK &&
+            a.debt[step.debt].c.recall_notice_on != TL_DATE_NONE)
+            keep_notice(&a, step);
+        else if (fit || tl_act_has_ref(&a, step.debt, step.type, a.ref))
             tl_act_add(&a, step,
                        request->step == TL_PLACE_RETURN ? (const void *)&returned : &body);
     }
@@ -160,5 +175,8 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
     if (a.steps == 0 && !request->all)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "'%.100s' %s", request->target.name,
                     steps[request->step].unfit);
-    return tl_act_end(&a, sink);
+    status = tl_act_end(&a, sink);
+    if (request->step == TL_PLACE_ACCEPT && (status == TL_OK || status == TL_ERR_PARTIAL))
+        tl_customer_holds_extend(ws);
+    return status;
 }

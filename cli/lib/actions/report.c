@@ -107,7 +107,7 @@ static struct tl_json *customer_rows(const struct tl_acting *now)
             continue;
         seen[currency] = true;
         for (size_t k = i; k < now->debts; k++)
-            if (now->debt[k].c.currency == currency && now->debt[k].c.owner == now->debt[i].c.owner)
+            if (now->debt[k].c.currency == currency)
                 sum[tl_case_net(&now->debt[k].c) < 0] += net_of(now, &now->debt[k].c);
         row = tl_json_object();
         tl_json_set_str(row, "customer", now->customer);
@@ -146,10 +146,12 @@ void tl_act_report(struct tl_acting *a, struct tl_sink *sink)
 
     if (a->status != TL_OK)
         return;
-    if (a->customer != NULL)
+    if (a->customer != NULL) {
+        now.owners = UINT32_C(1) << a->debt[0].c.owner;
         tl_act_load(&now, "n.customer = ?", a->customer);
-    else
+    } else {
         tl_act_load(&now, "c.case_id = ?", tl_act_hex(hex, &a->debt[0]));
+    }
     a->status = now.status;
     if (a->status == TL_OK)
         emit(a, &now, sink);

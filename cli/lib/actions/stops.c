@@ -220,6 +220,15 @@ static bool is_overtaken(struct tl_acting *a, bool release, enum tl_hold kind)
     return number != NULL;
 }
 
+static struct tl_held_customer held_customer(const struct tl_acting *a)
+{
+    struct tl_member owner;
+    const bool placed = a->debt[0].c.owner != a->self &&
+                        tl_genesis_member(a->book->names, a->debt[0].c.owner, &owner);
+
+    return (struct tl_held_customer){a->customer, placed ? owner.id : TL_BYTES_NONE};
+}
+
 enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *request,
                        struct tl_sink *sink, struct tl_why *why)
 {
@@ -235,7 +244,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     if (request->target.currency != NULL)
         tl_act_fail(&a, TL_ERR_USAGE, "currency", "a hold is for debts in any currency");
     if (a.status == TL_OK && a.customer != NULL)
-        held = tl_customer_holds(a.records, a.customer);
+        held = tl_held_customer_holds(a.records, held_customer(&a));
     if (!a.whole && request->release && (held >> kind & 1u) != 0)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL,
                     "the hold is on all debts of customer '%s'; release the customer", a.customer);
@@ -245,8 +254,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     if (a.status == TL_OK && a.whole && !is_overtaken(&a, request->release, kind)) {
         tl_workspace_warn_apart(ws, "the hold will not cover invoices that colleagues import");
         a.status =
-            tl_customer_holds_set(a.records, a.customer,
-                                  request->release ? held & ~(1u << kind) : held | 1u << kind, why);
+            tl_held_customer_set(a.records, held_customer(&a), 1u << kind, !request->release, why);
         if (a.status == TL_OK && !request->release)
             tl_inform(tl_workspace_listener(ws), NULL, "the hold also covers later invoices");
     }

@@ -49,6 +49,31 @@ static bool is_also_meant(const struct tl_acting *a, const struct tl_case *c)
     return a->offers && c->placement == TL_PLACEMENT_OFFERED && c->agency == a->self;
 }
 
+static bool take_source(void *host, const struct tl_label *label)
+{
+    if (label->learned)
+        (void)snprintf(host, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
+                       (const char *)label->source.ptr);
+    return false;
+}
+
+/* A reporting database that was built after the debt left lacks its owner; the label has it.  The
+ * member itself stands for one that is not known. */
+static uint8_t last_owner(const struct tl_acting *a, const struct tl_id *id,
+                          const struct tl_cell *owner)
+{
+    char name[TL_MEMBER_ID_MAX + 1u] = "";
+    struct tl_member member;
+    int64_t index;
+
+    if (owner->kind == TL_CELL_TEXT)
+        tl_cell_copy(name, sizeof name, owner);
+    else if (a->records != NULL)
+        tl_label_of(a->records, id, &(struct tl_label_visitor){take_source, name});
+    index = tl_genesis_find(a->book->names, tl_bytes_str(name), &member);
+    return (uint8_t)(index >= 0 ? index : a->self);
+}
+
 static void read_case(struct tl_acting *a, struct tl_act_debt *debt, const struct tl_db_row *row)
 {
     bool read;
@@ -57,6 +82,7 @@ static void read_case(struct tl_acting *a, struct tl_act_debt *debt, const struc
     if (debt->hidden) {
         debt->c.currency = (uint16_t)row->cell[5].number;
         read = tl_cell_to_case(&debt->c.id, &row->cell[4]);
+        debt->c.owner = last_owner(a, &debt->c.id, &row->cell[7]);
     } else {
         debt->record = copy(&row->cell[0]);
         read = tl_case_decode(&debt->c, tl_bytes(debt->record, row->cell[0].bytes.len)) == TL_OK;
@@ -73,7 +99,8 @@ static bool take_debt(void *host, const struct tl_db_row *row)
     struct tl_act_debt debt = {.record = NULL};
 
     read_case(a, &debt, row);
-    if (a->status != TL_OK || debt.c.undone || (debt.former && row->cell[6].number == 0)) {
+    if (a->status != TL_OK || debt.c.undone || (debt.former && row->cell[6].number == 0) ||
+        (a->owners != 0 && (a->owners >> debt.c.owner & 1u) == 0)) {
         tl_mem_free(debt.record);
         return a->status == TL_OK;
     }
@@ -111,8 +138,8 @@ void tl_act_load(struct tl_acting *a, const char *condition, const char *value)
     (void)snprintf(
         sql, sizeof sql,
         "SELECT c.record, coalesce(n.number, c.case_id), n.customer, c.party,"
-        " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END FROM case_now c LEFT JOIN name n"
-        " ON n.case_id = c.case_id WHERE (c.party <> 0 OR %s) AND %s",
+        " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END, c.owner FROM case_now c LEFT"
+        " JOIN name n ON n.case_id = c.case_id WHERE (c.party <> 0 OR %s) AND %s",
         former, former, condition);
     tl_db_each(a->book->db, sql, &cell, value != NULL, &(struct tl_db_visitor){take_debt, a});
     if (a->status == TL_OK)
@@ -141,20 +168,68 @@ void tl_act_open(struct tl_acting *a, struct tl_workspace *ws, const struct tl_t
             (uint32_t)tl_genesis_find(tl_names(ws->client), tl_bytes_str(ws->key.member), &member);
 }
 
-static void load_customer(struct tl_acting *a)
+struct creditors {
+    const struct tl_acting *a;
+    uint32_t all; /* as bits */
+};
+
+static bool take_creditor(void *host, const struct tl_db_row *row)
 {
-    char *linked = tl_link_of(a->records, tl_bytes_str(a->target->name), NULL);
-    uint32_t owners = 0;
+    struct creditors *found = host;
+    struct tl_id id;
+
+    if (tl_cell_to_case(&id, &row->cell[0]))
+        found->all |= UINT32_C(1) << last_owner(found->a, &id, &row->cell[1]);
+    return true;
+}
+
+/* Debts that have left the member count too: their debtor may still pay or call. */
+static bool is_shared(struct tl_acting *a)
+{
+    struct creditors found = {a, 0};
+
+    for (size_t i = 0; i < a->debts; i++)
+        found.all |= UINT32_C(1) << a->debt[i].c.owner;
+    tl_db_each(a->book->db,
+               "SELECT c.case_id, c.owner FROM name n CROSS JOIN case_now c WHERE c.case_id ="
+               " n.case_id AND n.customer = ? AND coalesce(c.undone, 0) = 0 AND"
+               " ((c.party <> 0 AND c.owner = ?) OR " TL_BOOK_WAS_PLACED ")",
+               (const struct tl_cell[]){tl_cell_text(a->customer), tl_cell_text(a->ws->key.member)},
+               2, &(struct tl_db_visitor){take_creditor, &found});
+    a->status = tl_casebook_status(a->book, a->why);
+    return (found.all & (found.all - 1u)) != 0;
+}
+
+static void load_numbered(struct tl_acting *a, const char *number)
+{
+    char *linked = tl_link_of(a->records, tl_bytes_str(number), NULL);
 
     a->status = tl_db_status(a->records->db, a->why);
-    tl_act_load(a, "n.customer = ?", linked != NULL ? linked : a->target->name);
+    tl_act_load(a, "n.customer = ?", linked != NULL ? linked : number);
     tl_mem_free(linked);
+}
+
+static void load_customer(struct tl_acting *a)
+{
+    uint32_t creditor = 0;
+    const char *number = NULL;
+    struct tl_member one;
+
+    load_numbered(a, a->target->name);
+    if (a->status == TL_OK && a->debts == 0)
+        number = tl_creditors_customer(a->book->names, a->target->name, &creditor);
+    if (number != NULL) {
+        a->owners = UINT32_C(1) << creditor;
+        load_numbered(a, number);
+        a->owners = 0;
+    }
     a->whole = a->debts > 0;
-    for (size_t i = 0; i < a->debts; i++)
-        owners |= a->debt[i].hidden ? 0 : UINT32_C(1) << a->debt[i].c.owner;
-    if ((owners & (owners - 1u)) != 0)
+    a->shared = a->status == TL_OK && a->whole && is_shared(a);
+    if (a->shared && number == NULL && tl_genesis_member(a->book->names, a->debt[0].c.owner, &one))
         tl_act_fail(a, TL_ERR_USAGE, NULL,
-                    "several creditors have a customer '%s'; name an invoice", a->customer);
+                    "several creditors have a customer '%.60s'; name an invoice, or add the "
+                    "creditor, as in '%.*s:%.60s'",
+                    a->customer, (int)one.id.len, (const char *)one.id.ptr, a->customer);
 }
 
 static void load_invoice(struct tl_acting *a)

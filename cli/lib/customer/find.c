@@ -7,6 +7,7 @@
 #include "book/rows.h"
 #include "book/table.h"
 #include "work/person.h"
+#include "workspace/find_case.h"
 
 #include "tl/file.h"
 
@@ -25,11 +26,20 @@ static const char *text_of(const struct tl_cell *cell)
 
 /* ---- the cases ---- */
 
+struct reading {
+    struct tl_customer *customer;
+    int64_t creditor;
+    int64_t keeper;
+};
+
 static bool keep(void *host, const struct tl_receivable *item)
 {
-    struct tl_customer *customer = host;
+    const struct reading *r = host;
+    struct tl_customer *customer = r->customer;
     struct tl_receivable *kept;
 
+    if (item->c.owner != r->creditor || (item->c.owner != r->keeper && item->c.holder != r->keeper))
+        return true;
     customer->item =
         tl_mem_grow(customer->item, &customer->cap, customer->count + 1u, sizeof *customer->item);
     kept = &customer->item[customer->count++];
@@ -44,9 +54,14 @@ static bool keep(void *host, const struct tl_receivable *item)
 static void read_cases(struct tl_casebook *book, struct tl_customer *customer,
                        struct tl_receivables_query query)
 {
+    struct tl_member member;
+    struct reading r = {customer,
+                        tl_genesis_find(book->names, tl_bytes_str(customer->creditor), &member),
+                        tl_genesis_find(book->names, tl_bytes_str(customer->keeper), &member)};
+
     query.customer = customer->case_id == NULL ? customer->number : NULL;
     query.case_id = customer->case_id;
-    tl_receivables_each(book, &query, keep, customer);
+    tl_receivables_each(book, &query, keep, &r);
 }
 
 void tl_customer_on(struct tl_casebook *book, const struct tl_customer *customer, int32_t day,
@@ -54,6 +69,8 @@ void tl_customer_on(struct tl_casebook *book, const struct tl_customer *customer
 {
     *out =
         (struct tl_customer){.number = copy(customer->number), .case_id = copy(customer->case_id)};
+    (void)memcpy(out->creditor, customer->creditor, sizeof out->creditor);
+    (void)memcpy(out->keeper, customer->keeper, sizeof out->keeper);
     read_cases(book, out, (struct tl_receivables_query){.has_day = true, .day = day});
 }
 
@@ -87,26 +104,53 @@ struct search {
     struct tl_casebook *book;
     const char *text;
     struct tl_customer *found; /* the first that matches */
+    struct tl_bytes creditor;  /* the only one whose customers match; or empty */
+    bool ours;                 /* the member owns or holds those that match */
     size_t matches;
     char names[160]; /* of the first few */
     enum tl_status status;
     struct tl_why *why;
 };
 
-/* A row has the customer number, or else the case's id, and what to call it. */
+enum { CUSTOMER, CASE_ID, NAME, CREDITOR, MEMBER, OURS };
+
+static void note(struct search *search, const struct tl_db_row *row)
+{
+    const bool placed = row->cell[CUSTOMER].kind == TL_CELL_TEXT &&
+                        !tl_bytes_eq(row->cell[CREDITOR].bytes, row->cell[MEMBER].bytes);
+    const size_t len = strlen(search->names);
+
+    (void)snprintf(search->names + len, sizeof search->names - len, "%s%s%s%s",
+                   len == 0 ? "" : ", ", placed ? text_of(&row->cell[CREDITOR]) : "",
+                   placed ? ":" : "", text_of(&row->cell[NAME]));
+}
+
+/* A row has the customer number, or else the case's id, and what to call it.  Cases that the key
+ * can only see count if none of the member's own matches. */
 static bool match(void *host, const struct tl_db_row *row)
 {
     struct search *search = host;
-    const char *name = text_of(&row->cell[2]);
-    size_t len = strlen(search->names);
+    struct tl_customer *found = search->found;
+    const bool ours = row->cell[OURS].number != 0;
 
-    if (search->matches++ == 0)
-        *search->found = (struct tl_customer){
-            .number = copy(name),
-            .case_id = row->cell[0].kind == TL_CELL_TEXT ? NULL : copy(text_of(&row->cell[1]))};
+    if ((search->ours && !ours) ||
+        (search->creditor.len > 0 && !tl_bytes_eq(search->creditor, row->cell[CREDITOR].bytes)))
+        return true;
+    if (ours && !search->ours) {
+        tl_customer_free(found);
+        search->matches = 0;
+        search->names[0] = '\0';
+        search->ours = true;
+    }
+    if (search->matches++ == 0) {
+        found->number = copy(text_of(&row->cell[NAME]));
+        if (row->cell[CUSTOMER].kind != TL_CELL_TEXT)
+            found->case_id = copy(text_of(&row->cell[CASE_ID]));
+        tl_cell_copy(found->creditor, sizeof found->creditor, &row->cell[CREDITOR]);
+        tl_cell_copy(found->keeper, sizeof found->keeper, &row->cell[ours ? MEMBER : CREDITOR]);
+    }
     if (search->matches <= 5)
-        (void)snprintf(search->names + len, sizeof search->names - len, "%s%s",
-                       len == 0 ? "" : ", ", name);
+        note(search, row);
     return true;
 }
 
@@ -114,7 +158,7 @@ static bool match_same(void *host, const struct tl_db_row *row)
 {
     const struct search *search = host;
 
-    return !tl_customer_text_same(text_of(&row->cell[2]), search->text) || match(host, row);
+    return !tl_customer_text_same(text_of(&row->cell[NAME]), search->text) || match(host, row);
 }
 
 static bool match_name(void *host, const struct tl_db_row *row)
@@ -124,9 +168,9 @@ static bool match_name(void *host, const struct tl_db_row *row)
     struct tl_why cause = {0};
     struct tl_id id;
     enum tl_status status = TL_OK;
-    bool same = tl_customer_text_has(text_of(&row->cell[2]), search->text);
+    bool same = tl_customer_text_has(text_of(&row->cell[NAME]), search->text);
 
-    if (!same && tl_unhex(id.b, sizeof id.b, text_of(&row->cell[1])))
+    if (!same && tl_unhex(id.b, sizeof id.b, text_of(&row->cell[CASE_ID])))
         status = tl_work_person_read(&person, search->book->client, &id, "customer-search", &cause);
     same = same || tl_customer_text_has(person.name, search->text);
     tl_wipe(&person, sizeof person);
@@ -135,13 +179,31 @@ static bool match_name(void *host, const struct tl_db_row *row)
     return search->status == TL_OK && (!same || match(host, row));
 }
 
-/* One row for each customer, with a case that is open if it has one. */
+/* One row for each customer of each creditor, with a case that is open if it has one. */
 #define CUSTOMERS(FROM, AND)                                                                       \
     "SELECT n.customer, coalesce(max(CASE WHEN c.ended = 0 THEN c.case_id END), max(c.case_id)),"  \
-    " coalesce(n.customer, max(n.number), max(c.case_id)) FROM " FROM " c.party <> 0 AND"          \
-    " c.undone = 0" AND " GROUP BY n.customer, CASE WHEN n.customer IS NULL THEN c.case_id END"
+    " coalesce(n.customer, max(n.number), max(c.case_id)), c.owner, (SELECT member FROM "          \
+    "progress),"                                                                                   \
+    " max(CASE WHEN " TL_RECEIVABLE_OURS " THEN 1 ELSE 0 END) AS ours FROM " FROM                  \
+    " c.party <> 0 AND"                                                                            \
+    " c.undone = 0" AND                                                                            \
+    " GROUP BY n.customer, c.owner, CASE WHEN n.customer IS NULL THEN c.case_id END"
 #define NAMED "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND"
 #define ANY   "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE"
+
+static void search_creditors(struct search *search)
+{
+    uint32_t index;
+    const char *number = tl_creditors_customer(search->book->names, search->text, &index);
+    const struct tl_cell cell = tl_cell_text(number);
+
+    if (number == NULL)
+        return;
+    search->creditor = tl_bytes(search->text, (size_t)(number - search->text) - 1u);
+    tl_db_few(search->book->db, CUSTOMERS(NAMED, " AND n.customer = ?"), &cell, 1,
+              &(struct tl_db_visitor){match, search});
+    search->creditor = TL_BYTES_NONE;
+}
 
 static void search_numbers(struct search *search)
 {
@@ -153,6 +215,8 @@ static void search_numbers(struct search *search)
 
     for (size_t i = 0; i < sizeof exact / sizeof exact[0] && search->matches == 0; i++)
         tl_db_few(db, exact[i], &text, 1, &(struct tl_db_visitor){match, search});
+    if (search->matches == 0)
+        search_creditors(search);
     if (search->matches == 0)
         tl_db_each(db, CUSTOMERS(NAMED, ""), NULL, 0, &(struct tl_db_visitor){match_same, search});
 }

@@ -10,11 +10,18 @@
 struct tl_customer {
     char *number;  /* of a case that is a customer of its own: the case's number, or its id */
     char *case_id; /* of that case; else NULL */
+    char creditor[TL_MEMBER_ID_MAX + 1u];
+    /* Each of its cases is owned or held by this member: the key's own, or the creditor if the key
+     * can only see them. */
+    char keeper[TL_MEMBER_ID_MAX + 1u];
     /* By currency, then oldest first.  Paid and ended cases are there; undone ones are not. */
     struct tl_receivable *item;
     size_t count;
     size_t cap;
 };
+
+/* The same as an SQL condition on case_now c, whose values are `creditor` and `keeper`. */
+#define TL_CUSTOMERS_CASE "c.owner = ? AND ? IN (c.owner, c.holder)"
 
 /* tl_customer_find takes an updated book (tl_workspace_book), and gives the balances as they are
  * now.  A customer number or account number costs only index lookups.  A customer number in other

@@ -10,13 +10,20 @@
 
 #include <string.h>
 
+#define COLUMNS                                                                                    \
+    TL_COLUMN("customer", "customer", TEXT, .rank = 1, .personal = true), TL_SUMS_COLUMNS,         \
+        TL_COLUMN("status", "status", WORD, .rank = 5)
+#define NOBODY "No customer has a balance."
+
 static const struct tl_column columns[] = {
-    TL_COLUMN("customer", "customer", TEXT, .rank = 1, .personal = true), TL_SUMS_COLUMNS,
-    TL_COLUMN("status", "status", WORD, .rank = 5), TL_COLUMN_END};
+    COLUMNS, TL_COLUMN("creditor", "creditor", MEMBER, .in = TL_IN_DATA), TL_COLUMN_END};
 const struct tl_shape tl_customer_list_shape = {
-    "customer.list",
-    "Customers",
-    {{.list = true, .empty = "No customer has a balance.", .columns = columns}}};
+    "customer.list", "Customers", {{.list = true, .empty = NOBODY, .columns = columns}}};
+/* Only a member that holds the debts of others needs the creditor in a table. */
+static const struct tl_column agency_columns[] = {
+    COLUMNS, TL_COLUMN("creditor", "creditor", MEMBER, .rank = 5), TL_COLUMN_END};
+static const struct tl_shape agency_shape = {
+    "customer.list", "Customers", {{.list = true, .empty = NOBODY, .columns = agency_columns}}};
 
 void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *sums)
 {
@@ -40,8 +47,13 @@ struct listing {
     enum tl_status status;
     char *customer; /* whose sums are open */
     bool alone;
-    enum standing standing;
-    struct tl_receivable_sums sums;
+    uint16_t currency;
+    const struct tl_genesis *names;
+    uint32_t creditors; /* as bits: each may have a customer with this number */
+    struct account {
+        enum standing standing;
+        struct tl_receivable_sums sums;
+    } of[TL_MEMBERS_MAX];
 };
 
 static enum standing standing_of(const struct tl_case *c)
@@ -53,39 +65,66 @@ static enum standing standing_of(const struct tl_case *c)
     return c->placement == TL_PLACEMENT_PLACED && !tl_case_ended(c) ? PLACED : PLAIN;
 }
 
-static void end_row(struct listing *l)
+static void send_row(struct listing *l, uint32_t creditor)
 {
     static const char *const words[] = {"", "placed", "promised", "hold"};
+    const struct account *account = &l->of[creditor];
+    struct tl_member member;
+    struct tl_json *row;
 
-    if (l->status == TL_OK && l->customer != NULL &&
-        (l->all || l->sums.owed_minor != 0 || l->sums.credit_minor != 0)) {
-        struct tl_json *row = tl_json_object();
+    if (l->status != TL_OK ||
+        (!l->all && account->sums.owed_minor == 0 && account->sums.credit_minor == 0))
+        return;
+    row = tl_json_object();
+    tl_json_set_str(row, "customer", l->customer);
+    tl_customer_set_sums(row, &account->sums);
+    if (account->standing != PLAIN)
+        tl_json_set_str(row, "status", words[account->standing]);
+    if (tl_genesis_member(l->names, creditor, &member))
+        tl_json_set(row, "creditor", tl_json_text(member.id));
+    l->status = tl_emit_row(l->sink, 0, row, l->why);
+}
 
-        tl_json_set_str(row, "customer", l->customer);
-        tl_customer_set_sums(row, &l->sums);
-        if (l->standing != PLAIN)
-            tl_json_set_str(row, "status", words[l->standing]);
-        l->status = tl_emit_row(l->sink, 0, row, l->why);
+static void end_rows(struct listing *l)
+{
+    for (uint32_t i = 0; i < TL_MEMBERS_MAX; i++) {
+        if ((l->creditors >> i & 1u) == 0)
+            continue;
+        send_row(l, i);
+        l->of[i] = (struct account){.standing = PLAIN};
     }
     tl_mem_free(l->customer);
-    l->sums = (struct tl_receivable_sums){0};
-    l->standing = PLAIN;
+    l->creditors = 0;
 }
 
 static bool see(void *host, const struct tl_receivable *item)
 {
     struct listing *l = host;
+    struct account *account = &l->of[item->c.owner];
 
-    if (l->customer == NULL || l->sums.currency != item->c.currency || l->alone != item->alone ||
+    if (l->customer == NULL || l->currency != item->c.currency || l->alone != item->alone ||
         strcmp(l->customer, item->customer) != 0) {
-        end_row(l);
+        end_rows(l);
         l->customer = tl_mem_copy(item->customer, strlen(item->customer));
         l->alone = item->alone;
+        l->currency = item->c.currency;
     }
-    tl_receivable_add(&l->sums, item);
-    if (standing_of(&item->c) > l->standing)
-        l->standing = standing_of(&item->c);
+    l->creditors |= UINT32_C(1) << item->c.owner;
+    tl_receivable_add(&account->sums, item);
+    if (standing_of(&item->c) > account->standing)
+        account->standing = standing_of(&item->c);
     return l->status == TL_OK;
+}
+
+static const struct tl_shape *shape_for(struct tl_casebook *book)
+{
+    return tl_db_number(
+               book->db,
+               "SELECT 1 FROM placement p CROSS JOIN progress me WHERE p.agency = me.member"
+               " LIMIT 1",
+               NULL, 0, 0) != 0
+               ? &agency_shape
+               : &tl_customer_list_shape;
 }
 
 enum tl_status tl_customer_list(struct tl_workspace *ws,
@@ -97,12 +136,13 @@ enum tl_status tl_customer_list(struct tl_workspace *ws,
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status == TL_OK)
-        status = tl_emit_begin(sink, &tl_customer_list_shape, why);
+        status = tl_emit_begin(sink, shape_for(book), why);
     if (status != TL_OK)
         return status;
+    l.names = book->names;
     tl_receivables_each(book, &(struct tl_receivables_query){0}, see, &l);
     if (l.status == TL_OK)
         l.status = tl_casebook_status(book, why);
-    end_row(&l);
+    end_rows(&l);
     return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;
 }

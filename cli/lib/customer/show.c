@@ -189,16 +189,18 @@ static void add_arrangements(struct tl_json *rows, const struct tl_receivable *i
 
 static struct tl_json *contact_rows(struct tl_casebook *book, const struct tl_customer *customer)
 {
-    const struct tl_cell key =
-        tl_cell_text(customer->case_id != NULL ? customer->case_id : customer->number);
+    const struct tl_cell cells[] = {
+        tl_cell_text(customer->case_id != NULL ? customer->case_id : customer->number),
+        tl_cell_text(customer->creditor)};
 
     return tl_db_json_rows(
         book->db,
         customer->case_id != NULL
             ? CONTACTS_OF("contact t LEFT JOIN name n ON n.case_id = t.case_id WHERE t.case_id = ?")
-            : CONTACTS_OF(
-                  "name n CROSS JOIN contact t WHERE t.case_id = n.case_id AND n.customer = ?"),
-        &key, 1);
+            : CONTACTS_OF("name n CROSS JOIN case_now c CROSS JOIN contact t WHERE c.case_id = "
+                          "n.case_id AND"
+                          " t.case_id = n.case_id AND n.customer = ? AND c.owner = ?"),
+        cells, customer->case_id != NULL ? 1 : 2);
 }
 
 static void fill(struct tl_casebook *book, const struct tl_customer *customer,

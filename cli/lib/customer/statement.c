@@ -123,13 +123,14 @@ static bool add_posting(void *host, const struct tl_db_row *found)
     return true;
 }
 
-/* The customer's postings.  Its first value is the customer number or the case. */
+/* The customer's postings.  Its first values are the customer number or the case, and those of
+ * TL_CUSTOMERS_CASE. */
 #define OF_CUSTOMER                                                                                \
     " FROM name n CROSS JOIN case_now c CROSS JOIN posting p WHERE n.customer = ? AND c.case_id =" \
-    " n.case_id AND p.case_id = c.case_id AND c.party <> 0"
+    " n.case_id AND p.case_id = c.case_id AND c.party <> 0 AND " TL_CUSTOMERS_CASE
 #define OF_CASE                                                                                    \
     " FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id JOIN posting p ON p.case_id ="     \
-    " c.case_id WHERE c.case_id = ?"
+    " c.case_id WHERE c.case_id = ? AND " TL_CUSTOMERS_CASE
 /* What cancels out was a mistake, or was explained later; the customer does not see it. */
 #define POSTINGS(OF)                                                                               \
     "SELECT p.kind, p.day, CAST(sum(p.amount_minor) AS BIGINT), coalesce(n.number, c.case_id),"    \
@@ -146,8 +147,12 @@ static struct tl_cell key_of(const struct tl_customer *customer)
 static size_t add_currency(struct statement *s, const struct tl_customer *start,
                            const struct tl_customer *end, size_t first)
 {
-    const struct tl_cell cells[] = {key_of(s->customer), tl_cell_int(end->item[first].c.currency),
-                                    tl_cell_int(s->since), tl_cell_int(s->until)};
+    const struct tl_cell cells[] = {key_of(s->customer),
+                                    tl_cell_text(s->customer->creditor),
+                                    tl_cell_text(s->customer->keeper),
+                                    tl_cell_int(end->item[first].c.currency),
+                                    tl_cell_int(s->since),
+                                    tl_cell_int(s->until)};
     struct tl_json *row = tl_json_object();
     struct tl_aged aged = {0};
     int64_t unbilled = 0;
@@ -162,7 +167,7 @@ static size_t add_currency(struct statement *s, const struct tl_customer *start,
     }
     (void)add_line(s, "opening", s->since, 0);
     tl_db_each(s->book->db,
-               s->customer->case_id != NULL ? POSTINGS(OF_CASE) : POSTINGS(OF_CUSTOMER), cells, 4,
+               s->customer->case_id != NULL ? POSTINGS(OF_CASE) : POSTINGS(OF_CUSTOMER), cells, 6,
                &(struct tl_db_visitor){add_posting, s});
     if (unbilled != 0)
         (void)add_line(s, "unbilled", s->until, unbilled);
@@ -220,11 +225,12 @@ static bool take_span(void *host, const struct tl_db_row *row)
 
 static void choose_days(struct statement *s, const struct tl_customer_statement_request *request)
 {
-    const struct tl_cell key = key_of(s->customer);
+    const struct tl_cell cells[] = {key_of(s->customer), tl_cell_text(s->customer->creditor),
+                                    tl_cell_text(s->customer->keeper)};
 
     s->since = s->until = s->book->closed_on;
-    tl_db_few(s->book->db, s->customer->case_id != NULL ? SPAN(OF_CASE) : SPAN(OF_CUSTOMER), &key,
-              1, &(struct tl_db_visitor){take_span, s});
+    tl_db_few(s->book->db, s->customer->case_id != NULL ? SPAN(OF_CASE) : SPAN(OF_CUSTOMER), cells,
+              3, &(struct tl_db_visitor){take_span, s});
     s->since = request->since.given ? request->since.days : s->since;
     s->until = request->until.given ? request->until.days : s->until;
     if (s->since > s->until && request->since.given)

@@ -36,6 +36,7 @@ static const struct tl_column hit_columns[] = {
     TL_COLUMN("cases", "cases", NUMBER),
     TL_COLUMN("owed_minor", "owed", MONEY, .rank = 3),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("creditor", "creditor", MEMBER, .in = TL_IN_DATA),
     TL_COLUMN_END};
 const struct tl_shape tl_search_shape = {
     "search",
@@ -62,7 +63,8 @@ struct search {
 /* ---- the reporting database ---- */
 
 #define CASES                                                                                      \
-    "SELECT c.case_id AS \"case\", n.number, n.customer, c.stage, c.currency, c.owed_minor FROM "
+    "SELECT c.case_id AS \"case\", n.number, n.customer, c.stage, c.currency, c.owed_minor,"       \
+    " c.owner AS creditor FROM "
 #define VISIBLE  " c.party <> 0 AND c.undone = 0 AND "
 #define BY_LABEL CASES "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND" VISIBLE
 #define BY_ID    CASES "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE" VISIBLE
@@ -80,14 +82,19 @@ static bool take_sums(void *host, const struct tl_db_row *row)
     return false;
 }
 
-/* An account number finds its case; all else finds the whole customer, once. */
+/* An account number finds its case; all else finds the whole customer, once.  Each
+ * creditor has its own customer numbers. */
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct search *s = host;
     const bool whole = strcmp(s->matched, "account") != 0 && row->cell[2].kind == TL_CELL_TEXT;
-    char key[TL_VAULT_VALUE_MAX + 2u] = {whole ? 'c' : 'i'};
+    char key[TL_MEMBER_ID_MAX + TL_VAULT_VALUE_MAX + 2u];
+    size_t len;
 
-    tl_cell_copy(key + 1, sizeof key - 1u, &row->cell[whole ? 2 : 0]);
+    tl_cell_copy(key, TL_MEMBER_ID_MAX + 1u, &row->cell[6]);
+    len = strlen(key);
+    key[len++] = whole ? ':' : ' ';
+    tl_cell_copy(key + len, sizeof key - len, &row->cell[whole ? 2 : 0]);
     if (tl_json_get(s->seen, key) != NULL)
         return true;
     s->more = s->count == TL_SEARCH_HITS_MAX;
@@ -101,8 +108,9 @@ static bool take_case(void *host, const struct tl_db_row *row)
         tl_db_few(s->book,
                   "SELECT count(*), count(DISTINCT c.currency), CAST(sum(c.owed_minor) AS BIGINT)"
                   " FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND" VISIBLE
-                  "n.customer = ?",
-                  &row->cell[2], 1, &(struct tl_db_visitor){take_sums, s->row[s->count]});
+                  "n.customer = ? AND c.owner = ?",
+                  (const struct tl_cell[]){row->cell[2], row->cell[6]}, 2,
+                  &(struct tl_db_visitor){take_sums, s->row[s->count]});
     s->confirmed[s->count++] = s->candidates == 0;
     return true;
 }

@@ -34,7 +34,6 @@ static const struct protection {
 /* A debt, as it stands with one protection. */
 struct debt {
     struct tl_id id;
-    uint8_t owner;
     bool open; /* and the member may write to it */
     bool stands;
     union {
@@ -118,7 +117,6 @@ static bool take_debt(void *host, const struct tl_db_row *row)
     }
     tl_facets_read(p->facets, c.facets);
     debt.id = c.id;
-    debt.owner = c.owner;
     debt.stands = take_standing(p, &debt, &c);
     p->debt = tl_mem_grow(p->debt, &p->cap, p->count + 1u, sizeof *p->debt);
     p->debt[p->count++] = debt;
@@ -149,9 +147,11 @@ static void load(struct planning *p)
     tl_db_few(db,
               "SELECT c.record, CASE WHEN c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
               " THEN 1 ELSE 0 END AS is_open FROM name n JOIN case_now c ON c.case_id = n.case_id"
-              " WHERE n.customer = ? AND c.record IS NOT NULL AND (c.party <> 0 OR c.ended <> 0)",
-              (const struct tl_cell[]){tl_cell_text(p->k->member), tl_cell_text(p->k->customer)}, 2,
-              &(struct tl_db_visitor){take_debt, p});
+              " WHERE n.customer = ? AND c.record IS NOT NULL AND (c.party <> 0 OR c.ended <> 0)"
+              " AND c.owner = ?",
+              (const struct tl_cell[]){tl_cell_text(p->k->member), tl_cell_text(p->k->customer),
+                                       tl_cell_text(p->k->creditor)},
+              3, &(struct tl_db_visitor){take_debt, p});
     for (size_t i = 0; i < p->count; i++)
         tl_db_few(db,
                   "SELECT leaf, coalesce(ref, date) AS ref" ENTRIES
@@ -175,9 +175,8 @@ static bool is_original(const struct planning *p, const struct debt *debt)
                                               : debt->leaf != 0 && !ref_begins(debt, CARRIED);
 }
 
-/* The latest word counts for hours and days; anything else counts while any debt has it.  A
- * customer number is one creditor's. */
-static const struct debt *source_of(const struct planning *p, uint8_t owner)
+/* The latest word counts for hours and days; anything else counts while any debt has it. */
+static const struct debt *source_of(const struct planning *p)
 {
     const bool latest = p->what->carries == TL_CARRIES_HOURS;
     const struct debt *best = NULL;
@@ -185,7 +184,7 @@ static const struct debt *source_of(const struct planning *p, uint8_t owner)
     for (size_t i = 0; i < p->count; i++) {
         const struct debt *debt = &p->debt[i];
 
-        if (debt->owner != owner || !is_original(p, debt))
+        if (!is_original(p, debt))
             continue;
         if (best == NULL ||
             (latest || debt->stands == best->stands ? debt->leaf > best->leaf : debt->stands))
@@ -228,14 +227,13 @@ static void release(const struct planning *p, const struct debt *debt)
 
 static void plan_one(struct planning *p)
 {
-    const struct debt *source = NULL;
+    const struct debt *source;
 
     load(p);
+    source = source_of(p);
     for (size_t i = 0; i < p->count; i++) {
         const struct debt *debt = &p->debt[i];
 
-        if (i == 0 || debt->owner != p->debt[i - 1u].owner)
-            source = source_of(p, debt->owner);
         if (!debt->open || source == NULL || source->stands == debt->stands)
             continue;
         if (source->stands)

@@ -12,6 +12,7 @@
 struct tl_carrying {
     struct tl_casebook *book; /* keeps any failure */
     const char *member;
+    const char *creditor; /* a member's id: a customer number is one creditor's */
     const char *customer;
     uint32_t holds; /* the customer's, as records/links.h has them */
     /* Gets each entry to send.  The arguments are borrowed. */

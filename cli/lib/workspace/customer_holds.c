@@ -15,11 +15,61 @@
 #include "tl/json.h"
 
 #include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
 
 #define BATCH 256u
 #define LACKS "the debt lacks its customer's hold or protection, which the next import or list sets"
 
+/* On a number for which another member's customer has had holds, so that all others cost one
+ * lookup. */
+#define OF_CREDITORS (1u << 29)
+
 _Static_assert((TL_CARRIES_ANY & ((1u << TL_HOLDS) - 1u)) == 0, "a hold needs a bit of its own");
+_Static_assert(OF_CREDITORS > TL_CARRIES_ANY, "the mark needs a bit of its own");
+
+/* ---- whose holds ---- */
+
+/* tl_mem_free.  No customer number has a line break. */
+static char *key_of(struct tl_held_customer who)
+{
+    const size_t size = who.creditor.len + strlen(who.number) + 2u;
+    char *key = tl_mem_new(size, 1);
+
+    if (who.creditor.len == 0)
+        (void)snprintf(key, size, "%s", who.number);
+    else
+        (void)snprintf(key, size, "%.*s\n%s", (int)who.creditor.len, (const char *)who.creditor.ptr,
+                       who.number);
+    return key;
+}
+
+uint32_t tl_held_customer_holds(struct tl_records *records, struct tl_held_customer who)
+{
+    char *key = key_of(who);
+    const uint32_t holds =
+        tl_customer_holds(records, key) | (tl_customer_holds(records, who.number) & TL_CARRIES_ANY);
+
+    tl_mem_free(key);
+    return holds & ~OF_CREDITORS;
+}
+
+enum tl_status tl_held_customer_set(struct tl_records *records, struct tl_held_customer who,
+                                    uint32_t holds, bool set, struct tl_why *why)
+{
+    char *key = key_of(who);
+    const uint32_t held = tl_customer_holds(records, key);
+    enum tl_status status = tl_db_status(records->db, why);
+
+    if (status == TL_OK && set && who.creditor.len > 0)
+        status = tl_customer_holds_add(records, who.number, OF_CREDITORS, why);
+    if (status == TL_OK)
+        status = tl_customer_holds_set(records, key, set ? held | holds : held & ~holds, why);
+    tl_mem_free(key);
+    return status;
+}
+
+/* ---- what debts lack ---- */
 
 struct lacking {
     uint8_t entry[256];
@@ -68,14 +118,48 @@ static bool take_case(void *host, const struct tl_db_row *row)
 }
 
 /* Like tl_carried_plan, for the holds that staff put on the whole customer. */
-static void plan_holds(struct tl_carrying *k)
+static void plan_holds(const struct tl_carrying *k)
 {
     if ((k->holds & ~TL_CARRIES_ANY) != 0)
         tl_db_few(k->book->db,
                   "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
-                  " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)",
-                  (struct tl_cell[]){tl_cell_text(k->customer), tl_cell_text(k->member)}, 2,
-                  &(struct tl_db_visitor){take_case, k});
+                  " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND ? IN (c.owner, c.holder)"
+                  " AND c.owner = ?",
+                  (struct tl_cell[]){tl_cell_text(k->customer), tl_cell_text(k->member),
+                                     tl_cell_text(k->creditor)},
+                  3, &(struct tl_db_visitor){take_case, (void *)k});
+}
+
+struct planning {
+    const struct tl_carrying *k;
+    struct tl_records *records;
+    void (*plan)(const struct tl_carrying *k);
+};
+
+static bool take_creditor(void *host, const struct tl_db_row *row)
+{
+    const struct planning *p = host;
+    struct tl_carrying k = *p->k;
+    char creditor[TL_MEMBER_ID_MAX + 1u];
+
+    tl_cell_copy(creditor, sizeof creditor, &row->cell[0]);
+    k.creditor = creditor;
+    k.holds = tl_held_customer_holds(
+        p->records, (struct tl_held_customer){k.customer, strcmp(creditor, k.member) != 0
+                                                              ? tl_bytes_str(creditor)
+                                                              : TL_BYTES_NONE});
+    p->plan(&k);
+    return true;
+}
+
+/* Runs `plan` for each creditor that has an open debt with the customer number. */
+static void plan_each(struct planning p)
+{
+    tl_db_few(p.k->book->db,
+              "SELECT DISTINCT c.owner FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+              " n.customer = ? AND c.party <> 0 AND c.ended = 0",
+              (struct tl_cell[]){tl_cell_text(p.k->customer)}, 1,
+              &(struct tl_db_visitor){take_creditor, &p});
 }
 
 static bool take_customer(void *host, const struct tl_db_row *row)
@@ -91,9 +175,10 @@ static bool take_customer(void *host, const struct tl_db_row *row)
                             .host = e};
 
     if ((k.holds & TL_CARRIES_ANY) != 0)
-        tl_carried_plan(&k);
+        plan_each((struct planning){&k, e->records, tl_carried_plan});
     e->carried += e->count - before;
-    plan_holds(&k);
+    if ((k.holds & ~TL_CARRIES_ANY) != 0)
+        plan_each((struct planning){&k, e->records, plan_holds});
     return true;
 }
 
@@ -201,8 +286,9 @@ static const struct tl_json *gaps_of(struct tl_hold_gaps *gaps, const char *cust
         return NULL;
     k.host = tl_json_object();
     if ((k.holds & TL_CARRIES_ANY) != 0)
-        tl_carried_plan(&k);
-    plan_holds(&k);
+        plan_each((struct planning){&k, gaps->records, tl_carried_plan});
+    if ((k.holds & ~TL_CARRIES_ANY) != 0)
+        plan_each((struct planning){&k, gaps->records, plan_holds});
     tl_json_set(gaps->by_customer, customer, k.host);
     return k.host;
 }

@@ -2,11 +2,24 @@
 #ifndef TL_WORKSPACE_CUSTOMER_HOLDS_H
 #define TL_WORKSPACE_CUSTOMER_HOLDS_H
 
+#include "tl/bytes.h"
 #include "tl/workspace.h"
 
 struct tl_casebook;
 struct tl_cell;
 struct tl_records;
+
+/* Each creditor's customer with a number has holds of its own.  The marks of protections belong to
+ * the number, because each creditor's debts say whether one stands (carried.h). */
+struct tl_held_customer {
+    const char *number;
+    struct tl_bytes creditor; /* a member's id; empty: the member itself */
+};
+uint32_t tl_held_customer_holds(struct tl_records *records, struct tl_held_customer who);
+/* Sets or clears these bits of enum tl_hold. */
+TL_MUST_USE enum tl_status tl_held_customer_set(struct tl_records *records,
+                                                struct tl_held_customer who, uint32_t holds,
+                                                bool set, struct tl_why *why);
 
 /* Call it after opening or reopening cases, or releasing a hold.  It asks the node nothing if no
  * customer is protected.  It only warns of a failure; the next call tries again. */

@@ -10,6 +10,8 @@
 #include "records/labels.h"
 #include "records/on_ledger.h"
 
+#include "tl/genesis.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -168,6 +170,21 @@ enum tl_status tl_workspace_case_of_many(struct tl_workspace *ws, const struct t
     else
         status = by_number(ws, name->name, level, id, why);
     return tl_why_wrap(why, status, "cannot tell which case is meant");
+}
+
+const char *tl_creditors_customer(const struct tl_genesis *names, const char *text,
+                                  uint32_t *creditor)
+{
+    const char *colon = strchr(text, ':');
+    struct tl_member member;
+
+    for (uint32_t i = 0; colon != NULL && tl_genesis_member(names, i, &member); i++) {
+        if (!tl_bytes_eq(member.id, tl_bytes(text, (size_t)(colon - text))))
+            continue;
+        *creditor = i;
+        return colon + 1;
+    }
+    return NULL;
 }
 
 static bool add(void *host, const struct tl_label *label)
