@@ -50,6 +50,11 @@ def state(node):
     return {found["number"]: [found.get(key) for key in keys] for found in node.ask("query")}
 
 
+def plain(found):
+    """Disputes by their count."""
+    return {number: [len(value) if isinstance(value, list) else value for value in values] for number, values in found.items()}
+
+
 def undo(node, run, *words, code=0):
     return tally(node, "import", "undo", str(run), "--yes", *words, code=code)
 
@@ -93,8 +98,12 @@ def of_imports(node):
     expect(len(entries) == len(events) - 1, f"all but the denied entry should be reversed: {[row['type'] for row in entries]}")
     same(state(node), before, "after the undo of an import")
     run = import_events(node, *events, code=8)
-    same([state(node)[number] for number in ("U1", "U2", "U3")], [changed[number] for number in ("U1", "U2", "U3")], "imported again")
+    same(plain(state(node)), plain(changed), "imported again")
+    third = import_events(node, *events, code=8)
+    same(plain(state(node)), plain(changed), "imported a third time")
+    undo(node, third)
     undo(node, run)
+    same(state(node), before, "after the second undo")
     same([(row["kind"], row["state"]) for row in node.ask("import", "list")[-2:]], [("import", "undone")] * 2, "the runs")
 
 

@@ -173,6 +173,31 @@ bool tl_batch_add_entry(struct tl_batch *batch, const struct tl_entry *entry, co
            tl_batch_add_encoded(batch, tl_buf_bytes(&buf), line);
 }
 
+bool tl_batch_rename(struct tl_batch *batch, size_t index, struct tl_bytes ref)
+{
+    struct tl_batch_item *item = &batch->item[index];
+    uint8_t memory[2048];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    struct tl_entry entry;
+    union tl_body body;
+    struct tl_hash hash;
+
+    if (tl_entry_decode(&entry, &body, NULL, tl_batch_entry(batch, index)) != TL_OK)
+        return false;
+    entry.ext_ref = ref;
+    if (!tl_entry_encode(&buf, &entry, &body))
+        return false;
+    batch->bytes = tl_mem_grow(batch->bytes, &batch->room, batch->used + buf.len, 1);
+    (void)memcpy(batch->bytes + batch->used, memory, buf.len);
+    item->at = batch->used;
+    item->len = (uint32_t)buf.len;
+    item->other_len = 0;
+    batch->used += buf.len;
+    tl_batch_ref(&hash, item->type, &item->case_id, ref);
+    (void)memcpy(item->ref, hash.b, sizeof item->ref);
+    return true;
+}
+
 /* The first row, where it names the columns, is done with. */
 static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool *header)
 {

@@ -35,6 +35,7 @@ struct tl_batch_item {
     uint32_t line; /* of the file */
     uint32_t len;
     uint8_t effect; /* enum tl_batch_effect */
+    bool reopens;   /* a new agreement for a case that the ledger has */
     size_t at;
     uint8_t ref[TL_BATCH_REF_BYTES]; /* the beginning of tl_batch_ref */
 };
@@ -97,6 +98,9 @@ void tl_batch_order(struct tl_batch *batch);
 TL_MUST_USE bool tl_batch_add_entry(struct tl_batch *batch, const struct tl_entry *entry,
                                     const void *body, size_t line);
 TL_MUST_USE bool tl_batch_add_encoded(struct tl_batch *batch, struct tl_bytes bytes, size_t line);
+
+/* tl_batch_rename gives an item another reference.  False: the ledger would refuse that. */
+TL_MUST_USE bool tl_batch_rename(struct tl_batch *batch, size_t index, struct tl_bytes ref);
 
 /* tl_batch_by_case gives the caller the items' indexes, by case and then by index. */
 uint32_t *tl_batch_by_case(const struct tl_batch *batch);

@@ -8,11 +8,13 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/words.h"
 #include "client/asks.h"
 #include "client/business_date.h"
 #include "client/vault_send.h"
 #include "holders.h"
 #include "own_data.h"
+#include "records/labels.h"
 
 #include <string.h>
 
@@ -35,6 +37,7 @@ struct person {
     struct tl_buf buf;
     uint64_t mark[TL_VAULT_FIELDS_MAX]; /* of each name, which saves decoding the list for it */
     bool changed;
+    bool renewed;     /* by tl_people_renew */
     bool overruled;   /* the file differs from what the debtor gave */
     uint32_t missing; /* the data is not here: the members entitled to it; else 0 */
 };
@@ -44,7 +47,8 @@ static void add_field(void *host, const struct tl_vault_text *text)
     struct person *person = host;
     const uint64_t mark = tl_fnv(TL_FNV_START, text->name);
 
-    if (person->fields.count == TL_VAULT_FIELDS_MAX)
+    person->renewed = person->renewed || text->name.len == 0;
+    if (text->name.len == 0 || person->fields.count == TL_VAULT_FIELDS_MAX)
         return;
     for (uint32_t i = 0; i < person->fields.count; i++)
         if (person->mark[i] == mark && tl_vault_text_has(person->fields, text->name))
@@ -58,7 +62,7 @@ static enum tl_status gather(struct tl_people *people, size_t from, bool repeats
 {
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
-    person->overruled = false;
+    person->overruled = person->renewed = false;
     person->missing = 0;
     return tl_people_each(people, from, repeats_too, add_field, person, why);
 }
@@ -89,6 +93,49 @@ static bool same_value(const struct stored *stored, const struct tl_vault_text *
         if (tl_bytes_eq(stored->text[i].name, text->name))
             return tl_bytes_eq(stored->text[i].value, text->value);
     return false;
+}
+
+static struct tl_bytes value_of(const struct stored *stored, struct tl_bytes name)
+{
+    for (size_t i = 0; i < stored->count; i++)
+        if (tl_bytes_eq(stored->text[i].name, name))
+            return stored->text[i].value;
+    return TL_BYTES_NONE;
+}
+
+/* The name or the customer number differs, and neither is the same. */
+static bool is_other_person(const struct stored *stored, struct tl_list fields)
+{
+    struct tl_vault_text text;
+    bool differs = false;
+
+    while (tl_list_next(&fields, &tl_vault_text_record, &text)) {
+        const struct tl_bytes known = value_of(stored, text.name);
+
+        if (known.len == 0 || (!tl_bytes_eq(text.name, tl_bytes_str("name")) &&
+                               !tl_bytes_eq(text.name, tl_bytes_str(TL_LABEL_CUSTOMER))))
+            continue;
+        if (tl_word_same(known, text.value))
+            return false;
+        differs = true;
+    }
+    return differs;
+}
+
+/* What stays is about the debt: its number, its creditor, and its entries' texts (TYPE.field). */
+static void forget_person(struct stored *stored)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < stored->count; i++) {
+        const struct tl_bytes name = stored->text[i].name;
+
+        if (tl_bytes_eq(name, tl_bytes_str(TL_LABEL_NUMBER)) ||
+            tl_bytes_eq(name, tl_bytes_str(TL_LABEL_CREDITOR)) ||
+            (name.len > 0 && memchr(name.ptr, '.', name.len) != NULL))
+            stored->text[kept++] = stored->text[i];
+    }
+    stored->count = kept;
 }
 
 /* What the ledger and the vault have of a page of cases. */
@@ -213,7 +260,9 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     if (status != TL_OK)
         return status;
     stored_read(&stored, now.fields);
-    if (tl_own_data_any(now.fields))
+    if (person->renewed && is_other_person(&stored, person->fields))
+        forget_person(&stored);
+    else if (tl_own_data_any(now.fields))
         drop_debtors_own(person, &stored);
     fields = person->fields;
     while (!person->changed && tl_list_next(&fields, &tl_vault_text_record, &text))
@@ -300,7 +349,7 @@ static enum tl_status send_case(struct sending *s, const struct kept *kept, size
     s->misses.overruled += s->person.overruled;
     if (status == TL_OK && s->person.missing != 0 && !s->holders.known)
         status = tl_holders_look(&s->holders, s->client, why);
-    if (status != TL_OK || !s->person.changed)
+    if (status != TL_OK || !s->person.changed || s->person.fields.count == 0)
         return status;
     if ((s->person.missing & s->holders.others & awaited) == 0) {
         s->put++;

@@ -9,6 +9,7 @@
 #include "known.h"
 #include "other_debtors.h"
 #include "people_behind.h"
+#include "reopened.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
@@ -113,10 +114,10 @@ static enum tl_status send_all(struct sending *sending, struct tl_import_result 
 static enum tl_status prepare(struct sending *sending, struct tl_why *why)
 {
     const struct tl_import_plan *plan = sending->plan;
-    enum tl_status status = TL_OK;
+    enum tl_status status = tl_reopened_look(sending->batch, plan->client, why);
 
     tl_other_debtors_drop(sending->batch);
-    if (plan->before_entries != NULL)
+    if (status == TL_OK && plan->before_entries != NULL)
         status = plan->before_entries(plan->host, why);
     if (status != TL_OK)
         return status;

@@ -6,10 +6,12 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/early.h"
+#include "counterparts.h"
 
 #include <string.h>
 
 #define CASES_PER_QUESTION 512u
+#define UNDO_ATTEMPTS      8u /* that are looked for */
 
 struct by_case {
     const struct tl_batch *batch;
@@ -29,26 +31,69 @@ static bool holds_ref(struct tl_bytes refs, const uint8_t ref[TL_CASE_REF_BYTES]
     return false;
 }
 
+/* The references that a member has on a case. */
+struct seen {
+    struct tl_bytes refs;
+    uint32_t member;
+};
+
+static bool has_seen(const struct seen *seen, uint16_t type, struct tl_bytes ext_ref)
+{
+    uint8_t ref[TL_CASE_REF_BYTES];
+
+    tl_case_ref(ref, seen->member, type, ext_ref);
+    return holds_ref(seen->refs, ref);
+}
+
+static bool is_undone(const struct seen *seen, uint16_t type, const struct tl_counterpart_refs *of)
+{
+    for (unsigned attempt = 0; attempt < UNDO_ATTEMPTS; attempt++) {
+        char ref[TL_EXT_REF_MAX + 16u];
+
+        (void)snprintf(ref, sizeof ref, "%s%u", of->undo, attempt);
+        if (has_seen(seen, tl_counterpart_type(type), tl_bytes_str(ref)))
+            return true;
+    }
+    return false;
+}
+
+/* An item that a counterpart has undone gets its next reference. */
+static bool is_known(struct tl_batch *batch, size_t index, const struct seen *seen)
+{
+    for (;;) {
+        struct tl_counterpart_refs refs;
+        struct tl_entry entry;
+
+        if (tl_record_decode(&tl_entry_record, &entry, tl_batch_entry(batch, index)) != TL_OK)
+            return false;
+        if (!has_seen(seen, entry.type, entry.ext_ref)) {
+            entry.ext_ref = tl_batch_other_ref(batch, index);
+            if (entry.ext_ref.len == 0 || !has_seen(seen, entry.type, entry.ext_ref))
+                return false;
+        }
+        if (tl_counterpart_type(entry.type) == 0)
+            return true;
+        refs = tl_counterpart_refs(&entry);
+        if (!is_undone(seen, entry.type, &refs) ||
+            !tl_batch_rename(batch, index, tl_bytes_str(refs.again)))
+            return true;
+    }
+}
+
 /* Marks the items [from, to) of one case that the case has seen. */
 static void mark_known(struct tl_batch *batch, const struct by_case *all, size_t from, size_t to,
                        struct tl_bytes refs, uint32_t member)
 {
     for (size_t i = from; i < to; i++) {
         struct tl_batch_item *item = &batch->item[all->index[i]];
-        const struct tl_bytes other = tl_batch_other_ref(batch, all->index[i]);
-        uint8_t ref[TL_CASE_REF_BYTES];
-        struct tl_entry entry;
 
-        if (item->known != 0 || tl_record_decode(&tl_entry_record, &entry,
-                                                 tl_batch_entry(batch, all->index[i])) != TL_OK)
+        if (item->known != 0)
             continue;
-        tl_case_ref(ref, member, entry.type, entry.ext_ref);
-        if (other.len > 0 && !holds_ref(refs, ref))
-            tl_case_ref(ref, member, entry.type, other);
-        if (holds_ref(refs, ref)) {
+        if (is_known(batch, all->index[i], &(struct seen){refs, member})) {
             item->known = TL_BATCH_ON_LEDGER;
             batch->known++;
         }
+        item->reopens = item->known == 0 && item->type == TL_ENTRY_AGREEMENT && refs.len > 0;
     }
 }
 

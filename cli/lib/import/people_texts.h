@@ -27,10 +27,13 @@ void tl_people_add(struct tl_people *people, const struct tl_id *case_id,
  * delivers the case, its copy is newer and this text is dropped. */
 void tl_people_repeat(struct tl_people *people, const struct tl_id *case_id,
                       const struct tl_vault_text *text);
-/* tl_people_free wipes them. */
+/* tl_people_renew says that the case may have another debtor now.  If its texts then name another
+ * person than the vault has, they replace that person.  It adds a text without a name. */
+void tl_people_renew(struct tl_people *people, const struct tl_id *case_id);
 /* tl_people_drop forgets all that was added for the cases of which `goes` says so. */
 void tl_people_drop(struct tl_people *people,
                     bool (*goes)(const void *host, const struct tl_id *id), const void *host);
+/* tl_people_free wipes them. */
 void tl_people_free(struct tl_people *people);
 
 /* tl_people_order brings the runs of each case together, after the last text.  tl_people_case_end

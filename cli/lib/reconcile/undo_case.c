@@ -5,14 +5,13 @@
 #include "base/today.h"
 #include "client/outcome.h"
 #include "client/requests.h"
+#include "import/counterparts.h"
 
 #include "tl/check.h"
 #include "tl/listing.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-#define UNDO_REF "undo/"
 
 /* An entry of the case.  Its body is decoded when it is needed. */
 struct past {
@@ -145,23 +144,27 @@ static union tl_body body_of(const struct past *past)
     return body;
 }
 
+static bool begins_with(struct tl_bytes ref, const char *start)
+{
+    return ref.len > strlen(start) && memcmp(ref.ptr, start, strlen(start)) == 0;
+}
+
 static bool is_reversal(const struct past *past)
 {
     const struct tl_bytes ref = past->entry.ext_ref;
 
-    return past->entry.type == TL_ENTRY_UNDO ||
-           (ref.len > strlen(UNDO_REF) && memcmp(ref.ptr, UNDO_REF, strlen(UNDO_REF)) == 0);
+    return past->entry.type == TL_ENTRY_UNDO || begins_with(ref, TL_UNDO_REF);
 }
 
 static bool reverses(const struct past *reversal, const struct past *past)
 {
     char ref[TL_EXT_REF_MAX];
-    const size_t len = (size_t)snprintf(ref, sizeof ref, UNDO_REF "%" PRIu64 "/", past->leaf);
     union tl_body body;
 
+    (void)snprintf(ref, sizeof ref, TL_UNDO_REF "%" PRIu64 "/", past->leaf);
     if (reversal->entry.type != TL_ENTRY_UNDO)
-        return reversal->entry.ext_ref.len > len &&
-               memcmp(reversal->entry.ext_ref.ptr, ref, len) == 0;
+        return begins_with(reversal->entry.ext_ref, ref) ||
+               begins_with(reversal->entry.ext_ref, tl_counterpart_refs(&past->entry).undo);
     body = body_of(reversal);
     return body.undo.about == past->entry.type &&
            tl_bytes_eq(body.undo.entry_ref, past->entry.ext_ref);
@@ -352,11 +355,16 @@ static void step_encode(struct tl_undo_step *step, const struct past *past,
 {
     uint8_t memory[1024];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
-    char ref[TL_EXT_REF_MAX];
+    char ref[TL_EXT_REF_MAX + 16u];
     struct tl_entry entry = {
         .type = reversal->type, .case_id = step->case_id, .value_date = tl_today()};
 
-    (void)snprintf(ref, sizeof ref, UNDO_REF "%" PRIu64 "/%" PRIu32, past->leaf, past->tries);
+    if (reversal->type == TL_ENTRY_UNDO)
+        (void)snprintf(ref, sizeof ref, TL_UNDO_REF "%" PRIu64 "/%" PRIu32, past->leaf,
+                       past->tries);
+    else
+        (void)snprintf(ref, sizeof ref, "%s%" PRIu32, tl_counterpart_refs(&past->entry).undo,
+                       past->tries);
     entry.ext_ref = tl_bytes_str(ref);
     TL_CHECK(tl_entry_encode(&buf, &entry, &reversal->body));
     step->entry = (uint8_t *)tl_mem_copy((const char *)memory, buf.len);
