@@ -106,7 +106,7 @@ def crash(clerk):
     """The records as they are if the winner dies after its entry, and a loser's label is there."""
     record(clerk, "INV-10", customer="C-10")
     (clerk.home / "a.csv").write_text("Invoice No,Customer No,Due Date,Open Balance\n" f"INV-10,C-11,{day(10)},1250.00\n")
-    clerk.run("reconcile", "a.csv", "--as-of", day(0), "--allow-closing", "--yes")
+    clerk.run("reconcile", "a.csv", "--as-of", day(0), "--allow-closing", "--allow-protected", "--yes")
     records = sqlite3.connect(f"{clerk.office['acme'].dir}/records/records.db", timeout=COMMAND_SECONDS)
     with records:
         records.execute("DELETE FROM list_single")

@@ -182,9 +182,12 @@ static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
                    "another list was recorded or undone meanwhile; reconcile this one again");
     tl_run_begin(&r->run);
     tl_list_terms_keep(r);
-    for (size_t i = 0; i < r->debts; i++)
-        if (tl_list_debt_is_named(&r->debt[i]))
-            tl_list_label_keep(r, &labeling, &r->debt[i]);
+    for (size_t i = 0; i < r->debts; i++) {
+        if (!tl_list_debt_is_named(&r->debt[i]))
+            continue;
+        tl_list_label_keep(r, &labeling, &r->debt[i]);
+        tl_list_reassigned_keep(r, &labeling, &r->debt[i]);
+    }
     return tl_records_commit(r->records->db, why);
 }
 

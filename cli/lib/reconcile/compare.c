@@ -5,22 +5,9 @@
 
 #include <string.h>
 
-static const char other_invoice[] = "another customer and date";
-
 bool tl_list_debt_differs(const struct tl_list_debt *debt)
 {
     return debt->difference.kind <= TL_CHANGE_CAUGHT_UP;
-}
-
-bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
-{
-    return debt->difference.protection != NULL && !debt->released;
-}
-
-bool tl_list_debt_is_named(const struct tl_list_debt *debt)
-{
-    return debt->item != NULL && !debt->kept && debt->difference.kind != TL_CHANGE_UNRECORDED &&
-           (debt->difference.protection != other_invoice || debt->released);
 }
 
 static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct tl_list_debt *debt)
@@ -47,8 +34,9 @@ static bool is_other_invoice(const struct tl_reconcile *r, const struct tl_list_
 {
     const struct tl_open_item *item = debt->item;
 
-    return item != NULL && debt->customer[0] != '\0' && item->issued_on != TL_DATE_NONE &&
-           item->issued_on != c->opened_on && item->due_on != debt->due_on &&
+    return item != NULL && (debt->customer[0] != '\0' || debt->erased) &&
+           item->issued_on != TL_DATE_NONE && item->issued_on != c->opened_on &&
+           item->due_on != debt->due_on &&
            !tl_word_same(tl_bytes_str(debt->customer),
                          tl_bytes_str(tl_list_customer_key(&r->list.customers[item->customer])));
 }
@@ -249,8 +237,10 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
     } else {
         by_listing(r, debt, c);
     }
-    if (d->kind < TL_CHANGE_CAUGHT_UP)
-        d->protection = is_other_invoice(r, debt, c) ? other_invoice : protection_of(c);
+    if (d->kind >= TL_CHANGE_CAUGHT_UP)
+        return;
+    d->foreign = is_other_invoice(r, debt, c);
+    d->protection = d->foreign ? "another customer and date" : protection_of(c);
 }
 
 static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
@@ -283,8 +273,10 @@ static void mark_new(struct tl_reconcile *r, struct tl_list_debt *debt)
 
 enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
 {
-    enum tl_status status = tl_list_overpaid_match(r, why);
+    enum tl_status status;
 
+    tl_list_currencies_find(r);
+    status = tl_list_overpaid_match(r, why);
     r->marks = 0;
     for (size_t i = 0; i < r->debts; i++) {
         if (r->debt[i].kept)
@@ -301,5 +293,6 @@ enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
         if (r->debt[i].difference.kind == TL_CHANGE_NEW)
             mark_new(r, &r->debt[i]);
     tl_list_marks_match(r);
+    tl_list_reassigned_find(r);
     return status;
 }

@@ -75,6 +75,16 @@ static struct tl_list_customer customer_from(const struct tl_reconcile *r,
                                      .address_hash = hash_of(r, address, parts_stated)};
 }
 
+bool tl_list_customer_is_known(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    const struct tl_open_customer *row = &r->list.customers[debt->item->customer];
+    const struct tl_stored_person *was = debt->lost ? &debt->given : &debt->stored;
+
+    return (row->name[0] != '\0' &&
+            was->name == hash_of(r, (const char *[]){debt->customer, row->name}, 2)) ||
+           (was->address != 0 && was->address == customer_from(r, row).address_hash);
+}
+
 static int by_key(const void *a, const void *b)
 {
     const struct tl_list_customer *x = a;
@@ -118,7 +128,7 @@ void tl_list_customers_find(struct tl_reconcile *r)
         struct tl_list_customer *customer = find(r, debt);
 
         if (customer == NULL || customer->key[0] == '\0' || debt->erased ||
-            strcmp(debt->customer, customer->key) != 0)
+            debt->stored.name == TL_NAME_FORMER || strcmp(debt->customer, customer->key) != 0)
             continue;
         if (debt->stored.address != 0 &&
             (customer->addressed == NULL ||
@@ -288,7 +298,7 @@ static void find_corrected(struct tl_reconcile *r)
         int64_t time_s;
 
         tl_hex(hex, tl_bytes(debt->id.b, TL_ID_BYTES));
-        if (customer == NULL || debt->erased || debt->lost ||
+        if (customer == NULL || debt->erased || debt->lost || debt->stored.name == TL_NAME_FORMER ||
             strcmp(debt->customer, customer->key) != 0 ||
             !tl_json_number(tl_json_get(times, hex), &time_s) ||
             time_s < newest[customer - r->customer])
@@ -314,7 +324,8 @@ static enum tl_status add_debtors_own(struct tl_reconcile *r, struct tl_people *
     struct tl_personal known;
     enum tl_status status;
 
-    if (from == NULL || debt->stored.name != 0 || debt->stored.address != 0)
+    if (from == NULL || (debt->stored.name != 0 && debt->stored.name != TL_NAME_FORMER) ||
+        debt->stored.address != 0)
         return TL_OK;
     status = tl_ask_vault_get(
         r->ws->client, &(struct tl_vault_query){from->id, tl_bytes_str("import")}, &known, why);
@@ -337,6 +348,8 @@ static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
                                       address_wanted(customer) == debt->given.address};
     enum tl_status status = TL_OK;
 
+    if (debt->stored.name == TL_NAME_FORMER)
+        tl_people_renew(people, &debt->id);
     if (name_is_due(customer, debt) && customer->named != NULL)
         status = add_known(r, &name, customer->named, as_name, why);
     if (name_is_due(customer, debt) && row->name[0] != '\0')

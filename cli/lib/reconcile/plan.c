@@ -308,6 +308,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     tl_list_receipts_warn(r);
     tl_list_zip_codes_warn(r);
     tl_list_moves_warn(r);
+    tl_list_reassigned_warn(r);
     tl_list_stops_find(r);
     return TL_OK;
 }
@@ -379,7 +380,8 @@ struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan)
         const struct tl_list_debt *debt = &plan->debt[i];
 
         counts.blocked += tl_list_debt_is_blocked(debt);
-        counts.changes += tl_list_debt_differs(debt) && !tl_list_debt_is_blocked(debt);
+        counts.changes += (tl_list_debt_differs(debt) || debt->difference.foreign) &&
+                          !tl_list_debt_is_blocked(debt);
         counts.people += tl_list_person_is_due(plan, debt);
     }
     for (size_t i = 0; i < plan->stops; i++)

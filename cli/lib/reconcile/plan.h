@@ -10,6 +10,7 @@
 #include "tl/reconcile.h"
 
 #define TL_JURISDICTION_TEXT 9u
+#define TL_LIST_CURRENCIES   1000u
 
 /* In the order in which they are shown. */
 enum tl_change_kind {
@@ -21,7 +22,8 @@ enum tl_change_kind {
     TL_CHANGE_LOWER,
     TL_CHANGE_HIGHER,
     TL_CHANGE_DUE_DATE,
-    TL_CHANGE_CAUGHT_UP, /* the list now shows what the ledger had */
+    TL_CHANGE_CAUGHT_UP,  /* the list now shows what the ledger had */
+    TL_CHANGE_REASSIGNED, /* only its customer or source differs */
     TL_CHANGE_UNRECORDED,
     TL_CHANGE_NONE,
     TL_CHANGE_NEWER,  /* opened after the list's day */
@@ -52,8 +54,12 @@ struct tl_difference {
     bool charge_off;
     bool reopens; /* a payment that no list has shown is owed again */
     bool forgets; /* a refund or reversal that no list has shown no longer counts */
+    bool foreign; /* the row may be about another debt */
     bool news;    /* of an unrecorded row: it differs from the list before */
 };
+
+/* In place of a name's hash, which is odd: the vault may still have the debt's former customer. */
+#define TL_NAME_FORMER 2
 
 /* Keyed hashes of what the vault was last given; 0: nothing. */
 struct tl_stored_person {
@@ -89,6 +95,7 @@ struct tl_list_debt {
     const struct tl_open_item *item;     /* its row, or NULL */
     const struct tl_open_closed *closed; /* or the row that shows it as closed */
     bool ambiguous;                      /* another case has its number */
+    bool reassigned;                     /* its row has another customer */
     bool kept;          /* its row is credit that stays on the debts that were overpaid */
     int64_t kept_minor; /* of such a debt: its part of that row, below zero */
     struct tl_difference difference;
@@ -169,7 +176,8 @@ struct tl_reconcile {
     int32_t before_on; /* of the newest that is another file; or none */
     int64_t last_run;
 
-    struct tl_list_debt *debt; /* by id */
+    bool has_currency[TL_LIST_CURRENCIES]; /* by number */
+    struct tl_list_debt *debt;             /* by id */
     size_t debts;
     size_t debt_cap;
     struct tl_list_customer *customer; /* by key */
@@ -238,6 +246,8 @@ void tl_list_customers_find(struct tl_reconcile *r);
 /* NULL: the debt's customer is not on the list. */
 const struct tl_list_customer *tl_list_customer_of(const struct tl_reconcile *r,
                                                    const struct tl_list_debt *debt);
+/* The row's customer has the name, or the address, that the debt was given under another key. */
+bool tl_list_customer_is_known(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 void tl_list_moves_warn(const struct tl_reconcile *r);
 TL_MUST_USE enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why);
@@ -251,12 +261,22 @@ TL_MUST_USE enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_w
 TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);
 /* It has entries to send, which may wait for consent. */
 bool tl_list_debt_differs(const struct tl_list_debt *debt);
+
+/* reassigned.c */
+/* After the comparison.  It blocks the rows that take a debt from another customer or source. */
+void tl_list_reassigned_find(struct tl_reconcile *r);
+void tl_list_reassigned_warn(const struct tl_reconcile *r);
+/* After tl_list_label_keep, in its transaction. */
+struct tl_labeling;
+void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+                             struct tl_list_debt *debt);
+
+/* scope.c */
+void tl_list_currencies_find(struct tl_reconcile *r);
+bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
-
-/* scope.c */
-bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 /* It came too late for the list. */
 bool tl_list_debt_is_newer(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                            const struct tl_case *c);
@@ -280,7 +300,6 @@ const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct
 void tl_list_receipts_warn(const struct tl_reconcile *r);
 
 /* apply.c */
-struct tl_labeling;
 void tl_list_label_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
                         const struct tl_list_debt *debt);
 /* tl_list_entries_send makes the plan's entries and sends them, outside any run. */

@@ -1,17 +1,24 @@
 /* Decides which debts a list speaks for. */
 #include "plan.h"
 
+/* The source's currency is only a default: a list that states others does not speak for it. */
+void tl_list_currencies_find(struct tl_reconcile *r)
+{
+    if (r->list.item_count == 0)
+        r->has_currency[r->terms.currency % TL_LIST_CURRENCIES] = true;
+    for (size_t i = 0; i < r->list.item_count; i++)
+        r->has_currency[r->list.items[i].currency % TL_LIST_CURRENCIES] = true;
+}
+
 /* An imported debt that no list has named may be a loan or a fine, which lists never show. */
 bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    bool has_currency = debt->currency == r->terms.currency;
+    const bool has_currency = r->has_currency[debt->currency % TL_LIST_CURRENCIES];
 
     if (debt->item != NULL)
         return true;
     if (!debt->exists || debt->source != NULL || debt->ambiguous)
         return false;
-    if (r->list.item_count > 0)
-        has_currency = has_currency || debt->currency == r->list.items[0].currency;
     return debt->listed || debt->closed != NULL || (debt->has_terms && has_currency);
 }
 
@@ -34,4 +41,15 @@ bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_deb
            !tl_list_debt_is_newer(r, debt, c) &&
            (debt->closed == NULL ||
             (debt->closed->reason != TL_SKIP_VOID && debt->closed->reason != TL_SKIP_WRITTEN_OFF));
+}
+
+bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
+{
+    return debt->difference.protection != NULL && !debt->released;
+}
+
+bool tl_list_debt_is_named(const struct tl_list_debt *debt)
+{
+    return debt->item != NULL && !debt->kept && debt->difference.kind != TL_CHANGE_UNRECORDED &&
+           (!debt->difference.foreign || debt->released);
 }

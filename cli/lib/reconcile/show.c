@@ -104,6 +104,7 @@ static const char *const words[STEPS] = {[TL_CHANGE_NEW] = "new",
                                          [TL_CHANGE_HIGHER] = "higher",
                                          [TL_CHANGE_DUE_DATE] = "due date",
                                          [TL_CHANGE_CAUGHT_UP] = "caught up",
+                                         [TL_CHANGE_REASSIGNED] = "reassigned",
                                          [TL_CHANGE_UNRECORDED] = "not recorded",
                                          [BLOCKED] = "blocked",
                                          [NEWER] = "newer than the list",
@@ -339,7 +340,7 @@ static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)
         step_add(b, d->kind, listed - d->net_minor + d->ahead_minor + d->own_minor, true);
     else if (tl_list_debt_is_blocked(debt))
         step_add(b, BLOCKED, d->change_minor, true);
-    else if (d->kind != TL_CHANGE_NONE)
+    else if (d->kind != TL_CHANGE_NONE && d->kind != TL_CHANGE_REASSIGNED)
         step_add(b, debt->fault != NULL ? TL_CHANGE_UNRECORDED : d->kind, d->change_minor, true);
 }
 

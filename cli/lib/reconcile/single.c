@@ -50,6 +50,7 @@ static enum tl_status label_final(struct tl_reconcile *r, struct tl_list_debt *d
     debt->number[0] = '\0'; /* what the plan read of the label may be outdated */
     tl_labels_begin(&labeling, r->records);
     tl_list_label_keep(r, &labeling, debt);
+    tl_list_reassigned_keep(r, &labeling, debt);
     if (opener)
         single_keep(r, debt);
     return tl_records_commit(r->records->db, why);
@@ -71,8 +72,8 @@ enum tl_status tl_list_single_finish(struct tl_reconcile *r, struct tl_list_debt
 {
     const struct tl_list_customer *customer = tl_list_customer_of(r, debt);
     const bool opener = opened || debt->unfinished;
-    const bool lacking =
-        debt->stored.name == 0 || (debt->stored.address == 0 && customer->address_hash != 0);
+    const bool lacking = debt->stored.name == 0 || debt->stored.name == TL_NAME_FORMER ||
+                         (debt->stored.address == 0 && customer->address_hash != 0);
     enum tl_status status;
 
     if (!opener && (!lacking || !debt->open || debt->erased))

@@ -1,0 +1,95 @@
+/* Finds the rows that give a known number to another customer, or take it from another source.
+ *
+ * The invoice may have been billed again, or the customer renamed.  A list does not say which, and
+ * the old customer's address must not get the new one's reminders, so a person decides. */
+#include "plan.h"
+
+#include "base/tell.h"
+#include "base/words.h"
+#include "records/labels.h"
+
+static bool is_same(const char *a, const char *b)
+{
+    return tl_word_same(tl_bytes_str(a), tl_bytes_str(b));
+}
+
+static bool has_other_customer(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    const struct tl_open_customer *row = &r->list.customers[debt->item->customer];
+    const char *key = tl_list_customer_key(row);
+
+    if (debt->number[0] == '\0' || key[0] == '\0' || is_same(debt->customer, key) ||
+        tl_list_customer_is_known(r, debt))
+        return false;
+    if (debt->difference.kind == TL_CHANGE_NEW)
+        return true;
+    /* Of an imported debt, only the customer number is known here. */
+    return debt->customer[0] != '\0' && !is_same(debt->customer, row->name) &&
+           (debt->stored.name != 0 || debt->lost || row->number[0] != '\0');
+}
+
+/* A case that was imported without a source keeps its id in the source that it joins.  So a list
+ * without a source still leads its number there. */
+static bool has_other_source(const struct tl_list_debt *debt)
+{
+    return debt->source != NULL && debt->source[0] != '\0';
+}
+
+void tl_list_reassigned_find(struct tl_reconcile *r)
+{
+    for (size_t i = 0; i < r->debts; i++) {
+        struct tl_list_debt *debt = &r->debt[i];
+        struct tl_difference *d = &debt->difference;
+
+        if (debt->item == NULL || (r->single && d->kind != TL_CHANGE_NEW))
+            continue;
+        debt->reassigned = has_other_customer(r, debt);
+        if (d->kind == TL_CHANGE_NEW || d->kind == TL_CHANGE_UNRECORDED || debt->kept ||
+            (!debt->reassigned && !has_other_source(debt)))
+            continue;
+        if (!d->foreign)
+            d->protection = has_other_source(debt) ? "another source has it" : "another customer";
+        d->foreign = true;
+        if (d->kind == TL_CHANGE_NONE)
+            d->kind = TL_CHANGE_REASSIGNED;
+    }
+}
+
+void tl_list_reassigned_warn(const struct tl_reconcile *r)
+{
+    const char *first = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < r->debts; i++)
+        if (r->debt[i].reassigned && r->debt[i].difference.foreign && count++ == 0)
+            first = r->debt[i].number;
+    if (count > 0)
+        tl_warn(tl_workspace_listener(r->ws), NULL,
+                "invoices that the list has under another customer: %zu, such as '%s'; allowing "
+                "them removes the old customer's details; if only the name changed, add a file of "
+                "customers with the same address",
+                count, first);
+}
+
+/* The label changes before the vault does, so the records must say what is left after a crash. */
+void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_labeling *labeling,
+                             struct tl_list_debt *debt)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell id = tl_cell_case(hex, &debt->id);
+
+    if (has_other_source(debt)) {
+        tl_db_put(
+            r->records->db, "UPDATE label SET source = ?, place = ? WHERE case_id = ?",
+            (struct tl_cell[]){tl_cell_text(r->run.source), tl_cell_int(++labeling->place), id}, 3);
+        r->ws->labeled = true;
+    }
+    if (!debt->reassigned)
+        return;
+    debt->stored = (struct tl_stored_person){.name = TL_NAME_FORMER};
+    debt->given = (struct tl_stored_person){0};
+    tl_db_put(r->records->db,
+              "UPDATE list_case SET name_hash = ?, address_hash = 0, address_run = 0"
+              " WHERE case_id = ?",
+              (struct tl_cell[]){tl_cell_int(TL_NAME_FORMER), id}, 2);
+}
