@@ -77,10 +77,6 @@ def automatic_payments(m, portal):
     review(13, "/plan/change").has("to your card will follow", "at most $104.00")
     m.tally("plan", "end", "INV-12")
     review(12).has("do not cover").lacks("will follow")
-    m.tally("plan", "choose", "INV-12", "104", "--first", "2070-06-06")
-    notice, = (text_of(one) for one in m.send() if "ap12@" in one.recipients[0] and "June 6" in text_of(one))
-    same("automatically" in notice, False, f"a notice promises a debit under an ended authorization: {notice}")
-    m.tally("plan", "end", "INV-12")
     m.tally("submit", "AUTOPAY_AUTHORISE", "--case", "INV-12", "--set", "amount_minor=10400", "--set", "first_on=2070-06-10",
             "--date", "2070-06-02")
     case = m.ask("case", "show", "INV-12")["case"]
@@ -96,8 +92,18 @@ def credit(m, portal):
     menu.submit("Review this plan", plan="6", date="2070-06-12").has("a credit of $300.00")
 
 
+def notices(m, portal):
+    """Only an authorization that still takes the payment lets the debtor send nothing."""
+    m.tally("plan", "end", "INV-13")
+    for number in (12, 13):
+        m.tally("plan", "choose", f"INV-{number}", "104", "--first", "2070-06-06")
+    m.morning(1)
+    texts = {one.recipients[0].split("@")[0]: text_of(one) for one in m.send()}
+    same(["automatically" in texts[name] for name in ("ap12", "ap13")], [True, False], f"promises of a debit in {texts}")
+
+
 def a_payment_that_never_came(m, portal):
-    for day in (0, 9):
+    for day in (1, 10):
         m.morning(day, 11)
         m.write(6, "I sent a check yesterday")
         m.send()
@@ -105,7 +111,7 @@ def a_payment_that_never_came(m, portal):
 
 
 STEPS = (undo_keeps_what_a_later_request_needs, each_dispute_has_a_receipt, promises_that_the_portal_would_not_take, references,
-         automatic_payments, credit, a_payment_that_never_came)
+         automatic_payments, credit, notices, a_payment_that_never_came)
 
 
 def second_words(build, rng):
