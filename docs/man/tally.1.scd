@@ -594,7 +594,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally card close* ID
 	Record that you have dealt with a card payment's note.
 
-	Money that waits is then never posted. First record it with tally pay, or pass it on to the debt's owner.
+	Money that waits is then never posted, so first record it with tally pay, or pass it on to the debt's owner.
+	If the note is about something else, such as a chargeback, a disputed share goes on waiting.
 
 ## CREDIT AND LINKS OF CUSTOMERS
 

@@ -29,7 +29,8 @@ static const struct tl_opt options[] = {
     {"allow-totals", NULL, "accept a list that disagrees with its own totals"},
     {"allow-duplicates", NULL, "open invoices that another source has too"},
     {"allow-protected", NULL,
-     "also change debts that are placed, disputed, in court or carry our own charges"},
+     "also change debts that are placed, disputed, in court, under another customer or source, or "
+     "carry our own charges"},
     TL_BOOK_OPTIONS,
     TL_OPT_END};
 

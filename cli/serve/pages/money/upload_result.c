@@ -11,10 +11,10 @@ static const char *const words[] = {
     /* of a list */
     "new", "New", "gone", "No longer open", "marked paid", "Marked paid", "void", "Void",
     "written off", "Written off", "lower", "Lower", "higher", "Higher", "due date", "New due date",
-    "caught up", "Already recorded", "not recorded", "Cannot be recorded", "blocked", "Blocked",
-    "newer than the list", "Newer than the list", "not on the list yet", "Not on the list yet",
-    "only on the ledger", "Your own fees and interest", "ledger", "Open before", "list",
-    "Total of the list",
+    "caught up", "Already recorded", "reassigned", "Another customer", "not recorded",
+    "Cannot be recorded", "blocked", "Blocked", "newer than the list", "Newer than the list",
+    "not on the list yet", "Not on the list yet", "only on the ledger",
+    "Your own fees and interest", "ledger", "Open before", "list", "Total of the list",
     /* of a bank file */
     "posted", "Matched", "waiting", "Needs a person", "aside", "Set aside", "recorded",
     "Known already", TL_UPLOAD_PROBLEMS, "Exceptions", NULL};
