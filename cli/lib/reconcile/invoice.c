@@ -212,6 +212,9 @@ static bool record(struct invoicing *v)
     struct tl_acting *a = &v->a;
     bool opened = false;
 
+    /* Another program may have opened the case between the plan's reads of labels and of cases. */
+    if (a->status == TL_OK && !is_new(v) && !v->debt->exists)
+        plan(v);
     if (is_new(v)) {
         a->status = tl_list_single_open(v->r, v->debt, &opened, a->why);
         if (a->status == TL_OK && !opened)
