@@ -3,7 +3,7 @@ from consortium import wait_until
 from office import ERASABLE
 from one_member import written
 from privacy import person_at
-from receivables import case, changes, creditor, invoices, net, reconcile, same, tally
+from receivables import ago, case, changes, creditor, invoices, net, net_of, reconcile, same, tally
 
 HEAD = "Number,Customer,Date,Due Date,Open Balance,Street,City,State,ZIP,Email\n"
 ALDER = "{},{},2020-01-15,2020-02-15,10.00,1 Elm St,Austin,TX,78701,ap@alder.example\n"
@@ -103,6 +103,24 @@ def erased(node):
     same([row["blocked"] for row in result["changes"]], [True], "the number of an erased debtor")
 
 
+def voided(node):
+    """What was paid on a voided invoice counts once when lists show it as credit, also just after its refund."""
+    def credit():
+        return sum(net_of(found) for found in node.ask("query") if found.get("customer") == "Vine")
+
+    other = invoices({"V2": 50}, "Willow")
+    row = invoices({"V-CM": -400}, "Vine")
+    reconcile(node, invoices({"V1": 1000}, "Vine") + other, 30, "--yes", source="v")
+    node.run("pay", "V1", "400", date=ago(29))
+    node.run("void", "V1", date=ago(28))
+    reconcile(node, row + other, 15, "--yes", source="v")
+    same(credit(), -40000, "the credit after the list shows it")
+    same("ended with credit" in reconcile(node, other, 14, "--yes", source="v")["said"], True, "a warning when the list lacks it")
+    node.run("customer", "refund", "Vine", "400", date=ago(13))
+    reconcile(node, row + other, 12, "--yes", source="v")
+    same(credit(), 0, "the credit after its refund")
+
+
 def reused_numbers(build, rng):
     with creditor(build, ERASABLE) as node:
         billed_again(node)
@@ -111,3 +129,4 @@ def reused_numbers(build, rng):
         other_currency(node)
         other_source(node)
         erased(node)
+        voided(node)

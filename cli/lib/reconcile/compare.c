@@ -207,7 +207,7 @@ static const char *end_of(const struct tl_reconcile *r, const struct tl_case *c)
 /* The ledger's figure stands, and the row cannot change it. */
 static void as_unrecorded(struct tl_list_debt *debt, const char *note, bool news)
 {
-    debt->difference.own_minor = debt->difference.net_minor;
+    debt->difference.own_minor = debt->difference.net_minor - debt->kept_minor;
     if (debt->item == NULL)
         return;
     debt->difference.kind = TL_CHANGE_UNRECORDED;
@@ -227,6 +227,8 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
     } else if (c->owner != r->self || !tl_listing_follows(c)) {
         as_unrecorded(debt, end_of(r, c),
                       tl_listing_plan(c, r->run.list_on, row_of(r, debt)).what == TL_LISTING_ENDED);
+        d->ended_credit = d->net_minor < 0 && debt->kept_minor == 0 && r->terms.with_credits &&
+                          c->stage_on <= row_of(r, debt).complete_on;
     } else if (debt->closed != NULL && debt->closed->reason == TL_SKIP_VOID &&
                tl_case_balance(c) > 0 && c->stage != TL_STAGE_UNCOLLECTIBLE) {
         d->kind = TL_CHANGE_VOID;

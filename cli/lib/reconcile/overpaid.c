@@ -5,6 +5,7 @@
 #include "plan.h"
 
 #include "base/mem.h"
+#include "records/labels.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -33,6 +34,29 @@ static bool explains(const struct tl_reconcile *r, const struct tl_case *c, int6
     return plan.what != TL_LISTING_TOO_OLD && plan.change_minor == 0;
 }
 
+/* A void leaves what was paid as credit.  Such a debt keeps no movements, so the reporting database
+ * gives the refunds that the list may lack. */
+static void take_ended(struct tl_reconcile *r, struct tl_list_credit credit,
+                       const struct tl_case *c)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id),
+                                    tl_cell_int(r->as_of - (int32_t)r->terms.lag_days)};
+    const int64_t net = tl_case_net(c);
+    const int64_t refunded =
+        tl_db_number(r->book->db,
+                     "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM posting WHERE"
+                     " case_id = ? AND day > ? AND kind = 'refund'",
+                     cells, 2, 0);
+
+    if (net < 0)
+        credit.minor[credit.amounts++] = net;
+    if (refunded > 0 && net <= 0)
+        credit.minor[credit.amounts++] = net - refunded;
+    if (credit.amounts > 0)
+        keep(r, credit);
+}
+
 /* The list may have the debt's credit as it is now, or as it was before its last movements. */
 static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
@@ -41,7 +65,11 @@ static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const s
     struct tl_listing listing;
     int64_t net = tl_case_net(c);
 
-    if (debt->customer[0] == '\0' || !tl_list_debt_is_gone(r, debt, c))
+    if (debt->customer[0] == '\0')
+        return;
+    if (!tl_listing_follows(c) && debt->item == NULL && tl_list_debt_in_scope(r, debt))
+        take_ended(r, credit, c);
+    if (!tl_list_debt_is_gone(r, debt, c))
         return;
     tl_listing_read(&listing, c);
     for (uint32_t i = listing.movements + 1u; i-- > 0;) {

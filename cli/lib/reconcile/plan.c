@@ -232,12 +232,17 @@ static void warn_of_rows(const struct tl_reconcile *r)
                     "a list shows the payment",
                     r->debt[i].number);
         if (d->forgets)
-            tl_warn(
-                listener, NULL,
-                "'%s' has a refund or a returned payment that is on no list after %u days, so "
-                "the list's amount counts again; enter it in the accounting system unless it is "
-                "there with a payment that replaced it, and do not refund it twice",
-                r->debt[i].number, (unsigned)r->terms.lag_days);
+            tl_warn(listener, NULL,
+                    "'%s' has a refund, a returned payment or a charge that is on no list after %u "
+                    "days, so the list's amount counts again; enter it in the accounting system "
+                    "unless it is "
+                    "there with a payment that replaced it, and do not refund it twice",
+                    r->debt[i].number, (unsigned)r->terms.lag_days);
+        if (d->ended_credit)
+            tl_warn(listener, NULL,
+                    "'%s' has ended with credit that this list does not show, and a list cannot "
+                    "move it; if it was applied or refunded, record that, or it counts twice",
+                    r->debt[i].number);
         if (d->stray_credit)
             tl_warn(listener, NULL,
                     "credit '%s' of '%s' is on no list after %u days; it stays, because these "

@@ -48,6 +48,7 @@ struct tl_difference {
     bool in_doubt;       /* the list lacks a movement, and has another decrease for the customer */
     bool may_be_applied; /* a credit that fell, while the customer's other debts did too */
     bool may_hide;       /* what is taken for its payment may be credit that the list has applied */
+    bool ended_credit;   /* credit on a debt that lists do not move, and that this one lacks */
     bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
     bool holds_credit;   /* it never was a debt, or the last list had its overpayment */
     bool due_moves;
