@@ -102,7 +102,10 @@ def authorizations(build):
         sent = o.collect("06-09", {"INV-2002": 11000, "INV-2003": 12000}, {"INV-2004": "may pay this debt off"})
         expect(sent["INV-2003"].name == "Di Eaton", f"the holder of her own new account: {sent['INV-2003']}")
         o.go("06-12")
+        o.bank(statement("2070-06-11", ("ACH RETURN", -11000)))
         o.bank(returns(o.today, (sent["INV-2002"], "R01")))
+        same([row["date"] for row in o.tally("customer", "statement", "INV-2002")["lines"] if row["kind"] == "returned_payment"],
+             ["2070-06-11"], "the day of a return that a later file explains")
         o.tally("plan", "end", "INV-2002")
         o.collect("06-16", {"INV-2003": 12000}, {"INV-2002": "plan was ended"})
 

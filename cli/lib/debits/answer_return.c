@@ -85,10 +85,20 @@ static void note_return(struct tl_answering *a, const struct tl_debit *debit, co
     warn_of(a, debit, code);
 }
 
-static void note_charged(struct tl_answering *a, const struct tl_debit *debit, const char *entry)
+/* A return file may be made days after the bank took the money.  The earlier day counts, unless the
+ * ledger has the reversal already. */
+static void note_charged(struct tl_answering *a, const struct tl_debit *debit,
+                         const struct tl_bank_line *line, const char *entry)
 {
+    const struct tl_cell day = tl_cell_int(line->booked_on);
+    const struct tl_cell id = tl_cell_text(debit->id);
+
     tl_db_put(a->d.db, "UPDATE debit SET charged = ? WHERE id = ?",
-              (const struct tl_cell[]){tl_cell_text(entry), tl_cell_text(debit->id)}, 2);
+              (const struct tl_cell[]){tl_cell_text(entry), id}, 2);
+    tl_db_put(a->d.db,
+              "UPDATE debit SET returned_on = ? WHERE id = ? AND returned_on > ? AND synced <>"
+              " version",
+              (const struct tl_cell[]){day, id, day}, 3);
 }
 
 void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
@@ -99,7 +109,7 @@ void tl_debit_returned_by(struct tl_answering *a, const struct tl_debit *debit,
     code_of(code, line);
     note_return(a, debit, code, line->booked_on);
     if (entry != NULL && debit->charged[0] == '\0')
-        note_charged(a, debit, entry);
+        note_charged(a, debit, line, entry);
 }
 
 bool tl_debit_returned_only_by(const struct tl_debit *debit, const struct tl_bank_line *line,
@@ -290,7 +300,7 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
     bool fits = a->nameless && sum_of(&list, day) == -line->amount_minor;
 
     if (one != NULL) {
-        note_charged(a, one, entry);
+        note_charged(a, one, line, entry);
         tl_mem_free(list.item);
         return TL_TAKEN(is_known_return);
     }
@@ -300,7 +310,7 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
     }
     for (size_t i = 0; i < list.count && fits; i++)
         if (day == TL_DATE_NONE || list.item[i].returned_on == day)
-            note_charged(a, &list.item[i], entry);
+            note_charged(a, &list.item[i], line, entry);
     tl_mem_free(list.item);
     return fits ? TL_TAKEN("it is the sum of returned debits, which are reversed one by one")
                 : TL_NO_ANSWER;
