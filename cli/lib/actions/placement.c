@@ -139,6 +139,18 @@ static void keep_notice(struct tl_acting *a, struct tl_act_step step)
     tl_act_add(a, step, NULL);
 }
 
+static void plan_debt(struct tl_acting *a, struct tl_act_step step, enum tl_placement_step what,
+                      const union tl_body *body)
+{
+    const bool fit = fits(a, &a->debt[step.debt], what);
+
+    if (fit && what == TL_PLACE_ANNOUNCE && a->status == TL_OK &&
+        a->debt[step.debt].c.recall_notice_on != TL_DATE_NONE)
+        keep_notice(a, step);
+    else if (fit || tl_act_has_ref(a, step.debt, step.type, a->ref))
+        tl_act_add(a, step, body);
+}
+
 enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
@@ -155,21 +167,14 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
         body.offer = (struct tl_body_offer){tl_bytes_str(request->agency),
                                             request->terms != NULL ? tl_bytes_str(request->terms)
                                                                    : TL_BYTES_NONE};
+    if (request->step == TL_PLACE_RETURN)
+        body.returned = (struct tl_body_return){(uint8_t)request->reason};
     find_debts(&a, ws, request, why);
     if (a.status == TL_OK && request->step == TL_PLACE_OFFER)
         check_terms(&a, request);
     tl_act_name(&a, "placement", step.type);
-    for (; step.debt < a.debts; step.debt++) {
-        const struct tl_body_return returned = {(uint8_t)request->reason};
-        const bool fit = fits(&a, &a.debt[step.debt], request->step);
-
-        if (fit && request->step == TL_PLACE_ANNOUNCE && a.status == TL_OK &&
-            a.debt[step.debt].c.recall_notice_on != TL_DATE_NONE)
-            keep_notice(&a, step);
-        else if (fit || tl_act_has_ref(&a, step.debt, step.type, a.ref))
-            tl_act_add(&a, step,
-                       request->step == TL_PLACE_RETURN ? (const void *)&returned : &body);
-    }
+    for (; step.debt < a.debts; step.debt++)
+        plan_debt(&a, step, request->step, &body);
     if (a.steps == 0 && request->all)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "no debt is offered to you");
     if (a.steps == 0 && !request->all)

@@ -136,6 +136,15 @@ static void repeat_end(struct ending e, struct tl_act_step step)
     tl_act_add(e.a, step, NULL);
 }
 
+/* "In full" cancels the whole debt, also where only a part was disputed.  Gives the amount. */
+static int64_t uphold(struct tl_body_resolution *body, const struct tl_open_dispute *dispute,
+                      int64_t amount)
+{
+    body->corrected_minor = amount != 0 ? amount : dispute->disputed_minor;
+    body->outcome = body->corrected_minor != 0 ? TL_OUTCOME_UPHELD_PART : TL_OUTCOME_UPHELD_FULL;
+    return body->corrected_minor;
+}
+
 enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_end_request *request,
                               struct tl_sink *sink, struct tl_why *why)
 {
@@ -168,12 +177,8 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
         if (!dispute_meant(&a, step.debt, request->dispute, &dispute))
             continue;
         check_end_date(&a, &dispute);
-        /* "In full" cancels the whole debt, also where only a part was disputed. */
-        if (upheld) {
-            step.amount_minor = body.corrected_minor =
-                amount != 0 ? amount : dispute.disputed_minor;
-            body.outcome = step.amount_minor != 0 ? TL_OUTCOME_UPHELD_PART : TL_OUTCOME_UPHELD_FULL;
-        }
+        if (upheld)
+            step.amount_minor = uphold(&body, &dispute, amount);
         tl_act_add(&a, step, &body);
     }
     if (a.steps == 0)

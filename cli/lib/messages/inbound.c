@@ -465,7 +465,7 @@ enum tl_status tl_replies_assign(struct tl_workspace *ws, struct tl_records *rec
                "IS NULL AND i.customer = '' AND a.case_id <> ''",
                NULL, 0, &(struct tl_db_visitor){take_unassigned, found});
     status = tl_json_count(found) > 0 ? tl_workspace_book(ws, &book, why) : TL_OK;
-    for (size_t i = 0; i < tl_json_count(found) && status == TL_OK; i += 2) {
+    for (size_t i = 0; book != NULL && i < tl_json_count(found) && status == TL_OK; i += 2) {
         assign(records, book, tl_json_chars(tl_json_at(found, i)),
                tl_json_chars(tl_json_at(found, i + 1u)));
         status = tl_db_status(book->db, why);
