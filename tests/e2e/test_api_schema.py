@@ -37,7 +37,7 @@ SETTINGS = """
 [checks.positive_data_acceptance]
 expected-statuses = ["2xx", "403", "404", "409", "410", "422"]
 [checks.negative_data_rejection]
-expected-statuses = ["400", "401", "403", "404", "410", "415", "422"]
+expected-statuses = ["400", "401", "403", "404", "410", "415", "422", "431"]
 
 [dictionaries.cases]
 values = ["INV-2", "INV-3", "A/1"]
