@@ -257,7 +257,7 @@ static bool is_named(struct tl_acting *a, const struct tl_credit_use_request *re
     return false;
 }
 
-/* The steps so far are a repeat's.  It is none if the credit went to other invoices then. */
+/* A repeated reference must name the invoices that got the credit the first time. */
 static void check_same_invoices(struct tl_acting *a, const struct tl_credit_use_request *request)
 {
     for (size_t i = 0; request->invoice_count > 0 && i < a->steps; i++)

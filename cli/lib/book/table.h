@@ -61,7 +61,7 @@ struct tl_table {
     "case_id IN (SELECT case_id FROM case_pending WHERE task = 0 AND case_id BETWEEN ? AND ?)"
 
 /* A condition on the row `d` of the table `day`: it is not of an agreement that was undone and
- * then made anew.  The table `charge` has only the present agreement. */
+ * then made again.  The table `charge` has only the present agreement. */
 #define TL_BOOK_OF_THIS_DEBT(d)                                                                    \
     "NOT EXISTS (SELECT 1 FROM charge h CROSS JOIN leaf g WHERE h.case_id = " d ".case_id AND"     \
     " h.leaf > " d ".leaf AND g.leaf = h.leaf AND g.type = 'AGREEMENT')"

@@ -33,7 +33,7 @@ static bool side_numbers_all(const struct tl_metro2_export *export)
 }
 
 /* Under another number a report opens a second tradeline, and a deletion misses the first.  A
- * previous file also lacks an account that it skipped, so that alone is no sign. */
+ * previous file also lacks an account that it skipped, so that alone proves nothing. */
 static void skip_renumbered(struct tl_metro2_export *export)
 {
     const bool dropped = tl_metro2_dropped(export) > 0;
