@@ -134,7 +134,7 @@ static void read_plan(struct tl_autopay *out, const struct tl_arranged *plan)
     }
 }
 
-static void show(struct tl_carding *k, const struct tl_autopay_request *request, bool anew,
+static void show(struct tl_carding *k, const struct tl_autopay_request *request, bool again,
                  const struct tl_autopay_debt *debt, struct tl_autopay *out)
 {
     struct tl_mandate m;
@@ -147,7 +147,7 @@ static void show(struct tl_carding *k, const struct tl_autopay_request *request,
         tl_autopay_words(out, request);
     if (debt->authorized && debt->mandate[0] == '\0')
         out->state = TL_AUTOPAY_BY_BANK;
-    if (!anew && debt->authorized && tl_mandate_load(k, debt->mandate, &m) &&
+    if (!again && debt->authorized && tl_mandate_load(k, debt->mandate, &m) &&
         m.state == TL_MANDATE_ACTIVE && !tl_mandate_is_outlived(&m, debt)) {
         out->state = TL_AUTOPAY_BY_CARD;
         out->too_low = out->most_minor > m.most_minor;
