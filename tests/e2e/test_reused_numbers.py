@@ -3,7 +3,18 @@ from consortium import wait_until
 from office import ERASABLE
 from one_member import written
 from privacy import person_at
-from receivables import ago, case, changes, creditor, invoices, net, net_of, reconcile, same, tally
+from receivables import (
+    ago,
+    case,
+    changes,
+    creditor,
+    invoices,
+    net,
+    net_of,
+    reconcile,
+    same,
+    tally,
+)
 
 HEAD = "Number,Customer,Date,Due Date,Open Balance,Street,City,State,ZIP,Email\n"
 ALDER = "{},{},2020-01-15,2020-02-15,10.00,1 Elm St,Austin,TX,78701,ap@alder.example\n"
