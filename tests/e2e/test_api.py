@@ -149,11 +149,12 @@ def events(api):
     api.post("/v1/entries", 207, **entry | {"case": "0" * 31 + "7"})
     for ref, payment, status in (("E-2", "E-0", 207), ("E-3", "E-1", 201), ("E-4", "E-1", 207)):
         api.post("/v1/entries", status, **entry | {"type": "PAYMENT_REVERSAL", "ref": ref, "body": {"payment": payment}})
+    api.post("/v1/entries", **entry | {"type": "DISPUTE_RESOLVED", "body": {"dispute": "none", "outcome": "upheld_full"}})
     whole = api.get(start)
     denied = ("tallystick.no_effect", "denied")
     same([(one["type"], one["data"].get("no_effect")) for one in whole if one["data"]["kind"] == "entry"],
          [("tallystick.payment", None), ("tallystick.no_effect", "duplicate"), denied, denied, denied,
-          ("tallystick.payment_reversal", None), denied], "events")
+          ("tallystick.payment_reversal", None), denied, denied], "events")
     same([api.get("/v1/events", lastEventId=one["id"], limit=1)[0] for one in whole[:-1]], whole[1:], "events one by one")
 
 

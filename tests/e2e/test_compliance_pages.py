@@ -1,6 +1,8 @@
 """The pages Compliance and Node agree with the commands, and the log of reads names people and programs."""
+import contextlib
 import csv
 import io
+import sqlite3
 
 from agencies import Agencies, after, same
 from consortium import MEMBERS, wait_until
@@ -65,6 +67,50 @@ def duties(ledger, viewer):
     viewer.get("/compliance/complaints").has("CFPB", "days late")
 
 
+def breaches_and_misfits(ledger, viewer):
+    """The contract gives both the rule engine.entry."""
+    def about(query=""):
+        return [row["about"] for row in table(viewer, f"/compliance/violations?format=csv{query}") if row["rule"] == "engine.entry"]
+
+    before = int(viewer.get("/").figure("Violations this month"))
+    for words in (("FURNISHED", "--set", "account_status=93"), ("PAYMENT_REVERSAL", "--set", "payment=none")):
+        ledger.run(AGENCY, "submit", *words, "--case", "C1", "--date", today(), code=8)
+    same((about(), about("&rule=engine.entry")), (["furnished"], ["payment_reversal"]), "breaches, and misfits")
+    viewer.get("/compliance").has("In the last 12 months: 1.").follow("before it was eligible").has("C1").lacks("did not fit", "A1")
+    new = [row for row in table(viewer, "/compliance/violations?format=csv") if row["about"] == "furnished"]
+    same(int(viewer.get("/").has("1 record did not fit").figure("Violations this month")), before + len(new), "this month's count")
+
+
+def verification(ledger):
+    """Only a verification that arrives answers a written dispute."""
+    def counts():
+        return [(row["open"], row["answered"], row["rejected"]) for row in ledger.ask(AGENCY, "report", "disputes") if row["regime"] == "fdcpa"]
+
+    ledger.enter(AGENCY, "dispute", "A1", "--written", "--ref", "a-1")
+    ledger.submit(AGENCY, "DISPUTE_RESOLVED", "A1", dispute="a-1", outcome="rejected")
+    same(counts(), [(1, 0, 0)], "disputes after a rejection without effect")
+    ledger.enter(AGENCY, "dispute", "verify", "A1", "--ref", "v-1")
+    same(counts(), [(0, 1, 1)], "disputes after the verification")
+    ledger.submit(AGENCY, "DELIVERY_RESULT", "A1", item="v-1", delivered="false")
+    same(counts(), [(1, 0, 0)], "disputes after it came back")
+    ledger.enter(AGENCY, "dispute", "verify", "A1")
+    same(counts(), [(0, 1, 1)], "disputes after the second verification")
+
+
+def upgraded(ledger):
+    """A database of format 22 gets the rows of a new one."""
+    ledger.submit(AGENCY, "DISPUTE_FRIVOLOUS", "B1", dispute="b-1")
+    path, found = f"{ledger[AGENCY].dir}/old.db", []
+    for _ in range(2):
+        ledger.run(AGENCY, "book", "--book", path)
+        with contextlib.closing(sqlite3.connect(path)) as book:
+            found.append([book.execute(f"SELECT * FROM {name} ORDER BY leaf").fetchall() for name in ("violation", "dispute", "leaf")])
+            same(book.execute("SELECT outcome FROM dispute").fetchall(), [("rejected",)] * 2, "a frivolous and a verified dispute")
+            book.executescript("ALTER TABLE violation DROP COLUMN kind; ALTER TABLE dispute DROP COLUMN answer_ref; UPDATE leaf SET void = 0;"
+                               " UPDATE dispute SET answered_on = NULL, outcome = NULL; UPDATE progress SET format = 22")
+    same(found[1], found[0], "after the upgrade")
+
+
 def an_answer(ledger, viewer, officer):
     form = officer.get("/compliance/complaints").form("Mark as answered: B1")
     form.send(403, visitor=viewer)
@@ -114,4 +160,8 @@ def compliance_pages(build, _):
             officer = sign_in(server, "compliance")
             an_answer(ledger, viewer, officer)
             reads(ledger, server, officer)
+            ledger.morning(today())
+            breaches_and_misfits(ledger, viewer)
+            verification(ledger)
+            upgraded(ledger)
             node(ledger, viewer)

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "book/rows.h"
 #include "book/table.h"
+#include "client/findings.h"
 #include "client/names.h"
 #include "client/outcome.h"
 #include "client/repeats.h"
@@ -159,9 +160,9 @@ static void take_finding(struct judging *j, const struct tl_db_row *row)
     reason = tl_json_chars(tl_json_get(body, "why"));
     if (reason == NULL)
         reason = "the block was full; try again";
-    if (violation && !tl_violation_voids(tl_bytes_str(reason)))
+    if (violation && !tl_finding_voids(tl_bytes_str(reason)))
         j->step->outcome = TL_STEP_FLAGGED;
-    else if (!alert || alert_voids(j->step->type))
+    else if (!alert || alert_voids(j->step->type) || tl_finding_voids(tl_bytes_str(reason)))
         j->step->outcome = TL_STEP_DENIED;
     if (!alert)
         tl_cell_copy(j->step->rule, sizeof j->step->rule, &row->cell[5]);

@@ -9,7 +9,7 @@
 #include "tl/replay.h"
 
 #include "base/mem.h"
-#include "client/outcome.h"
+#include "client/findings.h"
 #include "show/show.h"
 
 #include <stdio.h>
@@ -83,21 +83,22 @@ static bool show(struct tl_casebook *book, const struct tl_feed_leaf *fed, struc
     return true;
 }
 
-static bool is_voiding(const struct tl_json *violation)
+static bool is_voiding(const struct tl_json *finding)
 {
-    const char *why = tl_json_chars(tl_json_get(violation, "why"));
+    const char *why = tl_json_chars(tl_json_get(finding, "why"));
 
-    return why != NULL && tl_violation_voids(tl_bytes_str(why));
+    return why != NULL && tl_finding_voids(tl_bytes_str(why));
 }
 
 /* It is a decision that says that its entry had no effect. */
 static bool voids(const struct tl_book_leaf *leaf)
 {
-    static const char *const findings[] = {"DENIED", "DUPLICATE", "DEFERRED", NULL};
+    static const char *const refusals[] = {"DENIED", "DUPLICATE", "DEFERRED", NULL};
+    static const char *const findings[] = {"VIOLATION", "ALERT", NULL};
 
     return !leaf->entry && leaf->cause.kind == TL_CELL_INT &&
-           (tl_book_is(leaf->type, findings) ||
-            (strcmp(leaf->type, "VIOLATION") == 0 && is_voiding(leaf->body)));
+           (tl_book_is(leaf->type, refusals) ||
+            (tl_book_is(leaf->type, findings) && is_voiding(leaf->body)));
 }
 
 static bool undoes_debt(const struct tl_book_leaf *leaf)
@@ -267,7 +268,7 @@ static bool put_again(void *host, const struct tl_db_row *row)
 }
 
 /* body, leaf, cause */
-static bool void_by_violation(void *host, const struct tl_db_row *row)
+static bool void_by_finding(void *host, const struct tl_db_row *row)
 {
     struct tl_casebook *book = host;
     struct tl_json *body = tl_book_body(book, &row->cell[0], row->cell[1].number);
@@ -293,9 +294,9 @@ void tl_book_make_anew(struct tl_casebook *book, const struct tl_id *id)
                 " WHERE case_id = ? AND type IN ('DENIED', 'DUPLICATE', 'DEFERRED'))",
                 cells);
     tl_db_each(book->db,
-               "SELECT body, leaf, cause FROM leaf WHERE case_id = ? AND type = 'VIOLATION' AND"
-               " cause IS NOT NULL",
-               cells, 1, &(struct tl_db_visitor){void_by_violation, book});
+               "SELECT body, leaf, cause FROM leaf WHERE case_id = ? AND type IN ('VIOLATION',"
+               " 'ALERT') AND cause IS NOT NULL",
+               cells, 1, &(struct tl_db_visitor){void_by_finding, book});
     tl_db_each(book->db, STORED_LEAVES "case_id = ? ORDER BY leaf", cells, 1,
                &(struct tl_db_visitor){put_again, &(struct again){book, tl_book_tables}});
 }

@@ -249,10 +249,6 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                   "UPDATE posting SET stated_minor = amount_minor WHERE leaf = ? AND stated_minor"
                   " IS NULL",
                   &leaf->cause, 1);
-    /* Both parties may record one answer to a dispute; the second takes nothing off. */
-    if (tl_book_alerts(leaf, "no dispute of that name is open"))
-        tl_db_put(book->db, "DELETE FROM posting WHERE leaf = ? AND kind = 'dispute'", &leaf->cause,
-                  1);
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
         if (strcmp(leaf->type, sources[i].type) == 0)
             put_source(book, leaf, &sources[i]);

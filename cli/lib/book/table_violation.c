@@ -1,6 +1,8 @@
 /* Table violation: what broke a rule, by whom. */
 #include "table.h"
 
+#include "client/findings.h"
+
 #include <string.h>
 
 /* Rules before 15 name nobody.  The author of an entry broke the rule; whoever closed the day on
@@ -14,7 +16,14 @@ static struct tl_cell party_of(const struct tl_book_leaf *leaf, bool of_entry)
     return of_entry ? leaf->author : tl_cell_text(NULL);
 }
 
-static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+static struct tl_cell kind_of(const struct tl_book_leaf *leaf)
+{
+    const char *breach = tl_finding_breach(tl_book_word(leaf->body, "why").bytes);
+
+    return breach != NULL ? tl_cell_text(breach) : leaf->rule;
+}
+
+static void put_violation(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_type_info *about = tl_type_find((uint16_t)tl_book_amount(leaf->body, "about"));
     const struct tl_cell cells[] = {leaf->leaf,
@@ -24,19 +33,26 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                                     tl_book_word(leaf->body, "why"),
                                     tl_cell_text(about == NULL ? "" : about->name),
                                     party_of(leaf, about != NULL),
-                                    leaf->cause};
+                                    leaf->cause,
+                                    kind_of(leaf)};
 
+    TL_BOOK_RUN(book,
+                "INSERT INTO violation (leaf, case_id, date, rule, why, about, party, cause, kind)"
+                " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                cells);
+}
+
+static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
     if (strcmp(leaf->type, "VIOLATION") == 0)
-        TL_BOOK_RUN(book,
-                    "INSERT INTO violation (leaf, case_id, date, rule, why, about, party, cause)"
-                    " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-                    cells);
+        put_violation(book, leaf);
 }
 
 const struct tl_table tl_table_violation = {
-    /* about: the type of entry; cause: that entry; party: the member that had the duty. */
+    /* about: the type of entry; cause: that entry; party: the member that had the duty; kind:
+     * the rule, or the id of a breach that the contract files under engine.entry. */
     .tables = "CREATE TABLE violation (leaf INTEGER PRIMARY KEY, case_id TEXT, date TEXT NOT NULL,"
-              " rule TEXT NOT NULL, why TEXT, about TEXT, party TEXT, cause INTEGER);"
+              " rule TEXT NOT NULL, why TEXT, about TEXT, party TEXT, cause INTEGER, kind TEXT);"
               "CREATE INDEX violation_of_case ON violation (case_id);",
     .forget = "DELETE FROM violation WHERE case_id = ?",
     .put = put};

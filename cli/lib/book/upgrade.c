@@ -103,6 +103,18 @@ static void pend_moved(struct tl_casebook *book)
         " 'ADJUSTMENT', 'DISPUTE_RESOLVED')");
 }
 
+/* The next update sorts these cases' findings, and marks their disputes as answered. */
+static void pend_findings(struct tl_casebook *book)
+{
+    tl_db_script(
+        book->db,
+        "ALTER TABLE violation ADD COLUMN kind TEXT; UPDATE violation SET kind = rule;"
+        "ALTER TABLE dispute ADD COLUMN answer_ref TEXT;"
+        "INSERT INTO case_pending (task, case_id) SELECT 1, case_id FROM leaf WHERE case_id IS NOT"
+        " NULL AND type IN ('VIOLATION', 'ALERT') AND rule = 'engine.entry'"
+        " UNION SELECT 1, case_id FROM dispute");
+}
+
 void tl_book_upgrade(struct tl_casebook *book, int64_t from)
 {
     const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
@@ -128,6 +140,8 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     tl_db_script(book->db, tl_table_due_date.tables);
     if (from >= 14 && from < 22)
         pend_moved(book);
+    if (from < 23)
+        pend_findings(book);
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);

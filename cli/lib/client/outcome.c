@@ -1,11 +1,11 @@
 /* Reads the leaves of a final envelope to learn whether an entry was denied or deferred. */
 #include "outcome.h"
 
+#include "findings.h"
 #include "repeats.h"
 #include "requests.h"
 
 #include "tl/clock.h"
-#include "tl/law.h"
 
 enum tl_status tl_outcome_leaf(struct tl_client *client, uint64_t index, struct tl_leaf *leaf,
                                struct tl_why *why)
@@ -56,42 +56,12 @@ enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t 
     return TL_OK;
 }
 
-/* These are the contract's words, which never change because ledgers replay bit for bit.  A dossier
- * has a list of its own, which is fixed for each edition. */
-bool tl_violation_voids(struct tl_bytes why)
-{
-    static const char *const voiding[] = {TL_NO_CASE_SAYS,
-                                          TL_STRANGER_SAYS,
-                                          "the case's amounts are out of range",
-                                          "no payment of this name is recorded",
-                                          "the payment is reversed already",
-                                          "the payment is another member's to take back",
-                                          "this member never had the debtor's money",
-                                          "a case has four debtors at most",
-                                          "no suit is at that step",
-                                          "a judgment without a suit before it",
-                                          "there is no judgment to satisfy",
-                                          "there is no judgment to vacate",
-                                          "there is no suit to dismiss",
-                                          "too many members found time zones",
-                                          "the case has no personal data",
-                                          "attested without an order",
-                                          "attested for another version of the data",
-                                          "attested without a copy of the key overwritten",
-                                          "attested already, or never a holder"};
-
-    for (size_t i = 0; i < sizeof voiding / sizeof voiding[0]; i++)
-        if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
-            return true;
-    return false;
-}
-
 typedef bool decision_test(uint16_t type, const union tl_body *body);
 
 static bool is_refusal(uint16_t type, const union tl_body *body)
 {
     return type == TL_DECISION_DENIED ||
-           (type == TL_DECISION_VIOLATION && tl_violation_voids(body->finding.why));
+           (type == TL_DECISION_VIOLATION && tl_finding_voids(body->finding.why));
 }
 
 static bool is_duplicate(uint16_t type, const union tl_body *body)

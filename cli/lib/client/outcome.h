@@ -16,9 +16,6 @@
  * which lives until the client's next question. */
 TL_MUST_USE enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t *type,
                                          union tl_body *body, struct tl_why *why);
-/* Most violations flag a fact that takes effect all the same.  True: one with this reason leaves
- * its entry without any. */
-bool tl_violation_voids(struct tl_bytes why);
 /* tl_outcome_denied: TL_ERR_REFUSED and the contract's reason when an entry of the last envelope
  * was denied, or a violation voids it.  Another error: its records cannot be read. */
 TL_MUST_USE enum tl_status tl_outcome_denied(struct tl_client *client,

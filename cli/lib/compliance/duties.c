@@ -142,7 +142,7 @@ static struct tl_cell date_cell(char room[TL_DATE_TEXT], int32_t day)
 #define VIOLATIONS(RULE)                                                                           \
     "SELECT v.date, v.case_id AS \"case\", n.number, v.party AS member, lower(v.about) AS about,"  \
     " v.rule, v.why, v.leaf FROM violation v LEFT JOIN name n ON n.case_id = v.case_id"            \
-    " WHERE" NO_RIVALS " AND v.rule " RULE                                                         \
+    " WHERE" NO_RIVALS " AND v.kind " RULE                                                         \
     " ? AND v.date BETWEEN ? AND ? AND v.leaf < ? ORDER BY v.leaf DESC"                            \
     " LIMIT ?"
 
@@ -248,7 +248,7 @@ static int64_t count_by(struct tl_db *db, const char *sql, int32_t day)
 }
 
 #define COUNT_VIOLATIONS(RULE)                                                                     \
-    "SELECT count(*) FROM violation v WHERE" NO_RIVALS " AND date >= ? AND rule " RULE             \
+    "SELECT count(*) FROM violation v WHERE" NO_RIVALS " AND date >= ? AND kind " RULE             \
     " '" TL_RULE_OF_MISFITS "'"
 
 static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json *rules)
@@ -273,9 +273,9 @@ static void count_book(struct tl_db *db, struct tl_json *totals, struct tl_json 
     tl_json_set_int(totals, "deadlines",
                     count_by(db, "SELECT count(*)" DEADLINES, today + TL_DEADLINE_DAYS) - passed);
     tl_db_each(db,
-               "SELECT rule, min(why) AS why, count(*) AS violations FROM violation v WHERE date "
-               ">= ? AND" NO_RIVALS " AND rule <> '" TL_RULE_OF_MISFITS
-               "' GROUP BY rule ORDER BY 3 DESC, 1",
+               "SELECT kind AS rule, min(why) AS why, count(*) AS violations FROM violation v"
+               " WHERE date >= ? AND" NO_RIVALS " AND kind <> '" TL_RULE_OF_MISFITS
+               "' GROUP BY kind ORDER BY 3 DESC, 1",
                &cell, 1, &(struct tl_db_visitor){add_row, rules});
 }
 

@@ -1,7 +1,7 @@
 /* An entry's decisions follow it at once, in the same block. */
 #include "effect.h"
 
-#include "client/outcome.h"
+#include "client/findings.h"
 
 #include "tl/entry.h"
 
@@ -91,8 +91,8 @@ static const char *word_for(const struct tl_json *decision)
         {"DENIED", "denied"}, {"DUPLICATE", "duplicate"}, {"DEFERRED", "deferred"}};
     const char *type = text_of(decision, "type");
 
-    if (strcmp(type, "VIOLATION") == 0 &&
-        tl_violation_voids(tl_bytes_str(text_of(tl_json_get(decision, "body"), "why"))))
+    if ((strcmp(type, "VIOLATION") == 0 || strcmp(type, "ALERT") == 0) &&
+        tl_finding_voids(tl_bytes_str(text_of(tl_json_get(decision, "body"), "why"))))
         type = "DENIED";
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         if (strcmp(type, words[i][0]) == 0)

@@ -7,7 +7,7 @@
 #include "tl/merkle.h"
 
 #include "base/mem.h"
-#include "client/outcome.h"
+#include "client/findings.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -52,7 +52,7 @@ static bool voids_answer(uint16_t type, const union tl_body *body)
 {
     const bool voids = type == TL_DECISION_DENIED || type == TL_DECISION_DUPLICATE ||
                        type == TL_DECISION_DEFERRED || tl_metro2_is_unasked(type, body) ||
-                       (type == TL_DECISION_VIOLATION && tl_violation_voids(body->finding.why));
+                       (type == TL_DECISION_VIOLATION && tl_finding_voids(body->finding.why));
 
     return voids && body->finding.about == TL_ENTRY_ACDV_RESPONSE;
 }

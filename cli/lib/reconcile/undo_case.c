@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "client/outcome.h"
+#include "client/findings.h"
 #include "client/requests.h"
 #include "import/counterparts.h"
 
@@ -62,7 +62,7 @@ static bool voids(const struct tl_decision *finding)
 
     return finding->type != TL_DECISION_VIOLATION ||
            (tl_record_decode(&tl_body_violation_record, &body, finding->body) == TL_OK &&
-            tl_violation_voids(body.why));
+            tl_finding_voids(body.why));
 }
 
 static bool take_decision(struct history *h, struct tl_bytes bytes)

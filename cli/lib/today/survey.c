@@ -20,7 +20,6 @@ struct summing {
     struct tl_sink sink;
     struct tl_json *survey;
     struct tl_json *collected;
-    const char *member;
 };
 
 static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const struct tl_json *row,
@@ -60,64 +59,48 @@ static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const s
     return TL_OK;
 }
 
-/* Counted apart, as on the Compliance page. */
-static enum tl_status sum_violations(struct tl_sink *sink, size_t section,
-                                     const struct tl_json *row, struct tl_why *why)
+/* The member's own.  Misfits are counted apart, as on the Compliance page. */
+static void count_month(struct tl_db *db, int32_t today, struct tl_json *survey)
 {
-    const struct summing *s = (const struct summing *)sink;
-    const bool misfit = strcmp(tl_survey_text(row, "rule"), TL_RULE_OF_MISFITS) == 0;
+    static const char *const counts[][2] = {
+        {"contacts", "SELECT count(*) FROM contact t CROSS JOIN progress p WHERE t.date >= ? AND"
+                     " t.author = p.member AND t.kind = 'attempt'"},
+        {"violations",
+         "SELECT count(*) FROM violation t CROSS JOIN progress p WHERE t.date >= ? AND"
+         " t.party = p.member AND t.kind <> '" TL_RULE_OF_MISFITS "'"},
+        {"misfits", "SELECT count(*) FROM violation t CROSS JOIN progress p WHERE t.date >= ? AND"
+                    " t.party = p.member AND t.kind = '" TL_RULE_OF_MISFITS "'"}};
+    char first[TL_DATE_TEXT];
+    struct tl_cell cell;
 
-    (void)section;
-    (void)why;
-    if (strcmp(tl_survey_text(row, "party"), s->member) == 0)
-        tl_survey_add(s->survey, misfit ? "misfits" : "violations",
-                      tl_survey_number(row, "violations"));
-    return TL_OK;
-}
-
-static bool take_member(void *host, const struct tl_db_row *row)
-{
-    tl_cell_copy(host, TL_MEMBER_ID_MAX + 1u, &row->cell[0]);
-    return false;
+    tl_date_text(first, today - (int32_t)tl_date_to_civil(today).day + 1);
+    cell = tl_cell_text(first);
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+        tl_json_set_int(survey, counts[i][0], tl_db_number(db, counts[i][1], &cell, 1, 0));
 }
 
 static enum tl_status add_figures(struct tl_workspace *ws, struct tl_casebook *book,
                                   struct tl_json *survey, struct tl_why *why)
 {
     const int32_t today = tl_today();
-    const int32_t first = today - (int32_t)tl_date_to_civil(today).day + 1;
     const struct {
         enum tl_report_kind report;
-        int32_t since;
         struct tl_sink sink;
-        const char *key;
-    } figures[] = {{TL_REPORT_COLLECTED, today, {.row = sum_collected}, NULL},
-                   {TL_REPORT_PROMISES, today, {.row = sum_promises}, "plans"},
-                   {TL_REPORT_VIOLATIONS, first, {.row = sum_violations}, "violations"}};
-    char member[TL_MEMBER_ID_MAX + 1u] = "";
-    char day[TL_DATE_TEXT];
-    struct summing s = {.survey = survey, .collected = tl_json_array(), .member = member};
+    } figures[] = {{TL_REPORT_COLLECTED, {.row = sum_collected}},
+                   {TL_REPORT_PROMISES, {.row = sum_promises}}};
+    struct summing s = {.survey = survey, .collected = tl_json_array()};
     enum tl_status status;
 
-    tl_db_few(book->db, "SELECT member FROM progress", NULL, 0,
-              &(struct tl_db_visitor){take_member, member});
-    tl_date_text(day, first);
-    tl_json_set_int(survey, "contacts",
-                    tl_db_number(book->db,
-                                 "SELECT count(*) FROM contact WHERE kind = 'attempt' AND author ="
-                                 " ? AND date >= ?",
-                                 (const struct tl_cell[]){tl_cell_text(member), tl_cell_text(day)},
-                                 2, 0));
+    tl_json_set_int(survey, "plans", 0);
+    count_month(book->db, today, survey);
     status = tl_db_status(book->db, why);
     for (size_t i = 0; i < sizeof figures / sizeof figures[0] && status == TL_OK; i++) {
         const struct tl_report_request request = {.report = figures[i].report,
                                                   .has_since = true,
-                                                  .since = figures[i].since,
+                                                  .since = today,
                                                   .has_until = true,
                                                   .until = today};
 
-        if (figures[i].key != NULL)
-            tl_json_set_int(survey, figures[i].key, 0);
         s.sink = figures[i].sink;
         status = tl_report(ws, &request, &s.sink, why);
     }

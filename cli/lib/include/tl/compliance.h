@@ -11,8 +11,9 @@
 #define TL_DEADLINE_DAYS 30      /* ahead of today */
 #define TL_READS_MAX     100000u /* rows of one result; with more, TL_ERR_LIMIT */
 
-/* What the rule of a violation is if an entry did not fit its case, such as a payment on a debt
- * that has ended.  No law is broken by that. */
+/* Selects the entries that did not fit their case, such as a credit on a debt that has ended.  The
+ * contract also files some breaches under this rule.  The totals give each of those an id of its
+ * own, such as charge.no_clause, which selects it. */
 #define TL_RULE_OF_MISFITS "engine.entry"
 
 struct tl_violations_request {

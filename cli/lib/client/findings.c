@@ -1,0 +1,69 @@
+/* Sorts the contract's findings by their words, which never change because ledgers replay bit for
+ * bit.  tests/tools/check_findings.py holds these lists to the contract.  A dossier has a list of
+ * its own, which is fixed for each edition. */
+#include "findings.h"
+
+#include "tl/law.h"
+
+bool tl_finding_voids(struct tl_bytes why)
+{
+    static const char *const voiding[] = {
+        /* violations */
+        TL_NO_CASE_SAYS,
+        TL_STRANGER_SAYS,
+        "the case's amounts are out of range",
+        "no payment of this name is recorded",
+        "the payment is reversed already",
+        "the payment is another member's to take back",
+        "this member never had the debtor's money",
+        "a case has four debtors at most",
+        "no suit is at that step",
+        "a judgment without a suit before it",
+        "there is no judgment to satisfy",
+        "there is no judgment to vacate",
+        "there is no suit to dismiss",
+        "too many members found time zones",
+        "the case has no personal data",
+        "attested without an order",
+        "attested for another version of the data",
+        "attested without a copy of the key overwritten",
+        "attested already, or never a holder",
+        /* alerts */
+        "no dispute of that name is open",
+        "the dispute rests until the debt is verified",
+        "no repeat: nothing like it was answered before, the dispute stays open",
+        "a dispute of this kind is looked into and answered; it stays open",
+        "no dispute about a report has that name",
+        "the bureau asked no such thing",
+        "a notice of a debit needs an amount and a day",
+        "no payment of this name is reversed",
+        "this person owes the debt already",
+    };
+
+    for (size_t i = 0; i < sizeof voiding / sizeof voiding[0]; i++)
+        if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
+            return true;
+    return false;
+}
+
+const char *tl_finding_breach(struct tl_bytes why)
+{
+    static const char *const breaches[][2] = {
+        {"charge.no_clause",
+         "a fee or interest names no clause that allows it (12 CFR 1006.22(b))"},
+        {"charge.waived", "interest and fees were waived for good (12 CFR 1026.5(b)(2)(i))"},
+        {"legal_notice.unreleased", "a legal notice without a person's release"},
+        {"legal_notice.no_time", "a legal notice leaves no time to pay"},
+        {"suit.unreleased", "a suit without a person's release"},
+        {"suit.before_release", "the suit was filed before it was released"},
+        {"suit.before_deadline", "the suit was filed before the legal notice's deadline was over"},
+        {"suit.time_barred", "the debt is time-barred (12 CFR 1006.26(b))"},
+        {"report.early", "furnished before it was eligible"},
+        {"report.twice", "another member furnishes this balance and has not deleted it"},
+    };
+
+    for (size_t i = 0; i < sizeof breaches / sizeof breaches[0]; i++)
+        if (tl_bytes_eq(why, tl_bytes_str(breaches[i][1])))
+            return breaches[i][0];
+    return NULL;
+}
