@@ -10,7 +10,7 @@ VALIDATION, DISPUTE = 1 << 1, 1 << 20
 
 
 def place(ledger, names):
-    ledger.load([debt(name, name, "TX", after(ledger.today, -60), born="1985-03-27") for name in names])
+    ledger.load([debt(name, name, "TX", after(ledger.today, -2000 if name == "Old" else -60), born="1985-03-27") for name in names])
     for name in names:
         ledger.enter("creditor", "placement", "offer", name, AGENCY, "--terms", "by-age")
     ledger.level("creditor", AGENCY)
@@ -21,6 +21,13 @@ def place(ledger, names):
     ledger.run(AGENCY, "work", "done", ledger.write("letters.csv", ledger.run(AGENCY, "work", "--for", "letters", "--csv").stdout))
 
 
+def time_barred(old):
+    """The debtor learns of it whatever else protects the debt."""
+    old.get(old.debt).has("This debt is old", "if you want to pay")
+    send(old, old.debt + "/dispute", reason="other")
+    old.get(old.debt).has("This debt is old", "looking into your dispute").lacks("if you want to pay")
+
+
 def portal_validation(build, rng):
     with Agencies(build, today(-70), MEMBERS[:2]) as ledger:
         ledger.environment["TZ"] = "UTC"
@@ -28,7 +35,7 @@ def portal_validation(build, rng):
         ledger.run(AGENCY, "letterhead", "--name", "North Recovery LLC", "--address", "PO Box 12, Tulsa, OK 74101")
         place(ledger, ("Late",))
         ledger.morning(today(-8))
-        place(ledger, ("Ann", "Bob", "Cyd"))
+        place(ledger, ("Ann", "Bob", "Cyd", "Old"))
         ledger.morning(today())
         with Portal(ledger[AGENCY]) as portal:
             def holds(name):
@@ -45,4 +52,5 @@ def portal_validation(build, rng):
             ledger.submit(AGENCY, "CREDITOR_RESPONSE", "Bob")
             same(holds("Bob"), 0, "holds after the answer")
             same(len(ledger.ask(AGENCY, "send", "replies")), 6, "items in the queue")
+            time_barred(portal.sign_in("Old"))
         same(ledger.violations(), [], "violations")

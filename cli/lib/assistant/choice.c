@@ -59,14 +59,6 @@ static bool any_debt(const struct tl_json *debts, const char *key)
     return false;
 }
 
-static bool is_barred(const struct tl_json *debts)
-{
-    for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_heard_is(tl_json_at(debts, i), "quiet", "time_barred"))
-            return true;
-    return any_debt(debts, "disclosure");
-}
-
 static bool may_prompt(const struct tl_json *debts)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
@@ -81,7 +73,8 @@ bool tl_answer_is_routine(const struct tl_hearing *h)
     const size_t debts = tl_json_count(h->about);
 
     if (h->off || !intents->understood || (intents->found & ~ANSWERED) != 0 || h->again ||
-        h->in_danger || debts == 0 || (h->page && debts > DEBTS_MAX) || is_barred(h->about))
+        h->in_danger || debts == 0 || (h->page && debts > DEBTS_MAX) ||
+        any_debt(h->about, "time_barred"))
         return false;
     /* An address or number in the message would be lost. */
     if (TL_HAS(intents, UPDATE_CONTACT) &&
@@ -385,7 +378,7 @@ static enum tl_answer_rank rank_of(const struct tl_hearing *h)
         return TL_RANK_ROUTINE;
     if (TL_HAS(intents, STOP) && !TL_HAS(intents, WRONG_PERSON))
         return tl_acts_hold(h->reply.ask.notes, TL_DID_OPT_OUT) ? TL_RANK_STOP : TL_RANK_NONE;
-    if ((intents->found & UNANSWERED) != 0 || h->in_danger || is_barred(h->debts))
+    if ((intents->found & UNANSWERED) != 0 || h->in_danger || any_debt(h->debts, "time_barred"))
         return TL_RANK_NONE;
     if (intents->is_protected)
         return TL_RANK_PROTECTED;

@@ -184,6 +184,7 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
         set_amount(row, "undisputed_minor", undisputed);
         set_amount(row, "disputed_minor", due->sums.owed_minor - undisputed);
     }
+    set_flag(row, "time_barred", due->barred || (holds & HOLD(TIMEBARRED)) != 0);
     set_flag(row, "disputed", quiet != NULL && strcmp(quiet, "dispute") == 0);
     if (quiet != NULL)
         tl_json_set_str(row, "quiet", quiet);

@@ -52,6 +52,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   may_prompt     it is open, and payments and offers may be suggested
  *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
  *                  attorney, cease, dispute, time_barred or hold
+ *   time_barred    it is open and too old to sue on, whatever `quiet` says
  *   payable_minor  what the debtor may pay: the balance, or unprompted its undisputed part
  *   disputed       a dispute is open, even if the debt is paid
  *   disputed_minor, undisputed_minor   if the dispute is about a part of the balance
