@@ -8,7 +8,7 @@ from routine import has
 from sending import invoice, recipients, sender
 
 TWIN = {"Customer": "Twin Co", "Street": "5 Elm Street"}
-CREDITED, REFUSING, EXTENDED, MOVED, KEPT = range(21, 26)
+CREDITED, REFUSING, EXTENDED, MOVED, WAIVED, KEPT = range(21, 27)
 BOOK = [*(invoice(n, n) for n in (1, 2, 3, 4)), invoice(5, 5, "200.00", **TWIN), invoice(6, 6, **TWIN),
         invoice(7, 7, **{"Due Date": "2070-05-30"}), invoice(8, 7, **{"Due Date": "2070-05-30"}),
         invoice(9, 9, **{"Due Date": "2070-05-30"}), invoice(10, 10), invoice(11, 11, **{"Due Date": "2070-09-02"}),
@@ -42,10 +42,12 @@ def printed_letters(m):
     m.tally("credit", f"K{CREDITED}", "40.00", "--ref", "CM-1")
     m.tally("person", "report", f"INV-{REFUSING}", "stop-letters")
     m.tally("due", f"INV-{EXTENDED}", "2070-08-01")
+    for number, act in ((WAIVED, "reminder"), (KEPT, "call")):
+        m.tally("submit", "RECORD", "--case", f"INV-{number}", "--date", m.now.date(), "--set", f"act={act}")
     m.load([{**row, "Street": "9 Oak Road"} if row["Invoice"] == f"INV-{MOVED}" else row for row in BOOK])
     same({row["number"]: row["reason"] for row in m.ask("send", "pull", batch)},
          {f"INV-{CREDITED}": "a payment or credit came", f"INV-{REFUSING}": "the customer refuses letters",
-          f"INV-{EXTENDED}": "a debt is no longer past due",
+          f"INV-{EXTENDED}": "a debt is no longer past due", f"INV-{WAIVED}": "a step was waived",
           f"INV-{MOVED}": "the name, the address or other personal data changed"}, "letters to pull")
 
 

@@ -30,7 +30,9 @@ enum {
     MARK_NO_LETTERS,
     MARKS_END
 };
-/* The bits from here on count the changes of the personal data. */
+/* The bits above those count the waived letters, and the changes of the personal data. */
+#define WAIVERS_AT   44u
+#define WAIVERS_MASK 0xfu
 #define CHANGES_AT   48u
 #define CHANGES_MASK 0x7fffu
 
@@ -40,6 +42,7 @@ struct standing {
     uint8_t debtor;
     int64_t paid_minor; /* and credited */
     uint64_t marks;
+    uint64_t waivers;
     uint64_t changes;
 };
 
@@ -114,6 +117,16 @@ static uint64_t changes_of(struct tl_records *records, struct tl_casebook *book,
                &key, 1, 0);
 }
 
+static uint64_t waivers_of(struct tl_casebook *book, const struct tl_cell *case_id)
+{
+    static const char sql[] =
+        "SELECT count(*) FROM answer a CROSS JOIN leaf l WHERE a.case_id = ? AND l.leaf = a.leaf"
+        " AND l.type = 'RECORD' AND a.kind IN ('predue_reminder', 'reminder', 'campaign', 'demand',"
+        " 'notice', 'settlement_offer')";
+
+    return WAIVERS_MASK & (uint64_t)tl_db_number(book->db, sql, case_id, 1, 0);
+}
+
 /* The debt that the letter is about also stands for its customer. */
 static void add_beside(struct standing *s, struct tl_records *records,
                        const struct tl_journal_row *letter, const struct tl_cell *case_id)
@@ -123,6 +136,7 @@ static void add_beside(struct standing *s, struct tl_records *records,
     const struct tl_due *due =
         tl_cell_to_case(&id, case_id) ? tl_due_add_case(&list, s->book, &id) : NULL;
 
+    s->waivers = waivers_of(s->book, case_id);
     if (due != NULL) {
         s->paid_minor += due->sums.credits_minor;
         s->marks |= (uint64_t)!due->late << MARK_NOT_LATE;
@@ -162,13 +176,13 @@ void tl_letter_note(const struct tl_outgoing *o, const struct tl_outgoing_row *r
         const struct tl_cell debt = tl_cell_case(hex, &row->told[i].due.case_id);
         const struct standing s = standing_of(o->records, o->book, letter, &debt);
 
-        tl_db_put(
-            o->records->db,
-            "INSERT INTO letter_debt VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-            (const struct tl_cell[]){tl_cell_text(letter->id), debt, tl_cell_int(place),
-                                     tl_cell_int(s.owed_minor), tl_cell_int(s.paid_minor),
-                                     tl_cell_int((int64_t)(s.marks | s.changes << CHANGES_AT))},
-            6);
+        tl_db_put(o->records->db,
+                  "INSERT INTO letter_debt VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                  (const struct tl_cell[]){tl_cell_text(letter->id), debt, tl_cell_int(place),
+                                           tl_cell_int(s.owed_minor), tl_cell_int(s.paid_minor),
+                                           tl_cell_int((int64_t)(s.marks | s.waivers << WAIVERS_AT |
+                                                                 s.changes << CHANGES_AT))},
+                  6);
     }
 }
 
@@ -201,6 +215,9 @@ static bool compare_debt(void *host, const struct tl_db_row *row)
             c->news = words[mark - MARK_GONE];
     if (c->news == NULL && marks != 0)
         c->news = "a debt has a new hold";
+    if (c->news == NULL &&
+        now.waivers != ((uint64_t)row->cell[3].number >> WAIVERS_AT & WAIVERS_MASK))
+        c->news = "a step was waived";
     if (c->news == NULL && now.changes != (uint64_t)row->cell[3].number >> CHANGES_AT)
         c->news = "the name, the address or other personal data changed";
     c->replied = c->replied || tl_debt_has_reply(c->records, &row->cell[0]);
