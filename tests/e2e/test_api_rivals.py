@@ -1,6 +1,7 @@
 """An agency's token shows nothing of a rival's cases, on any route of the OpenAPI document."""
 import itertools
 import json
+import re
 import urllib.parse
 
 from agencies import Agencies
@@ -72,15 +73,17 @@ def search(api, secrets, method, url, body):
     reply = api.send(method, url, body)
     expect(reply.status < 500, f"{method} {url} {body} gets {reply.status}: {reply.raw}")
     asked = url + json.dumps(body)
-    found = [secret for secret in secrets if secret not in asked and any(form in reply.raw for form in forms(secret))]
+    found = [secret for secret in secrets if secret not in asked and shows(reply.raw, secret)]
     if reply.status == 200 and reply.raw.startswith(b"{") and reply.json.get("next"):
         found += search(api, secrets, "GET", reply.json["next"], None)
     return found
 
 
-def forms(secret):
-    """A receipt has ids as bytes."""
-    return [secret.encode(), *([bytes.fromhex(secret)] if len(secret) == 32 else [])]
+def shows(raw, secret):
+    """A receipt has ids as bytes.  A random id or token may have an amount's digits by chance."""
+    if secret.isdigit() and len(secret) < 16:
+        raw = re.sub(rb"[0-9a-f]{16,}", b" ", raw)
+    return secret.encode() in raw or (len(secret) == 32 and bytes.fromhex(secret) in raw)
 
 
 def api_rivals(build, _):

@@ -9,7 +9,7 @@ from paging import crawl, sign_in
 from receivables import same
 from serving import Server
 from test_agency_day import debt
-from test_api_rivals import OTHERS, SECRETS, Rivals
+from test_api_rivals import OTHERS, SECRETS, Rivals, shows
 
 PAGES = pathlib.Path(__file__).parents[2] / "cli/serve/pages"
 MARKUP = "<script>alert(1)</script>\"'&amp;"
@@ -93,8 +93,8 @@ def rivals(admin, rival, ids):
     theirs = [case for number, case in ids.items() if number != NUMBER]
     searches = [f"/search?q={text}" for text in ("Xanthe", "RIVAL-1", "RIVAL-3", "Example", "xanthe%40example.com", theirs[0])]
     for page in crawl(admin, *routes("GET", ids["RIVAL-1"]), *routes("GET", ids["RIVAL-3"]), *searches):
-        found = [secret for secret in SECRETS + theirs if secret.lower() not in page.path.lower() and secret.encode() in page.raw]
-        expect(not found, f"{page.path} shows {found}")
+        found = [secret for secret in SECRETS + theirs if secret.lower() not in page.path.lower() and shows(page.raw, secret)]
+        expect(not found, f"{page.path} shows {found}: {page.raw}")
     for path in ("/cases/", "/customers/"):
         same(admin.get(path + ids["RIVAL-1"], 404).text, admin.get(path + "ab" * 16, 404).text, "a rival's case, and none")
     for path in routes("POST", ids["RIVAL-1"]):
